@@ -2,8 +2,8 @@
  * How many emulated Arduinos one core keeps up with in real time: real firmware, brought up to the present every 2 ms
  * as `roost board` does, with the traffic of a host that reads two analog values ten times a second.
  */
-import { Arduino } from '../sim/board/mcu/arduino.ts';
-import { FIRMWARES, type FirmwareName, firmwareHex } from '../sim/board/mcu/firmware.ts';
+import { Arduino } from '../sim/devices/board/mcu/arduino.ts';
+import { FIRMWARES, type FirmwareName, firmwareHex } from '../sim/devices/board/mcu/firmware.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 

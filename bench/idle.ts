@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadKey } from '../firmware/config/key.ts';
 import { loadSwarm } from '../firmware/config/load.ts';
-import { nodeCrypto } from '../firmware/crypto.ts';
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { openMqttRadio } from '../firmware/radio/mqtt-radio.ts';
 import { FrameCodec } from '../src/wire/frame.ts';
 import type { Swarm } from '../test/integration/processes/swarm.ts';

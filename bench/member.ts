@@ -2,7 +2,7 @@
  * What a heard frame costs a robot's process in a small swarm and in a great one: all that one simulated robot was told, told to it
  * again and again with nobody else at work.
  */
-import { nodeCrypto } from '../firmware/crypto.ts';
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import type { Observer } from '../sim/world/observer.ts';

@@ -2,7 +2,7 @@
  * How much of the time in which somebody wants a pad a robot charges there: ten simulated robots with two minutes of way share one pad
  * for a day. Once they wait where they work, as robots do whose programs make nothing of `wait`, and once near the pad.
  */
-import { nodeCrypto } from '../firmware/crypto.ts';
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import type { Observer } from '../sim/world/observer.ts';

@@ -2,14 +2,14 @@
  * How far `roost plan` is from the simulator: ten fleets, each for a calm week, three times over. Prints a row for each fleet; the
  * figures are the distances, of all fleets.
  */
-import { nodeCrypto } from '../firmware/crypto.ts';
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { FleetLedger } from '../sim/campaign/ledger.ts';
 import { columns } from '../sim/compare/columns.ts';
 import { quantile } from '../sim/compare/statistics.ts';
 import { planOf, type RobotLife } from '../sim/plan/plan.ts';
+import { calmWeekOf } from '../sim/plan/week.ts';
 import { Run } from '../sim/run/run.ts';
 import { roughTime } from '../sim/scenario/duration.ts';
-import { calmWeekOf } from '../sim/week/week.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 

@@ -2,7 +2,7 @@
 
 import { findMember } from '../firmware/config/find-member.ts';
 import { loadSwarm } from '../firmware/config/load.ts';
-import { type RunningMember, startMember } from '../firmware/member.ts';
+import { type RunningMember, startMember } from '../firmware/member/member.ts';
 import type { BodyReport } from '../src/roles/body.ts';
 import type { Body } from '../src/runtime/ports.ts';
 

@@ -2,7 +2,7 @@
  * What a robot costs in swarms of 8 to 2,000: the same zones, ever more of them, in the simulator with the whole stack
  * attached and every promise watched. A zone has three pads, and all sizes are measured in turns, round after round.
  */
-import { nodeCrypto } from '../firmware/crypto.ts';
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { quantile } from '../sim/compare/statistics.ts';
 import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';

@@ -4,7 +4,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { nodeCrypto } from '../firmware/crypto.ts';
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import { eagerBody } from '../sim/world/body.ts';

@@ -12,7 +12,7 @@ export function addBrokerCommands(program: Command, onSwarm: (command: Command) 
     .option('--json', 'print the result as JSON')
     .addHelpText('after', CLEAN_HELP)
     .action(async (options) => {
-      await (await import('./commands/clean.ts')).run({ set: [], ...options });
+      await (await import('./commands/clean/action.ts')).run({ set: [], ...options });
     });
 }
 

@@ -4,13 +4,13 @@
  */
 
 import { getSystemErrorMessage } from 'node:util';
-import { BoardError } from '../firmware/board-error.ts';
 import { ConfigError } from '../firmware/config/config-error.ts';
-import { journalText, writesToJournal } from '../firmware/service/journal.ts';
+import { BoardError } from '../firmware/platform/board-error.ts';
+import { journalText, writesToJournal } from '../firmware/platform/journal.ts';
+import { Trouble } from '../firmware/platform/trouble.ts';
 import { StoreError } from '../firmware/store/store-error.ts';
-import { Trouble } from '../firmware/trouble.ts';
 import { plainLines } from '../src/runtime/plain-text.ts';
-import { asCalled } from './shell.ts';
+import { asCalled } from './terminal/shell.ts';
 
 /** The exit codes that scripts rely on. */
 export const EXIT = {

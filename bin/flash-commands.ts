@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { commaSeparated, duration } from './arguments.ts';
-import { ARCHITECTURES } from './flash/command.ts';
+import { ARCHITECTURES } from './commands/flash/command.ts';
 
 /** `onSwarm` gives a command the options of all that need the swarm file. */
 export function addFlashCommands(program: Command, onSwarm: (command: Command) => Command): void {
@@ -16,7 +16,7 @@ export function addFlashCommands(program: Command, onSwarm: (command: Command) =
     .option('--out <folder>', 'where to write them', 'dist')
     .option('--json', 'print the result as JSON')
     .action(async (options) => {
-      await (await import('./commands/build.ts')).run(options);
+      await (await import('./commands/build/action.ts')).run(options);
     });
 
   onSwarm(program.command('flash'))
@@ -68,7 +68,7 @@ export function addFlashCommands(program: Command, onSwarm: (command: Command) =
     .option('--json', 'print the result as JSON')
     .addHelpText('after', FLASH_HELP)
     .action(async (id, { wait: waitMs, ...options }) => {
-      await (await import('./commands/flash.ts')).run({ id, waitMs, set: [], ...options });
+      await (await import('./commands/flash/action.ts')).run({ id, waitMs, set: [], ...options });
     });
 }
 
@@ -81,7 +81,7 @@ function addUpdateVerify(program: Command): void {
     .requiredOption('-c, --config <file>', 'the swarm file')
     .requiredOption('--last <file>', 'file with the serial of the order that was taken last')
     .action(async (folder, options) => {
-      await (await import('./commands/update-verify.ts')).run(folder, options);
+      await (await import('./commands/update-verify/action.ts')).run(folder, options);
     });
 }
 

@@ -13,7 +13,7 @@ export type { JoinRobotOptions } from '../firmware/library/join-swarm.ts';
 export type { Power, SwarmPad } from '../firmware/library/join-swarm-as-pad.ts';
 export type { JoinEnd, JoinOptions } from '../firmware/library/member.ts';
 export type { RobotStop, RobotTask, SwarmRobot, Turn } from '../firmware/library/robot.ts';
-export { version } from '../firmware/manifest.ts';
+export { version } from '../firmware/platform/manifest.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and the same of pads. */
 export type { CommandReply } from '../firmware/telemetry/command.ts';
 /** Published at `roost/SWARM/robots/ID/state`, and the same of pads. Not every member says everything. */

@@ -16,7 +16,7 @@ export function addKeyCommands(program: Command, onSwarm: (command: Command) => 
     .option('--release', 'make the key that signs what roost flash --ota sends')
     .option('--public', 'with --release: print the public half of the key that is there')
     .action(async (file, options) => {
-      await (await import('./commands/keygen.ts')).run(file, options);
+      await (await import('./commands/keygen/action.ts')).run(file, options);
     });
 
   onSwarm(program.command('join'))
@@ -32,21 +32,21 @@ export function addKeyCommands(program: Command, onSwarm: (command: Command) => 
     .option('--readmit', 'let a revoked member back in, with a new key of its own')
     .option('--master <file>', "the master (default: swarm.master beside the swarm's key)")
     .action(async (id, options) => {
-      await (await import('./commands/join.ts')).run({ id, set: [], ...options });
+      await (await import('./commands/join/action.ts')).run({ id, set: [], ...options });
     });
 
   changesKey(onSwarm(program.command('rotate')))
     .description('give the running swarm a new key, over its radio')
     .option('--again', 'hand out the present key once more, for members that were off')
     .action(async (options) => {
-      await (await import('./commands/rotate.ts')).run({ set: [], ...options });
+      await (await import('./commands/rotate/action.ts')).run({ set: [], ...options });
     });
 
   changesKey(onSwarm(program.command('revoke')))
     .description('shut out lost or stolen members: all others get a new key')
     .argument('<ids...>', 'ids of the members')
     .action(async (ids, options) => {
-      await (await import('./commands/revoke.ts')).run({ ids, set: [], ...options });
+      await (await import('./commands/revoke/action.ts')).run({ ids, set: [], ...options });
     });
 }
 

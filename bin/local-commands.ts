@@ -27,7 +27,7 @@ function addUp(command: Command): void {
     .option('--json', 'print only a summary at the end, as JSON')
     .addHelpText('after', UP_HELP)
     .action(async (ids, { for: forMs, ...options }) => {
-      await (await import('./commands/up.ts')).run({ ids, set: [], ...options, forMs });
+      await (await import('./commands/up/action.ts')).run({ ids, set: [], ...options, forMs });
     });
 }
 
@@ -51,7 +51,7 @@ function addEther(command: Command): void {
     .option('--json', 'print what happens as JSON, one document per line')
     .addHelpText('after', ETHER_HELP)
     .action(async (options) => {
-      await (await import('./commands/ether.ts')).run({ set: [], ...options });
+      await (await import('./commands/ether/action.ts')).run({ set: [], ...options });
     });
 }
 
@@ -80,7 +80,7 @@ function addBoard(command: Command): void {
     .option('--json', 'print what happens as JSON, one document per line')
     .addHelpText('after', BOARD_HELP)
     .action(async ({ drive: driveMs, ...options }) => {
-      await (await import('./commands/board.ts')).run({ set: [], driveMs, ...options });
+      await (await import('./commands/board/action.ts')).run({ set: [], driveMs, ...options });
     });
 }
 

@@ -22,7 +22,7 @@ export function addMemberCommand(program: Command, onSwarm: (command: Command) =
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (how, id, rank, { patience = PATIENCE_MS, ...options }) => {
-      const { run } = await import('./commands/change-member.ts');
+      const { run } = await import('./commands/member/action.ts');
       await run({ set: [], ...options, how, id, rank, patience });
     });
 }

@@ -17,7 +17,7 @@ try {
     restCompilers();
     // As in main.ts. On a board its unit has told Node.js already where to find it.
     enableCompileCache();
-    const member = await import('./commands/member.ts');
+    const member = await import('./commands/robot/action.ts');
     await member.run(command);
   }
 } catch (error) {

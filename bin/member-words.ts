@@ -3,8 +3,8 @@
  * program says (bin/program.ts): it knows all options.
  */
 
-import { LOG_LEVELS, type LogLevel } from '../firmware/log.ts';
-import type { MemberCommand } from './commands/member.ts';
+import { LOG_LEVELS, type LogLevel } from '../firmware/platform/log.ts';
+import type { MemberCommand } from './commands/robot/action.ts';
 
 /** The member that the words of a command line ask for; null where they ask for more than this knows. */
 export function memberOf(words: readonly string[]): MemberCommand | null {

@@ -1,7 +1,7 @@
 /** The commands that watch a swarm over its broker, with their arguments. */
 
 import { type Command, Option } from 'commander';
-import type { LogLevel } from '../firmware/log.ts';
+import type { LogLevel } from '../firmware/platform/log.ts';
 import { collect, duration, wholeNumber } from './arguments.ts';
 
 const port = wholeNumber(0, 65_535);
@@ -34,7 +34,7 @@ export function addMonitorCommands(program: Command, onSwarm: (command: Command)
     .option('--metrics', 'figures for Prometheus at /metrics')
     .addOption(new Option('--log <level>', 'how much to log').choices(LOG_LEVELS).default('info'))
     .action(async ({ log: logLevel, keep: keepMs = KEEP_MS, ...options }) => {
-      const { run } = await import('./commands/monitor.ts');
+      const { run } = await import('./commands/monitor/action.ts');
       await run({ set: [], name: [], logLevel, keepMs, ...options });
     });
 
@@ -42,7 +42,7 @@ export function addMonitorCommands(program: Command, onSwarm: (command: Command)
     .description('watch the swarm on this terminal')
     .option('--json', 'print what is known of the swarm once, as JSON')
     .action(async (options) => {
-      await (await import('./commands/top.ts')).run({ set: [], ...options });
+      await (await import('./commands/top/action.ts')).run({ set: [], ...options });
     });
 
   onSwarm(program.command('shutdown'))
@@ -56,7 +56,7 @@ export function addMonitorCommands(program: Command, onSwarm: (command: Command)
     .option('--json', 'print the result as JSON')
     .addHelpText('after', SHUTDOWN_HELP)
     .action(async (options) => {
-      await (await import('./commands/shutdown.ts')).run({ set: [], ...options });
+      await (await import('./commands/shutdown/action.ts')).run({ set: [], ...options });
     });
 }
 

@@ -36,7 +36,7 @@ export function addPlanCommand(program: Command): void {
     .option('--json', 'print the result as JSON')
     .addHelpText('after', PLAN_HELP)
     .action(async (options) => {
-      (await import('./commands/plan.ts')).run({ set: [], ...options });
+      (await import('./commands/plan/action.ts')).run({ set: [], ...options });
     });
 }
 

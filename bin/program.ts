@@ -5,11 +5,11 @@
 
 import { Argument, Command, Option } from 'commander';
 import { NEW_BOARDS, NEW_RADIOS } from '../firmware/config/new-swarm.ts';
-import { LOG_LEVELS } from '../firmware/log.ts';
-import { version } from '../firmware/manifest.ts';
+import { LOG_LEVELS } from '../firmware/platform/log.ts';
+import { version } from '../firmware/platform/manifest.ts';
+import { MEDIA } from '../sim/compare/baselines/medium.ts';
 import { MOST_COMPARED, PROFILE_NAMES, TOPICS } from '../sim/compare/names.ts';
 import { MOST, MOST_ROBOTS } from '../sim/explore/bounds.ts';
-import { MEDIA } from '../sim/rivals/medium.ts';
 import { MAX_PADS, MAX_ROBOTS } from '../src/protocol/index.ts';
 import {
   bodySpeed,
@@ -23,14 +23,14 @@ import {
   withDashHint,
 } from './arguments.ts';
 import { addBrokerCommands } from './broker-commands.ts';
+import { addScenarioOptions } from './commands/sim/scenario-options.ts';
 import { addFlashCommands } from './flash-commands.ts';
 import { addKeyCommands } from './key-commands.ts';
 import { addLocalCommands } from './local-commands.ts';
 import { addMemberCommand } from './member-commands.ts';
 import { addMonitorCommands } from './monitor-commands.ts';
 import { addPlanCommand } from './plan-command.ts';
-import { addScenarioOptions } from './scenario/options.ts';
-import { asCalled } from './shell.ts';
+import { asCalled } from './terminal/shell.ts';
 
 const GUARDS = ['controller', 'robots'] as const;
 const SCHEMAS = ['swarm', 'scenario', 'board-robot', 'board-pad'] as const;
@@ -113,7 +113,7 @@ function addMembers(program: Command): void {
     .option('--trace-frames', 'record every radio message too, as roost replay needs it')
     .option('--json', 'print the summary as JSON')
     .action(async ({ for: forMs, ...options }) => {
-      await (await import('./commands/demo.ts')).run({ ...options, forMs });
+      await (await import('./commands/demo/action.ts')).run({ ...options, forMs });
     });
 
   for (const role of ['robot', 'pad'] as const) {
@@ -130,7 +130,7 @@ function addMembers(program: Command): void {
       )
       .addOption(new Option('--log <level>', 'how much to log').choices(LOG_LEVELS).default('info'))
       .action(async (id, { log: logLevel, ...options }) => {
-        await (await import('./commands/member.ts')).run({
+        await (await import('./commands/robot/action.ts')).run({
           role,
           id,
           logLevel,
@@ -173,7 +173,7 @@ function addSimulator(program: Command): void {
     .option('--json', 'print the result as JSON')
     .addHelpText('after', SIM_HELP)
     .action(async (scenario, options) => {
-      await (await import('./commands/sim.ts')).run({ scenario, ...options });
+      await (await import('./commands/sim/action.ts')).run({ scenario, ...options });
     });
 }
 
@@ -200,7 +200,7 @@ function addBench(program: Command): void {
     )
     .addHelpText('after', BENCH_HELP)
     .action(async (id, words, options) => {
-      await (await import('./commands/bench.ts')).run({ id, words, set: [], ...options });
+      await (await import('./commands/bench/action.ts')).run({ id, words, set: [], ...options });
     });
 }
 
@@ -223,7 +223,7 @@ function addReplay(program: Command): void {
     .option('--member <id>', 'only this member of the trace')
     .option('--json', 'print the result as JSON')
     .action(async (trace, options) => {
-      await (await import('./commands/replay.ts')).run({ trace, ...options });
+      await (await import('./commands/replay/action.ts')).run({ trace, ...options });
     });
 }
 
@@ -247,7 +247,7 @@ function addExplore(program: Command): void {
     .option('--json', 'print the result as JSON')
     .addHelpText('after', '\nWithout options it goes through the usual searches.')
     .action(async (options) => {
-      (await import('./commands/explore.ts')).run(options);
+      (await import('./commands/explore/action.ts')).run(options);
     });
 }
 
@@ -282,7 +282,7 @@ function addCompare(program: Command): void {
     .option('--json', 'print the result as JSON')
     .addHelpText('after', COMPARE_HELP)
     .action(async (topic, options) => {
-      await (await import('./commands/compare.ts')).run({ topic, ...options });
+      await (await import('./commands/compare/action.ts')).run({ topic, ...options });
     });
 }
 
@@ -334,7 +334,7 @@ function addSetUp(program: Command): void {
     .option('-c, --config <file>', 'with --mosquitto: an existing swarm file')
     .addHelpText('after', INIT_HELP)
     .action(async (folder, options) => {
-      (await import('./commands/init.ts')).run({ folder, ...options });
+      (await import('./commands/init/action.ts')).run({ folder, ...options });
     });
 
   onSwarm(program.command('check'))
@@ -347,7 +347,7 @@ function addSetUp(program: Command): void {
       ).hideHelp(),
     )
     .action(async (options) => {
-      await (await import('./commands/check.ts')).run({ set: [], ...options });
+      await (await import('./commands/check/action.ts')).run({ set: [], ...options });
     });
 
   program
@@ -358,7 +358,7 @@ function addSetUp(program: Command): void {
     .option('--as <id>', 'log in to the broker as this member')
     .option('--json', 'print the result as JSON')
     .action(async (options) => {
-      await (await import('./commands/doctor.ts')).run({ set: [], ...options });
+      await (await import('./commands/doctor/action.ts')).run({ set: [], ...options });
     });
 
   program
@@ -366,7 +366,7 @@ function addSetUp(program: Command): void {
     .description('print the JSON Schema of swarm.yaml, of a scenario file or of a board file')
     .addArgument(new Argument('[file]', 'of which file').choices(SCHEMAS).default('swarm'))
     .action(async (file) => {
-      (await import('./commands/schema.ts')).run(file);
+      (await import('./commands/schema/action.ts')).run(file);
     });
 
   program
@@ -375,7 +375,7 @@ function addSetUp(program: Command): void {
     .addArgument(new Argument('<shell>', 'your shell').choices(SHELLS))
     .addHelpText('after', COMPLETION_HELP)
     .action(async (shell) => {
-      (await import('./commands/completion.ts')).run(shell, program);
+      (await import('./commands/completion/action.ts')).run(shell, program);
     });
 }
 

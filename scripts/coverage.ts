@@ -2,7 +2,7 @@
  * Runs the unit tests and measures which branches of the product they reach. Prints a summary and
  * writes an HTML report.
  *
- * Arguments go to vitest: `npm run coverage -- test/wire`. Code that a test runs in a child process
+ * Arguments go to vitest: `npm run coverage -- test/src/wire`. Code that a test runs in a child process
  * is not counted.
  */
 
@@ -10,7 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-const SOURCE_FOLDERS = ['src', 'hardware', 'firmware', 'monitor', 'sim', 'viewer', 'bin'];
+const SOURCE_FOLDERS = ['src', 'hardware', 'firmware', 'tools', 'monitor', 'sim', 'viewer', 'bin'];
 const REPORT_FOLDER = 'coverage';
 
 const root = join(import.meta.dirname, '..');

@@ -27,8 +27,8 @@ export interface Group {
 const FROM_SOURCES = { ROOST_LAID: '' };
 /** Minutes of computation in virtual time. */
 const CAMPAIGNS = [
-  'test/{mutants,yard,sim/campaign,sim/explore}/**/*.test.ts',
-  'test/sim/{imperfect-robots,replay/replay}.test.ts',
+  'test/{mutants,yard,sim/explore}/**/*.test.ts',
+  'test/sim/{campaign/campaign,imperfect-robots,replay/replay}.test.ts',
 ];
 const PROCESSES = ['test/integration/{processes,hardware/program}/**/*.test.ts'];
 const BOARDS = ['test/system/boards/**/*.test.ts'];

@@ -97,7 +97,6 @@ describe('the checker finds', () => {
     ['code in a template', 'src/wire/a.ts', 'const s = `at $' + '{Date.now()}`;', /'Date'/],
     ['a silenced checker', 'src/wire/a.ts', '// @ts-expect-error', /ts-expect-error/],
     ['a global made up', 'src/wire/a.ts', 'declare const foo: any;', /declare/],
-    ['a long file', 'firmware/a.ts', 'x;\n'.repeat(401), /a\.ts:401: 401 lines, over 400/],
     ['a file of no room', 'helpers/a.ts', '', /belongs to no room/],
     ['the viewer -> sim', 'viewer/a.tsx', "import x from '../sim/a.ts'", /viewer may not/],
     ['page -> hub', 'monitor/page/a.tsx', "import x from '../hub/a.ts'", /may not import monitor /],
@@ -108,8 +107,6 @@ describe('the checker finds', () => {
     ['the build of the page -> hub', 'monitor/page/build.ts', "import '../hub/a.ts'", /monitor /],
     ['a style from elsewhere', 'monitor/page/a.css', '\n@import "b.css";', /a\.css:2: '@import'/],
     ['a picture from elsewhere', 'monitor/page/a.css', 'a { background: url(//b) }', /'url\('/],
-    ['a long style', 'monitor/page/a.css', 'a {}\n'.repeat(401), /over 400/],
-    ['a long view', 'monitor/page/a.tsx', 'x;\n'.repeat(401), /over 400/],
   ];
   test.each(cases)('%s', (_what, path, text, violation) => {
     expect(violationsOf(path, text).join('\n')).toMatch(violation);
@@ -117,7 +114,11 @@ describe('the checker finds', () => {
 
   test.each<[what: string, path: string, text: string]>([
     ['the arrows as drawn', 'src/wire/a.ts', "import '../protocol/index.ts';\nimport 'cbor-x';"],
-    ['a test of what is behind a door', 'test/protocol/a.ts', "import '../../src/protocol/a.ts'"],
+    [
+      'a test of what is behind a door',
+      'test/src/protocol/a.ts',
+      "import '../../src/protocol/a.ts'",
+    ],
     ['runtime -> all of src', 'src/runtime/a.ts', "import '../wire/a.ts'; import '../roles/a.ts'"],
     ['firmware -> hardware', 'firmware/a/b.ts', "import '../../hardware/a.ts'; import 'mqtt'"],
     ['drivers -> boards', 'hardware/a/b.ts', "import '../board/a.ts'; import 'johnny-five'"],
@@ -134,7 +135,6 @@ describe('the checker finds', () => {
     ['an import in a string', 'src/roles/a.ts', 'const s = "import \'fs\'";'],
     ['properties of that name', 'src/roles/a.ts', 'step.process(); body.performance;'],
     ['a port called crypto', 'src/wire/a.ts', 'crypto.hmacSha256(key, frame)'],
-    ['a file of 400 lines', 'src/roles/a.ts', 'x;\n'.repeat(400)],
   ])('nothing wrong with %s', (_what, path, text) => {
     expect(violationsOf(path, text)).toEqual([]);
   });

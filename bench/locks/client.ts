@@ -7,8 +7,8 @@
 
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { monotonicClock } from '../../firmware/clock.ts';
-import { openTrace } from '../../firmware/trace.ts';
+import { openTrace } from '../../firmware/member/trace.ts';
+import { monotonicClock } from '../../firmware/platform/clock.ts';
 import type { Lock } from './lock.ts';
 
 /** Of delays from 2 to 40 ms the one with which eight clients got in most often. */

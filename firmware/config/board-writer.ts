@@ -9,12 +9,12 @@ import { isScalar, parseDocument } from 'yaml';
 import { type FileLayer, systemFiles } from '../store/files.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import { describeTrouble, StoreError } from '../store/store-error.ts';
-import { textOf } from '../text/read-file.ts';
 import { parseBoard } from './board-file.ts';
 import { configError } from './config-error.ts';
 import { type BoardRole, isShippedBoard } from './default-boards.ts';
 import { type Path, pathText } from './path.ts';
 import { shownPath } from './shown-path.ts';
+import { textOf } from './text/read-file.ts';
 
 /** Some editors know UTF-8 by it alone. */
 const UTF8_MARK = Buffer.from('\uFEFF');

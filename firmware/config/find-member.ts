@@ -1,7 +1,7 @@
 /** From an id that was typed to a member of the roster. */
 
 import { allRobots, type MemberIndex, memberOf, type Roster } from '../../src/protocol/index.ts';
-import { commandFor } from '../command-line.ts';
+import { commandFor } from '../platform/command-line.ts';
 import { configError } from './config-error.ts';
 import { nearest } from './nearest.ts';
 import { shownPath } from './shown-path.ts';

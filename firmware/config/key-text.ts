@@ -21,7 +21,7 @@ import {
   NAMESPACE_BYTES,
   type RingKey,
 } from '../../src/wire/keyring.ts';
-import { nodeCrypto } from '../crypto.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
 
 export const KEY_TEXT_START = 'roost-key-';
 const VERSION = 1;

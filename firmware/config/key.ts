@@ -11,14 +11,14 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, fsyncSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { KEY_BYTES, sendingKey } from '../../src/wire/keyring.ts';
-import { quoted } from '../shell-word.ts';
+import { quoted } from '../platform/shell-word.ts';
 import { flushFolder } from '../store/files.ts';
-import { cleanText, oddCharacters } from '../text/clean-text.ts';
-import { type FileWords, MOST_SECRET_BYTES, readBytes } from '../text/read-file.ts';
 import { type ConfigError, configError } from './config-error.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import { shownPath } from './shown-path.ts';
 import type { KeyConfig } from './swarm-config.ts';
+import { cleanText, oddCharacters } from './text/clean-text.ts';
+import { type FileWords, MOST_SECRET_BYTES, readBytes } from './text/read-file.ts';
 
 const HEX = /^[0-9a-f]{64}$/i;
 /** 32 bytes in base64 or its variant for URLs, with or without the padding. */

@@ -10,7 +10,7 @@ import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'no
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Durable } from '../../src/protocol/index.ts';
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
-import { nodeCrypto } from '../crypto.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
 import { DEFAULT_STATE } from './defaults.ts';
 import { valueAt } from './path.ts';
 import { shownPath } from './shown-path.ts';

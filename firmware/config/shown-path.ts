@@ -1,7 +1,7 @@
 /** How a path is written in messages. */
 
 import { relative, sep } from 'node:path';
-import { pathArgument } from '../command-line.ts';
+import { pathArgument } from '../platform/command-line.ts';
 
 /** Relative to the working folder for what lies below it, absolute for all else. */
 export function shownPath(path: string): string {

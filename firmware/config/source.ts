@@ -12,16 +12,16 @@ import {
   LineCounter,
   type Node,
 } from 'yaml';
+import { ConfigError, type Problem } from './config-error.ts';
+import { isMapping, type Path, valueAt } from './path.ts';
+import { readYaml } from './read-yaml.ts';
 import {
   type FileWords as AnyFileWords,
   MOST_SETTINGS_BYTES,
   PLAIN,
   parseBytes,
   readBytes,
-} from '../text/read-file.ts';
-import { ConfigError, type Problem } from './config-error.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
-import { readYaml } from './read-yaml.ts';
+} from './text/read-file.ts';
 import type { Cause } from './yaml-causes.ts';
 
 export interface Position {

@@ -4,7 +4,7 @@
  */
 
 import { type Document, isCollection, isScalar, Lexer, type Pair, visit } from 'yaml';
-import { oddCharacters, oddWords } from '../text/clean-text.ts';
+import { oddCharacters, oddWords } from './text/clean-text.ts';
 
 export interface Cause {
   /** Of the text. */

@@ -4,7 +4,7 @@ import { OwnPad } from '../../hardware/program/own-pad.ts';
 import { padWordsOf } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
 import type { BadField, PadOrder, PadWords } from '../../hardware/program/words.ts';
-import { portsOf } from '../open-body.ts';
+import { portsOf } from '../body/open-body.ts';
 import { type JoinEnd, type JoinOptions, joinAs, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch } from './silence-watch.ts';
 

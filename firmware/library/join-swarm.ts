@@ -1,7 +1,7 @@
 /** `joinSwarm`: a program that drives a robot takes part in the swarm by itself. */
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
-import { ownRobotPorts } from '../open-body.ts';
+import { ownRobotPorts } from '../body/open-body.ts';
 import { type JoinOptions, joinAs } from './member.ts';
 import { Robot, type SwarmRobot } from './robot.ts';
 import type { SilenceWatch } from './silence-watch.ts';

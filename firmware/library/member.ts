@@ -1,13 +1,13 @@
 /** A member that runs within the program that drives its robot or switches its pad. */
 
 import type { BadField, Reading } from '../../hardware/program/words.ts';
+import type { MakeBody } from '../body/open-body.ts';
 import { findMember } from '../config/find-member.ts';
 import { loadSwarm } from '../config/load.ts';
-import { createLog, type LogLevel } from '../log.ts';
-import { version } from '../manifest.ts';
-import { type MemberEnd, type RunningMember, startMember } from '../member.ts';
-import type { MakeBody } from '../open-body.ts';
-import { memberWarnings } from '../secret-warnings.ts';
+import { memberWarnings } from '../config/secret-warnings.ts';
+import { type MemberEnd, type RunningMember, startMember } from '../member/member.ts';
+import { createLog, type LogLevel } from '../platform/log.ts';
+import { version } from '../platform/manifest.ts';
 
 export interface JoinOptions {
   /** Path of the swarm file. */

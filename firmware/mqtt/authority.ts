@@ -8,7 +8,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { shownPath } from '../config/shown-path.ts';
-import { cleanText } from '../text/clean-text.ts';
+import { cleanText } from '../config/text/clean-text.ts';
 
 const MEND = 'copy the ca.crt of the broker there, or mend broker.caFile';
 

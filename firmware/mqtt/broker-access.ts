@@ -9,7 +9,7 @@ import { configError } from '../config/config-error.ts';
 import { readSecret } from '../config/key.ts';
 import { shownPath } from '../config/shown-path.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
-import { textOf } from '../text/read-file.ts';
+import { textOf } from '../config/text/read-file.ts';
 
 export interface BrokerCredentials {
   /** Null: those of the URL, or none. */

@@ -7,7 +7,7 @@
  */
 
 import type { Alarm, Clock, Store } from '../../src/runtime/ports.ts';
-import type { Log } from '../log.ts';
+import type { Log } from '../platform/log.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
 import { type WatchedAlarm, watchAlarm } from './loop-watch.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';

@@ -9,7 +9,7 @@
 
 import { join } from 'node:path';
 import type { Store } from '../../src/runtime/ports.ts';
-import { systemTimers, type Timers } from '../alarm.ts';
+import { systemTimers, type Timers } from '../platform/alarm.ts';
 import { type Disk, systemDisk } from './disk.ts';
 import { replaceFile } from './replace-file.ts';
 import { describeTrouble, StoreError } from './store-error.ts';

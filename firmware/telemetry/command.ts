@@ -5,8 +5,8 @@
 
 import { ORDER_NAMES, ORDERS, type OrderName, PAD_ORDERS } from '../../src/roles/orders.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
-import { MEMBER_FORM } from '../member-order.ts';
-import { cleanText } from '../text/clean-text.ts';
+import { cleanText } from '../config/text/clean-text.ts';
+import { MEMBER_FORM } from './member-order.ts';
 
 export interface Command {
   readonly verb: OrderName;

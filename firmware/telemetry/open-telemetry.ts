@@ -4,7 +4,7 @@
  */
 
 import type { SwarmConfig } from '../config/swarm-config.ts';
-import { fractionsOf, systemRandom } from '../random.ts';
+import { fractionsOf, systemRandom } from '../platform/random.ts';
 import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 import { discoveryOf } from './home-assistant/discovery.ts';
 import {

@@ -1,7 +1,7 @@
 /** Where a swarm of one or many zones can be heard. */
 
 import type { SwarmConfig } from '../config/swarm-config.ts';
-import { Trouble } from '../trouble.ts';
+import { Trouble } from '../platform/trouble.ts';
 
 /** URL of the one broker that tells of all zones. Throws Trouble where there is none. */
 export function telemetryUrl(zones: readonly SwarmConfig[]): string {

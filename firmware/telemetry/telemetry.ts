@@ -6,10 +6,10 @@
  * newest state, which is sent when the link is back.
  */
 
-import { startInterval, systemTimers } from '../alarm.ts';
+import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { type BrokerLink, type LinkTiming, openBrokerLink } from '../mqtt/broker-link.ts';
-import type { Platform } from '../platform.ts';
+import { startInterval, systemTimers } from '../platform/alarm.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
 import { memberTopic } from './topics.ts';
 

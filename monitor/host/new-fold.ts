@@ -3,11 +3,11 @@
  * when on something is wrong.
  */
 
-import { monotonicClock } from '../../firmware/clock.ts';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { version } from '../../firmware/manifest.ts';
-import { sharedProfile } from '../../firmware/radio-fit.ts';
-import { reportTimes } from '../../firmware/reports/times.ts';
+import { monotonicClock } from '../../firmware/platform/clock.ts';
+import { version } from '../../firmware/platform/manifest.ts';
+import { sharedProfile } from '../../firmware/radio/radio-fit.ts';
+import { reportTimes } from '../../firmware/telemetry/reports/times.ts';
 import { resumesWithinMs } from '../../sim/checks/l3.ts';
 import { allRobots, memberCount } from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';

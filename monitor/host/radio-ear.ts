@@ -1,8 +1,8 @@
 /** Frames of the radio topic, opened with the key of the swarm, for the hub: who said what to whom about which pad. */
 
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { nodeCrypto } from '../../firmware/crypto.ts';
-import { loadKeyFile } from '../../firmware/keys/start-keys.ts';
+import { loadKeyFile } from '../../firmware/member/start-keys.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { memberCount, memberId, type Roster } from '../../src/protocol/index.ts';
 import { ADMINISTRATOR } from '../../src/wire/aside.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';

@@ -13,7 +13,7 @@ import { promisify } from 'node:util';
 
 const PAGE = import.meta.dirname;
 const BUILDS = join(PAGE, 'dist');
-/** In a release it is there, and no sources are (firmware/flash/build/assets.ts). */
+/** In a release it is there, and no sources are (tools/flash/build/assets.ts). */
 const SHIPPED = join(BUILDS, 'shipped');
 /** A hub may still serve an older build than this one. */
 const KEPT_MS = 24 * 60 * 60 * 1000;

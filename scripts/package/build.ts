@@ -5,9 +5,9 @@
 
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CHECKOUT } from '../../firmware/flash/build/checkout.ts';
-import { LICENSES_FILE, licensesText } from '../../firmware/flash/build/licenses.ts';
-import { partsOf } from '../../firmware/flash/build/parts.ts';
+import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
+import { LICENSES_FILE, licensesText } from '../../tools/flash/build/licenses.ts';
+import { partsOf } from '../../tools/flash/build/parts.ts';
 import { layProgram } from './lay.ts';
 import { packageTypes } from './types.ts';
 

@@ -2,14 +2,14 @@
 
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { CHECKOUT } from '../../firmware/flash/build/checkout.ts';
-import { ASSETS, BUILDER, type BundleKind } from '../../firmware/flash/build/kinds.ts';
 import { pageScript } from '../../sim/report/script.ts';
+import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
+import { ASSETS, BUILDER, type BundleKind } from '../../tools/flash/build/kinds.ts';
 
 export const NPM: BundleKind = {
   entryPoints: {
     roost: 'bin/member-main.ts',
-    worker: 'bin/sim/worker.ts',
+    worker: 'bin/commands/sim/worker.ts',
     index: 'bin/index.ts',
   },
   absent: BUILDER,

@@ -4,10 +4,10 @@ import { cpSync } from 'node:fs';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { assetCopies, PAGE_FOLDER } from '../../firmware/flash/build/assets.ts';
-import { bundle } from '../../firmware/flash/build/bundle.ts';
-import { CHECKOUT } from '../../firmware/flash/build/checkout.ts';
-import { buildPage } from '../../firmware/flash/build/page.ts';
+import { assetCopies, PAGE_FOLDER } from '../../tools/flash/build/assets.ts';
+import { bundle } from '../../tools/flash/build/bundle.ts';
+import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
+import { buildPage } from '../../tools/flash/build/page.ts';
 import { NPM } from './kind.ts';
 
 /** Where node-gyp-build, which is in the bundle, looks for the one that fits. */

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { CHECKOUT } from '../../firmware/flash/build/checkout.ts';
+import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
 
 /** Where types.json has the compiler write them: one file for each source. */
 const SEPARATE = join(CHECKOUT, 'dist/types');

@@ -10,11 +10,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { findMember } from '../../firmware/config/find-member.ts';
 import { writeNewKey } from '../../firmware/config/key.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
-import { startBroker } from '../../firmware/local/broker.ts';
-import { type RunningMember, startMember } from '../../firmware/member.ts';
+import { type RunningMember, startMember } from '../../firmware/member/member.ts';
 import { openHub } from '../../monitor/host/open-hub.ts';
 import { PageFiles } from '../../monitor/web/page-files.ts';
 import { parseTokens } from '../../monitor/web/tokens.ts';
+import { startBroker } from '../../tools/up/broker.ts';
 import { fieldsOf } from './fields.ts';
 
 const TOKEN = 'of-this-swarm-alone-0123456789';

@@ -19,8 +19,8 @@ const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string
   ['report of a robot program', 'hardware/program/words.ts', 'RobotWords'],
   ['report of a pad program', 'hardware/program/words.ts', 'PadWords'],
   ['MQTT command', 'firmware/telemetry/command.ts', 'Command'],
-  ['update progress', 'firmware/flash/ota/progress.ts', 'Progress'],
-  ['update board', 'firmware/flash/ota/board-word.ts', 'UpdateBoard'],
+  ['update progress', 'firmware/update/progress.ts', 'Progress'],
+  ['update board', 'firmware/update/board-word.ts', 'UpdateBoard'],
   ['timeline answer', 'monitor/view/wire.ts', 'TimelineAnswer'],
   ['around answer', 'monitor/view/wire.ts', 'AroundAnswer'],
   ['series answer', 'monitor/view/wire.ts', 'SeriesAnswer'],
@@ -36,21 +36,11 @@ const LITERALS: readonly (readonly [title: string, file: string, key: string])[]
   ['pad state', 'src/roles/pad.ts', 'power'],
   ['member state', 'src/roles/describe.ts', 'standing'],
   ['hub health', 'monitor/hub/health.ts', 'cpuShare'],
-  ['roost up --json', 'bin/commands/up.ts', 'leftOut'],
-  ['roost bench --json', 'bin/bench/plain-talk.ts', 'event'],
-  ['roost board --json', 'sim/board/tell.ts', 'schemaVersion'],
-  ['roost ether --json', 'sim/ether/tell.ts', 'schemaVersion'],
+  ['roost up --json', 'bin/commands/up/action.ts', 'leftOut'],
+  ['roost bench --json', 'bin/commands/bench/plain-talk.ts', 'event'],
+  ['roost board --json', 'sim/devices/board/tell.ts', 'schemaVersion'],
+  ['roost ether --json', 'sim/devices/ether/tell.ts', 'schemaVersion'],
 ];
-
-/** The command that prints the documents of each file in bin/, by the start of its path. */
-const PRINTERS: Readonly<Record<string, string>> = {
-  'bin/bench/': 'bench',
-  'bin/commands/bench-program.ts': 'bench',
-  'bin/commands/change-member.ts': 'member',
-  'bin/commands/policies.ts': 'compare',
-  'bin/flash/': 'flash',
-  'bin/up/': 'up',
-};
 
 export function typedPromises(): string[] {
   const api = new API({ cwd: ROOT });
@@ -85,9 +75,8 @@ function printedLiterals(): (readonly [title: string, file: string, key: string]
   return globSync('bin/**/*.ts', { cwd: ROOT })
     .filter((file) => /\bschemaVersion: \d/.test(readFileSync(join(ROOT, file), 'utf8')))
     .map((file) => {
-      const printer = Object.keys(PRINTERS).find((start) => file.startsWith(start));
-      const command = printer ? PRINTERS[printer] : /^bin\/commands\/(.+)\.ts$/.exec(file)?.[1];
-      if (!command) throw new Error(`add ${file} to PRINTERS in scripts/promised/typed.ts`);
+      const command = /^bin\/commands\/([^/]+)\//.exec(file)?.[1];
+      if (!command) throw new Error(`${file} prints a document; move it to its command's folder`);
       return [`roost ${command} --json`, file, 'schemaVersion'];
     });
 }

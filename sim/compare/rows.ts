@@ -1,5 +1,5 @@
 /** What a comparison says of one algorithm: plain data, as `roost compare --json` prints it and the report draws it. */
-import type { Medium } from '../rivals/medium.ts';
+import type { Medium } from './baselines/medium.ts';
 
 /** What may go wrong, each on its own, while a robot is on the pad. */
 export const STRIKES = {

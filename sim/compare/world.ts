@@ -1,11 +1,11 @@
 /** A fresh world for one run of one algorithm at one place. */
 import { CALM, type Weather } from '../air/weather.ts';
 import { Ledger } from '../faults/ledger.ts';
-import type { Contender } from '../rivals/exclusion/contenders.ts';
-import { frameMsOn } from '../rivals/frame.ts';
-import type { Medium } from '../rivals/medium.ts';
-import type { World } from '../rivals/processes.ts';
 import { Schedule } from '../world/schedule.ts';
+import type { Contender } from './baselines/exclusion/contenders.ts';
+import { frameMsOn } from './baselines/frame.ts';
+import type { Medium } from './baselines/medium.ts';
+import type { World } from './baselines/processes.ts';
 import { CrossTraffic } from './cross-traffic.ts';
 import { Contest, type Work } from './exclusion/contest.ts';
 import { type Profile, timingAt } from './profiles.ts';

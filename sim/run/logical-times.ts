@@ -6,7 +6,7 @@
  * it said before.
  */
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { hear, START, tick } from '../clocks/lamport.ts';
+import { hear, START, tick } from './lamport.ts';
 
 export class LogicalTimes {
   /** By member: the time of its latest event. */

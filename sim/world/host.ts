@@ -30,7 +30,7 @@ import type { Outlet, Surroundings } from './surroundings.ts';
 
 /** What a slow or frozen process finds later: no receive buffer holds more than this. */
 const MAX_INBOX = 1000;
-/** As firmware/member.ts has it: for frames that are still on their way, and the last save. */
+/** As firmware/member/member.ts has it: for frames that are still on their way, and the last save. */
 const LINGER_MS = 150;
 const LINGER_SLOTS = 4;
 

@@ -19,7 +19,7 @@ import {
 
 /** Those that a role obeys. */
 export type Verb = 'charge' | 'release' | 'hold' | 'resume' | 'drain' | 'lead' | 'member';
-/** With those that end the member: its process obeys them (firmware/commands.ts). */
+/** With those that end the member: its process obeys them (firmware/telemetry/commands.ts). */
 export type OrderName = Verb | 'stop' | 'travel';
 
 interface Order {

@@ -1,8 +1,8 @@
 import { CommanderError } from 'commander';
 import { expect, test } from 'vitest';
 import { EXIT, ExitError, exitCodeOf } from '../../bin/errors.ts';
-import { BoardError } from '../../firmware/board-error.ts';
 import { configError } from '../../firmware/config/config-error.ts';
+import { BoardError } from '../../firmware/platform/board-error.ts';
 import { StoreError } from '../../firmware/store/store-error.ts';
 
 const system = (code: string, path?: string) =>

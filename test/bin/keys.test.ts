@@ -26,14 +26,14 @@ import {
 } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
 import { type KeyFile, parseKeyFile } from '../../firmware/config/key-text.ts';
-import { newMasterText } from '../../firmware/keys/master.ts';
 import { openMqttRadio } from '../../firmware/radio/mqtt-radio.ts';
 import { newestKey } from '../../src/wire/keyring.ts';
-import { Station } from '../firmware/keys/stage.ts';
+import { newMasterText } from '../../tools/keys/master.ts';
 import { type AedesBroker, startAedes } from '../support/aedes-broker.ts';
 import { freePort } from '../support/free-port.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { until } from '../support/until.ts';
+import { Station } from '../tools/keys/stage.ts';
 import { roostHere } from './roost-here.ts';
 import { type Outcome, run } from './run-roost.ts';
 

@@ -3,13 +3,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { zonesSummary } from '../../bin/zones-summary.ts';
+import { zonesSummary } from '../../bin/commands/check/zones-summary.ts';
 import { newKeyText } from '../../firmware/config/key.ts';
 import { loadSwarm, loadZones } from '../../firmware/config/load.ts';
-import { etcFilesOf } from '../../firmware/flash/etc-files.ts';
-import { brokerUsers } from '../../firmware/mosquitto/users.ts';
 import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
 import { newFold } from '../../monitor/host/new-fold.ts';
+import { brokerUsers } from '../../tools/broker/mosquitto/users.ts';
+import { etcFilesOf } from '../../tools/flash/etc-files.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -1,10 +1,10 @@
-/** What every election promises while nothing but its leader fails (sim/rivals/election), for every implementation to run. */
+/** What every election promises while nothing but its leader fails (sim/compare/baselines/election), for every implementation to run. */
 
 import { describe, expect, test } from 'vitest';
+import type { Candidate } from '../../sim/compare/baselines/election/candidates.ts';
 import { type Electorate, electorateOf } from '../../sim/compare/election/electorate.ts';
 import { PROFILES } from '../../sim/compare/profiles.ts';
 import type { Place } from '../../sim/compare/world.ts';
-import type { Candidate } from '../../sim/rivals/election/candidates.ts';
 
 const SIZES = [3, 4, 5, 9, 16, 33, 64];
 

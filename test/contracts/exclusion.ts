@@ -1,9 +1,9 @@
 /** What every group that shares a pad does, whatever its algorithm: the textbooks' and Roost. */
 import { describe, expect, test } from 'vitest';
+import type { Contender } from '../../sim/compare/baselines/exclusion/contenders.ts';
+import { MEDIA } from '../../sim/compare/baselines/medium.ts';
 import { PROFILES } from '../../sim/compare/profiles.ts';
 import { frameMsAt, type Place, stageOf } from '../../sim/compare/world.ts';
-import type { Contender } from '../../sim/rivals/exclusion/contenders.ts';
-import { MEDIA } from '../../sim/rivals/medium.ts';
 
 const [LAN] = PROFILES.lan;
 const [LORA] = PROFILES['lora-sf7'];

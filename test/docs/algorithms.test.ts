@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shownCommands } from '../../scripts/shown-commands.ts';
-import { LESSONS } from '../../sim/lessons/lessons.ts';
+import { LESSONS } from '../../sim/compare/experiments/lessons.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { WHOLE } from '../support/whole.ts';
 

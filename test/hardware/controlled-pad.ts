@@ -5,7 +5,7 @@ import { LAN_TIMING, withDockedLease } from '../../src/radio/timing.ts';
 import { PadController } from '../../src/roles/pad.ts';
 import type { RoleInput } from '../../src/roles/role.ts';
 import type { PadUnderTest } from '../contracts/pad-body.ts';
-import { fence, rosterOf, settled } from '../protocol/stage.ts';
+import { fence, rosterOf, settled } from '../src/protocol/stage.ts';
 
 export const TIMING = withDockedLease(LAN_TIMING);
 export const RENEW_EVERY_MS = 10_000;

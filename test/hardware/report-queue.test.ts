@@ -5,7 +5,7 @@ import { Robot, type Turn } from '../../firmware/library/robot.ts';
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ReportQueue } from '../../hardware/report-queue.ts';
 import type { BodyReport } from '../../src/roles/body.ts';
-import { AWAY } from '../roles/stage.ts';
+import { AWAY } from '../src/roles/stage.ts';
 import { HandTime } from './hand-time.ts';
 import { bodyOnStage } from './robot/stage.ts';
 import { robotOnStage } from './ros2/stage.ts';

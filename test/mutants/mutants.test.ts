@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { run as runScenario } from '../../sim/run/run.ts';
 import { run } from '../bin/run-roost.ts';
 import { WHOLE } from '../support/whole.ts';

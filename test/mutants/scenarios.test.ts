@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import type { Summary } from '../../sim/campaign/summary.ts';
 import { readScenario } from '../../sim/file/read.ts';
 import { run as runScenario } from '../../sim/run/run.ts';

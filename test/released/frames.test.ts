@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { ASIDE_CODECS } from '../../src/wire/aside.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
-import { MESSAGES as KINDS } from '../wire/arbitraries.ts';
+import { MESSAGES as KINDS } from '../src/wire/arbitraries.ts';
 import { OPTIONS } from './frames.ts';
 import { MESSAGES } from './messages.ts';
 import { RELEASES } from './releases.ts';

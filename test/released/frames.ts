@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import type { FrameCodec, FrameCodecOptions } from '../../src/wire/frame.ts';
 import { KEY, kekOf, MESSAGES, ROSTER } from './messages.ts';
 

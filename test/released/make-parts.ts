@@ -35,7 +35,7 @@ export function recordNames({ checkout, out }: Recording): void {
 
 /** The code with which a board of the release decides whether to install an update. */
 export async function recordUpdateCheck({ checkout, out }: Recording): Promise<void> {
-  const contents = `export { takeUpdate } from './firmware/flash/ota/take.ts';`;
+  const contents = `export { takeUpdate } from './firmware/update/take.ts';`;
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: checkout },
     ...{ bundle: true, platform: 'node', format: 'esm', minify: true, write: false },

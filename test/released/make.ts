@@ -235,7 +235,7 @@ function simulated(...faults: readonly string[]): void {
 
 /** The folders of a board's guard after two updates. */
 function board(): void {
-  const guard = join(release, 'firmware/flash/board/guard');
+  const guard = join(release, 'firmware/system/guard');
   const root = join(scratch, 'board');
   const releases = join(scratch, 'releases');
   mkdirSync(releases);

@@ -3,13 +3,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
-import { kekOf, loadMaster } from '../../firmware/keys/master.ts';
-import { loadStartKeys } from '../../firmware/keys/start-keys.ts';
+import { loadStartKeys } from '../../firmware/member/start-keys.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { History } from '../../monitor/history/history.ts';
 import type { SeriesName, TimelineAnswer } from '../../monitor/view/wire.ts';
 import { decodeDurable, encodeDurable } from '../../src/runtime/durable-file.ts';
 import { decodePlaces, encodePlaces } from '../../src/runtime/places-file.ts';
+import { kekOf, loadMaster } from '../../tools/keys/master.ts';
 import { makeStage } from '../sim/stage.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { copySecret, RELEASES } from './releases.ts';

@@ -3,12 +3,12 @@
 import { copyFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { archOf } from '../../firmware/flash/ota/arch.ts';
-import type { takeUpdate } from '../../firmware/flash/ota/take.ts';
-import { publicKeyOf } from '../../firmware/flash/release/signature.ts';
-import { version } from '../../firmware/manifest.ts';
+import { version } from '../../firmware/platform/manifest.ts';
+import { archOf } from '../../firmware/update/arch.ts';
+import { publicKeyOf } from '../../firmware/update/signature.ts';
+import type { takeUpdate } from '../../firmware/update/take.ts';
 import { roost } from '../bin/run-roost.ts';
-import { makeOrder, PUBLIC_KEY, writeRelease } from '../firmware/flash/ota/stage.ts';
+import { makeOrder, PUBLIC_KEY, writeRelease } from '../firmware/update/stage.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { RELEASES } from './releases.ts';
 

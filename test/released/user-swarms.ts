@@ -7,7 +7,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startBroker } from '../../firmware/local/broker.ts';
+import { startBroker } from '../../tools/up/broker.ts';
 
 /** `lines`: the program protocol, over stdin and a socket. `library`: `joinSwarm`. */
 export const USER_SWARMS = ['lines', 'library'] as const;

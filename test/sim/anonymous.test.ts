@@ -1,6 +1,6 @@
 /** Robots that are all alike, in the simulator: they draw their places while everything goes wrong. */
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { mixed } from '../../sim/campaign/mix.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';

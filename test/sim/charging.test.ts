@@ -1,10 +1,10 @@
-/** Robots, pads and their faults together: what a role does alone stands in test/roles. */
+/** Robots, pads and their faults together: what a role does alone stands in test/src/roles. */
 import { describe, expect, it } from 'vitest';
 import { CALM } from '../../sim/air/weather.ts';
 import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { CANNOT_DOCK, NO_CHARGE } from '../roles/alarms.ts';
+import { CANNOT_DOCK, NO_CHARGE } from '../src/roles/alarms.ts';
 import { makeStage, type Stage, type StageOptions } from './stage.ts';
 
 interface Told {

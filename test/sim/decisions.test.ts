@@ -1,6 +1,6 @@
 /** A robot decides anew when something is new, and not at each frame: nothing that it decides by may change unnoticed. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { mixed } from '../../sim/campaign/mix.ts';
 import { faultsOf } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';

@@ -1,7 +1,8 @@
 /** The seed decides everything: a run can be done again, from its seed, or from a script of what it did. */
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { mixed } from '../../sim/campaign/mix.ts';
+import { withoutChance } from '../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { parseScenario } from '../../sim/file/read.ts';
@@ -10,7 +11,6 @@ import { type RunResult, run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../sim/scenario/write.ts';
-import { withoutChance } from '../../sim/shrink/shrink.ts';
 
 const crypto = nodeCrypto;
 const base = scenarioWith({ faults: ALL_FAULTS, forMs: 60_000 });

@@ -1,7 +1,7 @@
 /** What a run tells of its robots and pads, and of what it did not check. */
 import { describe, expect, test } from 'vitest';
-import { runSeed } from '../../bin/sim/run-seed.ts';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { runSeed } from '../../bin/commands/sim/run-seed.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { merged } from '../../sim/campaign/summary.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';

@@ -1,7 +1,8 @@
 /** Each event that makes a robot imperfect, at real-life durations and with default settings. */
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { mixed } from '../../sim/campaign/mix.ts';
+import { withoutChance } from '../../sim/campaign/shrink.ts';
 import {
   ALL_FAULTS,
   faultsOf,
@@ -11,7 +12,6 @@ import {
 import { parseScenario } from '../../sim/file/read.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
-import { withoutChance } from '../../sim/shrink/shrink.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Observer } from '../../sim/world/observer.ts';
 import type { BodyReport } from '../../src/roles/body.ts';

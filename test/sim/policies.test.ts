@@ -1,6 +1,6 @@
 /** Robots that wait for two pads at once, make room, and change their urgency, under all faults: every promise holds. */
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';

@@ -1,5 +1,5 @@
 /** A simulated swarm for tests and benchmarks, with whatever body and weather they want. */
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { CALM, type Weather } from '../../sim/air/weather.ts';
 import { type Checks, watchPromises } from '../../sim/checks/checks.ts';
 import { Ledger } from '../../sim/faults/ledger.ts';

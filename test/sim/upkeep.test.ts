@@ -1,6 +1,6 @@
 /** What people have stopped or taken out of service goes on after a heal, whoever was away when it was said. */
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/crypto.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';

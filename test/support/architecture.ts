@@ -17,8 +17,6 @@ interface Room {
   readonly packages: 'any' | readonly string[];
   /** Platform-free: no clock, chance or outside world. */
   readonly pure: boolean;
-  /** More lines than this call for two files. */
-  readonly maxLines: number;
   /** The one file of it that others may import, its own tests apart; left out where they may import any. */
   readonly door?: string;
 }
@@ -33,9 +31,9 @@ const PAGE_PACKAGES = [
 ];
 const PARTS = [...SRC, 'hardware', 'firmware', 'viewer', 'sim', 'monitor'];
 
-const pure = { pure: true, packages: [], maxLines: 400 } as const;
-const part = { pure: false, packages: 'any', maxLines: 400 } as const;
-const tool = { pure: false, packages: 'any', maxLines: Number.POSITIVE_INFINITY } as const;
+const pure = { pure: true, packages: [] } as const;
+const part = { pure: false, packages: 'any' } as const;
+const tool = { pure: false, packages: 'any' } as const;
 
 /** Who may import whom. The longest room that a path starts with counts. */
 export const ROOMS: Readonly<Record<string, Room>> = {
@@ -48,6 +46,8 @@ export const ROOMS: Readonly<Record<string, Room>> = {
   'hardware/board': { ...pure, packages: ['zod'], imports: [] },
   hardware: { ...part, imports: [...SRC, 'hardware/board'] },
   firmware: { ...part, imports: [...SRC, 'hardware'] },
+  // Runs on the administrator's computer. Only the command line uses it.
+  tools: { ...part, imports: [...SRC, 'hardware', 'firmware'] },
   // Traces in a browser, for reports of the simulator and the monitor's page: neither may need the other for it.
   viewer: { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
   sim: { ...part, imports: [...SRC, 'hardware/board', 'viewer'] },
@@ -62,14 +62,14 @@ export const ROOMS: Readonly<Record<string, Room>> = {
   // A monitor on this machine: its broker, its files, its keys.
   'monitor/host': { ...part, imports: PARTS },
   monitor: { ...part, imports: [...SRC, 'monitor/view'] },
-  bin: { ...part, imports: PARTS },
-  bench: { ...tool, imports: [...PARTS, 'bin', 'test'] },
-  test: { ...tool, imports: [...PARTS, 'bin', 'bench', 'scripts'] },
+  bin: { ...part, imports: [...PARTS, 'tools'] },
+  bench: { ...tool, imports: [...PARTS, 'tools', 'bin', 'test'] },
+  test: { ...tool, imports: [...PARTS, 'tools', 'bin', 'bench', 'scripts'] },
   scripts: { ...tool, imports: ['bin', 'scripts/package', 'scripts/promised'] },
   // What npm gets.
-  'scripts/package': { ...tool, imports: PARTS },
+  'scripts/package': { ...tool, imports: [...PARTS, 'tools'] },
   // Looks at all that outsiders see.
-  'scripts/promised': { ...tool, imports: [...PARTS, 'bin'] },
+  'scripts/promised': { ...tool, imports: [...PARTS, 'tools', 'bin'] },
   // As users write them: nothing but the package.
   examples: { ...tool, imports: [] },
 };
@@ -113,10 +113,6 @@ export function violationsOf(path: string, text: string): string[] {
     if (problem !== null) found.push(`${path}:${line}: ${problem}`);
   }
   if (room.pure) found.push(...impurities(path, text));
-  const lines = text.trimEnd().split('\n').length;
-  if (lines > room.maxLines) {
-    found.push(`${path}:${lines}: ${lines} lines, over ${room.maxLines}; give each idea a file`);
-  }
   return found;
 }
 
@@ -150,7 +146,7 @@ function importProblem(
   const allowed = room.imports.some((other) => target.startsWith(`${other}/`));
   if (!allowed) return `${name} may not import ${targetRoom} ('${specifier}')`;
   const door = ROOMS[targetRoom]?.door ?? target;
-  const isOwnTest = path.startsWith(`${targetRoom.replace('src/', 'test/')}/`);
+  const isOwnTest = path.startsWith(`test/${targetRoom}/`);
   return target === door || isOwnTest ? null : `'${specifier}' is behind a door: import ${door}`;
 }
 

@@ -2,10 +2,10 @@
 
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { MANIFEST_FILE } from '../../firmware/flash/release/release.ts';
+import { MANIFEST_FILE } from '../../firmware/update/release.ts';
 import { writeSums } from './guard-board.ts';
 
-const GUARD = join(import.meta.dirname, '../../firmware/flash/board/guard');
+const GUARD = join(import.meta.dirname, '../../firmware/system/guard');
 
 export interface FakeReleaseOptions {
   readonly version?: string;

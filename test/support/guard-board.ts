@@ -20,7 +20,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { until } from './until.ts';
 
-const GUARD = fileURLToPath(new URL('../../firmware/flash/board/guard', import.meta.url));
+const GUARD = fileURLToPath(new URL('../../firmware/system/guard', import.meta.url));
 export const FAKE_SYSTEMCTL = fileURLToPath(new URL('./fake-systemctl', import.meta.url));
 const NO_SYNC = fileURLToPath(new URL('./no-sync', import.meta.url));
 

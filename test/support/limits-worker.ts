@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { parentPort, workerData } from 'node:worker_threads';
-import { mergeFiles } from '../../bin/sim/merge.ts';
+import { mergeFiles } from '../../bin/commands/sim/merge.ts';
 import { loadKey } from '../../firmware/config/key.ts';
 import { parseSource, readSource } from '../../firmware/config/source.ts';
 import { brokerCredentials } from '../../firmware/mqtt/broker-access.ts';

@@ -1,7 +1,7 @@
 /** The words of the timeline and of reports for events about waiting, leaving and waking. */
 import { expect, test } from 'vitest';
 import { eventWords } from '../../viewer/event-words.ts';
-import { record } from '../firmware/reports/stage.ts';
+import { record } from '../firmware/telemetry/reports/stage.ts';
 
 test.each([
   ['exit', { reason: 'done' }],

@@ -10,8 +10,8 @@ import { layoutOf, memberLines } from '../../viewer/layout.ts';
 import { lineText, sentenceOf } from '../../viewer/sentences.ts';
 import { AT_FIRST, boxesOf, Shown } from '../../viewer/shown.ts';
 import { fitted, lengthOf } from '../../viewer/span.ts';
-import { type Event, execution, MEMBERS, pastsOf } from '../sim/clocks/execution.ts';
 import { brokenInput, rhythm, TraceWriter } from '../sim/report/sample.ts';
+import { type Event, execution, MEMBERS, pastsOf } from '../sim/run/execution.ts';
 
 const broken = new Data(buildModel(brokenInput()).model);
 

@@ -5,7 +5,7 @@
  * Then all members would speak at once, so each waits for a while of its own first.
  */
 
-import { systemTimers, type Timers } from '../../alarm.ts';
+import { systemTimers, type Timers } from '../../platform/alarm.ts';
 import type { Companion } from '../telemetry.ts';
 import type { Discovery } from './discovery.ts';
 

@@ -5,9 +5,9 @@
  * It has a connection of its own, because a connection has one last will, and the member's own is taken.
  */
 
-import { startInterval, systemTimers } from '../../alarm.ts';
 import type { VdaVersion } from '../../config/swarm-config.ts';
 import { type BrokerLinkOptions, openBrokerLink } from '../../mqtt/broker-link.ts';
+import { startInterval, systemTimers } from '../../platform/alarm.ts';
 import type { CommandOutcome } from '../command.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';

@@ -3,7 +3,7 @@
  * nobody fills a log by sending nonsense.
  */
 
-import { systemTimers, type Timers } from '../../alarm.ts';
+import { systemTimers, type Timers } from '../../platform/alarm.ts';
 
 export class Refusals {
   private readonly warn: (message: string) => void;

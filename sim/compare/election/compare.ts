@@ -1,6 +1,6 @@
 /** Measures how algorithms elect a leader at one place, for several sizes of the group. */
 import { median } from '../../../src/runtime/median.ts';
-import type { Candidate } from '../../rivals/election/candidates.ts';
+import type { Candidate } from '../baselines/election/candidates.ts';
 import type { Comparison } from '../exclusion/compare.ts';
 import { STRUCK_ROBOTS } from '../exclusion/strike.ts';
 import type { ElectionRow } from '../rows.ts';

@@ -1,9 +1,9 @@
 /** A fresh group for one run of one election algorithm, with a leader on whom all agree. */
 import type { Timing } from '../../../src/protocol/index.ts';
-import type { Candidate } from '../../rivals/election/candidates.ts';
-import type { Order } from '../../rivals/election/watch.ts';
 import { Chance } from '../../world/chance.ts';
 import type { Schedule } from '../../world/schedule.ts';
+import type { Candidate } from '../baselines/election/candidates.ts';
+import type { Order } from '../baselines/election/watch.ts';
 import { type Place, worldOf } from '../world.ts';
 import { Reign } from './reign.ts';
 

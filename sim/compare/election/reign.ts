@@ -1,7 +1,7 @@
 /** Who leads whom: what robots believe, whether all agree, and whether it was ever unsafe. It is the same for all algorithms. */
-import type { Candidate } from '../../rivals/election/candidates.ts';
-import type { Leadership } from '../../rivals/election/election.ts';
-import type { ElectionGroup, ElectionWorld } from '../../rivals/election/group.ts';
+import type { Candidate } from '../baselines/election/candidates.ts';
+import type { Leadership } from '../baselines/election/election.ts';
+import type { ElectionGroup, ElectionWorld } from '../baselines/election/group.ts';
 
 export class Reign {
   readonly group: ElectionGroup;

@@ -1,6 +1,6 @@
 /** What becomes of an election when something goes wrong, one thing at a time. */
 import { Cuts } from '../../faults/cuts.ts';
-import type { Candidate } from '../../rivals/election/candidates.ts';
+import type { Candidate } from '../baselines/election/candidates.ts';
 import { verdictOf } from '../exclusion/strike.ts';
 import {
   ELECTION_STRIKES,

@@ -1,6 +1,6 @@
 /** What it costs to replace a leader that has crashed, while nothing else goes wrong. */
-import type { Candidate } from '../../rivals/election/candidates.ts';
-import type { Order } from '../../rivals/election/watch.ts';
+import type { Candidate } from '../baselines/election/candidates.ts';
+import type { Order } from '../baselines/election/watch.ts';
 import type { Place } from '../world.ts';
 import { type Electorate, electorateOf, PATIENCE_BEATS } from './electorate.ts';
 

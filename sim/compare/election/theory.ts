@@ -2,7 +2,7 @@
  * What an election costs in the worst case, for N robots of which the strongest has just crashed: messages where each receiver needs its
  * own, frames where one reaches all. As long as nothing is lost.
  */
-import type { Medium } from '../../rivals/medium.ts';
+import type { Medium } from '../baselines/medium.ts';
 import type { Theory } from '../exclusion/theory.ts';
 
 type Formula = (robots: number) => Theory;

@@ -1,7 +1,7 @@
 /** Members crash all the time, one here and one there, and come back after a while: how long does an algorithm last? */
 import { median } from '../../../src/runtime/median.ts';
-import type { Contender } from '../../rivals/exclusion/contenders.ts';
 import { Chance } from '../../world/chance.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
 import type { Churn } from '../rows.ts';
 import { frameMsAt, type Place, stageOf } from '../world.ts';

@@ -1,6 +1,6 @@
 /** Measures algorithms for mutual exclusion at one place, for several sizes of the group. */
-import type { Contender } from '../../rivals/exclusion/contenders.ts';
-import type { Medium } from '../../rivals/medium.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
+import type { Medium } from '../baselines/medium.ts';
 import type { Profile } from '../profiles.ts';
 import type { ExclusionRow } from '../rows.ts';
 import { churnOf } from './churn.ts';

@@ -1,8 +1,9 @@
 /** A group at work: robots want the pad, are let in, leave; and somebody writes down when. It is the same for all algorithms. */
-import type { Contender } from '../../rivals/exclusion/contenders.ts';
-import type { ExclusionGroup } from '../../rivals/exclusion/group.ts';
-import type { World } from '../../rivals/processes.ts';
+
 import { Chance } from '../../world/chance.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
+import type { ExclusionGroup } from '../baselines/exclusion/group.ts';
+import type { World } from '../baselines/processes.ts';
 
 export interface Entry {
   readonly robot: number;

@@ -1,6 +1,6 @@
 /** What an algorithm costs and how long it takes, while nothing is struck. */
 import { since, type Traffic } from '../../air/traffic.ts';
-import type { Contender } from '../../rivals/exclusion/contenders.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionRow } from '../rows.ts';
 import { fairness, quantile } from '../statistics.ts';
 import { frameMsAt, type Place, type Stage, stageOf } from '../world.ts';

@@ -1,8 +1,8 @@
 /** What becomes of an algorithm when something goes wrong, one thing at a time, at a moment when a robot is on the pad. */
 import type { Weather } from '../../air/weather.ts';
 import { Cuts } from '../../faults/cuts.ts';
-import type { Contender } from '../../rivals/exclusion/contenders.ts';
 import { Chance } from '../../world/chance.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
 import { type Outcome, STRIKES, type Strike, type Verdict } from '../rows.ts';
 import { quantile } from '../statistics.ts';

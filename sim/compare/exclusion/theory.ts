@@ -4,9 +4,9 @@
  * As long as nothing is lost, and for whoever enters while nobody else wants to, unless it says otherwise.
  */
 
-import { quorumOf } from '../../rivals/exclusion/quorums.ts';
-import { parentOf } from '../../rivals/exclusion/raymond.ts';
-import type { Medium } from '../../rivals/medium.ts';
+import { quorumOf } from '../baselines/exclusion/quorums.ts';
+import { parentOf } from '../baselines/exclusion/raymond.ts';
+import type { Medium } from '../baselines/medium.ts';
 
 export interface Theory {
   readonly formula: string;

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { documentOf } from '../../report/document.ts';
 import { escaped } from '../../report/html.ts';
-import type { Medium } from '../../rivals/medium.ts';
+import type { Medium } from '../baselines/medium.ts';
 import { ELECTION_STRIKES, type ElectionRow, type ExclusionRow, STRIKES } from '../rows.ts';
 import { barsHtml } from './bars.ts';
 import { dataTableHtml } from './data-table.ts';

@@ -3,7 +3,7 @@
  *
  * The air is quick and loses nothing, so that a picture shows the algorithm and not the weather.
  */
-import type { Contender } from '../../rivals/exclusion/contenders.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { PROFILES } from '../profiles.ts';
 import { frameMsAt, worldOf } from '../world.ts';
 import { recordMessages } from './record.ts';

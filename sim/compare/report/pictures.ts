@@ -1,7 +1,7 @@
 /** The pictures of all algorithms, as they stand in docs/pictures/algorithms. */
 import type { Crypto } from '../../../src/wire/crypto.ts';
-import { candidates } from '../../rivals/election/candidates.ts';
-import { contenders } from '../../rivals/exclusion/contenders.ts';
+import { candidates } from '../baselines/election/candidates.ts';
+import { contenders } from '../baselines/exclusion/contenders.ts';
 import { recordHandOver } from './hand-over.ts';
 import { drawSpaceTime } from './space-time.ts';
 import { recordElection } from './succession.ts';

@@ -1,6 +1,7 @@
 /** The messages of a run as arrows: from where and when each was said, to where and when it arrived. */
-import type { MessageObserver } from '../../rivals/message-observer.ts';
+
 import type { Schedule } from '../../world/schedule.ts';
+import type { MessageObserver } from '../baselines/message-observer.ts';
 import type { Arrow } from './story.ts';
 
 export interface Recorded {

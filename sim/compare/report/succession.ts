@@ -2,7 +2,7 @@
  * An election, run and written down: the leader crashes, and the others agree on a new one. What only says that somebody is alive is
  * left out.
  */
-import type { Candidate } from '../../rivals/election/candidates.ts';
+import type { Candidate } from '../baselines/election/candidates.ts';
 import { PATIENCE_BEATS } from '../election/electorate.ts';
 import { Reign } from '../election/reign.ts';
 import { PROFILES } from '../profiles.ts';

@@ -12,7 +12,7 @@ import { PadController } from '../../../src/roles/pad.ts';
 import { type Charging, Robot } from '../../../src/roles/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import type { Alarm } from '../../../src/runtime/ports.ts';
-import { rosterOf } from '../../protocol/stage.ts';
+import { rosterOf } from '../../src/protocol/stage.ts';
 import { SEED } from '../../support/seed.ts';
 import type { Situation } from './situations.ts';
 import { SECOND_MS, VirtualTime } from './time.ts';

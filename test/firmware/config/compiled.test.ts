@@ -8,8 +8,8 @@ import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { loadMemberSwarm } from '../../../firmware/config/load-member.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { normalize } from '../messages.ts';
 
 const root = scratchFolder();
 const folder = join(root, 'etc');

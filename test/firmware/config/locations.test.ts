@@ -11,7 +11,7 @@ import {
 import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { freshDurable } from '../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../src/runtime/durable-file.ts';
 import { writeSetup } from '../../released/setups.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ConfigError } from '../../../firmware/config/config-error.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { normalize } from '../messages.ts';
+import { normalize } from '../../support/messages.ts';
 import { complaints, withLines } from './complaint.ts';
 
 const { about, aboutSet, complaint, complaintAbout, folder } = complaints();

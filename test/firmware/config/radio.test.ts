@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { radioWarnings, sharedProfile } from '../../../firmware/radio-fit.ts';
+import { radioWarnings, sharedProfile } from '../../../firmware/radio/radio-fit.ts';
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { complaints, withLines } from './complaint.ts';
 

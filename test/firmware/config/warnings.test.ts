@@ -5,11 +5,11 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkedZones, warningsOf } from '../../../firmware/checked-swarm.ts';
 import { loadKey, secretText } from '../../../firmware/config/key.ts';
 import { formatKeyFile } from '../../../firmware/config/key-text.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { newMasterText } from '../../../firmware/keys/master.ts';
+import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
+import { newMasterText } from '../../../tools/keys/master.ts';
 import { SETUPS, type Setup, writeSetup } from '../../released/setups.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

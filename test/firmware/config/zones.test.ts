@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
-import { normalize, thrownBy } from '../messages.ts';
+import { normalize, thrownBy } from '../../support/messages.ts';
 import { complaints } from './complaint.ts';
 
 const { complaint, folder } = complaints();

@@ -1,7 +1,7 @@
 /** The computer of one member in virtual time. Its disk outlives the processes that run on it. */
 
-import type { Timers } from '../../../firmware/alarm.ts';
-import type { Platform } from '../../../firmware/platform.ts';
+import type { Platform } from '../../../firmware/member/platform.ts';
+import type { Timers } from '../../../firmware/platform/alarm.ts';
 import type { Disk } from '../../../firmware/store/disk.ts';
 import { IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import type { Chance } from '../../../sim/world/chance.ts';

@@ -2,8 +2,8 @@
 
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import type { Port, PortListener } from '../../../firmware/radio/serial/port.ts';
-import { Ether } from '../../../sim/ether/ether.ts';
-import { makeModule } from '../../../sim/ether/modules/make.ts';
+import { Ether } from '../../../sim/devices/ether/ether.ts';
+import { makeModule } from '../../../sim/devices/ether/modules/make.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 

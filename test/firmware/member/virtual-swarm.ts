@@ -11,7 +11,11 @@ import { expect, onTestFinished } from 'vitest';
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { type MemberEnd, type RunningMember, startMember } from '../../../firmware/member.ts';
+import {
+  type MemberEnd,
+  type RunningMember,
+  startMember,
+} from '../../../firmware/member/member.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import {

@@ -6,9 +6,9 @@ import { publishPacket } from '../../../firmware/mqtt/publish-packet.ts';
 import { openMqttRadio } from '../../../firmware/radio/mqtt-radio.ts';
 import { allUp, type Station, stationOn } from '../../contracts/radio.ts';
 import { type FakeBroker, startFakeBroker } from '../../support/fake-broker.ts';
+import { normalize } from '../../support/messages.ts';
 import { inOwnTime } from '../../support/own-time.ts';
 import { until } from '../../support/until.ts';
-import { normalize } from '../messages.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 

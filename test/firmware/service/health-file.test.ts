@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, watch } from 'n
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openHealthFile, type ServiceHealth } from '../../../firmware/service/health-file.ts';
+import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { normalize } from '../messages.ts';
 
 const scratch = scratchFolder();
 const HEALTH: ServiceHealth = {

@@ -2,13 +2,13 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openNotifier } from '../../../firmware/service/notify.ts';
+import { normalize } from '../../support/messages.ts';
 import { type NotifyReceiver, startNotifyReceiver } from '../../support/notify-receiver.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { normalize } from '../messages.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const launcher = join(root, 'firmware/flash/board/systemd/notify.pl');
+const launcher = join(root, 'firmware/system/systemd/notify.pl');
 const scratch = scratchFolder();
 
 describe('messages', () => {

@@ -8,10 +8,10 @@ import { type FileLayer, systemFiles } from '../../../firmware/store/files.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { storeContract } from '../../contracts/store.ts';
+import { normalize, thrownBy } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 import { until } from '../../support/until.ts';
-import { normalize, thrownBy } from '../messages.ts';
 import { numberOf, stateOf } from './counted-state.ts';
 
 const scratch = scratchFolder();

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { acquireIdentity, IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
+import { normalize } from '../../support/messages.ts';
 import { inOwnTime } from '../../support/own-time.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { normalize } from '../messages.ts';
 
 const scratch = scratchFolder();
 let folders = 0;

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { joinSwarm } from '../../../bin/index.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
-import { startBroker } from '../../../firmware/local/broker.ts';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { loadPadFile } from '../../../firmware/store/pad-file.ts';
+import { startBroker } from '../../../tools/up/broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 

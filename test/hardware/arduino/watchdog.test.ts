@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
-import { Arduino } from '../../../sim/board/mcu/arduino.ts';
-import { firmwareHex } from '../../../sim/board/mcu/firmware.ts';
+import { Arduino } from '../../../sim/devices/board/mcu/arduino.ts';
+import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { hexOf } from './hex-of.ts';
 import { Bench, LOW, say } from './stage.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
-import { firmwareHex } from '../../../sim/board/mcu/firmware.ts';
+import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { hexOf } from '../arduino/hex-of.ts';
 
 const END = ':00000001FF';

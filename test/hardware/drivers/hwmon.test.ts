@@ -3,7 +3,7 @@
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { clockAlarm } from '../../../firmware/alarm.ts';
+import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { openHwmon, SYSTEM_HWMON } from '../../../hardware/drivers/hwmon.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';

@@ -1,5 +1,5 @@
 /**
- * A robot's body on a board in the physical world of the virtual boards (sim/board), on time that is moved by
+ * A robot's body on a board in the physical world of the virtual boards (sim/devices/board), on time that is moved by
  * hand: a fake IO plugin whose pins are wired to the world, the GPIO plugin on a fake of its package, or an
  * emulated Arduino with real firmware.
  */
@@ -13,18 +13,18 @@ import type { HwmonPlace } from '../../../hardware/drivers/hwmon.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
-import { strike, type WorldCommand } from '../../../sim/board/faults.ts';
-import { firmwareHex } from '../../../sim/board/mcu/firmware.ts';
-import { type EmulatedPort, emulatedPort } from '../../../sim/board/mcu/port.ts';
-import type { Robot } from '../../../sim/board/physics/robot.ts';
-import type { Change } from '../../../sim/board/physics/world.ts';
-import { makeRoster, type Roster } from '../../../sim/board/roster.ts';
-import { Stage as BoardStage } from '../../../sim/board/stage.ts';
-import type { VirtualBoard } from '../../../sim/board/virtual-board.ts';
-import type { RobotWiring } from '../../../sim/board/wiring/robot-wiring.ts';
+import { strike, type WorldCommand } from '../../../sim/devices/board/faults.ts';
+import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
+import type { Robot } from '../../../sim/devices/board/physics/robot.ts';
+import type { Change } from '../../../sim/devices/board/physics/world.ts';
+import { makeRoster, type Roster } from '../../../sim/devices/board/roster.ts';
+import { Stage as BoardStage } from '../../../sim/devices/board/stage.ts';
+import type { VirtualBoard } from '../../../sim/devices/board/virtual-board.ts';
+import type { RobotWiring } from '../../../sim/devices/board/wiring/robot-wiring.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
+import { type EmulatedPort, emulatedPort } from '../../sim/devices/board/mcu/port.ts';
 import { FakeIo } from '../fake-io.ts';
 import { FakeGpiox } from '../gpio/fake-gpiox.ts';
 import { HandTime } from '../hand-time.ts';

@@ -3,9 +3,9 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Timers } from '../../../firmware/alarm.ts';
+import { openRobot } from '../../../firmware/body/open-body.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { openRobot } from '../../../firmware/open-body.ts';
+import type { Timers } from '../../../firmware/platform/alarm.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Alarm } from '../../../src/runtime/ports.ts';
 import { freePort } from '../../support/free-port.ts';

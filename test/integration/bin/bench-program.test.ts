@@ -3,9 +3,9 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { clockAlarm } from '../../../firmware/alarm.ts';
-import { monotonicClock } from '../../../firmware/clock.ts';
-import { checkProgram } from '../../../hardware/program/trial/check.ts';
+import { clockAlarm } from '../../../firmware/platform/alarm.ts';
+import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();

@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { architectureRow, clockRow, nodeRow } from '../../../firmware/doctor/machine.ts';
-import { portsRow } from '../../../firmware/doctor/ports.ts';
-import { stateRow } from '../../../firmware/doctor/storage.ts';
+import { architectureRow, clockRow, nodeRow } from '../../../tools/doctor/machine.ts';
+import { portsRow } from '../../../tools/doctor/ports.ts';
+import { stateRow } from '../../../tools/doctor/storage.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { type AedesBroker, startAedes } from '../../support/aedes-broker.ts';
 import { freePort } from '../../support/free-port.ts';

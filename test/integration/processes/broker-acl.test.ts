@@ -6,11 +6,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import type { Row } from '../../../firmware/doctor/row.ts';
 import { type BrokerCredentials, NO_CREDENTIALS } from '../../../firmware/mqtt/broker-access.ts';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { describeBrokerTrouble } from '../../../firmware/mqtt/broker-trouble.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import type { Row } from '../../../tools/doctor/row.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { selfSigned } from '../../support/certificate.ts';
 import { type SecuredBroker, startSecuredBroker } from '../../support/secured-broker.ts';

@@ -16,7 +16,7 @@ import { dirname, join } from 'node:path';
 import { Ajv } from 'ajv';
 import addFormats from 'ajv-formats';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readRelease } from '../../../firmware/flash/release/read-release.ts';
+import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { finalError, stableText } from './stable-text.ts';
@@ -33,6 +33,7 @@ const SOURCES = [
   'monitor',
   'sim',
   'src',
+  'tools',
   'viewer',
   'LICENSE',
   'package.json',

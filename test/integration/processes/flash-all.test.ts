@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { newMasterText } from '../../../firmware/keys/master.ts';
+import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';

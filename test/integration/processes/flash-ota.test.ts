@@ -15,9 +15,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { type Progress, readProgress } from '../../../firmware/flash/ota/progress.ts';
-import { version as ownVersion } from '../../../firmware/manifest.ts';
 import { type BrokerLink, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
+import { version as ownVersion } from '../../../firmware/platform/manifest.ts';
+import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
   etcTar,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { SEED } from '../../support/seed.ts';

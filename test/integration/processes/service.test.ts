@@ -19,7 +19,7 @@ import { killAll, run } from './run.ts';
 import { logMessages } from './stable-text.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const LAUNCHER = join(root, 'firmware/flash/board/systemd/notify.pl');
+const LAUNCHER = join(root, 'firmware/system/systemd/notify.pl');
 const WITHIN_MS = 90_000;
 const WATCHDOG_SEC = 6;
 const folder = scratchFolder();

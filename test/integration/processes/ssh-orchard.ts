@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { join } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { newMasterText } from '../../../firmware/keys/master.ts';
+import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type FakeReleaseOptions, makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';

@@ -3,7 +3,7 @@
  * was true: nobody is shown on a pad who is not, and nobody is missing who is, or who waits.
  */
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import { type ExpectedMember, SwarmFold } from '../../../monitor/view/fold.ts';

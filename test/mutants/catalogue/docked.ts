@@ -59,7 +59,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'Math.max(now + leaseMs, before?.untilMs ?? 0)',
     replace: 'now + leaseMs',
     hunt: null,
-    test: ['test/protocol/docked.test.ts', 'is not shortened'],
+    test: ['test/src/protocol/docked.test.ts', 'is not shortened'],
   },
   {
     name: 'one-long-grant-is-enough',
@@ -69,7 +69,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '.at(-1)!;\n    const untilMs',
     replace: '.at(0)!;\n    const untilMs',
     hunt: null,
-    test: ['test/protocol/docked.test.ts', 'whole quorum'],
+    test: ['test/src/protocol/docked.test.ts', 'whole quorum'],
   },
   {
     name: 'stale-docked-record-trusted',
@@ -79,7 +79,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null',
     replace: 'docked ?? null',
     hunt: null,
-    test: ['test/protocol/docked.test.ts', 'older release has run'],
+    test: ['test/src/protocol/docked.test.ts', 'older release has run'],
   },
   {
     name: 'docked-lease-not-taken-up',
@@ -108,7 +108,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'if (lease?.docked && isSame(lease.fence, fence)) this.refuseRenewal(lease);',
     replace: 'if (!fence) this.refuseRenewal(lease!);',
     hunt: null,
-    test: ['test/protocol/docked.test.ts', 'another acceptor has revoked'],
+    test: ['test/src/protocol/docked.test.ts', 'another acceptor has revoked'],
   },
   {
     name: 'roster-outruns-a-docked-lease',
@@ -188,7 +188,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '      want.resumed += 1;\n',
     replace: '',
     hunt: null,
-    test: ['test/protocol/docked.test.ts', 'keeps its turn twice'],
+    test: ['test/src/protocol/docked.test.ts', 'keeps its turn twice'],
   },
   {
     name: 'turn-yielded-in-an-outage',
@@ -228,7 +228,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '!member.isRenewalOverdue(pad)',
     replace: 'true',
     hunt: null,
-    test: ['test/roles/resume.test.ts', 'does not answer'],
+    test: ['test/src/roles/resume.test.ts', 'does not answer'],
   },
   {
     name: 'renewal-ignores-round-trip',
@@ -248,6 +248,6 @@ export const DOCKED: readonly Mutant[] = [
     find: 'if (reports && !this.offPad && guards(answer.to))',
     replace: 'if (false)',
     hunt: null,
-    test: ['test/protocol/quarantine.test.ts', 'started on'],
+    test: ['test/src/protocol/quarantine.test.ts', 'started on'],
   },
 ];

@@ -49,7 +49,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     find: '    acceptor.reserve(fence);\n',
     replace: '',
     hunt: null,
-    test: ['test/protocol/last-resort.test.ts', 'after a restart'],
+    test: ['test/src/protocol/last-resort.test.ts', 'after a restart'],
   },
   {
     name: 'token-issued-under-a-lease',
@@ -59,7 +59,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     find: '    if (!acceptor.isAtRest) {\n      this.explain',
     replace: '    if (from < 0) {\n      this.explain',
     hunt: null,
-    test: ['test/protocol/last-resort.test.ts', 'under a lease'],
+    test: ['test/src/protocol/last-resort.test.ts', 'under a lease'],
   },
   {
     name: 'deaf-robot-gets-every-token',
@@ -69,7 +69,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     find: 'offers: caller.offers + 1',
     replace: 'offers: 0',
     hunt: null,
-    test: ['test/protocol/last-resort.test.ts', 'does not use'],
+    test: ['test/src/protocol/last-resort.test.ts', 'does not use'],
   },
   {
     name: 'hidden-robot-passed-over',

@@ -83,7 +83,7 @@ export const LASTING: readonly Mutant[] = [
     replace: '',
     // Only controllers of older releases depend on it: the present one takes an epoch itself.
     hunt: null,
-    test: ['test/protocol/lost-disk.test.ts', 'keeps asking'],
+    test: ['test/src/protocol/lost-disk.test.ts', 'keeps asking'],
   },
   {
     name: 'token-not-carried',

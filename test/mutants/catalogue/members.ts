@@ -1,6 +1,6 @@
 /**
  * Mutants of the roster: who belongs to the swarm, and by which version everybody goes (section 8). Other rules of it are
- * held by test/protocol/membership.test.ts.
+ * held by test/src/protocol/membership.test.ts.
  */
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';

@@ -39,7 +39,7 @@ export const RECOVERY: readonly Mutant[] = [
     find: 'this.offPad ? leased : all',
     replace: 'leased.slice(all.length)',
     hunt: null,
-    test: ['test/protocol/quarantine.test.ts', 'reports'],
+    test: ['test/src/protocol/quarantine.test.ts', 'reports'],
   },
   {
     name: 'report-of-another-roster-counts',
@@ -49,7 +49,7 @@ export const RECOVERY: readonly Mutant[] = [
     find: 'reported === version',
     replace: 'reported >= 0',
     hunt: null,
-    test: ['test/protocol/quarantine.test.ts', 'another roster'],
+    test: ['test/src/protocol/quarantine.test.ts', 'another roster'],
   },
   {
     name: 'late-admit-belies-the-report',
@@ -59,7 +59,7 @@ export const RECOVERY: readonly Mutant[] = [
     find: '      turn.entry.forgetAnswers();',
     replace: '      void turn;',
     hunt: null,
-    test: ['test/protocol/quarantine.test.ts', 'late ADMIT'],
+    test: ['test/src/protocol/quarantine.test.ts', 'late ADMIT'],
   },
   {
     name: 'backup-not-noticed',

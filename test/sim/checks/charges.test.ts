@@ -1,6 +1,6 @@
 /** L4 fails a run whose charges do not finish, and the outcomes count what happened at the pads. */
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { ScenarioEvent } from '../../../sim/faults/faults.ts';
 import { run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';

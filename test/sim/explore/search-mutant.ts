@@ -6,9 +6,9 @@
  * node test/sim/explore/search-mutant.ts MUTANT ROUND
  */
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
-import type { Stride, Walk } from '../../../sim/explore/walk.ts';
 import { register } from '../../mutants/apply.ts';
 import { MUTANTS } from '../../mutants/catalogue.ts';
+import type { Stride, Walk } from './walk.ts';
 
 /** What the process prints. */
 export interface Found {
@@ -37,7 +37,7 @@ const { nextFraction } = await import('../../../src/protocol/index.ts');
 const { ROUNDS } = await import('../../../sim/explore/rounds.ts');
 const { search } = await import('../../../sim/explore/search.ts');
 const { choicesIn, labelOf, stepBy } = await import('../../../sim/explore/explain.ts');
-const { shrinkWalk, walkUntilBroken } = await import('../../../sim/explore/walk.ts');
+const { shrinkWalk, walkUntilBroken } = await import('./walk.ts');
 const { calmSwarm } = await import('../../../sim/explore/warm-up.ts');
 
 const round = ROUNDS.find((candidate) => candidate.name === roundName);

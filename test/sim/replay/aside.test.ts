@@ -1,7 +1,7 @@
 /** What is said beside the protocol takes sequence numbers and marks the replay guard: a replay must know. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import { freshDurable } from '../../../src/protocol/index.ts';

@@ -1,7 +1,7 @@
 /** A trace that cannot be replayed is refused with the line, what is wrong there, and how to mend it. */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { version } from '../../../firmware/manifest.ts';
+import { version } from '../../../firmware/platform/manifest.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
 import { TraceReplay } from '../../../sim/replay/trace-replay.ts';
 import { replay, traceOf } from './storms.ts';

@@ -1,6 +1,6 @@
 /** What storms seldom bring, or never: twins, commands, orderly ends, noise, a pad with a sensor. */
 import { expect, it } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import { freshDurable, memberCount } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';

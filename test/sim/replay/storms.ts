@@ -1,7 +1,7 @@
 /** Traces of storms in virtual time, for the tests of the replay. */
 
-import { nodeCrypto } from '../../../firmware/crypto.ts';
-import { version } from '../../../firmware/manifest.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { version } from '../../../firmware/platform/manifest.ts';
 import { ALL_FAULTS } from '../../../sim/faults/faults.ts';
 import { type ReplayResult, TraceReplay } from '../../../sim/replay/trace-replay.ts';
 import { Recording } from '../../../sim/run/recording.ts';

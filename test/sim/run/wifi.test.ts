@@ -1,13 +1,13 @@
 /** Whole runs over the `wifi` radio: its settings reach the air, and a script repeats its stalls. */
 import { expect, test } from 'vitest';
-import { nodeCrypto as crypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto as crypto } from '../../../firmware/platform/crypto.ts';
 import { mixed } from '../../../sim/campaign/mix.ts';
+import { withoutChance } from '../../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../../sim/faults/faults.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { Run, run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
-import { withoutChance } from '../../../sim/shrink/shrink.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { LAN_TIMING, timingOf } from '../../../src/radio/timing.ts';
 import { makeStage } from '../stage.ts';

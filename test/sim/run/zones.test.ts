@@ -1,6 +1,6 @@
 /** Zones of one run do not hear each other, and end together. */
 import { expect, test } from 'vitest';
-import { nodeCrypto as crypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto as crypto } from '../../../firmware/platform/crypto.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { readScenario } from '../../../sim/file/read.ts';
 import { type RunResult, run } from '../../../sim/run/run.ts';
-import { NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from '../../roles/alarms.ts';
+import { NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from '../../src/roles/alarms.ts';
 
 interface Watched extends RunResult {
   /** `member event` and, where it has one, its reason, each as often as it happened. */

@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
+import { planOf, repeatCommand } from '../../../bin/commands/sim/plan.ts';
+import { addScenarioOptions } from '../../../bin/commands/sim/scenario-options.ts';
 import { exitCodeOf } from '../../../bin/errors.ts';
-import { addScenarioOptions } from '../../../bin/scenario/options.ts';
-import { planOf, repeatCommand } from '../../../bin/scenario/plan.ts';
 import { LAN_TIMING, WIFI_TIMING } from '../../../src/radio/timing.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
-import { firmwareHex } from '../../../sim/board/mcu/firmware.ts';
+import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { killAll, type Life, run } from '../../integration/processes/run.ts';
 import { finalError, stableText } from '../../integration/processes/stable-text.ts';

@@ -3,9 +3,9 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { clockAlarm } from '../../../firmware/alarm.ts';
-import { monotonicClock } from '../../../firmware/clock.ts';
-import { checkProgram } from '../../../hardware/program/trial/check.ts';
+import { clockAlarm } from '../../../firmware/platform/alarm.ts';
+import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import type { BoardLine } from '../../integration/processes/boards.ts';
 import { killAll, run } from '../../integration/processes/run.ts';
 import { startTold } from '../../integration/processes/told.ts';

@@ -2,8 +2,8 @@
 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildRelease, packageFile } from '../../../firmware/flash/build/build-release.ts';
-import type { ReleaseTree } from '../../../firmware/flash/release/tree.ts';
+import { buildRelease, packageFile } from '../../../tools/flash/build/build-release.ts';
+import type { ReleaseTree } from '../../../tools/flash/release/tree.ts';
 import { LAUNCHER } from '../../bin/run-roost.ts';
 import { ARCH } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';

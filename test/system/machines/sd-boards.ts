@@ -3,15 +3,15 @@
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { etcFilesOf } from '../../../firmware/flash/etc-files.ts';
-import { readCard } from '../../../firmware/flash/sd/card.ts';
-import type { CardPackage } from '../../../firmware/flash/sd/card-request.ts';
-import { planCard } from '../../../firmware/flash/sd/plan.ts';
-import { wifiOf } from '../../../firmware/flash/sd/wifi.ts';
-import { writeCard } from '../../../firmware/flash/sd/write-card.ts';
-import { sha256 } from '../../../firmware/flash/sha256.ts';
-import { etcTar } from '../../../firmware/flash/tar-stream.ts';
-import { type CardKind, fakeCard, SSH_KEY } from '../../firmware/flash/sd/fake-card.ts';
+import { sha256 } from '../../../firmware/update/sha256.ts';
+import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { readCard } from '../../../tools/flash/sd/card.ts';
+import type { CardPackage } from '../../../tools/flash/sd/card-request.ts';
+import { planCard } from '../../../tools/flash/sd/plan.ts';
+import { wifiOf } from '../../../tools/flash/sd/wifi.ts';
+import { writeCard } from '../../../tools/flash/sd/write-card.ts';
+import { etcTar } from '../../../tools/flash/tar-stream.ts';
+import { type CardKind, fakeCard, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
 import { realRelease } from './release.ts';
 
 export const WIFI = wifiOf('the "barn"', 'correct horse', 'DE');

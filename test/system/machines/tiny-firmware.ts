@@ -45,7 +45,7 @@ while :; do
 done
 `;
 
-const BOARD = 'firmware/flash/board';
+const BOARD = 'firmware/system';
 
 export function tinyRelease(parent: string, version: string, does: Does = 'runs'): FakeRelease {
   const units = Object.fromEntries(

@@ -1,6 +1,6 @@
 /** A campaign with imperfect robots keeps every promise (docs/inside/simulator.md). */
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { type MixedPart, mixed } from '../../../sim/campaign/mix.ts';
 import { faultsOf } from '../../../sim/faults/faults.ts';
 import { run } from '../../../sim/run/run.ts';

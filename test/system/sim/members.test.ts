@@ -1,6 +1,6 @@
 /** Members come and go in the middle of all faults, and every promise is kept (docs/protocol.md). */
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { ALL_FAULTS } from '../../../sim/faults/faults.ts';
 import { run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';

@@ -3,9 +3,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { boardWarnings } from '../../../../firmware/board-fit.ts';
 import { defaultBoardFile } from '../../../../firmware/config/default-boards.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
+import { boardWarnings } from '../../../../tools/doctor/board-fit.ts';
 import { complaints, withLines } from '../complaint.ts';
 import { shippedText } from './complaints.ts';
 

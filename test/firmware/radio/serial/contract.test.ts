@@ -1,8 +1,8 @@
 /** The three drivers as Radios, over ports and modules in memory. */
 
+import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { openSerialRadio } from '../../../../firmware/radio/serial/open.ts';
-import { realTimeline } from '../../../../firmware/timeline.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import type { Radio, RadioListener } from '../../../../src/runtime/ports.ts';
 import { type Air, radioContract } from '../../../contracts/radio.ts';

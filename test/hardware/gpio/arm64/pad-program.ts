@@ -5,8 +5,8 @@
  * a signal, `exit` by process.exit, `throw` by an error that nobody catches.
  */
 
-import { clockAlarm } from '../../../../firmware/alarm.ts';
-import { monotonicClock } from '../../../../firmware/clock.ts';
+import { clockAlarm } from '../../../../firmware/platform/alarm.ts';
+import { monotonicClock } from '../../../../firmware/platform/clock.ts';
 import { openPadBody } from '../../../../hardware/pad-body.ts';
 import { PAD_PI } from '../../pad/boards.ts';
 

@@ -4,14 +4,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import type { Kept } from '../../../../firmware/clean/leftovers.ts';
+import type { Kept } from '../../../../tools/broker/clean/leftovers.ts';
 import { roostHere } from '../../../bin/roost-here.ts';
 import type { Outcome } from '../../../bin/run-roost.ts';
-import { announcementOf, kept, memberLeaves } from '../../../firmware/clean/stage.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../../support/mosquitto.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { until } from '../../../support/until.ts';
+import { announcementOf, kept, memberLeaves } from '../../../tools/broker/clean/stage.ts';
 
 const SECRET = 'as-long-as-it-is-long';
 const folder = scratchFolder();

@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { run } from '../../../../bin/commands/init.ts';
+import { run } from '../../../../bin/commands/init/action.ts';
 import { roostHere } from '../../../bin/roost-here.ts';
-import { type Lines, stage, swarmFile } from '../../../firmware/mosquitto/stage.ts';
+import { type Lines, stage, swarmFile } from '../../../tools/broker/mosquitto/stage.ts';
 
 const { path, read, refusal, setUp } = stage();
 

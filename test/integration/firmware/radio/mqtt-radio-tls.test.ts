@@ -13,9 +13,9 @@ import {
   type Station,
   stationOn,
 } from '../../../contracts/radio.ts';
-import { normalize } from '../../../firmware/messages.ts';
 import { startAedes } from '../../../support/aedes-broker.ts';
 import { selfSigned } from '../../../support/certificate.ts';
+import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { startTcpProxy } from '../../../support/tcp-proxy.ts';
 import { until } from '../../../support/until.ts';

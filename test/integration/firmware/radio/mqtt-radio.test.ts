@@ -15,9 +15,9 @@ import {
   type Station,
   stationOn,
 } from '../../../contracts/radio.ts';
-import { normalize } from '../../../firmware/messages.ts';
 import { startAedes } from '../../../support/aedes-broker.ts';
 import { freePort } from '../../../support/free-port.ts';
+import { normalize } from '../../../support/messages.ts';
 import { type Mosquitto, startMosquitto } from '../../../support/mosquitto.ts';
 import { inOwnTime } from '../../../support/own-time.ts';
 import { startTcpProxy, type TcpProxy } from '../../../support/tcp-proxy.ts';

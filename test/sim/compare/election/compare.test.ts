@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import {
+  type Candidate,
+  candidates,
+} from '../../../../sim/compare/baselines/election/candidates.ts';
 import {
   type ElectionComparison,
   electionCost,
@@ -7,7 +11,6 @@ import {
 } from '../../../../sim/compare/election/compare.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import type { ElectionRow } from '../../../../sim/compare/rows.ts';
-import { type Candidate, candidates } from '../../../../sim/rivals/election/candidates.ts';
 import { placeWith } from '../../../contracts/election.ts';
 
 const all = candidates(nodeCrypto);

@@ -1,11 +1,11 @@
 // Which property each algorithm lacks: the claims of docs/algorithms/tour.md.
 
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { contenders, TEXTBOOKS } from '../../../../sim/compare/baselines/exclusion/contenders.ts';
 import { outcomesOf } from '../../../../sim/compare/exclusion/strike.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { STRIKES, strikesWhere } from '../../../../sim/compare/rows.ts';
-import { contenders, TEXTBOOKS } from '../../../../sim/rivals/exclusion/contenders.ts';
 
 const PLACE = { profile: PROFILES.lan[0]!, robots: 5, medium: 'broadcast', seed: 7 } as const;
 

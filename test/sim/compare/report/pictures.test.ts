@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { algorithmPictures } from '../../../../sim/compare/report/pictures.ts';
 
 const folder = join(import.meta.dirname, '../../../../docs/pictures/algorithms');

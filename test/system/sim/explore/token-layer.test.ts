@@ -6,15 +6,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { search } from '../../../../sim/explore/search.ts';
+import { type Member, nextUint32, type RandomState } from '../../../../src/protocol/index.ts';
 import {
   copiesOf,
   type RobotBounds,
   type TokenCopy,
   TokenLayer,
   type TokenLayerBounds,
-} from '../../../../sim/explore/token-layer.ts';
-import { act, newRobot, type TokenInput } from '../../../../sim/explore/token-robot.ts';
-import { type Member, nextUint32, type RandomState } from '../../../../src/protocol/index.ts';
+} from '../../../sim/explore/token-layer.ts';
+import { act, newRobot, type TokenInput } from '../../../sim/explore/token-robot.ts';
 import { WHOLE } from '../../../support/whole.ts';
 import { countWithSpin, parseReport } from './spin/run-spin.ts';
 

@@ -5,16 +5,16 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SerialPort } from 'serialport';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { realTimeline } from '../../../../../firmware/platform/timeline.ts';
 import type { SerialConfig } from '../../../../../firmware/radio/serial/config.ts';
 import { openSerialRadio } from '../../../../../firmware/radio/serial/open.ts';
 import type { Port } from '../../../../../firmware/radio/serial/port.ts';
 import { openSerialPort } from '../../../../../firmware/radio/serial/serialport-port.ts';
-import { realTimeline } from '../../../../../firmware/timeline.ts';
 import { endReadsOnHangUp } from '../../../../../hardware/serial/hang-up.ts';
 import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
 import { stationOn } from '../../../../contracts/radio.ts';
-import { normalize } from '../../../../firmware/messages.ts';
 import { type PtyPair, ptyPair } from '../../../../firmware/radio/serial/pty-pair.ts';
+import { normalize } from '../../../../support/messages.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 import { until } from '../../../../support/until.ts';
 

@@ -1,14 +1,14 @@
 /** Space-time diagrams: what was run is what they show, and all of it can be read. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { nodeCrypto } from '../../../../../firmware/crypto.ts';
+import { nodeCrypto } from '../../../../../firmware/platform/crypto.ts';
+import { candidates } from '../../../../../sim/compare/baselines/election/candidates.ts';
+import { contenders } from '../../../../../sim/compare/baselines/exclusion/contenders.ts';
 import { recordHandOver } from '../../../../../sim/compare/report/hand-over.ts';
 import { algorithmPictures } from '../../../../../sim/compare/report/pictures.ts';
 import { drawSpaceTime } from '../../../../../sim/compare/report/space-time.ts';
 import type { SpaceTime } from '../../../../../sim/compare/report/story.ts';
 import { recordElection } from '../../../../../sim/compare/report/succession.ts';
 import { toldOf } from '../../../../../sim/compare/report/told.ts';
-import { candidates } from '../../../../../sim/rivals/election/candidates.ts';
-import { contenders } from '../../../../../sim/rivals/exclusion/contenders.ts';
 import { axeFindings, chromiumForFile } from '../../../../support/browser.ts';
 
 const browser = chromiumForFile();

@@ -7,7 +7,7 @@ import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { RobotBounds, TokenLayerBounds } from '../../../../../sim/explore/token-layer.ts';
+import type { RobotBounds, TokenLayerBounds } from '../../../../sim/explore/token-layer.ts';
 
 const run = promisify(execFile);
 

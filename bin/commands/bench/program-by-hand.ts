@@ -1,0 +1,81 @@
+/** A robot's own program by hand: what is typed is told to it, and what it says is shown. */
+
+import { createInterface } from 'node:readline';
+import type { RobotOrder } from '../../../hardware/program/words.ts';
+import { START_MS, Trial, type TrialOptions } from '../../../tools/bench/trial/trial.ts';
+import { EXIT, type ExitCode } from '../../errors.ts';
+
+export interface ByHandOptions
+  extends Omit<TrialOptions, 'onNotice' | 'onStderr' | 'onLine' | 'onLost'> {
+  /** Ids; the first is meant where none is typed. */
+  readonly pads: readonly string[];
+  readonly input: NodeJS.ReadableStream;
+  say(text: string): void;
+}
+
+const HELP = [
+  'approach     the pad is its own: drive there and dock; approach p2 for another',
+  'leave        off the pad, or back from the way to it',
+  'stop         motors off, stay',
+  'wait         it will be called later: spare the battery',
+  'work         nobody wants it on a pad',
+  'report       say everything anew',
+  'quit         the end; Ctrl-C',
+];
+
+/** Until `quit`, or the end of the lines. Rejects in plain words when no program can ever be reached. */
+export async function byHand(
+  { pads, input, say, ...options }: ByHandOptions,
+  onOpen: (close: () => Promise<unknown>) => void,
+): Promise<ExitCode> {
+  const trial = new Trial({
+    ...options,
+    onNotice: (text) => say(`! ${text}`),
+    onStderr: (text) => say(`  ${text}`),
+    onLine: (line) => say(`< ${line}`),
+    onLost: (reason) => say(`! ${reason}`),
+  });
+  onOpen(() => trial.close());
+  await trial.open();
+  // What is typed before that would be lost; when it does not start, that was told.
+  await trial.until(() => trial.place !== null, START_MS).catch(() => {});
+  say('approach, leave, stop, wait, work and report are told to the program; help, quit');
+  let code: ExitCode = EXIT.done;
+  for await (const line of createInterface({ input, terminal: false })) {
+    const words = line.trim().split(/\s+/);
+    if (words[0] === '') continue;
+    if (words[0] === 'quit' || words[0] === 'exit') break;
+    const order = orderOf(words, pads);
+    if (words[0] === 'help') for (const row of HELP) say(row);
+    else if (typeof order === 'string') {
+      say(`! ${order}`);
+      code = EXIT.usage;
+    } else {
+      say(`> ${JSON.stringify(order)}`);
+      trial.tell(order);
+    }
+  }
+  return code;
+}
+
+/** The order, or what is wrong with it. */
+function orderOf([verb, pad, ...rest]: readonly string[], pads: readonly string[]) {
+  const [first] = pads;
+  switch (verb) {
+    case 'approach':
+    case 'wait': {
+      const to = pad ?? first!;
+      if (!pads.includes(to) || rest.length > 0) return `write ${verb} ${pads.join(' or ')}`;
+      const order: RobotOrder =
+        verb === 'wait' ? { do: verb, pad: to, ahead: 1 } : { do: verb, pad: to };
+      return order;
+    }
+    case 'leave':
+    case 'stop':
+    case 'work':
+    case 'report':
+      return pad === undefined ? { do: verb } : `write ${verb} and nothing else`;
+    default:
+      return `there is no command '${verb}'; help lists them`;
+  }
+}

@@ -1,0 +1,58 @@
+/** `roost bench` for a robot with a program of its own: by hand, or all cases that a swarm can bring. */
+
+import { withKeysHidden } from '../../../firmware/body/key-variables.ts';
+import type {
+  ProgramBoardConfig,
+  SocketBoardConfig,
+  SwarmConfig,
+} from '../../../firmware/config/swarm-config.ts';
+import { clockAlarm } from '../../../firmware/platform/alarm.ts';
+import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { SocketPathError } from '../../../hardware/program/socket-path.ts';
+import { isCorridor } from '../../../src/protocol/index.ts';
+import { checkProgram } from '../../../tools/bench/trial/check.ts';
+import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { byHand } from './program-by-hand.ts';
+
+export type ProgramBoard = ProgramBoardConfig | SocketBoardConfig;
+
+interface Options {
+  readonly id: string;
+  readonly config: SwarmConfig;
+  readonly board: ProgramBoard;
+  readonly check: boolean;
+  readonly json: boolean;
+  /** To be closed at the end, whatever it is. */
+  onEnd(close: () => unknown): void;
+}
+
+export async function benchProgram(options: Options): Promise<ExitCode> {
+  const { id, config, board, check, json, onEnd } = options;
+  const { roster } = config;
+  const pads = roster.pads.filter((_, pad) => !isCorridor(roster, pad)).map((pad) => pad.id);
+  const clock = monotonicClock();
+  const ground = {
+    connection: await withKeysHidden(board, config),
+    ports: { clock, makeAlarm: (ring: () => void) => clockAlarm(clock, ring) },
+    leaveMs: board.leaveMs ?? config.leaveMs,
+  };
+  const say = (text: string): void => void process.stdout.write(`${text}\n`);
+  const opened = <Result>(work: Promise<Result>): Promise<Result> =>
+    work.catch((error: Error) => {
+      const code = error instanceof SocketPathError ? EXIT.config : EXIT.unreachable;
+      throw new ExitError(`${id}: ${error.message}`, code);
+    });
+  if (!check) return await opened(byHand({ ...ground, pads, input: process.stdin, say }, onEnd));
+  const mistakes = await opened(
+    checkProgram({
+      ...ground,
+      pad: pads[0]!,
+      say: json ? () => {} : say,
+      onStderr: (line) => void process.stderr.write(`${id}: ${line}\n`),
+    }),
+  );
+  if (json) say(JSON.stringify({ schemaVersion: 1, ok: mistakes.length === 0, id, mistakes }));
+  else if (mistakes.length === 0) say(`${id} does all that a swarm needs`);
+  else say(['', `${id} has to mend:`, ...mistakes.map((mistake) => `- ${mistake}`)].join('\n'));
+  return mistakes.length === 0 ? EXIT.done : EXIT.timeout;
+}

@@ -1,0 +1,175 @@
+/**
+ * `roost board`: virtual Arduinos at ptys, on which real firmware runs, wired to robots and pads that are only
+ * physics. Members drive them as they drive real boards, and cannot tell the difference.
+ */
+import { readBoardFile } from '../../../firmware/config/board-file.ts';
+import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { realTimeline } from '../../../firmware/platform/timeline.ts';
+import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
+import { type BenchMember, BoardBench } from '../../../sim/devices/board/bench.ts';
+import { Flash } from '../../../sim/devices/board/mcu/flash.ts';
+import { jsonLine, textLine } from '../../../sim/devices/board/tell.ts';
+import { PortError } from '../../../sim/devices/pty/port-path.ts';
+import { allRobots } from '../../../src/protocol/index.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { takeCommands } from '../../terminal/typed-commands.ts';
+import { firmwareText, hexFile } from '../flash/firmware-text.ts';
+
+export interface BoardCommand {
+  readonly config: string;
+  readonly set: readonly string[];
+  /** Path of the port of one board alone; without it, all boards of the swarm. */
+  readonly pty?: string | undefined;
+  /** Of one board alone: a board file, or the name of one that is shipped. */
+  readonly board?: string | undefined;
+  /** `standard`, `roost`, a HEX file or `none`; without it, what each board file asks for. */
+  readonly firmware?: string | undefined;
+  /** A HEX file: what can be flashed at the port needs one. */
+  readonly bootLoader?: string | undefined;
+  /** How many times faster than real batteries live. */
+  readonly speed: number;
+  /** Percent, at the start. */
+  readonly battery: number;
+  /** From a robot's work to the contacts. */
+  readonly driveMs: number;
+  readonly seed: number;
+  readonly json?: boolean | undefined;
+}
+
+interface Cast {
+  readonly members: readonly BenchMember[];
+  readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
+}
+
+export async function run(command: BoardCommand): Promise<void> {
+  const { members, bodies } = castOf(command);
+  const timeline = realTimeline();
+  const { nowMs: startMs } = timeline;
+  const monoAheadMs = Number(process.hrtime.bigint()) / 1e6 - timeline.nowMs;
+  const ended = Promise.withResolvers<void>();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, ended.resolve);
+  const bench = await BoardBench.open({
+    members,
+    bodies,
+    speed: command.speed,
+    charge: command.battery / 100,
+    driveMs: command.driveMs,
+    seed: command.seed,
+    timeline,
+    hexOf: firmwareText,
+    onHappening: (happening, atMs) => {
+      const line = command.json
+        ? jsonLine(happening, atMs + monoAheadMs)
+        : textLine(happening, atMs - startMs);
+      process.stdout.write(`${line}\n`);
+    },
+  }).catch((error: unknown) => {
+    throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
+  });
+  process.on('exit', () => bench.destroy());
+  takeCommands((line) => bench.command(line), ended.resolve);
+  process.stderr.write(`board: ${members.length} board${members.length === 1 ? '' : 's'} ready\n`);
+
+  await ended.promise;
+  bench.end();
+  timeline.close();
+  process.exit(EXIT.done);
+}
+
+/** Who has a board, and who is there without one. */
+export function castOf(command: BoardCommand): Cast {
+  return command.pty === undefined ? swarmCast(command) : loneCast(command, command.pty);
+}
+
+function swarmCast(command: BoardCommand): Cast {
+  const { config: file, set, board } = command;
+  if (board !== undefined) {
+    throw new ExitError('--board is for one board alone: add --pty PATH', EXIT.usage);
+  }
+  const config = loadSwarm(file, { set });
+  const { roster } = config;
+  const ids = {
+    robots: allRobots(roster).map(({ id }) => id),
+    pads: roster.pads.map(({ id }) => id),
+  };
+  const members = [
+    ...ids.robots.flatMap((id) => memberOf(config, id, 'robot', command)),
+    ...ids.pads.flatMap((id) => memberOf(config, id, 'pad', command)),
+  ];
+  if (members.length === 0) {
+    throw new ExitError(
+      `${config.file}: no member has an Arduino; for a virtual one write ` +
+        'board: { johnny-five: firmata, port: /tmp/roost/%id }',
+      EXIT.config,
+    );
+  }
+  const isBody = (id: string) => !members.some((member) => member.id === id);
+  return {
+    members,
+    bodies: { robots: ids.robots.filter(isBody), pads: ids.pads.filter(isBody) },
+  };
+}
+
+function memberOf(
+  config: SwarmConfig,
+  id: string,
+  role: 'robot' | 'pad',
+  command: BoardCommand,
+): BenchMember[] {
+  const found = config.boards.get(id);
+  if (found?.kind !== 'firmata') return [];
+  const setting = `${role}s.${id}.board.port`;
+  return [{ ...equipped(role, found.board, command), id, path: found.port, setting }];
+}
+
+/** A board alone, and something that it can be tried with: a robot has a pad, and a pad a robot. */
+function loneCast(command: BoardCommand, path: string): Cast {
+  const { role, board } = readBoardFile(fileOf(command.board ?? 'robot-uno'), 'robot');
+  const member = { ...equipped(role, board, command), id: role, path, setting: '--pty' };
+  const other = role === 'robot' ? { robots: [], pads: ['pad'] } : { robots: ['robot'], pads: [] };
+  return { members: [member], bodies: other };
+}
+
+/** A plain word is the name of a board that is shipped. */
+function fileOf(name: string): string {
+  return /^[a-z0-9-]+$/.test(name) ? shippedBoardFile(`${name}.yaml`) : name;
+}
+
+function equipped(
+  role: 'robot' | 'pad',
+  board: RobotBoard | PadBoard,
+  { firmware, bootLoader }: BoardCommand,
+) {
+  if (board.model === 'pi') {
+    throw new ExitError('a Raspberry Pi has no firmware; virtual boards are Arduinos', EXIT.config);
+  }
+  const usual = board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
+  const hex = firmware === 'none' ? null : checked(() => firmwareText(firmware ?? usual));
+  const loader = bootLoader === undefined ? null : checked(() => hexFile(bootLoader, NO_LOADER));
+  const chip = { hex, bootLoader: withStart(loader) };
+  return role === 'robot'
+    ? { role, ...chip, board: board as RobotBoard }
+    : { role, ...chip, board: board as PadBoard };
+}
+
+function checked(read: () => string): string {
+  try {
+    return read();
+  } catch (error) {
+    throw new ExitError((error as Error).message, EXIT.config);
+  }
+}
+
+/** A boot loader of Debian's package arduino-core-avr, for one. */
+const NO_LOADER = 'name the HEX file of a boot loader';
+
+/** The same text, once it is known to begin where a chip starts. */
+function withStart(bootLoader: string | null): string | null {
+  checked(() => {
+    new Flash({ hex: null, bootLoader });
+    return '';
+  });
+  return bootLoader;
+}

@@ -1,0 +1,333 @@
+/** `roost check`: whether a swarm file and its key are fit for use, and what they come to. */
+
+import { basename } from 'node:path';
+import { compileSwarm } from '../../../firmware/config/compile.ts';
+import { ConfigError, type Problem } from '../../../firmware/config/config-error.ts';
+import { isShippedBoard } from '../../../firmware/config/default-boards.ts';
+import { slowestSpeed } from '../../../firmware/config/defaults.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import {
+  type BoardConfig,
+  isWired,
+  type SwarmConfig,
+  type WiredBoardConfig,
+} from '../../../firmware/config/swarm-config.ts';
+import { parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { MODELS } from '../../../hardware/board/pins.ts';
+import {
+  admissionQuorum,
+  dockedLeaseOf,
+  majority,
+  memberCount,
+  RECONNECT_BEATS,
+  type RobotEntry,
+  type Roster,
+  type Timing,
+} from '../../../src/protocol/index.ts';
+import { sharersOf, timingOf, withDockedLease } from '../../../src/radio/timing.ts';
+import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
+import { keptRoster } from '../../../tools/members/kept-roster.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { restCompilers } from '../../rest-compilers.ts';
+import { zonesSummary } from './zones-summary.ts';
+
+interface Options {
+  readonly config: string;
+  readonly set: readonly string[];
+  readonly json?: boolean;
+  /** Where the swarm file will lie on the board. */
+  readonly compileFor?: string;
+}
+
+/** Throws ConfigError; with `json` the problems stand in the document as well. */
+export async function run({ config: path, set, json, compileFor }: Options): Promise<void> {
+  let zones: readonly SwarmConfig[];
+  try {
+    zones = checkedZones(path, set);
+  } catch (error) {
+    if (json && error instanceof ConfigError) print(refusal(path, error.problems));
+    throw error;
+  }
+  const config = zones[0]!;
+  if (compileFor !== undefined) {
+    if (zones.length > 1)
+      throw new ExitError('--compile-for is for the file of one zone', EXIT.usage);
+    process.stdout.write(compiled(path, set, compileFor));
+    await loadMember();
+  } else if (zones.length > 1) {
+    if (json)
+      print({ schemaVersion: 1, ok: true, file: path, problems: [], zones: zones.map(document) });
+    else process.stdout.write(zonesSummary(zones, warningsOf));
+  } else if (json) print(document(config));
+  else process.stdout.write(summary(config));
+}
+
+/** Beside the swarm file on the board, members start with it in less time and memory. */
+function compiled(path: string, set: readonly string[], at: string): string {
+  const release = process.env.ROOST_RELEASE;
+  if (release) return compileSwarm({ path, at, set, release });
+  throw new ExitError(
+    '--compile-for makes a configuration for the release that runs it, and this is a checkout; boards do it by themselves',
+    EXIT.usage,
+  );
+}
+
+/** Where the guard of a board keeps what V8 makes of code, this is what the member that starts next will load. */
+async function loadMember(): Promise<void> {
+  if (!process.env.NODE_COMPILE_CACHE) return;
+  restCompilers();
+  await import('../robot/action.ts');
+}
+
+function print(value: object): void {
+  process.stdout.write(`${JSON.stringify(value, null, 2)}\n`);
+}
+
+function refusal(file: string, problems: readonly Problem[]): object {
+  return { schemaVersion: 1, ok: false, file, problems };
+}
+
+function document(config: SwarmConfig): object {
+  const { roster, boards } = config;
+  return {
+    schemaVersion: 1,
+    ok: true,
+    file: config.file,
+    problems: [],
+    swarm: config.swarm,
+    zone: config.zone,
+    robots: roster.robots.map(({ id, rank }) => ({ id, rank, board: boards.get(id) })),
+    pads: roster.pads.map(({ id, ...entry }, pad) => {
+      return { id, ...entry, quorum: admissionQuorum(roster, pad), board: boards.get(id) };
+    }),
+    ...membersDocument(config),
+    leaderQuorum: majority(roster.robots.length),
+    timing: { profile: config.timingProfile, ...config.timing },
+    leaveMs: config.leaveMs,
+    recoveryMs: recoveryMs(config),
+    radio: radioDocument(config),
+    telemetry: telemetryDocument(config),
+    broker: config.broker,
+    warnings: warningsOf(config),
+    charging: config.charging,
+    queue: config.queue,
+    key: config.key,
+    state: config.state,
+  };
+}
+
+function summary(config: SwarmConfig): string {
+  const { roster, timing, charging, telemetry } = config;
+  const robots = roster.robots.length;
+  const rows: [name: string, text: string][] = [
+    ['robots', robotsText(config)],
+    ...roster.pads.map(({ id, guard, corridor, through }, pad): [string, string] => {
+      const who =
+        guard === 'controller'
+          ? 'its controller admits'
+          : `${admissionQuorum(roster, pad)} of ${robots} robots admit`;
+      const way = through ? `, through ${through.join(' and ')}` : '';
+      return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}`];
+    }),
+    ...memberRows(config),
+    ...boardRows(config),
+    ['leader', leaderText(roster)],
+    ['timing', `${timingName(config)}: beat ${timing.beatMs} ms, slot ${timing.slotMs} ms`],
+    [
+      'lease',
+      `${timing.leaseMs} ms without renewal, ${Math.ceil(config.leaveMs)} of them to leave the pad in; clocks may drift by ${timing.drift}`,
+    ],
+    ['docked', dockedText(timing)],
+    ['recovery', `${recoveryMs(config)} ms at most until a pad is free whose robot has died on it`],
+    [
+      'charging',
+      `from below ${charging.requestBelow} % to ${charging.chargeTo} %, urgent below ${charging.criticalBelow} %${charging.policy ? `; policy ${charging.policy}` : ''}`,
+    ],
+    ...supervisionRows(config),
+    ['radio', radioText(config)],
+    ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
+    ...brokerRows(config),
+    ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],
+    ['state', shownPath(config.state)],
+  ];
+  const width = Math.max(...rows.map(([name]) => name.length));
+  const lines = rows.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`);
+  const head = `${shownPath(config.file)} is fit for use: swarm ${config.swarm}, zone ${config.zone}`;
+  const warnings = warningsOf(config).map((warning) => `warning: ${warning}`);
+  return `${[head, ...lines, ...warnings].join('\n')}\n`;
+}
+
+/** Where the running swarm has changed since it began. */
+function memberRows(config: SwarmConfig): [name: string, text: string][] {
+  const { later = [] } = config.roster;
+  const kept = keptRoster(config);
+  const row = (name: string, robots: readonly RobotEntry[], what: string): [string, string][] => {
+    const ids = robots.map(({ id }) => id).join(', ');
+    return robots.length === 0 ? [] : [[name, `${ids}: ${what}`]];
+  };
+  const added = [
+    ...row(
+      'later',
+      later.filter(({ out }) => out),
+      'members once they were added',
+    ),
+    ...row(
+      'visitors',
+      later.filter(({ visitor }) => visitor),
+      'they charge here, and neither vote nor lead',
+    ),
+  ];
+  if (kept === null) return added;
+  const { by, version, robots, differences } = kept;
+  const what = differences.length === 0 ? 'no difference' : differences.join(', ');
+  const ids = robots.map(({ id }) => id).join(', ');
+  return [...added, ['members', `${ids}, by version ${version} of the roster (${by}): ${what}`]];
+}
+
+function membersDocument(config: SwarmConfig): object {
+  const kept = keptRoster(config);
+  if (kept === null) return {};
+  const { robots, ...rest } = kept;
+  return { members: { ...rest, robots: robots.map(({ id, rank }) => ({ id, rank })) } };
+}
+
+function robotsText({ roster: { robots }, anonymous }: SwarmConfig): string {
+  return anonymous
+    ? `all alike, with ${robots.length} places to draw: ${robots[0]!.id} to ${robots.at(-1)!.id}`
+    : robots.map(({ id, rank }) => `${id} (rank ${rank})`).join(', ');
+}
+
+function boardRows({ boards }: SwarmConfig): [name: string, text: string][] {
+  const all = [...boards];
+  if (all.every(([, { kind }]) => kind === 'virtual')) return [['boards', 'all virtual']];
+  return all.map(([id, board]) => [`board ${id}`, boardText(board)]);
+}
+
+function boardText(config: BoardConfig): string {
+  if (!isWired(config)) return ownBoardText(config);
+  const { file, board } = config;
+  const by = isShippedBoard(file) ? `the usual wiring (${basename(file)})` : shownPath(file);
+  const { name } = MODELS[board.model];
+  return `${name}${config.kind === 'firmata' ? ` at ${config.port}` : ''}, ${by}`;
+}
+
+function ownBoardText(config: Exclude<BoardConfig, WiredBoardConfig>): string {
+  switch (config.kind) {
+    case 'virtual':
+      return 'virtual';
+    case 'program':
+      return `the program ${config.program.join(' ')}, in ${shownPath(config.folder) || '.'}`;
+    case 'socket':
+      return `the program that connects to ${shownPath(config.path)}`;
+    case 'own':
+      return 'a program that joins by itself';
+    case 'ros2':
+      return `Nav2 through ${config.url}`;
+    case 'plug':
+      return `the ${config.plug} plug ${config.topic}`;
+  }
+}
+
+function radioDocument({ radio }: SwarmConfig): object {
+  return radio.serial === undefined ? { mqtt: shownUrl(radio.mqtt) } : { serial: radio.serial };
+}
+
+function telemetryDocument({ telemetry }: SwarmConfig): object | null {
+  if (telemetry === null) return null;
+  const { mqtt, gateway, homeAssistant, vda5050 } = telemetry;
+  return {
+    mqtt: shownUrl(mqtt),
+    ...(gateway === null ? {} : { gateway }),
+    ...(homeAssistant ? { homeAssistant } : {}),
+    ...(vda5050 === null ? {} : { vda5050 }),
+  };
+}
+
+function radioText({ radio, relays }: SwarmConfig): string {
+  const { serial } = radio;
+  if (serial === undefined) return shownUrl(radio.mqtt);
+  const module = serial.driver === 'transparent' ? ` ${serial.module.kind}` : '';
+  const repeated = relays.length > 0 ? `, repeated by ${relays.join(' and ')}` : '';
+  return `${serial.driver}${module} at ${serial.path}, ${serial.baud} baud${repeated}`;
+}
+
+function telemetryText({
+  mqtt,
+  gateway,
+  homeAssistant,
+  vda5050,
+}: NonNullable<SwarmConfig['telemetry']>): string {
+  return [
+    shownUrl(mqtt),
+    ...(gateway === null ? [] : [`through ${gateway}`]),
+    ...(homeAssistant ? ['announced to Home Assistant'] : []),
+    ...(vda5050 === null ? [] : [`with a VDA 5050 ${vda5050} feed`]),
+  ].join(', ');
+}
+
+/** Who the members are to the broker, where the swarm file says it. */
+function brokerRows({ broker }: SwarmConfig): [name: string, text: string][] {
+  const { user, passwordFile, caFile } = broker;
+  const parts = [
+    ...(user === null ? [] : [`user ${user}`]),
+    ...(passwordFile === null ? [] : [`password in ${shownPath(passwordFile)}`]),
+    ...(caFile === null ? [] : [`authority ${shownPath(caFile)}`]),
+  ];
+  return parts.length === 0 ? [] : [['broker', parts.join(', ')]];
+}
+
+/** Only what the robots guard depends on a majority: a controller issues a token itself. */
+function leaderText(roster: Roster): string {
+  const robots = roster.robots.length;
+  const votes = majority(robots);
+  const elected = `elected by ${votes} of ${robots} robots`;
+  const guarded = roster.pads.filter(({ guard }) => guard === 'robots').map(({ id }) => id);
+  if (guarded.length === 0)
+    return `${elected}; without one, each pad serves the robots that it hears`;
+  const spare = robots - votes;
+  const may = `${spare === 0 ? 'none' : spare} may fail`;
+  return `${elected}, so ${may}; without a majority no robot is admitted to ${guarded.join(', ')}`;
+}
+
+function supervisionRows({ charging }: SwarmConfig): [name: string, text: string][] {
+  const { approachMs, settleMs } = charging;
+  const rows: [name: string, text: string][] = [];
+  if (approachMs !== undefined)
+    rows.push(['approach', `${approachMs} ms to reach a pad before a robot is called off`]);
+  if (settleMs !== undefined)
+    rows.push(['settle', `${settleMs} ms until a sudden change of a battery reading counts`]);
+  return rows;
+}
+
+function dockedText(timing: Timing): string {
+  const leaseMs = dockedLeaseOf(timing);
+  return leaseMs === timing.leaseMs
+    ? `${leaseMs} ms without renewal, the same as while driving`
+    : `${leaseMs} ms without renewal: a docked robot stays through shorter outages`;
+}
+
+/** From the death of a docked robot until the next is admitted (docs/protocol.md, "Recovery (L3)"). */
+function recoveryMs({ timing, roster }: SwarmConfig): number {
+  const { leaseMs, beatMs, slotMs, staggerMs } = timing;
+  const handOverMs = 3 * slotMs;
+  if (dockedLeaseOf(timing) === leaseMs) return leaseMs + handOverMs;
+  // The leader cannot tell the silence from an outage, so it first waits for the robot to reconnect.
+  const graceMs = (RECONNECT_BEATS + 2) * beatMs + slotMs;
+  const claimMs = 2 * slotMs + memberCount(roster) * staggerMs;
+  return dockedLeaseOf(timing) + graceMs + 2 * claimMs + handOverMs;
+}
+
+function timingName(config: SwarmConfig): string {
+  const { timing, timingProfile, roster, relays } = config;
+  const sharers = { ...sharersOf(roster), relayed: relays.length > 0 };
+  const usual = withDockedLease(timingOf(timingProfile, sharers), slowestSpeed(config));
+  const profile: Readonly<Record<string, number>> = { ...usual };
+  const isChanged = Object.entries(timing).some(([key, value]) => profile[key] !== value);
+  return isChanged ? `${timingProfile} with changes` : timingProfile;
+}
+
+/** Without the password. */
+function shownUrl(url: string): string {
+  const address = parseBrokerUrl(url);
+  return typeof address === 'string' ? url : address.shown;
+}

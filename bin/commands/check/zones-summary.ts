@@ -1,0 +1,67 @@
+/** What `roost check` says of a swarm file with several zones: a line each, and what one should know of any. */
+
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { allRobots, type Roster } from '../../../src/protocol/index.ts';
+
+export function zonesSummary(
+  zones: readonly SwarmConfig[],
+  warningsOf: (zone: SwarmConfig) => readonly string[],
+): string {
+  const { file, swarm } = zones[0]!;
+  // A robot that travels is in several zones.
+  const count = (of: (zone: SwarmConfig) => readonly { readonly id: string }[]): string =>
+    new Set(zones.flatMap(of).map(({ id }) => id)).size.toLocaleString('en');
+  const robots = count(({ roster }) => allRobots(roster));
+  const pads = count(({ roster }) => roster.pads);
+  const rows = zones.map(({ zone, roster, radio }) => [
+    zone,
+    idsText(allRobots(roster).filter(({ visitor }) => !visitor)) + visitorsText(roster),
+    idsText(roster.pads),
+    radio.serial === undefined
+      ? shownUrl(radio.mqtt)
+      : `${radio.serial.driver} at ${radio.serial.path}`,
+  ]);
+  const widths = [0, 1, 2].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
+  const lines = rows.map(
+    (row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')}`,
+  );
+  const warnings = [
+    ...sharedKeys(zones),
+    ...zones.flatMap((zone) => warningsOf(zone).map((warning) => `zone ${zone.zone}: ${warning}`)),
+  ];
+  return [
+    `${shownPath(file)} is fit for use: swarm ${swarm}, ${robots} robots and ${pads} pads in ${zones.length} zones`,
+    ...lines,
+    'More of one: --set zone=NAME',
+    ...warnings.map((warning) => `warning: ${warning}`),
+    '',
+  ].join('\n');
+}
+
+function visitorsText({ later = [] }: Roster): string {
+  const visitors = later.filter(({ visitor }) => visitor);
+  return visitors.length === 0 ? '' : `, visited by ${idsText(visitors)}`;
+}
+
+function idsText(members: readonly { readonly id: string }[]): string {
+  const [first, last] = [members[0]!.id, members.at(-1)!.id];
+  return members.length === 1 ? first : `${first} ... ${last} (${members.length})`;
+}
+
+/** Zones part from each other at the first change of key, and the file can hold one of them (docs/run/keys.md). */
+function sharedKeys(zones: readonly SwarmConfig[]): string[] {
+  const files = zones.map(({ key }) => ('file' in key ? key.file : null));
+  const shared = files.find((file, index) => file !== null && files.indexOf(file) !== index);
+  if (shared == null) return [];
+  return [
+    `several zones have their key in ${shownPath(shared)}, and roost rotate gives each zone a key of its own: before the ` +
+      'first change write key: { file: ./%zone.key }, and copy the file for each zone',
+  ];
+}
+
+function shownUrl(url: string): string {
+  const address = parseBrokerUrl(url);
+  return typeof address === 'string' ? url : address.shown;
+}

@@ -1,0 +1,152 @@
+/** `roost compare`: the classic algorithms beside Roost, measured in the simulator, and single ideas as small experiments. */
+import { accessSync, constants, mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { writeWhole } from '../../../firmware/store/write-whole.ts';
+import { candidates } from '../../../sim/compare/baselines/election/candidates.ts';
+import { contenders } from '../../../sim/compare/baselines/exclusion/contenders.ts';
+import type { Medium } from '../../../sim/compare/baselines/medium.ts';
+import { electionRows } from '../../../sim/compare/election/compare.ts';
+import { electionText } from '../../../sim/compare/election/text.ts';
+import { adviceFor } from '../../../sim/compare/exclusion/advice.ts';
+import {
+  type Comparison,
+  exclusionRows,
+  usualSizes,
+} from '../../../sim/compare/exclusion/compare.ts';
+import { exclusionText, usualOf } from '../../../sim/compare/exclusion/text.ts';
+import { LESSONS } from '../../../sim/compare/experiments/lessons.ts';
+import type { ProfileName, Topic } from '../../../sim/compare/names.ts';
+import { PROFILES, type Profile } from '../../../sim/compare/profiles.ts';
+import { type ElectionRow, type ExclusionRow, strikesWhere } from '../../../sim/compare/rows.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+
+export interface CompareCommand {
+  readonly topic?: Topic;
+  readonly profile?: ProfileName;
+  readonly medium?: Medium;
+  readonly robots?: number;
+  readonly seed?: number;
+  readonly report?: string;
+  readonly pictures?: string;
+  readonly json?: boolean;
+}
+
+export async function run(command: CompareCommand): Promise<void> {
+  const { topic, profile: name = 'lan', report, pictures, json } = command;
+  if (topic === 'policies') {
+    (await import('./policies.ts')).run(command);
+    return;
+  }
+  if (topic !== undefined && topic !== 'elections') {
+    printLesson(topic, command);
+    return;
+  }
+  if (pictures !== undefined) {
+    const { pictures: _, ...others } = command;
+    const other = Object.entries(others).find(([, value]) => value !== undefined)?.[0];
+    if (other !== undefined)
+      throw new ExitError(
+        `compare --pictures draws the same with and without ${other === 'topic' ? topic : `--${other}`}: leave one of them out`,
+        EXIT.usage,
+      );
+    await drawPictures(pictures);
+    return;
+  }
+  // Said before the minutes of measuring, and not after.
+  if (report !== undefined) accessSync(dirname(report), constants.W_OK);
+  const exclusion: ExclusionRow[] = [];
+  const elections: ElectionRow[] = [];
+  const advice: (string | null)[] = [];
+  for (const profile of PROFILES[name]) {
+    const comparison = comparisonOf(command, profile);
+    if (topic === 'elections') {
+      const rows = electionRows({ ...comparison, candidates: candidates(nodeCrypto) });
+      elections.push(...rows);
+      print(json, electionText(profile, rows));
+    } else {
+      const rows = exclusionRows({ ...comparison, contenders: contenders(nodeCrypto) });
+      exclusion.push(...rows);
+      advice.push(adviceFor(profile, usualOf(rows)));
+      print(json, exclusionText(profile, rows));
+    }
+  }
+  if (json) printJson([...exclusion, ...elections]);
+  if (report === undefined) return;
+  const { renderComparison } = await import('../../../sim/compare/report/comparison.ts');
+  const page = renderComparison({
+    title: topic === 'elections' ? `Elections, ${name}` : `Ways to share a pad, ${name}`,
+    command: commandText(command),
+    advice: advice.filter((sentence) => sentence !== null).join(' ') || null,
+    text: PROFILES[name].map(({ what }) => what).join('\n\n'),
+    exclusion,
+    elections,
+  });
+  writeWhole(report, page);
+  process.stderr.write(`the report is in ${report}; open it in a browser\n`);
+}
+
+async function drawPictures(folder: string): Promise<void> {
+  const { algorithmPictures } = await import('../../../sim/compare/report/pictures.ts');
+  mkdirSync(folder, { recursive: true });
+  for (const [name, svg] of algorithmPictures(nodeCrypto)) {
+    const path = join(folder, name);
+    writeWhole(path, svg);
+    process.stdout.write(`${path}\n`);
+  }
+}
+
+function printJson(rows: readonly (ExclusionRow | ElectionRow)[]): void {
+  const shown = rows.map((row) => ({
+    ...row,
+    safeUnder: strikesWhere<string>(row, ({ safe }) => safe),
+    liveUnder: strikesWhere<string>(row, ({ live }) => live),
+  }));
+  process.stdout.write(`${JSON.stringify({ schemaVersion: 1, rows: shown })}\n`);
+}
+
+/** What repeats it. */
+function commandText({ topic, profile, medium, robots, seed }: CompareCommand): string {
+  const options = Object.entries({ profile, medium, robots, seed });
+  const given = options.flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name} ${value}`],
+  );
+  return ['roost compare', ...(topic ? [topic] : []), ...given].join(' ');
+}
+
+function comparisonOf(
+  { medium, robots, seed = 1 }: CompareCommand,
+  profile: Profile,
+): Omit<Comparison, 'contenders'> {
+  return {
+    profile,
+    medium: medium ?? profile.medium,
+    sizes: robots === undefined ? usualSizes(profile) : [robots],
+    seed,
+    onProgress: (algorithm, size) => showProgress(`${profile.name}: ${algorithm}, ${size} robots`),
+  };
+}
+
+/** An experiment is as it is: options that it would not heed are refused. */
+function printLesson(topic: Topic, { json, topic: _, ...options }: CompareCommand): void {
+  const [first] = Object.keys(options);
+  if (first !== undefined)
+    throw new ExitError(
+      `compare ${topic} has no --${first}: leave it out, or compare algorithms: roost compare --${first} ...`,
+      EXIT.usage,
+    );
+  const lesson = LESSONS.find(({ name }) => name === topic)!;
+  const text = lesson.run(nodeCrypto);
+  process.stdout.write(
+    json ? `${JSON.stringify({ schemaVersion: 1, topic, text })}\n` : `${text}\n`,
+  );
+}
+
+function print(json: boolean | undefined, text: string): void {
+  showProgress('');
+  if (!json) process.stdout.write(text);
+}
+
+function showProgress(text: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r${text}\x1b[K`);
+}

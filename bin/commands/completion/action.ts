@@ -1,0 +1,9 @@
+/** `roost completion`: what makes a shell complete the words of roost. */
+
+import type { Command } from 'commander';
+import { completionScript, type Shell } from './scripts.ts';
+import { wordsOf } from './words.ts';
+
+export function run(shell: Shell, program: Command): void {
+  process.stdout.write(completionScript(shell, wordsOf(program)));
+}

@@ -1,0 +1,207 @@
+/**
+ * `roost doctor`: looks at this machine for what would keep a member from running well, and
+ * says for each thing how it is and how to mend it.
+ */
+
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { ConfigError, configError } from '../../../firmware/config/config-error.ts';
+import { findMember } from '../../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import {
+  ADMINISTRATOR_USER,
+  brokerCredentials,
+  MONITOR_USER,
+} from '../../../firmware/mqtt/broker-access.ts';
+import { memberIds } from '../../../src/protocol/index.ts';
+import { memberHere, runningRow } from '../../../tools/doctor/board/installed.ts';
+import { askProgram, boardRows } from '../../../tools/doctor/board/rows.ts';
+import { type Asking, brokerRow } from '../../../tools/doctor/broker.ts';
+import {
+  architectureRow,
+  clockRow,
+  nodeRow,
+  readClocks,
+  thisMachine,
+} from '../../../tools/doctor/machine.ts';
+import { portsRow } from '../../../tools/doctor/ports.ts';
+import { echoRow, longestListeningMs } from '../../../tools/doctor/radio-echo.ts';
+import { failed, ok, type Row, rowsText, warn } from '../../../tools/doctor/row.ts';
+import { nearestExisting, stateRow } from '../../../tools/doctor/storage.ts';
+import { checkKeys } from '../../../tools/keys/check-keys.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { asCalled } from '../../terminal/shell.ts';
+
+interface Options {
+  readonly config?: string;
+  readonly set: readonly string[];
+  /** Id of the member that it speaks to the broker as. */
+  readonly as?: string;
+  readonly json?: boolean;
+}
+
+/** A machine that is well is not all that a robot needs. */
+const FURTHER = 'If a robot does not charge all the same: docs/run/not-charging.md\n';
+
+const DEFAULT_FILE = 'swarm.yaml';
+/** Who else has a user at the broker. */
+const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
+/** Where a board has what was put on it (docs/run/board.md). */
+const ROOT = '/';
+const INSTALLED_FILE = '/etc/roost/swarm.yaml';
+const INSTALLED_STATE = '/var/lib/roost';
+
+/** Throws ExitError when a member could not run: for its configuration, or else for the broker. */
+export async function run({ config: given, set, as, json }: Options): Promise<void> {
+  const file = given ?? fileHere(set);
+  const here = file === INSTALLED_FILE ? memberHere(ROOT) : null;
+  const id = as ?? here?.id ?? null;
+  const onSwarm: SwarmRows =
+    file === null
+      ? { settings: null, config: [noFile()], brokers: [] }
+      : await swarmRows(file, set, id);
+  const onMachine = machineRows(onSwarm.settings, id);
+  const rows = [...onMachine, ...onSwarm.config, ...onSwarm.brokers];
+
+  const isWell = rows.every(({ status }) => status !== 'fail');
+  if (json) {
+    process.stdout.write(`${JSON.stringify({ schemaVersion: 1, ok: isWell, rows }, null, 2)}\n`);
+  } else process.stdout.write(asCalled(rowsText(rows, process.stdout)));
+  if (isWell) {
+    if (!json && onSwarm.settings !== null) process.stdout.write(FURTHER);
+    return;
+  }
+  const names = rows.filter(({ status }) => status === 'fail').map(({ check }) => check);
+  const isConfig = [...onMachine, ...onSwarm.config].some(({ status }) => status === 'fail');
+  throw new ExitError(
+    `a member would not run here: mend ${names.join(', ')}`,
+    isConfig ? EXIT.config : EXIT.unreachable,
+  );
+}
+
+/** The file in this folder, or else that of the board. */
+function fileHere(set: readonly string[]): string | null {
+  if (existsSync(DEFAULT_FILE)) return DEFAULT_FILE;
+  if (existsSync(INSTALLED_FILE)) return INSTALLED_FILE;
+  return set.length > 0 ? DEFAULT_FILE : null;
+}
+
+function machineRows(config: SwarmConfig | null, id: string | null): Row[] {
+  const machine = thisMachine();
+  const board = boardRows({
+    root: ROOT,
+    ask: askProgram,
+    nowMs: Date.now(),
+    state: nearestExisting(
+      config?.state ?? (existsSync(INSTALLED_STATE) ? INSTALLED_STATE : resolve('.')),
+    ),
+    needsGpio: id !== null && config?.boards.get(id)?.kind === 'gpio',
+  });
+  return [nodeRow(machine), architectureRow(machine), clockRow(readClocks()), ...board, portsRow()];
+}
+
+function noFile(): Row {
+  const mend = 'name one with -c, or make one with: roost init';
+  return warn('swarm', `no ${DEFAULT_FILE} here, so only this machine was looked at`, mend);
+}
+
+interface SwarmRows {
+  /** Null when they are not fit for use. */
+  readonly settings: SwarmConfig | null;
+  readonly config: readonly Row[];
+  readonly brokers: readonly Row[];
+}
+
+async function swarmRows(
+  file: string,
+  set: readonly string[],
+  as: string | null,
+): Promise<SwarmRows> {
+  let config: SwarmConfig;
+  try {
+    const member = as === null || NO_MEMBERS.includes(as) ? undefined : as;
+    const state = file === INSTALLED_FILE ? { ROOST_STATE: INSTALLED_STATE } : {};
+    config = loadSwarm(file, { set, env: { ...state, ...process.env }, member });
+  } catch (error) {
+    return { settings: null, config: [...problemRows('swarm', error)], brokers: [] };
+  }
+  const { slotMs } = config.timing;
+  const swarm = ok('swarm', `${shownPath(config.file)} is fit for use`);
+  const rows = [swarm, ...keyRows(config), stateRow(config.state, slotMs)];
+  try {
+    const reached = [...(await moduleRows(config, as)), ...(await brokerRows(config, as))];
+    return { settings: config, config: rows, brokers: reached };
+  } catch (error) {
+    return { settings: config, config: [...rows, ...problemRows('broker', error)], brokers: [] };
+  }
+}
+
+/** Only one process can have the module: where a member runs, its own row tells of the radio. */
+async function moduleRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
+  if (config.radio.serial === undefined) return [];
+  if (as === null) {
+    const mend = 'say which member is here: --as ID';
+    return [warn('radio', 'the module was not tried, since members have ports of their own', mend)];
+  }
+  findMember(config, as);
+  if (runningRow(ROOT) !== null) return [];
+  if (process.stderr.isTTY) {
+    const seconds = Math.ceil(longestListeningMs(config) / 1000);
+    process.stderr.write(`roost: listening to the radio, for ${seconds} s at most\n`);
+  }
+  return [await echoRow(config, as)];
+}
+
+function brokerRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
+  const uses = usesByUrl(config);
+  if (uses.size === 0) return Promise.resolve([]);
+  const asking = askingAs(config, as);
+  return Promise.all(
+    [...uses].map(([url, names]) => brokerRow(names.join(', '), url, asking, config.timing.slotMs)),
+  );
+}
+
+/** Without a name: the first whose password is on this machine. Throws ConfigError. */
+function askingAs(config: SwarmConfig, as: string | null): Asking {
+  const { swarm, broker, roster } = config;
+  const ids = [...memberIds(roster), ...NO_MEMBERS];
+  if (as !== null && !ids.includes(as)) {
+    throw configError(`--as ${as}`, 'there is no such member', `name one: ${ids.join(', ')}`);
+  }
+  const isHere = (id: string) => existsSync(broker.passwordFile!.replaceAll('%id', id));
+  const isOwn = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
+  const id = as ?? (broker.passwordFile === null ? null : ids.find(isHere)) ?? ids[0]!;
+  return {
+    swarm,
+    id: as !== null || isOwn ? id : null,
+    credentials: brokerCredentials(config, id),
+  };
+}
+
+function keyRows(config: SwarmConfig): Row[] {
+  try {
+    checkKeys(config);
+  } catch (error) {
+    return problemRows('key', error);
+  }
+  const { key } = config;
+  const detail = 'env' in key ? `in $${key.env}` : `${shownPath(key.file)}, for its owner alone`;
+  return [ok('key', detail)];
+}
+
+function problemRows(check: string, error: unknown): Row[] {
+  if (!(error instanceof ConfigError)) throw error;
+  return error.problems.map(({ where, what, mend }) => failed(check, `${where}: ${what}`, mend));
+}
+
+/** A broker that serves twice is looked at once. */
+function usesByUrl({ radio, telemetry }: SwarmConfig): Map<string, string[]> {
+  const uses = new Map<string, string[]>();
+  if (radio.mqtt !== undefined) uses.set(radio.mqtt, ['radio']);
+  if (telemetry !== null) {
+    uses.set(telemetry.mqtt, [...(uses.get(telemetry.mqtt) ?? []), 'telemetry']);
+  }
+  return uses;
+}

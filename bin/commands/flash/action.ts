@@ -1,0 +1,40 @@
+/** `roost flash`: puts the firmware on a board, by the way that was asked for. */
+
+import { EXIT, ExitError } from '../../errors.ts';
+import type { FlashCommand } from './command.ts';
+
+type Way = (command: FlashCommand) => Promise<void>;
+
+/** Each is loaded when it is gone. */
+const WAYS: readonly [
+  option: string,
+  isAsked: (command: FlashCommand) => boolean,
+  load: () => Promise<Way>,
+][] = [
+  ['--ssh', ({ ssh }) => ssh !== undefined, async () => (await import('./ssh.ts')).run],
+  ['--sd', ({ sd }) => sd !== undefined, async () => (await import('./sd.ts')).run],
+  ['--ota', ({ ota }) => ota === true, async () => (await import('./ota.ts')).run],
+  [
+    '--arduino',
+    ({ arduino }) => arduino !== undefined,
+    async () => (await import('./arduino.ts')).run,
+  ],
+  ['--here', ({ here }) => here === true, async () => (await import('./here.ts')).run],
+];
+
+export async function run(command: FlashCommand): Promise<void> {
+  const asked = WAYS.filter(([, isAsked]) => isAsked(command));
+  const [way] = asked;
+  if (way === undefined)
+    throw new ExitError(
+      'say how to reach the board: --ssh user@host, --sd FOLDER, --ota, --arduino PORT or --here',
+      EXIT.usage,
+    );
+  if (asked.length > 1) {
+    const options = asked.map(([option]) => option).join(' and ');
+    throw new ExitError(`${options} are two ways to a board; say one`, EXIT.usage);
+  }
+  const [, , load] = way;
+  const go = await load();
+  await go(command);
+}

@@ -1,0 +1,83 @@
+/** `roost flash --all --ssh user@%id.local`: the swarm, one board after the other. */
+
+import { findMember } from '../../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
+import { type FlashReport, flashBoard } from '../../../tools/flash/flash-board.ts';
+import { shippedGuard } from '../../../tools/flash/guard-files.ts';
+import { lookAtBoard } from '../../../tools/flash/look.ts';
+import { openPackages } from '../../../tools/flash/packages.ts';
+import { namesMembers } from '../../../tools/flash/ssh/address.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import type { FlashCommand } from './command.ts';
+import { concluding, type Document } from './ending.ts';
+import { listenForInterruption } from './interruption.ts';
+import { etcOf } from './one-board.ts';
+import { openShell } from './open-shell.ts';
+import { newTelling } from './telling.ts';
+
+export async function run(command: FlashCommand): Promise<void> {
+  checkOptions(command);
+  const interruption = listenForInterruption();
+  const { without = [], waitMs, dryRun = false, force = false } = command;
+  await concluding(command, interruption, async () => {
+    const telling = newTelling();
+    const config = loadSwarm(command.config, { set: command.set });
+    for (const id of without) findMember(config, id);
+    const ids = flashingOrder(config.roster, without);
+    const warnings = ids.flatMap((id) => etcOf(command, id).warnings);
+    for (const warning of new Set(warnings)) telling.warn(warning);
+    const guard = shippedGuard();
+    await using packages = openPackages(command, telling);
+    await packages.check();
+    const reports = await flashAll({
+      ids,
+      open: (id) => openShell(command, id, interruption.signal),
+      facts: async (shell) => (await lookAtBoard(shell, guard)).facts,
+      flash: (id, shell) =>
+        flashBoard({
+          shell,
+          id,
+          etcFor: (kept) => etcOf(command, id, kept),
+          guard,
+          release: packages.of,
+          waitMs,
+          dryRun,
+          force,
+          isHeld: true,
+          ...telling,
+        }),
+      waitMs,
+      dryRun,
+      tell: telling.tell,
+    });
+    telling.tell(summary(reports));
+    return { schemaVersion: 1, members: reports } satisfies Document;
+  });
+}
+
+function checkOptions({ id, ssh, status, rollback, monitor }: FlashCommand): void {
+  const usage = (message: string) => new ExitError(message, EXIT.usage);
+  if (id !== undefined) throw usage(`${id} or --all: say one`);
+  if (!namesMembers(ssh!))
+    throw usage(`with --all the address needs the place of the id: --ssh pi@%id.local, not ${ssh}`);
+  if (status || rollback)
+    throw usage(
+      `--${status ? 'status' : 'rollback'} is for one board: roost flash ID --ssh ADDRESS --${status ? 'status' : 'rollback'}`,
+    );
+  if (monitor) throw usage('one board runs the monitor: roost flash ID --monitor');
+}
+
+function summary(reports: readonly FlashReport[]): string {
+  const by = (verdict: FlashReport['verdict']) =>
+    reports.filter((report) => report.verdict === verdict).map(({ id }) => id);
+  const parts = [
+    ['flashed', by('good')],
+    ['had it already', by('unchanged')],
+    ['would be flashed', by('planned')],
+  ] as const;
+  return parts
+    .filter(([, ids]) => ids.length > 0)
+    .map(([what, ids]) => `${what}: ${ids.join(', ')}`)
+    .join('; ');
+}

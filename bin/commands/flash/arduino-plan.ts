@@ -1,0 +1,116 @@
+/**
+ * Which firmware goes onto an Arduino, and whether it may: by default Roost's own, which switches everything off when
+ * its computer falls silent. A member that is named says what its board file needs, and which port is its radio's.
+ */
+
+import { realpathSync } from 'node:fs';
+import { findMember } from '../../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { OWN_FIRMWARE } from '../../../hardware/link/identity.ts';
+import { type Image, imageOf } from '../../../tools/flash/arduino/image.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import type { FlashCommand } from './command.ts';
+import { firmwareText } from './firmware-text.ts';
+
+export interface ArduinoPlan {
+  readonly path: string;
+  /** `roost`, `standard` or the path of a HEX file. */
+  readonly firmware: string;
+  /** As a person calls it. */
+  readonly title: string;
+  readonly image: Image;
+  /** The name that it tells over Firmata; null: it need not speak that. */
+  readonly expected: string | null;
+}
+
+const TITLES: Readonly<Record<string, string>> = {
+  roost: OWN_FIRMWARE,
+  standard: 'StandardFirmata',
+};
+
+/** Throws FlashError, ConfigError, or ExitError for options that do not go together. */
+export function arduinoPlan(command: FlashCommand): ArduinoPlan {
+  const path = command.arduino!;
+  checkOptions(command);
+  const firmware = command.firmware ?? needOf(command, path) ?? 'roost';
+  const expected = TITLES[firmware] ?? null;
+  return { path, firmware, title: expected ?? firmware, expected, image: read(firmware) };
+}
+
+function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: FlashCommand): void {
+  if (rollback) {
+    throw new ExitError(
+      'an Arduino keeps one firmware, so there is none to go back to; --firmware says which one it gets',
+      EXIT.usage,
+    );
+  }
+  const other = [
+    [all, '--all'],
+    [ota, '--ota'],
+    [ssh, '--ssh'],
+    [sd, '--sd'],
+    [here, '--here'],
+    [image, '--image'],
+    [monitor, '--monitor'],
+  ].find(([given]) => given !== undefined && given !== false);
+  if (other !== undefined) {
+    throw new ExitError(
+      `${other[1]} is not for an Arduino: flash that first, and the computer it hangs on with a command of its own`,
+      EXIT.usage,
+    );
+  }
+}
+
+const WITHOUT_ARDUINO = {
+  virtual: 'a body that is only computed',
+  gpio: 'the pins of a computer',
+  program: 'a program of your own',
+  socket: 'a program of your own',
+  own: 'a program of your own',
+  ros2: 'ROS 2',
+  plug: 'a smart plug',
+};
+
+/** What the board file of the member that was named needs; null without one. */
+function needOf({ id, config: file, set }: FlashCommand, path: string): string | null {
+  if (id === undefined) return null;
+  const config = loadSwarm(file, { set, member: id });
+  findMember(config, id);
+  const radio = config.radio.serial?.path.replaceAll('%id', id);
+  const where = shownPath(config.file);
+  if (radio !== undefined && deviceOf(radio) === deviceOf(path)) {
+    throw new FlashError(
+      'refused',
+      `${path} is the port of the radio module of ${id} (${where}); name that of its Arduino`,
+    );
+  }
+  const board = config.boards.get(id)!;
+  if (board.kind === 'firmata')
+    return board.board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
+  const what = WITHOUT_ARDUINO[board.kind];
+  throw new FlashError(
+    'refused',
+    `${id} has no Arduino: its board in ${where} is ${what}; write board: { johnny-five: firmata, port: ... } there, ` +
+      `or leave out the id: roost flash --arduino ${path}`,
+  );
+}
+
+/** Links of /dev/serial/by-id lead to the same device as its name. */
+function deviceOf(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
+  }
+}
+
+function read(firmware: string): Image {
+  try {
+    return imageOf(firmwareText(firmware));
+  } catch (error) {
+    const text = (error as Error).message;
+    throw new ExitError(text.startsWith('firmware ') ? text : `${firmware}: ${text}`, EXIT.config);
+  }
+}

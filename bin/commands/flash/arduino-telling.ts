@@ -1,0 +1,60 @@
+/** What the flashing of an Arduino says on stderr: a line for each step, and on a terminal the bytes that have gone. */
+
+import type { Step } from '../../../tools/flash/arduino/program.ts';
+
+export interface ArduinoTelling {
+  tell(line: string): void;
+  progress(step: Step, doneBytes: number, ofBytes: number, title: string): void;
+  /** Nothing is left on the line. */
+  end(): void;
+}
+
+/** On a terminal the last line is drawn anew so often. */
+const REDRAW_MS = 50;
+
+export function arduinoTelling(stream: NodeJS.WriteStream = process.stderr): ArduinoTelling {
+  let step: Step | null = null;
+  let isDrawn = false;
+  let drawnAtMs = 0;
+  const end = (): void => {
+    if (isDrawn) stream.write('\r\x1b[K');
+    isDrawn = false;
+  };
+  const tell = (line: string): void => {
+    end();
+    stream.write(`roost: ${line}\n`);
+  };
+  return {
+    tell,
+    end,
+    progress(next, doneBytes, ofBytes, title) {
+      if (step !== next) {
+        step = next;
+        drawnAtMs = 0;
+        tell(textOf(next, title));
+      }
+      if (!stream.isTTY || ofBytes === 0) return;
+      if (doneBytes < ofBytes && performance.now() - drawnAtMs < REDRAW_MS) return;
+      drawnAtMs = performance.now();
+      stream.write(`\r\x1b[K  ${doneBytes} of ${ofBytes} bytes`);
+      isDrawn = true;
+    },
+  };
+}
+
+function textOf(step: Step, title: string): string {
+  switch (step) {
+    case 'look':
+      return 'asking the board what it runs';
+    case 'reach':
+      return 'resetting it, and looking for its boot loader';
+    case 'compare':
+      return `comparing its flash with ${title}`;
+    case 'write':
+      return `writing ${title}`;
+    case 'verify':
+      return 'reading it back';
+    case 'ask':
+      return 'asking the new firmware who it is';
+  }
+}

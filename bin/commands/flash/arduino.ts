@@ -1,0 +1,168 @@
+/**
+ * `roost flash --arduino PORT`: puts a firmware on an Arduino Uno or a board that works as one, and says what was on it
+ * and what is on it now.
+ */
+
+import { createInterface } from 'node:readline/promises';
+import { describe, type Identity } from '../../../hardware/link/identity.ts';
+import { holderOf } from '../../../hardware/serial/port-holder.ts';
+import { lookAt } from '../../../tools/flash/arduino/look.ts';
+import { openBoardPort } from '../../../tools/flash/arduino/port.ts';
+import {
+  type Found,
+  type Programmed,
+  program,
+  type Step,
+} from '../../../tools/flash/arduino/program.ts';
+import { ProgrammerError } from '../../../tools/flash/arduino/programmer-error.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { type ArduinoPlan, arduinoPlan } from './arduino-plan.ts';
+import { arduinoTelling } from './arduino-telling.ts';
+import type { FlashCommand } from './command.ts';
+import { concluding, type Document } from './ending.ts';
+import { listenForInterruption } from './interruption.ts';
+
+export async function run(command: FlashCommand): Promise<void> {
+  const interruption = listenForInterruption();
+  await concluding(command, interruption, async () => {
+    const plan = arduinoPlan(command);
+    await refuseHeld(plan.path);
+    try {
+      return command.status
+        ? await status(plan, command)
+        : await flash(plan, command, interruption.signal);
+    } catch (error) {
+      if (error instanceof FlashError) throw error;
+      // What a port says when it can't be opened is plain as well.
+      const trouble = error instanceof ProgrammerError ? error.trouble : 'unreachable';
+      throw new FlashError(trouble, (error as Error).message, { cause: error });
+    }
+  });
+}
+
+async function refuseHeld(path: string): Promise<void> {
+  const holder = await holderOf(path);
+  if (holder === null) return;
+  throw new FlashError(
+    'refused',
+    `${path} is in use by process ${holder.pid} (${holder.command}); end it first. A member that runs as a service ` +
+      'stops with: sudo systemctl stop roost-robot (or roost-pad)',
+  );
+}
+
+async function status({ path }: ArduinoPlan, { id }: FlashCommand): Promise<Document> {
+  const looked = await lookAt(path, openBoardPort);
+  const { identity } = looked;
+  return {
+    schemaVersion: 1,
+    id: id ?? null,
+    board: path,
+    verdict: 'status',
+    firmware: shown(identity),
+    text: `${path}: ${whatIs({ ...looked, empty: null })}`,
+  };
+}
+
+async function flash(
+  plan: ArduinoPlan,
+  command: FlashCommand,
+  signal: AbortSignal,
+): Promise<Document> {
+  const { path, title, image, expected } = plan;
+  const telling = arduinoTelling();
+  let step: Step = 'look';
+  const interrupted = new Promise<never>((_, reject) => {
+    signal.addEventListener('abort', () => {
+      telling.end();
+      reject(new FlashError('interrupted', `${path}: ${stateAfter(step)}`));
+    });
+  });
+  const done = await Promise.race([
+    interrupted,
+    program({
+      path,
+      image,
+      expected,
+      dryRun: command.dryRun ?? false,
+      force: command.force ?? false,
+      openPort: openBoardPort,
+      confirm: () => confirm(`Put ${title} over it?`),
+      onFound: (found) => telling.tell(`${path}: ${whatIs(found)}`),
+      onProgress(next, doneBytes, ofBytes) {
+        step = next;
+        telling.progress(next, doneBytes, ofBytes, title);
+      },
+    }),
+  ]).finally(() => telling.end());
+  return documentOf(plan, command, done);
+}
+
+function documentOf(
+  { path, firmware, title, image }: ArduinoPlan,
+  { id }: FlashCommand,
+  { found, bootLoader, did, now }: Programmed,
+): Document {
+  const texts = {
+    written: `${path}: ${title} was written and read back (${image.length} bytes); the board says: ${answer(now)}`,
+    same: `${path}: ${title} was on it already, byte for byte; nothing was written`,
+    nothing: `${path}: would get ${title} (${image.length} bytes); nothing was written`,
+  };
+  const verdicts = { written: 'good', same: 'unchanged', nothing: 'planned' };
+  return {
+    schemaVersion: 1,
+    id: id ?? null,
+    board: path,
+    verdict: verdicts[did],
+    asked: firmware,
+    bytes: image.length,
+    chip: bootLoader.chip,
+    bootLoaderBaud: bootLoader.baud,
+    found: { firmware: shown(found.identity), empty: found.empty ?? false },
+    firmware: shown(now),
+    text: texts[did],
+  };
+}
+
+/** Name and versions as JSON; null for what does not tell them. */
+function shown(identity: Identity | null): object | null {
+  if (identity === null) return null;
+  const { name, major, minor, protocol } = identity;
+  return { name, version: `${major}.${minor}`, firmata: `${protocol.major}.${protocol.minor}` };
+}
+
+function whatIs({ identity, empty, noise }: Found): string {
+  if (identity !== null) return `it runs ${describe(identity)}`;
+  if (empty) return 'it is empty';
+  if (noise) return 'what it runs speaks no Firmata, but something else';
+  return empty === null
+    ? 'what it runs, if anything, does not speak Firmata'
+    : 'what it runs does not speak Firmata';
+}
+
+function answer(identity: Identity | null): string {
+  return identity === null ? 'nothing in Firmata' : describe(identity);
+}
+
+function stateAfter(step: Step): string {
+  switch (step) {
+    case 'look':
+    case 'reach':
+    case 'compare':
+      return 'nothing was written';
+    case 'write':
+      return 'its firmware is half written, and its boot loader is still there: run the same command again';
+    case 'verify':
+    case 'ask':
+      return 'the firmware is written, and was not checked: run the same command again';
+  }
+}
+
+/** No, where nobody can be asked. */
+async function confirm(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
+  const talk = createInterface({ input: process.stdin, output: process.stderr });
+  // Ctrl-C is an answer, too.
+  const words = await talk.question(`${question} [y/N] `).catch(() => 'no');
+  talk.close();
+  return /^y(es)?$/i.test(words.trim());
+}

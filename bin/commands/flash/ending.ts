@@ -1,0 +1,50 @@
+/** The end of `roost flash`: a document or some lines on stdout, or an error with its exit code. */
+
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { asCalled } from '../../terminal/shell.ts';
+import type { FlashCommand } from './command.ts';
+import type { Interruption } from './interruption.ts';
+
+const CODES: Readonly<Record<FlashError['trouble'], ExitCode>> = {
+  refused: EXIT.config,
+  unreachable: EXIT.unreachable,
+  'time-out': EXIT.timeout,
+  'rolled-back': EXIT.timeout,
+  interrupted: EXIT.fault,
+};
+
+/** What is printed with --json; it always has `schemaVersion`, `id`, `board` and `verdict`. */
+export type Document = Readonly<Record<string, unknown>>;
+
+/** Runs `act`, prints what it came to, and turns its errors into those of the command. */
+export async function concluding(
+  { json, id }: Pick<FlashCommand, 'json' | 'id'>,
+  interruption: Interruption,
+  act: () => Promise<Document>,
+): Promise<void> {
+  try {
+    const { text, ...document } = await act();
+    if (json) print(document);
+    else if (typeof text === 'string') process.stdout.write(`${asCalled(text)}\n`);
+  } catch (error) {
+    if (json) print(failure(id, error));
+    if (!(error instanceof FlashError)) throw error;
+    if (error.trouble === 'interrupted') {
+      process.stderr.write(`\nroost: ${asCalled(error.message)}\n`);
+      interruption.obey();
+    }
+    throw new ExitError(error.message, CODES[error.trouble], { cause: error });
+  }
+}
+
+function failure(id: string | undefined, error: unknown): Document {
+  const verdict = error instanceof FlashError ? error.trouble : 'refused';
+  const { message } = error instanceof Error ? error : new Error(String(error));
+  const details = error instanceof FlashError ? error.details : {};
+  return { schemaVersion: 1, id: id ?? null, verdict, error: message, ...details };
+}
+
+function print(document: Document): void {
+  process.stdout.write(`${JSON.stringify(document)}\n`);
+}

@@ -1,0 +1,33 @@
+/** The text of a firmware for an Arduino, by what a person calls it. */
+
+import { readFileSync } from 'node:fs';
+import { cleanText, type TextFault } from '../../../firmware/config/text/clean-text.ts';
+import { flashOf } from '../../../hardware/board/intel-hex.ts';
+import { FIRMWARES, firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
+
+/** Of `roost`, `standard` or an Intel HEX file. Throws what is wrong in plain words. */
+export function firmwareText(name: string): string {
+  const known = FIRMWARES.find((firmware) => firmware === name);
+  return known === undefined
+    ? hexFile(name, `write ${FIRMWARES.join(', ')} or a HEX file`)
+    : firmwareHex(known);
+}
+
+/** Of an Intel HEX file for an Uno. `mend` says what to write in its place. Throws what is wrong in plain words. */
+export function hexFile(path: string, mend: string): string {
+  let text: string | TextFault;
+  try {
+    text = cleanText(readFileSync(path));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const why = code === 'ENOENT' ? 'there is no such file' : `it cannot be read (${code})`;
+    throw new Error(`firmware ${path}: ${why}; ${mend}`);
+  }
+  if (typeof text !== 'string') throw new Error(`firmware ${path}: ${text.what}; ${mend}`);
+  try {
+    flashOf(text);
+  } catch (error) {
+    throw new Error(`firmware ${path}: ${(error as Error).message}`);
+  }
+  return text;
+}

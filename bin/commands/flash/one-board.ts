@@ -1,0 +1,135 @@
+/** One board, by any way that is a shell on it: flash it, look at it, or take it back. */
+
+import type { BoardShell } from '../../../tools/flash/board-shell.ts';
+import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { type Kept, sizeText } from '../../../tools/flash/facts.ts';
+import { flashBoard } from '../../../tools/flash/flash-board.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { shippedGuard } from '../../../tools/flash/guard-files.ts';
+import { lookAtBoard, rollBack } from '../../../tools/flash/look.ts';
+import { openPackages, type Packages } from '../../../tools/flash/packages.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import type { FlashCommand } from './command.ts';
+import { concluding, type Document } from './ending.ts';
+import { listenForInterruption } from './interruption.ts';
+import { newTelling, type Telling } from './telling.ts';
+
+/** `open` makes the way to the board, once all that this machine can say has been said. */
+export async function flashOne(
+  command: FlashCommand,
+  open: (id: string, signal: AbortSignal) => Promise<BoardShell>,
+): Promise<void> {
+  const interruption = listenForInterruption();
+  await concluding(command, interruption, async () => {
+    const telling = newTelling();
+    const id = idOf(command);
+    const etc = etcOf(command, id);
+    await using packages = openPackages(command, telling);
+    await packages.check();
+    const shell = await open(id, interruption.signal);
+    try {
+      return await carryOut(command, etc, shell, packages, telling);
+    } finally {
+      await shell.close();
+    }
+  });
+}
+
+/** Rejects with a FlashError or a ConfigError. `etc`: of etcOf, made before anything is reached. */
+async function carryOut(
+  command: FlashCommand,
+  etc: Etc,
+  shell: BoardShell,
+  packages: Packages,
+  telling: Telling,
+): Promise<Document> {
+  const guard = shippedGuard();
+  if (command.status)
+    return { schemaVersion: 1, verdict: 'status', ...(await status(shell, etc.id)) };
+  if (command.rollback) {
+    const now = await rollBack({ shell, guard, id: etc.id, waitMs: command.waitMs, ...telling });
+    return { schemaVersion: 1, verdict: 'rolled-back', ...now };
+  }
+  for (const warning of etc.warnings) telling.warn(warning);
+  for (const moved of etc.moved) telling.tell(moved);
+  const report = await flashBoard({
+    shell,
+    id: etc.id,
+    etcFor: (kept) => etcOf(command, etc.id, kept),
+    guard,
+    release: packages.of,
+    waitMs: command.waitMs,
+    dryRun: command.dryRun ?? false,
+    force: command.force ?? false,
+    tell: telling.tell,
+    warn: telling.warn,
+    onBytes: telling.onBytes,
+  });
+  return { schemaVersion: 1, ...report };
+}
+
+/** Looks at nothing but this machine. Throws ConfigError. */
+export function etcOf(command: FlashCommand, id: string, kept?: Kept): Etc {
+  const { config, set, monitor = kept?.monitor } = command;
+  return etcFilesOf({ config, set, id, monitor, settings: kept?.settings });
+}
+
+/** The member that was named. */
+export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): string {
+  const modes = [status && '--status', rollback && '--rollback', dryRun && '--dry-run'].filter(
+    Boolean,
+  );
+  if (modes.length > 1)
+    throw new ExitError(`${modes.join(' and ')} are two things; say one`, EXIT.usage);
+  if (all)
+    throw new ExitError('--all needs a way to every board: --ssh user@%id.local', EXIT.usage);
+  if (id !== undefined) return id;
+  throw new ExitError('say which member: roost flash ID', EXIT.usage);
+}
+
+async function status(shell: BoardShell, id: string): Promise<Document> {
+  const { facts, verdict } = await lookAtBoard(shell, shippedGuard());
+  const { current, previous, trial, arch, freeKib, health } = facts;
+  const rows: [string, string][] = [
+    ['member', facts.id === null ? 'none yet' : `${facts.role} ${facts.id}`],
+    [
+      'runs',
+      current === null ? 'no firmware yet' : `${current.release}, deployment ${current.deployment}`,
+    ],
+    [
+      'before',
+      previous === null
+        ? 'nothing to go back to'
+        : `${previous.release ?? 'a release'}, deployment ${previous.deployment}`,
+    ],
+    ['trial', trial === null ? 'none' : `deployment ${trial} has still to prove itself`],
+    ['last trial', verdict.end === 'rolled-back' ? `taken back: ${verdict.reason}` : verdict.end],
+    [
+      'health',
+      Object.keys(health).length === 0
+        ? 'no member runs'
+        : `radio ${health.radio}, store ${health.store}, body ${health.body}`,
+    ],
+    [
+      'board',
+      `${arch}, ${freeKib === null ? 'space not known' : `${sizeText(freeKib * 1024)} free`}`,
+    ],
+  ];
+  if (facts.id !== null && facts.id !== id)
+    throw new FlashError(
+      'refused',
+      `${shell.shown}: that board is ${facts.id}, not ${id}; look at the address`,
+    );
+  return {
+    id,
+    board: shell.shown,
+    current,
+    previous,
+    trial,
+    lastTrial: verdict,
+    health,
+    freeKib,
+    arch,
+    text: rows.map(([name, text]) => `${name.padEnd(10)}  ${text}`).join('\n'),
+  };
+}

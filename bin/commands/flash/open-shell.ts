@@ -1,0 +1,22 @@
+/** The shell of a board at the other end of the system's ssh. */
+
+import type { BoardShell } from '../../../tools/flash/board-shell.ts';
+import { boardAddress } from '../../../tools/flash/ssh/address.ts';
+import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
+import { askSecret } from './ask.ts';
+import type { FlashCommand } from './command.ts';
+
+/** Rejects with a FlashError. */
+export async function openShell(
+  { ssh }: FlashCommand,
+  id: string,
+  signal: AbortSignal,
+): Promise<BoardShell> {
+  return openSshShell({
+    address: boardAddress(ssh!, id),
+    isInteractive: process.stdin.isTTY === true && process.stderr.isTTY === true,
+    askSecret,
+    onStderr: (text) => process.stderr.write(text),
+    signal,
+  });
+}

@@ -1,0 +1,141 @@
+/** `roost flash ID --ota`: a signed update over MQTT, and with --all one member after the other. */
+
+import type { KeyObject } from 'node:crypto';
+import { dirname, join } from 'node:path';
+import { findMember } from '../../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
+import {
+  publicKeyText,
+  RELEASE_KEY_FILE,
+  readReleaseKey,
+} from '../../../firmware/update/signature.ts';
+import { isRobot } from '../../../src/protocol/index.ts';
+import { flashingOrder } from '../../../tools/flash/flash-all.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import {
+  abortUpdate,
+  type SendUpdateOptions,
+  sendUpdate,
+} from '../../../tools/flash/ota/send-update.ts';
+import { openPackages, type Packages } from '../../../tools/flash/packages.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import type { FlashCommand } from './command.ts';
+import { concluding, type Document } from './ending.ts';
+import { listenForInterruption } from './interruption.ts';
+import { newTelling } from './telling.ts';
+
+export async function run(command: FlashCommand): Promise<void> {
+  checkOptions(command);
+  const interruption = listenForInterruption();
+  await concluding(command, interruption, async () => {
+    const telling = newTelling();
+    const { id, all = false, without = [] } = command;
+    const config = loadSwarm(command.config, { set: command.set, member: id });
+    if (id !== undefined) needWay(config, id);
+    const key = trustedKey(command, config);
+    const sending = (one: string): SendUpdateOptions => ({
+      ...{ owner: ownerOf(config, one), key, waitMs: command.waitMs, ...telling },
+      url: config.telemetry!.mqtt,
+      credentials: brokerCredentials(config, ADMINISTRATOR_USER),
+      signal: interruption.signal,
+    });
+    if (command.abort) {
+      const { release } = await abortUpdate(sending(id!));
+      return { schemaVersion: 1, id: id!, verdict: 'aborted', release };
+    }
+    await using packages = openPackages(command, telling);
+    await packages.check();
+    if (!all) return { schemaVersion: 1, ...(await one(command, sending(id!), packages)) };
+    const members: Document[] = [];
+    for (const next of flashingOrder(config.roster, without)) {
+      if (wayTo(config, next) !== null) continue;
+      try {
+        members.push(await one(command, sending(next), packages));
+      } catch (error) {
+        throw error instanceof FlashError ? stoppedAt(error, members) : error;
+      }
+    }
+    return { schemaVersion: 1, members };
+  });
+}
+
+async function one(
+  command: FlashCommand,
+  sending: SendUpdateOptions,
+  packages: Packages,
+): Promise<Document> {
+  const { downgrade = false, dryRun = false } = command;
+  const { id } = sending.owner;
+  const sent = await sendUpdate({ ...sending, release: packages.of, downgrade, dryRun });
+  const { release, bytes, isUnchanged, phase } = sent;
+  const verdict = !isUnchanged ? 'good' : phase === 'good' ? 'unchanged' : 'planned';
+  sending.tell(
+    verdict === 'good'
+      ? `${id} is well with ${release}`
+      : verdict === 'unchanged'
+        ? `${id} runs ${release} already`
+        : `${id} would be given ${release}; what its board has already is not sent`,
+  );
+  return { id, verdict, release, bytes };
+}
+
+function stoppedAt(error: FlashError, members: readonly Document[]): FlashError {
+  const done = members.map(({ id }) => id).join(', ') || 'nobody';
+  const message = `${error.message}. Stopped there; done so far: ${done}. The same command goes on`;
+  return new FlashError(error.trouble, message, { cause: error, details: { members } });
+}
+
+function checkOptions({ id, all, abort, status, rollback, monitor }: FlashCommand): void {
+  const usage = (message: string) => new ExitError(message, EXIT.usage);
+  if (all && (id !== undefined || abort))
+    throw usage('--all is for all, and to give up none; name one member');
+  if (!all && id === undefined) throw usage('say which member: roost flash ID --ota');
+  const odd = [status && '--status', rollback && '--rollback', monitor && '--monitor'].find(
+    Boolean,
+  );
+  if (odd) throw usage(`${odd} needs a shell on the board: use --ssh in place of --ota`);
+}
+
+function ownerOf(config: SwarmConfig, id: string) {
+  const { roster, swarm } = config;
+  const kind = isRobot(roster, findMember(config, id)) ? 'robots' : 'pads';
+  return { swarm, kind, id } as const;
+}
+
+/** Throws ConfigError or FlashError. */
+function needWay(config: SwarmConfig, id: string): void {
+  findMember(config, id);
+  const why = wayTo(config, id);
+  if (why !== null) throw new FlashError('refused', `${why}; flash it over ssh, or with a card`);
+}
+
+/** Why no update can come to a member over MQTT; null when one can. */
+function wayTo({ telemetry, roster }: SwarmConfig, id: string): string | null {
+  if (telemetry === null) return 'the swarm file names no broker for telemetry';
+  if (telemetry.gateway !== null && telemetry.gateway !== id)
+    return `${id} has a radio and no network: ${telemetry.gateway} speaks for it, and files are too large for that`;
+  const isPassive = roster.pads.some((pad) => pad.id === id && pad.guard === 'robots');
+  return isPassive ? `pad ${id} is guarded by the robots, and has no board` : null;
+}
+
+/** The key that signs. Throws ConfigError when it is not the one that the swarm file tells members to trust. */
+function trustedKey({ releaseKey }: FlashCommand, config: SwarmConfig): KeyObject {
+  const path = releaseKey ?? join(dirname(config.file), RELEASE_KEY_FILE);
+  const file = shownPath(config.file);
+  if (config.update === null) {
+    throw new FlashError(
+      'refused',
+      `${file} names no release key, so its members take no updates over MQTT; type roost keygen --release, put the line ` +
+        'that it prints into the file, and flash each board over ssh once',
+    );
+  }
+  const key = readReleaseKey(path);
+  if (publicKeyText(key) === config.update.publicKey) return key;
+  throw new FlashError(
+    'refused',
+    `${shownPath(path)} is not the key that ${file} names as update.publicKey; name the right one with --release-key`,
+  );
+}

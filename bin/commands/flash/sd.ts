@@ -1,0 +1,206 @@
+/**
+ * `roost flash ID --sd FOLDER`: sets up a card with Raspberry Pi OS, so that the board comes up as a member at its first boot.
+ *
+ * All that can be wrong is found before the package is built and before anything is written.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { resolve } from 'node:path';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import {
+  MOST_SECRET_BYTES,
+  readableText,
+  readBytes,
+} from '../../../firmware/config/text/read-file.ts';
+import { commandFor } from '../../../firmware/platform/command-line.ts';
+import { sizeText } from '../../../tools/flash/facts.ts';
+import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
+import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
+import type { CardRequest } from '../../../tools/flash/sd/card-request.ts';
+import { bytesOf, type CardPlan, planCard } from '../../../tools/flash/sd/plan.ts';
+import { reportOf } from '../../../tools/flash/sd/report.ts';
+import {
+  type CardSettings,
+  checkHost,
+  checkUser,
+  readSshKeys,
+} from '../../../tools/flash/sd/settings.ts';
+import { checkSsid, countryOf, type Wifi, wifiOf } from '../../../tools/flash/sd/wifi.ts';
+import { checkRoom, writeCard } from '../../../tools/flash/sd/write-card.ts';
+import { etcTar } from '../../../tools/flash/tar-stream.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { quoted } from '../../terminal/shell.ts';
+import { askSecret } from './ask.ts';
+import type { FlashCommand } from './command.ts';
+import { concluding, type Document } from './ending.ts';
+import { listenForInterruption } from './interruption.ts';
+import { etcOf, idOf } from './one-board.ts';
+import { newTelling } from './telling.ts';
+
+/** A board of which nothing is known yet boots, and joins a Wi-Fi, more slowly than one that runs. */
+const FIRST_WAIT_MS = 120_000;
+
+export async function run(command: FlashCommand): Promise<void> {
+  const interruption = listenForInterruption();
+  await concluding(command, interruption, () => carryOut(command, interruption.signal));
+}
+
+async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Document> {
+  checkOptions(command);
+  const folder = resolve(command.sd!);
+  if (command.status) return statusOf(readCard(folder, command.os), command.id);
+  const id = idOf(command);
+  const card = readCard(folder, command.os);
+  const etc = etcOf(command, id);
+  const settings = await settingsOf(command, id);
+  const telling = newTelling();
+  const request: CardRequest = {
+    id,
+    settings,
+    package: await cardPackage(command, telling),
+    etcTar: etcTar(etc.files),
+    job: `roost-${id}-${randomBytes(4).toString('hex')}`,
+    waitMs: Math.max(command.waitMs, FIRST_WAIT_MS),
+  };
+  const plan = planCard(card, request, command.force === true);
+  checkRoom(card, plan);
+  for (const warning of etc.warnings) telling.warn(warning);
+  for (const moved of etc.moved) telling.tell(moved);
+  const isDry = command.dryRun === true;
+  if (!isDry) {
+    await writeCard(card, plan, { onBytes: telling.onBytes, signal });
+    const size = sizeText(bytesOf(plan));
+    telling.tell(`wrote ${plan.files.length} files, ${size}, and read them back`);
+  }
+  const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings);
+  return { ...documentOf(card, plan, request, isDry), text };
+}
+
+function usage(message: string): ExitError {
+  return new ExitError(message, EXIT.usage);
+}
+
+function checkOptions(command: FlashCommand): void {
+  if (command.all) throw usage('a card is for one member: roost flash ID --sd FOLDER');
+  if (command.rollback)
+    throw usage(
+      'a card has nothing to go back to; a board that runs has: roost flash ID --ssh ADDRESS --rollback',
+    );
+  const wifiOnly = [
+    ['--country', command.country],
+    ['--wifi-password-file', command.wifiPasswordFile],
+  ] as const;
+  for (const [option, value] of wifiOnly)
+    if (value !== undefined && command.wifi === undefined)
+      throw usage(`${option} goes with --wifi NETWORK`);
+  if (command.wifi !== undefined && command.country === undefined)
+    throw usage(
+      'say in which country the board is, such as --country DE: without it the Wi-Fi stays off (rules differ)',
+    );
+}
+
+async function settingsOf(command: FlashCommand, id: string): Promise<CardSettings> {
+  return {
+    host: checkHost(command.host ?? id.replaceAll('_', '-')),
+    user: checkUser(command.user ?? 'roost-admin'),
+    sshKeys: readSshKeys(command.sshKey ?? null),
+    wifi: await wifiFrom(command),
+  };
+}
+
+async function wifiFrom(command: FlashCommand): Promise<Wifi | null> {
+  const { wifi: ssid, country, wifiPasswordFile } = command;
+  if (ssid === undefined || country === undefined) return null;
+  // Before somebody types a password for nothing.
+  checkSsid(ssid);
+  countryOf(country);
+  return wifiOf(ssid, await passwordFrom(ssid, wifiPasswordFile), country);
+}
+
+const PASSWORD_FILE = {
+  what: 'the password',
+  missing: 'mend the path given with --wifi-password-file',
+  folder: 'name the file with --wifi-password-file',
+};
+
+async function passwordFrom(ssid: string, file: string | undefined): Promise<string> {
+  if (file !== undefined) {
+    const { bytes } = readBytes(file === '-' ? 0 : file, MOST_SECRET_BYTES, PASSWORD_FILE);
+    return readableText(bytes).split(/\r?\n/, 1)[0]!;
+  }
+  if (process.stdin.isTTY !== true)
+    throw usage(
+      `the password of ${ssid} is asked for on a terminal; elsewhere, give it in a file: --wifi-password-file FILE ` +
+        '(an empty one for an open network)',
+    );
+  return askSecret(`password of ${ssid} (empty for an open network): `);
+}
+
+const SYSTEMS = { trixie: 'Raspberry Pi OS Trixie', bookworm: 'Raspberry Pi OS Bookworm' };
+
+function keptText({ kept }: CardPlan): string {
+  return kept.map(({ path, as }) => `  ${path} is kept as ${as}\n`).join('');
+}
+
+function dryText({ folder, os }: Card, plan: CardPlan, id: string): string {
+  const files = plan.files.map(({ path, what }) => `  ${path.padEnd(34)} ${what}\n`).join('');
+  return `${folder}: ${SYSTEMS[os]}; would write for ${id}:\n${files}${keptText(plan)}`.trimEnd();
+}
+
+function nextSteps(
+  { folder, os }: Card,
+  plan: CardPlan,
+  id: string,
+  { host, user, wifi }: CardSettings,
+): string {
+  const network = wifi === null ? 'a network cable in it' : `the Wi-Fi ${wifi.ssid} around it`;
+  const minutes =
+    os === 'trixie' ? 'two to three minutes' : 'three to four minutes (it boots three times)';
+  return `${keptText(plan)}The card is ready for ${id}. Until the first boot it holds the key of ${id}: do not lose it.
+  1. Eject it, put it into the board, and switch that on, with ${network}.
+  2. Wait ${minutes}.
+  3. Look: ${commandFor('flash', id, `--status --ssh ${user}@${host}.local`)}
+If nothing comes up, put the card back in here and type: ${commandFor('flash', id, `--status --sd ${quoted(shownPath(folder))}`)}`;
+}
+
+function documentOf(
+  { folder, os }: Card,
+  plan: CardPlan,
+  { id, job, settings, package: { release } }: CardRequest,
+  isDry: boolean,
+): Document {
+  return {
+    schemaVersion: 1,
+    id,
+    board: folder,
+    verdict: isDry ? 'dry-run' : 'written',
+    os,
+    release,
+    instance: job,
+    host: settings.host,
+    user: settings.user,
+    files: plan.files.map(({ path, content, isSecret }) => ({
+      path,
+      bytes: content.length,
+      secret: isSecret,
+    })),
+    kept: plan.kept,
+  };
+}
+
+/** What is on a card now: before its first boot, or after it. */
+function statusOf(card: Card, id: string | undefined): Document {
+  const { state, log, isWaiting, holdsKey } = reportOf(card);
+  const lines = log.map((line) => `\n  ${line}`).join('');
+  return {
+    schemaVersion: 1,
+    id: id ?? null,
+    board: card.folder,
+    verdict: 'status',
+    os: card.os,
+    isWaiting,
+    holdsKey,
+    log,
+    text: `${card.folder}: ${SYSTEMS[card.os]}; ${state}${lines}`,
+  };
+}

@@ -1,0 +1,181 @@
+/** `roost init`: the files of a new swarm, ready to run. Never over what is there. */
+
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { boardSchemaJson } from '../../../firmware/config/board-schema.ts';
+import { type BoardRole, shippedBoardFile } from '../../../firmware/config/default-boards.ts';
+import { schemaJson } from '../../../firmware/config/file-schema.ts';
+import { writeNewKey } from '../../../firmware/config/key.ts';
+import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
+import { type NewSwarm, swarmFileText } from '../../../firmware/config/new-swarm.ts';
+import { brokerLine } from '../../../tools/broker/mosquitto/read-me.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+import { asCalled, onFile, quoted } from '../../terminal/shell.ts';
+import { addBroker, secureUrl } from './add-broker.ts';
+import { exampleFile } from './example-file.ts';
+import { ignoreSecrets } from './ignore-secrets.ts';
+
+interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
+  readonly folder: string;
+  readonly swarm?: string;
+  readonly broker?: string;
+  /** Folder for the files of a broker. */
+  readonly mosquitto?: string;
+  /** With `mosquitto`: a swarm that is there already. */
+  readonly config?: string;
+}
+
+type Plan = Omit<NewSwarm, 'swarm'>;
+
+type NewFile = [path: string, write: (path: string) => void];
+
+const NAME = /^[A-Za-z0-9_-]{1,32}$/;
+
+/** A first program of one's own. */
+const PROGRAM_FILES = ['drive.py', 'motors.py'];
+
+const OPEN_BROKER = 'mqtt://localhost:1883';
+const SECURE_BROKER = 'mqtts://localhost:8883';
+
+export function run({ config, mosquitto, ...options }: Options): void {
+  if (config === undefined) {
+    newSwarm(options, mosquitto ?? null);
+    return;
+  }
+  if (mosquitto === undefined || options.folder !== '.') {
+    const mend = 'write roost init -c swarm.yaml --mosquitto broker';
+    throw new ExitError(`-c is for a broker of a swarm that is there; ${mend}`, EXIT.usage);
+  }
+  const url = options.broker ?? null;
+  addBroker({ zones: loadZones(config, { env: {} }), folder: mosquitto, url });
+}
+
+function newSwarm(
+  { folder, swarm, broker, ...rest }: Omit<Options, 'config' | 'mosquitto'>,
+  mosquitto: string | null,
+): void {
+  if (rest.speed !== undefined && rest.board !== 'virtual' && rest.board !== 'program') {
+    const mend = 'leave out --speed or --board';
+    throw new ExitError(`--speed is for robots that are only computed; ${mend}`, EXIT.usage);
+  }
+  const options: Plan = {
+    ...rest,
+    broker: mosquitto === null ? (broker ?? OPEN_BROKER) : secureUrl(broker ?? SECURE_BROKER),
+    access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
+  };
+  const name = swarm ?? nameOf(folder);
+  if (!NAME.test(name)) {
+    const mend = 'use 1 to 32 letters, digits, - or _ for --swarm';
+    throw new ExitError(`'${name}' cannot be the name of a swarm; ${mend}`, EXIT.usage);
+  }
+  const files: NewFile[] = [
+    [join(folder, 'swarm.yaml'), writeNew(() => swarmFileText({ swarm: name, ...options }))],
+    [join(folder, 'swarm.schema.json'), writeNew(schemaJson)],
+    [join(folder, 'swarm.key'), writeNewKey],
+    ...boardFiles(options).map(
+      ([name, text]): NewFile => [join(folder, 'boards', name), writeNew(text)],
+    ),
+    ...(options.board === 'program' ? PROGRAM_FILES : []).map(
+      (name): NewFile => [
+        join(folder, name),
+        writeNew(() => readFileSync(exampleFile(name), 'utf8')),
+      ],
+    ),
+  ];
+  const existing = files.map(([path]) => path).filter((path) => existsSync(path));
+  if (existing.length > 0) {
+    const there = existing.length === 1 ? 'it is there already' : 'they are there already';
+    const mend =
+      mosquitto === null
+        ? 'name another folder, or move what is there away'
+        : `for a swarm that is there, write roost init -c ${quoted(files[0]![0])} --mosquitto ${quoted(mosquitto)}`;
+    throw new ExitError(`${existing.join(', ')}: ${there}; ${mend}`, EXIT.usage);
+  }
+  writeAll(folder, files);
+  const [swarmFile] = files[0]!;
+  const config = loadSwarm(swarmFile, { env: {} });
+  const ignored = ignoreSecrets(folder);
+  say(`wrote ${[...files.map(([path]) => path), ...(ignored ? [ignored] : [])].join(', ')}`);
+  if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
+  process.stdout.write(nextCommands(swarmFile, options));
+}
+
+/** One for each member, for its own calibration, and the schemas that editors check them by. */
+function boardFiles({ board, robots, pads, guard }: Plan) {
+  if (board === 'virtual' || board === 'program') return [];
+  const copyOf = (name: string) => () => readFileSync(shippedBoardFile(name), 'utf8');
+  const members = (letter: string, count: number, name: string) =>
+    Array.from({ length: count }, (_, index): [string, () => string] => [
+      `${letter}${index + 1}.yaml`,
+      copyOf(name),
+    ]);
+  const schema = (role: BoardRole): [string, () => string] => [
+    `board-${role}.schema.json`,
+    () => boardSchemaJson(role),
+  ];
+  const isPassive = guard === 'robots';
+  return [
+    ...members('r', robots, `robot-${board}.yaml`),
+    schema('robot'),
+    ...(isPassive ? [] : members('p', pads, `pad-${board === 'pi' ? 'pi' : 'uno'}.yaml`)),
+    ...(isPassive ? [] : [schema('pad')]),
+  ];
+}
+
+/** The folder's name where it can be that of a swarm. */
+function nameOf(folder: string): string {
+  const name = basename(resolve(folder))
+    .replace(/[^A-Za-z0-9_-]+/g, '-')
+    .slice(0, 32);
+  return /[A-Za-z0-9]/.test(name) ? name : 'orchard';
+}
+
+function writeNew(text: () => string): (path: string) => void {
+  return (path) => writeFileSync(path, text(), { flag: 'wx' });
+}
+
+/** All of them, or none. */
+function writeAll(folder: string, files: readonly NewFile[]): void {
+  for (const parent of new Set([folder, ...files.map(([path]) => dirname(path))])) {
+    mkdirSync(parent, { recursive: true });
+  }
+  const written: string[] = [];
+  try {
+    for (const [path, write] of files) {
+      write(path);
+      written.push(path);
+    }
+  } catch (error) {
+    const [next] = files[written.length]!;
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') written.push(next);
+    for (const path of written) rmSync(path, { force: true });
+    throw error;
+  }
+}
+
+function nextCommands(swarmFile: string, { board, speed }: Plan): string {
+  const config = onFile(swarmFile);
+  const isSlow = board === 'virtual' && speed === undefined;
+  return asCalled(
+    [
+      board === 'virtual' || board === 'program'
+        ? 'Next, start the swarm:'
+        : 'Next, start the members whose boards are at this machine:',
+      `  roost up${config}`,
+      ...(isSlow
+        ? ['Its robots live as slowly as real ones; with --speed 600 they charge at once.']
+        : []),
+      ...(board === 'program'
+        ? [
+            'r1 is driven by drive.py; put your own robot into motors.py, and see whether it does all right:',
+            `  roost bench r1 --check${config}`,
+          ]
+        : []),
+      'To look at the file, and at this machine:',
+      `  roost check${config}`,
+      `  roost doctor${config}`,
+      '',
+    ].join('\n'),
+  );
+}

@@ -1,0 +1,43 @@
+/** `roost keygen --release`: the key that signs what `roost flash --ota` sends. */
+
+import { createPrivateKey } from 'node:crypto';
+import { pathArgument } from '../../../firmware/platform/command-line.ts';
+import {
+  newReleaseKeyText,
+  publicKeyText,
+  RELEASE_KEY_FILE,
+  readReleaseKey,
+} from '../../../firmware/update/signature.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { quoted } from '../../terminal/shell.ts';
+import { writeNew } from './write-new.ts';
+
+/**
+ * Writes a new key, and prints the line of the swarm file with its public half. `publicOnly`: only prints that line, of
+ * the key that is there.
+ */
+export function run(file: string | undefined, publicOnly: boolean): void {
+  const path = file ?? RELEASE_KEY_FILE;
+  if (publicOnly) {
+    process.stdout.write(`${swarmFileLine(publicKeyText(readReleaseKey(path)))}\n`);
+    return;
+  }
+  if (path === '-') {
+    throw new ExitError('a release key has two halves; name a file to write it to', EXIT.usage);
+  }
+  const text = newReleaseKeyText();
+  writeNew(
+    path,
+    text,
+    `print its public half: roost keygen --release --public ${quoted(pathArgument(path))}`,
+  );
+  process.stderr.write(
+    `roost: wrote a release key to ${path}; it never leaves this machine, but for a backup. ` +
+      'This line goes into the swarm file of all members:\n',
+  );
+  process.stdout.write(`${swarmFileLine(publicKeyText(createPrivateKey(text)))}\n`);
+}
+
+function swarmFileLine(publicKey: string): string {
+  return `update: { publicKey: "${publicKey}" }`;
+}

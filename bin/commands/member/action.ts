@@ -1,0 +1,61 @@
+/** `roost member`: adds and removes robots, takes in new disks and changes ranks while the swarm runs. */
+
+import { findMember } from '../../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { commandFor } from '../../../firmware/platform/command-line.ts';
+import { robotAt } from '../../../src/protocol/index.ts';
+import type { MemberOrder } from '../../../src/roles/orders.ts';
+import { plainLine } from '../../../src/runtime/plain-text.ts';
+import { changeMembers } from '../../../tools/members/ask-leader.ts';
+import { openConversation } from '../../../tools/members/open-conversation.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+
+export interface ChangeMemberCommand {
+  readonly config: string;
+  readonly set: readonly string[];
+  readonly how: MemberOrder['how'];
+  readonly id: string;
+  readonly rank?: number | undefined;
+  /** Milliseconds. */
+  readonly patience: number;
+  readonly json?: boolean | undefined;
+}
+
+export async function run(command: ChangeMemberCommand): Promise<void> {
+  const { config: path, set, id, patience, json } = command;
+  const config = loadSwarm(path, { set, member: id });
+  const order = orderOf(config, command);
+  const conversation = openConversation(config);
+  const outcome = await changeMembers(conversation, order, patience).finally(() =>
+    conversation.close(),
+  );
+  if (json) process.stdout.write(`${JSON.stringify({ schemaVersion: 1, id, ...outcome })}\n`);
+  if (!outcome.done) {
+    const { trouble } = conversation;
+    if (trouble !== null) throw new ExitError(trouble, EXIT.unreachable);
+    throw new ExitError(outcome.why, EXIT.timeout);
+  }
+  if (json) return;
+  const { version, robots } = outcome;
+  const names = plainLine(robots.join(', '));
+  process.stdout.write(`${DONE[order.how](id)}: version ${version}, ${names}\n`);
+}
+
+const DONE: Readonly<Record<MemberOrder['how'], (id: string) => string>> = {
+  add: (id) => `${id} belongs to the swarm now`,
+  remove: (id) => `${id} belongs to the swarm no more`,
+  replace: (id) => `${id} is a member with the disk that it has now`,
+  rank: (id) => `${id} has another rank now`,
+};
+
+/** A robot that is added must stand in the swarm file: its line says where its place is. */
+function orderOf(config: SwarmConfig, { how, id, rank }: ChangeMemberCommand): MemberOrder {
+  if (how === 'remove' || how === 'replace') return { how, id };
+  if (how === 'rank') {
+    if (rank !== undefined) return { how, id, rank };
+    throw new ExitError(`say which rank: ${commandFor('member rank', id)} 9`, EXIT.usage);
+  }
+  const place = findMember(config, id, 'robot');
+  return { how, id, place, rank: rank ?? robotAt(config.roster, place)!.rank };
+}

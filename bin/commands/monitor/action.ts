@@ -1,0 +1,108 @@
+/** `roost monitor`: the hub with its page, until it is told to stop. */
+
+import { setFlagsFromString } from 'node:v8';
+import { readSecret } from '../../../firmware/config/key.ts';
+import { loadZones } from '../../../firmware/config/load.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { MOST_SETTINGS_BYTES, parseWords } from '../../../firmware/config/text/read-file.ts';
+import { createLog, type LogLevel } from '../../../firmware/platform/log.ts';
+import { startMonitorService } from '../../../firmware/service/monitor-service.ts';
+import { IN_MEMORY } from '../../../monitor/history/open.ts';
+import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
+import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { openPageFiles } from './page-files.ts';
+
+export interface MonitorCommand {
+  readonly config: string;
+  readonly set: readonly string[];
+  readonly http: number;
+  readonly host: string;
+  readonly name: readonly string[];
+  /** A path, or `none`. */
+  readonly history?: string | undefined;
+  readonly keepMs: number;
+  readonly maxMb: number;
+  readonly tokens?: string | undefined;
+  readonly metrics?: boolean | undefined;
+  readonly logLevel: LogLevel;
+}
+
+/**
+ * Messages live for milliseconds, so that a small nursery serves as well as a large one: the hub of 2,000 robots
+ * has some 170 MB instead of 250, for the same processor time. Of the runtime that has started already, it is kept from
+ * growing.
+ */
+const SMALL_NURSERY = ['--max-semi-space-size=4', '--semi-space-growth-factor=1'];
+
+export async function run(command: MonitorCommand): Promise<void> {
+  for (const flag of SMALL_NURSERY) setFlagsFromString(flag);
+  const zones = loadZones(command.config, { set: command.set });
+  const ended = Promise.withResolvers<void>();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+    process.on(signal, () => ended.resolve());
+  // Started by another program that has ended since.
+  process.on('disconnect', () => ended.resolve());
+  const tokens = command.tokens === undefined ? null : tokensOf(command.tokens);
+  const log = createLog({ level: command.logLevel });
+  const opened = await openHub({
+    zones,
+    host: command.host,
+    port: command.http,
+    names: command.name,
+    history: historyOf(command.history, defaultHistory(zones[0]!)),
+    keepMs: command.keepMs,
+    maxBytes: command.maxMb * 1024 * 1024,
+    tokens,
+    metrics: command.metrics === true,
+    files: await openPageFiles(),
+    log,
+  });
+  const mode = tokens === null ? 'read-only; commands need --tokens FILE' : 'commands with a token';
+  process.stderr.write(`monitor: ${opened.url} (${mode})\n`);
+  const service = startMonitorService({
+    status: () => `${opened.url} (${mode}); ${brokerState(opened.hub.broker)}`,
+    idleMs: opened.idleMs,
+    log,
+  });
+  await ended.promise;
+  service.stopping();
+  await opened.close();
+  process.exit(EXIT.done);
+}
+
+function brokerState({
+  up,
+  reason,
+}: {
+  readonly up: boolean;
+  readonly reason: string | null;
+}): string {
+  return up ? 'connected to the broker' : `no broker: ${reason ?? 'not reached yet'}`;
+}
+
+/** Null for none. */
+function historyOf(asked: string | undefined, usual: string): string | null {
+  if (asked === IN_MEMORY || asked === '') {
+    throw new ExitError('--history is the path of a file, or none', EXIT.usage);
+  }
+  return asked === 'none' ? null : (asked ?? usual);
+}
+
+function tokensOf(path: string) {
+  const bytes = readSecret(
+    path,
+    {
+      what: 'the file of tokens',
+      missing: 'write lines of NAME TOKEN into it, for its owner alone',
+      folder: 'name the file as --tokens FILE',
+    },
+    MOST_SETTINGS_BYTES,
+  );
+  const where = shownPath(path);
+  try {
+    return parseWords(bytes, where, (text) => parseTokens(text, where));
+  } catch (error) {
+    throw error instanceof TokensError ? new ExitError(error.message, EXIT.config) : error;
+  }
+}

@@ -1,0 +1,110 @@
+/** `roost plan`: whether the pads will do for the robots, reckoned in a moment; `roost sim` plays it through. */
+
+import { existsSync } from 'node:fs';
+import { ConfigError } from '../../../firmware/config/config-error.ts';
+import { chargingOf } from '../../../firmware/config/defaults.ts';
+import { locate } from '../../../firmware/config/finding.ts';
+import { loadZones } from '../../../firmware/config/load.ts';
+import { swarmSchema } from '../../../firmware/config/schema.ts';
+import { chargingOrder } from '../../../firmware/config/sense.ts';
+import { applySettings } from '../../../firmware/config/settings.ts';
+import { checkAgainst } from '../../../firmware/config/shape.ts';
+import { parseSource } from '../../../firmware/config/source.ts';
+import { type Plan, planOf, type RobotLife } from '../../../sim/plan/plan.ts';
+import { assumptionsText, outOfReachText, planText } from '../../../sim/plan/tell.ts';
+import { allRobots } from '../../../src/protocol/index.ts';
+import type { Distance } from '../../arguments.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+
+export interface PlanCommand {
+  readonly robots?: number;
+  readonly pads?: number;
+  /** Milliseconds. */
+  readonly work: number;
+  readonly charge: number;
+  readonly drive?: number;
+  readonly distance?: Distance;
+  readonly config?: string;
+  readonly set: readonly string[];
+  readonly json?: boolean;
+}
+
+interface Zone {
+  readonly zone: string | null;
+  readonly robots: number;
+  readonly pads: number;
+  readonly charging: { readonly requestBelow: number; readonly chargeTo: number };
+}
+
+const DEFAULT_FILE = 'swarm.yaml';
+const COMMAND_LINE = 'the command line';
+const DEFAULT_DRIVE_MS = 60_000;
+/** Of small robots among people; who drives otherwise says how long it takes. */
+const METRES_PER_SECOND = 0.5;
+
+export function run(command: PlanCommand): void {
+  const { work: batteryMs, charge: chargeMs, distance, json } = command;
+  const wayMs = distance
+    ? (1000 * distance.metres) / METRES_PER_SECOND
+    : (command.drive ?? DEFAULT_DRIVE_MS);
+  const made = zonesOf(command).map(({ zone, robots, pads, charging }) => {
+    const { requestBelow, chargeTo } = charging;
+    const life: RobotLife = { batteryMs, chargeMs, wayMs, requestBelow, chargeTo };
+    return { zone, life, plan: planOf(robots, pads, life) };
+  });
+  const text = json
+    ? JSON.stringify({ schemaVersion: 1, zones: made.map(jsonOf) })
+    : [
+        ...made.map(
+          ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${planText(plan)}`,
+        ),
+        ...new Set(made.map(({ life }) => assumptionsText(life, distance?.typed ?? null))),
+      ].join('\n\n');
+  process.stdout.write(`${text}\n`);
+  for (const { zone, life } of made.filter(({ plan }) => !plan.isInReach))
+    say(`warning: ${zone === null ? '' : `zone ${zone}: `}${outOfReachText(life)}`);
+}
+
+function jsonOf({ zone, life, plan }: { zone: string | null; life: RobotLife; plan: Plan }) {
+  return { zone, ...plan, reckonedWith: life };
+}
+
+/** What is typed goes over the file, which is only read where it is needed. */
+function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
+  const hasFile = config !== undefined || existsSync(DEFAULT_FILE);
+  const wantsFile = config !== undefined || (hasFile && set.length > 0);
+  if (!wantsFile && robots !== undefined && pads !== undefined)
+    return [{ zone: null, robots, pads, charging: chargingFrom(set) }];
+  if (!hasFile)
+    throw new ExitError(
+      `there is no ${DEFAULT_FILE} here that says how many ${robots === undefined ? 'robots' : 'pads'} there are: ` +
+        'write for instance --robots 12 --pads 2, or -c and the path of a swarm file',
+      EXIT.usage,
+    );
+  const zones = loadZones(config ?? DEFAULT_FILE, { set });
+  return zones.map(({ zone, roster, charging }) => ({
+    zone: zones.length === 1 ? null : zone,
+    robots: robots ?? allRobots(roster).length,
+    pads: pads ?? roster.pads.filter(({ corridor }) => !corridor).length,
+    charging,
+  }));
+}
+
+/** The default battery levels with --set applied, validated as in a swarm file. */
+function chargingFrom(set: readonly string[]): Zone['charging'] {
+  const source = parseSource('{}', COMMAND_LINE);
+  const settings = applySettings(source.value, set);
+  const other = settings.find(({ path }) => path[0] !== 'charging');
+  if (other !== undefined)
+    throw new ExitError(
+      `${other.option}: without a swarm file, plan takes only charging settings, such as ` +
+        '--set charging.chargeTo=80; remove this option, or name a swarm file with -c',
+      EXIT.usage,
+    );
+  const checked = checkAgainst(swarmSchema.pick({ charging: true }), source.value);
+  const findings = Array.isArray(checked) ? checked : chargingOrder(checked);
+  if (Array.isArray(checked) || findings.length > 0)
+    throw new ConfigError(COMMAND_LINE, locate(findings, source, settings));
+  return chargingOf(checked.charging);
+}

@@ -1,0 +1,150 @@
+/** `roost shutdown`: stops the whole swarm in order, over its telemetry. */
+
+import { randomUUID } from 'node:crypto';
+import { userInfo } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { loadZones } from '../../../firmware/config/load.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import { Commander } from '../../../monitor/hub/commander.ts';
+import { Shutdown, type ShutdownEnd } from '../../../monitor/hub/shut-down.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import { allRobots, type RobotEntry } from '../../../src/protocol/index.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+
+export interface ShutdownCommand {
+  readonly config: string;
+  readonly set: readonly string[];
+  /** For the log of each member. */
+  readonly reason?: string | undefined;
+  /** Milliseconds, for robots to leave their pads, and for each group to end. */
+  readonly patience?: number | undefined;
+  readonly json?: boolean | undefined;
+}
+
+const PATIENCE_MS = 60_000;
+const REPLY_WITHIN_MS = 5000;
+/** Over a slow radio a command and its answer take many turns. */
+const SERIAL_REPLY_WITHIN_MS = 30_000;
+
+export async function run(command: ShutdownCommand): Promise<void> {
+  const zones = loadZones(command.config, { set: command.set });
+  const swarm = connect(zones);
+  try {
+    await swarm.ready();
+    const startedMs = performance.now();
+    const stop = (zone: SwarmConfig): Promise<ShutdownEnd> =>
+      new Shutdown(planOf(zone, swarm.view(), command), {
+        view: swarm.view,
+        command: (verb, member) => swarm.command(verb, member, command.reason ?? null),
+        sleep: (ms) => sleep(ms),
+        nowMs: () => performance.now(),
+        tell: say,
+      }).run();
+    const end = together(await Promise.all(zones.map(stop)));
+    report(end, performance.now() - startedMs, command.json === true);
+  } finally {
+    await swarm.close();
+  }
+}
+
+function planOf(
+  { roster, zone, telemetry }: SwarmConfig,
+  { robots }: SwarmView,
+  { patience }: ShutdownCommand,
+) {
+  /** A robot that travels is stopped where it is. */
+  const isHere = ({ id, visitor }: RobotEntry): boolean => {
+    const now = robots[id]?.zone ?? null;
+    return now === null ? !visitor : now === zone;
+  };
+  return {
+    robots: allRobots(roster)
+      .filter(isHere)
+      .map(({ id }) => id),
+    pads: roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => id),
+    gateway: telemetry?.gateway ?? null,
+    patienceMs: patience ?? PATIENCE_MS,
+  };
+}
+
+/** How it ended in all zones. */
+function together(ends: readonly ShutdownEnd[]): ShutdownEnd {
+  return {
+    stopped: ends.flatMap(({ stopped }) => stopped),
+    absent: ends.flatMap(({ absent }) => absent),
+    left: Object.assign({}, ...ends.map(({ left }) => left)),
+  };
+}
+
+/** The swarm as its topics show it, and a way to ask its members for something. */
+function connect(zones: readonly SwarmConfig[]) {
+  const isSlow = zones.some(({ radio }) => radio.serial !== undefined);
+  const utf8 = new TextEncoder();
+  const commander = new Commander({
+    swarm: zones[0]!.swarm,
+    replyWithinMs: isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS,
+    ports: {
+      after(delayMs, act) {
+        const timer = setTimeout(act, delayMs);
+        return () => clearTimeout(timer);
+      },
+      newTransaction: randomUUID,
+    },
+    publish: (topic, payload) => link.publish(utf8.encode(topic), utf8.encode(payload), false),
+  });
+  const { link, view, ready } = watchSwarm(zones, 'shutdown', {
+    topics: commander.topics,
+    take(topic, payload) {
+      if (!commander.takes(topic)) return false;
+      commander.take(topic, payload);
+      return true;
+    },
+  });
+  return {
+    view,
+    ready,
+    command: (
+      verb: Parameters<Commander['send']>[0]['verb'],
+      member: string,
+      reason: string | null,
+    ) => commander.send({ verb, member, reason }, whoAsks(), view()),
+    async close(): Promise<void> {
+      commander.close();
+      await link.close();
+    },
+  };
+}
+
+function whoAsks(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    // A container may run under a number that has no name.
+    return 'roost shutdown';
+  }
+}
+
+function report({ stopped, absent, left }: ShutdownEnd, tookMs: number, json: boolean): void {
+  if (json) {
+    const document = { schemaVersion: 1, stopped, absent, left, tookMs: Math.round(tookMs) };
+    process.stdout.write(`${JSON.stringify(document)}\n`);
+  }
+  if (absent.length > 0) say(`not running, as far as the broker knows: ${absent.join(', ')}`);
+  const silent = Object.entries(left);
+  if (silent.length > 0) {
+    const who = silent.map(([id, why]) => `${id} (${why})`).join(', ');
+    throw new ExitError(
+      `${silent.length} of ${stopped.length + silent.length} members have not stopped: ${who}; ` +
+        'stop them on their boards, or try again',
+      EXIT.timeout,
+    );
+  }
+  const count = stopped.length === 1 ? '1 member has' : `${stopped.length} members have`;
+  say(
+    stopped.length === 0
+      ? 'nothing was running'
+      : `${count} stopped, in ${(tookMs / 1000).toFixed(1)} s`,
+  );
+}

@@ -1,0 +1,87 @@
+/** A campaign over worker threads: each takes the next seed when it has done its last, or the next zone of a single run. */
+import { Worker } from 'node:worker_threads';
+import { merged, noRuns, type Summary } from '../../../sim/campaign/summary.ts';
+import { type Done, runSeed, type SeedTask, scenarioOf, summed } from './run-seed.ts';
+import type { Job } from './worker.ts';
+
+export interface CampaignOptions {
+  readonly task: SeedTask;
+  readonly seeds: readonly number[];
+  /** Threads; 1 runs in this one. */
+  readonly threads: number;
+  /** No new seed is begun after this much time. */
+  readonly withinMs: number | null;
+  readonly onSeed: (summary: Summary, done: number) => void;
+}
+
+/** All runs together. Rejects when a thread dies; a run that throws is a failure of its seed instead. */
+export async function runCampaign(options: CampaignOptions): Promise<Summary> {
+  const { task, seeds, threads, withinMs, onSeed } = options;
+  const endsAtMs = withinMs === null ? Number.POSITIVE_INFINITY : performance.now() + withinMs;
+  let total = noRuns(task.commit);
+  let begun = 0;
+  let done = 0;
+  const next = (): number | null =>
+    begun < seeds.length && performance.now() < endsAtMs ? seeds[begun++]! : null;
+  const note = (summary: Summary): void => {
+    total = merged(total, summary);
+    done += 1;
+    onSeed(summary, done);
+  };
+  const [first] = seeds;
+  if (threads > 1 && seeds.length === 1 && scenarioOf(task, first!).zones > 1) {
+    note(await runZones(task, first!, threads));
+    return total;
+  }
+  if (threads === 1 || seeds.length === 1) {
+    for (let seed = next(); seed !== null; seed = next()) note(runSeed(task, seed));
+    return total;
+  }
+  const job = (): Job | null => {
+    const seed = next();
+    return seed === null ? null : { seed, zone: null };
+  };
+  await inThreads(task, Math.min(threads, seeds.length), job, note);
+  return total;
+}
+
+/** No zone hears another. But a failure ends them all at one time: then they run once more, one after the other. */
+async function runZones(task: SeedTask, seed: number, threads: number): Promise<Summary> {
+  const { zones } = scenarioOf(task, seed);
+  const parts: Done[] = [];
+  const waiting = Array.from({ length: zones }, (_, zone): Job => ({ seed, zone }));
+  const job = (): Job | null => waiting.shift() ?? null;
+  await inThreads(task, Math.min(threads, zones), job, (done: Done, { zone }) => {
+    parts[zone!] = done;
+  });
+  const failed = parts.some(({ result }) => result.failure !== null);
+  return failed ? runSeed(task, seed) : summed(task, seed, parts);
+}
+
+async function inThreads<Result>(
+  task: SeedTask,
+  count: number,
+  next: () => Job | null,
+  note: (result: Result, job: Job) => void,
+): Promise<void> {
+  await Promise.all(Array.from({ length: count }, () => runThread(task, next, note)));
+}
+
+function runThread<Result>(
+  task: SeedTask,
+  next: () => Job | null,
+  note: (result: Result, job: Job) => void,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const worker = new Worker(new URL('./worker.ts', import.meta.url), { workerData: task });
+    let job = next();
+    worker.on('message', (result: Result) => {
+      note(result, job!);
+      job = next();
+      worker.postMessage(job);
+    });
+    worker.on('error', reject);
+    worker.on('exit', () => resolve());
+    worker.postMessage(job);
+  });
+}

@@ -1,0 +1,69 @@
+/** How robots and pads fared, as people read it: each robot of a small swarm, of a large one those that came off worst. */
+import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/fleet.ts';
+import { columns } from '../../../sim/compare/columns.ts';
+import { quantile } from '../../../sim/compare/statistics.ts';
+import { roughTime } from '../../../sim/scenario/duration.ts';
+
+/** More are not all shown. */
+const SHOWN = 12;
+const WORST = 5;
+
+const HEAD = ['robot', 'longest wait', 'lowest battery', 'at work'];
+
+/** `speed`: so many times faster than real ones bodies lived. */
+export function fleetLines({ robots, pads }: FleetFigures, speed: number): string[] {
+  if (robots.length === 0) return [];
+  const isZoned = new Set(robots.map(({ zone }) => zone)).size > 1;
+  const nameOf = ({ zone, id }: RobotFigures | PadFigures): string =>
+    isZoned ? `${id} in ${zone}` : id;
+  const rows = shownRobots(robots).map((robot) => rowOf(nameOf(robot), robot));
+  if (rows.length < robots.length) rows.push(medianOf(robots));
+  return [
+    '',
+    ...columns(HEAD, rows).split('\n'),
+    padsLine(pads, nameOf),
+    ...(speed === 1
+      ? []
+      : [
+          `bodies lived ${speed} times faster than real ones, which would wait ${speed} times as long`,
+        ]),
+  ];
+}
+
+function shownRobots(robots: readonly RobotFigures[]): readonly RobotFigures[] {
+  if (robots.length <= SHOWN) return robots;
+  return [...robots].sort((a, b) => b.longestWaitMs - a.longestWaitMs).slice(0, WORST);
+}
+
+type Shown = Pick<RobotFigures, 'longestWaitMs' | 'lowestBattery' | 'workShare'>;
+
+function rowOf(name: string, { longestWaitMs, lowestBattery, workShare }: Shown): string[] {
+  const battery = lowestBattery === null ? 'not told' : `${Math.round(lowestBattery)} %`;
+  return [name, roughTime(longestWaitMs), battery, percent(workShare)];
+}
+
+function medianOf(robots: readonly RobotFigures[]): string[] {
+  const batteries = robots.flatMap(({ lowestBattery }) => lowestBattery ?? []);
+  const median = (values: readonly number[]): number => quantile(values, 0.5);
+  return rowOf(`median of ${robots.length}`, {
+    longestWaitMs: median(robots.map(({ longestWaitMs }) => longestWaitMs)),
+    lowestBattery: batteries.length === 0 ? null : median(batteries),
+    workShare: median(robots.map(({ workShare }) => workShare)),
+  });
+}
+
+function padsLine(pads: readonly PadFigures[], nameOf: (pad: PadFigures) => string): string {
+  const busiest = [...pads].sort((a, b) => b.busyShare - a.busyShare).slice(0, WORST);
+  const shown = pads.length <= SHOWN ? pads : busiest;
+  const list = shown.map((pad) => `${nameOf(pad)} ${percent(pad.busyShare)}`).join(', ');
+  if (shown.length === pads.length) return `busy: ${list} of the time`;
+  const median = quantile(
+    pads.map(({ busyShare }) => busyShare),
+    0.5,
+  );
+  return `busiest of ${pads.length} pads: ${list} of the time; median ${percent(median)}`;
+}
+
+function percent(share: number): string {
+  return `${Math.round(100 * share)} %`;
+}

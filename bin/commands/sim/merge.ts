@@ -1,0 +1,74 @@
+/** Reads the summaries that the shards of a campaign have printed, and adds them up. */
+import { isMapping } from '../../../firmware/config/path.ts';
+import { PLAIN, readBytes, textOf } from '../../../firmware/config/text/read-file.ts';
+import { fleetWorkShare } from '../../../sim/campaign/fleet.ts';
+import { NO_OUTCOMES } from '../../../sim/campaign/outcomes.ts';
+import { merged, noRuns, type Summary } from '../../../sim/campaign/summary.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+
+/** All together. Throws ExitError (3) for a file that is no summary, or of another commit. */
+export function mergeFiles(paths: readonly string[]): Summary {
+  let total = noRuns(null);
+  const texts = new Map<string, string>();
+  for (const path of paths) {
+    const text = readText(path);
+    const same = texts.get(text);
+    if (same !== undefined)
+      throw new ExitError(
+        `${path}: ${same === path ? 'is given twice' : `has the same runs as ${same}`}; give each part once`,
+        EXIT.config,
+      );
+    texts.set(text, path);
+    const summary = parseSummary(text, path);
+    if (total.seeds > 0 && summary.commit !== total.commit)
+      throw new ExitError(
+        `${path}: is of commit ${summary.commit}, and the files before it are of ${total.commit}; ` +
+          'merge runs of the same code only',
+        EXIT.config,
+      );
+    total = merged(total, summary);
+  }
+  return total;
+}
+
+const MOST_BYTES = 64 * 1024 * 1024;
+const MEND = 'give files that roost sim --json has printed';
+
+function readText(path: string): string {
+  const { bytes } = readBytes(path, MOST_BYTES, { what: PLAIN, missing: MEND, folder: MEND }, path);
+  return textOf(bytes, path);
+}
+
+function parseSummary(text: string, path: string): Summary {
+  const bad = (what: string): never => {
+    throw new ExitError(`${path}: ${what}; ${MEND}`, EXIT.config);
+  };
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (error) {
+    return bad(`is no JSON (${(error as Error).message})`);
+  }
+  if (typeof value !== 'object' || value === null) return bad('is no summary of runs');
+  const summary = value as Summary;
+  if (summary.schemaVersion !== 1) return bad('is of another version of roost');
+  const numbers = ['seeds', 'entries', 'entryFrames', 'deliveries', 'cpuSeconds'] as const;
+  const wrong = numbers.find((name) => typeof summary[name] !== 'number');
+  if (wrong !== undefined) return bad(`has no number of ${wrong}`);
+  if (!Array.isArray(summary.failures) || typeof summary.frames !== 'object' || !summary.sometimes)
+    return bad('is no summary of runs');
+  // An older release has reported less.
+  const none = noRuns(null);
+  const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
+  if (!Array.isArray(whole.robots)) return bad('has no list of robots');
+  if (!hasValidOutcomes(whole)) return bad('has outcomes that are not numbers');
+  return { ...whole, workShare: fleetWorkShare(whole) };
+}
+
+function hasValidOutcomes(summary: Summary): boolean {
+  const { outcomes, interruptions, runsWithOutcomes, runsWithoutCharge } = summary;
+  if (!isMapping(outcomes) || !isMapping(interruptions)) return false;
+  const names = Object.keys(NO_OUTCOMES.outcomes) as (keyof typeof outcomes)[];
+  const counts = [...names.map((name) => outcomes[name]), ...Object.values(interruptions)];
+  return [...counts, runsWithOutcomes, runsWithoutCharge].every(Number.isFinite);
+}

@@ -1,0 +1,121 @@
+/** One run with everything that a person may want to see of it: its trace, its report, and a small script. */
+
+import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
+import { pathArgument } from '../../../firmware/platform/command-line.ts';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { version } from '../../../firmware/platform/manifest.ts';
+import { fleetFigures, fleetWorkShare } from '../../../sim/campaign/fleet.ts';
+import { FleetLedger } from '../../../sim/campaign/ledger.ts';
+import { outcomeFigures, outcomeWarning } from '../../../sim/campaign/outcomes.ts';
+import { shrink } from '../../../sim/campaign/shrink.ts';
+import { KeptRecords } from '../../../sim/report/kept.ts';
+import { renderReport } from '../../../sim/report/report.ts';
+import { Recording } from '../../../sim/run/recording.ts';
+import { Run } from '../../../sim/run/run.ts';
+import { memberIds, placeIds, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { failureComment, scenarioText } from '../../../sim/scenario/write.ts';
+import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import { quoted } from '../../terminal/shell.ts';
+import { seconds } from './tell.ts';
+
+export interface Outputs {
+  readonly trace?: string;
+  readonly report?: string;
+  readonly shrink?: string;
+}
+
+export interface About {
+  readonly commit: string | null;
+  /** Repeats the run. */
+  readonly command: string;
+}
+
+/** Runs it again, and writes what is asked for. Returns lines for the user. */
+export function showRun(scenario: Scenario, outputs: Outputs, about: About): string[] {
+  const told: string[] = [];
+  const { failure, ...recorded } = record(scenario, outputs);
+  if (outputs.trace !== undefined) told.push(`the trace is in ${outputs.trace}`);
+  if (outputs.report !== undefined) {
+    const verdict = failure
+      ? `${failure.promise} broken at ${seconds(failure.atMs)}`
+      : (outcomeWarning(recorded.outcomes) ?? 'all promises kept');
+    const html = renderReport({
+      title: `seed ${scenario.seed}: ${verdict}`,
+      ...about,
+      scenario: scenarioText(scenario),
+      robots: memberIds({ ...scenario, corridors: 0, guard: 'robots' }),
+      pads: placeIds(scenario),
+      failure,
+      ...recorded,
+    });
+    writeFileSync(outputs.report, html);
+    told.push(`the report is in ${outputs.report}; open it in a browser`);
+  }
+  if (outputs.shrink !== undefined) told.push(writeShrunk(scenario, outputs.shrink, about));
+  return told;
+}
+
+function writeShrunk(scenario: Scenario, path: string, { commit, command }: About): string {
+  const shrunk = shrink(scenario, nodeCrypto);
+  if (!shrunk) return `nothing was broken, so there is nothing to shrink: ${path} is not written`;
+  const { failure, decisions, tried } = shrunk;
+  const comment = failureComment({ ...failure, seed: scenario.seed, commit, command });
+  writeFileSync(path, scenarioText(shrunk.scenario, comment));
+  if (shrunk.scenario === scenario)
+    return `the decisions of the run alone do not break it again: ${path} has its seed, and nothing is left out`;
+  return (
+    `decisions of chance: ${decisions}, shrunk to ${shrunk.scenario.script.length} in ${tried} runs: ` +
+    `${path}; repeat: roost sim ${quoted(pathArgument(path))}`
+  );
+}
+
+function record(scenario: Scenario, outputs: Outputs) {
+  const kept = new KeptRecords();
+  const file = outputs.trace === undefined ? null : openLines(outputs.trace);
+  let recording: Recording | null = null;
+  const ledgers: FleetLedger[] = [];
+  const sink = (made: TraceRecord): void => {
+    file?.write(made);
+    if (outputs.report !== undefined) kept.add(made);
+  };
+  const run = new Run(scenario, {
+    crypto: nodeCrypto,
+    traceFrames: true,
+    version,
+    observe: (swarm) => {
+      const ledger = new FleetLedger(swarm);
+      ledgers.push(ledger);
+      // Of several zones the first is shown: their members bear the same names.
+      if (recording) return [ledger];
+      recording = new Recording(swarm, sink);
+      return [ledger, recording];
+    },
+  });
+  run.advance();
+  const { failure, outcomes, entries, deliveries, traceHash } = run.result();
+  const workShare = fleetWorkShare(fleetFigures(ledgers));
+  if (failure) (recording as Recording | null)?.onBroken(failure.promise, failure.what);
+  file?.end();
+  const summary = { entries, 'frames heard': deliveries, 'trace hash': traceHash };
+  return { failure, outcomes: outcomeFigures(outcomes), workShare, ...kept.end(), summary };
+}
+
+/** Lines are gathered, since a run makes many thousands of them in a second. */
+function openLines(path: string): { write(record: TraceRecord): void; end(): void } {
+  const file = openSync(path, 'w');
+  let text = '';
+  const flush = (): void => {
+    writeSync(file, text);
+    text = '';
+  };
+  return {
+    write(record) {
+      text += `${JSON.stringify(record)}\n`;
+      if (text.length > 1_000_000) flush();
+    },
+    end() {
+      flush();
+      closeSync(file);
+    },
+  };
+}

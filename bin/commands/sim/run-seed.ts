@@ -1,0 +1,79 @@
+/** One run of a campaign, and its summary. */
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { type FleetFigures, fleetFigures } from '../../../sim/campaign/fleet.ts';
+import { FleetLedger } from '../../../sim/campaign/ledger.ts';
+import { type MixedPart, mixed } from '../../../sim/campaign/mix.ts';
+import { type Summary, summaryOf } from '../../../sim/campaign/summary.ts';
+import { Peaces, type Unchecked, uncheckedIn } from '../../../sim/campaign/unchecked.ts';
+import { Run, type RunResult, together } from '../../../sim/run/run.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Swarm } from '../../../sim/world/swarm.ts';
+
+/** What all runs of a campaign share. Plain data: it goes to other threads. */
+export interface SeedTask {
+  readonly scenario: Scenario;
+  /** What the seed must not choose; null when it chooses nothing but chance. */
+  readonly given: readonly MixedPart[] | null;
+  readonly commit: string | null;
+  /** Repeats a run, with `{seed}` where the seed belongs. */
+  readonly command: string;
+}
+
+export function scenarioOf({ scenario, given }: SeedTask, seed: number): Scenario {
+  return given === null ? { ...scenario, seed } : mixed(scenario, seed, new Set(given));
+}
+
+/** What one thread has done: a run, or one zone of it. Plain data, too. */
+export interface Done {
+  readonly result: RunResult;
+  readonly cpuSeconds: number;
+  readonly fleet: FleetFigures;
+  readonly notChecked: readonly Unchecked[];
+}
+
+export function runSeed(task: SeedTask, seed: number): Summary {
+  return summed(task, seed, [runPart(task, seed, null)]);
+}
+
+/** `zone` alone; null for all of them. */
+export function runPart(task: SeedTask, seed: number, zone: number | null): Done {
+  const before = process.threadCpuUsage();
+  const ledgers: FleetLedger[] = [];
+  const peaces: Peaces[] = [];
+  const options = {
+    crypto: nodeCrypto,
+    observe: (swarm: Swarm) => {
+      const watching = [new FleetLedger(swarm), new Peaces()] as const;
+      ledgers.push(watching[0]);
+      peaces.push(watching[1]);
+      return watching;
+    },
+  };
+  const run = new Run(scenarioOf(task, seed), options, zone);
+  run.advance();
+  const { user, system } = process.threadCpuUsage(before);
+  return {
+    result: run.result(),
+    cpuSeconds: (user + system) / 1e6,
+    fleet: fleetFigures(ledgers),
+    notChecked: uncheckedIn(run, peaces),
+  };
+}
+
+/** The summary of a run from its parts, in the order of the zones. */
+export function summed(task: SeedTask, seed: number, parts: readonly Done[]): Summary {
+  const notChecked = new Map<string, Unchecked>();
+  for (const unchecked of parts.flatMap((part) => part.notChecked))
+    if (!notChecked.has(unchecked.promise)) notChecked.set(unchecked.promise, unchecked);
+  return summaryOf(together(parts.map(({ result }) => result)), {
+    seed,
+    commit: task.commit,
+    command: task.command.replaceAll('{seed}', String(seed)),
+    cpuSeconds: parts.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0),
+    fleet: {
+      robots: parts.flatMap(({ fleet }) => fleet.robots),
+      pads: parts.flatMap(({ fleet }) => fleet.pads),
+    },
+    notChecked: [...notChecked.values()],
+  });
+}

@@ -1,0 +1,103 @@
+/** `roost up`: all members of a swarm file that can live on this machine, until somebody ends them. */
+
+import { join, resolve } from 'node:path';
+import { availableMemory } from 'node:process';
+import { loadZones } from '../../../firmware/config/load.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { telemetryUrl } from '../../../firmware/telemetry/telemetry-url.ts';
+import { socketPathProblem } from '../../../hardware/program/socket-path.ts';
+import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
+import { startBroker } from '../../../tools/up/broker.ts';
+import { readyBrokers } from '../../../tools/up/brokers.ts';
+import { type Choice, chooseMembers } from '../../../tools/up/choose.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+import { onFile } from '../../terminal/shell.ts';
+import { endWith, runSwarm } from './run-swarm.ts';
+
+export interface UpCommand {
+  readonly config: string;
+  readonly set: readonly string[];
+  /** Only these members; all without any. */
+  readonly ids: readonly string[];
+  readonly forMs?: number | undefined;
+  /** Folder for what members log. */
+  readonly logs?: string | undefined;
+  readonly json?: boolean | undefined;
+}
+
+/** Of one member, without what it shares with others. */
+const MEMBER_BYTES = 70e6;
+
+export async function run({
+  config: file,
+  ids,
+  forMs,
+  json,
+  ...command
+}: UpCommand): Promise<void> {
+  const checked = checkedZones(file, command.set);
+  for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
+  const { set, zones, ears } = await heard(file, checked, command.set);
+  telemetryUrl(zones);
+  const { here, leftOut } = await chooseMembers({ zones, file, set, ids });
+  for (const [why, who] of byReason(leftOut)) say(`not started: ${who.join(', ')}: ${why}`);
+  if (here.length === 0) throw nobody(leftOut, file, zones);
+  needMemory(here.length);
+  const brokers = await readyBrokers(zones, say);
+  const logs = resolve(command.logs ?? join(zones[0]!.state, 'logs'));
+  const note = `logs: ${shownPath(logs)}`;
+  say(`starting ${here.map(({ id }) => id).join(', ')}; ${note}`);
+  const end = await runSwarm({ zones, members: here, logs, note, forMs, json });
+  for (const broker of [...brokers, ...ears]) await broker.close();
+  endWith(end, json, { leftOut: Object.fromEntries(leftOut) });
+}
+
+/** A swarm that tells nobody how it is tells this process, by a broker of its own. */
+async function heard(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
+  if (zones.some(({ telemetry }) => telemetry !== null)) return { set: given, zones, ears: [] };
+  const ear = await startBroker('127.0.0.1', 0);
+  const [{ roster, radio }] = zones as [SwarmConfig];
+  const isMute = radio.serial && roster.pads.every(({ guard }) => guard === 'robots');
+  const gateway = isMute ? [`telemetry.gateway=${roster.robots[0]!.id}`] : [];
+  const set = [...given, `telemetry.mqtt=${ear.url}`, ...gateway];
+  return { set, zones: loadZones(file, { set }), ears: [ear] };
+}
+
+function byReason(leftOut: Choice['leftOut']): Map<string, string[]> {
+  return Map.groupBy(leftOut.keys(), (id) => leftOut.get(id)!);
+}
+
+function nobody(
+  leftOut: Choice['leftOut'],
+  file: string,
+  zones: readonly SwarmConfig[],
+): ExitError {
+  const isUp = [...leftOut.values()].every((why) => why.startsWith('runs already'));
+  const hasBadSocket = zones
+    .flatMap(({ boards }) => [...boards.values()])
+    .some((board) => board.kind === 'socket' && socketPathProblem(board.path) !== null);
+  const to = (command: string) => `roost ${command}${onFile(file)}`;
+  return isUp
+    ? new ExitError(
+        `all of them run already; to watch them: ${to('top')}, to stop them: ${to('shutdown')}`,
+        EXIT.config,
+      )
+    : new ExitError(
+        'no member can start on this machine',
+        hasBadSocket ? EXIT.config : EXIT.unreachable,
+      );
+}
+
+function needMemory(members: number): void {
+  const free = availableMemory();
+  const needed = members * MEMBER_BYTES;
+  if (needed < free) return;
+  const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`;
+  throw new ExitError(
+    `${members} members need some ${gigabytes(needed)}, and this machine has ${gigabytes(free)} to spare: ` +
+      'name some of them, or one zone with --set zone=NAME',
+    EXIT.config,
+  );
+}

@@ -1,0 +1,52 @@
+/** A swarm without a terminal: a line whenever somebody comes, goes, or has a new reason to wait. */
+
+import type { PadView, SwarmView } from '../../../monitor/view/view.ts';
+import { exitText, waitSentence } from '../../../src/runtime/reason-text.ts';
+import type { TraceRecord } from '../../../src/runtime/trace.ts';
+
+/** `pad`: as it is known when the event has been taken. Null: nothing to say. */
+export function plainLine(record: TraceRecord, pad: PadView | undefined): string | null {
+  const words = wordsOf(record);
+  if (words === null) return null;
+  const queue = (pad?.queue ?? []).map(({ robot }) => robot).filter((id) => id !== record.from);
+  const next = record.event === 'enter' && queue.length > 0 ? `; next: ${queue.join(', ')}` : '';
+  return lineOf(record.t, `${record.from} ${words}${next}`);
+}
+
+/** Goes by the view, because a robot's first events may precede its connection to the broker. */
+export class WaitLines {
+  /** By robot, the pad and the reason that were printed. Positions follow from `next:`. */
+  private readonly printed = new Map<string, string>();
+
+  take({ robots, atMs }: SwarmView): string[] {
+    const lines: string[] = [];
+    for (const { id, waiting, stale } of Object.values(robots)) {
+      const key = waiting && !stale ? `${waiting.pad} ${waiting.reason}` : '';
+      if (waiting && key !== '' && key !== this.printed.get(id))
+        lines.push(lineOf(atMs, `${id} is ${waitSentence(waiting)}`));
+      this.printed.set(id, key);
+    }
+    return lines;
+  }
+}
+
+function lineOf(atMs: number, text: string): string {
+  return `${new Date(atMs).toISOString().slice(11, 21)}  ${text}\n`;
+}
+
+function wordsOf({ epoch, event, from, leader, reason, seconds }: TraceRecord): string | null {
+  switch (event) {
+    case 'enter':
+      return 'may charge';
+    case 'exit':
+      return reason === 'done' ? 'left (done)' : `left (${reason}): ${exitText(String(reason))}`;
+    case 'wake':
+      return seconds === 0 ? 'stopped waking a flat robot' : 'is waking a flat robot';
+    case 'mint':
+      return `minted a token (${reason})`;
+    case 'leader':
+      return leader === from ? `leads epoch ${epoch}` : null;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * `roost update-verify`: for the guard of a board alone (`slots take-update`). Says whether an update that came over MQTT
+ * is meant for this board and whole.
+ *
+ * Prints `order=`, `release=` and `serial=`; of a refused one the order where it is known, and why on stderr.
+ */
+
+import { readFileSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { version } from '../../../firmware/platform/manifest.ts';
+import { archOf } from '../../../firmware/update/arch.ts';
+import { BoardSide } from '../../../firmware/update/board-side.ts';
+import { publicKeyOf } from '../../../firmware/update/signature.ts';
+import { takeUpdate, UpdateRefused } from '../../../firmware/update/take.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+
+export interface UpdateVerifyOptions {
+  readonly config: string;
+  /** File with the serial of the order that was taken last; it need not be there. */
+  readonly last: string;
+}
+
+export async function run(folder: string, { config: path, last }: UpdateVerifyOptions) {
+  needRootsOwn(path);
+  const { swarm, update } = loadSwarm(path);
+  if (update === null) {
+    throw new ExitError('the swarm file of this board names no release key', EXIT.config);
+  }
+  const member = memberOf(join(dirname(path), 'member.env'));
+  try {
+    const { order } = await takeUpdate(folder, publicKeyOf(update.publicKey), {
+      ...{ swarm, member, version },
+      arch: archOf(),
+      lastSerial: serialIn(last),
+      nowMs: Date.now(),
+      isClockSet: new BoardSide().isClockSet,
+    });
+    const { release, serial } = order.value;
+    process.stdout.write(`order=${order.id}\nrelease=${release}\nserial=${serial}\n`);
+  } catch (error) {
+    if (!(error instanceof UpdateRefused)) throw error;
+    if (error.order !== null) process.stdout.write(`order=${error.order}\n`);
+    throw new ExitError(error.message, EXIT.config, { cause: error });
+  }
+}
+
+/** Whoever can change the swarm file can name a release key of his own. */
+function needRootsOwn(path: string): void {
+  if (process.getuid?.() !== 0) return;
+  for (const one of [resolve(path), dirname(resolve(path))]) {
+    const { uid, mode } = statSync(one);
+    if (uid === 0 && (mode & 0o022) === 0) continue;
+    throw new ExitError(
+      `${one}: others than root may change it, so its release key is not to be trusted; flash over ssh`,
+      EXIT.config,
+    );
+  }
+}
+
+function memberOf(path: string): string {
+  const id = /^ROOST_ID=([A-Za-z0-9_-]{1,32})$/m.exec(readFileSync(path, 'utf8'))?.[1];
+  if (id === undefined) throw new ExitError(`${path}: there is no ROOST_ID in it`, EXIT.config);
+  return id;
+}
+
+function serialIn(path: string): number {
+  let text: string;
+  try {
+    text = readFileSync(path, 'utf8').trim();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 0;
+    throw error;
+  }
+  // A file that is damaged shall not open the door to all that was ever signed.
+  if (/^\d{1,16}$/.test(text)) return Number(text);
+  throw new ExitError(`${path}: this is no serial; flash over ssh, and remove it`, EXIT.config);
+}

@@ -1,9 +1,0 @@
-/** `roost flash ID --here`: onto the machine that this runs on. */
-
-import { openHereShell } from '../../firmware/flash/here-shell.ts';
-import type { FlashCommand } from './command.ts';
-import { flashOne } from './one-board.ts';
-
-export function run(command: FlashCommand): Promise<void> {
-  return flashOne(command, (_id, signal) => openHereShell(signal));
-}

@@ -1,0 +1,50 @@
+/** A pad whose charger hangs on a smart plug, at the broker of the swarm's radio or at one of its own. */
+
+import { openPlugPad, type PlugPorts } from '../../hardware/plug/plug-pad.ts';
+import { dockedLeaseOf, memberId } from '../../src/protocol/index.ts';
+import type { PadReport } from '../../src/roles/body.ts';
+import type { PadBody } from '../../src/runtime/ports.ts';
+import type { PlugBoardConfig } from '../config/swarm-config.ts';
+import { brokerCredentials, NO_CREDENTIALS } from '../mqtt/broker-access.ts';
+import { openBrokerLink } from '../mqtt/broker-link.ts';
+import { clockAlarm } from '../platform/alarm.ts';
+import type { BodyGround } from './open-body.ts';
+
+/** Some dozens of messages: what waits longer in the socket is late anyway. */
+const BACKLOG_BYTES = 8192;
+const KEEPALIVE_SECONDS = 5;
+
+/** Throws ConfigError when the file with the password for the broker cannot be used. */
+export function openPlug(
+  board: PlugBoardConfig,
+  { config, self, clock, onBoard }: BodyGround,
+  onReport: (report: PadReport) => void,
+): Promise<PadBody> {
+  const id = memberId(config.roster, self);
+  // Without a broker of its own, the configuration has a radio over one.
+  const url = board.broker ?? config.radio.mqtt!;
+  const credentials = board.broker === null ? brokerCredentials(config, id) : NO_CREDENTIALS;
+  const openBroker: PlugPorts['openBroker'] = (topics, listener) => {
+    const link = openBrokerLink({
+      ...{ url, credentials, topics, backlogBytes: BACKLOG_BYTES },
+      clientName: `roost-${id}-plug`,
+      timing: { keepaliveSeconds: KEEPALIVE_SECONDS },
+      onUp: () => listener.onUp(),
+      onDown: (reason) => listener.onDown(reason),
+      onMessage: (_topic, payload, retained) => {
+        // What was said to somebody else, or long ago.
+        if (!retained) listener.onMessage(new TextDecoder().decode(payload));
+      },
+    });
+    const encoder = new TextEncoder();
+    return {
+      send: ({ topic, text }) =>
+        void link.publish(encoder.encode(topic), encoder.encode(text), false),
+      close: () => link.close(),
+    };
+  };
+  onBoard?.(false);
+  const makeAlarm = (ring: () => void) => clockAlarm(clock, ring);
+  const maxTimerMs = dockedLeaseOf(config.timing);
+  return openPlugPad(board, { clock, makeAlarm, onReport, onBoard, openBroker, maxTimerMs });
+}

@@ -1,0 +1,31 @@
+/** What a robot's body must not forget when its member starts anew: whether it may stand on a pad. */
+
+import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { memoryFolder } from '../config/shared-id.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { Platform } from '../member/platform.ts';
+import type { Log } from '../platform/log.ts';
+import { type FileStore, openFileStore } from '../store/file-store.ts';
+import { loadPadFile } from '../store/pad-file.ts';
+
+export interface PadMemoryFile {
+  readonly remembered: Uint8Array | null;
+  readonly store: FileStore;
+}
+
+/** Null for a pad. Throws a StoreError when the state folder cannot be used. */
+export function openPadMemory(
+  config: SwarmConfig,
+  self: MemberIndex,
+  log: Log,
+  { disk, timers }: Pick<Platform, 'disk' | 'timers'>,
+): PadMemoryFile | null {
+  if (!isRobot(config.roster, self)) return null;
+  const store = openFileStore({
+    ...{ folder: memoryFolder(config, self), id: memberId(config.roster, self), kind: 'pad' },
+    ...{ files: disk, timers },
+    onTrouble: (message) =>
+      message === null ? log.info('where the robot is can be saved again') : log.error(message),
+  });
+  return { store, remembered: loadPadFile(store, (message) => log.warn(message)) };
+}

@@ -1,0 +1,57 @@
+/** Warnings about key and password files that a release accepted, although they look like mistakes. */
+
+import { readFileSync, statSync } from 'node:fs';
+import { quoted } from '../platform/shell-word.ts';
+import { isPassphrase, keyPath } from './key.ts';
+import { shownPath } from './shown-path.ts';
+import type { SwarmConfig } from './swarm-config.ts';
+import { oddCharacters } from './text/clean-text.ts';
+import { MOST_SECRET_BYTES, readableText } from './text/read-file.ts';
+
+/** What a member logs at its start. `id` is the name that its files have. */
+export function memberWarnings(config: SwarmConfig, id: string): string[] {
+  return [...(config.warnings ?? []), ...secretWarnings(config, [id])];
+}
+
+/** For the files of these members. A file that cannot be read is reported by whoever needs it. */
+export function secretWarnings({ key, broker }: SwarmConfig, ids: readonly string[]): string[] {
+  const check = (file: string | null, warn: (bytes: Uint8Array, where: string) => string[]) =>
+    [...new Set(file === null ? [] : ids.map((id) => keyPath(file, id)))].flatMap((path) => {
+      const bytes = contentOf(path);
+      return bytes === null ? [] : warn(bytes, shownPath(path));
+    });
+  return [
+    ...check('file' in key ? key.file : null, passphrase),
+    ...check(broker.passwordFile, strayCharacters),
+  ];
+}
+
+function passphrase(bytes: Uint8Array, where: string): string[] {
+  if (!isPassphrase(bytes)) return [];
+  return [
+    `${where}: the key is a typed passphrase, which is easier to guess than a random key; ` +
+      `replace it as docs/run/keys.md describes. This prints the same key as hex digits: od -An -v -tx1 ${quoted(where)}`,
+  ];
+}
+
+function strayCharacters(bytes: Uint8Array, where: string): string[] {
+  const password = readableText(bytes).replace(/[\r\n]+$/, '');
+  const what =
+    password !== password.trim()
+      ? 'begins or ends with a space'
+      : oddCharacters(password).length > 0 && 'has a no-break space or an invisible character';
+  if (what === false) return [];
+  return [
+    `${where}: the password ${what}, which is sent as part of it; remove that if the broker refuses it`,
+  ];
+}
+
+function contentOf(path: string): Uint8Array | null {
+  try {
+    const stats = statSync(path);
+    // A pipe can be read only once.
+    return stats.isFile() && stats.size <= MOST_SECRET_BYTES ? readFileSync(path) : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,152 @@
+/** The one way in for files that people write: their bytes up to a limit, and their text, or what is wrong and where. */
+
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { quoted } from '../../platform/shell-word.ts';
+import { ConfigError, configError } from '../config-error.ts';
+import { homeProblem } from '../path.ts';
+import { shownPath } from '../shown-path.ts';
+import { cleanText, faultAt, oddCharacters, oddWords, type TextFault } from './clean-text.ts';
+
+/** What is said of a file that is not there or is none, by what it was to be. */
+export interface FileWords {
+  /** As it stands in a sentence: `the key`. */
+  readonly what: string;
+  /** What to do where there is no such file. */
+  readonly missing: string;
+  /** How to name a file in place of a folder. */
+  readonly folder: string;
+}
+
+/** `what` of a file that is no secret. */
+export const PLAIN = 'the file';
+
+export interface FileContent {
+  readonly bytes: Uint8Array;
+  /** Who may do what with it, as chmod has it. */
+  readonly mode: number;
+}
+
+const MEBIBYTE = 1024 * 1024;
+/** Of settings: a swarm of two thousand robots, each written out, has a tenth of it. */
+export const MOST_SETTINGS_BYTES = 4 * MEBIBYTE;
+/** Of one secret. */
+export const MOST_SECRET_BYTES = 64 * 1024;
+
+/** Of a file, or of the standard input (0). Throws ConfigError; `where` is what it calls the file. */
+export function readBytes(
+  path: string | 0,
+  most: number,
+  { what, missing, folder }: FileWords,
+  where = path === 0 ? 'stdin' : shownPath(path),
+): FileContent {
+  let descriptor: number | null = null;
+  try {
+    descriptor = path === 0 ? 0 : openSync(path, 'r');
+    const { mode, size } = fstatSync(descriptor);
+    const bytes = size > most ? null : bytesUpTo(descriptor, most);
+    if (bytes !== null) return { bytes, mode };
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT')
+      throw configError(where, `there is no ${bare(what)}`, pathMistake(String(path)) ?? missing);
+    if (code === 'EISDIR') throw configError(where, 'this is a folder', folder);
+    if (code === 'EACCES') {
+      const name = quoted(where);
+      const own = `chmod u+r ${name}`;
+      const mend = what === PLAIN ? own : `sudo chown $USER ${name} && chmod 600 ${name}`;
+      throw configError(where, `this user may not read ${what}`, `type: ${mend}`);
+    }
+    throw configError(where, `${what} cannot be read: ${message}`, 'look at the path and the disk');
+  } finally {
+    if (descriptor) closeSync(descriptor);
+  }
+  throw configError(
+    where,
+    `it is longer than ${sizeText(most)}, the most that is read`,
+    'look whether it is the file that you mean',
+  );
+}
+
+/** Why a path leads elsewhere than it seems to; null if it shows no reason. */
+function pathMistake(path: string): string | null {
+  const home = /(?:^|\/)((?:~|\$HOME|\$\{HOME\})\/.*)/.exec(path)?.[1];
+  if (home !== undefined) return homeProblem(home);
+  const [odd] = oddCharacters(path);
+  if (odd !== undefined) return `in its path, ${oddWords(path[odd]!).join(': ')}`;
+  return /[\u2018-\u201F\u00AB]/.test(path)
+    ? 'its path has typographic quotes: type plain ones'
+    : null;
+}
+
+function bare(what: string): string {
+  return what === PLAIN ? 'such file' : what.replace(/^the /, '');
+}
+
+function sizeText(bytes: number): string {
+  return bytes < MEBIBYTE ? `${bytes / 1024} KB` : `${bytes / MEBIBYTE} MB`;
+}
+
+/** Null for more. A pipe has no size before its end. */
+function bytesUpTo(descriptor: number, most: number): Uint8Array | null {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  while (length <= most) {
+    const chunk = Buffer.allocUnsafe(64 * 1024);
+    const read = readSync(descriptor, chunk);
+    if (read === 0) return Buffer.concat(chunks);
+    chunks.push(chunk.subarray(0, read));
+    length += read;
+  }
+  return null;
+}
+
+/** The text of a file, with U+FFFD for the letters of an older code page. */
+export function readableText(bytes: Uint8Array): string {
+  const text = cleanText(bytes);
+  return typeof text === 'string' ? text : new TextDecoder().decode(bytes);
+}
+
+/**
+ * Parses what was read from `where`. Release 0.1.0 took any bytes as UTF-8, which does no harm in a
+ * comment, so that reading is tried too. If neither parses, a wrong encoding is reported as the cause.
+ */
+export function parseBytes<T>(bytes: Uint8Array, where: string, parse: (text: string) => T): T {
+  const clean = cleanText(bytes);
+  const raw = new TextDecoder().decode(bytes);
+  let failure: unknown;
+  for (const text of new Set(typeof clean === 'string' ? [clean, raw] : [raw])) {
+    try {
+      return parse(text);
+    } catch (error) {
+      failure ??= error;
+    }
+  }
+  throw typeof clean === 'string' ? failure : textError(where, clean);
+}
+
+/** As `parseBytes`, for a few copied words: an invisible character is reported as the cause too. */
+export function parseWords<T>(bytes: Uint8Array, where: string, parse: (text: string) => T): T {
+  return parseBytes(bytes, where, (text) => {
+    try {
+      return parse(text);
+    } catch (error) {
+      const [odd] = oddCharacters(text);
+      if (odd === undefined) throw error;
+      throw textError(where, faultAt(text, odd, ...oddWords(text[odd]!)));
+    }
+  });
+}
+
+/** The text of a file in which every letter counts. Throws ConfigError with the place of what is not text. */
+export function textOf(bytes: Uint8Array, where: string): string {
+  const text = cleanText(bytes);
+  if (typeof text === 'string') return text;
+  throw textError(where, text);
+}
+
+function textError(where: string, fault: TextFault): ConfigError {
+  const { line, column, what, mend } = fault;
+  return new ConfigError(where, [
+    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend },
+  ]);
+}

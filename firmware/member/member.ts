@@ -1,0 +1,384 @@
+/**
+ * The firmware of one member, put together: what its machine gives (member-ground.ts), and radio, keys, telemetry and
+ * commands around the one loop. This is the only place where they meet.
+ */
+
+import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
+import type { MemberShown } from '../../src/roles/describe.ts';
+import type { Role, RoleInput } from '../../src/roles/role.ts';
+import { Driver } from '../../src/runtime/driver.ts';
+import { stateStore } from '../../src/runtime/durable-file.ts';
+import { Health } from '../../src/runtime/health.ts';
+import { type Life, roleOf } from '../../src/runtime/life.ts';
+import type { Body } from '../../src/runtime/ports.ts';
+import { isRecord, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
+import { ADMINISTRATOR, type Aside } from '../../src/wire/aside.ts';
+import { FrameCodec } from '../../src/wire/frame.ts';
+import { Link } from '../../src/wire/link.ts';
+import { Relay } from '../../src/wire/relay.ts';
+import { robotCharging } from '../config/defaults.ts';
+import { memoryFolder, sharedId } from '../config/shared-id.ts';
+import { type BrokerCredentials, memberCredentials } from '../mqtt/broker-access.ts';
+import { clockAlarm, type Timers } from '../platform/alarm.ts';
+import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
+import { realTimeline } from '../platform/timeline.ts';
+import { type OpenedRadio, openRadio } from '../radio/open-radio.ts';
+import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
+import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
+import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
+import { type MemberKeys, openMemberKeys } from './member-keys.ts';
+import { MemberTelemetry } from './member-telemetry.ts';
+import { reportEvents } from './report-events.ts';
+import { type GroundOptions, type Inhabitant, type MemberGround, openGround } from './resources.ts';
+import { type MemberPlaces, openMemberPlaces } from './slots/member-places.ts';
+import { loadStartKeys } from './start-keys.ts';
+import { WireVersions } from './wire-versions.ts';
+
+export interface MemberOptions extends GroundOptions {
+  /** The trace can be replayed. */
+  readonly traceFrames: boolean;
+  /** Where Prometheus may ask; without it, nowhere. */
+  readonly metrics?: ListenAddress | null;
+  /** Makes ready to go on in another zone: null when the member may end for it, else why not, in plain words. */
+  readonly prepareTravel?: (zone: string) => Promise<string | null>;
+  onStopped(end: MemberEnd): void;
+}
+
+/**
+ * How a member came to stop: in order; on command; `renew`: to be started again, since its boot has no sequence numbers
+ * left; `twin`: because another process speaks as it.
+ */
+export type MemberEnd =
+  | CommandedEnd
+  | { readonly how: 'in-order' | 'renew' }
+  | { readonly how: 'twin'; readonly reason: string };
+
+export interface RunningMember {
+  /** Ends in order: a robot on the pad leaves it first. A second call does not wait for that. */
+  stop(reason: string): void;
+}
+
+/** Whoever has the swarm key can say what the administrator says to all. */
+const ADMINISTRATORS_HEADER = { source: ADMINISTRATOR, boot: 0, sequence: 0 };
+/** A member without a link starts all the same: its body is to be looked after. */
+const LINK_PATIENCE_MS = 1000;
+/** After the last step, for frames that are still repeated or on their way: at least so long, and so many slots. */
+const LINGER_MS = 150;
+const LINGER_SLOTS = 4;
+/** A robot that is told to stop is off the pad by then, or can't get off it: so much more than its way takes at most. */
+const LEAVE_SLACK_MS = 5000;
+/** After that: to hand the token on, to say goodbye to brokers, to save. */
+const END_MS = 10_000;
+/** The administrator asks nobody more often than every eight slots (roll-over.ts). */
+const KEY_ANSWER_SLOTS = 4;
+
+/** Starts a member. Rejects as openGround does, and with ConfigError when its key or its password for the broker cannot be read. */
+export async function startMember(options: MemberOptions): Promise<RunningMember> {
+  const { config, self, log } = options;
+  const credentials = memberCredentials(config, sharedId(config, self));
+  const ground = await openGround(options);
+  try {
+    const member = new MemberProcess(options, ground, credentials);
+    const { swarm, zone, roster } = config;
+    log.info(
+      `${ground.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} of swarm ${swarm}, zone ${zone}, ` +
+        `one of ${memberCount(roster)} members`,
+    );
+    return member;
+  } catch (error) {
+    await ground.close();
+    throw error;
+  }
+}
+
+class MemberProcess implements RunningMember, Inhabitant {
+  private readonly options: MemberOptions;
+  private readonly ground: MemberGround;
+  private readonly timers: Timers;
+  private readonly role: Role;
+  private readonly driver: Driver;
+  private readonly health: Health;
+  private readonly codec: FrameCodec;
+  private readonly versions: WireVersions;
+  private readonly relay: Relay | null;
+  private readonly timeline: ReturnType<typeof realTimeline>;
+  private readonly air: OpenedRadio;
+  private readonly keys: MemberKeys;
+  private readonly places: MemberPlaces | null;
+  private readonly commands: Commands;
+  private readonly telemetry: MemberTelemetry;
+  private metrics: Metrics | null = null;
+  private readonly metricsOpen: Promise<void> | null;
+  /** How long the body needs at most to be off a pad. */
+  private readonly undockMs: number;
+  /** Events that the trace has. */
+  private events = 0;
+  private begun = false;
+  private readonly patience: unknown;
+  /** The end that a command wants. */
+  private told: CommandedEnd | null = null;
+  private stops = 0;
+  private overdue: unknown;
+  private closing = false;
+
+  constructor(options: MemberOptions, ground: MemberGround, credentials: BrokerCredentials) {
+    const { config, self, log, version } = options;
+    const { roster, timing, swarm, zone } = config;
+    const { platform, service } = ground;
+    const { clock, timers, random, disk } = platform;
+    const id = memberId(roster, self);
+    const folder = memoryFolder(config, self);
+    const { ring, kek, warning } = loadStartKeys(
+      { ...config, state: folder },
+      sharedId(config, self),
+      process.env,
+      disk,
+    );
+    if (warning) log.error(warning);
+
+    this.options = options;
+    this.ground = ground;
+    this.timers = timers;
+    const life = lifeOf(options, ground);
+    this.undockMs = life.config.undockMs;
+    this.role = roleOf(life);
+    const kekOf = (member: MemberIndex) => (member === self ? kek : null);
+    this.codec = new FrameCodec({ crypto: nodeCrypto, ring, kekOf, swarm, zone, roster });
+    this.versions = new WireVersions({
+      namespace: ring.namespace,
+      clock,
+      onAlarm: (reason, wire) => this.onEvent({ event: 'alarm', reason, wire }),
+    });
+    this.relay = config.relays.includes(id)
+      ? new Relay({ codec: this.codec, self, clock, unreadEveryMs: timing.slotMs })
+      : null;
+    this.timeline = realTimeline(clock, timers);
+    this.air = openRadio({
+      ...{ config, id: sharedId(config, self), credentials, platform, timeline: this.timeline },
+      onNotice: (text) => log.warn(`radio: ${text}`),
+      onUnsent: (reason, bytes) => this.driver.drop(`unsent-${reason}`, bytes),
+      listener: {
+        onFrame: (frame) => this.onFrame(frame),
+        onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
+        onLink: (up, reason) => this.onLink(up, reason),
+      },
+    });
+    const makeAlarm = (ring: () => void) => clockAlarm(clock, ring, timers);
+    this.keys = openMemberKeys({
+      ...{ self, id, swarm, zone, folder, ring, kek, wrap: nodeKeyWrap, codec: this.codec },
+      ...{ clock, makeAlarm, answerEveryMs: KEY_ANSWER_SLOTS * timing.slotMs, log, files: disk },
+      answer: (keyed) => this.send(this.driver.sealAside(keyed)),
+      roll: (keyId) => this.send(this.codec.seal(ADMINISTRATORS_HEADER, { kind: 'roll', keyId })),
+    });
+    this.places = openMemberPlaces({
+      ...{ config, self, log, clock, random, codec: this.codec, makeAlarm, files: disk, timers },
+      send: (frame) => this.send(frame),
+      onTwin: (reason) => void this.close({ how: 'twin', reason }),
+    });
+    this.health = new Health({
+      ...{ self, roster },
+      onRoundTrip: (ms) => this.metrics?.roundTrip(ms),
+    });
+    this.driver = new Driver(
+      this.role,
+      {
+        ...{ clock, radio: this.air.radio, body: ground.body },
+        alarm: service.watchAlarm(makeAlarm(() => this.feed({ type: 'tick' }))),
+        store: stateStore(service.watchStore(ground.store), nodeCrypto),
+        link: new Link(this.codec, self, this.keys.watch),
+      },
+      {
+        onEvent: (event) => this.onEvent(event),
+        onReply: (ticket, error) => this.commands.answered(ticket, error),
+        onFinished: (again) => this.onFinished(again),
+        onAside: (from, aside, boot) => this.onAside(from, aside, boot),
+        onHeard: (from) => {
+          this.telemetry.heard(from);
+          service.heard();
+        },
+        onTwin: (reason) => void this.close({ how: 'twin', reason }),
+      },
+      { self, roster, traceFrames: options.traceFrames, life, health: this.health },
+    );
+    this.commands = new Commands(roster, {
+      feed: (input) => this.feed(input),
+      prepareTravel: options.prepareTravel ?? (async () => `${id} stays in its zone`),
+      end: (end) => this.endOnCommand(end),
+    });
+    const figures = {
+      counts: () => this.driver.counts,
+      health: () => this.healthNow(),
+    };
+    this.telemetry = new MemberTelemetry({
+      ...{ config, self, version, credentials, log, platform, timeline: this.timeline, ...figures },
+      clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
+      serial: this.air.serial,
+      commands: this.commands,
+      seal: (aside) => this.driver.sealAside(aside),
+      describe: () => ({ ...this.describe(), ...(ground.spot.at && { at: ground.spot.at }) }),
+      onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
+    });
+    // Nothing waits for it.
+    this.metricsOpen = options.metrics
+      ? this.openMetrics({
+          ...{ at: options.metrics, swarm, zone, id, log, version, ...figures },
+          describe: () => this.describe(),
+        })
+      : null;
+    ground.settle(this);
+    this.patience = timers.setTimeout(() => this.begin(), LINK_PATIENCE_MS);
+  }
+
+  /** What serves HTTP is loaded for those who ask for figures. */
+  private async openMetrics(options: MetricsOptions): Promise<void> {
+    this.metrics = await (await import('../telemetry/metrics.ts')).openMetrics(options);
+  }
+
+  feed(input: RoleInput): void {
+    this.driver.feed(input);
+  }
+
+  moved(): void {
+    this.telemetry.changed();
+  }
+
+  describe(): MemberShown {
+    return this.versions.over(this.role.describe());
+  }
+
+  stop(reason: string): void {
+    this.begin();
+    this.stops += 1;
+    const leaveMs = this.undockMs + LEAVE_SLACK_MS;
+    this.ground.service.stopping(leaveMs + this.lingerMs + END_MS);
+    this.feed({ type: 'stop', reason, now: this.stops > 1 });
+    if (this.stops > 1) return;
+    this.overdue = this.timers.setTimeout(() => {
+      const seconds = Math.ceil(leaveMs / 1000);
+      this.options.log.warn(
+        `not known to have left the pad after ${seconds} s; stops all the same`,
+      );
+      this.feed({ type: 'stop', reason, now: true });
+    }, leaveMs);
+  }
+
+  /** The loop begins: the radio's link is up, or has had its time. */
+  private begin(): void {
+    if (this.begun) return;
+    this.begun = true;
+    this.timers.clearTimeout(this.patience);
+    const { durable, service } = this.ground;
+    const said = this.ground.report();
+    const offPad = said.type === 'body' && said.report.place === 'away';
+    this.feed({ type: 'start', offPad, reason: durable.boot === 0 ? 'first start' : 'restart' });
+    this.feed(this.ground.report());
+    service.running();
+  }
+
+  private get lingerMs(): number {
+    return Math.max(LINGER_MS, LINGER_SLOTS * this.options.config.timing.slotMs);
+  }
+
+  private healthNow(): MemberHealth {
+    return memberHealth({
+      ...{ health: this.health, clock: this.ground.platform.clock },
+      pads: () => this.role.describe().pads,
+      unsent: () => this.air.serial?.unsent ?? 0,
+    });
+  }
+
+  private send(frame: Uint8Array | null): void {
+    if (frame) this.air.radio.send(frame);
+  }
+
+  private onFrame(frame: Uint8Array): void {
+    if (this.relay?.repeats(frame)) this.send(frame);
+    this.driver.hear(frame);
+    if (this.begun) this.versions.hear(frame);
+    this.telemetry.changed();
+  }
+
+  private onLink(up: boolean, reason: string): void {
+    const { log } = this.options;
+    if (up) log.info('radio: connected');
+    else log.warn(`radio: ${reason}`);
+    this.telemetry.setLink(up);
+    this.ground.service.setLink(up);
+    if (up) this.begin();
+  }
+
+  private onEvent(event: TraceEvent): void {
+    const { config, log } = this.options;
+    const { platform, trace, service } = this.ground;
+    const { clock, wallMs } = platform;
+    this.events += 1;
+    const mono = clock.monoMs();
+    const sleptMs = clock.nowMs() - mono;
+    const stamp = { t: wallMs(), mono, boot: this.driver.bootNumber, seq: this.events };
+    const { roster } = config;
+    const record = traceRecord(roster, this.options.self, event, stamp, (atMs) => atMs - sleptMs);
+    trace?.write(record);
+    if (isRecord(event.event)) return;
+    reportEvents(log, record, roster);
+    this.telemetry.note(record);
+    service.changed();
+  }
+
+  private onAside(from: MemberIndex, aside: Aside, boot: number): void {
+    this.keys.take(aside);
+    this.places?.take(aside);
+    this.telemetry.onAside(from, aside, boot);
+  }
+
+  private endOnCommand(end: CommandedEnd): void {
+    // A second time would not wait for the body.
+    if (this.told) return;
+    this.told = end;
+    this.stop(end.how === 'travel' ? `travels to zone ${end.zone}` : 'the swarm is shut down');
+  }
+
+  private onFinished(again: boolean): void {
+    this.timers.clearTimeout(this.overdue);
+    if (this.told?.how === 'for-good') this.feed({ type: 'rest' });
+    const end = this.told ?? { how: again ? 'renew' : 'in-order' };
+    this.timers.setTimeout(() => void this.close(end), this.lingerMs);
+  }
+
+  private async close(end: MemberEnd): Promise<void> {
+    if (this.closing) return;
+    this.closing = true;
+    this.timers.clearTimeout(this.overdue);
+    this.timers.clearTimeout(this.patience);
+    this.driver.close();
+    await this.metricsOpen;
+    // All of them may take their time.
+    await Promise.all([
+      this.metrics?.close(),
+      this.telemetry.close(),
+      this.keys.close(),
+      this.places?.close(),
+    ]);
+    await this.air.radio.close();
+    this.timeline.close();
+    await this.ground.close();
+    this.options.onStopped(end);
+  }
+}
+
+/** All that the member's code has at its start. */
+function lifeOf({ config, self, version }: MemberOptions, ground: MemberGround): Life {
+  const { roster, timing, queue } = config;
+  const charging = robotCharging(config, memberId(roster, self));
+  const { durable, platform, body } = ground;
+  const said = ground.report();
+  const undockMs = said.type === 'body' ? (body as Body).undockMs : 0;
+  const start = {
+    roost: version,
+    config: { roster, timing, self, maxOvertakes: queue.maxOvertakes, undockMs },
+    durable,
+    seed: platform.random.uint32(),
+  };
+  return said.type === 'body'
+    ? { ...start, role: 'robot', charging, report: said.report }
+    : { ...start, role: 'pad', report: said.report };
+}

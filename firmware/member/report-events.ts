@@ -1,0 +1,81 @@
+/** Which events a person who reads the log wants to see, and in which words. */
+
+import type { Roster } from '../../src/protocol/index.ts';
+import { exitText, readWait, waitSentence, waitText } from '../../src/runtime/reason-text.ts';
+import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { Log } from '../platform/log.ts';
+
+const SERVICES: Readonly<Record<string, string>> = {
+  open: 'in service',
+  draining: 'being drained: it takes nobody new',
+  held: 'on hold: it admits nobody until somebody resumes it',
+};
+
+const PLANNED_EXITS: ReadonlySet<string> = new Set(['done', 'released', 'shutdown']);
+
+export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): void {
+  const { event, pad, fence, reason } = record;
+  const isCorridor = pads.some(({ id, corridor }) => corridor && id === pad);
+  const place = isCorridor ? 'corridor' : 'pad';
+  const at = `${place} ${pad}, fence ${JSON.stringify(fence)}`;
+  switch (event) {
+    case 'leader':
+      log.info(`${record.leader} leads (epoch ${record.epoch})`);
+      break;
+    case 'mint':
+      // Normal whenever too few robots are on to elect a leader.
+      if (reason === 'last-resort')
+        log.info(`new token for ${at}: issued by the controller, as no robot passed one on`);
+      else log.warn(`new token for ${at}: ${reason}`);
+      break;
+    case 'waiting':
+      logWait(log, record);
+      break;
+    case 'enter':
+      log.info(`${isCorridor ? 'in' : 'on'} the ${place}: ${at}`);
+      break;
+    case 'exit':
+      if (isCorridor && reason === 'done') log.info(`out of the corridor: ${at}: done`);
+      else logExit(log, `${isCorridor ? 'out of' : 'off'} the ${place}: ${at}`, String(reason));
+      break;
+    case 'admit':
+      log.info(`admitted ${record.robot}: ${at}`);
+      break;
+    case 'readmit':
+      log.info(`renewed the lease that ${record.robot} had before the restart: ${at}`);
+      break;
+    case 'wake':
+      if (record.seconds === 0) log.info(`stopped waking the robot on pad ${pad}`);
+      else log.warn(`waking a flat robot: pad ${pad} is powered for up to ${record.seconds} s`);
+      break;
+    case 'release':
+      log.info(`lease of ${record.robot} ended: ${at}: ${reason}`);
+      break;
+    case 'refuse':
+      log.debug(`refused ${record.robot}: ${at}: ${reason}`);
+      break;
+    case 'service':
+      log.warn(`pad ${pad} is ${SERVICES[String(record.service)] ?? record.service}`);
+      break;
+    case 'suspect':
+      log.warn(`${record.member} does not answer`);
+      break;
+    case 'alarm':
+      log.error(`alarm: ${reason}`);
+      break;
+    case 'body':
+      log.debug(`${record.phase}, battery ${record.battery} %`);
+      break;
+    default:
+      break;
+  }
+}
+
+function logWait(log: Log, record: TraceRecord): void {
+  const wait = readWait(record);
+  if (wait) log[waitText(wait).needsAction ? 'warn' : 'info'](waitSentence(wait));
+}
+
+function logExit(log: Log, where: string, reason: string): void {
+  log[PLANNED_EXITS.has(reason) ? 'info' : 'warn'](`${where}: ${reason} (${exitText(reason)})`);
+}

@@ -1,0 +1,145 @@
+/** What a member's machine gives it: its identity, what its disk remembers, a trace, and its body. */
+
+import {
+  atNewPlace,
+  type Durable,
+  isRobot,
+  type MemberIndex,
+  memberId,
+} from '../../src/protocol/index.ts';
+import type { BodyReport, PadReport } from '../../src/roles/body.ts';
+import type { RoleInput } from '../../src/roles/role.ts';
+import type { Body, PadBody, Store } from '../../src/runtime/ports.ts';
+import { type MakeBody, openBody } from '../body/open-body.ts';
+import { openPadMemory } from '../body/pad-memory.ts';
+import { memoryFolder } from '../config/shared-id.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { Log } from '../platform/log.ts';
+import { MemberService } from '../service/member-service.ts';
+import { openFileStore } from '../store/file-store.ts';
+import { SpotShown } from '../telemetry/spot.ts';
+import { loadDurable } from './durable.ts';
+import { type Platform, systemPlatform } from './platform.ts';
+import type { Trace } from './trace.ts';
+
+export interface GroundOptions {
+  readonly config: SwarmConfig;
+  readonly self: MemberIndex;
+  /** The robot has just drawn this place. */
+  readonly isNewPlace?: boolean;
+  readonly log: Log;
+  /** The version of Roost, for the trace. */
+  readonly version: string;
+  /** Path of the trace, or null. */
+  readonly trace: string | null;
+  /** Another body in place of the configured one: that of the program which has started the member. */
+  readonly makeBody?: MakeBody;
+  /** Defaults to the system's. */
+  readonly platform?: Platform;
+}
+
+/** Whose ground it is. */
+export interface Inhabitant {
+  /** Takes what the body reports. */
+  feed(input: RoleInput): void;
+  /** The robot is at another place (spot.ts). */
+  moved(): void;
+  describe(): Readonly<Record<string, unknown>>;
+}
+
+export type BodyInput =
+  | { readonly type: 'body'; readonly report: BodyReport }
+  | { readonly type: 'pad-body'; readonly report: PadReport };
+
+export interface MemberGround {
+  readonly platform: Platform;
+  readonly service: MemberService;
+  readonly store: Store;
+  /** What the disk had. */
+  readonly durable: Durable;
+  readonly trace: Trace | null;
+  readonly body: Body | PadBody;
+  readonly spot: SpotShown;
+  /** What the body says now. */
+  report(): BodyInput;
+  /** From now on this member hears of it. What was reported before is in `report`. */
+  settle(inhabitant: Inhabitant): void;
+  close(): Promise<void>;
+}
+
+/**
+ * Rejects with IdentityTaken when another process is this member, with StoreError when its state cannot be read, with BoardError
+ * when its board cannot be driven from here.
+ */
+export async function openGround(options: GroundOptions): Promise<MemberGround> {
+  const { config, self, log, version, platform = systemPlatform() } = options;
+  const id = memberId(config.roster, self);
+  const robot = isRobot(config.roster, self);
+  const { clock, timers, random, disk, acquireIdentity, openTrace } = platform;
+  let inhabitant: Inhabitant | null = null;
+  // Each is closed before all that was opened before it.
+  const closers: (() => unknown)[] = [];
+  const close = async (): Promise<void> => {
+    for (let closer = closers.pop(); closer; closer = closers.pop()) await closer();
+  };
+  try {
+    const identity = await acquireIdentity(config.state, id);
+    closers.push(() => identity.release());
+
+    const service = new MemberService({
+      ...{ role: robot ? 'robot' : 'pad', id, version, log, clock },
+      describe: () => inhabitant?.describe() ?? {},
+    });
+    closers.push(() => service.close());
+
+    const folder = memoryFolder(config, self);
+    const store = openFileStore({
+      ...{ folder, id, files: disk, timers },
+      onTrouble: (message) => {
+        if (message === null) return log.info('the state can be saved again');
+        service.storeFails();
+        log.error(message);
+      },
+    });
+    closers.push(() => store.close());
+    const { durable, warning } = loadDurable(store, folder, id, random);
+    if (warning) log.error(warning);
+
+    const trace = options.trace
+      ? openTrace(options.trace, (text) => log.warn(text ?? 'the trace can be written again'))
+      : null;
+    closers.push(() => trace?.close());
+
+    const memory = openPadMemory(config, self, log, platform);
+    closers.push(() => memory?.store.close());
+
+    const spot = new SpotShown(() => inhabitant?.moved());
+    const body = await openBody(
+      {
+        ...{ config, self, clock, timers, makeBody: options.makeBody },
+        ...(memory ? { memory } : {}),
+        onNotice: (text) => log.warn(`board: ${text}`),
+        onStderr: (line) => log.info(`program: ${line}`),
+        onBoard: (answers) => service.setBoard(answers),
+        onSpot: (at) => spot.hear(at),
+      },
+      (input) => inhabitant?.feed(input),
+    );
+    closers.push(() => body.close());
+
+    return {
+      ...{ platform, service, store, trace, body, spot, close },
+      durable: options.isNewPlace ? atNewPlace(durable) : durable,
+      report: () =>
+        robot
+          ? { type: 'body', report: (body as Body).report() }
+          : { type: 'pad-body', report: (body as PadBody).report() },
+      settle(given) {
+        inhabitant = given;
+      },
+    };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}

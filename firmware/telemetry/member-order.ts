@@ -1,0 +1,34 @@
+/** Changes of the membership as people and the air have them: `add r13 15 13`, `remove r3`, `replace r3`, `rank r3 9`. */
+import { NAME_PATTERN } from '../../src/protocol/index.ts';
+import type { MemberOrder } from '../../src/roles/orders.ts';
+
+/** What an order has after the id; it is written as one text, since commands are texts. */
+export const MEMBER_FORM = 'add ID PLACE RANK, remove ID, replace ID or rank ID RANK';
+
+export function memberOrderText(order: MemberOrder): string {
+  const numbers = [
+    ...(order.how === 'add' ? [order.place] : []),
+    ...('rank' in order ? [order.rank] : []),
+  ];
+  return [order.how, order.id, ...numbers].join(' ');
+}
+
+/** Null for what is none. */
+export function memberOrderOf(text: string): MemberOrder | null {
+  const [how, id = '', ...rest] = text.split(' ');
+  if (!NAME_PATTERN.test(id) || !rest.every((word) => /^\d{1,15}$/.test(word))) return null;
+  const numbers = rest.map(Number);
+  const [first = 0, second = 0] = numbers;
+  switch (`${how} ${numbers.length}`) {
+    case 'add 2':
+      return { how: 'add', id, place: first, rank: second };
+    case 'remove 0':
+      return { how: 'remove', id };
+    case 'replace 0':
+      return { how: 'replace', id };
+    case 'rank 1':
+      return { how: 'rank', id, rank: first };
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,54 @@
+/**
+ * A piece of a file on its way to a member, signed by itself: a forged or damaged piece is dropped where it arrives,
+ * and can't spoil the hundred megabytes around it.
+ *
+ * ```
+ * 0    id of the order      8 bytes
+ * 8    SHA-256 of the file  32 bytes
+ * 40   offset in it         4 bytes, the most significant first
+ * 44   signature            64 bytes, over all before and all behind it
+ * 108  the piece            1 to 32768 bytes
+ * ```
+ */
+
+import type { KeyObject } from 'node:crypto';
+import { isSigned, SIGNATURE_BYTES, signed } from './signature.ts';
+
+export const CHUNK_BYTES = 32 * 1024;
+const HEAD_BYTES = 8 + 32 + 4;
+const DATA_AT = HEAD_BYTES + SIGNATURE_BYTES;
+
+export interface Chunk {
+  /** Id of the order, in hexadecimal. */
+  readonly order: string;
+  readonly sha256: string;
+  readonly offset: number;
+  readonly data: Uint8Array;
+}
+
+export function sealChunk({ order, sha256, offset, data }: Chunk, key: KeyObject): Buffer {
+  const head = Buffer.alloc(HEAD_BYTES);
+  head.write(order, 0, 'hex');
+  head.write(sha256, 8, 'hex');
+  head.writeUInt32BE(offset, 40);
+  return Buffer.concat([head, signed('chunk', Buffer.concat([head, data]), key), data]);
+}
+
+/** What a payload says of itself, without a look at its signature; null for what can be no chunk. */
+export function parseChunk(payload: Uint8Array): Chunk | null {
+  if (payload.length <= DATA_AT || payload.length > DATA_AT + CHUNK_BYTES) return null;
+  const bytes = Buffer.from(payload.buffer, payload.byteOffset, payload.length);
+  return {
+    order: bytes.toString('hex', 0, 8),
+    sha256: bytes.toString('hex', 8, 40),
+    offset: bytes.readUInt32BE(40),
+    data: bytes.subarray(DATA_AT),
+  };
+}
+
+/** `payload`: one that `parseChunk` has taken. */
+export function isChunkSigned(payload: Uint8Array, key: KeyObject): boolean {
+  const head = payload.subarray(0, HEAD_BYTES);
+  const signature = payload.subarray(HEAD_BYTES, DATA_AT);
+  return isSigned('chunk', Buffer.concat([head, payload.subarray(DATA_AT)]), signature, key);
+}

@@ -1,0 +1,85 @@
+/**
+ * Listens for updates over a member's telemetry connection. All that works on one is loaded when the first comes, for
+ * most lives of a member see none.
+ */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Companion } from '../telemetry/telemetry.ts';
+import type { TopicOwner } from '../telemetry/topics.ts';
+import { archOf } from './arch.ts';
+import type { UpdateBoard } from './board-word.ts';
+import { HEARD_BY_MEMBER, updateTopic } from './topics.ts';
+import type { Updates } from './updates.ts';
+
+export interface UpdateListenerOptions extends TopicOwner {
+  /** Of Roost, as it runs. */
+  readonly version: string;
+  /** The folder for durable state. */
+  readonly state: string;
+  /** As the swarm file has it. */
+  readonly publicKey: string;
+  readonly log: { info(message: string): void; warn(message: string): void };
+  readonly wallMs: () => number;
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+export function updateListener(options: UpdateListenerOptions): Companion {
+  const { log } = options;
+  const path = join(options.state, 'update');
+  const topics = new Map(HEARD_BY_MEMBER.map((topic) => [updateTopic(options, topic), topic]));
+  let publish: Parameters<Companion['onUp']>[0] = () => false;
+  let updates: Promise<Updates> | null = null;
+
+  const load = (): Promise<Updates> => {
+    updates ??= open(options, path, (topic, payload, retain) =>
+      publish(updateTopic(options, topic), payload, retain),
+    );
+    return updates;
+  };
+  const tell = (error: Error) => log.warn(`update: ${error.message}`);
+
+  return {
+    topics: [...topics.keys()],
+    onUp(now) {
+      publish = now;
+      publish(updateTopic(options, 'board'), boardText(options));
+      // Broken off by the end of an earlier life.
+      if (updates === null && !existsSync(join(path, 'order'))) return;
+      load().then((loaded) => loaded.onUp(), tell);
+    },
+    onMessage(topic, payload, retained) {
+      const name = topics.get(topic);
+      if (name === undefined) return;
+      // It would be heard anew at each connection.
+      if (retained) return log.warn(`update: a retained ${name} is not heeded`);
+      if (updates === null && name !== 'order') return;
+      load().then((loaded) => loaded.onMessage(name, payload), tell);
+    },
+    close() {
+      updates?.then((loaded) => loaded.close()).catch(() => {});
+    },
+  };
+}
+
+function boardText({ version, publicKey, env = process.env }: UpdateListenerOptions): string {
+  return JSON.stringify({
+    ...{ v: 1, arch: archOf(), version, release: env.ROOST_RELEASE || null, publicKey },
+  } satisfies UpdateBoard);
+}
+
+async function open(
+  options: UpdateListenerOptions,
+  path: string,
+  say: (topic: 'want' | 'progress', payload: string, retain: boolean) => boolean,
+): Promise<Updates> {
+  const [{ Updates: Loaded }, { UpdateFolder }, { BoardSide }] = await Promise.all([
+    import('./updates.ts'),
+    import('./update-folder.ts'),
+    import('./board-side.ts'),
+  ]);
+  const board = new BoardSide(options.env);
+  const updates = new Loaded({ ...options, folder: new UpdateFolder(path), board, say });
+  await updates.start();
+  return updates;
+}

@@ -1,0 +1,189 @@
+/**
+ * An order: what the administrator signs to have one member run one release, and how it is taken back.
+ *
+ * It names the release by the hash of its list, so that it names every byte of it, and says how large each file is, so
+ * that nobody can send more. It holds for one member, until a time, once.
+ *
+ * As it travels, and as it lies on the disk: one line of JSON, and one line with the signature over exactly those
+ * bytes. Nothing is put into a canonical form, for nothing is ever written anew.
+ */
+
+import { createHash, type KeyObject } from 'node:crypto';
+import { isSigned, type Purpose, signed } from './signature.ts';
+
+export interface Order {
+  readonly schemaVersion: 1;
+  readonly swarm: string;
+  readonly member: string;
+  /** Id of the release: version, and twelve digits of `sums`. */
+  readonly release: string;
+  readonly version: string;
+  readonly arch: 'arm64' | 'amd64';
+  /** SHA-256 of the list of the release, SHA256SUMS, in hexadecimal, and its length. */
+  readonly sums: string;
+  readonly sumsBytes: number;
+  /** Lengths of the files, in the order of the list. */
+  readonly sizes: readonly number[];
+  /** When it was signed, in ms since 1970. A board takes none that is not above all earlier ones. */
+  readonly serial: number;
+  /** After this time nobody obeys it; ms since 1970. */
+  readonly expires: number;
+  /** It may be an older version than the one that runs. */
+  readonly downgrade: boolean;
+}
+
+/** Takes an order back while its files are still on their way. */
+export interface Abort {
+  readonly schemaVersion: 1;
+  readonly swarm: string;
+  readonly member: string;
+  /** Id of the order. */
+  readonly abort: string;
+}
+
+/** What was signed, with the id of it. */
+export interface SignedText<T> {
+  readonly value: T;
+  /** Sixteen hexadecimal digits of the SHA-256 of the line that was signed. */
+  readonly id: string;
+  /** Both lines. */
+  readonly text: string;
+}
+
+export const MAX_ORDER_BYTES = 64 * 1024;
+export const MAX_FILES = 4000;
+export const MAX_RELEASE_BYTES = 512 * 1024 * 1024;
+const MAX_SUMS_BYTES = 1024 * 1024;
+
+const NAME = /^[A-Za-z0-9_-]{1,32}$/;
+const HASH = /^[0-9a-f]{64}$/;
+const ID = /^[0-9a-f]{16}$/;
+/** What may stand in the name of a folder. */
+const VERSION = /^\d{1,6}\.\d{1,6}\.\d{1,6}(-[0-9A-Za-z.-]{1,40})?$/;
+
+export function signOrder(order: Order, key: KeyObject): SignedText<Order> {
+  return signText('order', order, key);
+}
+
+export function signAbort(abort: Abort, key: KeyObject): SignedText<Abort> {
+  return signText('abort', abort, key);
+}
+
+function signText<T>(purpose: Purpose, value: T, key: KeyObject): SignedText<T> {
+  const line = JSON.stringify(value);
+  const signature = signed(purpose, Buffer.from(line), key).toString('base64');
+  return { value, id: idOf(line), text: `${line}\n${signature}\n` };
+}
+
+/** An order by the owner of the key, or why it is none. Never throws. */
+export function readOrder(payload: Uint8Array, key: KeyObject): SignedText<Order> | string {
+  return readSigned('order', payload, key, orderOf);
+}
+
+/** As `readOrder`. */
+export function readAbort(payload: Uint8Array, key: KeyObject): SignedText<Abort> | string {
+  return readSigned('abort', payload, key, abortOf);
+}
+
+function readSigned<T>(
+  purpose: Purpose,
+  payload: Uint8Array,
+  key: KeyObject,
+  check: (value: unknown) => T | string,
+): SignedText<T> | string {
+  if (payload.length > MAX_ORDER_BYTES) return `it is longer than ${MAX_ORDER_BYTES} bytes`;
+  const text = Buffer.from(payload).toString('utf8');
+  const [line, signature, rest, ...more] = text.split('\n');
+  if (line === undefined || signature === undefined || rest !== '' || more.length > 0) {
+    return 'it does not have the form of one';
+  }
+  // First of all: nothing of what a stranger sends is looked into.
+  const bytes = Buffer.from(line);
+  if (!isSigned(purpose, bytes, Buffer.from(signature, 'base64'), key)) {
+    return 'its signature is not by the release key that this member trusts';
+  }
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(line);
+  } catch {
+    return 'it is signed, but no JSON';
+  }
+  const value = check(parsed);
+  return typeof value === 'string' ? value : { value, id: idOf(line), text };
+}
+
+/** The id that the order in a payload would have, whoever wrote it. */
+export function orderIdOf(payload: Uint8Array): string {
+  return idOf(Buffer.from(payload).toString('utf8').split('\n', 1)[0]!);
+}
+
+function idOf(line: string): string {
+  return createHash('sha256').update(line).digest('hex').slice(0, 16);
+}
+
+const ORDER_CHECKS: Readonly<Record<keyof Order, (value: unknown) => boolean>> = {
+  schemaVersion: (value) => value === 1,
+  swarm: matches(NAME),
+  member: matches(NAME),
+  release: (value) => typeof value === 'string' && value.length <= 80,
+  version: matches(VERSION),
+  arch: (value) => value === 'arm64' || value === 'amd64',
+  sums: matches(HASH),
+  sumsBytes: isCount(MAX_SUMS_BYTES),
+  sizes: (value) =>
+    Array.isArray(value) && value.length <= MAX_FILES && value.every(isCount(MAX_RELEASE_BYTES)),
+  serial: isCount(Number.MAX_SAFE_INTEGER),
+  expires: isCount(Number.MAX_SAFE_INTEGER),
+  downgrade: (value) => typeof value === 'boolean',
+};
+
+function orderOf(value: unknown): Order | string {
+  const wrong = wrongIn(value, ORDER_CHECKS);
+  if (wrong !== null) return wrong;
+  const order = value as Order;
+  if (order.release !== `${order.version}-${order.sums.slice(0, 12)}`) {
+    return 'its release has another name than its version and its list give';
+  }
+  if (totalBytes(order) > MAX_RELEASE_BYTES) {
+    return `its release has more than ${MAX_RELEASE_BYTES} bytes`;
+  }
+  return order;
+}
+
+function abortOf(value: unknown): Abort | string {
+  const checks: Record<keyof Abort, (value: unknown) => boolean> = {
+    schemaVersion: (one) => one === 1,
+    swarm: matches(NAME),
+    member: matches(NAME),
+    abort: matches(ID),
+  };
+  return wrongIn(value, checks) ?? (value as Abort);
+}
+
+function wrongIn(value: unknown, checks: Readonly<Record<string, (value: unknown) => boolean>>) {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return 'it is signed, but no object';
+  }
+  const unfit = Object.keys(checks).find(
+    (key) => !Object.hasOwn(value, key) || !checks[key]!((value as Record<string, unknown>)[key]),
+  );
+  if (unfit === 'schemaVersion')
+    return 'it is of another version of Roost; flash this member over ssh';
+  if (unfit !== undefined) return `its ${unfit} cannot be right`;
+  const odd = Object.keys(value).find((key) => !Object.hasOwn(checks, key));
+  return odd === undefined ? null : 'it says something that this version does not know';
+}
+
+function matches(pattern: RegExp): (value: unknown) => boolean {
+  return (value) => typeof value === 'string' && pattern.test(value);
+}
+
+function isCount(most: number): (value: unknown) => boolean {
+  return (value) =>
+    Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= most;
+}
+
+/** Of the whole release, its list too. */
+export function totalBytes({ sizes, sumsBytes }: Pick<Order, 'sizes' | 'sumsBytes'>): number {
+  return sizes.reduce((sum, bytes) => sum + bytes, sumsBytes);
+}

@@ -1,0 +1,90 @@
+/**
+ * The board's own look at an update, with the rights of root and before anything of it is put in place. What it looks at
+ * is a copy that the member can't reach; what it believes is the release key of the configuration that runs.
+ *
+ * What holds becomes the folder `release`: the list, and the files that came, at their paths. The guard adds those that
+ * the board has already, and checks the whole against the list.
+ */
+
+import type { KeyObject } from 'node:crypto';
+import { link, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { type BoardFacts, refusalOf } from './judge.ts';
+import { MAX_ORDER_BYTES, type Order, readOrder, type SignedText } from './order.ts';
+import { SUMS_FILE } from './release.ts';
+import { sha256, sha256OfFile } from './sha256.ts';
+import { readSums, sizesByHash } from './sums.ts';
+
+export interface TakenUpdate {
+  readonly order: SignedText<Order>;
+  /** How many files came. */
+  readonly files: number;
+}
+
+/** The message can be shown as it is. */
+export class UpdateRefused extends Error {
+  override readonly name = 'UpdateRefused';
+  /** Id of the order, once it is known to be one. */
+  readonly order: string | null;
+
+  constructor(message: string, order: string | null) {
+    super(message);
+    this.order = order;
+  }
+}
+
+/** `folder`: the copy. Rejects with UpdateRefused. */
+export async function takeUpdate(
+  folder: string,
+  key: KeyObject,
+  board: BoardFacts,
+): Promise<TakenUpdate> {
+  const text = await whole(join(folder, 'order'), MAX_ORDER_BYTES);
+  if (text === null) throw new UpdateRefused('there is no order with it', null);
+  const order = readOrder(text, key);
+  if (typeof order === 'string') throw new UpdateRefused(`the order is refused: ${order}`, null);
+  const refuse = (message: string): never => {
+    throw new UpdateRefused(message, order.id);
+  };
+  const refusal = refusalOf(order.value, board);
+  if (refusal !== null) return refuse(`the order is refused: ${refusal}`);
+
+  const { sums, sumsBytes, sizes } = order.value;
+  const list = await whole(join(folder, 'files', sums), sumsBytes);
+  if (list === null || sha256(list) !== sums) {
+    return refuse('the list of the release is not the one that was signed');
+  }
+  const files = readSums(list);
+  if (typeof files === 'string') return refuse(`the list of the release is wrong: ${files}`);
+  const lengths = sizesByHash(files, sizes);
+  if (lengths === null) return refuse('the order and the list of its release do not fit');
+
+  const release = join(folder, 'release');
+  await rm(release, { recursive: true, force: true });
+  await mkdir(release);
+  await writeFile(join(release, SUMS_FILE), list);
+  const came = new Map<string, boolean>();
+  for (const { sha256, path } of files) {
+    const from = join(folder, 'files', sha256);
+    if (!came.has(sha256)) came.set(sha256, await isRight(from, sha256, lengths.get(sha256)!));
+    if (came.get(sha256) === false) continue;
+    const to = join(release, path);
+    await mkdir(dirname(to), { recursive: true });
+    await link(from, to);
+  }
+  return { order, files: [...came.values()].filter(Boolean).length };
+
+  /** False when it did not come: the board may have it. */
+  async function isRight(path: string, sha256: string, bytes: number): Promise<boolean> {
+    const there = await lstat(path).catch(() => null);
+    if (there === null) return false;
+    const isFit = there.isFile() && there.size === bytes && (await sha256OfFile(path)) === sha256;
+    return isFit || refuse(`the file ${sha256.slice(0, 12)} is not what was signed`);
+  }
+}
+
+/** Null when it is no file, or longer. */
+async function whole(path: string, mostBytes: number): Promise<Buffer | null> {
+  const there = await lstat(path).catch(() => null);
+  return there?.isFile() && there.size <= mostBytes ? readFile(path) : null;
+}

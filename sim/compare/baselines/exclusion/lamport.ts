@@ -1,0 +1,68 @@
+/**
+ * Everybody keeps the same queue, ordered by logical clocks; the first of it enters once it has heard from all others that
+ * nothing older is on its way.
+ *
+ * 3 (N - 1) messages an entry. Messages between two robots must not overtake each other.
+ */
+import { hear, START, tick } from '../../../run/lamport.ts';
+import type { ExclusionAlgorithm } from './exclusion.ts';
+import { isBefore, type Timestamp } from './timestamp.ts';
+
+type Message =
+  | readonly ['request', time: number]
+  | readonly ['acknowledge', time: number]
+  | readonly ['release', time: number];
+
+export const lamport: ExclusionAlgorithm<Message> = {
+  name: 'Lamport',
+  source:
+    'Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 21(7) 1978',
+  kinds: ['request', 'acknowledge', 'release'],
+  answered: ['request'],
+
+  start({ self, robots, others, send }, enter) {
+    let clock = START;
+    /** By robot: the request that it has in the queue. */
+    const queue: (Timestamp | null)[] = Array.from({ length: robots }, () => null);
+    /** By robot: the latest time that was heard of it. */
+    const heard = Array.from({ length: robots }, () => 0);
+    let isInside = false;
+
+    const enterIfFirst = (): void => {
+      const mine = queue[self];
+      if (!mine || isInside) return;
+      const isFirst = others.every((other) => {
+        const theirs = queue[other];
+        return heard[other]! > mine.time && !(theirs && isBefore(theirs, mine));
+      });
+      if (!isFirst) return;
+      isInside = true;
+      enter();
+    };
+
+    return {
+      request() {
+        clock = tick(clock);
+        queue[self] = { time: clock, robot: self };
+        send(others, ['request', clock]);
+        enterIfFirst();
+      },
+      release() {
+        isInside = false;
+        queue[self] = null;
+        clock = tick(clock);
+        send(others, ['release', clock]);
+      },
+      receive(from, [kind, time]) {
+        clock = hear(clock, time);
+        heard[from] = time;
+        if (kind === 'request') {
+          queue[from] = { time, robot: from };
+          send(from, ['acknowledge', clock]);
+        }
+        if (kind === 'release') queue[from] = null;
+        enterIfFirst();
+      },
+    };
+  },
+};

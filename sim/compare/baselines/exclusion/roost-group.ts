@@ -1,0 +1,95 @@
+/** Roost itself as one of the contenders. */
+import type { TraceEvent } from '../../../../src/runtime/trace.ts';
+import type { Crypto } from '../../../../src/wire/crypto.ts';
+import type { Traffic } from '../../../air/traffic.ts';
+import { Tally } from '../../../run/tally.ts';
+import type { Host } from '../../../world/host.ts';
+import type { Swarm } from '../../../world/swarm.ts';
+import type { SwarmOptions } from '../../../world/swarm-options.ts';
+import type { World } from '../processes.ts';
+import { FULL, roostSwarm } from '../roost-swarm.ts';
+import type { ExclusionGroup, PadListener } from './group.ts';
+
+const EMPTY = 10;
+
+export interface RoostOptions {
+  /** Who admits to the pad: its controller, or a majority of the robots. */
+  readonly guard?: SwarmOptions['guard'];
+  /** Sees the swarm before anybody starts. */
+  readonly prepare?: (swarm: Swarm) => void;
+}
+
+export function roostGroup(
+  crypto: Crypto,
+  world: World,
+  listener: PadListener,
+  { guard = 'controller', prepare = () => {} }: RoostOptions = {},
+): ExclusionGroup {
+  const { swarm, tell, copies } = roostSwarm(crypto, world, guard);
+  const tally = new Tally(swarm);
+  const beliefs = new Beliefs(swarm, listener);
+  let leader: number | null = null;
+  swarm.observers.push(tally, beliefs, {
+    onEvent: (_, event) => {
+      if (event.event === 'leader') leader = event.leader;
+    },
+  });
+  prepare(swarm);
+  swarm.startAll(0);
+  const toEach = ({ frames, bytes, airMs }: Traffic): Traffic => ({
+    frames: copies * frames,
+    bytes: copies * bytes,
+    airMs: copies * airMs,
+  });
+  const host = (station: number): Host => swarm.hosts[station]!;
+  return {
+    air: swarm.air,
+    get traffic() {
+      return toEach(tally.forEntries);
+    },
+    get upkeep() {
+      return toEach(tally.upkeep);
+    },
+    get coordinator() {
+      return leader;
+    },
+    request: (robot) => tell(robot, EMPTY),
+    release: (robot) => tell(robot, FULL),
+    crash: (station) => host(station).crash('compared', false),
+    start: (station) => host(station).start(),
+    freeze: (station) => host(station).freeze(),
+    thaw: (station) => host(station).thaw(),
+  };
+}
+
+/** A robot believes that the pad is its own until it says that it has left, and never beyond its lease. */
+class Beliefs {
+  private readonly swarm: Swarm;
+  private readonly listener: PadListener;
+  /** By robot: when its lease ends, by its own clock. */
+  private readonly untilMs = new Map<number, number>();
+
+  constructor(swarm: Swarm, listener: PadListener) {
+    this.swarm = swarm;
+    this.listener = listener;
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'exit') this.end(host);
+    if (event.event !== 'enter' && event.event !== 'renew') return;
+    const { untilMs } = event;
+    this.untilMs.set(host.index, untilMs);
+    if (event.event === 'enter') this.listener.onEnter(host.index);
+    this.swarm.schedule.at(host.clock.trueMs(untilMs), () => {
+      if (this.untilMs.get(host.index) === untilMs) this.end(host);
+    });
+  }
+
+  onDown(host: Host): void {
+    this.end(host);
+  }
+
+  private end({ index }: Host): void {
+    if (this.untilMs.delete(index)) this.listener.onExit(index);
+  }
+}

@@ -1,0 +1,251 @@
+/**
+ * Processes of a textbook algorithm, each at a station of the same air that Roost's members use: they crash, start again without
+ * memory, freeze and thaw.
+ */
+import type { Timing } from '../../../src/protocol/index.ts';
+import type { RadioProfile } from '../../../src/radio/profile.ts';
+import { frameNameOf } from '../../../src/runtime/frame-name.ts';
+import { Air } from '../../air/air.ts';
+import type { Fate } from '../../air/fate.ts';
+import { NO_TRAFFIC, withFrame } from '../../air/traffic.ts';
+import { Chance } from '../../world/chance.ts';
+import type { Schedule } from '../../world/schedule.ts';
+import { addressOf, frameMsOn, frameOf, isFor, type Letter, letterOf } from './frame.ts';
+import { ACKNOWLEDGEMENT, Link } from './link.ts';
+import type { Medium } from './medium.ts';
+import type { MessageObserver } from './message-observer.ts';
+import type { AnyMessage, Network, Process } from './network.ts';
+import { inTurn } from './turns.ts';
+
+/** What processes live in. */
+export interface World {
+  readonly schedule: Schedule;
+  readonly seed: number;
+  readonly robots: number;
+  readonly radio: RadioProfile;
+  /** For algorithms that have time-outs. */
+  readonly timing: Timing;
+  readonly medium: Medium;
+  /** Messages are repeated until they are acknowledged, and arrive in order; otherwise each is one frame, come what may. */
+  readonly acknowledged: boolean;
+  /** Decides what befalls frames. */
+  readonly fate: Fate;
+  readonly observer?: MessageObserver;
+}
+
+export interface ProcessesOptions<Message extends AnyMessage, Made extends Process<Message>>
+  extends World {
+  readonly kinds: readonly Message[0][];
+  /** Those that several robots answer at once. */
+  readonly answered?: readonly Message[0][] | undefined;
+  readonly start: (network: Network<Message>) => Made;
+  /** The kind of a message that only says that its sender is alive: one frame for all, neither acknowledged nor counted. */
+  readonly beat?: Message[0];
+  /** The process of the pad, which is the last station. */
+  readonly startPad?: ((network: Network<Message>) => Process<Message>) | undefined;
+}
+
+/** What came while a process was frozen is found after the thaw, up to so much. */
+const MAX_INBOX = 1000;
+
+/** Where beats tell who is dead, a message waits no longer for it than this. Elsewhere nobody is known to be dead, and papers lose no message. */
+const TRIES = 12;
+
+interface Station<Message extends AnyMessage, Made> {
+  readonly self: number;
+  boot: number;
+  sequence: number;
+  /** Null while it is down. */
+  process: Process<Message> | null;
+  /** The same, if it is a robot's. */
+  robot: Made | null;
+  link: Link | null;
+  frozen: boolean;
+  inbox: (() => void)[];
+}
+
+export class Processes<Message extends AnyMessage, Made extends Process<Message>> {
+  readonly air: Air;
+  traffic = NO_TRAFFIC;
+  private readonly options: ProcessesOptions<Message, Made>;
+  private readonly stations: readonly Station<Message, Made>[];
+  private readonly chance: Chance;
+  private readonly frameMs: number;
+  /** The number of its kind; null where nobody beats. */
+  private readonly beat: number | null;
+  /** The last frame that was opened: the others hear the same bytes. */
+  private opened: { readonly bytes: Uint8Array; readonly letter: Letter } | null = null;
+
+  constructor(options: ProcessesOptions<Message, Made>) {
+    const { seed, robots, schedule, radio, kinds, beat, startPad } = options;
+    this.options = options;
+    this.beat = beat === undefined ? null : 1 + kinds.indexOf(beat);
+    this.chance = new Chance(seed, 'processes');
+    this.frameMs = frameMsOn(radio);
+    this.stations = Array.from({ length: robots + 1 }, (_, self) => ({
+      ...{ self, boot: 0, sequence: 0, process: null, robot: null, link: null },
+      ...{ frozen: false, inbox: [] },
+    }));
+    this.air = new Air({
+      profile: radio,
+      stations: robots + 1,
+      timeline: schedule,
+      fate: options.fate,
+      listener: {
+        onHear: (to, bytes, transmission) => {
+          // Any other object was damaged on the way.
+          if (bytes === transmission.bytes) this.hear(this.stations[to]!, bytes);
+        },
+        onLost: () => {},
+        onUnsent: () => {},
+      },
+    });
+    for (let station = 0; station < robots; station += 1) this.start(station);
+    if (startPad) this.start(robots);
+  }
+
+  /** The process of a robot; null while it is down. */
+  robot(robot: number): Made | null {
+    return this.stations[robot]!.robot;
+  }
+
+  /** Lets a robot do something: now, after its thaw, or never when it is down. */
+  act(station: number, what: () => void): void {
+    const { process, frozen, inbox } = this.stations[station]!;
+    if (!process) return;
+    if (!frozen) what();
+    else if (inbox.length < MAX_INBOX) inbox.push(what);
+  }
+
+  /** Begins a new life, without any memory of the last one. */
+  start(number: number): void {
+    const station = this.stations[number]!;
+    if (station.process) return;
+    const { robots, radio, answered, start, startPad } = this.options;
+    station.boot += 1;
+    station.sequence = 0;
+    station.link = this.options.acknowledged ? this.linkOf(station) : null;
+    const network = this.networkOf(station);
+    if (number < robots) {
+      const takesTurns = answered && radio.medium === 'shared';
+      station.robot = takesTurns ? inTurn(network, this.frameMs, answered, start) : start(network);
+      station.process = station.robot;
+    } else station.process = startPad?.(network) ?? null;
+  }
+
+  crash(number: number): void {
+    const station = this.stations[number]!;
+    Object.assign(station, { process: null, robot: null, link: null, frozen: false, inbox: [] });
+    this.air.stationDown(number);
+  }
+
+  freeze(number: number): void {
+    this.stations[number]!.frozen = true;
+  }
+
+  thaw(number: number): void {
+    const station = this.stations[number]!;
+    const { inbox, boot } = station;
+    station.frozen = false;
+    station.inbox = [];
+    for (const what of inbox) if (station.boot === boot) this.act(number, what);
+  }
+
+  private networkOf(station: Station<Message, Made>): Network<Message> {
+    const { robots, kinds } = this.options;
+    const { self, boot } = station;
+    return {
+      self,
+      robots,
+      others: Array.from({ length: robots }, (_, robot) => robot).filter((robot) => robot !== self),
+      isFirstLife: boot === 1,
+      send: (to, message) => {
+        const all = typeof to === 'number' ? [to] : to;
+        const [kind, ...parts] = message;
+        if (all.includes(self))
+          this.later(station, 0, () => station.process!.receive(self, message));
+        const away = all.filter((other) => other !== self);
+        if (away.length > 0) this.send(station, away, 1 + kinds.indexOf(kind), parts);
+      },
+      after: (delayMs, act) => this.later(station, delayMs, act),
+      random: () => this.chance.between(0, 1),
+    };
+  }
+
+  private later(station: Station<Message, Made>, delayMs: number, act: () => void): void {
+    const { boot } = station;
+    this.options.schedule.after(delayMs, () => {
+      if (station.boot === boot) this.act(station.self, act);
+    });
+  }
+
+  private linkOf(station: Station<Message, Made>): Link {
+    const { robots, timing } = this.options;
+    return new Link({
+      self: station.self,
+      robots,
+      frameMs: this.frameMs,
+      retryMs: timing.retryMs,
+      tries: this.beat === null ? Number.POSITIVE_INFINITY : TRIES,
+      send: (to, kind, parts) => this.put(station, to, kind, parts),
+      deliver: (letter) => this.deliver(station, letter),
+      after: (delayMs, act) => this.later(station, delayMs, act),
+      random: () => this.chance.between(0, 1),
+    });
+  }
+
+  private send(
+    station: Station<Message, Made>,
+    to: readonly number[],
+    kind: number,
+    parts: readonly unknown[],
+  ): void {
+    if (kind === this.beat) {
+      this.put(station, to, kind, parts);
+      return;
+    }
+    const groups = this.options.medium === 'broadcast' ? [to] : to.map((one) => [one]);
+    for (const group of groups)
+      if (station.link) station.link.send(group, kind, parts);
+      else this.put(station, group, kind, parts);
+  }
+
+  private put(
+    station: Station<Message, Made>,
+    to: readonly number[],
+    kind: number,
+    parts: readonly unknown[],
+  ): void {
+    const { self, boot } = station;
+    station.sequence += 1;
+    const address = addressOf(self, to, this.options.robots);
+    const letter = { from: self, boot, sequence: station.sequence, address, kind, parts };
+    const frame = frameOf(letter);
+    this.options.observer?.onSay(self, this.nameOf(kind), frameNameOf(`${self}`, letter));
+    if (kind !== this.beat)
+      this.traffic = withFrame(this.traffic, this.options.radio, frame.length);
+    this.air.send(self, frame);
+  }
+
+  private hear(station: Station<Message, Made>, bytes: Uint8Array): void {
+    if (bytes !== this.opened?.bytes) this.opened = { bytes, letter: letterOf(bytes) };
+    const { letter } = this.opened;
+    const { observer, robots } = this.options;
+    if (observer && station.process && isFor(letter, station.self, robots))
+      observer.onTake(station.self, frameNameOf(`${letter.from}`, letter));
+    if (station.link && letter.kind !== this.beat)
+      this.act(station.self, () => station.link!.hear(letter));
+    else if (isFor(letter, station.self, robots))
+      this.act(station.self, () => this.deliver(station, letter));
+  }
+
+  private nameOf(kind: number): string {
+    return kind === ACKNOWLEDGEMENT ? 'acknowledgement' : this.options.kinds[kind - 1]!;
+  }
+
+  private deliver(station: Station<Message, Made>, { from, kind, parts }: Letter): void {
+    if (kind === ACKNOWLEDGEMENT) return;
+    const message = [this.nameOf(kind), ...parts] as unknown as Message;
+    station.process!.receive(from, message);
+  }
+}

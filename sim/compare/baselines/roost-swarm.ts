@@ -1,0 +1,90 @@
+/** Roost itself among its rivals: the product's code in the simulator, with bodies that want the pad and leave it when they are told. */
+import type { BodyReport } from '../../../src/roles/body.ts';
+import type { Crypto } from '../../../src/wire/crypto.ts';
+import { scenarioWith } from '../../scenario/defaults.ts';
+import type { Carrier, SimulatedBody } from '../../world/body.ts';
+import { Swarm } from '../../world/swarm.ts';
+import type { SwarmOptions } from '../../world/swarm-options.ts';
+import type { World } from './processes.ts';
+import { watchMessages } from './roost-messages.ts';
+
+/** It needs no time to go anywhere. */
+interface ToldBody extends SimulatedBody {
+  tell(batteryPercent: number): void;
+}
+
+export interface RoostSwarm {
+  /** Nobody has started yet. */
+  readonly swarm: Swarm;
+  /** Tells a robot how full its battery is; at first it is full. */
+  tell(robot: number, batteryPercent: number): void;
+  /** Frames on the air for one that a member sends: each is for everybody. */
+  readonly copies: number;
+}
+
+export const FULL = 100;
+
+export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['guard']): RoostSwarm {
+  const { schedule, seed, robots, radio, timing, medium, fate, observer } = world;
+  const { charging, maxOvertakes } = scenarioWith();
+  const members = { robots, pads: 1, guard } as const;
+  const bodies = new Map<string, ToldBody>();
+  const swarm = new Swarm(schedule, crypto, fate, {
+    anonymous: false,
+    ...members,
+    ...{
+      seed,
+      zone: 'compared',
+      radio,
+      // These bodies do not charge: they hold the pad as briefly as the other algorithms hold their lock.
+      timing: { ...timing, dockedLeaseMs: timing.leaseMs },
+      drift: 0,
+      speed: 1,
+      bodies: null,
+      charging,
+      maxOvertakes,
+    },
+    ...{ diskMs: 0, traceFrames: false, version: 'compared' },
+    makeBody: (host) => {
+      const body = toldBody(host);
+      bodies.set(host.name, body);
+      return body;
+    },
+  });
+  swarm.observers.push({
+    // A fault of the code must not pass for a property of the algorithm; whoever is well still beats.
+    onSay: () => {
+      const { failure } = swarm;
+      if (failure) throw new Error(`Roost failed at ${failure.atMs} ms: ${failure.what}`);
+    },
+  });
+  if (observer) watchMessages(swarm, observer);
+  return {
+    swarm,
+    tell: (robot, percent) => bodies.get(swarm.hosts[robot]!.name)?.tell(percent),
+    copies: medium === 'broadcast' ? 1 : swarm.hosts.length - 1,
+  };
+}
+
+function toldBody(carrier: Carrier): ToldBody {
+  let report: BodyReport = {
+    ...{ place: 'away', batteryPercent: FULL, charging: null, fault: null, alarm: null },
+  };
+  const become = (next: Partial<BodyReport>): void => {
+    report = { ...report, ...next };
+    carrier.schedule.after(0, () => carrier.onBody(report));
+  };
+  return {
+    undockMs: 0,
+    onPad: null,
+    report: () => report,
+    tell: (batteryPercent) => become({ batteryPercent }),
+    command(command) {
+      if (command.do === 'approach') become({ place: 'docked' });
+      if (command.do === 'leave') become({ place: 'away' });
+    },
+    halt() {
+      report = { ...report, place: 'away' };
+    },
+  };
+}

@@ -1,0 +1,127 @@
+/**
+ * Two robots, a corridor and the pad behind it: one has the corridor and waits for the pad, the other has the pad and waits for
+ * the corridor. Neither lets go, and soon everybody waits for these two.
+ *
+ * An order that all keep to prevents it: whoever has the last thing of the order waits for nothing. So does taking all at once.
+ */
+import { median } from '../../../src/runtime/median.ts';
+import { Chance } from '../../world/chance.ts';
+import { Schedule } from '../../world/schedule.ts';
+import { columns } from '../columns.ts';
+import { quantile } from '../statistics.ts';
+import { timeText } from '../tables.ts';
+import { type Lesson, SEED } from './lesson.ts';
+
+export type Thing = 'corridor' | 'pad';
+
+/** What a job needs: one request after the other, each for one thing or for several. */
+type Plan = readonly (readonly Thing[])[];
+
+/** How robots ask when a job needs both. */
+export const RULES = {
+  'any order': (chance: Chance): Plan =>
+    chance.happens(0.5) ? [['corridor'], ['pad']] : [['pad'], ['corridor']],
+  'order of names': (): Plan => [['corridor'], ['pad']],
+  'both at once': (): Plan => [['corridor', 'pad']],
+} as const;
+
+export type Rule = keyof typeof RULES;
+
+/** A job that was begun. */
+export interface Job {
+  readonly needs: readonly Thing[];
+  readonly askedMs: number;
+  /** The robot had all that it needs, until `endMs`. */
+  readonly beganMs: number;
+  readonly endMs: number;
+}
+
+export interface Day {
+  /** When everybody waited for somebody else; null when that did not happen. */
+  readonly stuckAtMs: number | null;
+  readonly jobs: readonly Job[];
+}
+
+interface Request {
+  readonly things: readonly Thing[];
+  readonly grant: () => void;
+}
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 24 * 60 * MINUTE_MS;
+const ROBOTS = 5;
+/** Between having one thing and asking for the next. */
+const STEP_MS = 0.1 * MINUTE_MS;
+
+/** Robots that have jobs for a day. A third of these need the corridor, a third the pad, and a third both. */
+export function dayOf(rule: Rule, seed: number): Day {
+  const schedule = new Schedule();
+  const chance = new Chance(seed, 'jobs');
+  const free = new Set<Thing>(['corridor', 'pad']);
+  /** The oldest first. */
+  let waiting: readonly Request[] = [];
+  let stuckAtMs: number | null = null;
+  const jobs: Job[] = [];
+
+  /** Whoever can have all that it asks for has it, the oldest first. */
+  const serve = (): void => {
+    for (const request of waiting) {
+      if (!request.things.every((thing) => free.has(thing))) continue;
+      for (const thing of request.things) free.delete(thing);
+      waiting = waiting.filter((other) => other !== request);
+      schedule.after(0, request.grant);
+    }
+    if (waiting.length === ROBOTS) stuckAtMs ??= schedule.nowMs;
+  };
+
+  const work = (): void => {
+    const plan = chance.pick<Plan>([[['corridor']], [['pad']], RULES[rule](chance)]);
+    const needs = plan.flat();
+    const askedMs = schedule.nowMs;
+    const ask = (step: number): void => {
+      const grant = (): void => {
+        if (step + 1 < plan.length) schedule.after(STEP_MS, () => ask(step + 1));
+        else {
+          const beganMs = schedule.nowMs;
+          const endMs = beganMs + chance.between(1, 5) * MINUTE_MS;
+          jobs.push({ needs, askedMs, beganMs, endMs });
+          schedule.at(endMs, finish);
+        }
+      };
+      waiting = [...waiting, { things: plan[step]!, grant }];
+      serve();
+    };
+    const finish = (): void => {
+      for (const thing of needs) free.add(thing);
+      serve();
+      schedule.after(chance.between(1, 15) * MINUTE_MS, work);
+    };
+    ask(0);
+  };
+
+  for (let robot = 0; robot < ROBOTS; robot += 1)
+    schedule.after(chance.between(0, 10) * MINUTE_MS, work);
+  schedule.run(DAY_MS);
+  return { stuckAtMs, jobs };
+}
+
+const DAYS = 100;
+
+export const deadlock: Lesson = {
+  name: 'deadlock',
+  run() {
+    const rows = (Object.keys(RULES) as Rule[]).map((rule) => {
+      const days = Array.from({ length: DAYS }, (_, day) => dayOf(rule, SEED + day));
+      const stuckMs = days.flatMap(({ stuckAtMs }) => stuckAtMs ?? []);
+      const waits = days.flatMap(({ jobs }) =>
+        jobs.map(({ askedMs, beganMs }) => (beganMs - askedMs) / MINUTE_MS),
+      );
+      return [
+        ...[rule, stuckMs.length, timeText(median(stuckMs)), waits.length / DAYS],
+        ...[0.5, 0.99].map((share) => quantile(waits, share)),
+      ];
+    });
+    const head = ['both are taken', 'deadlocks', 'after', 'jobs a day', 'wait p50', 'p99'];
+    return `${ROBOTS} robots for ${DAYS} days; waits are in minutes.\n\n${columns(head, rows)}`;
+  },
+};

@@ -1,0 +1,43 @@
+/** Detectors of failures: how often they are wrong, and what that does to those who believe them. */
+import type { Crypto } from '../../../src/wire/crypto.ts';
+import { columns } from '../columns.ts';
+import { timeText } from '../tables.ts';
+import { bullies, voted } from './deaf-link.ts';
+import { type Lesson, SEED } from './lesson.ts';
+import { DETECTORS, type DetectorName, watch } from './suspicions.ts';
+
+const HOURS = 4;
+const LINK_MS = 5 * 60_000;
+
+export const detectors: Lesson = {
+  name: 'detectors',
+  run: (crypto) => `${suspicionsText()}\n\n${leadersText(crypto)}`,
+};
+
+function suspicionsText(): string {
+  const rows = (Object.keys(DETECTORS) as DetectorName[]).map((name) => {
+    const { mistakes, noticedMs } = watch(name, SEED, HOURS);
+    return [name, ...mistakes, timeText(noticedMs)];
+  });
+  const hours = Array.from({ length: HOURS }, (_, hour) => `hour ${hour + 1}`);
+  return (
+    'How often a living member is taken for dead, and how soon a dead one.\n\n' +
+    columns(['takes for dead after', ...hours, 'notices a death in'], rows)
+  );
+}
+
+function leadersText(crypto: Crypto): string {
+  const roost = [true, false].map((isDeaf) => {
+    const { leaders, epochs, visits } = voted(crypto, SEED, LINK_MS, isDeaf);
+    const most = Math.max(...[...epochs.values()].map(({ size }) => size));
+    const name = isDeaf ? 'Roost' : 'Roost, when r4 hears r5';
+    return [name, namesOf(leaders), epochs.size, most, visits.length];
+  });
+  const bully = ['suspects all above itself', namesOf(bullies(SEED, LINK_MS)), null, null, null];
+  const head = ['r4 does not hear r5', 'lead', 'epochs', 'leaders of each', 'visits'];
+  return `Who leads after ${timeText(LINK_MS)}.\n\n${columns(head, [bully, ...roost])}`;
+}
+
+function namesOf(robots: readonly number[]): string {
+  return robots.map((robot) => `r${robot + 1}`).join(' and ');
+}

@@ -1,0 +1,67 @@
+/**
+ * The same accident in Roost: a robot asks the pad, and stands still before it hears the answer. When it goes on, it finds that it
+ * was let in, by a lease that is over.
+ *
+ * It counts from when it asked, so it knows. And there is no service beside the pad: the pad itself keeps the lease.
+ */
+import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import type { Crypto } from '../../../src/wire/crypto.ts';
+import { eventWords } from '../../../viewer/event-words.ts';
+import { numberOf, textOf, WORLD } from '../../../viewer/fields.ts';
+import { Recording } from '../../run/recording.ts';
+import type { Swarm } from '../../world/swarm.ts';
+import { roostGroup } from '../baselines/exclusion/roost-group.ts';
+import { type Accident, type Aftermath, type Happening, Occupants } from './accident.ts';
+import { worldOf } from './world.ts';
+
+const ROBOTS = 3;
+const FIRST = 0;
+const NEXT = 1;
+const STAY_MS = 1000;
+
+const TOLD = new Set(['request', 'freeze', 'thaw', 'mint', 'admit', 'refuse', 'enter', 'exit']);
+
+export function lateAnswer(crypto: Crypto, { seed, leaseMs, pauseMs }: Accident): Aftermath {
+  const world = worldOf(ROBOTS, seed, { leaseMs });
+  const { schedule } = world;
+  // A pad that has just started lets nobody in for the time of a lease.
+  const beginMs = 2 * leaseMs;
+  const story: Happening[] = [];
+  const occupants = new Occupants();
+  let hasPaused = false;
+
+  const prepare = (swarm: Swarm): void => {
+    const tell = (record: TraceRecord): void => {
+      if (schedule.nowMs < beginMs || !TOLD.has(record.event)) return;
+      story.push({ atMs: schedule.nowMs, words: wordsOf(record, story[0]?.atMs ?? 0) });
+    };
+    swarm.observers.push(new Recording(swarm, tell), {
+      onSay({ index }, { kind }) {
+        if (index !== FIRST || kind !== 'enter' || hasPaused) return;
+        hasPaused = true;
+        schedule.after(0, () => group.freeze(FIRST));
+        schedule.after(pauseMs, () => group.thaw(FIRST));
+      },
+    });
+  };
+  const listener = {
+    onEnter(robot: number): void {
+      occupants.come(robot);
+      schedule.after(STAY_MS, () => group.release(robot));
+    },
+    onExit: (robot: number): void => occupants.leave(robot),
+  };
+  const group = roostGroup(crypto, world, listener, { prepare });
+  schedule.after(beginMs, () => group.request(FIRST));
+  schedule.after(beginMs + 1, () => group.request(NEXT));
+  schedule.run(beginMs + 3 * leaseMs + pauseMs);
+  return { story, together: occupants.together };
+}
+
+/** Times within the words count from `beganMs`, too. */
+function wordsOf(record: TraceRecord, beganMs: number): string {
+  const ofWorld = record.from === WORLD;
+  const name = ofWorld ? textOf(record, 'member') : record.from;
+  const until = (numberOf(record, 'until') ?? 0) - beganMs;
+  return `${name} ${eventWords({ ...record, until }, ofWorld)}`;
+}

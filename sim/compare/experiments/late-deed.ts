@@ -1,0 +1,133 @@
+/**
+ * A robot looks at its lease, finds it good, and stands still before it acts: a garbage collection, a sleeping board. When it goes
+ * on, the lease is over, and another robot is on the pad. To look again does not help: something can always come between a look
+ * and a deed.
+ *
+ * What helps is a number that grows with each lease, a fence, and a pad that lets nobody in with an older one (Kleppmann 2016).
+ */
+import type { Network, Process } from '../baselines/network.ts';
+import { Processes } from '../baselines/processes.ts';
+import { type Accident, type Aftermath, type Happening, Occupants } from './accident.ts';
+import { worldOf } from './world.ts';
+
+type Message =
+  | readonly ['lock']
+  | readonly ['lease', fence: number, forMs: number]
+  | readonly ['enter', fence: number]
+  | readonly ['come']
+  | readonly ['leave'];
+
+type Tell = (words: string) => void;
+
+const FIRST = 0;
+/** Two robots want the pad; the third station grants leases, and the last one is the pad, which knows nothing of them. */
+const SERVICE = 2;
+const PAD = 3;
+/** Onto the pad, or off it. */
+const DRIVE_MS = 500;
+const STAY_MS = 1000;
+
+/** `fenced`: the pad looks at fences. */
+export function lateDeed({ seed, leaseMs, pauseMs }: Accident, fenced: boolean): Aftermath {
+  const world = worldOf(PAD, seed);
+  const { schedule } = world;
+  const story: Happening[] = [];
+  const tell: Tell = (words) => void story.push({ atMs: schedule.nowMs, words });
+  const occupants = new Occupants();
+  const pause = (): void => {
+    tell('r1 stands still');
+    processes.freeze(FIRST);
+    schedule.after(pauseMs, () => {
+      tell('r1 goes on');
+      processes.thaw(FIRST);
+    });
+  };
+  const processes = new Processes<Message, Process<Message>>({
+    ...{ ...world, acknowledged: false, kinds: ['lock', 'lease', 'enter', 'come', 'leave'] },
+    start(network) {
+      if (network.self === SERVICE) return lockService(network, leaseMs);
+      return robot(network, tell, () => schedule.nowMs, network.self === FIRST ? pause : () => {});
+    },
+    startPad: (network) => pad(network, tell, occupants, fenced),
+  });
+  schedule.run(3 * leaseMs + pauseMs);
+  return { story, together: occupants.together };
+}
+
+/** Grants one lease at a time; the next one when time is up. */
+function lockService({ send, after }: Network<Message>, leaseMs: number): Process<Message> {
+  const queue: number[] = [];
+  let fence = 0;
+  const grant = (): void => {
+    fence += 1;
+    send(queue[0]!, ['lease', fence, leaseMs]);
+    after(leaseMs, () => {
+      queue.shift();
+      if (queue.length > 0) grant();
+    });
+  };
+  return {
+    receive(from) {
+      queue.push(from);
+      if (queue.length === 1) grant();
+    },
+  };
+}
+
+function robot(
+  { self, send, after }: Network<Message>,
+  tell: Tell,
+  nowMs: () => number,
+  beforeEntry: () => void,
+): Process<Message> {
+  const name = `r${self + 1}`;
+  let untilMs = 0;
+  // The first robot asks first.
+  after(self, () => send(SERVICE, ['lock']));
+  return {
+    receive(_, message) {
+      if (message[0] === 'come') {
+        const leftMs = Math.max(0, untilMs - DRIVE_MS - nowMs());
+        after(Math.min(STAY_MS, leftMs) + DRIVE_MS, () => send(PAD, ['leave']));
+      }
+      if (message[0] !== 'lease') return;
+      const [, fence, forMs] = message;
+      untilMs = nowMs() + forMs;
+      tell(`${name} has a lease with fence ${fence}`);
+      after(DRIVE_MS, () => {
+        if (nowMs() >= untilMs) return;
+        tell(`${name} is at the pad, and finds its lease good`);
+        after(0, () => send(PAD, ['enter', fence]));
+        beforeEntry();
+      });
+    },
+  };
+}
+
+function pad(
+  { send }: Network<Message>,
+  tell: Tell,
+  occupants: Occupants,
+  fenced: boolean,
+): Process<Message> {
+  let highest = 0;
+  return {
+    receive(from, message) {
+      const name = `r${from + 1}`;
+      if (message[0] === 'leave') {
+        occupants.leave(from);
+        tell(`${name} leaves the pad`);
+      }
+      if (message[0] !== 'enter') return;
+      const [, fence] = message;
+      if (fenced && fence < highest) {
+        tell(`the pad refuses ${name} with fence ${fence}: it has seen ${highest}`);
+        return;
+      }
+      highest = Math.max(highest, fence);
+      occupants.come(from);
+      tell(`${name} is on the pad`);
+      send(from, ['come']);
+    },
+  };
+}

@@ -1,0 +1,36 @@
+/**
+ * A lease is a lock that ends by itself, so that the dead keep nothing (Gray & Cheriton 1989). But whoever has it may not notice
+ * that it has ended.
+ */
+
+import { columns } from '../columns.ts';
+import { type Accident, type Aftermath, storyText } from './accident.ts';
+import { lateAnswer } from './late-answer.ts';
+import { lateDeed } from './late-deed.ts';
+import { type Lesson, SEED } from './lesson.ts';
+
+const LEASE_MS = 2000;
+const TOLD_PAUSE_MS = 2500;
+const PAUSES_MS = Array.from({ length: 41 }, (_, step) => 100 * step);
+
+export const leases: Lesson = {
+  name: 'leases',
+  run(crypto) {
+    const ways: Readonly<Record<string, (accident: Accident) => Aftermath>> = {
+      'a lease': (accident) => lateDeed(accident, false),
+      'a lease, and a fence': (accident) => lateDeed(accident, true),
+      Roost: (accident) => lateAnswer(crypto, accident),
+    };
+    const after = (pauseMs: number): Accident => ({ seed: SEED, leaseMs: LEASE_MS, pauseMs });
+    const stories = Object.entries(ways).map(
+      ([name, way]) => `${name}:\n${storyText(way(after(TOLD_PAUSE_MS)).story)}`,
+    );
+    const rows = Object.entries(ways).map(([name, way]) => {
+      const bad = PAUSES_MS.filter((pauseMs) => way(after(pauseMs)).together > 1);
+      const range = bad.length === 0 ? 'never' : `${bad[0]! / 1000} to ${bad.at(-1)! / 1000} s`;
+      return [name, range];
+    });
+    const head = ['pauses from 0 to 4 s', 'two on the pad'];
+    return [...stories, columns(head, rows)].join('\n\n');
+  },
+};

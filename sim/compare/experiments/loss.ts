@@ -1,0 +1,70 @@
+/**
+ * What lost frames cost: whoever repeats a message until it is heard sends 1 / (1 - p) frames in the mean, and 1 / (1 - p)^2 until it knows,
+ * since the answer gets lost as often.
+ */
+
+import { Chance } from '../../world/chance.ts';
+import { Schedule } from '../../world/schedule.ts';
+import { ACKNOWLEDGEMENT, Link } from '../baselines/link.ts';
+import { columns } from '../columns.ts';
+import { type Lesson, SEED } from './lesson.ts';
+
+const LOSSES = [0, 0.05, 0.1, 0.2, 0.3];
+const MESSAGES = 20_000;
+
+export interface Repeats {
+  /** Frames with a message until the other one has heard it, in the mean. */
+  readonly untilHeard: number;
+  /** And until its sender knows. */
+  readonly untilKnown: number;
+}
+
+/** One station says something to another, over air that loses each frame with this probability. */
+export function repeatsAt(loss: number, seed: number): Repeats {
+  const schedule = new Schedule();
+  const chance = new Chance(seed, 'loss');
+  let sent = 0;
+  let sentBefore = 0;
+  let untilHeard = 0;
+  const links: Link[] = [0, 1].map(
+    (self) =>
+      new Link({
+        ...{
+          self,
+          robots: 2,
+          frameMs: 1,
+          retryMs: 10,
+          tries: Number.POSITIVE_INFINITY,
+          random: () => 0,
+        },
+        after: (delayMs, act) => schedule.after(delayMs, act),
+        deliver: () => {
+          untilHeard += sent - sentBefore;
+        },
+        send: (_to, kind, parts) => {
+          if (kind !== ACKNOWLEDGEMENT) sent += 1;
+          const letter = { from: self, boot: 1, sequence: 0, address: 1 - self, kind, parts };
+          if (!chance.happens(loss)) schedule.after(1, () => links[1 - self]!.hear(letter));
+        },
+      }),
+  );
+  for (let message = 0; message < MESSAGES; message += 1) {
+    sentBefore = sent;
+    links[0]!.send([1], 1, []);
+    schedule.run(schedule.nowMs + 1000);
+  }
+  return { untilHeard: untilHeard / MESSAGES, untilKnown: sent / MESSAGES };
+}
+
+export const loss: Lesson = {
+  name: 'loss',
+  run: () =>
+    columns(
+      ['frames lost', 'sent until heard', '1 / (1 - p)', 'until that is known', '1 / (1 - p)^2'],
+      LOSSES.map((share) => {
+        const { untilHeard, untilKnown } = repeatsAt(share, SEED);
+        const sure = 1 / (1 - share);
+        return [`${100 * share} %`, untilHeard, sure, untilKnown, sure ** 2];
+      }),
+    ),
+};

@@ -1,0 +1,83 @@
+/**
+ * A group may decide for all if any two such groups have a member in common: it knows what the other one has decided.
+ *
+ * More than half of the robots always have. Maekawa's groups need only about sqrt(N), but they are certain ones, one for each
+ * robot: when somebody is missing in each of them, nobody decides, however many robots are up.
+ */
+import { majority } from '../../../src/protocol/index.ts';
+import { Chance } from '../../world/chance.ts';
+import { quorumOf } from '../baselines/exclusion/quorums.ts';
+import { columns } from '../columns.ts';
+import { type Lesson, SEED } from './lesson.ts';
+
+/** Groups of so many robots that may decide for all. */
+export interface Quorums {
+  /** How many have to answer. */
+  readonly size: number;
+  /** Whether all of some group are up. By robot. */
+  isLeft(up: readonly boolean[]): boolean;
+}
+
+/** Nothing is simpler; one crash stops it. */
+export function everybody(robots: number): Quorums {
+  return { size: robots, isLeft: (up) => up.every((isUp) => isUp) };
+}
+
+export function majorities(robots: number): Quorums {
+  const size = majority(robots);
+  return { size, isLeft: (up) => up.filter((isUp) => isUp).length >= size };
+}
+
+export function maekawas(robots: number): Quorums {
+  const groups = Array.from({ length: robots }, (_, robot) => quorumOf(robot, robots));
+  return {
+    size: groups[0]!.length,
+    isLeft: (up) => groups.some((group) => group.every((robot) => up[robot])),
+  };
+}
+
+/** In how many of `samples` a quorum is left, when each robot is down with probability `down`; a share. */
+export function shareLeft(
+  quorums: Quorums,
+  robots: number,
+  down: number,
+  { seed, samples }: { readonly seed: number; readonly samples: number },
+): number {
+  const chance = new Chance(seed, 'crashes');
+  let left = 0;
+  for (let sample = 0; sample < samples; sample += 1)
+    if (quorums.isLeft(Array.from({ length: robots }, () => !chance.happens(down)))) left += 1;
+  return left / samples;
+}
+
+const ROBOTS = [5, 7, 13, 31];
+const DOWN = [0.1, 0.3];
+const SAMPLES = 10_000;
+
+export const quorums: Lesson = {
+  name: 'quorums',
+  run() {
+    const kinds = [everybody, majorities, maekawas];
+    const rows = ROBOTS.flatMap((robots) => {
+      const made = kinds.map((make) => make(robots));
+      return DOWN.map((down) => [
+        ...[robots, 100 * down],
+        ...made.flatMap((kind) => [
+          kind.size,
+          100 * (1 - shareLeft(kind, robots, down, { seed: SEED, samples: SAMPLES })),
+        ]),
+      ]);
+    });
+    const head = [
+      'robots',
+      '% down',
+      'all',
+      '% stuck',
+      'majority',
+      '% stuck',
+      'Maekawa',
+      '% stuck',
+    ];
+    return `How many robots must answer, and how often too few are up.\n\n${columns(head, rows)}`;
+  },
+};

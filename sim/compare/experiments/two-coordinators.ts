@@ -1,0 +1,61 @@
+/**
+ * The obvious way out of a partition, and a wrong one: whoever is silent is taken for dead, and the highest robot that is left lets the
+ * others onto the pad. Each half has such a robot.
+ */
+import type { ExclusionAlgorithm } from '../baselines/exclusion/exclusion.ts';
+
+type Message = readonly [kind: 'beat' | 'request' | 'grant' | 'release'];
+
+const BEAT_MS = 50;
+/** So many beats that were not heard are a death. */
+const MISSES = 3;
+
+export const twoCoordinators: ExclusionAlgorithm<Message> = {
+  name: 'highest that is heard',
+  source:
+    'Garcia-Molina, Elections in a distributed computing system, 1982: Bully, which takes silence for death',
+  kinds: ['beat', 'request', 'grant', 'release'],
+
+  start({ self, others, send, after }, enter) {
+    /** By robot: beats since it was heard last. */
+    const silence = new Map(others.map((other) => [other, 0]));
+    const isHeard = (robot: number): boolean => (silence.get(robot) ?? 0) < MISSES;
+    let isWaiting = false;
+    /** Who has let this robot in. */
+    let coordinator = self;
+    /** Of those who ask this one; the first is on the pad. */
+    let queue: readonly number[] = [];
+
+    const setQueue = (next: readonly number[]): void => {
+      const first = queue[0];
+      queue = next;
+      if (next[0] !== undefined && next[0] !== first) send(next[0], ['grant']);
+    };
+    const beat = (): void => {
+      for (const [other, beats] of silence) silence.set(other, beats + 1);
+      setQueue(queue.filter(isHeard));
+      send(others, ['beat']);
+      if (isWaiting) send(Math.max(self, ...others.filter(isHeard)), ['request']);
+      after(BEAT_MS, beat);
+    };
+    after(0, beat);
+
+    return {
+      request() {
+        isWaiting = true;
+      },
+      release: () => send(coordinator, ['release']),
+      receive(from, [kind]) {
+        if (from !== self) silence.set(from, 0);
+        if (kind === 'request' && !queue.includes(from)) setQueue([...queue, from]);
+        if (kind === 'release') setQueue(queue.filter((robot) => robot !== from));
+        if (kind !== 'grant') return;
+        if (isWaiting) {
+          isWaiting = false;
+          coordinator = from;
+          enter();
+        } else send(from, ['release']);
+      },
+    };
+  },
+};

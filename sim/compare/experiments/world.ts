@@ -1,0 +1,17 @@
+/** Where lessons take place: a network on which nothing is lost unless a lesson says so, and the timing that Roost has on it. */
+import type { Timing } from '../../../src/protocol/index.ts';
+import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
+import { LAN_TIMING } from '../../../src/radio/timing.ts';
+import { Ledger } from '../../faults/ledger.ts';
+import { Schedule } from '../../world/schedule.ts';
+import type { World } from '../baselines/processes.ts';
+
+export function worldOf(robots: number, seed: number, timing: Partial<Timing> = {}): World {
+  const names = Array.from({ length: robots + 1 }, (_, station) => `${station}`);
+  return {
+    schedule: new Schedule(),
+    ...{ seed, robots, radio: RADIO_PROFILES.lan, timing: { ...LAN_TIMING, ...timing } },
+    ...{ medium: 'broadcast', acknowledged: true },
+    fate: new Ledger({ seed, names, script: [], log: null }),
+  };
+}

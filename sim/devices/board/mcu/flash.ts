@@ -1,0 +1,53 @@
+/**
+ * The program memory of an ATmega328P: it outlives reset and power. With a boot loader at its end, the chip starts
+ * there (fuse BOOTRST), and the boot loader may write the rest (self-programming.ts).
+ */
+import { FLASH_BYTES, flashOf } from '../../../../hardware/board/intel-hex.ts';
+
+/** Where a boot section may begin (fuses BOOTSZ; data sheet, table 27-7). */
+const BOOT_SECTIONS = [0x7000, 0x7800, 0x7c00, 0x7e00];
+
+export interface FlashOptions {
+  /** Text of an Intel HEX file: the firmware. Null: none was ever written. */
+  readonly hex: string | null;
+  /** Text of another: the boot loader. Null: the chip has none, and starts its firmware at once. */
+  readonly bootLoader?: string | null;
+}
+
+export class Flash {
+  readonly bytes: Uint8Array;
+  /** The same memory, as the processor reads it. */
+  readonly words: Uint16Array;
+  /** First byte of the boot section; null without a boot loader. */
+  readonly bootByte: number | null;
+
+  /** Throws what is wrong with a HEX file in plain words. */
+  constructor({ hex, bootLoader = null }: FlashOptions) {
+    this.bytes = hex === null ? new Uint8Array(FLASH_BYTES).fill(0xff) : flashOf(hex);
+    this.words = new Uint16Array(this.bytes.buffer);
+    this.bootByte = bootLoader === null ? null : this.addBootLoader(flashOf(bootLoader));
+  }
+
+  /** The address of the word at which the processor starts. */
+  get startWord(): number {
+    return (this.bootByte ?? 0) / 2;
+  }
+
+  /** As a programmer writes it: all but the boot loader is new. */
+  write(hex: string): void {
+    const end = this.bootByte ?? FLASH_BYTES;
+    this.bytes.set(flashOf(hex).subarray(0, end));
+  }
+
+  private addBootLoader(image: Uint8Array): number {
+    const first = image.findIndex((byte) => byte !== 0xff);
+    if (!BOOT_SECTIONS.includes(first)) {
+      const sections = BOOT_SECTIONS.map((at) => `0x${at.toString(16)}`).join(', ');
+      throw new Error(
+        `the boot loader begins at 0x${Math.max(0, first).toString(16)}, and one of an Uno at ${sections}`,
+      );
+    }
+    this.bytes.set(image.subarray(first), first);
+    return first;
+  }
+}

@@ -1,0 +1,181 @@
+/** The real command and a folder that looks like a card. */
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { askSecret } from '../../../../bin/commands/flash/ask.ts';
+import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
+import { makeRelease } from '../../../support/fake-release.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { fakeCard, SSH_KEY } from '../../../tools/flash/sd/fake-card.ts';
+import { roostHere } from '../../roost-here.ts';
+
+const scratch = scratchFolder();
+const at = (name: string) => join(scratch, name);
+let cards = 0;
+const newCard = () => fakeCard(at(`card-${++cards}`), 'trixie');
+
+beforeAll(() => {
+  writeFileSync(
+    at('swarm.yaml'),
+    'swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\n' +
+      'robots: [{ id: r1, board: virtual }, { id: r2, board: virtual }]\npads: [{ id: p1, board: virtual }]\n',
+  );
+  writeNewSecret(at('swarm.key'), newKeyText());
+  writeFileSync(at('id.pub'), `${SSH_KEY}\n`);
+  writeFileSync(at('password'), 'correct horse\n');
+  makeRelease(at('release'), { arch: 'arm64' });
+  makeRelease(at('foreign'), { arch: 'amd64' });
+  // A home without keys of ssh.
+  mkdirSync(at('home'));
+});
+
+const flash = (...args: string[]) =>
+  roostHere(['flash', ...args], { cwd: scratch, env: { HOME: at('home') } });
+const given = (card: string) => ['--sd', card, '--ssh-key', 'id.pub', '--image', 'release'];
+
+const normalized = (text: string, card: string): string =>
+  text
+    .replaceAll(card, 'CARD')
+    .replaceAll(scratch, '.')
+    .replace(/roost\/\S+\.deb +/, 'roost/RELEASE.deb  ')
+    .replaceAll(/[\d.]+ kB/g, 'N kB');
+
+describe('roost flash --sd', () => {
+  test('writes a card, tells what comes next, and what is on it', async () => {
+    const card = newCard();
+    const wifi = ['--wifi', "Anna's barn", '--country', 'de', '--wifi-password-file', 'password'];
+    const dry = await flash('r1', ...given(card), ...wifi, '--dry-run');
+    expect(dry).toMatchObject({ code: 0 });
+    expect(normalized(dry.stdout, card)).toMatchInlineSnapshot(`
+      "CARD: Raspberry Pi OS Trixie; would write for r1:
+        roost/RELEASE.deb  the firmware
+        roost/etc.tar                      the configuration of r1 with its key; wiped at the first boot
+        roost/first-boot.sh                what the board does at its first boot
+        user-data                          host name, user, SSH key, and what to run
+        network-config                     the Wi-Fi Anna's barn; its key is wiped at the first boot
+        cmdline.txt                        the country of the Wi-Fi
+        meta-data                          that this is a new board
+      "
+    `);
+    expect(existsSync(join(card, 'roost'))).toBe(false);
+
+    const written = await flash('r1', ...given(card), ...wifi);
+    expect(written).toMatchObject({ code: 0 });
+    expect(normalized(written.stderr + written.stdout, card)).toMatchInlineSnapshot(`
+      "roost: warning: r1 is given a copy of the swarm's key, so it can't take part in a change of key; for a key of its own type roost keygen --master, and flash again (docs/run/keys.md)
+      roost: wrote 7 files, N kB, and read them back
+      The card is ready for r1. Until the first boot it holds the key of r1: do not lose it.
+        1. Eject it, put it into the board, and switch that on, with the Wi-Fi Anna's barn around it.
+        2. Wait two to three minutes.
+        3. Look: roost flash r1 --status --ssh roost-admin@r1.local
+      If nothing comes up, put the card back in here and type: roost flash r1 --status --sd card-1
+      "
+    `);
+    expect(readFileSync(join(card, 'network-config'), 'utf8')).toMatch(
+      /"Anna's barn":\n +password: "[0-9a-f]{64}"/,
+    );
+    const status = await flash('--sd', card, '--status');
+    expect(normalized(status.stdout, card)).toMatchInlineSnapshot(`
+  "CARD: Raspberry Pi OS Trixie; ready for a first boot that has not been; it holds the key of a member
+  "
+`);
+  });
+
+  test('with --json, one document', async () => {
+    const card = newCard();
+    const { stdout } = await flash(
+      'p1',
+      ...given(card),
+      '--json',
+      '--host',
+      'pad',
+      '--user',
+      'anna',
+    );
+    expect(JSON.parse(stdout)).toMatchObject({
+      schemaVersion: 1,
+      id: 'p1',
+      board: card,
+      verdict: 'written',
+      os: 'trixie',
+      host: 'pad',
+      user: 'anna',
+      instance: expect.stringMatching(/^roost-p1-[0-9a-f]{8}$/),
+    });
+    writeFileSync(join(card, 'roost-first-boot.txt'), '2026-11-22T03:51:56Z p1 is set up\n');
+    rmSync(join(card, 'roost'), { recursive: true });
+    const status = JSON.parse((await flash('--sd', card, '--status', '--json')).stdout);
+    expect(status).toMatchObject({ verdict: 'status', isWaiting: false, holdsKey: false });
+    expect(status.log).toEqual(['2026-11-22T03:51:56Z p1 is set up']);
+  });
+
+  test.each([
+    ['no card', ['r1', '--sd', 'home', '--ssh-key', 'id.pub'], 3],
+    ['no member', ['r9', '--sd', 'CARD', '--ssh-key', 'id.pub'], 3],
+    ['nobody', ['--sd', 'CARD'], 2],
+    ['all', ['--all', '--sd', 'CARD'], 2],
+    ['back', ['r1', '--sd', 'CARD', '--rollback'], 2],
+    ['no country', ['r1', '--sd', 'CARD', '--wifi', 'barn'], 2],
+    ['no Wi-Fi', ['r1', '--sd', 'CARD', '--country', 'DE'], 2],
+    [
+      'no password',
+      ['r1', '--sd', 'CARD', '--ssh-key', 'id.pub', '--wifi', 'barn', '--country', 'DE'],
+      2,
+    ],
+    ['no key', ['r1', '--sd', 'CARD'], 3],
+    ['other machine', ['r1', '--sd', 'CARD', '--ssh-key', 'id.pub', '--image', 'foreign'], 3],
+    ['no release', ['r1', '--sd', 'CARD', '--ssh-key', 'id.pub', '--image', 'home'], 3],
+  ] as const)('%s: told, and the card untouched', async (_, args, code) => {
+    const card = newCard();
+    const before = readdirSync(card).map((name) => readFileSync(join(card, name), 'utf8'));
+    const outcome = await flash(...args.map((word) => (word === 'CARD' ? card : word)));
+    expect(normalized(outcome.stderr, card)).toMatchSnapshot();
+    expect(outcome.code).toBe(code);
+    expect(outcome.stdout).toBe('');
+    expect(readdirSync(card).map((name) => readFileSync(join(card, name), 'utf8'))).toEqual(before);
+  });
+});
+
+describe('a secret that is asked for', () => {
+  /** A terminal: what is typed, and what is shown. */
+  const asked = (typed: string[]) => {
+    let hear: (text: string) => void = () => {};
+    let shown = '';
+    const modes: boolean[] = [];
+    const input = {
+      setRawMode: (mode: boolean) => modes.push(mode),
+      on: (_: string, listener: (text: string) => void) => {
+        hear = listener;
+      },
+      off: () => {},
+      resume: () => {},
+      pause: () => {},
+      setEncoding: () => {},
+    };
+    const output = { write: (text: string) => (shown += text) };
+    const answer = askSecret('password: ', input as never, output as never);
+    for (const text of typed) hear(text);
+    return { answer, shown: () => shown, modes };
+  };
+
+  test('is not shown, and can be mended while it is typed', async () => {
+    const { answer, shown, modes } = asked([
+      'wrong\u0015',
+      'corrext\u007f\u007f',
+      'ct höuse',
+      '\r',
+    ]);
+    expect(await answer).toBe('correct höuse');
+    expect(shown()).toBe('password: \n');
+    expect(modes).toEqual([true, false]);
+  });
+
+  test('may be refused with Ctrl-C', async () => {
+    const { answer, modes } = asked(['abc\u0003']);
+    await expect(answer).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[ExitError: nothing was done]`,
+    );
+    expect(modes).toEqual([true, false]);
+  });
+});

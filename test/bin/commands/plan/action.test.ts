@@ -1,0 +1,47 @@
+/** `roost plan` without a swarm file. */
+import { expect, test } from 'vitest';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { roostHere } from '../../roost-here.ts';
+
+const cwd = scratchFolder();
+const plan = (options: string) =>
+  roostHere(`plan --robots 2 --pads 2 ${options}`.split(' '), { cwd });
+
+test.each([
+  '--work 20min --drive 15min',
+  '--work 20min --drive 7min',
+  '--work 20min --distance 2km',
+  '--drive 10min --set charging.requestBelow=2 --set charging.criticalBelow=1',
+])('warns that robots do not arrive with %s', async (options) => {
+  const { code, stdout, stderr } = await plan(`${options} --json`);
+  expect([code, JSON.parse(stdout).zones[0].isInReach]).toEqual([0, false]);
+  expect(stderr).toMatchSnapshot();
+});
+
+test('the text starts with the problem', async () => {
+  const { stdout } = await plan('--work 20min --drive 15min');
+  expect(stdout.split('\n')[0]).toMatchInlineSnapshot(
+    `"The robots do not reach a pad. If they did:"`,
+  );
+});
+
+test('a pad just within reach gets no warning', async () => {
+  const { stdout, stderr } = await plan('--work 20min --drive 6m59s --json');
+  expect([stderr, JSON.parse(stdout).zones[0].isInReach]).toEqual(['', true]);
+});
+
+test('--set changes the battery levels', async () => {
+  const { stdout } = await plan('--charge 1h30m --set charging.chargeTo=80 --json');
+  const { reckonedWith } = JSON.parse(stdout).zones[0];
+  expect(reckonedWith).toMatchObject({ chargeTo: 80, requestBelow: 35, chargeMs: 5_400_000 });
+});
+
+test.each([
+  ['charging.chargeTo=20', 3],
+  ['charging.chargeTo=120', 3],
+  ['charging.chargeto=80', 3],
+  ['timing.leaseMs=3000', 2],
+])('--set %s is refused with exit code %i', async (setting, expected) => {
+  const { code, stderr } = await plan(`--set ${setting}`);
+  expect([code, stderr]).toEqual([expected, expect.stringContaining(`--set ${setting}`)]);
+});

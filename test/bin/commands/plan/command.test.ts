@@ -1,0 +1,92 @@
+/** `roost plan` as a user sees it. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { roostHere } from '../../roost-here.ts';
+
+const folder = scratchFolder();
+const empty = scratchFolder();
+const plan = (...args: string[]) => roostHere(['plan', ...args], { cwd: folder });
+
+test('says whether the pads will do, and what will', async () => {
+  const { code, stdout, stderr } = await plan('--robots', '12', '--pads', '2');
+  expect([code, stderr]).toEqual([0, '']);
+  expect(stdout).toMatchInlineSnapshot(`
+    "2 pads will not do for 12 robots: each is busy 90 % of the time; a robot waits 24 min on average, and once in 100 times longer than 1 h 37 min.
+    12 robots need 3 pads.
+    2 pads are enough for up to 10 robots.
+
+    pads  busy  average wait  1 in 100 longer than  at work  waiting
+       2  90 %  24 min        1 h 37 min            78 %     7 %
+       3  63 %  5 min         43 min                83 %     2 %
+
+    Reckoned with: 8 h of work on a full battery (--work), 90 min to charge an empty one (--charge),
+    1 min to the pad (--drive or --distance). Robots ask for a pad at 35 % and charge up to 90 %, at any time of the day.
+    Pads will do when robots wait for at most 5 % of their time.
+    "
+  `);
+  const { stdout: enough } = await plan('--robots', '12', '--pads', '3');
+  expect(enough).toMatchInlineSnapshot(`
+    "3 pads will do for 12 robots: each is busy 63 % of the time; a robot waits 5 min on average, and once in 100 times longer than 43 min.
+    3 pads are enough for up to 17 robots, so there could be 5 more.
+
+    pads  busy  average wait  1 in 100 longer than  at work  waiting
+       3  63 %  5 min         43 min                83 %     2 %
+       4  48 %  1 min         25 min                84 %     under 1 %
+
+    Reckoned with: 8 h of work on a full battery (--work), 90 min to charge an empty one (--charge),
+    1 min to the pad (--drive or --distance). Robots ask for a pad at 35 % and charge up to 90 %, at any time of the day.
+    Pads will do when robots wait for at most 5 % of their time.
+    "
+  `);
+});
+
+test('takes times and lengths as people write them, and answers programs in JSON', async () => {
+  const args = ['--robots', '4', '--pads', '4', '--work', '4h', '--charge', '45min', '--json'];
+  const { stdout } = await plan(...args, '--distance', '120m');
+  expect(JSON.parse(stdout)).toEqual({
+    schemaVersion: 1,
+    zones: [
+      expect.objectContaining({
+        ...{ zone: null, robots: 4, pads: 4, isEnough: true, waitMs: 0, longWaitMs: 0 },
+        reckonedWith: {
+          ...{ batteryMs: 14_400_000, chargeMs: 2_700_000, wayMs: 240_000 },
+          ...{ requestBelow: 35, chargeTo: 90 },
+        },
+      }),
+    ],
+  });
+});
+
+describe('with a swarm file', () => {
+  test('takes robots, pads and battery levels from there; options go over it', async () => {
+    await roostHere(['init', '.', '--robots', '7', '--pads', '2'], { cwd: folder });
+    const levels = ['--set', 'charging.requestBelow=20', '--set', 'charging.chargeTo=95'];
+    const read = async (...args: string[]) =>
+      JSON.parse((await plan('--json', ...args)).stdout).zones[0];
+    expect(await read()).toMatchObject({ zone: null, robots: 7, pads: 2 });
+    expect(await read('--pads', '1', ...levels)).toMatchObject({
+      ...{ robots: 7, pads: 1 },
+      reckonedWith: { requestBelow: 20, chargeTo: 95 },
+    });
+  });
+
+  test('that is broken, says where', async () => {
+    writeFileSync(join(folder, 'broken.yaml'), 'robots: 5\n');
+    const { code, stderr } = await plan('-c', 'broken.yaml');
+    expect([code, stderr]).toEqual([3, expect.stringContaining('broken.yaml')]);
+  });
+});
+
+test.each([
+  [['--pads', '2']],
+  [['--robots', '0']],
+  [['--work', '8']],
+  [['--distance', '120']],
+  [['--distance', '9m', '--drive', '9s']],
+])('%j ends with 2, and with what to write', async (args) => {
+  const { code, stderr } = await roostHere(['plan', ...args], { cwd: empty });
+  expect(code).toBe(2);
+  expect(stderr).toMatchSnapshot();
+});

@@ -1,0 +1,108 @@
+/** The order in which a swarm is stopped, and what is said of those who do not answer. */
+import { describe, expect, it } from 'vitest';
+import type { CommandResult } from '../../../../monitor/hub/commander.ts';
+import { Shutdown, type ShutdownPlan } from '../../../../monitor/hub/shut-down.ts';
+import type { RobotView, SwarmView } from '../../../../monitor/view/view.ts';
+import { pad, robot, view } from '../../../monitor/top/a-view.ts';
+
+const OK: CommandResult = { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
+const SILENT: CommandResult = { ...OK, ok: false, error: 'no answer', outcome: 'no-answer' };
+
+/** r3 leads; r2 is on the pad, and leaves it half a second after it is told to. */
+class Stage {
+  readonly asked: string[] = [];
+  readonly told: string[] = [];
+  nowMs = 0;
+  private readonly offline = new Set<string>();
+  private readonly deaf: ReadonlySet<string>;
+  private clearAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(deaf: readonly string[] = [], absent: readonly string[] = []) {
+    this.deaf = new Set(deaf);
+    for (const id of absent) this.offline.add(id);
+  }
+
+  private view(): SwarmView {
+    const online = (id: string) => ({ online: !this.offline.has(id) });
+    const phase = this.nowMs < this.clearAtMs ? 'charging' : 'working';
+    const on: Partial<RobotView> = { phase, pad: 'p1' };
+    const zone = { id: 'east', leader: 'r3', epoch: 7, leaderSinceMs: 0, online: 4, members: 4 };
+    return view({
+      zones: [zone],
+      robots: ['r1', 'r2', 'r3'].map((id) =>
+        robot(id, { ...online(id), ...(id === 'r2' ? on : {}) }),
+      ),
+      pads: [pad('p1', online('p1'))],
+    });
+  }
+
+  async run(change: Partial<ShutdownPlan> = {}) {
+    const plan = { robots: ['r1', 'r2', 'r3'], pads: ['p1'], gateway: null, patienceMs: 5000 };
+    return new Shutdown(
+      { ...plan, ...change },
+      {
+        view: () => this.view(),
+        command: async (verb, member) => {
+          this.asked.push(`${verb} ${member}`);
+          if (this.deaf.has(member)) return SILENT;
+          if (verb === 'release') this.clearAtMs = this.nowMs + 500;
+          if (verb === 'stop') this.offline.add(member);
+          return OK;
+        },
+        sleep: async (ms) => {
+          this.nowMs += ms;
+        },
+        nowMs: () => this.nowMs,
+        tell: (text) => this.told.push(text),
+      },
+    ).run();
+  }
+}
+
+describe('a swarm is shut down', () => {
+  it('off the pads first, then the robots, the leader, the pads', async () => {
+    const stage = new Stage();
+    expect(await stage.run()).toEqual({ stopped: ['r1', 'r2', 'r3', 'p1'], absent: [], left: {} });
+    expect(stage.asked).toEqual([
+      ...['hold r1', 'hold r2', 'hold r3', 'release r2'],
+      ...['stop r1', 'stop r2', 'stop r3', 'stop p1'],
+    ]);
+    expect(stage.told).toMatchInlineSnapshot(`
+      [
+        "nobody goes to a pad any more (r1, r2, r3)",
+        "r2 leaves p1",
+        "stopped: r1, r2",
+        "stopped: r3",
+        "stopped: p1",
+      ]
+    `);
+  });
+
+  it('without those that are not there', async () => {
+    const end = await new Stage([], ['r1', 'p1']).run();
+    expect(end).toEqual({ stopped: ['r2', 'r3'], absent: ['r1', 'p1'], left: {} });
+  });
+
+  it('as far as it answers: who does not is named, and not waited for when nobody heard', async () => {
+    const stage = new Stage(['r2']);
+    const { stopped, left } = await stage.run();
+    expect(left).toEqual({ r2: 'no answer' });
+    expect(stopped).toEqual(['r1', 'r3', 'p1']);
+    expect(stage.told).toMatchInlineSnapshot(`
+      [
+        "r2 may still go to a pad: no answer",
+        "r2 leaves p1",
+        "still at a pad: r2; the others stop all the same",
+        "stopped: r1",
+        "stopped: r3",
+        "stopped: p1",
+      ]
+    `);
+  });
+
+  it('with the gateway last, since nobody would hear the others without it', async () => {
+    const stage = new Stage();
+    await stage.run({ gateway: 'r1' });
+    expect(stage.asked.slice(-4)).toEqual(['stop r2', 'stop r3', 'stop p1', 'stop r1']);
+  });
+});

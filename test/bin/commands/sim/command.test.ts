@@ -1,0 +1,299 @@
+/** `roost sim` as a user sees it: what it prints and writes, and how it ends. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import type { Summary } from '../../../../sim/campaign/summary.ts';
+import { SOMETIMES } from '../../../../sim/checks/sometimes.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { roostHere } from '../../roost-here.ts';
+import { type Outcome, roost } from '../../run-roost.ts';
+
+const folder = scratchFolder();
+const at = (name: string): string => join(folder, name);
+const read = (name: string): string => readFileSync(at(name), 'utf8');
+const sim = (...args: string[]): Promise<Outcome> => roostHere(['sim', ...args], { cwd: folder });
+
+const BREAK = pathToFileURL(join(import.meta.dirname, '../../../mutants/from-environment.ts')).href;
+
+/** The same with a leader that mints more than once in an epoch. */
+const broken = (...args: string[]): Promise<Outcome> =>
+  roost(['sim', ...args], {
+    cwd: folder,
+    env: { NODE_OPTIONS: `--import ${BREAK}`, MUTANT: 'double-mint' },
+  });
+
+/** Several runs of a command, on a machine that is busy. */
+const LONG = { timeout: 90_000 };
+
+const STORM = ['--faults', 'all', '--for', '10s'] as const;
+
+describe('a run', () => {
+  test('ends with 0 and says what came of it', async () => {
+    const { code, stdout, stderr } = await sim('--seed', '7', '--for', '2m', '--speed', '600');
+    expect([code, stderr]).toEqual([0, '']);
+    // The figures follow the protocol, and the CPU time follows the machine.
+    const layout = stdout.replace(/\b[0-9a-f]{16}\b/, 'HASH').replaceAll(/ *\b\d[\d,.]*\b/g, ' N');
+    expect(layout).toMatchInlineSnapshot(`
+  "dockings N
+  charges completed N
+  charges interrupted N
+  robots ran empty N
+  time at work N %
+
+   N run of 2m: every promise was kept
+   N entries, N frames for each; N frames heard; N s of CPU time
+  trace hash HASH
+
+  robot  longest wait  lowest battery  at work
+  r1 N s N % N %
+  r2 N s N % N %
+  r3 N s N % N %
+  r4 N s N % N %
+  r5 N s N % N %
+  busy: p1 N % of the time
+  bodies lived N times faster than real ones, which would wait N times as long
+  "
+`);
+    const figures = stdout.split('\n', 4).map((line) => Number(/\d+$/.exec(line)?.[0]));
+    const [dockings, completed, interrupted, ranEmpty] = figures;
+    expect(Math.min(dockings!, completed!)).toBeGreaterThan(9);
+    expect([interrupted, ranEmpty]).toEqual([0, 0]);
+    expect(stdout).toMatch(/\bp1 (9\d|100) %/);
+  });
+
+  test('with --json is one document, and the same one again but for the CPU time', async () => {
+    const args = ['--seed', '3', ...STORM, '--json'];
+    const first = await sim(...args);
+    const again = await roost(['sim', ...args], { cwd: folder });
+    expect([first.code, first.stderr]).toEqual([0, '']);
+    const { cpuSeconds, ...summary } = JSON.parse(first.stdout);
+    expect(cpuSeconds).toBeGreaterThan(0);
+    const { cpuSeconds: _, ...repeated } = JSON.parse(again.stdout);
+    expect(repeated).toEqual(summary);
+    expect(summary).toEqual({
+      schemaVersion: 1,
+      commit: expect.toBeOneOf([null, expect.any(String)]),
+      seeds: 1,
+      outcomes: {
+        dockings: expect.any(Number),
+        chargesCompleted: expect.any(Number),
+        chargesInterrupted: expect.any(Number),
+        ranEmpty: expect.any(Number),
+      },
+      interruptions: expect.any(Object),
+      runsWithOutcomes: 1,
+      runsWithoutCharge: expect.toBeOneOf([0, 1]),
+      workShare: expect.any(Number),
+      failures: [],
+      entries: expect.any(Number),
+      frames: expect.objectContaining({ hello: expect.any(Number), beat: expect.any(Number) }),
+      entryFrames: expect.any(Number),
+      framesPerEntry: expect.toBeOneOf([null, expect.any(Number)]),
+      deliveries: expect.any(Number),
+      simulatedSeconds: 10,
+      sometimes: Object.fromEntries(
+        Object.keys(SOMETIMES).map((name) => [name, expect.any(Number)]),
+      ),
+      worstResumptionMs: expect.any(Number),
+      worstOvertaking: expect.any(Number),
+      traceHash: expect.stringMatching(/^[0-9a-f]{16}$/),
+      robots: expect.arrayContaining([
+        {
+          ...{ zone: 'z1', id: 'r5', ofMs: 10_000, workedMs: expect.any(Number) },
+          longestWaitMs: expect.any(Number),
+          lowestBattery: expect.any(Number),
+          workShare: expect.any(Number),
+        },
+      ]),
+      pads: [
+        {
+          zone: 'z1',
+          id: 'p1',
+          ofMs: 10_000,
+          busyMs: expect.any(Number),
+          busyShare: expect.any(Number),
+        },
+      ],
+      notChecked: [{ promise: 'L1', why: expect.any(String), runs: 1 }],
+    });
+  });
+
+  test('leaves a trace that the code follows, and a page', async () => {
+    const files = ['--trace', 'run.ndjson', '--report', 'run.html'];
+    const { code, stderr } = await sim('--seed', '3', '--faults', 'all', '--for', '20s', ...files);
+    expect(code).toBe(0);
+    expect(stderr).toMatchInlineSnapshot(`
+  "roost: the trace is in run.ndjson
+  roost: the report is in run.html; open it in a browser
+  "
+`);
+    const members = new Set(
+      read('run.ndjson')
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line).from),
+    );
+    expect(members).toEqual(new Set(['r1', 'r2', 'r3', 'r4', 'r5', 'p1', 'world']));
+    expect(read('run.html')).toMatch(/^<!doctype html>/i);
+    const replayed = await roostHere(['replay', 'run.ndjson', '--json'], { cwd: folder });
+    expect(replayed.code).toBe(0);
+    const { differences, lives } = JSON.parse(replayed.stdout);
+    expect([differences, lives >= 6]).toEqual([[], true]);
+  });
+});
+
+describe('a broken promise', () => {
+  test('ends with 6, and with the command that breaks it again', LONG, async () => {
+    const { code, stdout } = await broken('--seeds', '4..6', ...STORM);
+    expect(code).toBe(6);
+    const told =
+      /^seed (\d+): S2 at (\S+): .*\n {2}.*\n {2}\w+: roost (.*?)(?: \(commit .*\))?$/m.exec(
+        stdout,
+      );
+    const [, seed, when, command] = told!;
+    expect(command).toBe(`sim --seeds ${seed}..${seed} --for 10s --faults all`);
+    const [, ...args] = command!.split(' ');
+    const again = await broken(...args);
+    expect(again.code).toBe(6);
+    expect(again.stdout).toContain(`seed ${seed}: S2 at ${when}: `);
+    const verdict = again.stdout.split('\n').filter((line) => /^(1 run|seed \d)/.test(line));
+    expect(verdict.join('\n').replaceAll(/\b\d[\d.]*/g, 'N')).toMatchInlineSnapshot(`
+      "seed N: S2 at Ns: a promise of safety was broken
+      N run of Ns: N failed (N of safety)"
+    `);
+    // It is the code that was at fault.
+    expect((await sim(...args)).code).toBe(0);
+  });
+
+  test('is shrunk to a scenario that breaks it too, and shown', LONG, async () => {
+    const files = ['--shrink', 'small.yaml', '--trace', 'failed.ndjson'];
+    const { code, stderr } = await broken('--seeds', '4..6', ...STORM, ...files);
+    expect(code).toBe(6);
+    expect(stderr.replaceAll(/\b\d+\b/g, 'N')).toMatchInlineSnapshot(`
+      "roost: the trace is in failed.ndjson
+      roost: decisions of chance: N, shrunk to N in N runs: small.yaml; repeat: roost sim small.yaml
+      "
+    `);
+    const last = JSON.parse(read('failed.ndjson').trimEnd().split('\n').at(-1)!);
+    expect(last).toMatchObject({ from: 'world', event: 'broken', promise: 'S2' });
+    const again = await broken('small.yaml', '--json');
+    expect(again.code).toBe(6);
+    const { failures, seeds } = JSON.parse(again.stdout) as Summary;
+    expect(seeds).toBe(1);
+    expect(failures).toEqual([
+      {
+        seed: expect.any(Number),
+        promise: 'S2',
+        at: expect.any(Number),
+        what: expect.any(String),
+        command: expect.stringMatching(/^roost sim small\.yaml --seed \d+$/),
+      },
+    ]);
+    expect((await sim('small.yaml')).code).toBe(0);
+  });
+
+  test('that there is none is said to who wants to see it', async () => {
+    const { code, stderr } = await sim('--seeds', '1..2', '--for', '5s', '--trace', 'none.ndjson');
+    expect(code).toBe(0);
+    expect(stderr).toMatchInlineSnapshot(`
+  "roost: no run failed, so there is none to show; name one with --seed
+  "
+`);
+    expect(existsSync(at('none.ndjson'))).toBe(false);
+    const shrunk = await sim('--seed', '1', '--for', '5s', '--shrink', 'none.yaml');
+    expect(shrunk.code).toBe(0);
+    expect(shrunk.stderr).toMatchInlineSnapshot(`
+  "roost: nothing was broken, so there is nothing to shrink: none.yaml is not written
+  "
+`);
+  });
+});
+
+describe('a campaign', () => {
+  test('in three shards is the whole one', LONG, async () => {
+    const all = ['--seeds', '1..4', ...STORM, '--json'];
+    const whole = await sim(...all);
+    const names: string[] = [];
+    for (const shard of ['1/3', '2/3', '3/3']) {
+      const name = `shard-${shard[0]}.json`;
+      writeFileSync(at(name), (await sim(...all, '--shard', shard)).stdout);
+      names.push(name);
+    }
+    expect(names.map((name) => JSON.parse(read(name)).seeds)).toEqual([2, 1, 1]);
+    const together = await sim('--json', '--merge', ...names);
+    expect(together.code).toBe(0);
+    const { cpuSeconds: _, ...summed } = JSON.parse(together.stdout);
+    const { cpuSeconds: __, ...expected } = JSON.parse(whole.stdout);
+    expect(summed).toEqual(expected);
+    expect(summed).toMatchObject({ seeds: 4, traceHash: null });
+  });
+
+  test('on one thread or two is the same', async () => {
+    const args = ['--seeds', '4..6', ...STORM, '--json', '--threads'];
+    const one = await sim(...args, '1');
+    const two = await sim(...args, '2');
+    const { cpuSeconds: _, ...first } = JSON.parse(one.stdout);
+    const { cpuSeconds: __, ...second } = JSON.parse(two.stdout);
+    expect(second).toEqual(first);
+  });
+
+  test('begins no run when its time is over', async () => {
+    const args = ['--seeds', '1..500', ...STORM, '--threads', '1', '--within', '1ms', '--json'];
+    const { code, stdout } = await sim(...args);
+    expect([code, JSON.parse(stdout).seeds < 5]).toEqual([0, true]);
+  });
+});
+
+describe('bad input', () => {
+  test.each([
+    [['--seed', 'seven'], /--seed <number>.*'seven'/],
+    [['--seeds', '9..1'], /--seeds <range>.*'9\.\.1'/],
+    [['--seeds', '1..4', '--seed', '1'], /--seeds <range>.*--seed <number>/],
+    [['--seeds', '1..9', '--shard', '4/3'], /--shard .*'4\/3'/],
+    [['--seeds', '1..2', '--shard', '3/3'], /shards.*1\.\.2/],
+    [['--faults', 'all,crush'], /'crush'.*crash/],
+    [['--for', '10'], /--for <time>.*'10'/],
+    [['--threads', '0'], /--threads .*'0'.*1024/],
+  ])('%j ends with 2', async (args, message) => {
+    const { code, stdout, stderr } = await sim(...args);
+    expect([code, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/^roost: /);
+    expect(stderr).toMatch(message);
+  });
+
+  test.each([
+    [''],
+    ['{"schemaVersion":1,"see'],
+    ['null'],
+    ['{"schemaVersion":2}'],
+    ['{"schemaVersion":1,"seeds":"x"}'],
+  ])('a part of a campaign that holds %j ends with 3', async (text) => {
+    writeFileSync(at('part.json'), text);
+    const { code, stdout, stderr } = await sim('--merge', 'part.json');
+    expect([code, stdout]).toEqual([3, '']);
+    // The text in parentheses comes from Node.js.
+    expect(stderr.replace(/\(.*\)/, '(...)')).toMatchSnapshot();
+  });
+
+  test('parts of different code are not added up', async () => {
+    const { stdout } = await sim('--seed', '1', '--for', '5s', '--json');
+    writeFileSync(at('one.json'), JSON.stringify({ ...JSON.parse(stdout), commit: 'aaaa' }));
+    writeFileSync(at('two.json'), JSON.stringify({ ...JSON.parse(stdout), commit: 'bbbb' }));
+    const { code, stderr } = await sim('--merge', 'one.json', 'two.json');
+    expect(code).toBe(3);
+    expect(stderr).toMatchInlineSnapshot(`
+  "roost: two.json: is of commit bbbb, and the files before it are of aaaa; merge runs of the same code only
+  "
+`);
+  });
+
+  test.each([
+    [['none.yaml'], /^roost: none\.yaml: .*/],
+    [['--merge', 'none.json'], /^roost: none\.json: /],
+    [['--seed', '1', '--for', '5s', '--trace', 'none/t'], /^roost: none\/t: .*ENOENT/],
+  ])('%j, which is not there, ends with 3', async (args, message) => {
+    const { code, stderr } = await sim(...args);
+    expect([code, stderr]).toEqual([3, expect.stringMatching(message)]);
+  });
+});

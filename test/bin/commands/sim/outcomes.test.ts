@@ -1,0 +1,164 @@
+/** `roost sim` leads with what the run did for the robots, however the work was split. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { summaryText } from '../../../../bin/commands/sim/tell.ts';
+import { outcomeFigures } from '../../../../sim/campaign/outcomes.ts';
+import { merged, noRuns, type Summary } from '../../../../sim/campaign/summary.ts';
+import type { Outcomes } from '../../../../sim/world/outcomes.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { roostHere } from '../../roost-here.ts';
+
+const folder = scratchFolder();
+const sim = (line: string) => roostHere(['sim', ...line.split(' ')], { cwd: folder });
+const json = async (line: string): Promise<Summary> =>
+  JSON.parse((await sim(`--json ${line}`)).stdout);
+const save = (name: string, value: object) =>
+  writeFileSync(join(folder, name), JSON.stringify(value));
+
+const BUSY = '--speed 600 --for 20s';
+
+function summaryWith(parts: Partial<Outcomes>): Summary {
+  const none = { dockings: 9, chargesCompleted: 9, chargesInterrupted: 0, ranEmpty: 0 };
+  const figures = outcomeFigures({ ...none, interruptions: {}, ...parts });
+  return { ...noRuns(null), seeds: 1, simulatedSeconds: 60, ...figures, workShare: 0.7754 };
+}
+
+const textOf = (summary: Summary): string => summaryText(summary, { allFaults: false });
+
+const verdictOf = (summary: Summary) => textOf(summary).split('\n\n')[1]?.split('\n')[0];
+
+describe('the text', () => {
+  test('leads with the outcomes, and names the most frequent cause first', () => {
+    const interruptions = { 'lease-over': 2, 'not-renewed': 1200 };
+    const counts = { dockings: 3202, chargesCompleted: 2000, chargesInterrupted: 1202 };
+    expect(
+      textOf(summaryWith({ ...counts, interruptions }))
+        .split('\n')
+        .slice(0, 9),
+    ).toMatchInlineSnapshot(`
+      [
+        "dockings              3,202",
+        "charges completed     2,000",
+        "charges interrupted   1,202",
+        "                      1,200  the robot left because its lease was not renewed in time",
+        "                          2  the lease expired while the robot was on the pad",
+        "robots ran empty          0",
+        "time at work         77.5 %",
+        "",
+        "1 run of 1m: every promise was kept",
+      ]
+    `);
+  });
+
+  test.each([
+    [{ chargesCompleted: 0 }],
+    [{ ranEmpty: 1 }],
+    [{ chargesInterrupted: 10 }],
+    [{ chargesCompleted: 0, ranEmpty: 3 }],
+  ])('does not call %j a success', (parts) => {
+    expect(verdictOf(summaryWith(parts))).toMatchSnapshot();
+  });
+
+  test('does not let other runs hide one without a charge', () => {
+    const both = merged(summaryWith({}), summaryWith({ chargesCompleted: 0 }));
+    expect(verdictOf(both)).toMatchInlineSnapshot(
+      `"2 runs of 1m on average: no charge finished in 1 of 2 runs, though no promise was broken"`,
+    );
+  });
+});
+
+test('an overloaded pad shows in text, JSON and report, and the exit code stays 0', async () => {
+  const line = '--robots 20 --speed 2400 --for 30s';
+  const { outcomes, workShare } = await json(line);
+  expect(outcomes.ranEmpty).toBeGreaterThan(1);
+  const { code, stdout } = await sim(`${line} --report run.html`);
+  expect(code).toBe(0);
+  const html = readFileSync(join(folder, 'run.html'), 'utf8');
+  const [, warning] = /<title>seed 1: (.*)<\/title>/.exec(html)!;
+  expect(warning).toContain(String(outcomes.ranEmpty));
+  expect(stdout).toContain(warning);
+  expect(html).toContain(`<dd>${outcomes.dockings}</dd>`);
+  expect(html).toContain(`<dd>${(100 * workShare!).toFixed(1)} %</dd>`);
+});
+
+test('the causes add up to the interrupted charges', async () => {
+  const stalls = '--radio wifi --timing lan --docked-lease 2s --stall-every 20s';
+  const { outcomes, interruptions } = await json(`${stalls} --for 3m`);
+  expect(outcomes.chargesInterrupted).toBeGreaterThan(0);
+  const sum = Object.values(interruptions).reduce((total, count) => total + count, 0);
+  expect(sum).toBe(outcomes.chargesInterrupted);
+});
+
+test('zones add up, on one thread or two', async () => {
+  const one = await json(BUSY);
+  const zones = await json(`${BUSY} --zones 3 --threads 1`);
+  expect(zones.outcomes.chargesCompleted).toBeGreaterThan(2 * one.outcomes.chargesCompleted);
+  const { outcomes, workShare } = zones;
+  const threads = await json(`${BUSY} --zones 3 --threads 2`);
+  expect(threads).toMatchObject({ outcomes, workShare, runsWithOutcomes: 1 });
+});
+
+test('the time at work is that of the robots that exist, without spare places', async () => {
+  const { robots, workShare } = await json(`${BUSY} --anonymous`);
+  const running = robots.filter(({ lowestBattery }) => lowestBattery !== null);
+  expect(running.length).toBeLessThan(robots.length);
+  const sum = running.reduce((total, robot) => total + robot.workShare, 0);
+  expect(workShare).toBeCloseTo(sum / running.length, 6);
+});
+
+describe('--merge', () => {
+  const asReleased = (summary: Summary) => {
+    const { outcomes, interruptions, runsWithOutcomes, runsWithoutCharge, workShare, ...old } =
+      summary;
+    return old;
+  };
+
+  test('adds up outcomes and causes', async () => {
+    save(
+      'a.json',
+      summaryWith({ chargesInterrupted: 3, interruptions: { fault: 1, released: 2 } }),
+    );
+    save(
+      'b.json',
+      summaryWith({ chargesInterrupted: 1, interruptions: { fault: 1 }, ranEmpty: 4 }),
+    );
+    expect(await json('--merge a.json b.json')).toMatchObject({
+      outcomes: { dockings: 18, chargesCompleted: 18, chargesInterrupted: 4, ranEmpty: 4 },
+      interruptions: { fault: 2, released: 2 },
+      runsWithOutcomes: 2,
+    });
+  });
+
+  test('reads summaries without outcomes, and reports which runs the counts cover', async () => {
+    const [first, second] = [await json(BUSY), await json(`${BUSY} --seed 2`)];
+    save('old.json', asReleased(first));
+    save('new.json', second);
+    const alone = await sim('--merge old.json');
+    expect(alone.code).toBe(0);
+    expect(alone.stdout.replaceAll(/\d[\d.]*/g, 'N').split('\n', 4)).toMatchInlineSnapshot(`
+      [
+        "no outcomes: an older release made these runs",
+        "time at work         N %",
+        "",
+        "N run of Ns: every promise was kept",
+      ]
+    `);
+    expect((await json('--merge old.json')).workShare).toBe(first.workShare);
+    const both = await json('--merge old.json new.json');
+    expect(both).toMatchObject({ seeds: 2, runsWithOutcomes: 1, outcomes: second.outcomes });
+    expect(textOf(both).split('\n\n')[0]?.split('\n').at(-1)).toMatchInlineSnapshot(
+      `"the counts cover 1 of 2 runs: an older release made the others"`,
+    );
+  });
+
+  test.each([{ outcomes: null }, { outcomes: { dockings: 1 } }, { interruptions: { fault: '1' } }])(
+    'refuses %j',
+    async (damage) => {
+      save('bad.json', { ...summaryWith({}), ...damage });
+      const { code, stderr } = await sim('--merge bad.json');
+      expect(code).toBe(3);
+      expect(stderr).toMatchSnapshot();
+    },
+  );
+});

@@ -1,0 +1,38 @@
+/** What a terminal shows while runs go on. */
+
+import { stripVTControlCharacters } from 'node:util';
+import { afterEach, expect, test, vi } from 'vitest';
+import { progressOn } from '../../../../bin/commands/sim/progress.ts';
+
+afterEach(() => vi.useRealTimers());
+
+function shown(isTTY: boolean, afterMs: number, done: number): string {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  const written: string[] = [];
+  const stream = { isTTY, write: (text: string) => written.push(text) };
+  const progress = progressOn(stream as unknown as NodeJS.WriteStream);
+  vi.advanceTimersByTime(afterMs);
+  progress.show(done, 100, 0);
+  return written.join('');
+}
+
+const visible = (text: string): string => stripVTControlCharacters(text).trim();
+
+test('the time that is left follows from that of the runs so far', () => {
+  expect(visible(shown(true, 2000, 25))).toMatchInlineSnapshot(
+    `"[######..................] 25 of 100 runs, 6 s left"`,
+  );
+  expect(visible(shown(true, 60_000, 25))).toMatchInlineSnapshot(
+    `"[######..................] 25 of 100 runs, 3 min left"`,
+  );
+});
+
+test('nobody knows it before the first run has ended', () => {
+  expect(visible(shown(true, 2000, 0))).toMatchInlineSnapshot(
+    `"[........................] 0 of 100 runs"`,
+  );
+});
+
+test('programs read no progress', () => {
+  expect(shown(false, 2000, 25)).toBe('');
+});

@@ -1,0 +1,75 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { cleanText, oddCharacters, oddWords } from '../../../../firmware/config/text/clean-text.ts';
+import { inCodePage, SAVED_AS } from '../../../support/saved-as.ts';
+
+const lines = (text: string | object) =>
+  typeof text === 'string' ? text.replaceAll('\r\n', '\n').trimEnd() : text;
+
+test.each(Object.entries(SAVED_AS))('%s: the letters stay', (_name, saved) => {
+  const text = 'swarm: Obstgärten\nstate: ./süd 🐝\n';
+  expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());
+});
+
+test('a letter of a code page is told with its place, and is not shown', () => {
+  expect(cleanText(inCodePage('a: 1\nb: schlüssel\n'))).toMatchInlineSnapshot(`
+    {
+      "column": 8,
+      "line": 2,
+      "mend": "save the file as UTF-8",
+      "what": "a letter here is not in UTF-8, but in an older code page",
+    }
+  `);
+});
+
+test.each([
+  ['a program', Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 3, 0xff])],
+  ['zeros', new Uint8Array(64)],
+  ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
+])('%s is no text', (_what, bytes) => {
+  expect(cleanText(bytes)).toMatchObject({ line: 1, column: 1 });
+});
+
+describe('whatever the bytes are', () => {
+  test('a text comes out that has no lost letters, or a place', () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
+        const text = cleanText(bytes);
+        if (typeof text !== 'string') expect(text.line).toBeGreaterThan(0);
+        else expect([text.isWellFormed(), text.includes('\0')]).toEqual([true, false]);
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  test('a text comes through every way to save it', () => {
+    const words = fc.array(fc.stringMatching(/^[ -~äöüßéЖ果]{1,20}$/), {
+      minLength: 1,
+      maxLength: 5,
+    });
+    fc.assert(
+      fc.property(words, fc.constantFrom(...Object.values(SAVED_AS)), (given, saved) => {
+        const text = `a: ${given.join('\n')}`;
+        expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());
+      }),
+      { numRuns: 300 },
+    );
+  });
+});
+
+test('what looks like a space, or like nothing, is found and named', () => {
+  expect(oddCharacters('a\tb\r\nc d')).toEqual([]);
+  expect(oddCharacters('a\u00A0b\u200Bc\uFFFD')).toEqual([1, 3, 5]);
+  expect(oddWords('\u00A0')).toMatchInlineSnapshot(`
+    [
+      "this is a no-break space (U+00A0)",
+      "type a plain space in its place",
+    ]
+  `);
+  expect(oddWords('\u200B')[0]).toMatchInlineSnapshot(
+    `"here is a character that cannot be seen (U+200B)"`,
+  );
+  expect(oddWords('\uFFFD')[0]).toMatchInlineSnapshot(
+    `"a letter here is not in UTF-8, or was lost when the file was saved"`,
+  );
+});

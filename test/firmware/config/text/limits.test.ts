@@ -1,0 +1,61 @@
+// What is too large is refused at once, by a thread that has 64 MB, and docs/reference/limits.md names the same limits.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { expect, onTestFinished, test } from 'vitest';
+import { normalize } from '../../../support/messages.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+
+/** The row of the reference page that states each limit. */
+const ROWS: Readonly<Record<string, string>> = {
+  'settings: length': 'a swarm, board or scenario file | 4 MB',
+  'settings: a disk full': 'a swarm, board or scenario file | 4 MB',
+  'settings: levels': 'settings inside of settings | 16 levels',
+  'settings: brackets': 'settings inside of settings | 16 levels',
+  'settings: values': 'each use of an anchor counted | 1,000,000',
+  key: 'a key, a master key or a password | 64 KB',
+  password: 'or a password | 64 KB',
+  'a part of a campaign': '(`roost sim --merge`) | 64 MB',
+  'a line of a trace': 'any length; a line of it 16 MB',
+  'a command over MQTT': 'a command over MQTT | 4,096 bytes',
+  'a command over HTTP': 'a command over HTTP | 4,096 bytes',
+  'a message of VDA 5050': 'a message of VDA 5050 | 64 KB',
+};
+
+const folder = scratchFolder();
+
+test('what is too large is refused at once', async () => {
+  const worker = new Worker(join(import.meta.dirname, '../../../support/limits-worker.ts'), {
+    workerData: folder,
+    resourceLimits: { maxOldGenerationSizeMb: 64 },
+  });
+  onTestFinished(async () => void (await worker.terminate()));
+  const told = await new Promise<Record<string, string>>((resolve, reject) => {
+    worker.once('message', resolve);
+    worker.once('error', reject);
+  });
+  expect(Object.keys(told)).toEqual(Object.keys(ROWS));
+  const messages = Object.entries(told).map(([name, message]) => `${name}: ${message}`);
+  expect(normalize(messages)).toMatchInlineSnapshot(`
+    [
+      "settings: length: <scratch>/a.yaml: it is longer than 4 MB, the most that is read; look whether it is the file that you mean",
+      "settings: a disk full: <scratch>/b.yaml: it is longer than 4 MB, the most that is read; look whether it is the file that you mean",
+      "settings: levels: a.yaml:1:1: this cannot be resolved: it is nested too deeply, or within itself; write it out without & and *",
+      "settings: brackets: a.yaml:1:68: it is nested too deeply; look whether it is the file that you mean",
+      "settings: values: a.yaml:1:1: this cannot be resolved: it stands for too much; write it out without & and *",
+      "key: <scratch>/a.key: it is longer than 64 KB, the most that is read; look whether it is the file that you mean",
+      "password: <scratch>/a.password: it is longer than 64 KB, the most that is read; look whether it is the file that you mean",
+      "a part of a campaign: <scratch>/a.json: it is longer than 64 MB, the most that is read; look whether it is the file that you mean",
+      "a line of a trace: this line has no end; give a file that was written by --trace",
+      "a command over MQTT: the payload has 4097 bytes, over 4096; send {} or an object of texts: {"transaction":"any text","reason":"why","by":"who asks"}",
+      "a command over HTTP: 413 {"schemaVersion":1,"ok":false,"error":"more than 4096 bytes are no command"}",
+      "a message of VDA 5050: the message has 65537 bytes; 65536 are the most",
+    ]
+  `);
+  const page = readFileSync(
+    join(import.meta.dirname, '../../../../docs/reference/limits.md'),
+    'utf8',
+  );
+  for (const row of Object.values(ROWS)) expect(page).toContain(`${row} |`);
+});

@@ -1,0 +1,58 @@
+/** What a member starts with, by what its disk has. */
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadDurable } from '../../../firmware/member/durable.ts';
+import { openBookFile } from '../../../firmware/member/slots/book-file.ts';
+import { openFileStore } from '../../../firmware/store/file-store.ts';
+import { StoreError } from '../../../firmware/store/store-error.ts';
+import { RELEASES } from '../../released/releases.ts';
+import { normalize, thrownBy } from '../../support/messages.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const root = scratchFolder();
+const random = { uint32: () => 7 };
+const quiet = { debug() {}, info() {}, warn() {}, error() {} };
+const release = RELEASES[0]!;
+
+function load(name: string, text: string) {
+  const folder = join(root, name);
+  const store = openFileStore({ folder, id: 'r1', onTrouble: () => {} });
+  writeFileSync(store.path, text);
+  return { folder, start: () => loadDurable(store, folder, 'r1', random) };
+}
+
+test('a state of a later version: the member says so and stops, and the file stays', () => {
+  const text = release.text('killed/r1.state').replace('roost-state 1', 'roost-state 2');
+  const { folder, start } = load('later', text);
+  expect(start).toThrow(StoreError);
+  expect(normalize(thrownBy(start))).toMatchInlineSnapshot(
+    `"StoreError: <scratch>/later/r1.state was written by a later version of roost (its format is 2, and this one knows 1); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
+  );
+  expect(readFileSync(join(folder, 'r1.state'), 'utf8')).toBe(text);
+});
+
+test('a damaged state is kept under another name, and the member is an outsider', () => {
+  const { folder, start } = load(
+    'damaged',
+    release.text('killed/r1.state').replace('boot', 'boat'),
+  );
+  const { durable, warning } = start();
+  expect(durable).toMatchObject({ standing: 'outsider', disk: 7, boot: 0 });
+  expect(normalize(warning, { time: /(?<=damaged-)\d+/g })).toMatchInlineSnapshot(
+    `"<scratch>/damaged/r1.state is damaged (its checksum does not fit); it was kept as <scratch>/damaged/r1.state.damaged-<time>. r1 starts as one that lost its disk: it may charge, but it neither votes nor admits on a state that it has forgotten"`,
+  );
+  expect(readdirSync(folder)).toEqual([expect.stringMatching(/^r1\.state\.damaged-\d+$/)]);
+});
+
+test('a book of places of a later version stays as well', () => {
+  const folder = join(root, 'places');
+  const options = { folder, id: 'robot', isRobot: true, random, log: quiet };
+  const { store } = openBookFile(options);
+  writeFileSync(store.path, release.text('places/robot.places').replace('places 1', 'places 2'));
+  expect(normalize(thrownBy(() => openBookFile(options)))).toMatchInlineSnapshot(
+    `"StoreError: <scratch>/places/robot.places was written by a later version of roost (its format is 2, and this one knows 1); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
+  );
+  expect(readdirSync(folder)).toEqual(['robot.places']);
+});

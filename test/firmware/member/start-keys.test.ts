@@ -1,0 +1,304 @@
+import { chmodSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { ConfigError } from '../../../firmware/config/config-error.ts';
+import { loadKey, newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
+import { formatKeyFile, type KeyFile } from '../../../firmware/config/key-text.ts';
+import { loadStartKeys } from '../../../firmware/member/start-keys.ts';
+import type { KeyRing } from '../../../src/wire/keyring.ts';
+import { memberFile, openAdministrator } from '../../../tools/keys/administrator.ts';
+import { checkKeys } from '../../../tools/keys/check-keys.ts';
+import { kekOf, loadMaster, newMasterText } from '../../../tools/keys/master.ts';
+import { normalize, thrownBy } from '../../support/messages.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { zoneIn } from '../../tools/keys/stage.ts';
+
+const root = scratchFolder();
+let count = 0;
+let folder: string;
+
+const ring = (sendingId: number, ...ids: number[]): KeyRing => ({
+  namespace: Uint8Array.of(1, 2),
+  keys: ids.map((id) => ({
+    id,
+    key: new Uint8Array(32).fill(id),
+    revoked: [],
+    overlapMs: 100,
+  })),
+  sendingId,
+});
+const KEK = new Uint8Array(32).fill(9);
+
+function file(change: Partial<KeyFile> = {}): KeyFile {
+  return {
+    swarm: 'test',
+    zone: 'hall',
+    member: 'r1',
+    kek: KEK,
+    ring: ring(1, 1),
+    readmitted: new Map(),
+    ...change,
+  };
+}
+
+function write(path: string, content: string | KeyFile): void {
+  const text = typeof content === 'string' ? content : `${formatKeyFile(content)}\n`;
+  writeFileSync(join(folder, path), text, { mode: 0o600 });
+}
+
+const kept = (content: string | KeyFile) => write('state/r1.keys', content);
+const load = (env: NodeJS.ProcessEnv = {}) => loadStartKeys(zoneIn(folder), 'r1', env);
+
+function complaint(act: () => unknown): string {
+  try {
+    act();
+  } catch (error) {
+    expect(error).toBeInstanceOf(ConfigError);
+    return (error as Error).message.replaceAll(`${folder}/`, '');
+  }
+  return 'nothing';
+}
+
+beforeEach(() => {
+  count += 1;
+  folder = join(root, `case${count}`);
+  mkdirSync(join(folder, 'state'), { recursive: true });
+});
+
+describe('a member starts', () => {
+  test('with its key file', () => {
+    write('r1.key', file());
+    expect(load()).toEqual({ ring: ring(1, 1), kek: KEK, warning: null });
+  });
+
+  test('with a plain key, which is the first one of its swarm and has no other', () => {
+    const plain = newKeyText().trim();
+    write('r1.key', `${plain}\n`);
+    const start = load();
+    expect(start).toMatchObject({ kek: null, warning: null, ring: { sendingId: 1 } });
+    expect(start.ring.keys).toHaveLength(1);
+    expect(loadKey({ key: { file: join(folder, 'r1.key') } })).toEqual(start.ring.keys[0]!.key);
+  });
+
+  test('with a key file in the environment', () => {
+    const zone = { ...zoneIn(folder), key: { env: 'ROOST_KEY' } };
+    const env = { ROOST_KEY: formatKeyFile(file()) };
+    expect(loadStartKeys(zone, 'r1', env)).toMatchObject({ kek: KEK, ring: { sendingId: 1 } });
+    expect(loadKey(zone, env)).toEqual(ring(1, 1).keys[0]!.key);
+    expect(complaint(() => loadStartKeys(zone, 'r2', env))).toMatchInlineSnapshot(
+      `"ROOST_KEY in the environment: this key file is for r1 and not for r2; have one made by roost join r2; where several members share a machine, write key: { file: ./%id.key }"`,
+    );
+  });
+
+  test('with what it was sent since, and the key-encryption key of its file', () => {
+    write('r1.key', file());
+    kept(file({ kek: null, ring: ring(2, 1, 2) }));
+    expect(load()).toEqual({ ring: ring(2, 2), kek: KEK, warning: null });
+  });
+
+  test('with a key file that is newer than what it was sent', () => {
+    write('r1.key', file({ ring: ring(4, 4) }));
+    kept(file({ kek: null, ring: ring(2, 2) }));
+    expect(load().ring).toEqual(ring(4, 4));
+  });
+
+  test('without the key before, which whoever was shut out still has', () => {
+    // As roost join makes it while the others switch.
+    write('r1.key', file({ ring: ring(2, 1, 2, 3) }));
+    expect(load().ring).toEqual(ring(2, 2, 3));
+  });
+
+  test('with its key file when what it was sent is damaged, which is kept and told of', () => {
+    write('r1.key', file());
+    kept(formatKeyFile(file({ ring: ring(2, 2) })).slice(0, -20));
+    const { ring: started, warning } = load();
+    expect(started.sendingId).toBe(1);
+    expect(normalize(warning, { folder, time: /(?<=damaged-)\d+/g })).toMatchInlineSnapshot(
+      `"<folder>/state/r1.keys is damaged (it is cut short); it was kept as <folder>/state/r1.keys.damaged-<time>. If nobody hears this member now, its key is an old one: type roost rotate --again on the administrator's machine"`,
+    );
+    expect(existsSync(join(folder, 'state/r1.keys'))).toBe(false);
+    expect(readdirSync(join(folder, 'state'))).toHaveLength(1);
+    expect(load().warning).toBeNull();
+  });
+});
+
+describe('a member does not start', () => {
+  test('without the keys that a later version has kept, which stay as they are', () => {
+    write('r1.key', file());
+    kept(formatKeyFile(file({ ring: ring(2, 2) })).replace('roost-key-1', 'roost-key-2'));
+    expect(normalize(thrownBy(load), { folder })).toMatchInlineSnapshot(
+      `"StoreError: <folder>/state/r1.keys was written by a later version of roost (it is of a later version of Roost); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
+    );
+    expect(readdirSync(join(folder, 'state'))).toEqual(['r1.keys']);
+  });
+
+  test.each<[string, KeyFile]>([
+    ['with the key of another', file({ member: 'r2' })],
+    ['with the key of another zone', file({ zone: 'yard' })],
+    ['with the key of another swarm', file({ swarm: 'barn' })],
+  ])('%s', (_, content) => {
+    write('r1.key', content);
+    expect(complaint(load)).toMatchSnapshot();
+  });
+
+  test('with a key file that others may read', () => {
+    write('r1.key', file());
+    chmodSync(join(folder, 'r1.key'), 0o644);
+    expect(complaint(load)).toMatchInlineSnapshot(
+      `"r1.key: others than its owner may use the key (mode 0644); type: chmod 600 r1.key"`,
+    );
+  });
+
+  test('with half of a key file', () => {
+    write('r1.key', formatKeyFile(file()).slice(0, 80));
+    expect(complaint(load)).toMatchInlineSnapshot(
+      `"r1.key: this key file cannot be used: it is cut short; have it made again by roost join"`,
+    );
+  });
+
+  test('with keys of another swarm in its state', () => {
+    write('r1.key', file());
+    kept(file({ ring: { ...ring(2, 2), namespace: Uint8Array.of(9, 9) } }));
+    expect(complaint(load)).toMatchInlineSnapshot(
+      `"state/r1.keys: the keys in it are of another swarm than the key file; if the key file is right, remove this one; else give the member its key again (roost join)"`,
+    );
+  });
+
+  test('with two keys under one id', () => {
+    write('r1.key', file({ ring: ring(2, 2) }));
+    const [key] = ring(2, 2).keys;
+    kept(file({ ring: { ...ring(2, 2), keys: [{ ...key!, key: new Uint8Array(32) }] } }));
+    expect(complaint(load)).toMatchInlineSnapshot(
+      `"state/r1.keys: key 2 in it is another one than in the key file; if the key file is right, remove this one; else give the member its key again (roost join)"`,
+    );
+  });
+});
+
+describe('the administrator', () => {
+  const open = (env = {}) => openAdministrator(zoneIn(folder), null, env);
+
+  test('gives each member a key-encryption key of its own, always the same one', () => {
+    writeNewSecret(join(folder, 'swarm.key'), newKeyText());
+    writeNewSecret(join(folder, 'swarm.master'), newMasterText());
+    const keks = [0, 1, 2, 3].map((member) => memberFile(open(), member).kek!);
+    expect(new Set(keks.map(String)).size).toBe(4);
+    expect(memberFile(open(), 0)).toEqual(memberFile(open(), 0));
+    expect(memberFile(open(), 3)).toMatchObject({ member: 'p1', swarm: 'test', zone: 'hall' });
+  });
+
+  test('gets other ones from another master, swarm, zone or readmission', () => {
+    const master = new Uint8Array(32).fill(1);
+    const names = { swarm: 'a', zone: 'b', id: 'c' };
+    const all = [
+      kekOf(master, names, 0),
+      kekOf(master, names, 1),
+      kekOf(master, { ...names, swarm: 'x' }, 0),
+      kekOf(master, { ...names, zone: 'x' }, 0),
+      kekOf(master, { ...names, id: 'x' }, 0),
+      kekOf(new Uint8Array(32), names, 0),
+    ];
+    expect(new Set(all.map(String)).size).toBe(all.length);
+  });
+
+  test('needs the master, which is looked for beside the key', () => {
+    write('swarm.key', newKeyText());
+    expect(complaint(open)).toMatchInlineSnapshot(
+      `"swarm.master: there is no master; it is on the machine where the first member was joined: go there, or copy it from its backup; for a swarm that never had one type: roost keygen --master swarm.master"`,
+    );
+    write('swarm.master', newKeyText());
+    expect(complaint(open)).toMatchInlineSnapshot(
+      `"swarm.master: this is no master; name the file that roost keygen --master wrote"`,
+    );
+    write('swarm.master', newMasterText());
+    chmodSync(join(folder, 'swarm.master'), 0o640);
+    expect(complaint(open)).toMatchInlineSnapshot(
+      `"swarm.master: others than its owner may use the master (mode 0640); type: chmod 600 swarm.master"`,
+    );
+    chmodSync(join(folder, 'swarm.master'), 0o600);
+    expect(loadMaster(join(folder, 'swarm.master'))).toHaveLength(32);
+    expect(open().file.member).toBeNull();
+  });
+
+  test('is told of a master in which one letter is another, and takes those of before', () => {
+    write('swarm.key', newKeyText());
+    const text = newMasterText();
+    expect(text).toMatch(/^roost-master-1 [\w-]{43} sum=[\w-]{11}\n$/);
+    const [line] = text.split(' sum=');
+    write('swarm.master', `${line}\n`);
+    const before = loadMaster(join(folder, 'swarm.master'));
+    write('swarm.master', text);
+    expect(loadMaster(join(folder, 'swarm.master'))).toEqual(before);
+    const messages = new Set<string>();
+    for (let at = 0; at < text.length - 1; at += 1) {
+      const other = text[at] === 'x' ? 'y' : 'x';
+      write('swarm.master', text.slice(0, at) + other + text.slice(at + 1));
+      messages.add(complaint(open));
+    }
+    expect(messages).not.toContain('nothing');
+    expect([...messages].sort()).toMatchInlineSnapshot(`
+      [
+        "swarm.master: its checksum does not fit: a letter of it was changed, and it would give other keys; copy it again from its backup",
+        "swarm.master: this is no master; name the file that roost keygen --master wrote",
+      ]
+    `);
+    write('swarm.master', text.replace('master-1', 'master-2'));
+    expect(complaint(open)).toMatchInlineSnapshot(
+      `"swarm.master: it is of a later version of Roost; do this with the version that made it, or a later one"`,
+    );
+  });
+
+  test('is not on a machine with the key of a member, or with one in the environment', () => {
+    write('swarm.master', newMasterText());
+    write('swarm.key', file());
+    expect(complaint(open)).toMatchInlineSnapshot(
+      `"swarm.key: this is the key file of r1, a member; do this on the administrator's machine, where the swarm's own key file is"`,
+    );
+    const zone = { ...zoneIn(folder), key: { env: 'ROOST_KEY' } };
+    expect(
+      complaint(() => openAdministrator(zone, null, { ROOST_KEY: newKeyText() })),
+    ).toMatchInlineSnapshot(
+      `"ROOST_KEY in the environment: the administrator's key must be in a file, which is replaced when the key changes; write key: { file: ./swarm.key }, and take the variable out of the environment"`,
+    );
+  });
+});
+
+describe('the keys of a machine', () => {
+  const check = (env = {}) => checkKeys(zoneIn(folder), env);
+
+  test('are fit for use when all that are there are', () => {
+    write('r1.key', file());
+    expect(check()).toBeUndefined();
+    write('p1.key', file({ member: 'p1' }));
+    write('swarm.key', newKeyText());
+    expect(check()).toBeUndefined();
+    write('r2.key', file());
+    expect(complaint(check)).toMatchInlineSnapshot(
+      `"r2.key: this key file is for r1 and not for r2; have one made by roost join r2; where several members share a machine, write key: { file: ./%id.key }"`,
+    );
+    write('r2.key', 'nonsense');
+    expect(complaint(check)).toMatchInlineSnapshot(
+      `"r2.key: its 8 bytes are not a key; a key is 64 hex digits; copy the file of another member again, or for a new swarm remove it and type: roost keygen r2.key"`,
+    );
+  });
+
+  test('are not when there is none', () => {
+    expect(complaint(check)).toMatchInlineSnapshot(
+      `"%id.key: there is no key of that name, neither of a member nor of the swarm; take in that of a member (roost join --accept), or for a new swarm type: roost keygen swarm.key"`,
+    );
+  });
+
+  test('of one name are looked at as they are', () => {
+    const zone = { ...zoneIn(folder), key: { file: join(folder, 'my.key') } };
+    expect(complaint(() => checkKeys(zone, {}))).toMatchInlineSnapshot(
+      `"my.key: there is no key; copy it from another member, or for a new swarm type: roost keygen my.key"`,
+    );
+    write('my.key', file({ member: 'r2' }));
+    expect(checkKeys(zone, {})).toBeUndefined();
+    write('my.key', file({ zone: 'yard' }));
+    expect(complaint(() => checkKeys(zone, {}))).toMatchInlineSnapshot(
+      `"my.key: this key is for swarm test, zone yard, and the swarm file is of test, hall; take the key file of this zone; each zone has one of its own"`,
+    );
+    const inEnvironment = { ...zone, key: { env: 'ROOST_KEY' } };
+    expect(checkKeys(inEnvironment, { ROOST_KEY: formatKeyFile(file()) })).toBeUndefined();
+  });
+});

@@ -1,0 +1,88 @@
+// Where a robot is that travels between zones: its disk knows, before anybody is told that it goes.
+
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { memoryFolder } from '../../../firmware/config/shared-id.ts';
+import { Travel } from '../../../firmware/member/travel.ts';
+import { normalize } from '../../support/messages.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const folder = scratchFolder();
+const file = join(folder, 'swarm.yaml');
+const known = join(folder, 'state/r1.zone');
+
+const TEXT = `swarm: orchard
+key: { file: ./swarm.key }
+radio: { mqtt: "mqtt://hub" }
+pads: [{ id: "%zone-p1", board: virtual }]
+zones:
+  west: { robots: [{ id: r9, board: virtual }, { id: r1, visitor: true, board: virtual }] }
+  east: { robots: [{ id: r1, board: virtual }] }
+  north: { robots: [{ id: r5, board: virtual }] }
+`;
+
+function travel(): Travel {
+  const load = (zone?: string) => loadSwarm(file, { env: {}, member: 'r1', zone });
+  return new Travel({ config: load(), self: 0 }, async (zone) => load(zone));
+}
+
+beforeEach(() => {
+  writeFileSync(file, TEXT);
+  mkdirSync(join(folder, 'state'), { recursive: true });
+  rmSync(known, { force: true });
+});
+
+test('a robot starts at home, goes where it is told, and is still there after a power cut', async () => {
+  const robot = travel();
+  expect(await robot.resume()).toBeNull();
+  expect(robot.stay.config.zone).toBe('east');
+  expect(await robot.prepare('west')).toBeNull();
+  expect(readFileSync(known, 'utf8')).toBe('west\n');
+  expect(robot.stay.config.zone).toBe('east');
+  robot.go();
+  const { config, self } = robot.stay;
+  expect([config.zone, self]).toEqual(['west', 2]);
+  expect(memoryFolder(config, self)).toBe(join(folder, 'state/west'));
+
+  const again = travel();
+  expect(await again.resume()).toBeNull();
+  expect(again.stay.config.zone).toBe('west');
+  expect(await again.prepare('east')).toBeNull();
+  again.go();
+  expect(memoryFolder(again.stay.config, again.stay.self)).toBe(join(folder, 'state'));
+});
+
+test('it stays where it is when there is no such zone, or no place for it there', async () => {
+  const robot = travel();
+  const refused = async (zone: string) => (await robot.prepare(zone))?.replaceAll(`${folder}/`, '');
+  expect(await refused('east')).toMatchInlineSnapshot(`"r1 is in zone east"`);
+  expect(await refused('nort')).toMatchInlineSnapshot(
+    `"swarm.yaml: there is no zone 'nort'; did you mean 'north'?"`,
+  );
+  expect(await refused('north')).toMatchInlineSnapshot(
+    `"swarm.yaml: there is no robot 'r1'; did you mean 'r5'? (the robots are r5; the pads are north-p1)"`,
+  );
+  robot.go();
+  expect(robot.stay.config.zone).toBe('east');
+  expect(() => readFileSync(known)).toThrow('ENOENT');
+  writeFileSync(
+    file,
+    'swarm: orchard\nzone: east\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\nrobots: [{ id: r1, board: virtual }]\npads: [{ id: p1, board: virtual }]\n',
+  );
+  expect(await refused('west')).toMatchInlineSnapshot(
+    `"swarm.yaml: it is about one zone, and has no other one 'west'; write for instance zones: { east: {}, west: {} }"`,
+  );
+});
+
+test('where its zone is gone it starts at home, and says so', async () => {
+  writeFileSync(known, 'south\n');
+  const robot = travel();
+  expect(normalize(await robot.resume())).toMatchInlineSnapshot(
+    `"was in zone south last, and starts in east: <scratch>/swarm.yaml: there is no zone 'south'; write one of: west, east, north"`,
+  );
+  expect(robot.stay.config.zone).toBe('east');
+  robot.forget();
+  expect(await robot.resume()).toBeNull();
+});

@@ -1,0 +1,131 @@
+/** When frames of another wire version are told of: often enough to be no noise, and seldom enough to be read. */
+
+import { describe, expect, it } from 'vitest';
+import { WireVersions } from '../../../firmware/member/wire-versions.ts';
+import { WIRE_VERSION } from '../../../src/wire/frame.ts';
+import { wireNotice } from '../../../tools/flash/wire-notice.ts';
+
+const NAMESPACE = Uint8Array.of(0xab, 0xcd);
+const MINUTE_MS = 60_000;
+
+function frameOf(version: number, namespace: readonly number[] = [...NAMESPACE], bytes = 28) {
+  const frame = new Uint8Array(bytes);
+  frame.set([(version << 6) | 17, 1, ...namespace]);
+  return frame;
+}
+
+class Stage {
+  nowMs = 1000;
+  readonly told: string[] = [];
+  readonly versions: WireVersions;
+
+  constructor(own = 1) {
+    this.versions = new WireVersions({
+      namespace: NAMESPACE,
+      clock: { nowMs: () => this.nowMs },
+      own,
+      onAlarm: (reason, version) => this.told.push(`${version}: ${reason}`),
+    });
+  }
+
+  hear(frame: Uint8Array, times = 1): void {
+    for (let i = 0; i < times; i += 1) this.versions.hear(frame);
+  }
+}
+
+describe('frames of another wire version', () => {
+  it('are told of once, at the third, and shown from then on', () => {
+    const stage = new Stage();
+    stage.hear(frameOf(2), 2);
+    expect([stage.told, stage.versions.alarm]).toEqual([[], null]);
+    stage.hear(frameOf(2), 50);
+    expect(stage.told).toEqual([`2: ${stage.versions.alarm}`]);
+    expect(stage.versions.alarm).toMatchInlineSnapshot(
+      `"frames of wire version 2 are on this channel, and this release speaks 1: update this member (roost flash)"`,
+    );
+  });
+
+  it('are told of again after an hour, while they go on', () => {
+    const stage = new Stage();
+    for (let minute = 0; minute < 150; minute += 1) {
+      stage.hear(frameOf(2));
+      stage.nowMs += MINUTE_MS;
+    }
+    expect(stage.told).toHaveLength(3);
+  });
+
+  it('are forgotten ten minutes after the last, and told of again when they come back', () => {
+    const stage = new Stage();
+    stage.hear(frameOf(2), 3);
+    stage.nowMs += 10 * MINUTE_MS - 1;
+    expect(`2: ${stage.versions.alarm}`).toBe(stage.told[0]);
+    stage.nowMs += 1;
+    expect(stage.versions.alarm).toBeNull();
+    stage.hear(frameOf(2), 2);
+    expect(stage.told).toHaveLength(1);
+    stage.hear(frameOf(2));
+    expect(stage.told).toHaveLength(2);
+  });
+
+  it('of an older version are the matter of whoever sends them', () => {
+    const stage = new Stage(2);
+    stage.hear(frameOf(1), 3);
+    expect(stage.versions.alarm).toMatchInlineSnapshot(
+      `"frames of wire version 1 are on this channel, and this release speaks 2: update whoever sends them (roost flash)"`,
+    );
+  });
+
+  it('of two versions are both told, and the newer one is shown', () => {
+    const stage = new Stage(2);
+    stage.hear(frameOf(1), 3);
+    stage.hear(frameOf(3), 3);
+    expect(stage.told.map((text) => text[0])).toEqual(['1', '3']);
+    expect(`3: ${stage.versions.alarm}`).toBe(stage.told[1]);
+  });
+
+  it('fit into a report over the radio, which cuts texts', () => {
+    const stage = new Stage();
+    stage.hear(frameOf(0), 3);
+    stage.hear(frameOf(2), 3);
+    expect(stage.told).toHaveLength(2);
+    for (const text of stage.told) expect(text.length - 3).toBeLessThanOrEqual(120);
+  });
+});
+
+it.each([
+  ['of the own version', frameOf(WIRE_VERSION)],
+  ['of another swarm', frameOf(2, [0xab, 0xce])],
+  ['of another swarm, by its first byte', frameOf(2, [0xaa, 0xcd])],
+  ['that are too short to be any', frameOf(2, [...NAMESPACE], 19)],
+  ['that are empty', new Uint8Array()],
+])('frames %s are nobody’s business', (_, frame) => {
+  const stage = new Stage();
+  stage.hear(frame, 100);
+  expect([stage.told, stage.versions.alarm]).toEqual([[], null]);
+});
+
+it('stands in the state, behind an alarm of the member itself', () => {
+  const stage = new Stage();
+  const state = { phase: 'working', alarm: null as string | null };
+  expect(stage.versions.over(state)).toEqual(state);
+  stage.hear(frameOf(2), 3);
+  expect(stage.versions.alarm).not.toBeNull();
+  expect(stage.versions.over(state)).toEqual({ ...state, alarm: stage.versions.alarm });
+  expect(stage.versions.over({ ...state, alarm: 'cannot dock' }).alarm).toBe('cannot dock');
+});
+
+describe('what is told before a swarm is flashed', () => {
+  it('is nothing when the release understands those that run', () => {
+    expect(wireNotice({ version: '0.2.0', wire: WIRE_VERSION })).toBeNull();
+    expect(wireNotice({ version: '0.2.0', wire: 3 }, 3)).toBeNull();
+  });
+
+  it('says which way it is', () => {
+    expect(wireNotice({ version: '0.2.0', wire: 2 }, 1)).toMatchInlineSnapshot(
+      `"release 0.2.0 speaks wire version 2, newer than version 1 of those that run: until all have it, members of the two do not hear each other. No pad is given twice, but robots on the wrong side wait: charge them before, and flash all without a pause"`,
+    );
+    expect(wireNotice({ version: '0.1.0', wire: 1 }, 2)).toMatchInlineSnapshot(
+      `"release 0.1.0 speaks wire version 1, older than version 2 of those that run: until all have it, members of the two do not hear each other. No pad is given twice, but robots on the wrong side wait: charge them before, and flash all without a pause"`,
+    );
+  });
+});

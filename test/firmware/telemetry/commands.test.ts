@@ -1,0 +1,86 @@
+/** Commands on their way to the role: by name, once each, and answered once. */
+import { describe, expect, it, test, vi } from 'vitest';
+import { Commands, orderOf, orderText } from '../../../firmware/telemetry/commands.ts';
+import type { OrderName } from '../../../src/roles/orders.ts';
+import type { RoleInput } from '../../../src/roles/role.ts';
+import { rosterOf } from '../../src/protocol/stage.ts';
+
+function make() {
+  const fed: RoleInput[] = [];
+  const answers: string[] = [];
+  const commands = new Commands(rosterOf({ pads: 2 }), {
+    feed: (input) => void fed.push(input),
+    end: (end) => answers.push(end.how === 'travel' ? `goes to ${end.zone}` : 'stops'),
+    prepareTravel: async (zone) => (zone === 'west' ? null : `there is no zone '${zone}'`),
+  });
+  const run = (verb: OrderName, pad: string | null, name: string, zone?: string) =>
+    commands.run({ verb, pad, ...(zone ? { zone } : {}) }, (error) => {
+      answers.push(`${name} ${error ?? 'ok'}`);
+    });
+  return { fed, commands, answers, run };
+}
+
+describe('a command', () => {
+  it('to stop ends the member, once it is answered', () => {
+    const { fed, answers, run } = make();
+    run('stop', null, 'it');
+    expect(answers).toEqual(['it ok', 'stops']);
+    expect(fed).toEqual([]);
+  });
+
+  it('to travel ends the member once it is ready, and never for a zone that there is not', async () => {
+    const { fed, answers, run } = make();
+    run('travel', null, 'it', 'moon');
+    await Promise.resolve();
+    run('travel', null, 'it', 'west');
+    await vi.waitFor(() => expect(answers).toHaveLength(3));
+    expect(answers).toEqual(["it there is no zone 'moon'", 'it ok', 'goes to west']);
+    expect(fed).toEqual([]);
+  });
+
+  it('is fed to the role with a ticket of its own, and the pad by its number', () => {
+    const { fed, run } = make();
+    run('charge', null, 'first');
+    run('release', 'p2', 'second');
+    expect(fed).toEqual([
+      { type: 'command', verb: 'charge', ticket: 1 },
+      { type: 'command', verb: 'release', ticket: 2, pad: 1 },
+    ]);
+  });
+
+  it('is answered once, whichever is answered first', () => {
+    const { commands, answers, run } = make();
+    run('charge', null, 'first');
+    run('charge', null, 'second');
+    commands.answered(2, 'the battery is full');
+    commands.answered(1, null);
+    commands.answered(1, 'again');
+    commands.answered(9, 'nobody asked');
+    expect(answers).toEqual(['second the battery is full', 'first ok']);
+  });
+
+  it('about a pad that there is not never comes to the role', () => {
+    const { fed, answers, run } = make();
+    run('release', 'p9', 'it');
+    run('release', 'r1', 'it');
+    expect(fed).toEqual([]);
+    expect(answers).toMatchInlineSnapshot(`
+      [
+        "it no pad has the id p9; there are p1, p2",
+        "it no pad has the id r1; there are p1, p2",
+      ]
+    `);
+  });
+});
+
+test('an order goes over the air as text and comes back', () => {
+  for (const order of [
+    { verb: 'charge', pad: null },
+    { verb: 'release', pad: null },
+    { verb: 'release', pad: 'p1' },
+    { verb: 'charge', pad: 'p1' },
+  ] as const)
+    expect(orderOf(orderText(order))).toEqual(order);
+  for (const text of ['', 'dance', 'lead p1', 'releasep1', 'constructor'])
+    expect(orderOf(text), text).toBeNull();
+});

@@ -1,0 +1,148 @@
+/** Releases, boards and a link that loses things, for tests of updates. */
+
+import { createHash, createPrivateKey, type KeyObject } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { archOf } from '../../../firmware/update/arch.ts';
+import { BoardSide } from '../../../firmware/update/board-side.ts';
+import type { Order, SignedText } from '../../../firmware/update/order.ts';
+import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
+import type { Manifest } from '../../../firmware/update/release.ts';
+import { newReleaseKeyText, publicKeyText } from '../../../firmware/update/signature.ts';
+import { UpdateFolder } from '../../../firmware/update/update-folder.ts';
+import { Updates } from '../../../firmware/update/updates.ts';
+import type { LocalRelease } from '../../../tools/flash/flash-board.ts';
+import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
+
+export const KEY = createPrivateKey(newReleaseKeyText());
+export const PUBLIC_KEY = publicKeyText(KEY);
+const OWN_ARCH = archOf() as Manifest['arch'];
+
+export function sha256(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex');
+}
+
+/** Writes a release into a folder. Content by path; the manifest comes by itself. */
+export function writeRelease(
+  folder: string,
+  files: Readonly<Record<string, string | Buffer>>,
+  { version = '0.2.0', arch = OWN_ARCH }: { version?: string; arch?: Manifest['arch'] } = {},
+): LocalRelease {
+  const manifest: Manifest = {
+    ...{ schemaVersion: 1, name: 'roost', version, arch, node: '24.21.0', wire: 1 },
+  };
+  const all: Record<string, string | Buffer> = {
+    ...files,
+    'manifest.json': `${JSON.stringify(manifest)}\n`,
+  };
+  const paths = Object.keys(all).sort();
+  for (const path of paths) {
+    mkdirSync(join(folder, dirname(path)), { recursive: true });
+    writeFileSync(join(folder, path), all[path]!);
+  }
+  const list = paths.map((path) => ({ sha256: sha256(all[path]!), path }));
+  const sums = list.map((file) => `${file.sha256}  ${file.path}\n`).join('');
+  writeFileSync(join(folder, 'SHA256SUMS'), sums);
+  return { id: `${version}-${sha256(sums).slice(0, 12)}`, folder, manifest, files: list };
+}
+
+/** The root of a board on which a release runs already. */
+export function writeBoard(root: string, files: Readonly<Record<string, string | Buffer>> = {}) {
+  const opt = join(root, 'opt/roost');
+  const { id } = writeRelease(join(opt, 'releases/new'), files, { version: '0.1.0' });
+  mkdirSync(join(opt, 'current'), { recursive: true });
+  return { id, opt };
+}
+
+/** What the guard would write. */
+export function tellResult(root: string, order: string, phase: string, more = ''): void {
+  const text = `order=${order}\nphase=${phase}\n${more}`;
+  writeFileSync(join(root, 'opt/roost/update-result'), text);
+}
+
+export interface MemberOf {
+  /** Its board's. */
+  readonly root: string;
+  readonly version?: string;
+  readonly publicKey?: string;
+  readonly nowMs?: () => number;
+  readonly freeBytes?: number;
+  /** As whom it runs. */
+  readonly user?: number;
+}
+
+/** A member whose words go nowhere until it is connected. */
+export function makeMember({ root, version = '0.1.0', ...given }: MemberOf) {
+  const warnings: string[] = [];
+  const told: Progress[] = [];
+  const retained: Progress[] = [];
+  let onWant = (_payload: Uint8Array): void => {};
+  const folder = new UpdateFolder(join(root, 'var/lib/roost/update'));
+  if (given.freeBytes !== undefined) folder.freeBytes = async () => given.freeBytes!;
+  const updates = new Updates({
+    swarm: 'orchard',
+    id: 'r1',
+    version,
+    publicKey: given.publicKey ?? PUBLIC_KEY,
+    folder,
+    board: new BoardSide({ ROOST_ROOT: root }, given.user),
+    log: { info() {}, warn: (text) => warnings.push(text) },
+    say(topic, payload, retain) {
+      const bytes = Buffer.from(payload);
+      if (topic === 'want') onWant(bytes);
+      else {
+        told.push(readProgress(bytes)!);
+        if (retain) retained.push(readProgress(bytes)!);
+      }
+      return true;
+    },
+    wallMs: given.nowMs ?? Date.now,
+    // As fast as it goes.
+    intake: { bytesPerSecond: 1e9 },
+    turnMs: 5,
+  });
+  return {
+    ...{ updates, folder, warnings, told, retained },
+    last: () => told.at(-1),
+    connect(sender: Sender, pass: (payload: Uint8Array) => boolean = () => true) {
+      onWant = (payload) => {
+        if (pass(payload)) sender.hear(payload);
+      };
+    },
+  };
+}
+export type TestMember = ReturnType<typeof makeMember>;
+
+export interface OrderWish {
+  readonly downgrade?: boolean;
+  readonly nowMs?: number;
+  readonly member?: string;
+  readonly swarm?: string;
+  readonly key?: KeyObject;
+}
+
+let lastSerial = Date.now();
+
+export function makeOrder(release: LocalRelease, wish: OrderWish = {}): Promise<SignedText<Order>> {
+  const { downgrade = false, member = 'r1', swarm = 'orchard', key = KEY } = wish;
+  lastSerial += 1;
+  return orderOf(release, { swarm, member, downgrade, nowMs: wish.nowMs ?? lastSerial }, key);
+}
+
+/** `spoil`: what becomes of a chunk on its way: none, one or several payloads. */
+export function makeSender(
+  release: LocalRelease,
+  order: SignedText<Order>,
+  member: TestMember,
+  spoil: (chunk: Buffer) => Uint8Array[] = (chunk) => [chunk],
+): Sender {
+  const sender = new Sender({
+    ...{ release, order, key: KEY },
+    publish(chunk) {
+      for (const one of spoil(Buffer.from(chunk))) member.updates.onMessage('chunk', one);
+      return true;
+    },
+  });
+  member.connect(sender);
+  return sender;
+}

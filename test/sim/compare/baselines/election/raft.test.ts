@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import {
+  type Candidate,
+  textbook,
+} from '../../../../../sim/compare/baselines/election/candidates.ts';
+import type { Disk } from '../../../../../sim/compare/baselines/election/election.ts';
+import { raft } from '../../../../../sim/compare/baselines/election/raft.ts';
+import { electionOutcomes } from '../../../../../sim/compare/election/strike.ts';
+import { successions } from '../../../../../sim/compare/election/succession.ts';
+import { electionContract, placeWith } from '../../../../contracts/election.ts';
+
+const candidate = textbook(raft);
+
+electionContract(candidate);
+
+test.each([
+  { robots: 3, broadcast: 3, unicast: 5 },
+  { robots: 5, broadcast: 5, unicast: 11 },
+  { robots: 16, broadcast: 16, unicast: 44 },
+])('$robots robots: one request, the votes, and the first beat', ({ robots, ...frames }) => {
+  for (const medium of ['broadcast', 'unicast'] as const) {
+    const found = successions(candidate, placeWith({ robots, medium }));
+    expect(Math.min(...found.map((one) => one!.frames))).toBe(frames[medium]);
+  }
+});
+
+/** Its votes and terms are forgotten when it crashes. */
+const forgetful = textbook({
+  ...raft,
+  start: (network, ground) => {
+    const disk: Disk = { epoch: 0, votedFor: null };
+    return raft.start(network, { ...ground, disk });
+  },
+});
+
+/** Whoever asks gets its vote, though it has given it away. */
+const generous = textbook({
+  ...raft,
+  start: (network, { disk, ...ground }) => {
+    const votesAgain: Disk = {
+      get epoch() {
+        return disk.epoch;
+      },
+      set epoch(epoch) {
+        disk.epoch = epoch;
+      },
+      get votedFor() {
+        return null;
+      },
+      set votedFor(_) {},
+    };
+    return raft.start(network, { ...ground, disk: votesAgain });
+  },
+});
+
+test('what makes it safe: votes that are kept, and on a disk', () => {
+  const unsafeUnder = (one: Candidate) =>
+    electionOutcomes(one, placeWith({ robots: 7 }))
+      .filter(({ safe }) => !safe)
+      .map(({ strike }) => strike);
+  expect(unsafeUnder(candidate)).toEqual([]);
+  expect(unsafeUnder(forgetful)).toEqual(['power-cut']);
+  expect(unsafeUnder(generous)).toEqual(['loss']);
+});

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { roostGroup } from '../../../../sim/compare/baselines/exclusion/roost-group.ts';
+import { PROFILES } from '../../../../sim/compare/profiles.ts';
+import { worldOf } from '../../../../sim/compare/world.ts';
+
+test('a fault of its own code is no property of the algorithm: the comparison ends', () => {
+  const place = { profile: PROFILES.lan[0]!, robots: 3, medium: 'broadcast', seed: 1 } as const;
+  const { world } = worldOf(place);
+  // No frame has room for half a millisecond.
+  const timing = { ...world.timing, leaseMs: world.timing.leaseMs + 0.5 };
+  const listener = { onEnter: () => {}, onExit: () => {} };
+  const group = roostGroup(nodeCrypto, { ...world, timing }, listener);
+  world.schedule.after(5000, () => group.request(0));
+  expect(() => world.schedule.run(60_000)).toThrow(/^Roost .*\bp1\b.*: malformed$/);
+});

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { dayOf, RULES, type Rule } from '../../../../sim/compare/experiments/deadlock.ts';
+
+const DAYS = Array.from({ length: 30 }, (_, day) => 1000 + day);
+
+test('in any order, all robots wait for each other before the day is over', () => {
+  for (const seed of DAYS) {
+    const { stuckAtMs, jobs } = dayOf('any order', seed);
+    expect(stuckAtMs, `seed ${seed}`).not.toBeNull();
+    expect(jobs.every(({ beganMs }) => beganMs <= stuckAtMs!)).toBe(true);
+  }
+});
+
+test.each(['order of names', 'both at once'] as const)('%s: never', (rule) => {
+  for (const seed of DAYS) {
+    const { stuckAtMs, jobs } = dayOf(rule, seed);
+    expect(stuckAtMs, `seed ${seed}`).toBeNull();
+    expect(jobs.length).toBeGreaterThan(300);
+  }
+});
+
+test.each(Object.keys(RULES) as Rule[])('%s: nobody shares a thing', (rule) => {
+  for (const thing of ['corridor', 'pad'] as const) {
+    const users = dayOf(rule, DAYS[0]!).jobs.filter(({ needs }) => needs.includes(thing));
+    expect(users.length).toBeGreaterThan(1);
+    users.forEach(({ beganMs }, next) => {
+      if (next > 0) expect(beganMs).toBeGreaterThanOrEqual(users[next - 1]!.endMs);
+    });
+  }
+});

@@ -1,0 +1,27 @@
+import { describe, expect, test } from 'vitest';
+import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { bullies, voted } from '../../../../sim/compare/experiments/deaf-link.ts';
+import { watch } from '../../../../sim/compare/experiments/suspicions.ts';
+
+describe.each([1, 2, 3])('seed %i', (seed) => {
+  test('only a detector that waits longer after each mistake makes none any more', () => {
+    const hours = 5;
+    const fixed = watch('three beats', seed, hours);
+    const patient = watch('and one more after each mistake', seed, hours);
+    const roost = watch('Roost', seed, hours);
+    expect(patient.mistakes[0]).toBeGreaterThan(0);
+    expect(patient.mistakes.slice(1)).toEqual([0, 0, 0, 0]);
+    for (const { mistakes } of [fixed, roost]) expect(Math.min(...mistakes)).toBeGreaterThan(0);
+    expect(patient.noticedMs).toBeGreaterThan(fixed.noticedMs);
+    expect(roost.noticedMs).toBeLessThan(patient.noticedMs);
+  });
+
+  test('one deaf link makes two leaders, unless a majority votes', () => {
+    const forMs = 60_000 + 1000 * seed;
+    expect(bullies(seed, forMs)).toEqual([3, 4]);
+    const { leaders, epochs, visits } = voted(nodeCrypto, seed, forMs);
+    expect(leaders).toEqual([4]);
+    for (const [epoch, leadersOfIt] of epochs) expect(leadersOfIt.size, `${epoch}`).toBe(1);
+    expect(new Set(visits).size).toBe(5);
+  });
+});

@@ -1,0 +1,58 @@
+import { describe, expect, test } from 'vitest';
+import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { Contest } from '../../../../sim/compare/exclusion/contest.ts';
+import { cutInTwo, type Half, rivals } from '../../../../sim/compare/experiments/partitions.ts';
+import { worldOf } from '../../../../sim/compare/experiments/world.ts';
+
+const [highest, coordinator, token, roost, guardedByRobots] = rivals(nodeCrypto);
+const HALVES: readonly Half[] = ['majority', 'minority'];
+
+test('without a cut the highest robot that is heard lets in one at a time', () => {
+  const world = worldOf(5, 1);
+  const contest = new Contest(highest!, world, { wants: 'all', stayMs: 1000, pauseMs: 1000 });
+  world.schedule.run(60_000);
+  expect(contest.entries.length).toBeGreaterThan(50);
+  expect(contest.overlapMs).toBeNull();
+});
+
+describe.each([11, 12, 13])('a swarm is cut in two (seed %i)', (seed) => {
+  test('when both halves go on, two robots are on the pad', () => {
+    const { visits, safe } = cutInTwo(highest!, seed, 'majority');
+    expect(Math.min(visits.majority, visits.minority)).toBeGreaterThan(15);
+    expect(safe).toBe(false);
+  });
+
+  test('who has no leases waits for somebody in the other half until the cut is over', () => {
+    for (const rival of [coordinator!, token!])
+      for (const padIn of HALVES) {
+        const { visits, safe, allServedMs } = cutInTwo(rival, seed, padIn);
+        expect(safe).toBe(true);
+        expect(visits.majority + visits.minority).toBeLessThan(5);
+        expect(allServedMs).toBeLessThan(15_000);
+      }
+  });
+
+  test('Roost goes on in the half where the pad is, and everywhere when the cut is over', () => {
+    for (const padIn of HALVES) {
+      const { visits, safe, allServedMs } = cutInTwo(roost!, seed, padIn);
+      expect(safe).toBe(true);
+      if (padIn === 'majority') {
+        expect(visits.majority).toBeGreaterThan(15);
+        expect(visits.minority).toBeLessThan(3);
+      } else {
+        // The controller first waits for the leader to act.
+        expect(visits.minority).toBeGreaterThan(10);
+        expect(visits.majority).toBe(0);
+      }
+      expect(allServedMs).toBeLessThan(10_000);
+    }
+  });
+
+  test('without a controller the majority goes on, wherever the pad is', () => {
+    const { visits, safe, allServedMs } = cutInTwo(guardedByRobots!, seed, 'minority');
+    expect(safe).toBe(true);
+    expect(visits.majority).toBeGreaterThan(15);
+    expect(visits.minority).toBeLessThan(2);
+    expect(allServedMs).toBeLessThan(10_000);
+  });
+});

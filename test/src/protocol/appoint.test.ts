@@ -1,0 +1,90 @@
+/** A person says who leads: r1 has the lowest rank of three, r3 the highest. */
+import { describe, expect, it } from 'vitest';
+import type { Beat, Message } from '../../../src/protocol/message.ts';
+import { Actor, fence, LAN } from './stage.ts';
+
+const pads = [{ fence: fence(4, 2), holder: 0 }];
+const beat = (epoch: number, appointed = false): Beat => ({
+  kind: 'beat',
+  epoch,
+  idle: false,
+  ...(appointed ? { appointed } : {}),
+  pads,
+});
+const vote = (epoch: number, candidate: number): Message => ({
+  kind: 'vote',
+  epoch,
+  candidate,
+  pads: [{ fence: fence(4, 2), holder: 0, holds: false, queue: [] }],
+});
+const claim = (epoch: number, appointed = false): Message => ({
+  kind: 'claim',
+  epoch,
+  ...(appointed ? { appointed } : {}),
+});
+
+describe('the robot that is to lead', () => {
+  it('claims the next epoch at once, though it hears a leader of higher rank', () => {
+    const robot = Actor.ready(0, { durable: { epoch: 4 } }).hear(2, beat(4));
+    robot.outputs = [];
+    robot.step({ type: 'lead' });
+    expect(robot.take()).toEqual(['>@ claim! epoch=5 appointed=true']);
+    robot.hear(1, vote(5, 0));
+    expect(robot.take(/leader|coordinator/)).toEqual([
+      '* leader leader=0 epoch=5',
+      '> coordinator epoch=5 disk=0',
+    ]);
+    expect(robot.wait(2 * LAN.slotMs).messages('beat')).toMatchObject([{ appointed: true }]);
+  });
+
+  it('lets it be when it cannot win, so that others can lead', () => {
+    const robot = Actor.ready(0, { durable: { epoch: 4 } }).step({ type: 'lead' });
+    robot.wait(60 * LAN.beatMs);
+    const claims = robot.messages('claim');
+    expect(claims[0]).toMatchObject({ appointed: true });
+    expect(claims.at(-1)).not.toHaveProperty('appointed');
+  });
+
+  it('leads no more once another does', () => {
+    const robot = Actor.ready(0, { durable: { epoch: 4 } }).step({ type: 'lead' });
+    robot.hear(1, vote(5, 0)).hear(1, beat(6, true));
+    expect(robot.state.election).toMatchObject({ phase: 'follower', appointed: 1 });
+  });
+
+  it('needs a disk that it knows', () => {
+    const robot = Actor.ready(0, { durable: { standing: 'outsider' } }).step({ type: 'lead' });
+    expect(robot.take()).toEqual([]);
+  });
+});
+
+describe('the others', () => {
+  it('vote for it, whatever its rank, and for whom they hear; but once in an epoch (S2)', () => {
+    const robot = Actor.ready(2, { durable: { epoch: 4 } }).hear(1, beat(4));
+    robot.outputs = [];
+    expect(robot.hear(0, claim(5)).messages('vote')).toEqual([]);
+    expect(robot.hear(0, claim(6, true)).messages('vote')).toMatchObject([{ candidate: 0 }]);
+    expect(robot.hear(1, claim(6, true)).messages('vote')).toEqual([]);
+  });
+
+  it('do not take over from it, although they outrank it', () => {
+    const follower = (appointed: boolean) => {
+      const robot = Actor.ready(2, { durable: { epoch: 5 } });
+      for (let beats = 0; beats < 40; beats += 1)
+        robot.hear(0, beat(5, appointed)).wait(LAN.beatMs);
+      return robot.messages('claim').length;
+    };
+    expect(follower(false)).toBeGreaterThan(0);
+    expect(follower(true)).toBe(0);
+  });
+
+  it('do not let a higher rank take over that has not heard of it', () => {
+    const robot = Actor.ready(1, { durable: { epoch: 5 } }).hear(0, beat(5, true));
+    expect(robot.hear(2, claim(6)).messages('vote')).toEqual([]);
+  });
+
+  it('elect by rank again when it is gone', () => {
+    const robot = Actor.ready(2, { durable: { epoch: 5 } }).hear(0, beat(5, true));
+    robot.wait(20 * LAN.beatMs);
+    expect(robot.messages('claim')[0]).toEqual({ kind: 'claim', epoch: 6 });
+  });
+});

@@ -1,0 +1,156 @@
+/** The docked lease: what an acceptor grants and keeps on disk, and what a robot relies on. */
+import { describe, expect, it } from 'vitest';
+import { DOCKED_ATTEMPTS, type Enter, type Message } from '../../../src/protocol/message.ts';
+import { beliefMs } from '../../../src/protocol/timing.ts';
+import { Actor, fence, LAN, type StageOptions } from './stage.ts';
+
+const PAD = 3;
+const DOCKED_MS = 180_000;
+const timing = { ...LAN, dockedLeaseMs: DOCKED_MS };
+const ENTRY = fence(5, 11);
+
+const enter = (attempt: number, at = ENTRY): Enter => ({
+  kind: 'enter',
+  pad: 0,
+  fence: at,
+  attempt,
+  released: null,
+});
+const docked = (attempt = 2) => enter(DOCKED_ATTEMPTS + attempt);
+/** Of the answers to ENTERs, without what the pad says unasked. */
+const reasons = (pad: Actor) =>
+  pad
+    .messages('refuse')
+    .filter(({ attempt }) => attempt > 0)
+    .map(({ reason }) => reason);
+
+/** An acceptor under whose docked lease r1 charges. */
+function granting(self = PAD, options: StageOptions = {}): Actor {
+  const acceptor = Actor.ready(self, { timing, ...options })
+    .hear(0, enter(1))
+    .hear(0, docked());
+  expect(acceptor.messages('admit').map(({ leaseMs }) => leaseMs)).toEqual([
+    LAN.leaseMs,
+    DOCKED_MS,
+  ]);
+  return acceptor;
+}
+
+describe('a docked lease', () => {
+  it('is not shortened by an earlier attempt that comes late', () => {
+    const pad = granting()
+      .hear(0, enter(1))
+      .wait(DOCKED_MS - 1);
+    expect(reasons(pad.hear(1, enter(1, fence(5, 13))))).toEqual(['occupied']);
+    expect(
+      pad
+        .wait(1)
+        .hear(1, enter(2, fence(5, 13)))
+        .messages('admit'),
+    ).toHaveLength(1);
+  });
+
+  it('is renewed under a newer token, whose holder has to wait', () => {
+    const pad = granting().hear(1, enter(1, fence(6, 2)));
+    expect(reasons(pad)).toEqual(['occupied']);
+    expect(pad.hear(0, docked(3)).messages('admit')).toHaveLength(1);
+  });
+
+  it('is not granted anew under an older token', () => {
+    const pad = granting()
+      .hear(1, enter(1, fence(6, 2)))
+      .wait(DOCKED_MS);
+    expect(reasons(pad.hear(0, docked(3))).at(-1)).toBe('stale');
+  });
+
+  it('is not renewed once another acceptor has revoked it', () => {
+    const guard = granting(1, { guard: 'robots' });
+    const entry = { pad: 0, robot: 0, fence: ENTRY, attempt: 0 };
+    guard.hear(2, {
+      kind: 'refuse',
+      ...entry,
+      reason: 'released',
+      highest: fence(6, 0),
+      waitMs: 0,
+    });
+    expect(reasons(guard.hear(0, docked(3)))).toEqual(['released']);
+  });
+
+  it('costs one save when it begins and one when it ends', () => {
+    const pad = Actor.ready(PAD, { timing }).hear(0, enter(1));
+    pad.outputs = [];
+    for (let attempt = 2; attempt < 20; attempt += 1) pad.hear(0, docked(attempt)).wait(10_000);
+    pad.hear(0, { kind: 'exit', pad: 0, fence: ENTRY });
+    expect(pad.outputs.filter((output) => output.do === 'persist')).toHaveLength(2);
+    expect(pad.disk.acceptors[0]).toEqual({
+      ceiling: fence(5, 75),
+      leaseMs: LAN.leaseMs,
+      floorEpoch: 1,
+    });
+  });
+});
+
+describe('after a restart the acceptor', () => {
+  const restarted = (pad: Actor, starts = 0) =>
+    new Actor(PAD, { timing, durable: { ...pad.disk, boot: pad.disk.boot + starts } });
+
+  it('renews the docked lease at once, and keeps others off for all of it', () => {
+    expect(restarted(granting()).hear(0, docked(3)).take(/admit/)[0]).toBe(
+      '* readmit pad=0 fence=(5,11) robot=0',
+    );
+    const pad = restarted(restarted(granting())).wait(DOCKED_MS);
+    expect(reasons(pad.hear(1, enter(1, fence(6, 2))))).toEqual(['occupied']);
+  });
+
+  it('does not renew one that was revoked', () => {
+    const pad = restarted(granting().step({ type: 'release', pad: 0 })).wait(DOCKED_MS);
+    expect(reasons(pad.hear(0, docked(3)))).toEqual(['quarantine']);
+  });
+
+  it('does not trust the record when an older release has run in between', () => {
+    const pad = restarted(granting(), 1).wait(DOCKED_MS);
+    expect(reasons(pad.hear(0, docked(3)))).toEqual(['quarantine']);
+  });
+});
+
+describe('a robot', () => {
+  const admit = (robot: Actor, from: number, leaseMs: number, { attempt, fence: at }: Enter) =>
+    robot.hear(from, { kind: 'admit', pad: 0, robot: 0, fence: at, attempt, leaseMs });
+
+  function holding(options: StageOptions = {}): Actor {
+    const robot = Actor.ready(0, { timing, ...options }).step({ type: 'want', pad: 0, urgency: 0 });
+    const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
+    return robot.hear(1, { kind: 'token', pad: 0, to: 0, toBoot: 1, ...token } satisfies Message);
+  }
+
+  it('asks for the docked lease when it docks, and renews it every ten seconds', () => {
+    const robot = holding();
+    admit(robot, PAD, LAN.leaseMs, robot.messages('enter')[0]!);
+    const [asked] = robot.step({ type: 'docked', pad: 0 }).messages('enter');
+    expect(asked!.attempt).toBe(DOCKED_ATTEMPTS + 2);
+    expect(admit(robot, PAD, DOCKED_MS, asked!).wait(9999).messages('enter')).toEqual([]);
+    expect(robot.wait(1).messages('enter')).toHaveLength(1);
+  });
+
+  it('relies only on a lease that a whole quorum has granted', () => {
+    const robot = holding({ guard: 'robots' });
+    admit(robot, 1, LAN.leaseMs, robot.messages('enter')[0]!).wait(10);
+    const [asked] = robot.step({ type: 'docked', pad: 0 }).messages('enter');
+    const leftMs = () => robot.pad().entry!.untilMs! - robot.now;
+    // Its own acceptor has granted the docked lease; r2 runs an older release.
+    admit(robot, 1, LAN.leaseMs, asked!);
+    expect(leftMs()).toBeCloseTo(beliefMs(LAN.leaseMs, LAN.drift));
+    admit(robot, 2, DOCKED_MS, asked!);
+    expect(leftMs()).toBeCloseTo(beliefMs(DOCKED_MS, LAN.drift));
+  });
+
+  it('keeps its turn twice when its lease is not renewed, and then lets the next robot go', () => {
+    const robot = holding().hear(2, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    const after = [1, 2, 3].map(() => {
+      admit(robot, PAD, LAN.leaseMs, enter(1, robot.pad().entry!.fence)).take();
+      robot.step({ type: 'leave', pad: 0, reason: 'not-renewed', resumes: true });
+      return robot.take(/^>/)[0]!.split(' ')[1];
+    });
+    expect(after).toEqual(['enter', 'enter', 'token']);
+  });
+});

@@ -1,0 +1,382 @@
+/** Starting again: witnesses, lost disks, boots. r1 starts; r2, r3 and p1 (index 3) are there. */
+import { describe, expect, it } from 'vitest';
+import type { Message } from '../../../src/protocol/message.ts';
+import { Actor, fence, LAN, line, type StageOptions } from './stage.ts';
+
+const NEW: StageOptions = { durable: { standing: 'joining', disk: 55, peers: {} } };
+
+function welcome(robot: Actor, change: { boot?: number; otherDisk?: boolean } = {}): Message {
+  const { nonce } = robot.state.join;
+  return {
+    kind: 'welcome',
+    answers: [{ to: robot.self, nonce, boot: 0, otherDisk: false, ...change }],
+  };
+}
+
+const standing = (robot: Actor): string => robot.disk.standing;
+
+describe('a new disk', () => {
+  it('is a member’s when a majority of the others has no other disk on record', () => {
+    const robot = new Actor(0, NEW);
+    robot.hear(1, welcome(robot)).hear(1, welcome(robot));
+    expect(standing(robot)).toBe('joining');
+    robot.hear(3, welcome(robot));
+    expect(standing(robot)).toBe('member');
+  });
+
+  it('is nobody’s while answers are to another HELLO', () => {
+    const robot = new Actor(0, NEW);
+    const stale: Message = {
+      kind: 'welcome',
+      answers: [
+        { to: 0, nonce: (robot.state.join.nonce + 1) >>> 0, boot: 0, otherDisk: false },
+        { to: 1, nonce: robot.state.join.nonce, boot: 0, otherDisk: false },
+      ],
+    };
+    for (const from of [1, 2, 3]) robot.hear(from, stale);
+    expect(standing(robot)).toBe('joining');
+    expect(robot.take(/prove/)).toEqual([]);
+  });
+
+  it('is an outsider’s when one witness knows another one, even after others did not', () => {
+    const robot = new Actor(0, NEW);
+    robot.hear(1, welcome(robot)).hear(2, welcome(robot, { boot: 6, otherDisk: true }));
+    robot.hear(3, welcome(robot));
+    expect(standing(robot)).toBe('joining');
+    robot.take();
+    robot.wait(4 * LAN.slotMs);
+    expect(standing(robot)).toBe('outsider');
+    expect(robot.disk.boot).toBe(7);
+    const outputs = robot.take(/reboot|alarm|hello/);
+    expect(outputs[0]).toMatchInlineSnapshot(
+      `"* alarm reason=this member lost its state: it may charge, but it neither votes nor admits"`,
+    );
+    expect(outputs).toEqual([
+      expect.stringMatching(/^\* alarm /),
+      '- reboot boot=7',
+      expect.stringMatching(/^> hello! nonce=\d+ disk=55 offPad=false$/),
+    ]);
+  });
+
+  it('that too few answer charges, in a boot that no former life had, and neither votes nor admits', () => {
+    const robot = new Actor(0, { ...NEW, robots: 5 });
+    robot.hear(1, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
+    robot.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 7), asking: [] });
+    robot.wait(LAN.leaseMs / 2);
+    expect(robot.messages('request')).toEqual([]);
+    robot.wait(5 * LAN.leaseMs);
+    const alarms = robot.outputs.map(line).filter((shown) => shown?.startsWith('* alarm'));
+    expect(alarms).toEqual([expect.stringMatching(/too few others answer/)]);
+    expect(robot.messages('request').length).toBeGreaterThan(0);
+    const { boot } = robot.disk;
+    expect([standing(robot), boot > 1000]).toEqual(['joining', true]);
+    const token = (toBoot: number): Message => ({
+      ...{ kind: 'token', pad: 0, to: 0, toBoot, fence: fence(4, 8) },
+      ...{ released: null, lastServed: [0, 0, 0, 0, 0], queue: [] },
+    });
+    robot.hear(1, token(1));
+    expect(robot.pad().entry).toBeNull();
+    robot.hear(1, token(boot));
+    expect(robot.pad().entry).not.toBeNull();
+    robot.take();
+    robot.hear(4, { kind: 'claim', epoch: 9 }).wait(LAN.leaseMs);
+    expect(robot.messages('vote')).toEqual([]);
+    robot.hear(2, welcome(robot)).hear(3, welcome(robot)).hear(4, welcome(robot));
+    expect([standing(robot), robot.disk.boot]).toEqual(['member', boot]);
+  });
+
+  it('whose HELLO left late, as with a full disk, gives the others time to answer', () => {
+    const robot = new Actor(0, { ...NEW, robots: 5 }).step({ type: 'want', pad: 0, urgency: 0 });
+    robot.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 7), asking: [] });
+    robot.wait(20 * LAN.leaseMs).take();
+    robot.hear(1, welcome(robot)).wait(LAN.leaseMs);
+    expect(robot.take(/alarm/)).toEqual([]);
+    robot.hear(2, welcome(robot)).hear(3, welcome(robot));
+    expect([standing(robot), robot.disk.boot]).toEqual(['member', 1]);
+  });
+
+  it('of a swarm that does not run yet asks a controller all the same', () => {
+    const robot = new Actor(0, { ...NEW, robots: 5 });
+    robot.hear(5, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
+    expect(robot.wait(10_000).messages('request')).not.toEqual([]);
+    expect(standing(robot)).toBe('joining');
+    expect(robot.disk.boot).toBeGreaterThan(1000);
+  });
+
+  it('of a swarm that does not run yet waits for the others where robots guard the pad', () => {
+    const robot = new Actor(0, { ...NEW, robots: 5, guard: 'robots' });
+    robot.hear(1, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
+    robot.wait(60_000);
+    expect(robot.messages('request')).toEqual([]);
+    expect([standing(robot), robot.disk.boot]).toEqual(['joining', 1]);
+  });
+
+  it('asks until somebody answers, with longer and longer breaks', () => {
+    const robot = new Actor(0, NEW);
+    robot.wait(60_000);
+    const hellos = robot.messages('hello').length;
+    expect(hellos).toBeGreaterThan(10);
+    expect(hellos).toBeLessThan(60_000 / (3 * LAN.beatMs));
+  });
+
+  it('of a swarm of two robots has one witness, and of one robot with a pad its pad', () => {
+    const two = new Actor(0, { ...NEW, robots: 2, guard: 'robots' });
+    two.hear(1, welcome(two));
+    expect(standing(two)).toBe('member');
+    const one = new Actor(0, { ...NEW, robots: 1 });
+    expect(standing(one)).toBe('joining');
+    one.hear(1, welcome(one));
+    expect(standing(one)).toBe('member');
+    expect(standing(new Actor(0, { ...NEW, robots: 1, guard: 'robots' }))).toBe('member');
+  });
+});
+
+describe('a lost disk', () => {
+  /** A witness that last heard the former life, with disk 100, in `boot`. */
+  const witness = (self: number, boot: number): Actor =>
+    Actor.ready(self, {
+      durable: { peers: { 0: { boot, disk: 100, bootDisk: 100, otherBoot: 0 } } },
+    });
+
+  /** Lets the witnesses hear what the robot has said, and it their answers. */
+  function talk(robot: Actor, witnesses: readonly Actor[]): void {
+    const hellos = robot.messages('hello');
+    for (const other of witnesses) {
+      for (const hello of hellos) other.hear(0, hello, robot.disk.boot);
+      other.wait(LAN.slotMs);
+      for (const answer of other.messages('welcome')) robot.hear(other.self, answer);
+    }
+    robot.wait(4 * LAN.slotMs);
+  }
+
+  /** A robot whose first HELLO can still be heard. */
+  function wiped(): Actor {
+    const robot = new Actor(0, NEW);
+    robot.wait(LAN.beatMs);
+    return robot;
+  }
+
+  it('goes beyond the boot number of its former life', () => {
+    const robot = wiped();
+    talk(robot, [witness(1, 6), witness(2, 6)]);
+    expect(robot.disk).toMatchObject({ standing: 'outsider', boot: 7 });
+  });
+
+  it('goes beyond it also when those who heard least of that life answer first', () => {
+    // Otherwise two lives share request numbers, frames and leases: seed 1144 of a storm starves.
+    const robot = wiped();
+    const [behind, ahead] = [witness(1, 2), witness(2, 3)];
+    talk(robot, [behind]);
+    expect(robot.disk.boot).toBe(3);
+    for (let round = 0; round < 8; round += 1) {
+      robot.step({ type: 'stranger', from: 2 }).wait(4 * LAN.beatMs);
+      talk(robot, [behind, ahead]);
+    }
+    expect(robot.disk.boot).toBeGreaterThan(3);
+  });
+
+  it('does not climb for ever because others remember the boots that it has just used', () => {
+    const robot = wiped();
+    const witnesses = [witness(1, 4), witness(2, 5)];
+    for (let round = 0; round < 20; round += 1) {
+      robot.step({ type: 'stranger', from: 2 }).wait(4 * LAN.beatMs);
+      talk(robot, witnesses);
+    }
+    expect(robot.disk.boot).toBeLessThan(9);
+  });
+
+  it('says that its body is off the pad only with the disk that took the leases', () => {
+    const hello = (options: StageOptions): boolean[] => {
+      const robot = new Actor(0, options);
+      return robot
+        .wait(2000)
+        .messages('hello')
+        .map((message) => message.offPad);
+    };
+    expect(hello({})).toContain(true);
+    expect(hello({ offPad: false })).not.toContain(true);
+    for (const kind of ['joining', 'outsider'] as const)
+      expect(hello({ durable: { standing: kind } })).not.toContain(true);
+  });
+});
+
+describe('a witness', () => {
+  const hello = (disk: number): Message => ({ kind: 'hello', nonce: 9, disk, offPad: false });
+
+  it('says what it has on record of other disks of the newcomer', () => {
+    const witness = Actor.ready(1, {
+      durable: { peers: { 0: { boot: 4, disk: 100, bootDisk: 100, otherBoot: 0 } } },
+    });
+    witness.hear(0, hello(100), 5).wait(LAN.slotMs);
+    expect(witness.messages('welcome')).toEqual([
+      { kind: 'welcome', answers: [{ to: 0, nonce: 9, boot: 0, otherDisk: false }] },
+    ]);
+    witness.hear(0, hello(101), 1).wait(LAN.slotMs);
+    expect(witness.messages('welcome')[0]!.answers).toMatchObject([{ boot: 5, otherDisk: true }]);
+  });
+
+  it('knows of another disk also when its own was lost since, and it has heard the newcomer in a later boot (S5)', () => {
+    // Seed 2 of a storm: witnesses whose disks had been replaced one after the other took a lost disk for a new one.
+    const witness = Actor.ready(1, { durable: { peers: {} } });
+    witness.hear(0, { kind: 'answer', epoch: 1 }, 20).hear(0, hello(101), 1).wait(LAN.slotMs);
+    expect(witness.messages('welcome')[0]!.answers).toMatchObject([{ boot: 20, otherDisk: true }]);
+    witness.hear(0, hello(101), 21).wait(LAN.slotMs);
+    expect(witness.messages('welcome')[0]!.answers).toMatchObject([{ otherDisk: false }]);
+  });
+
+  it('has it on disk before it says so', () => {
+    const witness = Actor.ready(1, { durable: { peers: {} } });
+    witness.hear(0, hello(101), 1);
+    expect(witness.disk.peers[0]).toMatchObject({ boot: 1, disk: 101 });
+    witness.wait(LAN.slotMs);
+    expect(witness.take(/welcome/)).toEqual([expect.stringMatching(/^> welcome! /)]);
+  });
+
+  it('keeps the first disk that it heard of, and answers several newcomers at once', () => {
+    const witness = Actor.ready(1, { durable: { peers: {} } });
+    witness.hear(0, hello(101), 1).hear(2, hello(102), 1).hear(0, hello(103), 1).wait(LAN.slotMs);
+    expect(witness.messages('welcome')[0]!.answers).toHaveLength(2);
+    expect(witness.disk.peers[0]!.disk).toBe(101);
+  });
+});
+
+describe('a twin', () => {
+  it('is not told of by one frame of a life that is lost', () => {
+    const fresh = new Actor(0, NEW);
+    fresh.step({ type: 'own-frame', boot: 4 }).wait(4 * LAN.slotMs);
+    expect(fresh.take(/twin/)).toEqual([]);
+    expect(fresh.disk).toMatchObject({ standing: 'outsider', boot: 5 });
+  });
+
+  it('is told apart from a recording of a life that no witness has heard', () => {
+    const member = Actor.ready(0, { durable: { boot: 7 } });
+    const { boot } = member.disk;
+    member.step({ type: 'own-frame', boot });
+    expect(member.disk.boot).toBe(boot + 1);
+    // A living twin hears this, and answers.
+    expect(member.take(/twin|hello/)).toEqual([
+      expect.stringMatching(/^> hello! .* offPad=false$/),
+    ]);
+    member.hear(0, welcome(member));
+    expect(member.take(/twin/)).toHaveLength(1);
+  });
+
+  it('is told of when somebody answers in our name', () => {
+    const member = new Actor(0);
+    member.hear(0, welcome(member));
+    expect(member.take(/twin/)).toHaveLength(1);
+  });
+
+  // A disk or a host was slow, so that it went on beyond the boot of the one that was there first. Speaking on, it ended that one too.
+  it('is told of when the answer comes after the next boot', () => {
+    const second = new Actor(0, NEW);
+    const late = welcome(second);
+    second.step({ type: 'own-frame', boot: 4 }).wait(4 * LAN.slotMs);
+    expect(second.disk.boot).toBe(5);
+    expect(second.hear(0, late).take(/twin/)).toHaveLength(1);
+  });
+
+  it('is not what an echo from before the present boot comes from', () => {
+    const member = Actor.ready(0, { durable: { boot: 7 } });
+    member.step({ type: 'stranger', from: 1 }).wait(LAN.beatMs);
+    const hello = member.messages('hello')[0]!;
+    const { boot } = member.disk;
+    member.step({ type: 'own-frame', boot }).take();
+    member.step({ type: 'own-hello', boot, hello });
+    expect(member.messages('welcome')).toEqual([]);
+  });
+});
+
+describe('strangers', () => {
+  it('are asked again within eight beats while they go on speaking (L1)', () => {
+    const robot = Actor.ready(0).step({ type: 'stranger', from: 1 });
+    // Its HELLOs are lost, and become ever rarer.
+    robot.wait(500 * LAN.beatMs).take();
+    for (let beat = 0; beat < 80; beat += 1)
+      robot.step({ type: 'stranger', from: 1 }).wait(LAN.beatMs);
+    const hellos = robot.messages('hello').length;
+    expect(hellos).toBeGreaterThanOrEqual(9);
+    // Nor oftener: what is heard may be a recording.
+    expect(hellos).toBeLessThanOrEqual(11);
+  });
+
+  it('are asked to prove themselves, and no more once they have', () => {
+    const robot = Actor.ready(0).step({ type: 'stranger', from: 1 });
+    robot.wait(500);
+    expect(robot.messages('hello').length).toBeGreaterThan(0);
+    robot.hear(1, welcome(robot)).wait(5000);
+    expect(robot.messages('hello')).toEqual([]);
+  });
+
+  it('that never answer are not asked for ever: each HELLO costs a WELCOME of everybody', () => {
+    const robot = Actor.ready(0);
+    robot.hear(2, welcome(robot)).step({ type: 'stranger', from: 1 });
+    robot.wait(600_000);
+    expect(robot.messages('hello').length).toBeLessThan(60);
+  });
+});
+
+describe('a member whose twin was taken for its next life', () => {
+  it('tells the twin that it is there', () => {
+    const first = Actor.ready(0);
+    const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
+    first.step({ type: 'own-hello', boot: 9, hello });
+    expect(first.messages('welcome')[0]).toMatchObject({ answers: [{ to: 0, nonce: 5 }] });
+  });
+
+  it('goes on beyond its boot, so that it is heard again', () => {
+    const first = Actor.ready(0);
+    const { boot } = first.disk;
+    const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
+    first.step({ type: 'own-hello', boot: boot + 3, hello });
+    expect(first.disk.boot).toBe(boot + 4);
+    // It may stand on a pad: its own new boot must not free that.
+    expect(first.messages('hello').map((said) => said.offPad)).toEqual([false]);
+  });
+
+  it('stays in its boot when the twin is behind it', () => {
+    const first = Actor.ready(0, { durable: { boot: 7 } });
+    const { boot } = first.disk;
+    const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
+    first.step({ type: 'own-hello', boot: 1, hello });
+    expect(first.disk.boot).toBe(boot);
+  });
+});
+
+describe('a recording of a later boot, from a disk that is lost', () => {
+  const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
+  /** Lost its disk, was told so, and runs in a boot of its own since. */
+  const outsider = () => Actor.ready(0, { durable: { boot: 7, standing: 'outsider' } });
+  const beyond = (robot: Actor) => robot.wait(10 * LAN.slotMs).disk.boot;
+
+  it('as HELLO, WELCOME or in a TOKEN makes it go on beyond that boot', () => {
+    expect(beyond(outsider().step({ type: 'own-hello', boot: 20, hello }))).toBe(21);
+    const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
+    expect(beyond(outsider().hear(0, { kind: 'welcome', answers }, 20))).toBe(21);
+    const pass = { kind: 'token', pad: 0, to: 0, toBoot: 20, fence: fence(5, 10) } as const;
+    const token = { ...pass, released: null, lastServed: [0, 0, 0], queue: [] };
+    expect(beyond(outsider().hear(1, token))).toBe(21);
+  });
+
+  it('of an earlier boot, or with the disk that it has, changes nothing', () => {
+    const { boot, disk } = outsider().disk;
+    expect(beyond(outsider().step({ type: 'own-hello', boot: 3, hello }))).toBe(boot);
+    const own = { ...hello, disk };
+    expect(beyond(outsider().step({ type: 'own-hello', boot: 20, hello: own }))).toBe(boot);
+    const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
+    expect(beyond(outsider().hear(0, { kind: 'welcome', answers }, boot))).toBe(boot);
+  });
+
+  it('leaves a living twin the time to say that it is one', () => {
+    const robot = outsider().step({ type: 'own-hello', boot: 20, hello });
+    const { boot } = robot.disk;
+    expect(robot.wait(LAN.slotMs).disk.boot).toBe(boot);
+  });
+
+  it('does not move a member in full: its disk knows all its boots', () => {
+    const member = Actor.ready(0, { durable: { boot: 7 } });
+    const { boot } = member.disk;
+    const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
+    expect(beyond(member.hear(0, { kind: 'welcome', answers }, 20))).toBe(boot);
+  });
+});

@@ -1,0 +1,77 @@
+/** When a pad's controller issues a token itself, and to whom. */
+import { expect, it } from 'vitest';
+import { isControllerFence } from '../../../src/protocol/fence.ts';
+import type { Message, TokenPass } from '../../../src/protocol/message.ts';
+import { Actor, fence, LAN } from './stage.ts';
+
+const PAD = 3;
+const TIMEOUT_MS = 20 * LAN.beatMs;
+const EVERY_MS = 500;
+
+/** The robots ask for so long. Returns the tokens that the pad has issued meanwhile. */
+function ask(pad: Actor, robots: readonly number[], forMs: number, also?: Message): TokenPass[] {
+  for (let ms = 0; ms <= forMs; ms += EVERY_MS) {
+    if (also) pad.hear(2, also);
+    for (const robot of robots)
+      pad.hear(robot, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    pad.wait(EVERY_MS);
+  }
+  return [...new Set(pad.messages('token'))];
+}
+
+it('after twenty beats, above every epoch that it has heard of, in the order of the requests', () => {
+  const pad = Actor.ready(PAD).hear(2, { kind: 'claim', epoch: 9 });
+  expect(ask(pad, [1], 0)).toEqual([]);
+  expect(ask(pad, [0, 1], TIMEOUT_MS - 2 * EVERY_MS)).toEqual([]);
+  const [token] = ask(pad, [0, 1], 0);
+  expect(token).toMatchObject({ to: 1, toBoot: 1, fence: { epoch: 10 }, queue: [{ robot: 0 }] });
+  expect(isControllerFence(token!.fence)).toBe(true);
+});
+
+it('three times later while a leader is heard', () => {
+  const beat = { kind: 'beat', epoch: 5, idle: false, pads: [] } as const;
+  const pad = Actor.ready(PAD);
+  expect(ask(pad, [0], 3 * TIMEOUT_MS - EVERY_MS, beat)).toEqual([]);
+  expect(ask(pad, [0], 0, beat)).toHaveLength(1);
+});
+
+it('not under a lease, in quarantine, or on hold', () => {
+  const leased = Actor.ready(PAD, { timing: { ...LAN, leaseMs: 60_000 } });
+  leased.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 2), attempt: 1, released: null });
+  const starting = new Actor(PAD, { timing: { ...LAN, leaseMs: 60_000 } });
+  const held = Actor.ready(PAD).step({ type: 'service', pad: 0, service: 'held' });
+  for (const pad of [leased, starting, held]) expect(ask(pad, [0], 50_000)).toEqual([]);
+});
+
+it('in a new epoch after a restart', () => {
+  const pad = Actor.ready(PAD);
+  const [before] = ask(pad, [0], TIMEOUT_MS);
+  const [after] = ask(Actor.ready(PAD, { durable: pad.disk }), [0], TIMEOUT_MS);
+  expect(after!.fence.epoch).toBeGreaterThan(before!.fence.epoch);
+});
+
+it('to the next robot, and ever more rarely, when one does not use it', () => {
+  expect(ask(Actor.ready(PAD), [0, 1], 2 * TIMEOUT_MS).map(({ to }) => to)).toEqual([0, 1]);
+  expect(ask(Actor.ready(PAD), [0], 3_600_000).length).toBeLessThan(16);
+});
+
+it("and voids it together with a leader's token of the same epoch", () => {
+  const pad = Actor.ready(PAD);
+  const { epoch, counter } = ask(pad, [0], TIMEOUT_MS)[0]!.fence;
+  const entry = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
+  pad
+    .hear(1, { ...entry, fence: fence(epoch, 2) })
+    .hear(0, { ...entry, fence: fence(epoch, counter + 1) });
+  const voided = { reason: 'stale', highest: fence(epoch + 1, 0) };
+  expect(pad.messages('refuse')).toMatchObject([voided, voided]);
+});
+
+it("and a robot takes no token from another pad's controller", () => {
+  const taken = [PAD, PAD + 1].map((from) => {
+    const robot = Actor.ready(0, { pads: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
+    const token = { fence: fence(6, 2 ** 30), released: null, lastServed: [0, 0, 0], queue: [] };
+    return robot.hear(from, { kind: 'token', pad: 0, to: 0, toBoot: 1, ...token }).messages('enter')
+      .length;
+  });
+  expect(taken).toEqual([1, 0]);
+});

@@ -1,0 +1,184 @@
+/** Members come and go while the swarm runs (protocol.md section 8). r1..r5 by rank, then p1, then r6 ... */
+import { describe, expect, it } from 'vitest';
+import type { RosterChange } from '../../../src/protocol/changes.ts';
+import { robotMembers } from '../../../src/protocol/roster.ts';
+import { Company } from './company.ts';
+import { Actor, fence, settled } from './stage.ts';
+
+const FIVE = { robots: 5 };
+const ADD: RosterChange = { do: 'add', place: 6, id: 'r6', rank: 6, disk: 77 };
+const REMOVE: RosterChange = { do: 'remove', place: 1 };
+
+const members = (actor: Actor) => robotMembers(actor.state.context.roster);
+
+describe('a change of the roster', () => {
+  it('is made by the leader, and reaches everybody', () => {
+    const company = new Company(FIVE).wait(1000).change(REMOVE).wait(500);
+    expect(company.versions).toEqual([1, 1, 1, 1, 1, 1]);
+    expect(members(company.actors[2]!)).toEqual([0, 2, 3, 4]);
+    expect(company.actors[2]!.disk).toMatchObject({ changes: [{ change: REMOVE }] });
+  });
+
+  it('is made by nobody else', () => {
+    const company = new Company(FIVE).wait(1000);
+    expect(company.leader.self).toBe(4);
+    company.actors[0]!.step({ type: 'change', change: REMOVE });
+    expect(company.wait(1000).versions).toEqual([0, 0, 0, 0, 0, 0]);
+  });
+
+  it('is the only one at its time', () => {
+    const company = new Company(FIVE).wait(1000);
+    const { leader } = company;
+    company.change(REMOVE);
+    expect(leader.member.whyNotChange(ADD)).toMatchInlineSnapshot(
+      `"another change is under way: wait for it"`,
+    );
+    company.change(ADD).wait(1000);
+    expect(members(leader)).toEqual([0, 2, 3, 4]);
+  });
+
+  it('needs a majority of the robots, and is made as soon as there is one', () => {
+    const company = new Company(FIVE).wait(1000);
+    for (const robot of [0, 1, 2]) company.away.add(robot);
+    company.change(REMOVE).wait(3000);
+    expect(company.versions).toEqual([0, 0, 0, 0, 0, 0]);
+    company.away.delete(2);
+    expect(company.wait(3000).versions.slice(2, 5)).toEqual([1, 1, 1]);
+  });
+
+  it('needs a majority of those after it as well', () => {
+    const company = new Company({ robots: 3 }).wait(1000);
+    // Two of three agree, and that is not enough for four, of which the new one says nothing.
+    company.away.add(0);
+    company.change({ ...ADD, place: 4, id: 'r4' });
+    expect(company.wait(2000).versions).toEqual([0, 0, 0, 0]);
+    company.away.clear();
+    expect(company.wait(2000).versions).toEqual([1, 1, 1, 1]);
+  });
+
+  it('is gone on with by the next leader, when its own one is gone', () => {
+    const company = new Company(FIVE).wait(1000).change(REMOVE).wait(10);
+    company.away.add(4);
+    company.wait(4000);
+    expect(company.leader.self).not.toBe(1);
+    expect(company.versions.slice(0, 4)).toEqual([1, 1, 1, 1]);
+    company.away.clear();
+    expect(company.wait(4000).versions).toEqual([1, 1, 1, 1, 1, 1]);
+  });
+
+  it('is told to the robot that it adds by whoever wants to lead next: without its vote nobody could (L1)', () => {
+    // r1 is gone, and r3 is cut off while it adds r4: of four robots three must vote, and r2 and r3 are two.
+    const company = new Company({ robots: 3 }).wait(1000);
+    const newcomer = company.enter(4, { disk: 77, standing: 'joining', peers: {} });
+    company.wait(1000).away.add(4).add(0);
+    company.change({ do: 'add', place: 4, id: 'r4', rank: 4, disk: 77 }).wait(20);
+    expect(company.versions).toEqual([0, 0, 0, 0, 0]);
+    company.away.add(2);
+    company.wait(3000).away.delete(2);
+    company.wait(3000).away.delete(4);
+    company.wait(8000);
+    expect(newcomer.state.context.votes).toBe(true);
+    expect(company.versions).toEqual([0, 1, 1, 1, 1]);
+  });
+
+  it('is told to whoever was away, one after the other', () => {
+    const company = new Company(FIVE).wait(1000);
+    company.away.add(0);
+    company.change(REMOVE).wait(1000).change({ do: 'rank', place: 2, rank: 9 }).wait(1000);
+    expect(company.versions).toEqual([0, 2, 2, 2, 2, 2]);
+    company.away.clear();
+    expect(company.wait(2000).versions).toEqual([2, 2, 2, 2, 2, 2]);
+    expect(company.wait(4000).leader.self).toBe(2);
+  });
+});
+
+describe('a robot that is added', () => {
+  it('votes and leads like all others, also after a restart', () => {
+    const company = new Company(FIVE).wait(1000);
+    const newcomer = company.enter(6, { disk: 77, standing: 'joining', peers: {} });
+    company.change(ADD).wait(1000);
+    expect(newcomer.disk.standing).toBe('member');
+    expect(company.wait(6000).leader).toBe(newcomer);
+    const again = company.enter(6, newcomer.disk);
+    expect(again.state.context.votes).toBe(true);
+    expect(members(again)).toEqual([0, 1, 2, 3, 4, 6]);
+  });
+
+  it('does not vote with another disk than the one that it was taken in with (S5)', () => {
+    const company = new Company(FIVE).wait(1000).change(ADD).wait(1000);
+    const impostor = company.enter(6, { disk: 78, standing: 'joining', peers: {} });
+    company.wait(3000);
+    expect(impostor.disk.standing).toBe('outsider');
+    company.change({ do: 'replace', place: 6, disk: 78 }).wait(1000);
+    expect(impostor.disk.standing).toBe('member');
+  });
+});
+
+describe('a candidate', () => {
+  const claim = { kind: 'claim', epoch: 9 } as const;
+  const changes = [{ epoch: 3, change: REMOVE }];
+
+  it('that has missed a change gets no vote, and the news', () => {
+    const robot = Actor.ready(0, { ...FIVE, durable: { changes, epoch: 3 } }).hear(4, claim);
+    expect(robot.messages('vote')).toEqual([]);
+    expect(robot.wait(500).messages('change')).toMatchObject([{ version: 1, made: true }]);
+    robot.hear(4, { ...claim, roster: { version: 1, agreed: 0 } });
+    expect(robot.messages('vote')).toHaveLength(1);
+  });
+
+  it('that does not know of a change to which the voter has agreed gets none either', () => {
+    const agreed = { epoch: 3, change: REMOVE };
+    const robot = Actor.ready(0, { ...FIVE, durable: { agreed, epoch: 3 } }).hear(4, claim);
+    const said = robot.outputs.flatMap((output) => (output.do === 'send' ? [output.message] : []));
+    expect(said).toMatchObject([{ kind: 'change', version: 1, epoch: 3, made: false }]);
+    robot.hear(4, { ...claim, roster: { version: 0, agreed: 3 } });
+    expect(robot.messages('vote')).toHaveLength(1);
+  });
+
+  it('needs the votes of two majorities while a change is under way', () => {
+    // Of r1 and r2 both, and of two among r1, r2 and r3.
+    const agreed = { epoch: 3, change: { ...ADD, place: 3, id: 'r3' } };
+    const vote = { kind: 'vote', epoch: 4, candidate: 1, pads: [] } as const;
+    const robot = Actor.ready(1, { robots: 2, durable: { agreed, epoch: 3 } });
+    robot.state.context.setTimer('leader', robot.now);
+    robot.step({ type: 'tick' });
+    expect(robot.hear(3, vote).state.election.phase).toBe('claiming');
+    expect(robot.hear(0, vote).state.election.phase).toBe('leading');
+  });
+});
+
+describe('a pad that robots guard', () => {
+  const enter = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
+  const PASSIVE = { robots: 5, guard: 'robots' } as const;
+  const changes = [{ epoch: 3, change: REMOVE }];
+
+  it('admits nobody who counts other robots than its acceptors do (S1)', () => {
+    const acceptor = Actor.ready(0, { ...PASSIVE, durable: { changes, epoch: 3 } });
+    acceptor.hear(2, { ...enter, fence: fence(5, 1) });
+    expect(acceptor.messages('refuse')).toMatchObject([{ reason: 'roster' }]);
+    acceptor.hear(2, { ...enter, fence: fence(5, 2), roster: 1 });
+    expect(acceptor.messages('admit')).toHaveLength(1);
+  });
+
+  it('takes no token of before the change (S4)', () => {
+    const acceptor = Actor.ready(0, { ...PASSIVE, durable: { changes, epoch: 3 } });
+    acceptor.hear(2, { ...enter, fence: fence(3, 900), roster: 1 });
+    expect(acceptor.messages('refuse')).toMatchObject([{ reason: 'stale', highest: fence(4, 0) }]);
+  });
+
+  it('keeps the next change waiting until leases of before the last one are over', () => {
+    const company = new Company(PASSIVE).wait(1000).change(REMOVE).wait(1000);
+    company.change({ do: 'rank', place: 2, rank: 9 }).wait(500);
+    expect(company.versions[0]).toBe(1);
+    expect(company.wait(3000).versions[0]).toBe(2);
+  });
+});
+
+it('a robot that was removed leads no more, and asks for no pad', () => {
+  const company = new Company(FIVE).wait(1000).change({ do: 'remove', place: 4 }).wait(100);
+  const gone = company.actors[4]!;
+  gone.step({ type: 'want', pad: 0, urgency: 3 });
+  expect(gone.messages('request')).toEqual([]);
+  expect(company.wait(3000).leader.self).toBe(3);
+  expect(settled(gone.roster).changes).toBeUndefined();
+});

@@ -1,0 +1,128 @@
+import { describe, expect, test } from 'vitest';
+import type { Message } from '../../../src/protocol/index.ts';
+import { Actor, fence, LAN } from './stage.ts';
+
+const DOCKED_LEASE_MS = 180_000;
+const timing = { ...LAN, dockedLeaseMs: DOCKED_LEASE_MS };
+const present = (...pads: number[]): Message => ({ kind: 'present', pads });
+const enter = (counter: number, attempt = 1): Message => ({
+  ...{ kind: 'enter', pad: 0, fence: fence(5, counter), attempt, released: null },
+});
+
+/** What an acceptor answers a robot: `admit`, or the reason of its refusal. */
+function answer(acceptor: Actor, robot: number, counter: number): string {
+  acceptor.take();
+  acceptor.hear(robot, enter(counter));
+  const [said] = acceptor.take(/^> (admit|refuse)/);
+  return said?.match(/reason=(\S+)/)?.[1] ?? said?.match(/admit/)?.[0] ?? 'nothing';
+}
+
+describe.each([
+  ['a controller', () => Actor.ready(3, { pads: 2, timing })],
+  ['a robot that guards the pad', () => Actor.ready(2, { guard: 'robots', pads: 2, timing })],
+])('%s', (_, open) => {
+  test.each([[[0]], [[0, 1]]])('refuses others while a robot may stand on %j', (pads) => {
+    const acceptor = open().hear(0, present(...pads));
+    expect(answer(acceptor, 1, 1)).toBe('contact');
+    expect(answer(acceptor.hear(0, present()), 1, 2)).toBe('admit');
+  });
+
+  test('admits others while the robot stands on another pad', () => {
+    expect(answer(open().hear(0, present(1)), 1, 1)).toBe('admit');
+  });
+
+  test('admits the robot that stands there', () => {
+    expect(answer(open().hear(0, present(0)), 0, 1)).toBe('admit');
+  });
+
+  test('waits a docked lease for an occupant that fell silent', () => {
+    const acceptor = open().hear(0, present(0));
+    acceptor.now += DOCKED_LEASE_MS - 1;
+    expect(answer(acceptor, 1, 1)).toBe('contact');
+    acceptor.now += 1;
+    expect(answer(acceptor, 1, 2)).toBe('admit');
+  });
+
+  test.each([
+    [true, 'admit'],
+    [false, 'contact'],
+  ])('hears that the occupant has restarted with offPad %s', (offPad, expected) => {
+    const acceptor = open().hear(0, present(0));
+    acceptor.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad }, 2);
+    expect(answer(acceptor, 1, 1)).toBe(expected);
+  });
+
+  test('ignores an announcement that was overtaken', () => {
+    const acceptor = open();
+    const heard = { type: 'message', from: 0, boot: 1, proven: true } as const;
+    acceptor.step({ ...heard, sequence: 9, message: present(0) });
+    acceptor.step({ ...heard, sequence: 8, message: present() });
+    expect(answer(acceptor, 1, 1)).toBe('contact');
+  });
+});
+
+test('a robot that guards the pad refuses others while it stands there itself', () => {
+  const robot = Actor.ready(2, { guard: 'robots' }).step({ type: 'present', pads: [0] });
+  expect(answer(robot, 1, 1)).toBe('contact');
+});
+
+test.each([
+  [[0], 'admit'],
+  [[0, 1], 'contact'],
+])('a closed contact is explained only by a robot that names this pad: %j', (pads, expected) => {
+  const pad = Actor.ready(3, { pads: 2 });
+  pad.step({ type: 'contact', pad: 0, contact: true, faulty: false }).hear(0, present(...pads));
+  expect(answer(pad, 0, 1)).toBe(expected);
+});
+
+describe('a robot that stands on a pad', () => {
+  const standing = () => Actor.ready(0, { timing }).step({ type: 'present', pads: [0] });
+
+  test('repeats that at the pace of docked renewals, and sooner for a robot on its way', () => {
+    const robot = standing().wait(60_000);
+    robot.take();
+    expect(robot.wait(60_000).messages('present')).toHaveLength(6);
+    expect(robot.hear(1, enter(1)).wait(LAN.beatMs).messages('present')).toHaveLength(1);
+  });
+
+  test('repeats that it has left for as long as others may remember it', () => {
+    const robot = standing().step({ type: 'present', pads: [] });
+    expect(robot.wait(2 * DOCKED_LEASE_MS).messages('present').length).toBeGreaterThan(8);
+    expect(robot.wait(2 * DOCKED_LEASE_MS).messages('present')).toEqual([]);
+  });
+
+  test('corrects an acceptor that still refuses others after it has left', () => {
+    const robot = standing().step({ type: 'present', pads: [] }).wait(60_000);
+    robot.take();
+    const refusal = { kind: 'refuse', pad: 0, robot: 1, attempt: 1, waitMs: 300 } as const;
+    robot.hear(3, { ...refusal, reason: 'contact', fence: fence(5, 1), highest: fence(5, 0) });
+    expect(robot.wait(LAN.beatMs).messages('present')).toEqual([present()]);
+  });
+});
+
+describe('the holder of the token', () => {
+  function asking(): Actor {
+    const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 });
+    const pass = { kind: 'token', pad: 0, to: 0, toBoot: 1, released: null, queue: [] } as const;
+    return robot.hear(2, { ...pass, fence: fence(5, 10), lastServed: [0, 0, 0] });
+  }
+  const admit = (robot: Actor) => {
+    const { fence: asked, attempt } = robot.messages('enter').at(-1)!;
+    robot.hear(3, { kind: 'admit', pad: 0, robot: 0, fence: asked, attempt, leaseMs: LAN.leaseMs });
+    return robot.take(/^- entered/).length;
+  };
+
+  test('does not enter an occupied pad that an older controller offers', () => {
+    const robot = asking().hear(1, present(0));
+    expect(admit(robot)).toBe(0);
+    expect(admit(robot.hear(1, present()).wait(LAN.beatMs))).toBe(1);
+  });
+
+  test('lets an occupant that asks go first, and asks again', () => {
+    const robot = asking().hear(1, present(0)).wait(LAN.beatMs);
+    expect(robot.messages('token')).toEqual([]);
+    robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 }).wait(LAN.beatMs);
+    expect(robot.messages('token')[0]?.to).toBe(1);
+    expect(robot.pad().want).not.toBeNull();
+  });
+});

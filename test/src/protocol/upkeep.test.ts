@@ -1,0 +1,257 @@
+/** A person takes p1 (roster index 3) out of service, and puts it into service again. */
+import { describe, expect, it } from 'vitest';
+import type { Enter, Message } from '../../../src/protocol/message.ts';
+import { Actor, fence, LAN } from './stage.ts';
+
+const PAD = 3;
+
+const enter = (counter: number, attempt = 1): Enter => ({
+  kind: 'enter',
+  pad: 0,
+  fence: fence(4, counter),
+  attempt,
+  released: null,
+});
+const request = (n = 1): Message => ({ kind: 'request', pad: 0, epoch: 4, n, urgency: 0 });
+const hold = (counter: number, asking: number[]): Message => ({
+  kind: 'hold',
+  pad: 0,
+  fence: fence(4, counter),
+  asking,
+});
+const service = (pad: Actor, to: 'open' | 'draining' | 'held') =>
+  pad.step({ type: 'service', pad: 0, service: to });
+/** Another life of the pad, with the same disk. */
+function restarted(pad: Actor): Actor {
+  return Actor.ready(PAD, { durable: pad.disk });
+}
+
+describe('a pad on hold', () => {
+  it('admits nobody, and says so to whoever asks, long before it would be its turn', () => {
+    const pad = service(Actor.ready(PAD), 'held');
+    expect(pad.take()).toEqual(['* service pad=0 service=held']);
+    pad.hear(1, request());
+    expect(pad.take()).toEqual([
+      '> refuse! pad=0 robot=1 fence=(0,0) attempt=0 highest=(0,0) reason=held waitMs=1200',
+    ]);
+    pad.hear(1, enter(5));
+    expect(pad.take(/^\*/)).toEqual(['* refuse pad=0 fence=(4,5) robot=1 reason=held']);
+  });
+
+  it('takes the pad from whoever is on it, who has its lease to leave (S1)', () => {
+    const pad = Actor.ready(PAD).hear(0, enter(5));
+    const { untilMs } = pad.pad().acceptor!.lease!;
+    pad.outputs = [];
+    service(pad, 'held');
+    expect(pad.take(/refuse/)).toEqual([expect.stringContaining('reason=released')]);
+    expect(pad.pad().acceptor!.lease).toMatchObject({ robot: 0, untilMs, revoked: true });
+  });
+
+  it('tells those who wait at once', () => {
+    const pad = Actor.ready(PAD).hear(1, request()).hear(2, request());
+    service(pad, 'held');
+    expect(pad.messages('refuse')).toMatchObject([{ robot: 1, reason: 'held' }]);
+  });
+
+  it('stays so when its power fails, until somebody ends it', () => {
+    const pad = restarted(service(Actor.ready(PAD), 'held'));
+    pad.hear(1, enter(5));
+    expect(pad.messages('refuse')).toMatchObject([{ reason: 'held' }]);
+    service(pad, 'open').hear(1, enter(5, 2));
+    expect(pad.take(/^\*/)).toEqual([
+      '* service pad=0 service=open',
+      '* admit pad=0 fence=(4,5) robot=1',
+    ]);
+    expect(restarted(pad).hear(1, enter(200)).messages('admit')).toHaveLength(1);
+  });
+});
+
+describe('a pad that is drained', () => {
+  /** r1 is on it, r2 waits. */
+  function draining(): Actor {
+    const pad = Actor.ready(PAD).hear(0, request()).hear(0, enter(5)).hear(1, request());
+    pad.outputs = [];
+    return service(pad, 'draining');
+  }
+  const exit = (counter: number): Message => ({ kind: 'exit', pad: 0, fence: fence(4, counter) });
+
+  it('lets the one on it finish, serves who waited, and is on hold then', () => {
+    const pad = draining();
+    pad.hear(0, enter(5, 2)).hear(0, exit(5)).hear(1, enter(7)).hear(1, exit(7));
+    expect(pad.take(/^\*/)).toEqual([
+      '* service pad=0 service=draining',
+      '* release pad=0 fence=(4,5) robot=0 reason=released',
+      '* admit pad=0 fence=(4,7) robot=1',
+      '* release pad=0 fence=(4,7) robot=1 reason=released',
+      '* service pad=0 service=held',
+    ]);
+  });
+
+  it('turns away whoever comes later, and whoever comes again', () => {
+    const pad = draining().hear(2, request());
+    const turnedAway = { reason: 'draining', attempt: 0, waitMs: 20 * LAN.beatMs };
+    expect(pad.messages('refuse')).toMatchObject([{ robot: 2, ...turnedAway }]);
+    pad.hear(0, exit(5)).hear(0, request(2)).hear(0, enter(7));
+    expect(pad.messages('refuse')).toMatchObject([
+      { robot: 0, ...turnedAway },
+      { robot: 0, reason: 'draining', fence: fence(4, 7) },
+    ]);
+  });
+
+  it('does not wait for one that waits no more: nobody names it', () => {
+    const pad = draining().hear(0, exit(5));
+    pad.outputs = [];
+    for (let beats = 0; beats < 12; beats += 1) pad.hear(0, hold(5, [1])).wait(LAN.beatMs);
+    expect(pad.take(/service/)).toEqual([]);
+    for (let beats = 0; beats < 12; beats += 1) pad.hear(0, hold(5, [])).wait(LAN.beatMs);
+    expect(pad.take(/service/)).toEqual(['* service pad=0 service=held']);
+  });
+
+  it('goes on with the same ones after a restart', () => {
+    const pad = restarted(draining()).hear(2, enter(70));
+    expect(pad.messages('refuse')).toMatchObject([{ reason: 'draining' }]);
+    expect(pad.hear(1, enter(80)).messages('admit')).toHaveLength(1);
+  });
+
+  it('is on hold at once when nobody is there', () => {
+    const pad = service(Actor.ready(PAD), 'draining');
+    expect(pad.take()).toEqual(['* service pad=0 service=held']);
+  });
+});
+
+describe('a robot', () => {
+  const refuse = (robot: number, reason: 'held' | 'draining'): Message => ({
+    kind: 'refuse',
+    pad: 0,
+    robot,
+    fence: fence(0, 0),
+    attempt: 0,
+    reason,
+    highest: fence(0, 0),
+    waitMs: 6000,
+  });
+
+  it('keeps off a pad that is on hold, whoever was told so', () => {
+    const robot = Actor.ready(0).hear(PAD, refuse(1, 'held'));
+    expect(robot.member.isOutOfOrder(0)).toBe(true);
+    expect(robot.member.isTurnedAway(0)).toBe(false);
+  });
+
+  it('keeps off a pad that is drained only when it was turned away itself, and for a while', () => {
+    const robot = Actor.ready(0).hear(PAD, refuse(1, 'draining'));
+    expect(robot.member.isTurnedAway(0)).toBe(false);
+    robot.hear(PAD, refuse(0, 'draining'));
+    expect(robot.member.isTurnedAway(0)).toBe(true);
+    expect(robot.wait(6000).step({ type: 'tick' }).member.isTurnedAway(0)).toBe(false);
+  });
+});
+
+describe('a planned stop', () => {
+  const quarantined = (pad: Actor) => pad.hear(1, enter(500)).take(/^\* refuse/).length > 0;
+  const start = (pad: Actor) => new Actor(PAD, { durable: pad.disk });
+
+  it('spares the next start its wait', () => {
+    const pad = Actor.ready(PAD).hear(0, enter(5));
+    pad.hear(0, { kind: 'exit', pad: 0, fence: fence(4, 5) });
+    pad.step({ type: 'stop', reason: 'shut down' });
+    expect(quarantined(start(pad))).toBe(true);
+    pad.step({ type: 'rest' });
+    expect(quarantined(start(pad))).toBe(false);
+  });
+
+  it('but not the start after a crash (S1)', () => {
+    const rested = start(
+      Actor.ready(PAD)
+        .hear(0, enter(5))
+        .wait(LAN.leaseMs + 1)
+        .step({ type: 'rest' }),
+    );
+    expect(quarantined(start(rested))).toBe(true);
+  });
+
+  it('is none while somebody has a lease, or may have one of a former life (S1)', () => {
+    const leased = Actor.ready(PAD).hear(0, enter(5)).step({ type: 'rest' });
+    expect(quarantined(start(leased))).toBe(true);
+    expect(quarantined(start(new Actor(PAD).step({ type: 'rest' })))).toBe(true);
+  });
+
+  it('admits nobody after it has said so', () => {
+    const pad = Actor.ready(PAD)
+      .hear(0, enter(5))
+      .wait(LAN.leaseMs + 1)
+      .step({ type: 'rest' });
+    pad.outputs = [];
+    expect(pad.hear(1, enter(7)).messages('admit')).toEqual([]);
+  });
+});
+
+describe('a pad that robots guard', () => {
+  const guarded = { guard: 'robots' } as const;
+  const closed = (epoch: number, counter: number, held: number[]): Message => ({
+    kind: 'closed',
+    at: fence(epoch, counter),
+    held,
+    draining: [],
+  });
+
+  /** r3 leads epoch 5. */
+  function leading(): Actor {
+    const leader = Actor.ready(2, { ...guarded, durable: { epoch: 4 } });
+    leader.state.context.setTimer('leader', leader.now);
+    const pads = [{ fence: fence(0, 0), holder: null, holds: false, queue: [] }];
+    leader.step({ type: 'tick' }).hear(1, { kind: 'vote', epoch: 5, candidate: 2, pads });
+    leader.outputs = [];
+    return leader;
+  }
+
+  it('is put on hold by the leader, who tells the others, and tells them again', () => {
+    const leader = service(leading(), 'held');
+    expect(leader.take(/service|closed/)).toEqual([
+      '* service pad=0 service=held',
+      '> closed! at=(5,1) held=[0] draining=[]',
+    ]);
+    leader.wait(60 * LAN.beatMs);
+    expect(leader.messages('closed').length).toBeGreaterThanOrEqual(2);
+  });
+
+  it('is refused and kept off by all of them, until they hear that it is over', () => {
+    const robot = Actor.ready(1, guarded).hear(2, closed(5, 1, [0]));
+    expect(robot.member.isTurnedAway(0)).toBe(true);
+    robot.hear(0, enter(5));
+    expect(robot.messages('refuse')).toMatchObject([{ reason: 'held' }]);
+    robot.hear(2, closed(5, 2, [])).hear(0, enter(5, 2));
+    expect(robot.messages('admit')).toHaveLength(1);
+    expect(robot.member.isTurnedAway(0)).toBe(false);
+  });
+
+  it('stays on hold whatever an older word says, and whoever says that is told', () => {
+    const robot = Actor.ready(1, guarded).hear(2, closed(5, 2, [0]));
+    robot.outputs = [];
+    robot.hear(0, closed(5, 1, [])).wait(LAN.beatMs);
+    expect(robot.messages('closed')).toMatchObject([{ at: fence(5, 2), held: [0] }]);
+  });
+
+  it('is made known to a new leader by one that knows, unless another was quicker', () => {
+    const elected = { kind: 'coordinator', epoch: 6, disk: 0 } as const;
+    const robot = Actor.ready(1, guarded)
+      .hear(2, closed(5, 2, [0]))
+      .hear(0, elected);
+    robot.wait(LAN.beatMs);
+    expect(robot.messages('closed')).toHaveLength(1);
+    robot.hear(0, { ...elected, epoch: 7 }).hear(2, closed(5, 2, [0]));
+    robot.wait(LAN.beatMs);
+    expect(robot.messages('closed')).toEqual([]);
+  });
+
+  it('is drained: whoever waits stays, nobody else comes, and when all are gone it is on hold', () => {
+    const leader = leading().hear(0, request());
+    expect(leader.pad().view.queue.length + Number(leader.pad().passing !== null)).toBe(1);
+    service(leader, 'draining').wait(LAN.beatMs);
+    expect(leader.take(/service/)).toEqual(['* service pad=0 service=draining']);
+    expect(leader.member.isTurnedAway(0)).toBe(true);
+    leader.hear(0, { kind: 'enter', pad: 0, fence: fence(5, 3), attempt: 1, released: null });
+    leader.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 3) });
+    leader.hear(0, { kind: 'hold', pad: 0, fence: fence(5, 3), asking: [] }).wait(5 * LAN.beatMs);
+    expect(leader.take(/service/)).toEqual(['* service pad=0 service=held']);
+  });
+});

@@ -1,0 +1,29 @@
+/**
+ * An alarm has no code, only a text. Tests tell alarms apart by these texts, which come from the
+ * product, so that the wording is pinned in alarms.test.ts only.
+ */
+
+import { RobotAlarms } from '../../../src/roles/robot-alarms.ts';
+import { padActor, RobotActor } from './stage.ts';
+
+/** How `take` shows an alarm. */
+export const ALARM = '* alarm reason=';
+
+function firstAlarm(actor: { take(pattern: RegExp): string[] }): string {
+  const [line] = actor.take(/^\* alarm/);
+  if (line === undefined) throw new Error('no alarm was raised');
+  return line.slice(ALARM.length);
+}
+
+function robotAlarm(robot: string, raise: (alarms: RobotAlarms) => void): string {
+  const alarms = new RobotAlarms(robot, () => {});
+  raise(alarms);
+  return alarms.shown!;
+}
+
+export const OCCUPIED_WITHOUT_LEASE: string = firstAlarm(padActor(true));
+/** In a swarm whose pads have controllers. */
+export const NO_MAJORITY: string = firstAlarm(new RobotActor().wait(60_000));
+export const NO_CHARGE: string = robotAlarm('r1', (alarms) => alarms.gotNothing('p1', 'no-charge'));
+export const NO_GAIN: string = robotAlarm('r1', (alarms) => alarms.gotNothing('p1', 'no-gain'));
+export const CANNOT_DOCK: string = robotAlarm('r1', (alarms) => alarms.cannotDock('p1'));

@@ -1,0 +1,59 @@
+/** Whose turn is next, as each policy sees it. */
+import { describe, expect, it, test } from 'vitest';
+import {
+  type Need,
+  POLICIES,
+  POLICY_NAMES,
+  type PolicyName,
+} from '../../../../src/roles/charging/policy.ts';
+
+const HOUR_MS = 3_600_000;
+const NEED: Need = { byLevel: 0, emptyMs: 20 * HOUR_MS, visitMs: HOUR_MS / 2, idleShare: 0 };
+
+const urgency = (policy: PolicyName, need: Partial<Need>) =>
+  POLICIES[policy].urgencyOf({ ...NEED, ...need });
+
+it('fifo: who asked first, even when another is about to run empty', () => {
+  expect(urgency('fifo', { byLevel: 3, emptyMs: 1, idleShare: 1 })).toBe(0);
+});
+
+it('level: who has the lowest charge, whatever it draws', () => {
+  expect(urgency('level', { byLevel: 1, emptyMs: 1 })).toBe(1);
+});
+
+describe('urgency: who would run empty first', () => {
+  test.each([
+    [1.4, 3],
+    [1.5, 2],
+    [2.9, 2],
+    [3, 1],
+    [6, 0],
+  ])('with %s hours left, and half an hour for a visit: %s', (hours, expected) => {
+    expect(urgency('urgency', { emptyMs: hours * HOUR_MS })).toBe(expected);
+  });
+
+  it('by its level while it knows no better, and when it has to park', () => {
+    expect(urgency('urgency', { byLevel: 2, emptyMs: null })).toBe(2);
+    expect(urgency('urgency', { byLevel: 2, visitMs: null })).toBe(2);
+    expect(urgency('urgency', { byLevel: 3 })).toBe(3);
+  });
+});
+
+describe('fair: who was kept from its work most', () => {
+  test.each([
+    [0.1, 0],
+    [0.15, 1],
+    [0.3, 2],
+    [1, 2],
+  ])('idle for %s of its time: %s', (idleShare, expected) => {
+    expect(urgency('fair', { idleShare })).toBe(expected);
+  });
+
+  it('but who is about to run empty goes before all', () => {
+    expect(urgency('fair', { emptyMs: HOUR_MS })).toBe(3);
+  });
+});
+
+test('every policy has a name that a swarm file may say', () => {
+  expect(POLICY_NAMES).toEqual(['level', 'fifo', 'urgency', 'fair']);
+});

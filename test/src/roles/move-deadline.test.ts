@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { MoveDeadline } from '../../../src/roles/move-deadline.ts';
+
+function approachS(tripS: number | null, timeouts = 0, approachMs?: number): number {
+  const deadline = new MoveDeadline(approachMs);
+  deadline.timeouts = timeouts;
+  deadline.beginApproach(tripS === null ? null : tripS * 1000, 0);
+  return deadline.dueMs! / 1000;
+}
+
+test('an approach has ten times a short trip, three times a long one, and time to dock', () => {
+  expect([1, 30, 120, 1000, null].map((trip) => approachS(trip))).toEqual([
+    20, 310, 610, 3010, 610,
+  ]);
+});
+
+test('timeouts double a derived limit up to half an hour, and never a configured one', () => {
+  expect([1, 2, 20].map((timeouts) => approachS(1, timeouts))).toEqual([40, 80, 1800]);
+  expect(approachS(1000, 3)).toBe(3010);
+  expect(approachS(1, 3, 45_000)).toBe(45);
+});
+
+test('leave is repeated at growing gaps of up to a minute', () => {
+  const deadline = new MoveDeadline(undefined);
+  const gaps = [0, 1, 2, 3, 4, 2000].map((repeats) => {
+    deadline.repeats = repeats;
+    deadline.beginLeave(9500, 0);
+    return deadline.dueMs! / 1000;
+  });
+  expect(gaps).toEqual([10, 10, 20, 40, 60, 60]);
+});

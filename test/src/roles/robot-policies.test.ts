@@ -1,0 +1,131 @@
+/** What a robot does under the policies of `charging`, and how it waits for two pads at once. */
+import { describe, expect, it } from 'vitest';
+import type { QueueEntry, TokenPass, Urgency } from '../../../src/protocol/index.ts';
+import { fence, LAN } from '../protocol/stage.ts';
+import { RobotActor } from './stage.ts';
+
+/** r2 gives the token of a pad to r3. */
+function pass(pad: number, counter: number, queue: readonly number[]): TokenPass {
+  const entry = (robot: number): QueueEntry => ({ robot, life: 1, urgency: 0, overtaken: 0 });
+  return {
+    ...{ kind: 'token', pad, to: 2, toBoot: 1, fence: fence(5, counter) },
+    ...{ released: null, lastServed: [0, 0, 0], queue: queue.map(entry) },
+  };
+}
+
+const requests = (robot: RobotActor): string[] =>
+  robot.take(/> request/).map((line) => /pad=\d/.exec(line)![0] + /urgency=\d/.exec(line)![0]);
+
+describe('a robot that waits', () => {
+  const waits = (policy?: 'fifo' | 'urgency') =>
+    new RobotActor({ batteryPercent: 34 }, 1, policy).hear(1, pass(0, 20, [0]));
+  const levels = (robot: RobotActor): string[] =>
+    [25, 17, 9].flatMap((batteryPercent) => requests(robot.body({ batteryPercent })));
+
+  it('says so whenever it becomes more urgent, if its policy looks ahead', () => {
+    const robot = waits('urgency');
+    expect(requests(robot)).toEqual(['pad=0urgency=0']);
+    expect(levels(robot)).toEqual(['pad=0urgency=1', 'pad=0urgency=2', 'pad=0urgency=3']);
+  });
+
+  it('otherwise only when it is about to run empty, and by fifo never', () => {
+    const [byLevel, fifo] = [waits(), waits('fifo')];
+    for (const robot of [byLevel, fifo]) expect(requests(robot)).toEqual(['pad=0urgency=0']);
+    expect(levels(byLevel)).toEqual(['pad=0urgency=3']);
+    expect(levels(fifo)).toEqual([]);
+  });
+});
+
+describe('a robot on the pad', () => {
+  const asks = (n: number, urgency: Urgency = 0) => ({
+    ...({ kind: 'request', pad: 0, epoch: 5, n } as const),
+    urgency,
+  });
+  const charging = (policy?: 'urgency'): RobotActor => {
+    const robot = new RobotActor({ batteryPercent: 30 }, 1, policy).admit();
+    robot.body({ place: 'approaching' }).body({ place: 'docked' });
+    robot.hear(1, asks(1)).hear(2, asks(1));
+    robot.take();
+    return robot;
+  };
+
+  it('leaves with a little less while two wait, if its policy looks ahead', () => {
+    const robot = charging('urgency');
+    // One more than a few, of four: a quarter of the way from 90 down to enough.
+    expect(robot.body({ batteryPercent: 83 }).take(/phase/)).toEqual([]);
+    expect(robot.body({ batteryPercent: 84 }).take(/phase/)).toEqual(['phase leaving 84']);
+  });
+
+  it('otherwise charges as far as ever', () => {
+    const robot = charging();
+    expect(robot.body({ batteryPercent: 89 }).take(/phase/)).toEqual([]);
+    expect(robot.body({ batteryPercent: 90 }).take(/phase/)).toEqual(['phase leaving 90']);
+  });
+});
+
+describe('a robot that would be served sooner at another pad', () => {
+  /** It waits for p1, where r3 is on its way and r2 comes next; p2 is free. */
+  const waiting = (): RobotActor => {
+    const robot = new RobotActor({ batteryPercent: 30 }, 2);
+    expect(requests(robot)).toEqual(['pad=0urgency=0']);
+    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 21), attempt: 1, released: null });
+    return robot;
+  };
+
+  it('asks there as well, and keeps its place in the first queue', () => {
+    const robot = waiting().hear(1, pass(0, 30, [1, 0]));
+    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 31), attempt: 1, released: null });
+    expect(requests(robot)).toEqual(['pad=1urgency=0']);
+    expect(robot.role.describe()).toMatchObject({
+      phase: 'waiting',
+      pads: [{ queue: ['r2', 'r1'] }, {}],
+    });
+  });
+
+  const second = (): RobotActor => {
+    const robot = waiting().hear(1, pass(0, 30, [1, 0]));
+    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 31), attempt: 1, released: null });
+    robot.take();
+    return robot;
+  };
+  /** The token of a pad comes to it. */
+  const comes = (robot: RobotActor, pad: number, queue: readonly number[]): RobotActor =>
+    robot.hear(2, { ...pass(pad, 40, queue), to: 0 });
+  const admitted = (robot: RobotActor, pad: number): RobotActor =>
+    robot.hear(3 + pad, {
+      ...({ kind: 'admit', pad, robot: 0, fence: fence(5, 41), attempt: 1 } as const),
+      leaseMs: LAN.leaseMs,
+    });
+
+  it.each([0, 1])('goes where its turn comes first, and passes the other token on (p%s)', (pad) => {
+    const robot = admitted(comes(second(), pad, []), pad);
+    expect(robot.take(/phase|approach/)).toEqual([
+      'phase approaching 30',
+      `body {"do":"approach","pad":${pad}}`,
+    ]);
+    const other = 1 - pad;
+    expect(comes(robot, other, [1]).take(/> (token|enter)/)).toEqual([
+      expect.stringMatching(`token.*pad=${other} to=1`),
+    ]);
+  });
+
+  it('has asked in vain when both tokens come: the entry that was only asked for is over', () => {
+    const robot = comes(comes(second(), 1, []), 0, [1]);
+    expect(robot.take(/> enter/)).toHaveLength(2);
+    expect(admitted(robot, 1).take(/phase|> (token|exit)/)).toEqual([
+      'phase approaching 30',
+      expect.stringMatching(/token.*pad=0 to=1/),
+    ]);
+    // The answer of the other pad comes too late.
+    expect(admitted(robot, 0).take(/phase|body/)).toEqual([]);
+  });
+
+  it('stands in no queue any more when it is held', () => {
+    const robot = second().command('hold');
+    expect(robot.take(/phase/)).toEqual(['phase working 30']);
+    for (const pad of [0, 1])
+      expect(comes(robot, pad, [1]).take(/> (token|enter)/)).toEqual([
+        expect.stringMatching(`token.*pad=${pad} to=1`),
+      ]);
+  });
+});

@@ -1,0 +1,30 @@
+/** The lease report travels in a WELCOME as one more answer, which older releases read and ignore. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Message } from '../../../src/protocol/index.ts';
+import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
+
+const BOUNDS = { robots: 5, served: 5, members: 17, pads: 12 };
+const answers = [{ to: 5, nonce: 7, boot: 3, otherDisk: true }];
+
+test('every report is read as it was written', () => {
+  const pads = fc.subarray([...Array(BOUNDS.pads).keys()]);
+  const report = fc.record({ version: fc.nat(4095), pads }, { noNullPrototype: true });
+  fc.assert(
+    fc.property(report, (leases) => {
+      const welcome: Message = { kind: 'welcome', answers, leases };
+      expect(decodeBody('welcome', encodeBody(welcome), 0, BOUNDS)).toEqual(welcome);
+    }),
+  );
+});
+
+test('it has the bytes of an answer to a nonce that nobody waits for', () => {
+  const asAnswer = { to: 0, nonce: 0xc1ea0002, boot: 0b101, otherDisk: false };
+  const bytes = [...encodeBody({ kind: 'welcome', answers, leases: { version: 2, pads: [0, 2] } })];
+  expect(bytes).toEqual([...encodeBody({ kind: 'welcome', answers: [...answers, asAnswer] })]);
+});
+
+test('one about a pad that does not exist is malformed', () => {
+  const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [2] } });
+  expect(decodeBody('welcome', body, 0, { ...BOUNDS, pads: 2 })).toBeNull();
+});

@@ -1,0 +1,254 @@
+/** What is written to an Arduino and what is not, and what is said when it goes wrong. Each test waits for its own board. */
+
+import { describe, expect, it } from 'vitest';
+import { FLASH_BYTES } from '../../../../../hardware/board/intel-hex.ts';
+import { firmwareHex } from '../../../../../sim/devices/board/mcu/firmware.ts';
+import { imageOf, PAGE_BYTES } from '../../../../../tools/flash/arduino/image.ts';
+import {
+  type Found,
+  type Programmed,
+  type ProgramOptions,
+  program,
+  type Step,
+} from '../../../../../tools/flash/arduino/program.ts';
+import { hexOf } from '../../../../hardware/arduino/hex-of.ts';
+import { FakeBoard, type FakeBoardOptions } from './fake-board.ts';
+
+const IMAGE = imageOf(firmwareHex('roost'));
+const EMPTY = new Uint8Array(FLASH_BYTES).fill(0xff);
+
+/** A flash with these bytes in every page. */
+const filled = (byte: number) => EMPTY.slice().fill(byte, 0, IMAGE.length);
+const withImage = () => {
+  const flash = EMPTY.slice();
+  flash.set(IMAGE);
+  return flash;
+};
+/** It runs Roost's firmware when that is in its flash, and what it ran before otherwise. */
+const saysAfter = (before: string | null) => (flash: Uint8Array) =>
+  Buffer.compare(flash.subarray(0, IMAGE.length), IMAGE) === 0 ? 'RoostFirmata' : before;
+
+interface Run {
+  readonly board: FakeBoard;
+  readonly steps: Step[];
+  readonly found: Found[];
+  readonly done: Promise<Programmed>;
+}
+
+function run(fake: FakeBoardOptions, options: Partial<ProgramOptions> = {}): Run {
+  const board = new FakeBoard({ says: saysAfter(null), ...fake });
+  const steps: Step[] = [];
+  const found: Found[] = [];
+  const done = program({
+    path: '/dev/ttyACM0',
+    image: IMAGE,
+    expected: 'RoostFirmata',
+    dryRun: false,
+    force: false,
+    confirm: async () => false,
+    openPort: board.open,
+    patience: { lookMs: 1000, callMs: 20, answerMs: 1000 },
+    onProgress: (step) => {
+      if (steps.at(-1) !== step) steps.push(step);
+    },
+    onFound: (what) => found.push(what),
+    ...options,
+  });
+  return { board, steps, found, done };
+}
+
+describe.concurrent('a board with another Firmata', () => {
+  it('is asked, written, read back and asked again', async () => {
+    const { board, steps, found, done } = run({
+      flash: filled(7),
+      says: saysAfter('StandardFirmata.ino'),
+    });
+    expect(await done).toMatchObject({
+      did: 'written',
+      bootLoader: { baud: 115_200, chip: 'ATmega328P' },
+      found: { identity: { name: 'StandardFirmata.ino', major: 1, minor: 0 }, empty: false },
+      now: { name: 'RoostFirmata', protocol: { major: 2, minor: 6 } },
+    });
+    expect(steps).toEqual(['look', 'reach', 'compare', 'write', 'verify', 'ask']);
+    expect(found).toHaveLength(1);
+    expect(board.flash.subarray(0, IMAGE.length)).toEqual(IMAGE);
+    expect(board.flash.subarray(IMAGE.length)).toEqual(EMPTY.subarray(IMAGE.length));
+    expect(board.openings).toEqual([57_600, 115_200, 57_600]);
+    expect(board.isOpen).toBe(false);
+  });
+
+  it.each([
+    [1, [57_600, 57_600, 115_200, 57_600]],
+    [3, [57_600, 115_200, 57_600, 57_600]],
+  ])('is asked once more when opening %i of its port was too early', async (opening, openings) => {
+    const { board, done } = run({
+      flash: filled(7),
+      says: saysAfter('StandardFirmata.ino'),
+      hangsUpAtOpening: opening,
+    });
+    expect(await done).toMatchObject({ did: 'written', now: { name: 'RoostFirmata' } });
+    expect(board.openings).toEqual(openings);
+  });
+
+  it('is only looked at in a dry run', async () => {
+    const { board, done } = run(
+      { flash: filled(7), says: saysAfter('StandardFirmata.ino') },
+      { dryRun: true },
+    );
+    expect(await done).toMatchObject({ did: 'nothing', now: { name: 'StandardFirmata.ino' } });
+    expect(board.flash).toEqual(filled(7));
+    expect(board.isOpen).toBe(false);
+  });
+});
+
+describe.concurrent('what is there already', () => {
+  it('is not written again', async () => {
+    const { board, done } = run({ flash: withImage() });
+    expect(await done).toMatchObject({ did: 'same', now: { name: 'RoostFirmata' } });
+    expect(board.pagesWritten).toBe(0);
+  });
+
+  it('is written again with force', async () => {
+    const { board, done } = run({ flash: withImage() }, { force: true });
+    expect(await done).toMatchObject({ did: 'written' });
+    expect(board.pagesWritten).toBe(IMAGE.length / PAGE_BYTES);
+  });
+});
+
+describe.concurrent('a board that speaks no Firmata', () => {
+  it('is written without a word when it is empty', async () => {
+    const { found, done } = run({});
+    expect(await done).toMatchObject({ did: 'written', found: { identity: null, empty: true } });
+    expect(found).toMatchObject([{ identity: null, empty: true }]);
+  });
+
+  it('keeps what it has when nobody says that it may go', async ({ expect }) => {
+    const { board, done } = run({ flash: filled(7) });
+    await expect(done).rejects.toMatchObject({ trouble: 'refused' });
+    await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[ProgrammerError: what is on the board at /dev/ttyACM0 speaks no Firmata, so it may be somebody's own program; nothing was written. If it may go, add --force]`,
+    );
+    expect(board.flash).toEqual(filled(7));
+    expect(board.isOpen).toBe(false);
+  });
+
+  it('is written when a person says so, whose thinking no boot loader waits for', async () => {
+    let board: FakeBoard | null = null;
+    const { done, board: own } = run(
+      { flash: filled(7) },
+      {
+        confirm: async () => {
+          expect(board?.isOpen).toBe(false);
+          return true;
+        },
+      },
+    );
+    board = own;
+    expect(await done).toMatchObject({ did: 'written', found: { empty: false } });
+    expect(own.openings).toEqual([57_600, 115_200, 115_200, 57_600]);
+  });
+
+  it('is written with force, and nobody is asked', async () => {
+    const confirm = async () => {
+      throw new Error('asked');
+    };
+    const { done } = run({ flash: filled(7) }, { force: true, confirm });
+    expect(await done).toMatchObject({ did: 'written' });
+  });
+
+  it('may be left with a firmware that speaks none either', async () => {
+    const { done } = run({ says: () => null }, { expected: null });
+    expect(await done).toMatchObject({ did: 'written', now: null });
+  });
+});
+
+it.concurrent('an old boot loader is found at its speed', async () => {
+  const { board, done } = run({ baud: 57_600 });
+  expect(await done).toMatchObject({ did: 'written', bootLoader: { baud: 57_600 } });
+  expect(board.openings).toEqual([57_600, 115_200, 57_600, 57_600]);
+});
+
+it.concurrent('answers that come late are not taken for others', async () => {
+  const { done } = run({ lateAnswers: 3 });
+  expect(await done).toMatchObject({ did: 'written' });
+});
+
+describe.concurrent('what goes wrong', () => {
+  const failing = async (
+    fake: FakeBoardOptions,
+    trouble: 'refused' | 'unreachable',
+    options: Partial<ProgramOptions> = {},
+  ): Promise<{ board: FakeBoard; message: string }> => {
+    const { board, done } = run(fake, options);
+    await expect(done).rejects.toMatchObject({ name: 'ProgrammerError', trouble });
+    expect(board.isOpen).toBe(false);
+    return { board, message: await done.then(String, (error: Error) => error.message) };
+  };
+
+  it.for<[string, FakeBoardOptions]>([
+    [
+      'nobody answers: the wrong port, or the wrong kind of board',
+      { baud: null, says: () => null },
+    ],
+    ['a firmware answers, and no boot loader', { baud: null, says: () => 'StandardFirmata.ino' }],
+    ['the board dies in the middle: half written, and how to go on', { diesAtPage: 5 }],
+    ['the cable is pulled in the middle', { unpluggedAtPage: 5 }],
+    ['a byte of the flash is worn out', { badByte: 130 }],
+    ['the new firmware says that it is another one', { says: () => 'StandardFirmata.ino' }],
+    ['the new firmware says nothing', { says: () => null }],
+  ])('%s', async ([, fake], { expect }) => {
+    const { message } = await failing(fake, 'unreachable');
+    expect(message).toMatchSnapshot();
+  });
+
+  it.for([{ signature: [0x1e, 0x94, 0x06] }, { signature: [1, 2, 3] }])(
+    'another chip: $signature',
+    async ({ signature }, { expect }) => {
+      const fake = { signature, flash: filled(7) };
+      const { board, message } = await failing(fake, 'refused', { force: true });
+      expect(message).toMatchSnapshot();
+      expect(board.flash).toEqual(filled(7));
+    },
+  );
+
+  it.each([1, 5])('after a break at page %i, the same command needs no force', async (pages) => {
+    const fake = { diesAtPage: pages, flash: filled(7) };
+    const { board, message } = await failing(fake, 'unreachable', { force: true });
+    expect(message).toContain(`${pages * PAGE_BYTES}`);
+    const again = run({ flash: board.flash });
+    expect(await again.done).toMatchObject({ did: 'written' });
+  });
+
+  it('a firmware for which the boot loader leaves no room', async ({ expect }) => {
+    const image = imageOf(hexOf(EMPTY.slice().fill(1, 0, 0x7900)));
+    const { board, message } = await failing({ baud: 57_600 }, 'refused', { image });
+    expect(message).toMatchInlineSnapshot(
+      `"the firmware takes 30976 bytes, and the boot loader at /dev/ttyACM0 leaves 30720; nothing was written"`,
+    );
+    expect(board.pagesWritten).toBe(0);
+  });
+
+  it('the port can not be opened: as the port says it', async () => {
+    const openPort = async () => {
+      throw new Error('there is no port /dev/ttyACM0');
+    };
+    await expect(run({}, { openPort }).done).rejects.toThrow('there is no port /dev/ttyACM0');
+  });
+});
+
+describe('an image', () => {
+  it('has whole pages, up to the last byte that the file says', () => {
+    const flash = EMPTY.slice();
+    flash[PAGE_BYTES] = 1;
+    expect(imageOf(hexOf(flash))).toHaveLength(2 * PAGE_BYTES);
+    flash[PAGE_BYTES] = 0xff;
+    flash[PAGE_BYTES - 1] = 1;
+    expect(imageOf(hexOf(flash))).toHaveLength(PAGE_BYTES);
+  });
+
+  it('has something in it', () => {
+    expect(() => imageOf(':00000001FF')).toThrowErrorMatchingInlineSnapshot(
+      `[Error: the firmware is empty]`,
+    );
+  });
+});

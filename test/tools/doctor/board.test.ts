@@ -1,0 +1,369 @@
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { diskRow, rootRow } from '../../../tools/doctor/board/disk.ts';
+import { memberHere, releaseRow, runningRow } from '../../../tools/doctor/board/installed.ts';
+import { modelRow } from '../../../tools/doctor/board/model.ts';
+import { gpioRow, i2cRow } from '../../../tools/doctor/board/pins.ts';
+import { powerRow } from '../../../tools/doctor/board/power.ts';
+import { boardRows } from '../../../tools/doctor/board/rows.ts';
+import { temperatureRow } from '../../../tools/doctor/board/temperature.ts';
+import { timeRow } from '../../../tools/doctor/board/time.ts';
+import { isDebugPlug } from '../../../tools/doctor/radio-echo.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+let made = 0;
+const scratch = scratchFolder();
+
+/** A machine that has these files alone. */
+function machine(files: Record<string, string>): string {
+  made += 1;
+  const root = join(scratch, String(made));
+  mkdirSync(root);
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+  return root;
+}
+
+const nobody = () => null;
+const bare = machine({});
+
+describe('board', () => {
+  test('its model, as the device tree has it', () => {
+    const root = machine({ 'proc/device-tree/model': 'Raspberry Pi Zero 2 W Rev 1.0\0' });
+    expect(modelRow(root)?.detail).toBe('Raspberry Pi Zero 2 W Rev 1.0');
+    expect(modelRow(bare)).toBeNull();
+    const pi5 = machine({ 'proc/device-tree/model': 'Raspberry Pi 5 Model B Rev 1.0\0' });
+    expect(isDebugPlug('/dev/serial0', pi5)).toBe(true);
+    expect([isDebugPlug('/dev/ttyAMA0', pi5), isDebugPlug('/dev/serial0', root)]).toEqual([
+      false,
+      false,
+    ]);
+  });
+});
+
+describe('power', () => {
+  const told = (flags: string) => powerRow(bare, () => `throttled=${flags}\n`);
+
+  test.each([
+    ['0x0', 'ok'],
+    ['0x50005', 'warn'],
+    ['0x50000', 'warn'],
+    ['0x4', 'warn'],
+    ['0x20000', 'warn'],
+    ['0x80008', 'ok'],
+  ])('flags %s', (flags, status) => {
+    expect(told(flags)?.status).toBe(status);
+    expect(told(flags)?.detail).toMatchSnapshot();
+  });
+
+  test('asks the firmware of the Pi', () => {
+    const asked: string[][] = [];
+    powerRow(bare, (...call) => {
+      asked.push(call.flat());
+      return null;
+    });
+    expect(asked).toEqual([['vcgencmd', 'get_throttled']]);
+  });
+
+  test('or the kernel, where this user may not ask', () => {
+    const seen = (alarm: string) =>
+      machine({
+        'sys/class/hwmon/hwmon0/name': 'cpu_thermal\n',
+        'sys/class/hwmon/hwmon1/name': 'rpi_volt\n',
+        'sys/class/hwmon/hwmon1/in0_lcrit_alarm': alarm,
+      });
+    expect(powerRow(seen('1\n'), nobody)?.status).toBe('warn');
+    expect(powerRow(seen('0\n'), nobody)?.status).toBe('ok');
+    expect(powerRow(seen('?'), nobody)).toBeNull();
+  });
+
+  test('a machine that cannot tell says nothing', () => {
+    expect(powerRow(bare, nobody)).toBeNull();
+    expect(powerRow(bare, () => 'VCHI initialization failed')).toBeNull();
+  });
+});
+
+describe('temperature', () => {
+  const at = (...zones: [type: string, millidegrees: string][]) =>
+    temperatureRow(
+      machine(
+        Object.fromEntries(
+          zones.flatMap(([type, temp], index) => [
+            [`sys/class/thermal/thermal_zone${index}/type`, type],
+            [`sys/class/thermal/thermal_zone${index}/temp`, temp],
+          ]),
+        ),
+      ),
+    );
+
+  test('the hottest zone of the processor counts', () => {
+    expect(at(['cpu-thermal', '48312'])).toMatchObject({ status: 'ok', detail: '48 °C' });
+    expect(at(['cpu-thermal', '48312'], ['soc-thermal', '71000'])?.status).toBe('warn');
+    expect(at(['cpu-thermal', '81000'])?.detail).toMatchInlineSnapshot(
+      `"81 °C: the board slows itself down"`,
+    );
+  });
+
+  test('others do not', () => {
+    expect(at(['battery', '90000'], ['cpu-thermal', '40000'])?.status).toBe('ok');
+    expect(at(['battery', '90000'])).toBeNull();
+    expect(at(['cpu-thermal', ''])).toBeNull();
+  });
+});
+
+describe('disk', () => {
+  const mounts = '/dev/mmcblk0p2 / ext4 rw,noatime 0 0\n';
+  const free = (freeMb: number) => () => ({ freeMb, totalMb: 30_000 });
+  const row = (files: Record<string, string>, freeMb = 12_345) =>
+    diskRow(machine({ 'proc/mounts': mounts, ...files }), '/var/lib/roost', free(freeMb));
+
+  test('room', () => {
+    expect(row({})).toMatchInlineSnapshot(`
+      {
+        "check": "disk",
+        "detail": "12 of 30 GB free",
+        "mend": null,
+        "status": "ok",
+      }
+    `);
+    expect(row({}, 299).status).toBe('warn');
+    expect(row({}, 19)).toMatchInlineSnapshot(`
+      {
+        "check": "disk",
+        "detail": "19 of 30000 MB free: the state can soon not be saved",
+        "mend": "make room: journalctl --vacuum-size=50M, apt-get clean, old traces",
+        "status": "fail",
+      }
+    `);
+  });
+
+  test('faults that the kernel has noted, of this disk alone', () => {
+    expect(row({ 'sys/fs/ext4/mmcblk0p2/errors_count': '3\n' })).toMatchInlineSnapshot(`
+      {
+        "check": "disk",
+        "detail": "the kernel has noted 3 faults of the file system on /dev/mmcblk0p2",
+        "mend": "copy what matters, and put in a new card; the old one is dying, or power was cut too often",
+        "status": "warn",
+      }
+    `);
+    expect(row({ 'sys/fs/ext4/sda1/errors_count': '3\n' }).status).toBe('ok');
+    expect(row({ 'sys/fs/ext4/mmcblk0p2/errors_count': '0\n' }).status).toBe('ok');
+  });
+
+  test('a root that the kernel gives no name', () => {
+    const files = {
+      'proc/mounts': '/dev/root / ext4 rw 0 0\n',
+      'sys/fs/ext4/mmcblk0p2/errors_count': '1',
+    };
+    expect(row(files).status).toBe('warn');
+  });
+
+  test.each([
+    ['0x01', '0x01 0x02', 'ok'],
+    ['0x02', '0x01 0x01', 'warn'],
+    ['0x01', '0x02 0x0a', 'warn'],
+    ['0x01', '0x0b 0x01', 'warn'],
+  ])('wear of an eMMC: %s, %s', (end, lives, status) => {
+    const folder = 'sys/block/mmcblk0/device';
+    const found = row({ [`${folder}/pre_eol_info`]: end, [`${folder}/life_time`]: lives });
+    expect(found.status).toBe(status);
+  });
+});
+
+describe('root', () => {
+  const row = (mounts: string, state = '/var/lib/roost') =>
+    rootRow(machine({ 'proc/mounts': mounts }), state);
+  const card = '/dev/mmcblk0p2 / ext4';
+
+  test('that can be written is not worth a line', () => {
+    expect(row(`${card} rw,noatime 0 0\n`)).toBeNull();
+    expect(rootRow(bare, '/var/lib/roost')).toBeNull();
+  });
+
+  test('that is read-only, with the state on it', () => {
+    expect(row(`${card} ro,noatime 0 0\n`)).toMatchInlineSnapshot(`
+      {
+        "check": "root",
+        "detail": "/ is read-only, and the state stands on it",
+        "mend": "see with dmesg whether the kernel did it because of faults (then: a new card); if you want a read-only root, put the state elsewhere (ROOST_STATE)",
+        "status": "fail",
+      }
+    `);
+  });
+
+  test('that is read-only, with the state elsewhere', () => {
+    expect(
+      row(`${card} ro 0 0\n/dev/mmcblk0p3 /var/lib/roost ext4 rw 0 0\n`),
+    ).toMatchInlineSnapshot(`
+      {
+        "check": "root",
+        "detail": "read-only, and the state on /var/lib/roost can be written",
+        "mend": null,
+        "status": "ok",
+      }
+    `);
+    // Only what begins like it.
+    expect(row(`${card} ro 0 0\n/dev/mmcblk0p3 /var/lib/roo ext4 rw 0 0\n`)?.status).toBe('fail');
+  });
+
+  test('an overlay in memory forgets', () => {
+    const overlay =
+      'overlayroot / overlay rw,lowerdir=/media/root-ro,upperdir=/media/root-rw/o 0 0';
+    const memory = 'tmpfs-root /media/root-rw tmpfs rw 0 0';
+    expect(row(`${memory}\n${overlay}\n`)).toMatchObject({ status: 'warn' });
+    expect(row(`/dev/sda1 /media/root-rw ext4 rw 0 0\n${overlay}\n`)).toBeNull();
+  });
+
+  test('an overlay whose upper folder is nowhere says nothing', () => {
+    expect(row('overlay / overlay rw,upperdir=/x/y 0 0\n')).toBeNull();
+  });
+
+  test('places with spaces', () => {
+    expect(
+      row(`${card} rw 0 0\ntmpfs /my\\040state tmpfs rw 0 0\n`, '/my state/x'),
+    ).toMatchInlineSnapshot(`
+      {
+        "check": "root",
+        "detail": "/my state keeps in memory what is written, so the state is gone after a power cut",
+        "mend": "put the state on a partition of its own (ROOST_STATE), or switch the overlay off: sudo raspi-config nonint disable_overlayfs",
+        "status": "warn",
+      }
+    `);
+  });
+});
+
+describe('time', () => {
+  const now = Date.parse('2026-11-22T03:04:05Z');
+
+  test.each([
+    ['yes', 'ok'],
+    ['no', 'warn'],
+    [null, 'ok'],
+  ])('confirmed: %s', (answer, status) => {
+    const ask = () => (answer === null ? null : `${answer}\n`);
+    expect(timeRow(now, ask).status).toBe(status);
+    expect(timeRow(now, ask).detail).toMatchSnapshot();
+  });
+
+  test('a board that woke up in the past', () => {
+    expect(timeRow(0, () => 'yes')).toMatchInlineSnapshot(`
+      {
+        "check": "time",
+        "detail": "it is 1970-01-01 00:00 UTC here, which cannot be",
+        "mend": "give it a network with a time server (timedatectl set-ntp true), or a clock module (RTC)",
+        "status": "warn",
+      }
+    `);
+  });
+});
+
+describe('pins', () => {
+  const pi = machine({ 'dev/gpiochip0': '', 'dev/gpiochip1': '', 'dev/i2c-1': '', 'dev/null': '' });
+  const all = () => true;
+  const none = () => false;
+
+  test('of the header', () => {
+    expect(gpioRow(pi, true, all)).toMatchObject({
+      status: 'ok',
+      detail: '/dev/gpiochip0, /dev/gpiochip1',
+    });
+    expect(gpioRow(pi, true, none)).toMatchInlineSnapshot(`
+      {
+        "check": "gpio",
+        "detail": "this user may not open /dev/gpiochip0",
+        "mend": "type: sudo usermod -aG gpio $USER, and log in again",
+        "status": "fail",
+      }
+    `);
+    expect(gpioRow(pi, false, none)?.status).toBe('warn');
+    expect(gpioRow(bare, true, all)?.status).toBe('fail');
+    expect(gpioRow(bare, false, all)).toBeNull();
+  });
+
+  test('I2C', () => {
+    expect(i2cRow(pi, all)).toMatchObject({ status: 'ok', detail: '/dev/i2c-1' });
+    expect(i2cRow(pi, none)?.mend).toContain('usermod -aG i2c');
+    expect(i2cRow(bare, all)).toBeNull();
+    const measured = machine({ 'dev/i2c-1': '', 'sys/class/hwmon/hwmon2/name': 'ina219' });
+    expect(i2cRow(measured, none)).toMatchInlineSnapshot(`
+      {
+        "check": "i2c",
+        "detail": "/dev/i2c-1; the kernel reads ina219",
+        "mend": null,
+        "status": "ok",
+      }
+    `);
+  });
+});
+
+describe('what is installed', () => {
+  const env = 'ROOST_ROLE=robot\nROOST_ID=r3\nROOST_MONITOR=no\n';
+  const health = 'pid=12\nrole=robot\nid=r3\nradio=joined\nstore=ok\nbody=ok\n';
+
+  function board(files: Record<string, string> = {}): string {
+    const root = machine({
+      'opt/roost/deployments/2/etc/member.env': env,
+      'opt/roost/deployments/1/etc/member.env': env,
+      ...files,
+    });
+    const link = (to: string, path: string) => symlinkSync(to, join(root, path));
+    link('../../releases/0.2.0-0123456789ab', 'opt/roost/deployments/2/release');
+    link('../../releases/0.1.0-ba9876543210', 'opt/roost/deployments/1/release');
+    link('deployments/2', 'opt/roost/current');
+    mkdirSync(join(root, 'etc'));
+    link('../opt/roost/current/etc', 'etc/roost');
+    return root;
+  }
+
+  test('who it is', () => {
+    expect(memberHere(board())).toEqual({ role: 'robot', id: 'r3' });
+    expect(memberHere(bare)).toBeNull();
+    expect(memberHere(machine({ 'etc/roost/member.env': 'ROOST_ID=r3\n' }))).toBeNull();
+  });
+
+  test('which release', () => {
+    const root = board();
+    expect(releaseRow(root)).toMatchInlineSnapshot(`
+      {
+        "check": "release",
+        "detail": "0.2.0-0123456789ab; none before it",
+        "mend": null,
+        "status": "ok",
+      }
+    `);
+    symlinkSync('deployments/1', join(root, 'opt/roost/previous'));
+    expect(releaseRow(root)?.detail).toMatchInlineSnapshot(
+      `"0.2.0-0123456789ab; before it 0.1.0-ba9876543210"`,
+    );
+    writeFileSync(join(root, 'opt/roost/trial'), '2\n');
+    expect(releaseRow(root)?.status).toBe('warn');
+    expect(releaseRow(bare)).toBeNull();
+  });
+
+  test.each([
+    ['', 'ok'],
+    ['radio=up', 'warn'],
+    ['radio=down', 'warn'],
+    ['body=lost', 'warn'],
+    ['store=trouble', 'warn'],
+  ])('the running member: %s', (line, status) => {
+    const root = board({ 'run/roost/health': `${health}${line}\n`, 'proc/12/stat': '12 (node)' });
+    expect(runningRow(root)?.status).toBe(status);
+    expect(runningRow(root)?.detail).toMatchSnapshot();
+  });
+
+  test('a member that runs no more says nothing', () => {
+    expect(runningRow(board({ 'run/roost/health': health }))).toBeNull();
+    expect(runningRow(board({ 'run/roost/health': 'garbage' }))).toBeNull();
+    expect(runningRow(bare)).toBeNull();
+  });
+});
+
+test('a machine that tells nothing gets the lines that always are', () => {
+  const ground = { root: bare, ask: nobody, nowMs: 1.8e12, state: scratch, needsGpio: false };
+  expect(boardRows(ground).map(({ check }) => check)).toEqual(['time', 'disk']);
+  expect(boardRows({ ...ground, needsGpio: true }).map(({ check }) => check)).toContain('gpio');
+});

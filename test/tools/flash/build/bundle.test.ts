@@ -1,0 +1,59 @@
+/** The bundle: what packages give is found by its name, and nothing reads a file that a release does not have. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { expect, test } from 'vitest';
+import { NPM } from '../../../../scripts/package/kind.ts';
+import { assetsPlugin } from '../../../../tools/flash/build/assets.ts';
+import { bundle } from '../../../../tools/flash/build/bundle.ts';
+import { checkoutVersion } from '../../../../tools/flash/build/checkout.ts';
+import { BOARD } from '../../../../tools/flash/build/kinds.ts';
+import { normalize, rejectionOf } from '../../../support/messages.ts';
+
+const CHECKOUT = join(import.meta.dirname, '../../../..');
+
+test.each([
+  ['a board', BOARD],
+  ['npm', NPM],
+])(
+  'for %s: packages in CommonJS that are loaded when needed have their names, whoever runs the builder',
+  async (_, kind) => {
+    const { files } = await bundle(kind);
+    const chunks = [...files].filter(([path]) => /^lib\/serialport-[A-Z0-9]+\.mjs$/.test(path));
+    expect(chunks).toHaveLength(1);
+    expect(Buffer.from(chunks[0]![1]).toString()).toMatch(/export\{.*\bas SerialPort\b.*\}/s);
+    for (const [path, content] of files)
+      expect(Buffer.from(content).includes(CHECKOUT), path).toBe(false);
+  },
+  60_000,
+);
+
+test('a source file that reads by its own place, and that nobody has named, stops the build', async () => {
+  const contents = "import './tools/flash/build/checkout.ts';";
+  const options = { bundle: true, platform: 'node', write: false, logLevel: 'silent' } as const;
+  const stdin = { contents, resolveDir: CHECKOUT };
+  const attempt = build({ ...options, format: 'esm', stdin, plugins: [assetsPlugin({})] });
+  expect(
+    normalize(await rejectionOf(attempt), { checkout: `${process.cwd()}/` }),
+  ).toMatchInlineSnapshot(`
+    "Error: Build failed with 1 error:
+    <stdin>:1:7: ERROR: [plugin: assets] tools/flash/build/checkout.ts reads files by its own place: name them in tools/flash/build/assets.ts"
+  `);
+});
+
+test('a source file that is started by itself is named by its name in the bundle', async () => {
+  const { files } = await bundle(NPM);
+  const text = [...files.values()].map((content) => Buffer.from(content).toString()).join('\n');
+  for (const name of ['roost', 'worker']) {
+    expect(files.has(`lib/${name}.mjs`), name).toBe(true);
+    expect(text).toMatch(new RegExp(`new URL\\("\\./${name}\\.mjs",`));
+  }
+  expect(text).not.toMatch(/new URL\("[^"]*\.ts"/);
+}, 60_000);
+
+test('the version is that of the package', () => {
+  expect(checkoutVersion()).toBe(
+    JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')).version,
+  );
+});

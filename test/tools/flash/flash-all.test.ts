@@ -1,0 +1,214 @@
+// Who is flashed after whom, and what has to be well before the next; the boards are values.
+
+import { describe, expect, test } from 'vitest';
+import type { Roster } from '../../../src/protocol/index.ts';
+import type { BoardShell, RunOptions } from '../../../tools/flash/board-shell.ts';
+import { parseFacts } from '../../../tools/flash/facts.ts';
+import { type AllRequest, flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
+import type { FlashReport } from '../../../tools/flash/flash-board.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+
+const WELL = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
+
+interface Given {
+  readonly ids?: readonly string[];
+  /** Who can't be reached. */
+  readonly away?: string;
+  /** Whose board is held by somebody else. */
+  readonly taken?: string;
+  /** Health by id, at the beginning and once `flashed` has been flashed. */
+  readonly health?: (id: string, flashed: readonly string[]) => Record<string, string>;
+  readonly flash?: (id: string) => Partial<FlashReport>;
+}
+
+function stage(given: Given) {
+  const log: string[] = [];
+  const flashed: string[] = [];
+  const held = new Set<string>();
+  const shellOf = (id: string): BoardShell => ({
+    shown: `pi@${id}`,
+    byHand: (command) => command,
+    // The lock is all that is run.
+    async run(_script: string, { input, onLine }: RunOptions = {}) {
+      onLine?.(id === given.taken ? 'taken' : 'held');
+      if (id === given.taken) return { code: 0, stdout: 'taken\n', stderr: '', isCut: false };
+      held.add(id);
+      for await (const _ of input as NodeJS.ReadableStream);
+      held.delete(id);
+      return { code: 0, stdout: '', stderr: '', isCut: false };
+    },
+    async close() {
+      log.push(`close ${id}`);
+    },
+  });
+  const request: AllRequest = {
+    ids: given.ids ?? ['r1', 'r2', 'p1'],
+    async open(id) {
+      if (id === given.away) throw new FlashError('unreachable', `pi@${id}: it does not answer`);
+      return shellOf(id);
+    },
+    async facts({ shown }) {
+      const health = given.health?.(shown.slice(3), flashed) ?? WELL;
+      return parseFacts(
+        Object.entries(health)
+          .map(([key, value]) => `health_${key}=${value}`)
+          .join('\n'),
+      );
+    },
+    async flash(id, { shown }) {
+      log.push(`flash ${id} (${[...held].join(' ')} held)`);
+      const report = given.flash?.(id) ?? {};
+      flashed.push(id);
+      return {
+        id,
+        board: shown,
+        verdict: 'good',
+        release: '0.2.0-0123456789ab',
+        deployment: 2,
+        before: null,
+        isOtherWire: false,
+        filesSent: 1,
+        bytesSent: 1,
+        health: {},
+        ...report,
+      };
+    },
+    waitMs: 30,
+    dryRun: false,
+    tell: () => {},
+  };
+  return { request, log };
+}
+
+async function refusal(given: Given): Promise<FlashError & { log: string[] }> {
+  const { request, log } = stage(given);
+  const error = await flashAll(request).then(
+    () => null,
+    (reason: unknown) => reason,
+  );
+  expect(error).toBeInstanceOf(FlashError);
+  return Object.assign(error as FlashError, { log });
+}
+
+test('robots come first, then pads that have a board', () => {
+  const roster: Roster = {
+    robots: [
+      { id: 'r2', rank: 1 },
+      { id: 'r1', rank: 2 },
+    ],
+    pads: [
+      { id: 'p1', guard: 'controller' },
+      { id: 'p2', guard: 'robots' },
+    ],
+  };
+  expect(flashingOrder(roster, [])).toEqual(['r2', 'r1', 'p1']);
+  expect(flashingOrder(roster, ['r2'])).toEqual(['r1', 'p1']);
+  const later = [{ id: 'r3', rank: 3, out: true as const }];
+  expect(flashingOrder({ ...roster, later }, [])).toEqual(['r2', 'r1', 'r3', 'p1']);
+});
+
+test('all boards are held while one after the other is flashed, and let go in the end', async () => {
+  const { request, log } = stage({});
+  expect((await flashAll(request)).map(({ id }) => id)).toEqual(['r1', 'r2', 'p1']);
+  expect(log).toEqual([
+    'flash r1 (r1 r2 p1 held)',
+    'flash r2 (r1 r2 p1 held)',
+    'flash p1 (r1 r2 p1 held)',
+    'close r1',
+    'close r2',
+    'close p1',
+  ]);
+});
+
+describe('nothing is flashed when', () => {
+  test.each<[string, Given]>([
+    ['one is away', { away: 'p1' }],
+    ['somebody else is at one', { taken: 'r2' }],
+  ])('%s', async (_what, given) => {
+    const { message: said, details, log } = await refusal(given);
+    expect(said).toMatchSnapshot();
+    expect(details).toEqual({ done: [], notDone: ['r1', 'r2', 'p1'] });
+    expect(log.filter((line) => line.startsWith('flash'))).toEqual([]);
+  });
+});
+
+describe('it stops', () => {
+  test('at the first that is taken back, and says who has what', async () => {
+    const error = await refusal({
+      flash: (id) => {
+        if (id === 'r2') throw new FlashError('rolled-back', 'pi@r2: was taken back');
+        return {};
+      },
+    });
+    expect(error.trouble).toBe('rolled-back');
+    expect(error.message).toMatchInlineSnapshot(`
+      "pi@r2: was taken back
+      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+    `);
+    expect(error.details).toEqual({ done: ['r1'], notDone: ['r2', 'p1'] });
+  });
+
+  test('when the one that was flashed hears nobody', async () => {
+    const error = await refusal({
+      health: (id, flashed) =>
+        id === 'r1' && flashed.includes('r1') ? { ...WELL, radio: 'up' } : WELL,
+    });
+    expect(error.message).toMatchInlineSnapshot(`
+      "pi@r1: r1 runs the new release, and hears nobody of the swarm; look at the swarm (roost top), and take r1 back if it is the release: roost flash r1 --rollback --ssh pi@r1
+      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+    `);
+    expect(error.details).toMatchObject({ done: ['r1'] });
+  });
+
+  test('when another is worse off than before', async () => {
+    const error = await refusal({
+      health: (id, flashed) =>
+        id === 'p1' && flashed.includes('r1') ? { ...WELL, body: 'lost' } : WELL,
+    });
+    expect(error.message).toMatchInlineSnapshot(`
+      "pi@r1: since r1 runs the new release, p1 is worse off (radio joined, store ok, body lost); look at the swarm (roost top), and take r1 back if it is the release: roost flash r1 --rollback --ssh pi@r1
+      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+    `);
+  });
+
+  test('when another ended', async () => {
+    const error = await refusal({
+      health: (id, flashed): Record<string, string> =>
+        id === 'r2' && flashed.includes('r1') ? {} : WELL,
+    });
+    expect(error.message).toMatchInlineSnapshot(`
+      "pi@r1: since r1 runs the new release, r2 is worse off (it does not run); look at the swarm (roost top), and take r1 back if it is the release: roost flash r1 --rollback --ssh pi@r1
+      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+    `);
+  });
+});
+
+describe('it goes on', () => {
+  test('when one was unwell before, too', async () => {
+    const { request } = stage({
+      health: (id) => (id === 'p1' ? { ...WELL, body: 'lost' } : WELL),
+    });
+    expect(await flashAll(request)).toHaveLength(3);
+  });
+
+  test('on bare boards, where the first has nobody to hear', async () => {
+    const health = (id: string, flashed: readonly string[]): Record<string, string> =>
+      !flashed.includes(id) ? {} : { ...WELL, radio: flashed.length === 1 ? 'up' : 'joined' };
+    expect(await flashAll(stage({ health }).request)).toHaveLength(3);
+  });
+
+  test('with another wire version, in which the first are heard by nobody until all are through', async () => {
+    const health = (_id: string, flashed: readonly string[]) =>
+      flashed.length > 0 ? { ...WELL, radio: 'up' } : WELL;
+    const { request } = stage({ health, flash: () => ({ isOtherWire: true }) });
+    expect(await flashAll(request)).toHaveLength(3);
+  });
+
+  test('past those that have it already, without a look at the others', async () => {
+    const { request } = stage({
+      flash: () => ({ verdict: 'unchanged' }),
+      health: (_id, flashed): Record<string, string> => (flashed.length > 0 ? {} : WELL),
+    });
+    expect(await flashAll(request)).toHaveLength(3);
+  });
+});

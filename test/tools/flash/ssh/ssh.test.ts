@@ -1,0 +1,102 @@
+// Addresses, what ssh says when it does not come through, and how a user becomes root.
+
+import { describe, expect, test } from 'vitest';
+import type { Ran } from '../../../../tools/flash/board-shell.ts';
+import { boardAddress, namesMembers } from '../../../../tools/flash/ssh/address.ts';
+import { rootAccess, sudoWords } from '../../../../tools/flash/ssh/sudo.ts';
+import { sshTrouble } from '../../../../tools/flash/ssh/trouble.ts';
+
+describe('an address', () => {
+  test.each([
+    ['pi@%id.local', 'pi@r3.local'],
+    ['r3', 'r3'],
+    ['pi@10.0.0.7', 'pi@10.0.0.7'],
+    ['pi@fe80::1%eth0', 'pi@fe80::1%eth0'],
+    ['ssh://pi@%id.local:2222', 'ssh://pi@r3.local:2222'],
+    ['ssh://r3', 'ssh://r3'],
+  ])('%s', (typed, address) => {
+    expect(boardAddress(typed, 'r3')).toBe(address);
+  });
+
+  test.each([
+    '-oProxyCommand=sh',
+    'pi@-oProxyCommand=sh',
+    'a b',
+    '',
+    'pi@',
+    'http://r3',
+    'pi@r3;reboot',
+    '$(reboot)',
+  ])('%j is none', (typed) => {
+    expect(() => boardAddress(typed, 'r3')).toThrowErrorMatchingSnapshot();
+  });
+
+  test('names members with %id', () => {
+    expect([namesMembers('pi@%id'), namesMembers('pi@r3')]).toEqual([true, false]);
+  });
+});
+
+test.each([
+  [
+    'a changed host key',
+    '@@@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @@@\nHost key verification failed.',
+  ],
+  [
+    'an unknown host key',
+    'No ED25519 host key is known for r3.local\nHost key verification failed.',
+  ],
+  ['a rejected login', 'pi@r3.local: Permission denied (publickey,password).'],
+  ['an unknown host', 'ssh: Could not resolve hostname r3.local: Name or service not known'],
+  ['a refused connection', 'ssh: connect to host r3.local port 22: Connection refused'],
+  ['a timeout', 'ssh: connect to host r3.local port 22: Connection timed out'],
+  ['an unknown error', 'something new'],
+  ['no output', ''],
+])('ssh fails with %s', (_what, stderr) => {
+  const { trouble, message } = sshTrouble('pi@r3.local', stderr);
+  expect(trouble).toBe('unreachable');
+  expect(message).toMatchSnapshot();
+});
+
+test('a host with a port is forgotten with its port', () => {
+  const { message } = sshTrouble('ssh://pi@r3:2222', 'REMOTE HOST IDENTIFICATION HAS CHANGED');
+  expect(message).toContain("ssh-keygen -R '[r3]:2222'");
+});
+
+describe('root', () => {
+  const asked: string[] = [];
+  const become = (
+    seen: string,
+    { isInteractive = true, ran = {} }: { isInteractive?: boolean; ran?: Partial<Ran> } = {},
+  ) =>
+    rootAccess(
+      seen,
+      { address: 'pi@r3', isInteractive, askSecret: async () => 'word' },
+      async (words, first) => {
+        asked.push(`${words.join(' ')} < ${first.trim()}`);
+        return { code: 0, stdout: '', stderr: '', isCut: false, ...ran };
+      },
+    );
+
+  test('is there, or is what sudo makes of a user, with a password where it needs one', async () => {
+    expect(sudoWords(await become('0\nnone\n')).words).toEqual([]);
+    expect(sudoWords(await become('a greeting\n1000\nfree\n'))).toEqual({
+      words: ['sudo', '-n'],
+      first: '',
+    });
+    const access = await become('1000\nasks\n');
+    expect(sudoWords(access)).toEqual({ words: ['sudo', '-k', '-S', '-p', ''], first: 'word\n' });
+    expect(asked).toEqual(['sudo -k -S -p  true < word']);
+  });
+
+  test.each<[string, Parameters<typeof become>]>([
+    ['no sudo', ['1000\nnone\n']],
+    ['nobody to type', ['1000\nasks\n', { isInteractive: false }]],
+    ['a wrong password', ['1000\nasks\n', { ran: { code: 1, stderr: 'Sorry, try again.' } }]],
+    [
+      'no right to it',
+      ['1000\nasks\n', { ran: { code: 1, stderr: 'pi is not in the sudoers file.' } }],
+    ],
+  ])('is not to be had: %s', async (_what, args) => {
+    await expect(become(...args)).rejects.toThrowErrorMatchingSnapshot();
+  });
+});

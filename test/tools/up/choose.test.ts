@@ -1,0 +1,133 @@
+// Which members of a swarm file can live on a machine, with machines that are only pretended.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadZones } from '../../../firmware/config/load.ts';
+import { chooseMembers, type Ground } from '../../../tools/up/choose.ts';
+import { normalize, rejectionOf } from '../../support/messages.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const folder = scratchFolder();
+const file = join(folder, 'swarm.yaml');
+const COMMON = 'key: { file: ./swarm.key }\nradio: { mqtt: "mqtt://localhost" }\n';
+const ONE_ZONE = `swarm: orchard\nzone: main\n${COMMON}`;
+const PC: Ground = {
+  exists: () => false,
+  mayOpen: () => true,
+  hasPins: false,
+  whoRuns: async () => null,
+};
+
+async function choose(
+  text: string,
+  { ids = [], ...machine }: Partial<Ground> & { ids?: string[] } = {},
+) {
+  writeFileSync(file, text);
+  const asked = { zones: loadZones(file, { env: {} }), file, set: ['queue.maxOvertakes=3'], ids };
+  const { here, leftOut } = await chooseMembers(asked, { ...PC, ...machine });
+  return { here, ids: here.map(({ id }) => id), leftOut: Object.fromEntries(leftOut) };
+}
+
+test('virtual members live anywhere, and pads of bare contacts have none', async () => {
+  const text = `${ONE_ZONE}robots: [{ id: r1, board: virtual }, { id: r2, board: virtual }]
+pads: [{ id: p1, board: virtual }, { id: p2, board: virtual, guard: robots }]\n`;
+  const { ids, here, leftOut } = await choose(text);
+  expect([ids, leftOut]).toEqual([['r1', 'r2', 'p1'], {}]);
+  expect(here[2]).toMatchObject({
+    ...{ role: 'pad', words: ['p1', '-c', file, '--set', 'queue.maxOvertakes=3'] },
+  });
+  expect((await choose(text, { ids: ['p1', 'r2', 'p1'] })).ids).toEqual(['p1', 'r2']);
+  expect(normalize(await rejectionOf(choose(text, { ids: ['r3'] })))).toMatchInlineSnapshot(
+    `"ConfigError: <scratch>/swarm.yaml: there is no member 'r3'; did you mean 'r1'? (the robots are r1, r2; the pads are p1, p2)"`,
+  );
+  expect(normalize(await rejectionOf(choose(text, { ids: ['p2'] })))).toMatchInlineSnapshot(
+    `"ConfigError: <scratch>/swarm.yaml: pad p2 is guarded by the robots: it has no controller; start the robots, or set its guard to controller"`,
+  );
+});
+
+test('real boards live where their ports are', async () => {
+  const text = `${ONE_ZONE}robots:
+  - { id: r1, board: { johnny-five: firmata, port: /dev/one } }
+  - { id: r2, board: { johnny-five: firmata, port: /dev/two } }
+  - { id: r3, board: { johnny-five: gpio } }
+pads: [{ id: p1, board: { johnny-five: firmata, port: /dev/three } }]\n`;
+  const exists = (path: string) => path !== '/dev/one';
+  const mayOpen = (path: string) => path !== '/dev/two';
+  const { ids, leftOut } = await choose(text, { exists, mayOpen });
+  expect(normalize([ids, leftOut])).toMatchInlineSnapshot(`
+    [
+      [
+        "p1",
+      ],
+      {
+        "r1": "nothing is at /dev/one, where the board should be; without one first type: roost board -c <scratch>/swarm.yaml",
+        "r2": "this user may not open /dev/two; type: sudo usermod -aG dialout $USER, and log in again",
+        "r3": "the board is a Raspberry Pi, and this machine is none",
+      },
+    ]
+  `);
+  expect((await choose(text, { exists, mayOpen, hasPins: true })).ids).toEqual(['r3', 'p1']);
+});
+
+test('a port that all have is that of whoever is named', async () => {
+  const board = '{ johnny-five: firmata, port: /dev/ttyACM0 }';
+  const text = `${ONE_ZONE}robots: [{ id: r1, board: ${board} }, { id: r2, board: ${board} }]
+pads: [{ id: p1, board: virtual }]\n`;
+  const exists = () => true;
+  const { ids, leftOut } = await choose(text, { exists });
+  expect(ids).toEqual(['p1']);
+  expect(normalize(leftOut.r2)).toMatchInlineSnapshot(
+    `"/dev/ttyACM0 can be that of one alone; name who is here, as: roost up r1 -c <scratch>/swarm.yaml"`,
+  );
+  expect((await choose(text, { exists, ids: ['r2'] })).ids).toEqual(['r2']);
+});
+
+test('who runs already is not started again', async () => {
+  const text = `${ONE_ZONE}robots: [{ id: r1, board: virtual }]\npads: [{ id: p1, board: virtual }]\n`;
+  const whoRuns = async (_state: string, id: string) => (id === 'p1' ? 'process 7' : null);
+  const { ids, leftOut } = await choose(text, { whoRuns });
+  expect(normalize([ids, leftOut])).toMatchInlineSnapshot(`
+    [
+      [
+        "r1",
+      ],
+      {
+        "p1": "runs already, as process 7",
+      },
+    ]
+  `);
+});
+
+test('robots that are all alike have a disk each, and a radio port', async () => {
+  const radio = '{ serial: { driver: transparent, path: ./ports/%id } }';
+  const text = `${ONE_ZONE}robots: 2\npads: [{ id: p1, board: virtual }]\n`.replace(
+    /radio: .*/,
+    `radio: ${radio}`,
+  );
+  const { ids, here } = await choose(text, { exists: () => true });
+  expect(ids).toEqual(['board-1', 'board-2', 'p1']);
+  expect(here[1]).toMatchObject({
+    ...{ role: 'robot', env: { ROOST_STATE: join(folder, 'state/board-2') } },
+    words: ['-c', file, '--set', 'queue.maxOvertakes=3', '--set'].concat(
+      `radio.serial.path=${join(folder, 'ports/robot-2')}`,
+    ),
+  });
+  expect(normalize(await rejectionOf(choose(text, { ids: ['robot-2'] })))).toMatchInlineSnapshot(
+    `"ConfigError: <scratch>/swarm.yaml: its robots are all alike and draw their places, so none can be started as robot-2; name some of the boards: board-1 to board-2"`,
+  );
+});
+
+test('a visitor of many zones is started once', async () => {
+  const text = `swarm: halls\n${COMMON}robots:
+  - { id: "%zone-r1", board: virtual }
+  - { id: courier, visitor: true, board: virtual }
+pads: [{ id: "%zone-p1", board: virtual }]\nzones:\n  east:\n  west:\n`;
+  expect((await choose(text)).ids.toSorted()).toEqual([
+    'courier',
+    'east-p1',
+    'east-r1',
+    'west-p1',
+    'west-r1',
+  ]);
+});

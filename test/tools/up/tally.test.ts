@@ -1,0 +1,96 @@
+// What `roost up` and `roost demo` count from the events of members.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadZones } from '../../../firmware/config/load.ts';
+import { Tally } from '../../../tools/up/tally.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const folder = scratchFolder();
+
+function tallyOf(lines = {}, started = ['r1', 'r2']) {
+  const settings = {
+    ...{ swarm: 'orchard', zone: 'main', key: '{ env: K }' },
+    radio: '{ mqtt: "mqtt://localhost" }',
+    robots: '[{ id: r1, board: virtual }, { id: r2, board: virtual }]',
+    pads: '[{ id: p1, board: virtual }, { id: p2, board: virtual }]',
+    ...lines,
+  };
+  const text = Object.entries(settings).map(([key, value]) => `${key}: ${value}\n`);
+  const file = join(folder, 'swarm.yaml');
+  writeFileSync(file, text.join(''));
+  const tally = new Tally(loadZones(file, { env: {} }), started);
+  const tell = (event: string, from: string, pad: string, mono: number, until = mono + 2000) =>
+    tally.event({ v: 1, t: 0, boot: 1, seq: 1, event, from, pad, mono, until });
+  return { tally, tell, summary: () => tally.summary(10) };
+}
+
+test('stays on two pads are no overlap, and news that overtakes other news is none either', () => {
+  const { tell, summary } = tallyOf();
+  tell('request', 'r1', 'p1', 500);
+  tell('enter', 'r1', 'p1', 1000);
+  tell('enter', 'r2', 'p2', 1100);
+  tell('exit', 'r2', 'p2', 1500);
+  tell('enter', 'r2', 'p1', 1600);
+  tell('exit', 'r1', 'p1', 1550);
+  expect(summary()).toMatchObject({
+    ...{ entries: 3, entriesByRobot: { r1: 1, r2: 2 }, waitP50Ms: 500, overlaps: 0 },
+  });
+});
+
+test('two robots on one pad are seen, also long ago', () => {
+  const { tell, summary } = tallyOf();
+  tell('enter', 'r1', 'p1', 1000);
+  tell('renew', 'r1', 'p1', 2500, 4500);
+  tell('enter', 'r2', 'p1', 4000);
+  expect(summary().overlaps).toBe(1);
+  tell('exit', 'r2', 'p1', 5000);
+  for (let stay = 0; stay < 50; stay += 1) {
+    tell('enter', 'r1', 'p1', 10_000 + stay * 100);
+    tell('exit', 'r1', 'p1', 10_050 + stay * 100);
+  }
+  expect(summary().overlaps).toBe(1);
+});
+
+test('robots elsewhere have other clocks, and a gateway may lose news: neither is judged', () => {
+  const here = tallyOf({}, ['r1']);
+  const radio = '{ serial: { driver: transparent, path: ./%id } }';
+  const far = tallyOf({ radio, telemetry: '{ mqtt: "mqtt://localhost" }' });
+  for (const { tell } of [here, far]) {
+    tell('enter', 'r1', 'p1', 1000);
+    tell('enter', 'r2', 'p1', 1100);
+  }
+  expect(here.summary()).toMatchObject({ overlaps: 0, entriesByRobot: { r1: 1 } });
+  expect(far.summary()).toMatchObject({ overlaps: null, entries: 2 });
+});
+
+test('nobody charges in a corridor', () => {
+  const { tell, summary } = tallyOf({
+    pads: '[{ id: p1, board: virtual, through: [way] }]',
+    corridors: '[{ id: way }]',
+    timing: '{ leaseMs: 30000 }',
+  });
+  tell('enter', 'r1', 'way', 1000);
+  tell('enter', 'r2', 'way', 1100);
+  expect(summary()).toMatchObject({ entries: 0, overlaps: 1 });
+});
+
+test.each([
+  ['has restarted', { boot: 2, seq: 1 }, 0],
+  ['has lost events', { boot: 1, seq: 3 }, 0],
+  ['has neither restarted nor lost events', { boot: 1, seq: 2 }, 1],
+])('a docked robot without an exit that %s', (_what, stamp, overlaps) => {
+  const { tally, tell, summary } = tallyOf();
+  tell('enter', 'r1', 'p1', 1000);
+  tell('renew', 'r1', 'p1', 2000, 182_000);
+  tell('enter', 'r2', 'p1', 9000);
+  tally.event({ v: 1, t: 0, mono: 9500, from: 'r1', event: 'leader', ...stamp });
+  expect(summary().overlaps).toBe(overlaps);
+});
+
+test("a controller's token counts as minted", () => {
+  const { tell, summary } = tallyOf();
+  for (const from of ['p1', 'r1', 'stranger']) tell('mint', from, 'p1', 1000);
+  expect(summary().tokens).toBe(2);
+});

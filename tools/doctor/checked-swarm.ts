@@ -1,0 +1,38 @@
+/** A swarm file that is fit for use, with the keys of this machine, and what one should know of it all the same. */
+
+import { ADMINISTRATOR_ID } from '../../firmware/config/key.ts';
+import { loadZones } from '../../firmware/config/load.ts';
+import { secretWarnings } from '../../firmware/config/secret-warnings.ts';
+import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { radioWarnings } from '../../firmware/radio/radio-fit.ts';
+import { memberIds } from '../../src/protocol/index.ts';
+import { checkKeys } from '../keys/check-keys.ts';
+import { boardWarnings } from './board-fit.ts';
+
+/** All its zones. Throws ConfigError with all that is wrong. */
+export function checkedZones(file: string, set: readonly string[]): readonly SwarmConfig[] {
+  const zones = loadZones(file, { set });
+  for (const zone of zones) checkKeys(zone);
+  return zones;
+}
+
+export function warningsOf(config: SwarmConfig): string[] {
+  const ids = [ADMINISTRATOR_ID, ALIKE_ID, ...memberIds(config.roster)];
+  return [
+    ...(config.warnings ?? []),
+    ...secretWarnings(config, ids),
+    ...radioWarnings(config),
+    ...boardWarnings(config),
+    ...placesWarnings(config),
+  ];
+}
+
+/** What robots that draw their places rest on where no pad remembers them (docs/run/identical-robots.md). */
+function placesWarnings({ roster, anonymous }: SwarmConfig): string[] {
+  if (!anonymous || roster.pads.some(({ guard }) => guard === 'controller')) return [];
+  return [
+    `no pad has a controller, so never switch on more than ${roster.robots.length} robots with this file: ` +
+      'two groups of them could take each other for nobody',
+  ];
+}

@@ -1,0 +1,118 @@
+/**
+ * What the doctor says of a radio module: it is opened as the member would, and then listened to until a frame is due. Nothing
+ * is sent: whoever spoke as a member that is known elsewhere would be taken for its twin.
+ */
+
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { loadStartKeys } from '../../firmware/member/start-keys.ts';
+import { NO_CREDENTIALS } from '../../firmware/mqtt/broker-access.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { realTimeline } from '../../firmware/platform/timeline.ts';
+import { longestSilenceMs, openRadio } from '../../firmware/radio/open-radio.ts';
+import { eaterOf } from '../../firmware/radio/serial/deaf-watch.ts';
+import { memberCount, memberId } from '../../src/protocol/index.ts';
+import { FrameCodec } from '../../src/wire/frame.ts';
+import { modelRow } from './board/model.ts';
+import { failed, ok, type Row, warn } from './row.ts';
+
+/** A module is asked for its settings first. */
+const OPENING_MS = 5000;
+
+/** What was heard until somebody of the swarm was, or the time was up. */
+interface Heard {
+  /** Why there is no link; null when there is one. */
+  trouble: string | null;
+  isUp: boolean;
+  /** Id of the first member whose frame was authentic. */
+  member: string | null;
+  /** Frames of others: another key, another swarm, or damaged. */
+  strangers: number;
+  /** What the driver has told of the module. */
+  notices: string[];
+}
+
+const DEBUG_PLUG =
+  'on a Raspberry Pi 5, /dev/serial0 is the debug plug: write dtparam=uart0=on into config.txt, and use /dev/ttyAMA0';
+
+/** `root` is given by tests. */
+export function isDebugPlug(path: string, root = '/'): boolean {
+  return path === '/dev/serial0' && /^Raspberry Pi 5\b/.test(modelRow(root)?.detail ?? '');
+}
+
+/** How long `echoRow` takes at most. */
+export function longestListeningMs({ timing }: SwarmConfig): number {
+  return OPENING_MS + longestSilenceMs(timing);
+}
+
+/** For a swarm with radio modules, as the member `id`. Throws ConfigError when its key cannot be read. */
+export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
+  const heard = await listen(config, id);
+  const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
+  if (!heard.isUp) {
+    const text = heard.trouble ?? 'the module does not answer';
+    if (isDebugPlug(config.radio.serial!.path)) return failed('radio', text, DEBUG_PLUG);
+    return failed(
+      'radio',
+      text,
+      'see its port, its wires and the settings in the swarm file; if the member runs here, it has the port: stop it first',
+    );
+  }
+  if (heard.member !== null)
+    return ok('radio', `the module answers, and ${heard.member} is heard${noted}`);
+  if (heard.strangers > 0) {
+    return warn(
+      'radio',
+      `the module answers; ${heard.strangers} frames came, but none under this swarm's key${noted}`,
+      "is it another swarm's channel, an old key, or noise? Compare key, zone and channel with those of the others",
+    );
+  }
+  const eater = await eaterOf(config.radio.serial!.path.replaceAll('%id', id));
+  if (eater !== null) return warn('radio', 'the module answers, but nobody was heard', eater);
+  return warn(
+    'radio',
+    `the module answers, but nobody was heard in ${(longestListeningMs(config) / 1000).toFixed(0)} s${noted}`,
+    'start another member; then compare channel, speed and antenna',
+  );
+}
+
+function listen(config: SwarmConfig, id: string): Promise<Heard> {
+  const { swarm, zone, roster } = config;
+  const { ring } = loadStartKeys(config, id);
+  const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
+  const heard: Heard = { trouble: null, isUp: false, member: null, strangers: 0, notices: [] };
+  const timeline = realTimeline();
+  const done = Promise.withResolvers<void>();
+  const { radio } = openRadio({
+    config,
+    id,
+    credentials: NO_CREDENTIALS,
+    timeline,
+    onNotice: (text) => heard.notices.push(text),
+    onUnsent: () => {},
+    listener: {
+      onFrame(bytes) {
+        const frame = codec.open(bytes);
+        if (typeof frame === 'string') heard.strangers += 1;
+        else if (frame.source < memberCount(roster)) {
+          heard.member ??= memberId(roster, frame.source);
+          done.resolve();
+        }
+      },
+      onDrop: () => {
+        heard.strangers += 1;
+      },
+      onLink(up, reason) {
+        heard.isUp = up;
+        heard.trouble = up ? null : reason;
+        // It would try again for ever: what is wrong now is to be told.
+        if (!up) done.resolve();
+      },
+    },
+  });
+  timeline.at(timeline.nowMs + longestListeningMs(config), done.resolve);
+  return done.promise.then(async () => {
+    await radio.close();
+    timeline.close();
+    return heard;
+  });
+}

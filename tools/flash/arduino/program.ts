@@ -1,0 +1,225 @@
+/**
+ * Puts a firmware on an Arduino: asks what is there, reaches the boot loader, compares, writes, reads back, and asks
+ * the new firmware who it is.
+ *
+ * The boot loader itself is never written, so that whatever goes wrong can be done again.
+ */
+
+import { describe, type Identity } from '../../../hardware/link/identity.ts';
+import { type BootLoader, type Patience, reachBootLoader } from './boot-loader.ts';
+import { type Image, PAGE_BYTES } from './image.ts';
+import { type Looked, lookAt } from './look.ts';
+import { type OpenBoardPort, reopening } from './port.ts';
+import { ProgrammerError } from './programmer-error.ts';
+
+export type Step = 'look' | 'reach' | 'compare' | 'write' | 'verify' | 'ask';
+
+export interface ProgramOptions {
+  readonly path: string;
+  readonly image: Image;
+  /** What the new firmware says it is, such as `RoostFirmata`; null: it need not speak Firmata at all. */
+  readonly expected: string | null;
+  /** Nothing is written, though the board is reset. */
+  readonly dryRun: boolean;
+  /** Whatever is on the board may go; and what is there already is written again. */
+  readonly force: boolean;
+  /** Asked when what is on the board speaks no Firmata: may it go? */
+  readonly confirm: () => Promise<boolean>;
+  readonly openPort: OpenBoardPort;
+  /** So long a board may take to answer in Firmata, and a boot loader each time that it is called; tests wait less. */
+  readonly patience?: Patience & { readonly lookMs: number };
+  /** At the beginning of each step, and while bytes move. */
+  readonly onProgress: (step: Step, doneBytes: number, ofBytes: number) => void;
+  /** What was on it, as soon as it is known. */
+  readonly onFound: (found: Found) => void;
+}
+
+export interface Found extends Looked {
+  /** Nothing was ever written to its flash, or it was erased. Null: not known yet. */
+  readonly empty: boolean | null;
+}
+
+export interface Programmed {
+  /** What was on it before. */
+  readonly found: Found;
+  readonly bootLoader: { readonly baud: number; readonly chip: string };
+  /** `same`: it was there already. */
+  readonly did: 'written' | 'same' | 'nothing';
+  /** What it says it is by now. */
+  readonly now: Identity | null;
+}
+
+/** So long the new firmware may take to answer: a boot loader may wait before it starts it. */
+const NEW_FIRMWARE_MS = 15_000;
+
+/** Rejects with ProgrammerError, or in plain words when the port fails. */
+export async function program(options: ProgramOptions): Promise<Programmed> {
+  const { path, image, openPort, dryRun, force, onProgress, onFound } = options;
+  onProgress('look', 0, 0);
+  const looked = await lookAt(path, openPort, options.patience?.lookMs);
+  if (looked.identity !== null) onFound({ ...looked, empty: false });
+
+  let bootLoader = await reach(options, looked);
+  let found: Found = { ...looked, empty: false };
+  let same = false;
+  try {
+    if (image.length > bootLoader.room) {
+      throw new ProgrammerError(
+        'refused',
+        `the firmware takes ${image.length} bytes, and the boot loader at ${path} leaves ${bootLoader.room}; nothing was written`,
+      );
+    }
+    const there = await bytesThere(bootLoader, image, options);
+    same = there === image.length;
+    if (looked.identity === null) {
+      found = { ...looked, empty: await isEmpty(bootLoader) };
+      onFound(found);
+    }
+    // A flashing that was broken off has left its beginning.
+    const known = looked.identity !== null || found.empty || there > 0 || force;
+    if (!known && !dryRun) {
+      // A boot loader does not wait while a person thinks.
+      await leave(bootLoader);
+      if (!(await options.confirm())) throw new ProgrammerError('refused', unknown(path));
+      bootLoader = await reach(options, looked);
+    }
+    if (!dryRun && (!same || force)) {
+      await write(bootLoader, image, options);
+      await verify(bootLoader, image, options);
+    }
+  } finally {
+    await leave(bootLoader);
+  }
+  const { baud, chip } = bootLoader;
+  const about = { found, bootLoader: { baud, chip } };
+  if (dryRun) return { ...about, did: 'nothing', now: looked.identity };
+  const did = same && !force ? 'same' : 'written';
+  if (did === 'same' && looked.identity !== null) return { ...about, did, now: looked.identity };
+  onProgress('ask', 0, 0);
+  return { ...about, did, now: await ask(options) };
+}
+
+async function reach(options: ProgramOptions, looked: Looked): Promise<BootLoader> {
+  const { path, openPort, patience, onProgress } = options;
+  onProgress('reach', 0, 0);
+  const silent = silence(path, looked);
+  return reachBootLoader(path, reopening(openPort), silent, patience);
+}
+
+function silence(path: string, { identity }: Looked): string {
+  if (identity !== null) {
+    return (
+      `the board at ${path} runs ${describe(identity)}, but its boot loader does not answer; nothing was written. ` +
+      'Press its reset button just when this command says that it looks for it; a board of another kind than Uno or ' +
+      'Nano (Mega, Leonardo, ...) is flashed with the Arduino IDE'
+    );
+  }
+  return (
+    `no boot loader of an Arduino Uno or Nano answers at ${path}; nothing was written. Is it the port of the Arduino, ` +
+    'and not that of the radio module? A board of another kind (Mega, Leonardo, ...) is flashed with the Arduino IDE'
+  );
+}
+
+function unknown(path: string): string {
+  return (
+    `what is on the board at ${path} speaks no Firmata, so it may be somebody's own program; nothing was written. ` +
+    'If it may go, add --force'
+  );
+}
+
+async function leave({ talk }: BootLoader): Promise<void> {
+  if (talk.lost === null) await talk.leave();
+  await talk.close();
+}
+
+/** How many bytes of it are there already, up to the first page that differs. */
+async function bytesThere(
+  bootLoader: BootLoader,
+  image: Image,
+  options: ProgramOptions,
+): Promise<number> {
+  for (let at = 0; at < image.length; at += PAGE_BYTES) {
+    options.onProgress('compare', at, image.length);
+    const page = await pageAt(bootLoader, at, options, 'nothing was written');
+    if (differsAt(page, image, at) !== null) return at;
+  }
+  return image.length;
+}
+
+async function isEmpty({ talk }: BootLoader): Promise<boolean> {
+  return (await talk.readPage(0)).every((byte) => byte === 0xff);
+}
+
+async function write({ talk }: BootLoader, image: Image, options: ProgramOptions): Promise<void> {
+  const { path, onProgress } = options;
+  for (let at = 0; at < image.length; at += PAGE_BYTES) {
+    onProgress('write', at, image.length);
+    try {
+      await talk.writePage(at, image.subarray(at, at + PAGE_BYTES));
+    } catch {
+      throw new ProgrammerError(
+        'unreachable',
+        `the board at ${path} stopped answering after ${at} of ${image.length} bytes${because(talk.lost)}; its ` +
+          'firmware is half written, and its boot loader is still there: run the same command again',
+      );
+    }
+  }
+  onProgress('write', image.length, image.length);
+}
+
+async function verify(
+  bootLoader: BootLoader,
+  image: Image,
+  options: ProgramOptions,
+): Promise<void> {
+  const { path, onProgress } = options;
+  for (let at = 0; at < image.length; at += PAGE_BYTES) {
+    onProgress('verify', at, image.length);
+    const page = await pageAt(bootLoader, at, options, 'run the same command again');
+    const wrong = differsAt(page, image, at);
+    if (wrong === null) continue;
+    throw new ProgrammerError(
+      'unreachable',
+      `what was written to the board at ${path} reads back differently at byte ${wrong}; its boot loader is still ` +
+        'there: run the same command again, with another cable or another board if it happens again',
+    );
+  }
+  onProgress('verify', image.length, image.length);
+}
+
+async function pageAt(
+  { talk }: BootLoader,
+  at: number,
+  { path, image }: ProgramOptions,
+  mend: string,
+): Promise<Uint8Array> {
+  return talk.readPage(at).catch(() => {
+    throw new ProgrammerError(
+      'unreachable',
+      `the board at ${path} stopped answering when ${at} of ${image.length} bytes were read back${because(talk.lost)}; ${mend}`,
+    );
+  });
+}
+
+/** The first byte that is another one; null for none. */
+function differsAt(page: Uint8Array, image: Image, at: number): number | null {
+  for (let i = 0; i < PAGE_BYTES; i += 1) if (page[i] !== image[at + i]) return at + i;
+  return null;
+}
+
+function because(lost: string | null): string {
+  return lost === null ? '' : ` (${lost})`;
+}
+
+async function ask(options: ProgramOptions): Promise<Identity | null> {
+  const { path, expected, openPort, patience } = options;
+  const { identity } = await lookAt(path, reopening(openPort), patience?.lookMs ?? NEW_FIRMWARE_MS);
+  if (expected === null || identity?.name.replace(/\.(ino|cpp)$/, '') === expected) return identity;
+  const says =
+    identity === null ? 'it does not answer' : `it says that it is ${describe(identity)}`;
+  throw new ProgrammerError(
+    'unreachable',
+    `the firmware is on the board at ${path} and reads back as it should, but ${says} where ${expected} was ` +
+      'expected; pull its cable and put it in again, then run the same command with --dry-run',
+  );
+}

@@ -1,0 +1,85 @@
+/** The checkout that a release is built from, and where what is built or fetched is kept for the next time. */
+
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join, relative, sep } from 'node:path';
+import { byPath } from '../release/sums.ts';
+
+export const CHECKOUT = join(import.meta.dirname, '../../..');
+
+/** What a release can be made of. */
+const SOURCES = [
+  'bin',
+  'firmware',
+  'hardware',
+  'monitor',
+  'sim',
+  'src',
+  'tools',
+  'viewer',
+  'LICENSE',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.base.json',
+];
+/** What is built of them. */
+const BUILT = 'monitor/page/dist';
+
+export interface LockedPackage {
+  readonly version: string;
+  /** As npm writes it: `sha512-` and base64. */
+  readonly integrity: string;
+}
+
+interface Lock {
+  readonly packages: Readonly<Record<string, Partial<LockedPackage>>>;
+}
+
+let lock: Lock | null = null;
+
+/** Folder of the user's cache for Roost; not made here. */
+export function cacheFolder(): string {
+  return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'roost');
+}
+
+/** What package-lock.json says of a package, by its path in it: `node_modules/NAME`. */
+export function lockedPackage(path: string): LockedPackage | null {
+  lock ??= JSON.parse(readFileSync(join(CHECKOUT, 'package-lock.json'), 'utf8')) as Lock;
+  const entry = lock.packages[path];
+  return entry?.version === undefined || entry.integrity === undefined
+    ? null
+    : { version: entry.version, integrity: entry.integrity };
+}
+
+export function checkoutVersion(): string {
+  return JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')).version;
+}
+
+/** Of all that goes into a release, hexadecimal: the same for the same sources, wherever they lie. */
+export async function fingerprint(): Promise<string> {
+  const hash = createHash('sha256');
+  for (const path of await sourcePaths()) {
+    hash.update(
+      `${path}\0${createHash('sha256')
+        .update(await readFile(join(CHECKOUT, path)))
+        .digest('hex')}\n`,
+    );
+  }
+  return hash.digest('hex');
+}
+
+async function sourcePaths(): Promise<string[]> {
+  const found: string[] = [];
+  for (const name of SOURCES) {
+    const path = join(CHECKOUT, name);
+    const entries = await readdir(path, { recursive: true, withFileTypes: true }).catch(() => null);
+    if (entries === null) found.push(name);
+    for (const entry of entries ?? []) {
+      if (entry.isFile())
+        found.push(relative(CHECKOUT, join(entry.parentPath, entry.name)).replaceAll(sep, '/'));
+    }
+  }
+  return found.filter((path) => !path.startsWith(`${BUILT}/`)).sort(byPath);
+}

@@ -1,0 +1,58 @@
+/** What takes the room in a release: its files by what they are for. */
+
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { SUMS_FILE } from '../../../firmware/update/release.ts';
+import type { ReleaseTree } from '../release/tree.ts';
+
+export interface ContentGroup {
+  readonly name: string;
+  readonly files: number;
+  readonly bytes: number;
+}
+
+export interface ContentFile {
+  readonly path: string;
+  readonly bytes: number;
+  readonly sha256: string;
+}
+
+/** The first that a path fits counts. */
+const GROUPS: readonly (readonly [string, RegExp])[] = [
+  ['runtime', /^bin\/node$/],
+  ['native parts', /\.node$|^lib\/node_modules\//],
+  ['program', /^(?:bin|lib)\//],
+  ['page of the monitor', /^share\/monitor\//],
+  ['boards and firmwares', /^share\//],
+  ['units and guard', /^(?:systemd|guard)\//],
+  ['licenses and bill of materials', /./],
+];
+
+/** All but the list itself, in its order. */
+export function contentFiles({ folder, files }: ReleaseTree): Promise<ContentFile[]> {
+  return Promise.all(
+    files.map(async ({ path, sha256 }) => ({
+      path,
+      bytes: (await stat(join(folder, path))).size,
+      sha256,
+    })),
+  );
+}
+
+export function contentGroups(files: readonly ContentFile[]): ContentGroup[] {
+  const groups = GROUPS.map(([name]) => ({ name, files: 0, bytes: 0 }));
+  for (const { path, bytes } of files) {
+    const group = groups[GROUPS.findIndex(([, pattern]) => pattern.test(path))]!;
+    group.files += 1;
+    group.bytes += bytes;
+  }
+  return groups.filter((group) => group.files > 0);
+}
+
+/** A line for each file: bytes, SHA-256 and path; comes as a file beside the packages. */
+export function contentsText({ id }: ReleaseTree, files: readonly ContentFile[]): string {
+  const lines = files.map(
+    ({ path, bytes, sha256 }) => `${String(bytes).padStart(10)}  ${sha256}  ${path}\n`,
+  );
+  return `release ${id}; ${SUMS_FILE} lists the same files\n${lines.join('')}`;
+}

@@ -1,0 +1,69 @@
+/**
+ * Parts of packages that are machine code. Packages look for theirs on the disk when they are loaded; in a release each
+ * stands at one known place, beside the bundle.
+ */
+
+import { join } from 'node:path';
+import type { Plugin } from 'esbuild';
+import type { Manifest } from '../../../firmware/update/release.ts';
+import { npmPackage } from './npm-package.ts';
+
+type Arch = Manifest['arch'];
+
+/** As Node.js calls the kinds of machine. */
+export const NODE_ARCH: Readonly<Record<Arch, string>> = { amd64: 'x64', arm64: 'arm64' };
+
+/** A file of a release by its path, and the file on this machine that it is a copy of. */
+export interface Copy {
+  readonly path: string;
+  readonly from: string;
+}
+
+export interface NativeParts {
+  readonly copies: readonly Copy[];
+  /** Folders of the packages that are copied as they are, for the bill of materials. */
+  readonly packages: readonly string[];
+}
+
+const SERIAL = 'serialport.node';
+const SERIAL_PREBUILDS: Readonly<Record<Arch, string>> = {
+  amd64: 'linux-x64/@serialport+bindings-cpp.glibc.node',
+  arm64: 'linux-arm64/@serialport+bindings-cpp.armv8.glibc.node',
+};
+/** Drives the pins of a Raspberry Pi; there is none for other machines. */
+const GPIO = '@iiot2k/gpiox';
+const GPIO_FILES = ['LICENSE', 'package.json', 'gpiox.js', 'gpiox_arm64.node'];
+
+/** Fetches what is not installed here. Throws ConfigError or FlashError. */
+export async function nativeParts(arch: Arch, tell: (line: string) => void): Promise<NativeParts> {
+  const serial = await npmPackage('@serialport/bindings-cpp', tell);
+  const copies: Copy[] = [
+    { path: `lib/${SERIAL}`, from: join(serial, 'prebuilds', SERIAL_PREBUILDS[arch]) },
+  ];
+  if (arch !== 'arm64') return { copies, packages: [] };
+  const gpio = await npmPackage(GPIO, tell);
+  // The bundle asks for it by its name, as a checkout does.
+  for (const name of GPIO_FILES)
+    copies.push({ path: `lib/node_modules/${GPIO}/${name}`, from: join(gpio, name) });
+  return { copies, packages: [gpio] };
+}
+
+/** For esbuild: who looks for a prebuilt part gets the one that stands beside the bundle. */
+export function nativePlugin(): Plugin {
+  return {
+    name: 'native',
+    setup(build) {
+      build.onResolve({ filter: /^node-gyp-build$/ }, ({ path }) => ({
+        path,
+        namespace: 'native',
+      }));
+      build.onLoad({ filter: /.*/, namespace: 'native' }, () => ({
+        contents: `module.exports = () => require('./${SERIAL}');`,
+        loader: 'js',
+      }));
+      build.onResolve({ filter: /\.node$/ }, ({ path, namespace }) =>
+        namespace === 'native' ? { path, external: true } : null,
+      );
+    },
+  };
+}

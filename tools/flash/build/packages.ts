@@ -1,0 +1,108 @@
+/** The packages that a release is handed on as: a tarball, and a Debian package whose scripts give it to the guard. */
+
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { SUMS_FILE } from '../../../firmware/update/release.ts';
+import { writeAr } from '../release/ar.ts';
+import type { ReleaseTree } from '../release/tree.ts';
+import { type ArchiveEntry, tarGz, tarZst, withFolders } from './archive.ts';
+import { CHECKOUT } from './checkout.ts';
+import { isProgram } from './modes.ts';
+
+export const PACKAGE_KINDS = ['deb', 'tar.gz'] as const;
+export type PackageKind = (typeof PACKAGE_KINDS)[number];
+
+/** Where the package puts the release; the guard links it from there to where it runs. */
+export const DEB_FOLDER = 'usr/lib/roost/release';
+const DOC_FOLDER = 'usr/share/doc/roost';
+const SCRIPTS = ['postinst', 'postrm', 'prerm'];
+
+export function packageName(
+  { manifest: { version, arch } }: ReleaseTree,
+  kind: PackageKind,
+): string {
+  return kind === 'deb'
+    ? `roost_${debVersion(version)}_${arch}.deb`
+    : `roost-${version}-${arch}.tar.gz`;
+}
+
+/** The bytes of a package: the same for the same release. */
+export function packageBytes(tree: ReleaseTree, kind: PackageKind): Promise<Buffer> {
+  const { version, arch } = tree.manifest;
+  return kind === 'deb'
+    ? deb(tree)
+    : tarGz(withFolders(entriesOf(tree, `roost-${version}-${arch}`)));
+}
+
+function entriesOf({ folder, files }: ReleaseTree, below: string): ArchiveEntry[] {
+  return [...files.map(({ path }) => path), SUMS_FILE].map((path) => ({
+    path: `${below}/${path}`,
+    content: join(folder, path),
+    isProgram: isProgram(path),
+  }));
+}
+
+async function deb(tree: ReleaseTree): Promise<Buffer> {
+  const copyright = {
+    path: `./${DOC_FOLDER}/copyright`,
+    content: join(CHECKOUT, 'LICENSE'),
+    isProgram: false,
+  };
+  const files = [...entriesOf(tree, `./${DEB_FOLDER}`), copyright];
+  return writeAr([
+    { name: 'debian-binary', bytes: Buffer.from('2.0\n') },
+    { name: 'control.tar.zst', bytes: await tarZst(await controlEntries(tree, files)) },
+    { name: 'data.tar.zst', bytes: await tarZst(withFolders(files)) },
+  ]);
+}
+
+async function controlEntries(
+  tree: ReleaseTree,
+  files: readonly ArchiveEntry[],
+): Promise<ArchiveEntry[]> {
+  const kib = files.reduce(
+    (sum, { content }) => sum + Math.ceil(statSync(content as string).size / 1024),
+    0,
+  );
+  const sums = await Promise.all(
+    files.map(async ({ path, content }) => {
+      const md5 = createHash('md5')
+        .update(await readFile(content as string))
+        .digest('hex');
+      return `${md5}  ${path.slice(2)}\n`;
+    }),
+  );
+  return [
+    { path: './', content: null, isProgram: false },
+    { path: './control', content: Buffer.from(controlText(tree, kib)), isProgram: false },
+    { path: './md5sums', content: Buffer.from(sums.join('')), isProgram: false },
+    ...SCRIPTS.map((name) => ({
+      path: `./${name}`,
+      content: readFileSync(join(CHECKOUT, 'firmware/system/debian', name)),
+      isProgram: true,
+    })),
+  ];
+}
+
+function controlText({ id, manifest: { version, arch } }: ReleaseTree, kib: number): string {
+  return `Package: roost
+Version: ${debVersion(version)}
+Architecture: ${arch}
+Maintainer: The Roost authors <roost@localhost>
+Installed-Size: ${kib}
+Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6 (>= 8), systemd, passwd, util-linux
+Section: electronics
+Priority: optional
+Roost-Release: ${id}
+Description: firmware with which a swarm of robots shares charging pads
+ A robot or a pad of the swarm on this board, with the runtime that it was tested with. It is configured by
+ roost flash, or by hand in /etc/roost; what a new release does not manage is taken back.
+`;
+}
+
+/** A pre-release comes before the release, which Debian writes with a tilde. */
+function debVersion(version: string): string {
+  return version.replace('-', '~');
+}

@@ -1,0 +1,64 @@
+/**
+ * The bill of materials of a release, in CycloneDX: what of others is in it, in which version, under which license, with
+ * the hash of where it came from. The same release has the same one: it names no time and no chance number.
+ */
+
+import type { Manifest } from '../../../firmware/update/release.ts';
+import { checkoutVersion } from './checkout.ts';
+import type { Part } from './parts.ts';
+
+export const SBOM_FILE = 'sbom.cdx.json';
+
+type CycloneDx = typeof import('@cyclonedx/cyclonedx-library');
+
+const EXPRESSION = /^\(?[\w.+-]+(?: (?:AND|OR|WITH) \(?[\w.+-]+\)?)+\)?$/;
+
+/** JSON, with a line for each value. */
+export async function sbomText(arch: Manifest['arch'], parts: readonly Part[]): Promise<string> {
+  const cdx = await import('@cyclonedx/cyclonedx-library');
+  const bom = new cdx.Models.Bom();
+  const version = checkoutVersion();
+  const product = new cdx.Models.Component(cdx.Enums.ComponentType.Firmware, 'roost', {
+    version,
+    bomRef: `roost@${version}`,
+    purl: `pkg:generic/roost@${version}?arch=${arch}`,
+    licenses: new cdx.Models.LicenseRepository([new cdx.Models.SpdxLicense('MIT')]),
+  });
+  bom.metadata.component = product;
+  for (const part of parts) {
+    const component = componentOf(cdx, part);
+    bom.components.add(component);
+    product.dependencies.add(component.bomRef);
+  }
+  const serializer = new cdx.Serialize.JsonSerializer(
+    new cdx.Serialize.JSON.Normalize.Factory(cdx.Spec.Spec1dot6),
+  );
+  return `${serializer.serialize(bom, { sortLists: true, space: 2 })}\n`;
+}
+
+function componentOf(cdx: CycloneDx, part: Part): InstanceType<CycloneDx['Models']['Component']> {
+  const { name, version, license, description, sha512, role, purl } = part;
+  const { ComponentType, HashAlgorithm } = cdx.Enums;
+  const types = {
+    library: ComponentType.Library,
+    runtime: ComponentType.Platform,
+    firmware: ComponentType.Firmware,
+  };
+  const [scope, bare] = name.startsWith('@') ? name.split('/', 2) : [undefined, name];
+  const licenses = new cdx.Contrib.License.Factories.LicenseFactory((text) => {
+    if (!EXPRESSION.test(text)) throw new Error(`${text} is no SPDX expression`);
+  });
+  return new cdx.Models.Component(types[role], bare!, {
+    ...(scope === undefined ? {} : { group: scope }),
+    ...(description === null ? {} : { description }),
+    version,
+    purl,
+    bomRef: purl,
+    licenses: new cdx.Models.LicenseRepository(
+      license === null ? [] : [licenses.makeFromString(license)],
+    ),
+    hashes: new cdx.Models.HashDictionary(
+      sha512 === null ? [] : [[HashAlgorithm['SHA-512'], sha512]],
+    ),
+  });
+}

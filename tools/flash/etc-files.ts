@@ -1,0 +1,218 @@
+/**
+ * The configuration of one member as its board gets it: the swarm file, what that names, the member's own key and
+ * password, and `member.env`, by which the units know whom to run.
+ *
+ * A thief who opens the board shall find what that member needs and nothing else, so of keys and passwords only its own
+ * are sent along.
+ */
+
+import { createHash } from 'node:crypto';
+import { configError } from '../../firmware/config/config-error.ts';
+import { findMember } from '../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../firmware/config/load.ts';
+import { applySettings } from '../../firmware/config/settings.ts';
+import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { readZones } from '../../firmware/config/zones.ts';
+import { parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
+import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { type Change, newText } from './board-paths.ts';
+import { boardKey } from './member-key.ts';
+import { type EtcFile, type Named, type NamedFilesRequest, namedFiles } from './named-files.ts';
+
+/** Where the configuration lies on every board. */
+export const BOARD_CONFIG_FOLDER = '/etc/roost';
+export const MEMBER_ENV = 'member.env';
+const SWARM_FILE = 'swarm.yaml';
+
+export interface Etc {
+  readonly id: string;
+  readonly role: 'robot' | 'pad';
+  /** By path; `member.env` among them. */
+  readonly files: readonly EtcFile[];
+  /** What the owner should know. */
+  readonly warnings: readonly string[];
+  /** What the swarm file says otherwise on the board than here, each in words. */
+  readonly moved: readonly string[];
+  /** Twelve hexadecimal digits of what is in the files: says whether a board has this very configuration. */
+  readonly digest: string;
+  /** Files of devices that the member needs on its board: serial ports, the pins. */
+  readonly devices: readonly string[];
+}
+
+export interface EtcRequest extends NamedFilesRequest {
+  /** Further lines of member.env, by their names: what somebody has set on that board by hand. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
+}
+
+/** Throws ConfigError with all that keeps the member from being configured. */
+export function etcFilesOf(request: EtcRequest): Etc {
+  const { id, set, env = process.env } = request;
+  const config = loadSwarm(request.config, { set, env, member: id });
+  const member = memberToFlash(config, id);
+  const role = isRobot(config.roster, member) ? 'robot' : 'pad';
+  if (role === 'pad') needController(config, id);
+  const stays = staysOf(request, config);
+  const { files, text, changes } = stays.length === 1 ? stays[0]!.named : together(stays);
+  const configs = stays.map((stay) => stay.config);
+  const hasPassword = configs
+    .flatMap(({ radio, telemetry }) => [radio.mqtt, telemetry?.mqtt])
+    .map((url) => parseBrokerUrl(url ?? ''))
+    .some((url) => typeof url !== 'string' && url.password !== null);
+  const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret: hasPassword }];
+  for (const file of files) if (!all.some(({ path }) => path === file.path)) all.push(file);
+  all.sort((a, b) => (a.path < b.path ? -1 : 1));
+  const digest = digestOf(all, request);
+  all.push({ path: MEMBER_ENV, content: memberEnv(request, role, digest), isSecret: false });
+  return {
+    id,
+    role,
+    files: all,
+    warnings: [
+      ...new Set([
+        ...stays.flatMap(({ warning }) => warning ?? []),
+        ...configs.flatMap(localBrokers),
+        ...configs.flatMap((one) => ownProgram(one, id)),
+      ]),
+    ],
+    moved: changes.map(movedText),
+    digest,
+    devices: [...new Set(configs.flatMap((one) => devicesOf(one, id)))],
+  };
+}
+
+/** Robots that are all alike are flashed alike, as `robot`: which place a board will have is not known. */
+function memberToFlash(config: SwarmConfig, id: string): MemberIndex {
+  const { anonymous, roster, file } = config;
+  if (anonymous && id === ALIKE_ID) return 0;
+  const member = findMember(config, id);
+  if (!anonymous || !isRobot(roster, member)) return member;
+  const what = `its robots are all alike and draw their places, so no board can be made ${id}`;
+  throw configError(shownPath(file), what, `flash each of them as ${ALIKE_ID}`);
+}
+
+function needController({ roster, file }: SwarmConfig, id: string): void {
+  if (roster.pads.find((pad) => pad.id === id)?.guard === 'controller') return;
+  throw configError(
+    shownPath(file),
+    `pad ${id} is guarded by the robots, so it has no board that could be flashed`,
+    'flash the robots, or set its guard to controller',
+  );
+}
+
+/** A zone that the member may be in. */
+interface Stay {
+  readonly config: SwarmConfig;
+  readonly named: Named;
+  /** About its key there, or null. */
+  readonly warning: string | null;
+}
+
+/** One for nearly all members; a robot that travels has several, beginning with that where it starts. */
+function staysOf(request: EtcRequest, start: SwarmConfig): Stay[] {
+  const { config: path, set, id, env = process.env } = request;
+  const choice = { set, member: start.anonymous ? undefined : id, isWhole: !start.anonymous };
+  const { zones, set: settings } = readZones(path, choice);
+  return zones.map((zone) => {
+    const name = String(zone.value.zone);
+    const config =
+      zones.length === 1 ? start : loadSwarm(path, { set: settings, env, member: id, zone: name });
+    const { text, warning } = boardKey(config, id, env);
+    applySettings(zone.value, settings);
+    const into = zones.length === 1 ? '' : `${name}/`;
+    return { config, warning, named: namedFiles(request, { zone, config, keyText: text, into }) };
+  });
+}
+
+/** A file of many zones again. Keys and passwords differ between them, so each has a folder of its own. */
+function together(stays: readonly Stay[]): Pick<Named, 'files' | 'text' | 'changes'> {
+  const zones = stays.map(({ config, named }) => {
+    const { swarm: _, update: __, zone: ___, ...own } = named.value;
+    return [config.zone, own] as const;
+  });
+  const changes = stays.flatMap((stay) =>
+    stay.named.changes.map(({ path, to }) => ({ path: ['zones', stay.config.zone, ...path], to })),
+  );
+  const { swarm, update } = stays[0]!.named.value;
+  const value = { swarm, ...(update ? { update } : {}), zones: Object.fromEntries(zones) };
+  return {
+    files: stays.flatMap(({ named }) => named.files),
+    text: newText(value, changes),
+    changes,
+  };
+}
+
+function movedText({ path, to }: Change): string {
+  const text = typeof to === 'string' ? to : JSON.stringify(to);
+  return `${path.join('.')} is ${text} in the swarm file on the board`;
+}
+
+function memberEnv(
+  { id, monitor, settings = {} }: EtcRequest,
+  role: string,
+  digest: string,
+): Buffer {
+  const lines = {
+    ROOST_ROLE: role,
+    ROOST_ID: id,
+    ROOST_MONITOR: monitor ? 'yes' : 'no',
+    ...settings,
+    ROOST_CONFIGURATION: digest,
+  };
+  return Buffer.from(
+    Object.entries(lines)
+      .map(([name, value]) => `${name}=${value}\n`)
+      .join(''),
+  );
+}
+
+function digestOf(files: readonly EtcFile[], request: EtcRequest): string {
+  const { id, monitor = false, settings = {} } = request;
+  const hash = createHash('sha256').update(`${JSON.stringify([id, monitor, settings])}\n`);
+  for (const { path, content } of files) {
+    hash.update(`${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
+  }
+  return hash.digest('hex').slice(0, 12);
+}
+
+/** What the release and these files do not bring. */
+function ownProgram(config: SwarmConfig, id: string): string[] {
+  const board = config.boards.get(memberId(config.roster, memberToFlash(config, id)));
+  if (board?.kind === 'program')
+    return [
+      `the program of ${id} (${board.program.join(' ')}) is not sent: bring it to the board yourself, where it counts from /etc/roost`,
+    ];
+  if (board?.kind !== 'own') return [];
+  return [
+    `${id} is a program that joins by itself (board: own): the service of the board will not start it`,
+  ];
+}
+
+/** On the board, localhost is the board. */
+function localBrokers({ radio, telemetry }: SwarmConfig): string[] {
+  const local = (url: string | undefined) => {
+    const address = url === undefined ? '' : parseBrokerUrl(url);
+    return typeof address !== 'string' && /^(localhost|127\.|::1$)/.test(address.host);
+  };
+  const named = [
+    ...(local(radio.mqtt) ? ['radio.mqtt'] : []),
+    ...(local(telemetry?.mqtt) ? ['telemetry.mqtt'] : []),
+  ];
+  return named.length === 0
+    ? []
+    : [
+        `${named.join(' and ')} in the swarm file name localhost, which on the board is the board itself; ` +
+          'name the machine of the broker as the robots find it',
+      ];
+}
+
+function devicesOf(config: SwarmConfig, id: string): string[] {
+  const { radio, boards, roster } = config;
+  const board = boards.get(memberId(roster, memberToFlash(config, id)));
+  const devices: string[] = [];
+  if (board?.kind === 'firmata') devices.push(board.port);
+  if (board?.kind === 'gpio') devices.push('/dev/gpiochip0');
+  if (radio.serial !== undefined) devices.push(radio.serial.path.replaceAll('%id', id));
+  return devices;
+}

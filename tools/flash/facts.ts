@@ -1,0 +1,172 @@
+/** What is known of a board before anything is done to it, and what of that stands in the way. */
+
+import { commandFor } from '../../firmware/platform/command-line.ts';
+import type { Manifest } from '../../firmware/update/release.ts';
+import type { BoardShell } from './board-shell.ts';
+import { FlashError } from './flash-error.ts';
+
+export interface Kept {
+  /** The board also runs the monitor. */
+  readonly monitor: boolean;
+  /** Lines of member.env that a person has put there. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+/** Of `slots facts`; null for what the board doesn't say. */
+export interface Facts {
+  /** As Debian calls it: `arm64`. */
+  readonly arch: string;
+  readonly init: string;
+  readonly freeKib: number | null;
+  /** Wall clock, milliseconds since 1970. */
+  readonly clockMs: number | null;
+  readonly isReadOnly: boolean;
+  /** Groups of the system; empty when it doesn't say. */
+  readonly groups: readonly string[];
+  readonly current: { readonly deployment: number; readonly release: string } | null;
+  readonly previous: { readonly deployment: number; readonly release: string | null } | null;
+  /** The deployment that has still to prove itself. */
+  readonly trial: number | null;
+  /** Whom the board runs now. */
+  readonly role: string | null;
+  readonly id: string | null;
+  /** Of the configuration that it runs (etc-files.ts). */
+  readonly digest: string | null;
+  /** What it has beside that of a swarm file, and keeps when it is flashed again. */
+  readonly kept: Kept;
+  /** What the running member says of itself: `radio`, `store`, `body`, `pid`, ... Empty when none runs. */
+  readonly health: Readonly<Record<string, string>>;
+  /** All that was said, as it was said. */
+  readonly raw: Readonly<Record<string, string>>;
+}
+
+const HEALTH = 'health_';
+
+/** Lines `key=value`, in any order; what is not known is kept in `raw`. */
+export function parseFacts(text: string): Facts {
+  const raw: Record<string, string> = {};
+  for (const line of text.split('\n')) {
+    const at = line.indexOf('=');
+    if (at > 0) raw[line.slice(0, at)] = line.slice(at + 1).trim();
+  }
+  const word = (key: string): string | null => raw[key] || null;
+  const number = (key: string): number | null => {
+    const value = Number(raw[key] || Number.NaN);
+    return Number.isFinite(value) ? value : null;
+  };
+  const deployment = number('current');
+  const release = word('current_release');
+  const before = number('previous');
+  const clock = number('clock');
+  const health = Object.entries(raw).filter(([key]) => key.startsWith(HEALTH));
+  return {
+    arch: raw.arch ?? '',
+    init: raw.init ?? '',
+    freeKib: number('free_kib'),
+    clockMs: clock === null ? null : clock * 1000,
+    isReadOnly: raw.readonly_root === 'yes' || raw.readonly_root === '1',
+    groups: (raw.groups ?? '').split(/[\s,]+/).filter((group) => group !== ''),
+    current: deployment === null || release === null ? null : { deployment, release },
+    previous: before === null ? null : { deployment: before, release: word('previous_release') },
+    trial: number('trial'),
+    role: word('role'),
+    id: word('id'),
+    digest: word('configuration'),
+    kept: {
+      monitor: raw.monitor === 'yes',
+      settings: {
+        ...(raw.options ? { ROOST_OPTIONS: raw.options } : {}),
+        ...(raw.monitor_options ? { ROOST_MONITOR_OPTIONS: raw.monitor_options } : {}),
+      },
+    },
+    health: Object.fromEntries(health.map(([key, value]) => [key.slice(HEALTH.length), value])),
+    raw,
+  };
+}
+
+export interface Demands {
+  readonly shell: Pick<BoardShell, 'shown' | 'byHand'>;
+  readonly id: string;
+  readonly nowMs: number;
+  /** It was said to go on although the board runs another member. */
+  readonly force: boolean;
+}
+
+const MOST_CLOCK_MS = 60_000;
+
+/** Throws a FlashError with the first thing that stands in the way, whatever the release is. */
+export function checkFacts(facts: Facts, demands: Demands): void {
+  const { shell, id, nowMs, force } = demands;
+  const { shown } = shell;
+  const refuse = (what: string): never => {
+    throw new FlashError('refused', `${shown}: ${what}; nothing was changed on the board`);
+  };
+  if (facts.init !== 'systemd')
+    refuse(
+      `its first process is ${facts.init || 'not known'} and not systemd, which starts and watches the firmware; ` +
+        'install Raspberry Pi OS or Debian on it',
+    );
+  if (facts.isReadOnly)
+    refuse(
+      'its root file system cannot be written (a read-only overlay?); make it writable (raspi-config, Performance ' +
+        'Options, Overlay File System), and look with dmesg whether the card is broken',
+    );
+  if (facts.id !== null && facts.id !== id && !force)
+    refuse(
+      `that board is ${facts.id}, not ${id}; look at the address, or make it ${id} with --force (and see that ` +
+        `${facts.id} runs nowhere else)`,
+    );
+  const offMs = facts.clockMs === null ? 0 : facts.clockMs - nowMs;
+  if (Math.abs(offMs) > MOST_CLOCK_MS) {
+    const hand = shell.byHand(`sudo date -u -s @${Math.round(nowMs / 1000)}`);
+    refuse(
+      `its clock is ${spanText(Math.abs(offMs))} ${offMs > 0 ? 'ahead of' : 'behind'} this machine's, so certificates and ` +
+        `traces would not fit; set it, for instance: ${hand} (for good: timedatectl set-ntp true)`,
+    );
+  }
+  if (facts.trial !== null)
+    refuse(
+      `deployment ${facts.trial} is on trial there just now; wait for its end: ${commandFor('flash', id, '--status')}`,
+    );
+}
+
+/** Throws a FlashError when this release cannot run there, or doesn't fit on it. */
+export function checkFit(
+  facts: Facts,
+  { shown }: Pick<BoardShell, 'shown'>,
+  manifest: Pick<Manifest, 'arch'>,
+  bytesNeeded: number,
+): void {
+  if (manifest.arch !== facts.arch)
+    throw new FlashError(
+      'refused',
+      `${shown}: the package is for ${manifest.arch}, and the board is ${facts.arch || 'of a kind that it does not say'}${
+        facts.arch === 'armhf' ? ' (a 32-bit system; put the 64-bit one on its card)' : ''
+      }; build the right one with roost build --arch, or leave out --image; nothing was changed on the board`,
+    );
+  const freeBytes = (facts.freeKib ?? Number.POSITIVE_INFINITY) * 1024;
+  if (freeBytes < bytesNeeded)
+    throw new FlashError(
+      'refused',
+      `${shown}: ${sizeText(bytesNeeded)} of free space are needed, and there are ${sizeText(freeBytes)}; make room ` +
+        '(sudo apt-get clean, sudo journalctl --vacuum-size=50M); nothing was changed on the board',
+    );
+}
+
+/** `3.4 MB`. */
+export function sizeText(bytes: number): string {
+  if (bytes < 1000) return `${bytes} B`;
+  if (bytes < 1e6) return `${(bytes / 1e3).toFixed(1)} kB`;
+  return bytes < 1e9 ? `${(bytes / 1e6).toFixed(1)} MB` : `${(bytes / 1e9).toFixed(1)} GB`;
+}
+
+/** `3 minutes`. */
+function spanText(ms: number): string {
+  const [minutes, hours, days] = [ms / 60_000, ms / 3_600_000, ms / 86_400_000].map(Math.round) as [
+    number,
+    number,
+    number,
+  ];
+  if (minutes < 120) return minutes === 1 ? 'a minute' : `${minutes} minutes`;
+  return hours < 48 ? `${hours} hours` : `${days} days`;
+}

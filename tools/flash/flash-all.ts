@@ -1,0 +1,162 @@
+/**
+ * A whole swarm, one board after the other, while it goes on sharing its pads.
+ *
+ * A member that restarts is one that leaves and comes back, which the swarm is made for; two at once could cost it the
+ * majority. So there is one at a time, the next only when the last one is well and hears the others, and no other is worse
+ * off than in the beginning. Pads come last: a robot that a bad release keeps off the air is missed by nobody, a pad by all.
+ */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { commandFor } from '../../firmware/platform/command-line.ts';
+import { allRobots, type Roster } from '../../src/protocol/index.ts';
+import { type Held, holdBoard } from './board-lock.ts';
+import type { BoardShell } from './board-shell.ts';
+import type { Facts } from './facts.ts';
+import type { FlashReport } from './flash-board.ts';
+import { FlashError } from './flash-error.ts';
+
+export interface AllRequest {
+  /** In the order in which they are flashed. */
+  readonly ids: readonly string[];
+  /** Rejects with a FlashError. */
+  readonly open: (id: string) => Promise<BoardShell>;
+  readonly facts: (shell: BoardShell) => Promise<Facts>;
+  /** The board is held already. */
+  readonly flash: (id: string, shell: BoardShell) => Promise<FlashReport>;
+  /** So long a member, and the others, have to be well after a switch. */
+  readonly waitMs: number;
+  readonly dryRun: boolean;
+  readonly tell: (line: string) => void;
+}
+
+/** Robots as the swarm file has them, but for visitors, which may be in another zone; then pads that have a board. */
+export function flashingOrder(roster: Roster, without: readonly string[]): string[] {
+  const withBoard = [
+    ...allRobots(roster).filter(({ visitor }) => !visitor),
+    ...roster.pads.filter(({ guard }) => guard === 'controller'),
+  ];
+  return withBoard.map(({ id }) => id).filter((id) => !without.includes(id));
+}
+
+interface Board {
+  readonly id: string;
+  readonly shell: BoardShell;
+  readonly held: Held | null;
+  /** As it was in the beginning. */
+  readonly health: Facts['health'];
+}
+
+const ASK_EVERY_MS = 1000;
+
+/** Rejects with a FlashError that says who has the release and who has not. */
+export async function flashAll(request: AllRequest): Promise<FlashReport[]> {
+  const boards: Board[] = [];
+  const reports: FlashReport[] = [];
+  try {
+    for (const id of request.ids) boards.push(await reach(request, id));
+    for (const board of boards) {
+      const report = await request.flash(board.id, board.shell);
+      reports.push(report);
+      // Two wire versions don't hear each other until all are through: nobody can be asked to.
+      if (report.verdict === 'good' && !report.isOtherWire) await settle(request, board, boards);
+    }
+    return reports;
+  } catch (error) {
+    throw error instanceof FlashError ? withList(request, boards, reports, error) : error;
+  } finally {
+    for (const { held, shell } of boards) {
+      await held?.release();
+      await shell.close();
+    }
+  }
+}
+
+/** Nothing is flashed before all can be. */
+async function reach({ open, facts, dryRun }: AllRequest, id: string): Promise<Board> {
+  const shell = await open(id);
+  try {
+    const held = dryRun ? null : await holdBoard(shell);
+    const { health } = await facts(shell);
+    return { id, shell, held, health };
+  } catch (error) {
+    await shell.close();
+    throw error;
+  }
+}
+
+/** Waits until the member hears others, if there are others, and nobody is worse off. */
+async function settle(
+  request: AllRequest,
+  flashed: Board,
+  boards: readonly Board[],
+): Promise<void> {
+  const untilMs = performance.now() + request.waitMs;
+  const others = boards.filter((board) => board !== flashed);
+  for (;;) {
+    const now = new Map<string, Facts['health']>();
+    for (const { id, shell } of boards) now.set(id, (await request.facts(shell)).health);
+    const hasCompany = others.some(({ id }) => runs(now.get(id)!));
+    const worse = others.filter(({ id, health }) => isWorse(health, now.get(id)!));
+    const { radio = 'down' } = now.get(flashed.id)!;
+    const isAlone = hasCompany && radio !== 'joined';
+    if (!isAlone && worse.length === 0) return;
+    if (performance.now() > untilMs) throw unsettled(flashed, isAlone, worse, now);
+    await sleep(ASK_EVERY_MS);
+  }
+}
+
+function unsettled(
+  { id, shell }: Board,
+  isAlone: boolean,
+  worse: readonly Board[],
+  now: ReadonlyMap<string, Facts['health']>,
+): FlashError {
+  const what = isAlone
+    ? `${id} runs the new release, and hears nobody of the swarm`
+    : `since ${id} runs the new release, ${worse.map((one) => `${one.id} is worse off (${healthText(now.get(one.id)!)})`).join(', ')}`;
+  return new FlashError(
+    'time-out',
+    `${shell.shown}: ${what}; look at the swarm (roost top), and take ${id} back if it is the release: ` +
+      commandFor('flash', id, `--rollback --ssh ${shell.shown}`),
+  );
+}
+
+function runs(health: Facts['health']): boolean {
+  return health.pid !== undefined;
+}
+
+const RADIO = ['down', 'up', 'joined'];
+
+function isWorse(before: Facts['health'], now: Facts['health']): boolean {
+  if (!runs(before)) return false;
+  const fell = RADIO.indexOf(now.radio ?? 'down') < RADIO.indexOf(before.radio ?? 'down');
+  const broke = (what: string) => before[what] === 'ok' && now[what] !== 'ok';
+  return !runs(now) || fell || broke('store') || broke('body');
+}
+
+function healthText(health: Facts['health']): string {
+  if (!runs(health)) return 'it does not run';
+  return `radio ${health.radio}, store ${health.store}, body ${health.body}`;
+}
+
+function withList(
+  { ids, dryRun }: AllRequest,
+  boards: readonly Board[],
+  reports: readonly FlashReport[],
+  error: FlashError,
+): FlashError {
+  const done = reports.map(({ id }) => id);
+  const notDone = ids.filter((id) => !done.includes(id));
+  const isEarly = boards.length < ids.length;
+  const missing = ids[boards.length];
+  const list = isEarly
+    ? `Nothing was flashed: ${missing} cannot be. Leave it out with --without ${missing}, or mend that.`
+    : `Done: ${done.join(', ') || 'nobody'}. Not done: ${notDone.join(', ') || 'nobody'}.${
+        dryRun ? '' : ' The same command goes on, and passes over those that have the release.'
+      }`;
+  const members = { done: isEarly ? [] : done, notDone: isEarly ? ids : notDone };
+  return new FlashError(error.trouble, `${error.message}\n${list}`, {
+    cause: error,
+    details: members,
+  });
+}

@@ -1,0 +1,219 @@
+/**
+ * One board from what it runs to a release with a configuration, whatever the way to it.
+ *
+ * Look, send, switch, watch: nothing is changed before all that can be looked at is looked at, and nothing that runs is
+ * changed before all is there and checked. What is done is told line by line; where it ends, the error says in what state
+ * the board is.
+ */
+
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/update/release.ts';
+import { holdBoard } from './board-lock.ts';
+import type { BoardShell } from './board-shell.ts';
+import { warnOfDevices } from './devices.ts';
+import type { Etc } from './etc-files.ts';
+import { checkFacts, checkFit, type Facts, type Kept, sizeText } from './facts.ts';
+import { FlashError } from './flash-error.ts';
+import { Guard, type GuardFiles } from './guard.ts';
+import { prove } from './prove.ts';
+import { releaseTar } from './tar-stream.ts';
+import { wireNotice } from './wire-notice.ts';
+
+/** A release on this machine's disk, checked against its list. */
+export interface LocalRelease {
+  readonly id: string;
+  /** Where its files lie. */
+  readonly folder: string;
+  readonly manifest: Manifest;
+  /** All but the list itself. */
+  readonly files: readonly ReleaseFile[];
+}
+
+export interface FlashRequest {
+  readonly shell: BoardShell;
+  readonly id: string;
+  /** The member's configuration, for a board that has these things beside it. Throws ConfigError. */
+  readonly etcFor: (kept: Kept) => Etc;
+  /** For a board that has no guard yet. */
+  readonly guard: GuardFiles;
+  /** Builds or reads the release for a kind of board. Rejects with errors of its own. */
+  readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
+  readonly waitMs: number;
+  /** Only tell what would be done. */
+  readonly dryRun: boolean;
+  /** Also a board that runs another member. */
+  readonly force: boolean;
+  /** Whoever calls holds its lock (board-lock.ts). */
+  readonly isHeld?: boolean;
+  /** One line for the person who watches. */
+  readonly tell: (line: string) => void;
+  /** What should be known and stops nobody. */
+  readonly warn: (line: string) => void;
+  readonly onBytes: (sent: number, total: number) => void;
+}
+
+export interface FlashReport {
+  readonly id: string;
+  readonly board: string;
+  /** `unchanged`: the board had it already. `planned`: a dry run. */
+  readonly verdict: 'good' | 'unchanged' | 'planned';
+  readonly release: string;
+  /** Null when nothing was switched. */
+  readonly deployment: number | null;
+  /** Null for a bare board. */
+  readonly before: string | null;
+  /** It speaks another wire version than what ran, so it doesn't hear those that still run that. */
+  readonly isOtherWire: boolean;
+  readonly filesSent: number;
+  readonly bytesSent: number;
+  /** What the member says of itself in the end. */
+  readonly health: Readonly<Record<string, string>>;
+}
+
+/** Room for the list, folders, the configuration, and what the system writes meanwhile. */
+const MARGIN_BYTES = 32_000_000;
+/** Of a member that nobody can hear yet: those that understand it come after it. */
+const ALONE = 'radio=up,store=ok,body=ok';
+
+const NOTHING_KEPT: Kept = { monitor: false, settings: {} };
+
+/** Rejects with a FlashError; the board then runs what it ran, unless the message says otherwise. */
+export async function flashBoard(request: FlashRequest): Promise<FlashReport> {
+  const { shell, dryRun, isHeld = false } = request;
+  const held = dryRun || isHeld ? null : await holdBoard(shell);
+  let guard: Guard | null = null;
+  try {
+    guard = await Guard.of(shell, request.guard);
+    return await flashHeld(request, guard);
+  } finally {
+    await guard?.leave();
+    await held?.release();
+  }
+}
+
+async function flashHeld(request: FlashRequest, guard: Guard): Promise<FlashReport> {
+  const { shell, id, dryRun, force, tell } = request;
+  const facts = await guard.facts();
+  tell(`${id} at ${shell.shown}: ${factsLine(facts)}`);
+  checkFacts(facts, { shell, id, nowMs: Date.now(), force });
+  // Another member's monitor and settings are not this one's.
+  const etc = request.etcFor(facts.id === id ? facts.kept : NOTHING_KEPT);
+  await warnOfDevices(request, etc.devices, facts.groups);
+  const release = await request.release(facts.arch as Manifest['arch']);
+  const before = facts.current?.release ?? null;
+  const running = await guard.wire();
+  const isOtherWire = running !== null && running !== release.manifest.wire;
+  const base = { id, board: shell.shown, release: release.id, before, isOtherWire };
+  if (isThere(facts, release, etc)) {
+    tell(`${id} runs ${release.id} with this configuration already: nothing to do`);
+    return {
+      ...base,
+      verdict: 'unchanged',
+      deployment: null,
+      filesSent: 0,
+      bytesSent: 0,
+      health: facts.health,
+    };
+  }
+  const load = loadFor(release, await guard.has());
+  const notice = isOtherWire ? wireNotice(release.manifest, running) : null;
+  if (notice !== null) request.warn(notice);
+  checkFit(facts, shell, release.manifest, load.bytes + MARGIN_BYTES);
+  tell(loadLine(request, release, load));
+  const sent = { filesSent: load.paths.length, bytesSent: load.bytes };
+  if (dryRun) {
+    tell(
+      `would deploy ${release.id} with ${etc.files.map(({ path }) => path).join(', ')}, and try it`,
+    );
+    return { ...base, ...sent, verdict: 'planned', deployment: null, health: facts.health };
+  }
+  await send(request, guard, release, load, before);
+  const deployment = await staying(request, before, guard.deploy(release.id, etc.files));
+  const health = await prove(request, guard, {
+    release: release.id,
+    deployment,
+    before,
+    role: etc.role,
+    need: isOtherWire ? ALONE : null,
+  });
+  return { ...base, ...sent, verdict: 'good', deployment, health };
+}
+
+function factsLine({ arch, freeKib, current, id, health }: Facts): string {
+  const runs =
+    current === null
+      ? 'no firmware yet'
+      : `${id ?? 'nobody'} on ${current.release} (deployment ${current.deployment})`;
+  const radio = health.radio === undefined ? '' : `, radio ${health.radio}`;
+  return `${arch}, ${freeKib === null ? '' : `${sizeText(freeKib * 1024)} free, `}${runs}${radio}`;
+}
+
+/** Well, and with nothing of it changed. */
+function isThere({ current, digest, id, health }: Facts, release: LocalRelease, etc: Etc): boolean {
+  const isWell =
+    health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '');
+  return current?.release === release.id && digest === etc.digest && id === etc.id && isWell;
+}
+
+interface Load {
+  /** What the board lacks, its list first. */
+  readonly paths: readonly string[];
+  readonly bytes: number;
+}
+
+function loadFor(release: LocalRelease, there: ReadonlySet<string>): Load {
+  const lacking = release.files.filter(({ sha256 }) => !there.has(sha256)).map(({ path }) => path);
+  const paths = [SUMS_FILE, ...lacking];
+  return {
+    paths,
+    bytes: paths.reduce((sum, path) => sum + statSync(join(release.folder, path)).size, 0),
+  };
+}
+
+function loadLine(
+  { dryRun }: FlashRequest,
+  { id, files }: LocalRelease,
+  { paths, bytes }: Load,
+): string {
+  const all = files.length + 1;
+  const what = paths.length === all ? `all ${all}` : `${paths.length} of ${all}`;
+  return `${id}: ${what} files ${dryRun ? 'would be' : 'are'} sent, ${sizeText(bytes)}`;
+}
+
+async function send(
+  request: FlashRequest,
+  guard: Guard,
+  { id, folder }: LocalRelease,
+  { paths, bytes }: Load,
+  before: string | null,
+): Promise<void> {
+  const beganMs = performance.now();
+  await staying(request, before, guard.bootstrap());
+  const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
+  await staying(request, before, guard.receive(id, tar));
+  const seconds = ((performance.now() - beganMs) / 1000).toFixed(1);
+  request.tell(`sent in ${seconds} s, and found whole there`);
+}
+
+/** Says of whatever goes wrong before the switch that the board is as it was. */
+async function staying<T>(
+  { shell }: FlashRequest,
+  before: string | null,
+  act: Promise<T>,
+): Promise<T> {
+  try {
+    return await act;
+  } catch (error) {
+    if (!(error instanceof FlashError)) throw error;
+    const runs = before === null ? 'runs no firmware yet, as before' : `still runs ${before}`;
+    const again = error.trouble === 'refused' ? '' : '; type the same command again to go on';
+    throw new FlashError(
+      error.trouble,
+      `${error.message}; nothing was switched: ${shell.shown} ${runs}${again}`,
+      {
+        cause: error,
+      },
+    );
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * The key that a board is given: that of its member alone, where the administrator's master is here to make it; else a
+ * copy of what there is.
+ */
+
+import { existsSync } from 'node:fs';
+import { configError } from '../../firmware/config/config-error.ts';
+import { findMember } from '../../firmware/config/find-member.ts';
+import { ADMINISTRATOR_ID, keyPath } from '../../firmware/config/key.ts';
+import { formatKeyFile } from '../../firmware/config/key-text.ts';
+import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { loadKeyFile, memberMismatch } from '../../firmware/member/start-keys.ts';
+import { commandFor } from '../../firmware/platform/command-line.ts';
+import { memberFile, openAdministrator, stillRevoked } from '../keys/administrator.ts';
+import { masterPathBeside } from '../keys/master.ts';
+
+export interface BoardKey {
+  /** As the key file on the board has it, with a line end. */
+  readonly text: string;
+  /** What the owner should know, or null. */
+  readonly warning: string | null;
+}
+
+/** Throws ConfigError where there is no key for this member, or it was revoked. */
+export function boardKey(
+  config: SwarmConfig,
+  id: string,
+  env: NodeJS.ProcessEnv = process.env,
+): BoardKey {
+  // Robots that are all alike have one key: keys of their own would need names.
+  const own = config.anonymous && id === ALIKE_ID ? null : ownKey(config, id, env);
+  if (own !== null) return own;
+  const copied = loadKeyFile(config, ADMINISTRATOR_ID, env);
+  const mismatch = memberMismatch(copied, config, id);
+  if (mismatch) throw mismatch;
+  const warning =
+    copied.member === id
+      ? null
+      : `${id} is given a copy of the swarm's key, so it can't take part in a change of key; for a key of its own type ` +
+        'roost keygen --master, and flash again (docs/run/keys.md)';
+  return { text: `${formatKeyFile(copied)}\n`, warning };
+}
+
+/** From the master; or the member's own file, as `roost join` wrote it beside the swarm's. Null without either. */
+function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardKey | null {
+  if ('env' in config.key) return null;
+  const { file } = config.key;
+  const swarms = keyPath(file, ADMINISTRATOR_ID);
+  if (existsSync(swarms) && existsSync(masterPathBeside(swarms))) {
+    const administrator = openAdministrator(config, null, env);
+    const member = findMember(config, id);
+    if (stillRevoked(administrator.file, config.roster).includes(member))
+      throw configError(
+        shownPath(swarms),
+        `${id} was revoked`,
+        `if it is a new robot of that name, or was found again, type: ${commandFor('join', id, '--readmit --out -')}, and flash again`,
+      );
+    return { text: `${formatKeyFile(memberFile(administrator, member))}\n`, warning: null };
+  }
+  const members = keyPath(file, id);
+  if (members === swarms || !existsSync(members)) return null;
+  const given = loadKeyFile(config, id, env);
+  const mismatch = memberMismatch(given, config, id);
+  if (mismatch) throw mismatch;
+  return { text: `${formatKeyFile(given)}\n`, warning: null };
+}

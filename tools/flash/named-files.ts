@@ -1,0 +1,127 @@
+/** The files that one zone of a swarm file names, as they go to a board, and what that file says of them there. */
+
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { configError } from '../../firmware/config/config-error.ts';
+import { type Path, valueAt } from '../../firmware/config/path.ts';
+import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import type { Source } from '../../firmware/config/source.ts';
+import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import {
+  brokerCredentials,
+  MONITOR_USER,
+  memberCredentials,
+} from '../../firmware/mqtt/broker-access.ts';
+import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
+
+/** Of the key that the administrator's swarm file takes from the environment. */
+const KEY_FILE = 'swarm.key';
+
+export interface EtcFile {
+  /** Below the folder of the configuration. */
+  readonly path: string;
+  readonly content: Buffer;
+  /** For the member's user alone. */
+  readonly isSecret: boolean;
+}
+
+export interface NamedFilesRequest {
+  /** The swarm file, and texts of --set. */
+  readonly config: string;
+  readonly set: readonly string[];
+  readonly id: string;
+  /** The board also runs the monitor. */
+  readonly monitor?: boolean | undefined;
+  readonly env?: NodeJS.ProcessEnv | undefined;
+}
+
+export interface Named {
+  readonly files: readonly EtcFile[];
+  /** Of the swarm file, as the board gets it. */
+  readonly text: string;
+  /** What stands in it otherwise than here. */
+  readonly changes: readonly Change[];
+  /** The zone as the swarm file has it here. */
+  readonly value: Record<string, unknown>;
+}
+
+export interface Place {
+  readonly zone: Source;
+  readonly config: SwarmConfig;
+  readonly keyText: string;
+  /** Folder for the files, with a slash at its end; empty for that of the swarm file. */
+  readonly into: string;
+}
+
+export function namedFiles(
+  { config: file, set, id, monitor, env = process.env }: NamedFilesRequest,
+  { zone, config, keyText, into }: Place,
+): Named {
+  const { value } = zone;
+  const paths = new BoardPaths(dirname(config.file));
+  const files: EtcFile[] = [];
+  const changes: Change[] = [];
+  /** Where what the swarm file names at `path` lies on the board; null when it names nothing there. */
+  const place = (path: Path): string | null => {
+    const written = valueAt(value, path);
+    if (typeof written !== 'string') return null;
+    const onBoard = into + paths.placeOf(written).onBoard;
+    const stays = written.replace(/^\.\//, '') === onBoard;
+    if (!stays) changes.push({ path, to: `./${onBoard}` });
+    return onBoard;
+  };
+  const add = (at: string, who: string, content: Buffer, isSecret: boolean): void => {
+    files.push({ path: at.replaceAll('%id', who), content, isSecret });
+  };
+
+  const keyAt = place(['key', 'file']);
+  if (keyAt === null) changes.push({ path: ['key'], to: { file: `./${into}${KEY_FILE}` } });
+  add(keyAt ?? into + KEY_FILE, id, Buffer.from(keyText), true);
+
+  const passwordAt = place(['broker', 'passwordFile']);
+  const ownEnv = { ...env, ROOST_BROKER_USER: '', ROOST_BROKER_PASSWORD: '' };
+  const own = memberCredentials(config, id, ownEnv).password;
+  if (passwordAt !== null && own !== null) add(passwordAt, id, Buffer.from(`${own}\n`), true);
+  if (passwordAt !== null && monitor && passwordAt.includes('%id')) {
+    const { password } = brokerCredentials(config, MONITOR_USER, ownEnv);
+    add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), true);
+  }
+  const authorityAt = place(['broker', 'caFile']);
+  if (authorityAt !== null) add(authorityAt, id, contentOf(config.broker.caFile!), false);
+
+  for (const { path, who, board } of boardsIn(value, config)) {
+    if (board === undefined || !isWired(board)) continue;
+    const at = place([...path, 'file']);
+    if (at !== null) add(at, who, contentOf(board.file), false);
+  }
+  const text = zone.isWritten ? changedText(file, set, changes) : newText(value, changes);
+  return { files, text, changes, value };
+}
+
+/** What the swarm file says of boards, and of whose. */
+function boardsIn(value: unknown, { anonymous, boards, roster }: SwarmConfig) {
+  const listed = (['robots', 'pads'] as const).flatMap((kind) => {
+    const list = valueAt(value, [kind]);
+    if (!Array.isArray(list)) return [];
+    return list.map(({ id }: { readonly id: string }, index) => {
+      return { path: [kind, index, 'board'] as Path, who: id, board: boards.get(id) };
+    });
+  });
+  if (!anonymous) return listed;
+  const board = boards.get(roster.robots[0]!.id);
+  return [{ path: ['robots', 'board'] as Path, who: ALIKE_ID, board }, ...listed];
+}
+
+function contentOf(path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw configError(
+      shownPath(path),
+      code === 'ENOENT' ? 'there is no such file' : `the file cannot be read (${code})`,
+      'mend the path in the swarm file',
+    );
+  }
+}

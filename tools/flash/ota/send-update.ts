@@ -1,0 +1,306 @@
+/** `roost flash --ota` without its terminal: one update from the first look at the member to the verdict of its board. */
+
+import type { KeyObject } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
+import type { LinkTiming } from '../../../firmware/mqtt/broker-link.ts';
+import type { TopicOwner } from '../../../firmware/telemetry/topics.ts';
+import type { UpdateBoard } from '../../../firmware/update/board-word.ts';
+import { signAbort } from '../../../firmware/update/order.ts';
+import { LAST_PHASES, type Phase, type Progress } from '../../../firmware/update/progress.ts';
+import type { Manifest } from '../../../firmware/update/release.ts';
+import { publicKeyText } from '../../../firmware/update/signature.ts';
+import type { LocalRelease } from '../flash-board.ts';
+import { FlashError } from '../flash-error.ts';
+import { orderOf, Sender } from './sender.ts';
+import { openStation, type Station } from './station.ts';
+
+export interface SendUpdateOptions {
+  readonly url: string;
+  /** The administrator's. */
+  readonly credentials: BrokerCredentials;
+  readonly owner: TopicOwner;
+  readonly key: KeyObject;
+  /** How long the new release has to get well: it is the guard's, and only waited for here. */
+  readonly waitMs: number;
+  readonly signal: AbortSignal;
+  tell(line: string): void;
+  onBytes(bytes: number, totalBytes: number): void;
+  /** For tests. */
+  readonly timing?: Partial<typeof USUAL> & { readonly link?: LinkTiming };
+}
+
+const USUAL = {
+  /** For the broker to take the connection. */
+  connectMs: 10_000,
+  /** For the broker to tell what it knows of the member. */
+  presentMs: 3000,
+  /** For a member to answer an order, which is repeated meanwhile. */
+  answerMs: 20_000,
+  repeatMs: 2000,
+  /** Without a word of the member, or of the broker. */
+  silenceMs: 90_000,
+  /** For the guard to check and unpack, and for the member to stop and start. */
+  guardMs: 300_000,
+};
+const LOOK_MS = 50;
+
+export interface Sent {
+  readonly phase: Phase;
+  readonly release: string;
+  /** It ran that already, or was only looked at. */
+  readonly isUnchanged: boolean;
+  /** Of the files that the board did not have. */
+  readonly bytes: number;
+  readonly message: string | null;
+}
+
+/** What is to be sent, once it is known for what kind of board. */
+export interface UpdateWish {
+  readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
+  readonly downgrade: boolean;
+  /** Only looks. */
+  readonly dryRun: boolean;
+}
+
+/** Rejects with a FlashError unless the new release runs in the end. */
+export async function sendUpdate(options: SendUpdateOptions & UpdateWish): Promise<Sent> {
+  const { owner, key, downgrade, dryRun } = options;
+  await using station = await connected(options);
+  const board = await present(station, options);
+  const release = await options.release(knownArch(board, owner.id));
+  refuseEarly(release, board, options);
+  const sent = { release: release.id, bytes: 0, message: null };
+  if (board.release === release.id) return { ...sent, phase: 'good', isUnchanged: true };
+  if (dryRun) return { ...sent, phase: 'receiving', isUnchanged: true };
+  // A signature is of now: what is older than the last order is refused.
+  const what = { swarm: owner.swarm, member: owner.id, downgrade, nowMs: Date.now() };
+  const order = await orderOf(release, what, key);
+  const sender = new Sender({
+    release,
+    order,
+    key,
+    publish: (chunk) => station.say('chunk', chunk),
+  });
+  station.onWant = (payload) => sender.hear(payload);
+  try {
+    options.tell(`orders ${release.id} for ${owner.id}`);
+    const first = await answered(station, options, 'order', order.text, (progress) =>
+      progress.order === order.id ? progress : null,
+    );
+    return await followed(station, options, order.value.release, order.id, first);
+  } finally {
+    sender.close();
+  }
+}
+
+/** Gives up the update that is under way. Rejects with a FlashError when there is none, or when it is too late. */
+export async function abortUpdate(options: SendUpdateOptions): Promise<Sent> {
+  const { owner, key } = options;
+  await using station = await connected(options);
+  await present(station, options);
+  const { progress } = station;
+  if (progress === null || progress.order === null || LAST_PHASES.includes(progress.phase)) {
+    throw new FlashError('refused', `no update of ${owner.id} is under way`);
+  }
+  const id = progress.order;
+  const tooLate = () =>
+    new FlashError(
+      'refused',
+      `${owner.id} has all of ${progress.release} already, and its board tries it; wait for the end`,
+    );
+  if (progress.phase !== 'receiving') throw tooLate();
+  const abort = { schemaVersion: 1, swarm: owner.swarm, member: owner.id, abort: id } as const;
+  const last = await answered(station, options, 'abort', signAbort(abort, key).text, (heard) =>
+    heard.order === id && heard.phase !== 'receiving' ? heard : null,
+  );
+  if (last.phase !== 'aborted') throw tooLate();
+  const { phase, bytes, release } = last;
+  return { phase, release: release ?? '', isUnchanged: false, bytes, message: null };
+}
+
+async function connected(options: SendUpdateOptions): Promise<Station> {
+  const { url, credentials, owner, timing } = options;
+  const station = openStation({ url, credentials, owner, timing: timing?.link });
+  const { connectMs } = { ...USUAL, ...timing };
+  const isUp = await eventually(options, connectMs, () => station.isUp);
+  if (isUp) return station;
+  await station.close();
+  throw new FlashError('unreachable', station.trouble ?? 'the broker does not answer');
+}
+
+/** The broker tells at once what members have left with it. */
+async function present(station: Station, options: SendUpdateOptions): Promise<UpdateBoard> {
+  const { id } = options.owner;
+  const { presentMs } = { ...USUAL, ...options.timing };
+  await eventually(
+    options,
+    presentMs,
+    () => station.availability === 'online' && station.board !== null,
+  );
+  const { availability, board } = station;
+  if (availability === null) {
+    throw new FlashError(
+      'unreachable',
+      `the broker knows nothing of ${id}: it was never there, or this user may not hear it`,
+    );
+  }
+  if (availability !== 'online') {
+    throw new FlashError('unreachable', `${id} is offline; start it, or flash it over ssh`);
+  }
+  if (board !== null) return board;
+  throw new FlashError(
+    'refused',
+    `${id} takes no updates over MQTT: the swarm file on its board has to name the release key (update: { publicKey: ... }), ` +
+      'and the broker has to let it tell (roost init -c swarm.yaml --mosquitto FOLDER); flash it over ssh once',
+  );
+}
+
+function knownArch({ arch }: UpdateBoard, id: string): Manifest['arch'] {
+  if (arch === 'arm64' || arch === 'amd64') return arch;
+  throw new FlashError('refused', `${id} runs on ${arch}, for which there is no release`);
+}
+
+/** What the member would refuse as well, but later and more slowly. */
+function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpdateOptions): void {
+  const { id } = options.owner;
+  const { arch } = release.manifest;
+  if (arch !== board.arch) {
+    throw new FlashError(
+      'refused',
+      `this release is for ${arch}, and the board of ${id} is ${board.arch}`,
+    );
+  }
+  if (board.publicKey === publicKeyText(options.key)) return;
+  throw new FlashError(
+    'refused',
+    `${id} trusts another release key than the one that would sign this; bring the right one (--release-key), or flash ` +
+      'the new public key over ssh',
+  );
+}
+
+/** Says it again and again until the member answers. */
+async function answered(
+  station: Station,
+  options: SendUpdateOptions,
+  topic: 'order' | 'abort',
+  text: string,
+  answerOf: (progress: Progress) => Progress | null,
+): Promise<Progress> {
+  const { answerMs, repeatMs } = { ...USUAL, ...options.timing };
+  let answer: Progress | null = null;
+  station.onProgress = (progress) => {
+    answer ??= answerOf(progress);
+  };
+  const endMs = performance.now() + answerMs;
+  while (performance.now() < endMs && answer === null) {
+    station.say(topic, Buffer.from(text));
+    await eventually(options, repeatMs, () => answer !== null);
+  }
+  if (answer !== null) return answer;
+  const { id } = options.owner;
+  throw new FlashError(
+    'time-out',
+    `${id} does not answer. Its swarm file must name the release key (update: { publicKey: ... }) when it starts, and ` +
+      `the broker must let it hear updates (roost init -c swarm.yaml --mosquitto FOLDER)`,
+  );
+}
+
+async function followed(
+  station: Station,
+  options: SendUpdateOptions,
+  release: string,
+  order: string,
+  first: Progress,
+): Promise<Sent> {
+  const { owner, tell, onBytes, waitMs } = options;
+  const { silenceMs, guardMs } = { ...USUAL, ...options.timing };
+  let progress = first;
+  let other: string | null = null;
+  let handedMs: number | null = null;
+  let phase: Phase | null = null;
+  // The member that tells the end has started meanwhile, and counts from nothing.
+  let bytes = 0;
+  station.onProgress = (heard) => {
+    if (heard.order === order) progress = heard;
+    else if (heard.phase !== 'refused' && heard.order !== null) other = heard.release;
+  };
+  for (;;) {
+    if (progress.phase !== phase) {
+      phase = progress.phase;
+      const words = PHASE_WORDS.get(phase);
+      if (words !== undefined) tell(`${owner.id}: ${words}`);
+      if (phase === 'checking' || phase === 'trial') handedMs ??= performance.now();
+    }
+    bytes = Math.max(bytes, progress.bytes);
+    onBytes(progress.bytes, progress.totalBytes);
+    if (LAST_PHASES.includes(phase)) {
+      throwUnlessGood(progress, owner.id);
+      return { phase, release, isUnchanged: false, bytes, message: progress.message };
+    }
+    if (other !== null) {
+      throw new FlashError(
+        'refused',
+        `somebody else has ordered ${other} for ${owner.id} meanwhile`,
+      );
+    }
+    const nowMs = performance.now();
+    if (handedMs === null && nowMs - station.heardMs > silenceMs) {
+      const trouble = station.isUp ? `${owner.id} has gone silent` : (station.trouble ?? '');
+      const mend = 'it keeps what has arrived, and the same command goes on with it';
+      throw new FlashError(station.isUp ? 'time-out' : 'unreachable', `${trouble}; ${mend}`);
+    }
+    if (handedMs !== null && nowMs - handedMs > guardMs + waitMs) {
+      throw new FlashError(
+        'time-out',
+        `${owner.id} has not told what came of it; its board goes back by itself when it does not get well`,
+      );
+    }
+    await rest(options);
+  }
+}
+
+function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: string): void {
+  const why = message ?? 'it does not say why';
+  const details = { bytes, totalBytes };
+  if (phase === 'refused') {
+    throw new FlashError('refused', `${id} refuses it: ${why}; it runs what it ran`, { details });
+  }
+  if (phase === 'rolled-back') {
+    const text = `${id} did not get well, and runs what it ran before: ${why}`;
+    throw new FlashError('rolled-back', text, { details });
+  }
+  if (phase === 'aborted') {
+    throw new FlashError('refused', `somebody gave up this update of ${id}`, { details });
+  }
+}
+
+/** Of those in the middle; the last word is the command's. */
+const PHASE_WORDS: ReadonlyMap<Phase, string> = new Map([
+  ['checking', 'all has arrived; its board checks it'],
+  ['trial', 'the new release starts, and has to get well'],
+]);
+
+/** Whether it came true in time. Rejects when somebody pressed Ctrl-C. */
+async function eventually(
+  options: SendUpdateOptions,
+  withinMs: number,
+  condition: () => boolean,
+): Promise<boolean> {
+  const endMs = performance.now() + withinMs;
+  while (!condition()) {
+    if (performance.now() >= endMs) return false;
+    await rest(options);
+  }
+  return true;
+}
+
+async function rest({ signal, owner }: SendUpdateOptions): Promise<void> {
+  await sleep(LOOK_MS);
+  if (!signal.aborted) return;
+  throw new FlashError(
+    'interrupted',
+    `stopped here. ${owner.id} keeps what has arrived: the same command goes on with it, --abort gives it up; what it ` +
+      'has as a whole its board tries all the same',
+  );
+}

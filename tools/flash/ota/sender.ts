@@ -1,0 +1,125 @@
+/**
+ * The administrator's part in an update over MQTT: gives the order, and sends what its member asks for. It remembers
+ * nothing, so it can be started anew at any time: the member knows what it lacks.
+ */
+
+import { createHash, type KeyObject } from 'node:crypto';
+import { type FileHandle, open, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { CHUNK_BYTES, sealChunk } from '../../../firmware/update/chunk.ts';
+import { type Order, type SignedText, signOrder } from '../../../firmware/update/order.ts';
+import { SUMS_FILE } from '../../../firmware/update/release.ts';
+import { type Range, readWant } from '../../../firmware/update/want.ts';
+import type { LocalRelease } from '../flash-board.ts';
+
+/** A day: longer than any radio takes, and short enough for what lies about. */
+const GOOD_FOR_MS = 24 * 3600 * 1000;
+/** Of an honest member's windows: all after that is asked for again. */
+const MOST_RANGES = 512;
+const FULL_MS = 20;
+
+export interface OrderFor {
+  readonly swarm: string;
+  readonly member: string;
+  readonly downgrade: boolean;
+  readonly nowMs: number;
+}
+
+/** Looks at the sizes of the files of a release, and signs what is to become of it. */
+export async function orderOf(
+  release: LocalRelease,
+  { swarm, member, downgrade, nowMs }: OrderFor,
+  key: KeyObject,
+): Promise<SignedText<Order>> {
+  const sums = await readFile(join(release.folder, SUMS_FILE));
+  const sizes: number[] = [];
+  for (const { path } of release.files) sizes.push((await stat(join(release.folder, path))).size);
+  const { version, arch } = release.manifest;
+  const order: Order = {
+    schemaVersion: 1,
+    ...{ swarm, member, release: release.id, version, arch },
+    sums: createHash('sha256').update(sums).digest('hex'),
+    sumsBytes: sums.length,
+    sizes,
+    serial: Math.round(nowMs),
+    expires: Math.round(nowMs + GOOD_FOR_MS),
+    downgrade,
+  };
+  return signOrder(order, key);
+}
+
+export interface SenderOptions {
+  readonly release: LocalRelease;
+  readonly order: SignedText<Order>;
+  readonly key: KeyObject;
+  /** Publishes now, or not: false when there is no room, or no link. */
+  publish(chunk: Uint8Array): boolean;
+}
+
+export class Sender {
+  private readonly options: SenderOptions;
+  private readonly paths = new Map<string, string>();
+  private queue: Range[] = [];
+  private isSending = false;
+  private closed = false;
+
+  constructor(options: SenderOptions) {
+    const { release, order } = options;
+    this.options = options;
+    for (const { sha256, path } of release.files)
+      this.paths.set(sha256, join(release.folder, path));
+    this.paths.set(order.value.sums, join(release.folder, SUMS_FILE));
+  }
+
+  /** A payload of the topic `want`, whoever wrote it. Whether it was meant for this sender. */
+  hear(payload: Uint8Array): boolean {
+    const want = readWant(payload);
+    if (want === null || want.order !== this.options.order.id) return false;
+    if (want.anew) this.queue = [];
+    this.queue.push(...want.ranges.slice(0, MOST_RANGES - this.queue.length));
+    void this.send();
+    return true;
+  }
+
+  close(): void {
+    this.closed = true;
+    this.queue = [];
+  }
+
+  private async send(): Promise<void> {
+    if (this.isSending) return;
+    this.isSending = true;
+    try {
+      for (let range = this.queue.shift(); range && !this.closed; range = this.queue.shift()) {
+        // A file that can't be read is asked for again, and told as a member that gets nothing.
+        await this.sendRange(range).catch(() => {});
+      }
+    } finally {
+      this.isSending = false;
+    }
+  }
+
+  private async sendRange({ sha256, offset, bytes }: Range): Promise<void> {
+    const path = this.paths.get(sha256);
+    if (path === undefined) return;
+    const file = await open(path, 'r');
+    try {
+      for (let at = offset; at < offset + bytes && !this.closed; at += CHUNK_BYTES) {
+        const data = await piece(file, at, Math.min(CHUNK_BYTES, offset + bytes - at));
+        if (data.length === 0) return;
+        const { order, key } = this.options;
+        const chunk = sealChunk({ order: order.id, sha256, offset: at, data }, key);
+        while (!this.options.publish(chunk) && !this.closed) await sleep(FULL_MS);
+      }
+    } finally {
+      await file.close();
+    }
+  }
+}
+
+async function piece(file: FileHandle, at: number, bytes: number): Promise<Buffer> {
+  const buffer = Buffer.alloc(bytes);
+  const { bytesRead } = await file.read(buffer, 0, bytes, at);
+  return buffer.subarray(0, bytesRead);
+}

@@ -1,0 +1,110 @@
+/** The administrator's connection to the broker during an update: what the member says of itself, and a way to it. */
+
+import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
+import { type LinkTiming, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
+import { availabilityTopic, type TopicOwner } from '../../../firmware/telemetry/topics.ts';
+import { readUpdateBoard, type UpdateBoard } from '../../../firmware/update/board-word.ts';
+import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
+import { updateTopic } from '../../../firmware/update/topics.ts';
+import { WINDOW_BYTES } from '../../../firmware/update/want.ts';
+
+export interface Station extends AsyncDisposable {
+  readonly isUp: boolean;
+  /** Why it is not, in plain words. */
+  readonly trouble: string | null;
+  /** Null: nothing was heard of it. */
+  readonly availability: string | null;
+  /** What it takes updates for; null for one that takes none. */
+  readonly board: UpdateBoard | null;
+  /** What was told last, perhaps long ago. */
+  readonly progress: Progress | null;
+  /** When the member was heard last, by `performance.now()`. */
+  readonly heardMs: number;
+  onProgress: (progress: Progress) => void;
+  onWant: (payload: Uint8Array) => void;
+  /** False when there is no link, or no room in it. */
+  say(topic: 'order' | 'chunk' | 'abort', payload: Uint8Array): boolean;
+  close(): Promise<void>;
+}
+
+export interface StationOptions {
+  readonly url: string;
+  readonly credentials: BrokerCredentials;
+  readonly owner: TopicOwner;
+  readonly timing?: LinkTiming | undefined;
+}
+
+const utf8 = new TextEncoder();
+
+/** Never throws; comes back by itself. */
+export function openStation({ url, credentials, owner, timing }: StationOptions): Station {
+  const topics = {
+    availability: availabilityTopic(owner),
+    board: updateTopic(owner, 'board'),
+    progress: updateTopic(owner, 'progress'),
+    want: updateTopic(owner, 'want'),
+  };
+  let isUp = false;
+  let trouble: string | null = null;
+  let availability: string | null = null;
+  let board: UpdateBoard | null = null;
+  let progress: Progress | null = null;
+  let heardMs = performance.now();
+  const link = openBrokerLink({
+    url,
+    credentials,
+    clientName: 'roost-flash',
+    topics: Object.values(topics),
+    backlogBytes: WINDOW_BYTES,
+    ...(timing === undefined ? {} : { timing }),
+    onUp() {
+      isUp = true;
+      trouble = null;
+    },
+    onDown(reason) {
+      isUp = false;
+      trouble = reason;
+    },
+    onMessage(topic, payload) {
+      if (topic === topics.availability) availability = Buffer.from(payload).toString();
+      else if (topic === topics.board) board = readUpdateBoard(payload);
+      else if (topic === topics.want) {
+        heardMs = performance.now();
+        station.onWant(payload);
+      } else {
+        const heard = readProgress(payload);
+        if (heard === null) return;
+        heardMs = performance.now();
+        progress = heard;
+        station.onProgress(heard);
+      }
+    },
+  });
+  const station = {
+    get isUp() {
+      return isUp;
+    },
+    get trouble() {
+      return trouble;
+    },
+    get availability() {
+      return availability;
+    },
+    get board() {
+      return board;
+    },
+    get progress() {
+      return progress;
+    },
+    get heardMs() {
+      return heardMs;
+    },
+    onProgress: (_progress: Progress) => {},
+    onWant: (_payload: Uint8Array) => {},
+    say: (topic: 'order' | 'chunk' | 'abort', payload: Uint8Array) =>
+      link.publish(utf8.encode(updateTopic(owner, topic)), payload, false),
+    close: () => link.close(),
+    [Symbol.asyncDispose]: () => link.close(),
+  };
+  return station;
+}

@@ -1,0 +1,103 @@
+/**
+ * The switch to a new deployment, and the wait for the board's verdict on it. The board decides by itself; what is done
+ * here is to watch, to ask again when the way to it breaks, and to tell how it ended.
+ */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { commandFor } from '../../firmware/platform/command-line.ts';
+import { type BoardShell, tellTrimmed } from './board-shell.ts';
+import type { Etc } from './etc-files.ts';
+import type { Facts } from './facts.ts';
+import { FlashError } from './flash-error.ts';
+import type { Guard, Verdict } from './guard.ts';
+import { lastWords } from './last-words.ts';
+
+/** So long the board is asked for the verdict after its time is over. */
+const PATIENCE_MS = 60_000;
+const ASK_EVERY_MS = 1000;
+
+export interface Watched {
+  readonly shell: BoardShell;
+  readonly id: string;
+  readonly waitMs: number;
+  readonly tell: (line: string) => void;
+}
+
+export interface Switch {
+  /** Its id. */
+  readonly release: string;
+  readonly deployment: number;
+  /** The release that runs until then; null on a bare board. */
+  readonly before: string | null;
+  readonly role: Etc['role'];
+  /** What its health has to be (guard.ts); null: no worse than before. */
+  readonly need: string | null;
+}
+
+/** Switches, and waits for the verdict. Returns what the member says of itself. */
+export async function prove(
+  request: Watched,
+  guard: Guard,
+  { release, deployment, before, role, need }: Switch,
+): Promise<Facts['health']> {
+  const { shell, id, waitMs, tell } = request;
+  tell(`deployment ${deployment}: switching, and waiting for ${id} to get well`);
+  const beganAt = Math.floor(Date.now() / 1000);
+  const verdict = await watch(request, guard, deployment, need);
+  if (verdict.end === 'good') {
+    const { health } = await guard.facts();
+    const { radio = 'unknown', store = 'unknown', body = 'unknown' } = health;
+    tell(`${id} runs ${release}: radio ${radio}, store ${store}, body ${body}`);
+    return health;
+  }
+  if (verdict.end === 'rolled-back') {
+    const words = await lastWords(shell, role, beganAt);
+    const log = words.length === 0 ? '' : `\nThe last it said:\n  ${words.join('\n  ')}`;
+    throw new FlashError(
+      'rolled-back',
+      `${shell.shown}: ${release} did not get well and was taken back (${verdict.reason}); ${
+        before === null ? 'nothing runs on the board, as before' : `the board runs ${before} again`
+      }${log}`,
+    );
+  }
+  throw new FlashError(
+    'time-out',
+    `${shell.shown}: no verdict on deployment ${deployment} after ${Math.round((waitMs + PATIENCE_MS) / 1000)} s; the board ` +
+      `decides by itself: ${commandFor('flash', id, '--status')}`,
+  );
+}
+
+/** The trial goes on without us, so a connection that breaks is only made again. */
+async function watch(
+  request: Watched,
+  guard: Guard,
+  deployment: number,
+  need: string | null,
+): Promise<Verdict> {
+  const { shell, id, waitMs, tell } = request;
+  const untilMs = performance.now() + waitMs + PATIENCE_MS;
+  const state =
+    `the switch to deployment ${deployment} has begun, and the board brings it to its end by itself, one way or the other: ` +
+    commandFor('flash', id, '--status');
+  let answer: Verdict = { end: 'trial' };
+  try {
+    const ran = await guard.try(deployment, {
+      waitMs,
+      need,
+      onLine: (line) => tellTrimmed(tell, line),
+    });
+    if (ran.isCut) tell(`the connection to ${shell.shown} broke; the board goes on by itself`);
+    for (;;) {
+      answer = await guard.result().catch((error: unknown) => {
+        const isAway = error instanceof FlashError && error.trouble === 'unreachable';
+        if (isAway) return { end: 'trial' } as const;
+        throw error;
+      });
+      if (answer.end !== 'trial' || performance.now() > untilMs) return answer;
+      await sleep(ASK_EVERY_MS);
+    }
+  } catch (error) {
+    if (!(error instanceof FlashError)) throw error;
+    throw new FlashError(error.trouble, `${error.message}; ${state}`, { cause: error });
+  }
+}

@@ -1,0 +1,118 @@
+/** A release out of what it was handed on as: a Debian package, a tarball, or its folder. Whole, or an error that says why not. */
+
+import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { createGunzip, createZstdDecompress } from 'node:zlib';
+import { configError } from '../../../firmware/config/config-error.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { readAr } from './ar.ts';
+import { isReleasePath } from './sums.ts';
+import { type ReleaseTree, readTree } from './tree.ts';
+
+/** Disposed, it removes what was unpacked for it. */
+export interface OpenRelease extends ReleaseTree, AsyncDisposable {}
+
+/** Where the Debian package keeps the release. */
+const DEB_FOLDER = 'usr/lib/roost/release/';
+const AGAIN = 'bring it here once more, or make it with: roost build';
+/** The runtime is 130 MB of it. */
+const MAX_BYTES = 1 << 30;
+
+/** `path`: .deb, .tar.gz or a folder. Throws ConfigError: there is none, it is none, it was changed, or it is only half there. */
+export async function readRelease(path: string): Promise<OpenRelease> {
+  const shown = shownPath(path);
+  const found = await stat(path).catch(() => null);
+  if (found === null)
+    throw configError(
+      shown,
+      'there is no such file',
+      'name a package that roost build has written',
+    );
+  if (found.isDirectory()) {
+    const tree = await readTree(resolve(path), shown);
+    return { ...tree, [Symbol.asyncDispose]: async () => {} };
+  }
+  const folder = await mkdtemp(join(tmpdir(), 'roost-release-'));
+  const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  try {
+    await unpack(path, shown, folder);
+    return { ...(await readTree(folder, shown)), [Symbol.asyncDispose]: dispose };
+  } catch (error) {
+    await dispose();
+    throw error;
+  }
+}
+
+async function unpack(path: string, shown: string, folder: string): Promise<void> {
+  const bytes = await readFile(path);
+  if (path.endsWith('.deb')) return unpackDeb(bytes, shown, folder);
+  if (!/\.(?:tar\.gz|tgz)$/.test(path))
+    throw configError(
+      shown,
+      'this is neither a .deb nor a .tar.gz',
+      'name a package that roost build has written',
+    );
+  return unpackTar(Readable.from([bytes]).pipe(createGunzip()), shown, folder, /^[^/]+\//);
+}
+
+async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<void> {
+  const files = readAr(bytes);
+  const data = files?.find(({ name }) => name === 'data.tar.zst');
+  if (data === undefined)
+    throw configError(
+      shown,
+      'this is no Debian package that roost build has written, or only half of one',
+      AGAIN,
+    );
+  const tar = Readable.from([data.bytes]).pipe(createZstdDecompress());
+  return unpackTar(tar, shown, folder, new RegExp(`^\\./${DEB_FOLDER}`));
+}
+
+/**
+ * Takes what lies below the folder that `prefix` matches. Nothing of it is believed: neither paths nor kinds nor sizes.
+ * Each file is written before the next is read, so that after an error nobody writes any more.
+ */
+async function unpackTar(
+  archive: NodeJS.ReadableStream,
+  shown: string,
+  folder: string,
+  prefix: RegExp,
+): Promise<void> {
+  const { UnpackSync } = await import('tar');
+  let bytes = 0;
+  let odd: string | null = null;
+  const unpacker = new UnpackSync({
+    cwd: folder,
+    strict: true,
+    preserveOwner: false,
+    umask: 0o022,
+    filter: (path, entry) => {
+      const below = path.replace(prefix, '');
+      if (below === path || below === '') return false;
+      bytes += entry.size ?? 0;
+      const type = 'type' in entry ? entry.type : null;
+      const isOdd =
+        (type !== 'File' && type !== 'Directory') || !isReleasePath(below.replace(/\/$/, ''));
+      if (isOdd || bytes > MAX_BYTES) odd ??= path;
+      return odd === null;
+    },
+    onReadEntry: (entry) => {
+      entry.path = entry.path.replace(prefix, '');
+    },
+  });
+  await pipeline(archive, unpacker as unknown as NodeJS.WritableStream).catch(
+    (error: Error & { code?: string }) => {
+      if (error.code === 'ENOSPC' || error.code === 'EACCES') throw error;
+      throw configError(
+        shown,
+        `it cannot be unpacked: it was changed, or came here only half (${error.message})`,
+        AGAIN,
+      );
+    },
+  );
+  if (odd !== null)
+    throw configError(shown, `it holds ${JSON.stringify(odd)}, which no release does`, AGAIN);
+}

@@ -1,0 +1,118 @@
+/** A release as a folder on this machine: its list is read, and every file is compared with it. */
+
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { configError } from '../../../firmware/config/config-error.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import {
+  MANIFEST_FILE,
+  type Manifest,
+  type ReleaseFile,
+  SUMS_FILE,
+} from '../../../firmware/update/release.ts';
+import { sha256OfFile } from '../../../firmware/update/sha256.ts';
+import { byPath, parseSums, releaseId } from './sums.ts';
+
+/** A release whose files are all there and as its list says. */
+export interface ReleaseTree {
+  readonly id: string;
+  /** Where its files lie, by an absolute path. */
+  readonly folder: string;
+  readonly manifest: Manifest;
+  /** All but the list itself, in order of their paths. */
+  readonly files: readonly ReleaseFile[];
+}
+
+const AGAIN = 'bring it here once more, or make it with: roost build';
+const NAMED_AT_MOST = 3;
+
+/**
+ * Throws ConfigError when the folder holds no release, or one that is not whole. `shown` is what the message calls it:
+ * the package that it came out of.
+ */
+export async function readTree(folder: string, shown = shownPath(folder)): Promise<ReleaseTree> {
+  const sums = await readFile(join(folder, SUMS_FILE)).catch(() => null);
+  if (sums === null)
+    throw configError(
+      shown,
+      `this is no release: it has no ${SUMS_FILE}`,
+      'name what roost build has written',
+    );
+  const files = parseSums(sums.toString('latin1'));
+  if (files === null)
+    throw configError(shown, `its ${SUMS_FILE} is not what roost build writes`, AGAIN);
+  await compare(folder, files, shown);
+  const manifest = parseManifest(
+    await readFile(join(folder, MANIFEST_FILE), 'utf8').catch(() => ''),
+  );
+  if (manifest === null)
+    throw configError(
+      shown,
+      `its ${MANIFEST_FILE} is not that of a release that this version knows`,
+      AGAIN,
+    );
+  return { id: releaseId(manifest.version, sums), folder, manifest, files };
+}
+
+async function compare(
+  folder: string,
+  files: readonly ReleaseFile[],
+  shown: string,
+): Promise<void> {
+  const there = await pathsBelow(folder);
+  const listed = new Set(files.map(({ path }) => path));
+  complain(
+    shown,
+    'it lacks',
+    [...listed].filter((path) => !there.has(path)),
+  );
+  complain(
+    shown,
+    'its list does not name',
+    [...there].filter((path) => path !== SUMS_FILE && !listed.has(path)),
+  );
+  const damaged: string[] = [];
+  for (const { path, sha256 } of files) {
+    if ((await sha256OfFile(join(folder, path))) !== sha256) damaged.push(path);
+  }
+  complain(shown, 'it was changed, or damaged on its way:', damaged);
+}
+
+function complain(shown: string, what: string, paths: readonly string[]): void {
+  if (paths.length === 0) return;
+  const more = paths.length > NAMED_AT_MOST ? ` and ${paths.length - NAMED_AT_MOST} more` : '';
+  throw configError(shown, `${what} ${paths.slice(0, NAMED_AT_MOST).join(', ')}${more}`, AGAIN);
+}
+
+/** Of all files below a folder, from it; a link or a device is listed as well, and so is in nobody's list. */
+async function pathsBelow(folder: string): Promise<Set<string>> {
+  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  return new Set(
+    entries
+      .filter((entry) => !entry.isDirectory())
+      .map((entry) => {
+        const path = join(entry.parentPath, entry.name).slice(
+          folder.replace(/\/+$/, '').length + 1,
+        );
+        return entry.isFile() ? path : `${path} (no plain file)`;
+      })
+      .sort(byPath),
+  );
+}
+
+/** Null when it is not one that this version knows. */
+export function parseManifest(text: string): Manifest | null {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return null;
+  }
+  if (typeof value !== 'object' || value === null) return null;
+  const { schemaVersion, name, version, arch, node, wire } = value as Record<string, unknown>;
+  if (schemaVersion !== 1 || name !== 'roost') return null;
+  if (typeof version !== 'string' || !/^\d[0-9A-Za-z.+~-]{0,80}$/.test(version)) return null;
+  if (arch !== 'arm64' && arch !== 'amd64') return null;
+  if (typeof node !== 'string' || typeof wire !== 'number') return null;
+  return { schemaVersion, name, version, arch, node, wire };
+}

@@ -1,0 +1,33 @@
+/** The package that goes onto a card: the .deb that was named, or one that is made of what was named or built. */
+
+import { readFileSync } from 'node:fs';
+import { configError } from '../../../firmware/config/config-error.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { sha256 } from '../../../firmware/update/sha256.ts';
+import { openPackages, type PackageChoice } from '../packages.ts';
+import type { CardPackage } from './card-request.ts';
+
+/** Raspberry Pi OS of 64 bits; a card of another is refused (card.ts). */
+const ARCH = 'arm64';
+
+/** Throws ConfigError when the package is not whole, or for another kind of machine. */
+export async function cardPackage(
+  choice: PackageChoice,
+  telling: { readonly tell: (line: string) => void },
+): Promise<CardPackage> {
+  const { image } = choice;
+  await using packages = openPackages(choice, telling);
+  const release = await packages.of(ARCH);
+  const { arch } = release.manifest;
+  if (arch !== ARCH)
+    throw configError(
+      shownPath(image ?? release.folder),
+      `this package is for ${arch}, and a Raspberry Pi needs ${ARCH}`,
+      `make one with roost build --arch ${ARCH}, or leave --image out`,
+    );
+  const { packageBytes } = await import('../build/packages.ts');
+  const content = image?.endsWith('.deb')
+    ? readFileSync(image)
+    : await packageBytes(release, 'deb');
+  return { content, sha256: sha256(content), release: release.id };
+}

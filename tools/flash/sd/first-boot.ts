@@ -1,0 +1,230 @@
+/**
+ * What a new board does at its first boot, with either system: a script of its own on the boot partition.
+ *
+ * `arm`, early in the boot, takes the configuration with the key to where only root reads, wipes it from the boot partition,
+ * and sets up a unit. The unit, when the system is up, installs the package and hands release and configuration to the
+ * guard, as every other way onto a board does. Power may fail anywhere: each step can be done again, and the unit is
+ * there until all is done. Ten starts without success are the end of it: then the key is removed as well.
+ *
+ * Nothing is asked of a network: the package brings all it needs.
+ */
+
+import { shellWord } from '../../../firmware/platform/shell-word.ts';
+import { sha256 } from '../../../firmware/update/sha256.ts';
+import type { CardRequest } from './card-request.ts';
+import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './places.ts';
+import { WIPE } from './wipe.ts';
+
+const STATE_FOLDER = '/var/lib/roost-first-boot';
+const UNIT = 'roost-first-boot.service';
+/** Where the package puts its release, the guard in it. */
+const PACKAGED = '/usr/lib/roost/release';
+const MOST_STARTS = 10;
+const RETRY_S = 30;
+
+/** Not a oneshot: the boot does not wait for it, nor the login over ssh. */
+const UNIT_TEXT = `[Unit]
+Description=Set this board up as a member of a Roost swarm
+After=cloud-config.service NetworkManager.service network.target
+ConditionPathExists=${STATE_FOLDER}/${SCRIPT_NAME}
+StartLimitIntervalSec=0
+
+[Service]
+Type=exec
+ExecStart=/bin/sh ${STATE_FOLDER}/${SCRIPT_NAME} run
+Restart=on-failure
+RestartSec=${RETRY_S}
+
+[Install]
+WantedBy=multi-user.target`;
+
+export function firstBootScript(request: CardRequest): string {
+  const { id, job, waitMs, settings, etcTar } = request;
+  const { release, sha256: packageSha256 } = request.package;
+  return `#!/bin/sh
+# ${MARK} for ${id}: installs the firmware at the first boot.
+
+set -u
+umask 077
+ROOT=\${ROOST_ROOT:-}
+BOOT=$ROOT${BOARD_MOUNT}
+HERE=$BOOT/${PAYLOAD_FOLDER}
+STATE=$ROOT${STATE_FOLDER}
+REPORT=$BOOT/${REPORT_NAME}
+UNIT=${UNIT}
+SYSTEMCTL=\${ROOST_SYSTEMCTL:-systemctl}
+JOB=${shellWord(job)}
+ID=${shellWord(id)}
+RELEASE=${shellWord(release)}
+PACKAGE=$HERE/$RELEASE.deb
+PACKAGE_SHA256=${packageSha256}
+ETC_SHA256=${sha256(etcTar)}
+WAIT_S=${Math.ceil(waitMs / 1000)}
+HAS_WIFI=${settings.wifi === null ? 'no' : 'yes'}
+
+say() {
+  printf 'roost: %s\\n' "$*"
+  printf '%s %s\\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$*" >>"$REPORT" || true
+}
+
+matches() {
+  [ -f "$2" ] && [ "$(sha256sum <"$2" | cut -d' ' -f1)" = "$1" ]
+}
+
+${WIPE}${ARM}${RUN}
+case \${1:-} in
+  arm) arm "\${2:-}" ;;
+  run) run ;;
+  *) echo "usage: ${SCRIPT_NAME} arm [start] | run" >&2; exit 2 ;;
+esac
+`;
+}
+
+const ARM = `
+# Takes the configuration to the system's own partition, durably, and only then from the card.
+take() {
+  if [ -f "$STATE/job" ] && [ "$(cat "$STATE/job")" != "$JOB" ]; then drop_state; fi
+  mkdir -p "$STATE" && chmod 700 "$STATE" && echo "$JOB" >"$STATE/job" || return 1
+  if matches "$ETC_SHA256" "$HERE/etc.tar" && ! matches "$ETC_SHA256" "$STATE/etc.tar"; then
+    cp "$HERE/etc.tar" "$STATE/etc.part" && sync "$STATE/etc.part" || return 1
+    matches "$ETC_SHA256" "$STATE/etc.part" || return 1
+    mv "$STATE/etc.part" "$STATE/etc.tar" && sync -f "$STATE" || return 1
+  fi
+  wipe "$HERE/etc.tar"
+  matches "$ETC_SHA256" "$STATE/etc.tar" && return 0
+  say "the configuration of $ID on this card is damaged; flash the card again"
+  return 1
+}
+
+drop_state() {
+  wipe "$STATE/etc.tar"
+  rm -rf "$STATE"
+}
+
+arm() {
+  if ! take; then
+    # What could not be taken is not left on the card for ever either.
+    echo try >>"$HERE/tries"
+    [ "$(wc -l <"$HERE/tries")" -lt ${MOST_STARTS} ] || wipe "$HERE/etc.tar"
+    say "the configuration of $ID could not be taken from the card; is the system's partition full or read-only?"
+    return 1
+  fi
+  cp "$0" "$STATE/${SCRIPT_NAME}.part" && mv "$STATE/${SCRIPT_NAME}.part" "$STATE/${SCRIPT_NAME}" || return 1
+  cat >"$ROOT/etc/systemd/system/$UNIT" <<'END' || return 1
+${UNIT_TEXT}
+END
+  chmod 644 "$ROOT/etc/systemd/system/$UNIT"
+  sync -f "$STATE"
+  "$SYSTEMCTL" daemon-reload
+  "$SYSTEMCTL" enable "$UNIT" || return 1
+  [ "$1" != start ] || "$SYSTEMCTL" start --no-block "$UNIT"
+}
+`;
+
+const RUN = `
+# The end of what a program said, in one line.
+said() {
+  tail -n 3 "$1" | tr -s '\\n ' ' '
+}
+
+fail() {
+  say "$*"
+  if [ "$starts" -ge ${MOST_STARTS} ]; then
+    say "this was try $starts of ${MOST_STARTS}; $ID is not set up, and its key was removed: mend the cause and flash the card again"
+    finish
+    exit 0
+  fi
+  say "try $starts of ${MOST_STARTS}; the next one comes in ${RETRY_S} s, or at the next boot"
+  exit 1
+}
+
+run() {
+  starts=$(($(cat "$STATE/starts" 2>/dev/null || echo 0) + 1))
+  echo "$starts" >"$STATE/starts"
+  sync -f "$STATE"
+  say "setting this board up as $ID with release $RELEASE"
+  if [ ! -f "$STATE/done" ]; then
+    wifi_on
+    install_package
+    deploy
+    say "$ID is set up; its key is no longer on this partition"
+    : >"$STATE/done"
+    sync -f "$STATE"
+  fi
+  finish
+}
+
+# Raspberry Pi OS keeps the Wi-Fi off until a country is set.
+wifi_on() {
+  [ "$HAS_WIFI" = yes ] || return 0
+  if command -v rfkill >/dev/null; then rfkill unblock wifi || true; fi
+  if command -v nmcli >/dev/null; then nmcli radio wifi on >/dev/null 2>&1 || true; fi
+}
+
+SLOTS=$ROOT${PACKAGED}/guard/slots
+
+install_package() {
+  [ ! -f "$STATE/installed" ] || return 0
+  matches "$PACKAGE_SHA256" "$PACKAGE" || fail "the package of the firmware on this card is damaged; flash the card again"
+  export DEBIAN_FRONTEND=noninteractive
+  dpkg --configure -a >/dev/null 2>&1 || true
+  dpkg -i "$PACKAGE" >"$STATE/dpkg.log" 2>&1 || fail "dpkg: $(said "$STATE/dpkg.log")"
+  sync
+  : >"$STATE/installed"
+}
+
+# Only the store is asked for: whether the radio and the board answer is told, and no reason to be without a firmware.
+deploy() {
+  wait_for_trial
+  number=$(cat "$STATE/deployment" 2>/dev/null)
+  # The guard went on with the trial after a power cut.
+  if [ -n "$number" ] && [ "$("$SLOTS" result)" = "good $number" ]; then return 0; fi
+  "$SLOTS" deploy "$RELEASE" --etc <"$STATE/etc.tar" >"$STATE/deploy.out" 2>"$STATE/deploy.log" ||
+    fail "the configuration was not taken: $(said "$STATE/deploy.log")"
+  number=$(tail -n 1 "$STATE/deploy.out")
+  echo "$number" >"$STATE/deployment"
+  sync -f "$STATE"
+  "$SLOTS" try "$number" --wait "$WAIT_S" --need store=ok >"$STATE/try.log" 2>&1 ||
+    fail "$ID did not get well: $(said "$STATE/try.log")"
+  say "$(grep . "$STATE/try.log" | tail -n 1)"
+}
+
+wait_for_trial() {
+  waited_s=0
+  while [ "$("$SLOTS" result)" = trial ] && [ "$waited_s" -lt 600 ]; do
+    sleep 2
+    waited_s=$((waited_s + 2))
+  done
+}
+
+# cloud-init keeps what it has read, and writes it into logs: the key of the Wi-Fi is where it is used, and nowhere else.
+forget_wifi() {
+  file=$BOOT/network-config
+  [ -f "$file" ] && grep -q '^# ${MARK}' "$file" || return 0
+  key=$(sed -n 's/^ *password: "\\([0-9a-f]*\\)"$/\\1/p' "$file")
+  echo '# ${MARK}; applied, and emptied after the first boot' >"$STATE/network-config"
+  wipe "$file"
+  cp "$STATE/network-config" "$file"
+  [ -n "$key" ] || return 0
+  # As long as it was: one of these files is binary.
+  nothing=$(printf %s "$key" | tr 0-9a-f x)
+  grep -rlF -e "$key" "$ROOT/var/lib/cloud" "$ROOT/var/log" "$ROOT/run/cloud-init" 2>/dev/null | while read -r copy; do
+    LC_ALL=C sed -i "s/$key/$nothing/g" "$copy" || true
+  done
+}
+
+finish() {
+  forget_wifi
+  wipe "$HERE/etc.tar"
+  rm -rf "$HERE"
+  # Before the state goes: without it, the script on the card would begin anew.
+  sync -f "$BOOT"
+  # Before the unit goes, which would do this again.
+  wipe "$STATE/etc.tar"
+  "$SYSTEMCTL" disable "$UNIT" >/dev/null 2>&1 || true
+  rm -f "$ROOT/etc/systemd/system/$UNIT"
+  drop_state
+  sync
+  "$SYSTEMCTL" daemon-reload || true
+}
+`;

@@ -1,0 +1,194 @@
+/**
+ * Bookworm: a script that the kernel's command line names is run at one boot, in place of the usual start, and then the
+ * board boots again (systemd.run; Raspberry Pi Imager did the same with firstrun.sh).
+ *
+ * It sets host name, user and Wi-Fi, hands over to first-boot.sh for the next boot, and takes itself out of the command line.
+ * That is done last and whatever has gone wrong before: a board that boots into it for ever would be lost. The line is overwritten
+ * in its place, with blanks at the end, because a file of less than one sector is then written whole or not at all.
+ */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { shellWord } from '../../../firmware/platform/shell-word.ts';
+import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
+import { withoutTokens, withRegion } from './cmdline.ts';
+import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './places.ts';
+import { keyfileBytes } from './quote.ts';
+import type { Wifi } from './wifi.ts';
+import { WIPE } from './wipe.ts';
+
+const RUN_NAME = 'firstrun.sh';
+const KEYFILE_NAME = 'wifi.nmconnection';
+const OURS = [
+  `systemd.run=${BOARD_MOUNT}/${PAYLOAD_FOLDER}/${RUN_NAME}`,
+  'systemd.run_success_action=reboot',
+  'systemd.run_failure_action=reboot',
+  'systemd.unit=kernel-command-line.target',
+];
+const ANY_RUN = /^systemd\.(run|run_success_action|run_failure_action|unit)=/;
+
+export const firstRun: Writer = {
+  files({ cmdline }, request) {
+    const { wifi } = request.settings;
+    const base = withoutTokens(cmdline, ANY_RUN);
+    const line = [wifi === null ? base : withRegion(base, wifi.country), ...OURS].join(' ');
+    return [
+      ...(wifi === null ? [] : [keyfile(wifi)]),
+      file(`${PAYLOAD_FOLDER}/${RUN_NAME}`, firstRunScript(request), 'host name, user, SSH key'),
+      file('cmdline.txt', `${line}\n`, 'that the script is run at the next boot'),
+    ];
+  },
+  foreign({ folder, cmdline }) {
+    const files = ['firstrun.sh', 'custom.toml', 'userconf.txt', 'userconf'];
+    const found = files.filter((name) => existsSync(join(folder, name)));
+    const run = cmdline.split(/\s+/).find((word) => word.startsWith('systemd.run='));
+    return run === undefined || run === OURS[0] ? found : [...found, 'cmdline.txt'];
+  },
+};
+
+function file(path: string, text: string, what: string): PlannedFile {
+  return { path, content: Buffer.from(text), isSecret: false, what };
+}
+
+function keyfile(wifi: Wifi): PlannedFile {
+  const wiped = wifi.key === null ? 'it has no password' : 'its key is wiped at the first boot';
+  const path = `${PAYLOAD_FOLDER}/${KEYFILE_NAME}`;
+  return {
+    ...file(path, keyfileText(wifi), `the Wi-Fi ${wifi.ssid}; ${wiped}`),
+    isSecret: wifi.key !== null,
+  };
+}
+
+/** For NetworkManager, which reads it only when nobody else may. */
+export function keyfileText({ ssid, key }: Wifi): string {
+  const security = key === null ? '' : `\n[wifi-security]\nkey-mgmt=wpa-psk\npsk=${key}\n`;
+  return `# ${MARK}
+[connection]
+id=roost-wifi
+type=wifi
+autoconnect=true
+
+[wifi]
+mode=infrastructure
+ssid=${keyfileBytes(ssid)}
+${security}
+[ipv4]
+method=auto
+
+[ipv6]
+method=auto
+addr-gen-mode=default
+`;
+}
+
+export function firstRunScript({ id, settings }: CardRequest): string {
+  return `#!/bin/sh
+# ${MARK} for ${id}: name, user and Wi-Fi of this board, at its first boot.
+
+set -u
+umask 022
+ROOT=\${ROOST_ROOT:-}
+BOOT=$ROOT${BOARD_MOUNT}
+HERE=$BOOT/${PAYLOAD_FOLDER}
+NEW_HOST=${shellWord(settings.host)}
+NEW_USER=${shellWord(settings.user)}
+
+say() {
+  printf 'roost: %s\\n' "$*"
+  printf '%s %s\\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$*" >>"$BOOT/${REPORT_NAME}" || true
+}
+
+${WIPE}
+set_host() {
+  if [ -x "$ROOT/usr/lib/raspberrypi-sys-mods/imager_custom" ]; then
+    "$ROOT/usr/lib/raspberrypi-sys-mods/imager_custom" set_hostname "$NEW_HOST" || return 1
+  fi
+  echo "$NEW_HOST" >"$ROOT/etc/hostname"
+  if grep -q '^127[.]0[.]1[.]1' "$ROOT/etc/hosts"; then
+    sed -i "s/^127[.]0[.]1[.]1.*/127.0.1.1 $NEW_HOST/" "$ROOT/etc/hosts"
+  else
+    echo "127.0.1.1 $NEW_HOST" >>"$ROOT/etc/hosts"
+  fi
+}
+
+# The image has a first user without a password, who is given the name; a card that ran before may have others. Its program
+# also ends the question for a user on the screen, with which anybody at a keyboard would take the board.
+set_user() {
+  id=$(id -u "$NEW_USER" 2>/dev/null)
+  if [ -x "$ROOT/usr/lib/userconf-pi/userconf" ] && getent passwd 1000 >/dev/null && [ "\${id:-1000}" = 1000 ]; then
+    "$ROOT/usr/lib/userconf-pi/userconf" "$NEW_USER" '' || return 1
+  elif [ -z "$id" ]; then
+    useradd -m -s /bin/bash "$NEW_USER" || return 1
+  fi
+  getent passwd "$NEW_USER" >/dev/null || return 1
+  for group in adm dialout sudo video plugdev gpio i2c spi netdev; do
+    if getent group "$group" >/dev/null; then usermod -a -G "$group" "$NEW_USER" || return 1; fi
+  done
+  passwd -l "$NEW_USER" >/dev/null || return 1
+  mkdir -p "$ROOT/etc/sudoers.d" || return 1
+  echo "$NEW_USER ALL=(ALL) NOPASSWD: ALL" >"$ROOT/etc/sudoers.d/010_roost-admin" || return 1
+  chmod 0440 "$ROOT/etc/sudoers.d/010_roost-admin"
+}
+
+set_ssh() {
+  home=$(getent passwd "$NEW_USER" | cut -d: -f6)
+  [ -n "$home" ] || return 1
+  folder=$ROOT$home/.ssh
+  install -d -m 700 "$folder" || return 1
+  touch "$folder/authorized_keys" || return 1
+  while read -r key; do
+    grep -qxF -e "$key" "$folder/authorized_keys" || printf '%s\\n' "$key" >>"$folder/authorized_keys"
+  done <<'KEYS'
+${settings.sshKeys.join('\n')}
+KEYS
+  chmod 600 "$folder/authorized_keys" || return 1
+  chown -R "$NEW_USER:" "$folder" || return 1
+  mkdir -p "$ROOT/etc/ssh/sshd_config.d" || return 1
+  echo 'PasswordAuthentication no' >"$ROOT/etc/ssh/sshd_config.d/10-roost.conf" || return 1
+  systemctl enable ssh
+}
+
+set_wifi() {
+  [ -f "$HERE/${KEYFILE_NAME}" ] || return 0
+  folder=$ROOT/etc/NetworkManager/system-connections
+  mkdir -p "$folder" || return 1
+  install -m 600 "$HERE/${KEYFILE_NAME}" "$folder/roost-wifi.nmconnection.part" || return 1
+  sync "$folder/roost-wifi.nmconnection.part" || return 1
+  mv "$folder/roost-wifi.nmconnection.part" "$folder/roost-wifi.nmconnection" || return 1
+  sync -f "$folder" || return 1
+  wipe "$HERE/${KEYFILE_NAME}"
+  for state in "$ROOT"/var/lib/systemd/rfkill/*:wlan; do
+    [ ! -e "$state" ] || echo 0 >"$state"
+  done
+  state=$ROOT/var/lib/NetworkManager/NetworkManager.state
+  [ ! -f "$state" ] || sed -i 's/^WirelessEnabled=.*/WirelessEnabled=true/' "$state"
+  if command -v rfkill >/dev/null; then rfkill unblock wifi || true; fi
+}
+
+restore_cmdline() {
+  file=$BOOT/cmdline.txt
+  size=$(stat -c %s "$file") || return 1
+  line=$(tr ' ' '\\n' <"$file" | grep -v -e '^systemd[.]run=' -e '^systemd[.]run_[a-z]*_action=' \\
+    -e '^systemd[.]unit=kernel-command-line[.]target$' -e '^$' | tr '\\n' ' ')
+  case $line in *root=*) ;; *) return 1 ;; esac
+  printf "%-\${size}s" "$line" | head -c "$size" | dd of="$file" bs=4096 conv=notrunc,fsync 2>/dev/null
+}
+
+attempt() {
+  "$@" && return 0
+  say "$1 did not work; the next steps go on without it"
+}
+
+attempt set_host
+attempt set_user
+attempt set_ssh
+attempt set_wifi
+attempt sh "$HERE/${SCRIPT_NAME}" arm
+# Should that fail, as Raspberry Pi OS itself does it: a board that came here again and again would be lost.
+restore_cmdline || sed -i 's/ systemd[.][^ ]*//g' "$BOOT/cmdline.txt" || say "mend cmdline.txt by hand: take out what begins with systemd."
+rm -f "$HERE/${RUN_NAME}"
+sync
+say "name, user and Wi-Fi are set; the board boots again, and installs the firmware then"
+exit 0
+`;
+}

@@ -1,0 +1,74 @@
+/**
+ * What is to be written on a card, worked out before anything is: a list of files for a dry run to tell, and for
+ * write-card.ts to write.
+ */
+
+import { configError } from '../../../firmware/config/config-error.ts';
+import type { Card, CardOs } from './card.ts';
+import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
+import { cloudInit } from './cloud-init.ts';
+import { firstBootScript } from './first-boot.ts';
+import { firstRun } from './first-run.ts';
+import { PAYLOAD_FOLDER, SCRIPT_NAME } from './places.ts';
+
+export interface CardPlan {
+  readonly os: CardOs;
+  /** In the order in which they are written: what makes the board start its setting up comes last. */
+  readonly files: readonly PlannedFile[];
+  /** Files of others that are kept under another name. */
+  readonly kept: readonly { readonly path: string; readonly as: string }[];
+}
+
+const WRITERS: Readonly<Record<CardOs, Writer>> = { trixie: cloudInit, bookworm: firstRun };
+
+/** `force`: also where others have set the card up. Throws ConfigError. */
+export function planCard(card: Card, request: CardRequest, force: boolean): CardPlan {
+  const writer = WRITERS[card.os];
+  const foreign = writer.foreign(card, request);
+  if (foreign.length > 0 && !force)
+    throw configError(
+      card.folder,
+      `the card has been set up by somebody else already: ${foreign.join(', ')}`,
+      'write it anew with Raspberry Pi Imager and skip its customisation; or with --force these settings are put ' +
+        'aside as NAME.before-roost',
+    );
+  return {
+    os: card.os,
+    files: [...payload(request), ...writer.files(card, request)],
+    kept: foreign
+      .filter((path) => path !== 'cmdline.txt')
+      .map((path) => ({ path, as: `${path}.before-roost` })),
+  };
+}
+
+/** Bytes that the plan takes on the card, in whole clusters. */
+export function bytesOf(plan: CardPlan): number {
+  const cluster = 4096;
+  return plan.files.reduce((sum, { content }) => {
+    return sum + Math.ceil(content.length / cluster) * cluster;
+  }, 0);
+}
+
+function payload(request: CardRequest): PlannedFile[] {
+  const { package: deb, etcTar } = request;
+  return [
+    {
+      path: `${PAYLOAD_FOLDER}/${deb.release}.deb`,
+      content: deb.content,
+      isSecret: false,
+      what: 'the firmware',
+    },
+    {
+      path: `${PAYLOAD_FOLDER}/etc.tar`,
+      content: etcTar,
+      isSecret: true,
+      what: `the configuration of ${request.id} with its key; wiped at the first boot`,
+    },
+    {
+      path: `${PAYLOAD_FOLDER}/${SCRIPT_NAME}`,
+      content: Buffer.from(firstBootScript(request)),
+      isSecret: false,
+      what: 'what the board does at its first boot',
+    },
+  ];
+}

@@ -1,0 +1,110 @@
+/** What a new board is given besides the firmware: its name, who may log in, and the Wi-Fi. */
+
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { configError } from '../../../firmware/config/config-error.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import {
+  MOST_SETTINGS_BYTES,
+  PLAIN,
+  parseBytes,
+  readBytes,
+} from '../../../firmware/config/text/read-file.ts';
+import { quoted } from '../../../firmware/platform/shell-word.ts';
+import type { Wifi } from './wifi.ts';
+
+export interface CardSettings {
+  readonly host: string;
+  /** Who logs in over ssh: without a password, and may become root. */
+  readonly user: string;
+  /** Lines of authorized_keys. At least one. */
+  readonly sshKeys: readonly string[];
+  /** Null: only a cable, or what the card has already. */
+  readonly wifi: Wifi | null;
+}
+
+/** Users that every Raspberry Pi OS has, or the firmware itself. */
+const TAKEN = new Set([
+  'root',
+  'roost',
+  'daemon',
+  'bin',
+  'sys',
+  'sync',
+  'mail',
+  'nobody',
+  'messagebus',
+  'sshd',
+]);
+
+/** Throws ConfigError. */
+export function checkHost(host: string): string {
+  if (/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/i.test(host)) return host;
+  throw configError(
+    `--host ${host}`,
+    'this is no host name',
+    'use letters, digits and hyphens, 63 at most, and no hyphen at either end; give another with --host',
+  );
+}
+
+/** Throws ConfigError. */
+export function checkUser(user: string): string {
+  if (TAKEN.has(user))
+    throw configError(
+      `--user ${user}`,
+      'this user belongs to the system or to the firmware',
+      'take another, such as pi or roost-admin',
+    );
+  if (/^[a-z][a-z0-9-]{0,31}$/.test(user)) return user;
+  throw configError(
+    `--user ${user}`,
+    'this is no user name',
+    'use lower-case letters, digits and hyphens, 32 at most, with a letter first',
+  );
+}
+
+const OWN_KEYS = ['id_ed25519.pub', 'id_ecdsa.pub', 'id_rsa.pub'];
+const PUBLIC_KEY =
+  /^(ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp(256|384|521)|sk-(ssh-ed25519|ecdsa-sha2-nistp256)@openssh\.com) [A-Za-z0-9+/]{40,}={0,2}( [^\p{Cc}]*)?$/u;
+
+const KEY_FILE = {
+  what: PLAIN,
+  missing: 'name a public key with --ssh-key',
+  folder: 'name the file of a public key with --ssh-key',
+};
+
+/** The public keys in a file; without `path`, those that ssh itself would take. Throws ConfigError. */
+export function readSshKeys(path: string | null, home = homedir()): string[] {
+  const file =
+    path ?? OWN_KEYS.map((name) => join(home, '.ssh', name)).find((own) => existsSync(own));
+  if (file === undefined)
+    throw configError(
+      '--ssh-key',
+      'there is no public key in ~/.ssh to log in with',
+      'make one with ssh-keygen -t ed25519, or name the file of another with --ssh-key',
+    );
+  const where = shownPath(file);
+  const { bytes } = readBytes(file, MOST_SETTINGS_BYTES, KEY_FILE);
+  return parseBytes(bytes, where, (text) => parseSshKeys(text, where));
+}
+
+function parseSshKeys(text: string, where: string): string[] {
+  if (text.includes('PRIVATE KEY'))
+    throw configError(
+      where,
+      'this is a private key, which must not leave this machine',
+      `give the public one: --ssh-key ${quoted(`${where}.pub`)}`,
+    );
+  const lines = text.split(/\r?\n/).map((line) => line.trim());
+  const keys = lines.filter((line) => line !== '' && !line.startsWith('#'));
+  const wrong = keys.find((line) => !PUBLIC_KEY.test(line));
+  if (keys.length > 0 && wrong === undefined) return keys;
+  const what =
+    wrong === undefined ? 'there is no key in it' : `this line is no key: ${wrong.slice(0, 40)}`;
+  throw configError(
+    where,
+    what,
+    'a public key is one line, such as: ssh-ed25519 AAAA... you@laptop',
+  );
+}

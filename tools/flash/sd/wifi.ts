@@ -1,0 +1,73 @@
+/**
+ * The Wi-Fi that a new board joins.
+ *
+ * What travels on the card is not the password but the key that is derived from it and the name of the network
+ * (IEEE 802.11i, annex H.4): it opens that one network, and the password itself is not to be found out by it, so far as it
+ * is not easily guessed.
+ */
+
+import { pbkdf2Sync } from 'node:crypto';
+import { configError } from '../../../firmware/config/config-error.ts';
+import { oddCharacters, oddWords } from '../../../firmware/config/text/clean-text.ts';
+
+export interface Wifi {
+  /** Name of the network. */
+  readonly ssid: string;
+  /** 64 hexadecimal digits; null for an open network. */
+  readonly key: string | null;
+  /** Whose rules it obeys, ISO 3166: `DE`. */
+  readonly country: string;
+}
+
+const SSID_BYTES = 32;
+const ROUNDS = 4096;
+const KEY_BYTES = 32;
+
+/** `password`: as it was typed, or 64 hex digits of the derived key; empty for an open network. Throws ConfigError. */
+export function wifiOf(ssid: string, password: string, country: string): Wifi {
+  checkSsid(ssid);
+  return { ssid, key: keyOf(ssid, password), country: countryOf(country) };
+}
+
+export function checkSsid(ssid: string): void {
+  const bytes = Buffer.byteLength(ssid);
+  if (bytes > 0 && bytes <= SSID_BYTES && !hasControls(ssid) && ssid.isWellFormed()) return;
+  const what =
+    bytes > SSID_BYTES
+      ? `the name of a network has ${SSID_BYTES} bytes at most, and this one has ${bytes}`
+      : 'this cannot be the name of a network';
+  throw configError(`--wifi ${JSON.stringify(ssid)}`, what, 'write it as your phone shows it');
+}
+
+function keyOf(ssid: string, password: string): string | null {
+  if (password === '') return null;
+  if (/^[0-9a-f]{64}$/i.test(password)) return password.toLowerCase();
+  if (/^[\x20-\x7e]{8,63}$/.test(password))
+    return pbkdf2Sync(password, Buffer.from(ssid), ROUNDS, KEY_BYTES, 'sha1').toString('hex');
+  const [odd] = oddCharacters(password);
+  throw configError(
+    'the password of the Wi-Fi',
+    odd === undefined
+      ? `this one of ${password.length} characters cannot be one`
+      : `at character ${odd + 1}, ${oddWords(password[odd]!)[0]}`,
+    'it has 8 to 63 plain characters; the file holds it in its first line, and nothing else',
+  );
+}
+
+/** Upper case. Throws ConfigError. */
+export function countryOf(text: string): string {
+  const code = text.toUpperCase();
+  const names = new Intl.DisplayNames(['en'], { type: 'region', fallback: 'none' });
+  if (/^[A-Z]{2}$/.test(code) && code !== 'UK' && code !== 'ZZ' && names.of(code) !== undefined)
+    return code;
+  throw configError(
+    `--country ${text}`,
+    'this is no country',
+    'write its two letters of ISO 3166, such as DE, GB (not UK) or US: without the right one the Wi-Fi stays off, ' +
+      'or sends where it may not',
+  );
+}
+
+function hasControls(text: string): boolean {
+  return /\p{Cc}/u.test(text);
+}

@@ -1,0 +1,164 @@
+/**
+ * Writes a plan onto a card: first all of it under other names, read back, and only then each in its place. A full card, or
+ * one that is pulled out early, keeps what it had.
+ */
+
+import {
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  writeSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { configError } from '../../../firmware/config/config-error.ts';
+import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { flushFolder } from '../../../firmware/store/files.ts';
+import { sha256, sha256OfFile } from '../../../firmware/update/sha256.ts';
+import { FlashError } from '../flash-error.ts';
+import type { Card } from './card.ts';
+import type { PlannedFile } from './card-request.ts';
+import { PAYLOAD_FOLDER, REPORT_NAME } from './places.ts';
+import { bytesOf, type CardPlan } from './plan.ts';
+import { wipeFile } from './wipe.ts';
+
+/** Kept free for the system: its next kernel, and the report. */
+const SPARE_BYTES = 40 * 1024 * 1024;
+const CHUNK_BYTES = 1024 * 1024;
+const PART = '.part';
+
+/** Throws ConfigError when the plan doesn't fit beside what is there. */
+export function checkRoom({ folder, freeBytes }: Card, plan: CardPlan): void {
+  const needed = bytesOf(plan) + SPARE_BYTES;
+  if (freeBytes >= needed) return;
+  throw configError(
+    folder,
+    `the boot partition has ${mebibytes(freeBytes)} MiB free, and ${mebibytes(needed)} are needed`,
+    'remove what does not belong there, or write the card anew with Raspberry Pi Imager',
+  );
+}
+
+function mebibytes(bytes: number): string {
+  return (bytes / 1024 / 1024).toFixed(0);
+}
+
+export interface Writing {
+  /** Bytes that are on the card, of all. */
+  readonly onBytes: (written: number, total: number) => void;
+  /** Breaks it off. */
+  readonly signal: AbortSignal;
+}
+
+/** Rejects with a FlashError or ConfigError; what was on the card is then as it was. */
+export async function writeCard(
+  { folder }: Card,
+  plan: CardPlan,
+  { onBytes, signal }: Writing,
+): Promise<void> {
+  const payload = join(folder, PAYLOAD_FOLDER);
+  try {
+    mkdirSync(payload, { recursive: true });
+    const total = bytesOf(plan);
+    let written = 0;
+    for (const file of plan.files) {
+      for (const bytes of stage(folder, file)) {
+        written += bytes;
+        onBytes(Math.min(written, total), total);
+        await setImmediate();
+        signal.throwIfAborted();
+      }
+    }
+    for (const file of plan.files) await readBack(folder, file);
+  } catch (error) {
+    dropParts(folder, plan);
+    throw troubleOf(folder, error, signal.aborted);
+  }
+  clearPayload(payload);
+  for (const { path, as } of plan.kept) renameSync(join(folder, path), join(folder, as));
+  for (const file of plan.files) putInPlace(folder, file);
+  rmSync(join(folder, REPORT_NAME), { force: true });
+  flushFolder(folder);
+}
+
+/** As far as the card is still there. */
+function dropParts(folder: string, { files }: CardPlan): void {
+  try {
+    for (const { path } of files) wipeFile(join(folder, `${path}${PART}`));
+    const payload = join(folder, PAYLOAD_FOLDER);
+    if (readdirSync(payload).length === 0) rmdirSync(payload);
+  } catch {
+    // The error that led here says why.
+  }
+}
+
+const TROUBLES: Readonly<Record<string, readonly [string, string]>> = {
+  ENOSPC: [
+    'there is no room left on it',
+    'remove what does not belong there, or take a larger card',
+  ],
+  EROFS: [
+    'it is read-only now',
+    'put it in again; a partition that stays so is mended by fsck.vfat',
+  ],
+  EIO: ['it does not answer', 'put it in again; if that does not help, take another card'],
+  ENODEV: ['it is not there any more', 'put it in again, and start anew'],
+  ENOENT: ['it is not there any more', 'put it in again, and start anew'],
+};
+
+function troubleOf(folder: string, error: unknown, isAborted: boolean): unknown {
+  if (isAborted)
+    return new FlashError('interrupted', `${folder}: broken off; the card is as it was`, {
+      cause: error,
+    });
+  const trouble = TROUBLES[(error as NodeJS.ErrnoException).code ?? ''];
+  return trouble === undefined
+    ? error
+    : configError(folder, `the card cannot be written: ${trouble[0]}`, trouble[1]);
+}
+
+/** Yields the bytes of each chunk that is on the card. */
+function* stage(folder: string, { path, content }: PlannedFile): Generator<number> {
+  const target = openSync(join(folder, `${path}${PART}`), 'w');
+  try {
+    for (let at = 0; at < content.length; at += CHUNK_BYTES) {
+      const chunk = content.subarray(at, at + CHUNK_BYTES);
+      for (let done = 0; done < chunk.length; ) done += writeSync(target, chunk, done);
+      // Each time, and not at the end: else the progress told of the memory of this computer.
+      fsyncSync(target);
+      yield chunk.length;
+    }
+  } finally {
+    closeSync(target);
+  }
+}
+
+async function readBack(folder: string, { path, content }: PlannedFile): Promise<void> {
+  const written = await sha256OfFile(join(folder, `${path}${PART}`));
+  if (written === sha256(content)) return;
+  throw configError(
+    shownPath(join(folder, path)),
+    'the card does not give back what was written on it',
+    'take another card',
+  );
+}
+
+/** What an earlier flash left. Its key is overwritten. */
+function clearPayload(payload: string): void {
+  for (const name of readdirSync(payload)) {
+    if (name.endsWith(PART)) continue;
+    if (name === 'etc.tar' || name.endsWith('.nmconnection')) wipeFile(join(payload, name));
+    else rmSync(join(payload, name), { recursive: true });
+  }
+}
+
+function putInPlace(folder: string, { path, isSecret }: PlannedFile): void {
+  const target = join(folder, path);
+  if (isSecret) wipeFile(target);
+  renameSync(`${target}${PART}`, target);
+  flushFolder(dirname(target));
+}

@@ -1,0 +1,73 @@
+/**
+ * The master: the one secret that never leaves the administrator's machine.
+ *
+ * Every member's key-encryption key follows from it, so the administrator can wrap a new swarm key for any
+ * member, and whoever steals a robot has the key-encryption key of that robot alone.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { dirname, join } from 'node:path';
+import { configError } from '../../firmware/config/config-error.ts';
+import { readSecret, secretText } from '../../firmware/config/key.ts';
+import { withSum } from '../../firmware/config/key-text.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { quoted } from '../../firmware/platform/shell-word.ts';
+import { utf8 } from '../../src/wire/bytes.ts';
+import { KEY_BYTES } from '../../src/wire/keyring.ts';
+
+const MAGIC = 'roost-master-1';
+/** Earlier versions wrote no checksum. */
+const LINE = /^(roost-master-1 ([A-Za-z0-9_-]{43}))( sum=\S*)?$/;
+
+/** A new master as its file has it. */
+export function newMasterText(): string {
+  return `${withSum(MAGIC, `${MAGIC} ${randomBytes(KEY_BYTES).toString('base64url')}`)}\n`;
+}
+
+/** Where the master is unless somebody says otherwise: beside the administrator's key file. */
+export function masterPathBeside(keyFile: string): string {
+  return join(dirname(keyFile), 'swarm.master');
+}
+
+/** The 32 bytes of a master file. Throws ConfigError. */
+export function loadMaster(path: string): Uint8Array {
+  const where = shownPath(path);
+  const bytes = readSecret(path, {
+    what: 'the master',
+    missing:
+      'it is on the machine where the first member was joined: go there, or copy it from its backup; ' +
+      `for a swarm that never had one type: roost keygen --master ${quoted(where)}`,
+    folder: 'name the file as --master FILE',
+  });
+  const text = secretText(bytes);
+  const [, line = '', secret = '', sum] = LINE.exec(text) ?? [];
+  if (secret !== '' && (sum === undefined || text === withSum(MAGIC, line)))
+    return Uint8Array.from(Buffer.from(secret, 'base64url'));
+  if (secret !== '')
+    throw configError(
+      where,
+      'its checksum does not fit: a letter of it was changed, and it would give other keys',
+      'copy it again from its backup',
+    );
+  if (/^roost-master-([2-9]|[1-9]\d+) /.test(text))
+    throw configError(
+      where,
+      'it is of a later version of Roost',
+      'do this with the version that made it, or a later one',
+    );
+  throw configError(where, 'this is no master', 'name the file that roost keygen --master wrote');
+}
+
+/**
+ * The key-encryption key of a member: 32 bytes. `times` counts how often it was taken in anew after it had
+ * been revoked; each time gives it another one, so that what was stolen with the former robot is worth nothing.
+ */
+export function kekOf(
+  master: Uint8Array,
+  names: { readonly swarm: string; readonly zone: string; readonly id: string },
+  times: number,
+): Uint8Array {
+  const info = `roost v1 kek\0${names.swarm}\0${names.zone}\0${names.id}\0${times}`;
+  return nodeCrypto.hkdfSha256(master, utf8(info), KEY_BYTES);
+}

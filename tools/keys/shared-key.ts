@@ -1,0 +1,19 @@
+/** Robots that are all alike were given one copy of the key before they had names, so none can be given another alone. */
+
+import { configError } from '../../firmware/config/config-error.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { isRobot, type MemberIndex } from '../../src/protocol/index.ts';
+
+/** Throws ConfigError where the key of these members cannot be changed. */
+export function needOwnKeys(
+  { anonymous, roster, file }: SwarmConfig,
+  members: readonly MemberIndex[],
+): void {
+  if (!anonymous || !members.some((member) => isRobot(roster, member))) return;
+  throw configError(
+    shownPath(file),
+    'its robots are all alike and share one copy of the key, so it cannot be changed while they run',
+    'make a new key, and flash them all again with new state (docs/run/identical-robots.md)',
+  );
+}

@@ -1,0 +1,55 @@
+/** What members on this machine have on disk of changes to their swarm: the newest roster that one of them knows. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import {
+  type MadeChange,
+  memberIds,
+  type RobotEntry,
+  robotAt,
+  robotMembers,
+  rosterAfter,
+} from '../../src/protocol/index.ts';
+import { decodeDurable } from '../../src/runtime/durable-file.ts';
+
+export interface KeptRoster {
+  /** Whose state says so. */
+  readonly by: string;
+  readonly version: number;
+  readonly robots: readonly RobotEntry[];
+  /** Against the swarm file, in plain words. */
+  readonly differences: readonly string[];
+}
+
+/** Null where nobody knows of a change. */
+export function keptRoster({ state, roster }: SwarmConfig): KeptRoster | null {
+  let newest: { readonly by: string; readonly changes: readonly MadeChange[] } | null = null;
+  for (const id of memberIds(roster)) {
+    const changes = changesOf(join(state, `${id}.state`));
+    if (changes.length > (newest?.changes.length ?? 0)) newest = { by: id, changes };
+  }
+  if (newest === null) return null;
+  const after = rosterAfter(roster, newest.changes);
+  const robots = robotMembers(after).map((robot) => robotAt(after, robot)!);
+  const before = new Map(roster.robots.map(({ id, rank }) => [id, rank]));
+  const now = new Map(robots.map(({ id, rank }) => [id, rank]));
+  const differences = [
+    ...[...now].filter(([id]) => !before.has(id)).map(([id]) => `${id} was added`),
+    ...[...before].filter(([id]) => !now.has(id)).map(([id]) => `${id} was removed`),
+    ...[...now]
+      .filter(([id, rank]) => before.has(id) && before.get(id) !== rank)
+      .map(([id, rank]) => `${id} has rank ${rank}`),
+  ];
+  return { by: newest.by, version: newest.changes.length, robots, differences };
+}
+
+/** None where there is no state, or none that can be read: a member says that itself when it starts. */
+function changesOf(path: string): readonly MadeChange[] {
+  try {
+    const stored = decodeDurable(nodeCrypto, readFileSync(path));
+    return stored.state === 'intact' ? (stored.durable.changes ?? []) : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,57 @@
+/** The brokers that a swarm file names: one that is missing on this machine is brought, of others the trouble is told. */
+
+import { connect } from 'node:net';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
+import { Trouble } from '../../firmware/platform/trouble.ts';
+import { brokerRow } from '../doctor/broker.ts';
+import { type OwnBroker, startBroker } from './broker.ts';
+
+/** Resolves with those that were brought. Rejects with Trouble about one that cannot be used. */
+export async function readyBrokers(
+  zones: readonly SwarmConfig[],
+  tell: (text: string) => void,
+): Promise<readonly OwnBroker[]> {
+  const brought: OwnBroker[] = [];
+  const urls = new Map(
+    zones.flatMap((config) =>
+      [config.radio.mqtt, config.telemetry?.mqtt].map((url) => [url, config] as const),
+    ),
+  );
+  for (const [url, config] of urls) {
+    if (url === undefined) continue;
+    const address = parseBrokerUrl(url);
+    if (typeof address !== 'string' && isLoopback(address) && !(await isTaken(address))) {
+      const { host, port, shown } = address;
+      brought.push(await startBroker(host === '::1' ? host : '127.0.0.1', port));
+      tell(
+        `no broker is running at ${shown}; started one that only this machine can use, until roost ends`,
+      );
+    } else await lookAt(url, config, tell);
+  }
+  return brought;
+}
+
+/** By a name that only this machine calls itself; what takes TLS needs a certificate, and is for others to start. */
+function isLoopback({ scheme, host }: BrokerAddress): boolean {
+  return scheme === 'mqtt' && ['localhost', '127.0.0.1', '::1'].includes(host);
+}
+
+function isTaken({ host, port }: BrokerAddress): Promise<boolean> {
+  const socket = connect({ host, port });
+  return new Promise<boolean>((resolve) => {
+    socket.once('connect', () => resolve(true));
+    socket.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'ECONNREFUSED'));
+  }).finally(() => socket.destroy());
+}
+
+async function lookAt(url: string, config: SwarmConfig, tell: (text: string) => void) {
+  const { swarm, broker, timing } = config;
+  const hasUsers = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
+  const credentials = brokerCredentials(config, MONITOR_USER);
+  const asking = { swarm, id: hasUsers ? MONITOR_USER : null, credentials };
+  const { status, detail, mend } = await brokerRow('broker', url, asking, timing.slotMs);
+  if (status === 'fail') throw new Trouble(`${detail}; ${mend}`, 'unreachable');
+  if (status === 'warn') tell(`${detail}; ${mend}`);
+}

@@ -1,0 +1,187 @@
+/** Which members of a swarm file can live on this machine, and why the others cannot. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { configError } from '../../firmware/config/config-error.ts';
+import { findMember } from '../../firmware/config/find-member.ts';
+import { loadSwarm } from '../../firmware/config/load.ts';
+import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { commandFor, idWithOptions, pathArgument } from '../../firmware/platform/command-line.ts';
+import { onFile } from '../../firmware/platform/shell-word.ts';
+import { acquireIdentity, IdentityTaken } from '../../firmware/store/identity-lock.ts';
+import { socketPathProblem } from '../../hardware/program/socket-path.ts';
+import { allRobots } from '../../src/protocol/index.ts';
+import { mayOpen } from '../doctor/may-open.ts';
+import type { Launched } from './launch.ts';
+
+export interface Choice {
+  readonly here: readonly Launched[];
+  /** Why each of the others does not start. */
+  readonly leftOut: ReadonlyMap<string, string>;
+}
+
+export interface Asked {
+  /** All zones of the file. */
+  readonly zones: readonly SwarmConfig[];
+  /** As it was typed. */
+  readonly file: string;
+  readonly set: readonly string[];
+  /** Only these; all without any. */
+  readonly ids: readonly string[];
+}
+
+/** What is asked of this machine; tests give their own. */
+export interface Ground {
+  exists(path: string): boolean;
+  mayOpen(path: string): boolean;
+  /** Whether it has the pins of a Raspberry Pi. */
+  readonly hasPins: boolean;
+  /** Null when nobody runs as this member, or else who, in plain words. */
+  whoRuns(state: string, id: string): Promise<string | null>;
+}
+
+const HERE: Ground = {
+  exists: existsSync,
+  mayOpen,
+  hasPins:
+    process.arch.startsWith('arm') &&
+    ['/dev/gpiochip0', '/dev/gpiochip4'].some((path) => existsSync(path)),
+  async whoRuns(state, id) {
+    try {
+      await (await acquireIdentity(state, id)).release();
+      return null;
+    } catch (error) {
+      if (!(error instanceof IdentityTaken)) throw error;
+      return error.pid === null ? 'another process' : `process ${error.pid}`;
+    }
+  },
+};
+
+interface Candidate extends Launched {
+  readonly config: SwarmConfig;
+  /** Its place in the roster, of a robot that will draw its own. */
+  readonly place: string;
+  /** Where its lock is, and by which name. */
+  readonly lock: readonly [state: string, id: string];
+}
+
+const PINS = 'the GPIO pins of this machine';
+
+/** Throws ConfigError about an id that is not there. */
+export async function chooseMembers(asked: Asked, ground: Ground = HERE): Promise<Choice> {
+  const all = new Map<string, Candidate>();
+  for (const config of asked.zones) {
+    for (const candidate of candidatesOf(config, asked)) {
+      // A visitor is in several zones, and knows by itself where it begins.
+      if (!all.has(candidate.id)) all.set(candidate.id, candidate);
+    }
+  }
+  const chosen =
+    asked.ids.length === 0
+      ? [...all.values()]
+      : [...new Set(asked.ids)].map((id) => all.get(id) ?? refuse(id, asked));
+  const leftOut = new Map(asked.ids.length > 0 ? [] : sharing(chosen, asked.file));
+  for (const candidate of chosen) {
+    const why = await obstacle(candidate, asked, ground);
+    if (why !== null) leftOut.set(candidate.id, why);
+  }
+  return { here: chosen.filter(({ id }) => !leftOut.has(id)), leftOut };
+}
+
+function candidatesOf(config: SwarmConfig, { file, set }: Asked): Candidate[] {
+  const { roster, anonymous, state, radio } = config;
+  const options = ['-c', pathArgument(file), ...set.flatMap((text) => ['--set', text])];
+  const named = (role: Launched['role'], id: string): Candidate => {
+    return { id, role, place: id, config, words: idWithOptions(id, options), lock: [state, id] };
+  };
+  /** Each is a board with a disk of its own, and draws its place by itself (docs/run/identical-robots.md). */
+  const alike = (place: string, index: number): Candidate => {
+    const id = `board-${index + 1}`;
+    const folder = join(state, id);
+    const port = radio.serial?.path.replaceAll('%id', place);
+    return {
+      ...{ id, role: 'robot', place, config, lock: [folder, ALIKE_ID] },
+      words: port === undefined ? options : [...options, '--set', `radio.serial.path=${port}`],
+      env: { ROOST_STATE: folder },
+    };
+  };
+  const robots = allRobots(roster).map(({ id }) => id);
+  return [
+    ...(anonymous ? robots.map(alike) : robots.map((id) => named('robot', id))),
+    ...roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => named('pad', id)),
+  ];
+}
+
+function refuse(id: string, { zones, file, set }: Asked): never {
+  const config = loadSwarm(file, { set, member: id });
+  findMember(config, id);
+  const where = shownPath(config.file);
+  if (config.roster.pads.some((pad) => pad.id === id)) {
+    const mend = 'start the robots, or set its guard to controller';
+    throw configError(where, `pad ${id} is guarded by the robots: it has no controller`, mend);
+  }
+  const count = allRobots(zones[0]!.roster).length;
+  const what = `its robots are all alike and draw their places, so none can be started as ${id}`;
+  throw configError(where, what, `name some of the boards: board-1 to board-${count}`);
+}
+
+interface Port {
+  readonly what: 'board' | 'radio';
+  readonly path: string;
+  /** As the swarm file has it for all members, where it does. */
+  readonly shown: string;
+}
+
+/** Where the member's board and its radio module are, if it has them. */
+function portsOf({ id, place, config }: Candidate): Port[] {
+  const { boards, radio, anonymous } = config;
+  const board = boards.get(place)!;
+  const ports: Port[] = [];
+  if (isWired(board)) {
+    const path = board.kind === 'gpio' ? PINS : board.port;
+    ports.push({ what: 'board', path, shown: path });
+  }
+  if (radio.serial !== undefined) {
+    const shown = radio.serial.path;
+    ports.push({ what: 'radio', path: shown.replaceAll('%id', anonymous ? place : id), shown });
+  }
+  return ports;
+}
+
+/** A file for many machines names the same port on each: which member is on this one, it does not say. */
+function sharing(candidates: readonly Candidate[], file: string): [id: string, why: string][] {
+  const users = Map.groupBy(
+    candidates.flatMap((candidate) => portsOf(candidate).map(({ path }) => [path, candidate.id])),
+    ([path]) => path!,
+  );
+  return [...users].flatMap(([path, pairs]) => {
+    if (pairs.length === 1) return [];
+    const why = `${path} can be that of one alone; name who is here, as: ${commandFor('up', pairs[0]![1]!, onFile(file))}`;
+    return pairs.map(([, id]): [string, string] => [id!, why]);
+  });
+}
+
+async function obstacle(
+  candidate: Candidate,
+  { file }: Asked,
+  ground: Ground,
+): Promise<string | null> {
+  const board = candidate.config.boards.get(candidate.place)!;
+  if (board.kind === 'own') return 'a program of its own joins the swarm (board: own): start that';
+  const socketProblem = board.kind === 'socket' ? socketPathProblem(board.path) : null;
+  if (socketProblem !== null) return socketProblem;
+  for (const { what, path, shown } of portsOf(candidate)) {
+    if (path === PINS) {
+      if (!ground.hasPins) return 'the board is a Raspberry Pi, and this machine is none';
+    } else if (!ground.exists(path)) {
+      const instead = what === 'board' ? 'board' : 'ether';
+      return `nothing is at ${shown}, where the ${what} should be; without one first type: roost ${instead}${onFile(file)}`;
+    } else if (!ground.mayOpen(path)) {
+      return `this user may not open ${shown}; type: sudo usermod -aG dialout $USER, and log in again`;
+    }
+  }
+  const who = await ground.whoRuns(...candidate.lock);
+  return who === null ? null : `runs already, as ${who}`;
+}

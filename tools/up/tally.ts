@@ -1,0 +1,113 @@
+/**
+ * What the summary of a swarm says at the end, counted from the members' own events. It judges the main promise as
+ * well: one robot on a pad at a time.
+ */
+
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { allRobots } from '../../src/protocol/index.ts';
+import type { TraceRecord } from '../../src/runtime/trace.ts';
+import { Stays } from './stays.ts';
+
+export interface Summary {
+  readonly seconds: number;
+  readonly entries: number;
+  readonly entriesByRobot: Record<string, number>;
+  readonly waitP50Ms: number | null;
+  readonly waitMaxMs: number | null;
+  /** Times that two robots believed to be on one pad at once; null where a gateway tells, which may lose news. */
+  readonly overlaps: number | null;
+  readonly leaders: number;
+  readonly tokens: number;
+}
+
+export class Tally {
+  private readonly entries = new Map<string, number>();
+  /** Robots that run here, by id, with their zones: of others the clock is not known. */
+  private readonly zones: ReadonlyMap<string, string>;
+  private readonly corridors: ReadonlySet<unknown>;
+  private readonly epochs = new Map<string, number>();
+  private readonly stays = new Map<unknown, Stays>();
+  private readonly isJudged: boolean;
+  private leaders = 0;
+  private tokens = 0;
+  private readonly asking = new Map<string, number>();
+  private readonly lastEvents = new Map<string, TraceRecord>();
+  private readonly waits: number[] = [];
+
+  /** `started`: the robots that run on this machine. */
+  constructor(zones: readonly SwarmConfig[], started: readonly string[]) {
+    const robots = zones.flatMap(({ zone, roster, anonymous }) => {
+      const all = allRobots(roster);
+      // Who they are that draw their places is only known where all of them are here.
+      const isHere = (id: string) =>
+        anonymous ? started.length === all.length : started.includes(id);
+      return all.filter(({ id }) => isHere(id)).map(({ id }): [string, string] => [id, zone]);
+    });
+    this.zones = new Map(robots);
+    for (const id of this.zones.keys()) this.entries.set(id, 0);
+    this.isJudged = zones.every(({ telemetry }) => !telemetry?.gateway);
+    const pads = zones.flatMap(({ roster }) => roster.pads);
+    for (const { id } of pads) this.stays.set(id, new Stays());
+    this.corridors = new Set(pads.filter(({ corridor }) => corridor).map(({ id }) => id));
+  }
+
+  /** Takes a member's event. */
+  event(record: TraceRecord): void {
+    const { from, pad } = record;
+    const zone = this.zones.get(from);
+    const isController = from === pad && this.stays.has(pad);
+    if (record.event === 'mint' && (zone !== undefined || isController)) this.tokens += 1;
+    if (zone === undefined) return;
+    this.noteGap(record);
+    if (['enter', 'renew', 'exit'].includes(record.event)) this.stays.get(pad)?.take(record);
+    switch (record.event) {
+      case 'leader':
+        if (record.leader !== from || Number(record.epoch) <= (this.epochs.get(zone) ?? 0)) return;
+        this.epochs.set(zone, Number(record.epoch));
+        this.leaders += 1;
+        break;
+      case 'request':
+        this.asking.set(`${from} ${pad}`, record.mono);
+        break;
+      case 'enter':
+        this.enter(record);
+        break;
+    }
+  }
+
+  summary(seconds: number): Summary {
+    const waits = this.waits.toSorted((a, b) => a - b);
+    const entries = [...this.entries];
+    return {
+      seconds: Math.round(seconds * 10) / 10,
+      entries: entries.reduce((sum, [, count]) => sum + count, 0),
+      entriesByRobot: Object.fromEntries(entries),
+      waitP50Ms: waits.length > 0 ? Math.round(waits[waits.length >> 1]!) : null,
+      waitMaxMs: waits.length > 0 ? Math.round(waits.at(-1)!) : null,
+      overlaps: this.isJudged ? this.overlaps() : null,
+      leaders: this.leaders,
+      tokens: this.tokens,
+    };
+  }
+
+  /** After a restart or lost events, the rest of a docked lease would look like an overlap. */
+  private noteGap(record: TraceRecord): void {
+    const last = this.lastEvents.get(record.from);
+    this.lastEvents.set(record.from, record);
+    if (!last || (record.boot === last.boot && record.seq <= last.seq + 1)) return;
+    for (const stays of this.stays.values()) stays.cutShort(record.from, last.mono);
+  }
+
+  private overlaps(): number {
+    return [...this.stays.values()].reduce((sum, { overlaps }) => sum + overlaps, 0);
+  }
+
+  private enter({ from, pad, mono }: TraceRecord): void {
+    const asked = this.asking.get(`${from} ${pad}`);
+    this.asking.delete(`${from} ${pad}`);
+    // Nobody charges in a corridor.
+    if (this.corridors.has(pad)) return;
+    this.entries.set(from, (this.entries.get(from) ?? 0) + 1);
+    if (asked !== undefined) this.waits.push(mono - asked);
+  }
+}
