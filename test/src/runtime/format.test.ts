@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import {
+  alignColumns,
+  errorMessage,
+  formatBytes,
+  formatCount,
+  formatPercent,
+  formatSeconds,
+  plural,
+} from '../../../src/runtime/format.ts';
+
+test('only a count of one is singular', () => {
+  expect([0, 1, 2].map((count) => plural(count, 'pad'))).toEqual(['0 pads', '1 pad', '2 pads']);
+  expect(plural(2, 'battery', 'batteries')).toBe('2 batteries');
+});
+
+test('numbers are rounded to the requested precision', () => {
+  expect(formatCount(1_234_567)).toBe('1,234,567');
+  expect([formatSeconds(1500, 2), formatSeconds(1500, 0)]).toEqual(['1.50 s', '2 s']);
+  expect([formatPercent(0.426), formatPercent(0.1, 2)]).toEqual(['43 %', '10 %']);
+  expect(formatPercent(0.00125, 3)).toBe('0.125 %');
+});
+
+test('a size takes the largest unit that it reaches', () => {
+  expect([999, 1000, 1e6, 2.5e9].map(formatBytes)).toEqual(['999 B', '1.0 kB', '1.0 MB', '2.5 GB']);
+});
+
+test('any thrown value has a message', () => {
+  expect([new Error('full'), 'text', null].map(errorMessage)).toEqual(['full', 'text', 'null']);
+});
+
+test('columns are as wide as their widest cell, without trailing spaces', () => {
+  const rows = [['id', 'charges', 'state'], ['robot1', '7', 'ok'], ['p1']];
+  expect(alignColumns(rows, (column) => column === 1)).toEqual([
+    'id      charges  state',
+    'robot1        7  ok',
+    'p1',
+  ]);
+});
