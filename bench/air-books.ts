@@ -1,4 +1,6 @@
-/** Keeps the books of a simulated channel: who had how much of its time, what for, and what collided. */
+/**
+ * Accounts for the air time of a simulated channel: by sender, by purpose, and lost to collisions.
+ */
 import { APART } from '../sim/run/tally.ts';
 import type { Host } from '../sim/world/host.ts';
 import type { Observer } from '../sim/world/observer.ts';

@@ -1,8 +1,8 @@
 /**
- * What a swarm takes of a shared channel, and how many robots it can pass over one pad in a minute: by the
- * arithmetic of frames, and in the simulator with all collisions and repeats.
+ * Measures a swarm's share of a radio channel, and how many robots one pad can serve per minute.
+ * Each figure is calculated from frame sizes, and simulated with collisions and retries.
  *
- * Busy: bodies that always want the pad and need no time on it. Idle: bodies that never want it.
+ * Busy robots always want the pad and need no time on it. Idle robots never want it.
  */
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import { timingNumbers } from '../sim/scenario/scenario.ts';

@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- --beside COMMIT`: this checkout and an older commit, in turns, by commands that both have. All processor
- * time counts, that of the start too, since others may load the machine.
+ * `npm run bench -- --beside COMMIT` alternates between this checkout and an older commit, using
+ * commands that both have. It measures CPU time, start-up included, because the machine may be
+ * under other load.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';

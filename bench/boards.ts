@@ -1,6 +1,6 @@
 /**
- * How many emulated Arduinos one core keeps up with in real time: real firmware, brought up to the present every 2 ms
- * as `roost board` does, with the traffic of a host that reads two analog values ten times a second.
+ * Measures how many emulated Arduinos one core can run in real time. Each runs the real firmware,
+ * is advanced every 2 ms as in `roost board`, and reports two analog values ten times a second.
  */
 import { Arduino } from '../sim/devices/board/mcu/arduino.ts';
 import { FIRMWARES, type FirmwareName, firmwareHex } from '../sim/devices/board/mcu/firmware.ts';

@@ -1,8 +1,9 @@
 /**
- * A robot whose body needs no time, as a process of its own.
+ * A robot process whose body moves instantly: `contender.ts eager|told robot ID -c FILE --trace
+ * FILE`.
  *
- * `contender.ts eager|told robot ID -c FILE --trace FILE`: an eager one wants the pad again as soon as
- * it has left; one that is told wants it at the line `want` on stdin, and leaves at `leave`.
+ * An `eager` robot requests the pad again as soon as it has left. A `told` robot follows the lines
+ * `want` and `leave` on stdin.
  */
 
 import { createInterface } from 'node:readline';

@@ -1,4 +1,4 @@
-/** Swarms for benchmarks: robots whose bodies need no time, beside a real pad controller. */
+/** Starts benchmark swarms: robots that move instantly, and a real pad controller. */
 
 import { join } from 'node:path';
 import { run } from '../test/integration/processes/run.ts';

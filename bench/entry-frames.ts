@@ -1,4 +1,4 @@
-/** The four frames of an entry where all robots want the pad (docs/protocol.md, "Cost"), and their least cost. */
+/** The four frames of a contended entry (docs/protocol.md, "Cost"), and their minimum air time. */
 import { type Message, requestNumber } from '../src/protocol/index.ts';
 import { endToEndMs, frameAirMs, type SharedProfile } from '../src/radio/profile.ts';
 import type { FrameCodec } from '../src/wire/frame.ts';

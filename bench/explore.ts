@@ -1,4 +1,4 @@
-/** How fast every interleaving is searched, with the real handlers: distinct states for each CPU second. */
+/** Measures the exhaustive search over the real handlers, in distinct states per CPU second. */
 import { searchRound } from '../sim/explore/explore.ts';
 import { ROUNDS } from '../sim/explore/rounds.ts';
 import { progress } from './contenders.ts';

@@ -1,7 +1,7 @@
 /**
- * What a member of a release costs its board, beside bare Node.js of the same version: processor time until it is ready,
- * and the most memory that it has had resident ten seconds later. A real Mosquitto for radio and telemetry, a robot and
- * a pad with virtual boards, a configuration compiled as on a board.
+ * Measures a released member against bare Node.js of the same version: CPU time until it is ready,
+ * and peak resident memory ten seconds later. A robot and a pad run with virtual boards, a real
+ * Mosquitto, and a configuration compiled as on a board.
  */
 
 import { execFileSync, spawn } from 'node:child_process';

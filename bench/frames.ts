@@ -1,6 +1,6 @@
 /**
- * Frames per contended entry, by kind, in the simulator: bodies that always want the pad and need no time
- * on it, so nothing but the protocol is counted.
+ * Counts frames per contended entry in the simulator, by kind. The robots always want the pad and
+ * need no time on it, so only protocol traffic is counted.
  */
 
 import { APART } from '../sim/run/tally.ts';

@@ -1,6 +1,6 @@
 /**
- * Hand-over: from `exit` of one robot to `enter` of the next, while eight of them want the pad all the
- * time and need no time on it; beside it one hop of a frame through the same broker's software.
+ * Measures the hand-over time, from one robot's `exit` to the next robot's `enter`, while eight
+ * robots compete for the pad. One hop through the same broker is the reference.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';

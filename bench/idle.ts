@@ -1,4 +1,4 @@
-/** What an idle swarm costs: processor time of a robot, and frames for each beat of the leader. */
+/** Measures an idle swarm: a robot's CPU time, and frames per leader heartbeat. */
 
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,8 +1,9 @@
 /**
- * "Why not just use Redis, etcd or ZooKeeper?" The same eight clients ask each of them for one lock, on this machine
- * and in turns, so that what else the machine does meets all alike (docs/algorithms/locks.md).
+ * Compares Roost with Redis, etcd and ZooKeeper as a lock for eight clients
+ * (docs/algorithms/locks.md). The systems take turns, so other load on the machine affects all of
+ * them equally.
  *
- * The systems' own figures of one run are medians of the turns. Servers stay up from the first turn to the last.
+ * Each figure is the median of the rounds. The servers run from the first round to the last.
  */
 
 import { execFileSync } from 'node:child_process';

@@ -1,10 +1,9 @@
 /**
- * `npm run bench`: how fast and how dear the swarm is, on this machine.
+ * `npm run bench`: measures speed and resource use on this machine.
  *
- *   npm run bench -- --only hand-over        one of: hand-over, recovery, idle, frames, member, simulator, scale,
- *                                            explore, pad-use, plan, token-wait, air-share, boards, page, monitor, firmware, locks
- *   npm run bench -- --beside COMMIT         the simulator and the search beside those of an older commit
- *   npm run -s bench -- --json               for programs; progress goes to stderr
+ *   npm run bench -- --only hand-over    one of the BENCHES below
+ *   npm run bench -- --beside COMMIT     compare the simulator and the search with a commit
+ *   npm run -s bench -- --json           print JSON; progress goes to stderr
  */
 
 import { parseArgs } from 'node:util';

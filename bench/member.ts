@@ -1,6 +1,6 @@
 /**
- * What a heard frame costs a robot's process in a small swarm and in a great one: all that one simulated robot was told, told to it
- * again and again with nobody else at work.
+ * Measures the CPU time per received frame in a small and a large swarm, by repeatedly replaying
+ * the inputs of one simulated robot.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { Run } from '../sim/run/run.ts';

@@ -1,6 +1,6 @@
 /**
- * What the monitor costs with a large swarm: 2,000 robots in 40 zones, told over Mosquitto to the real `roost monitor`
- * with its history, figures and one open page that reads along.
+ * Measures the real `roost monitor` with 2,000 robots in 40 zones, which publish through Mosquitto.
+ * History and metrics are enabled, and one page is open.
  */
 
 import { type ChildProcess, spawn } from 'node:child_process';

@@ -1,6 +1,7 @@
 /**
- * How much of the time in which somebody wants a pad a robot charges there: ten simulated robots with two minutes of way share one pad
- * for a day. Once they wait where they work, as robots do whose programs make nothing of `wait`, and once near the pad.
+ * Measures pad utilization while there is demand: ten simulated robots, two minutes from the pad,
+ * share it for a day. In one run they wait at their work, like a program that ignores `wait`; in
+ * the other they wait near the pad.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { Run } from '../sim/run/run.ts';

@@ -1,9 +1,9 @@
 /**
- * What the monitor's page costs a browser, in processor time, while a hub tells of changes ten times a second. With 50
- * robots all of them change each time; with 2,000 each changes every three seconds.
+ * Measures the browser's CPU time for the monitor page while the hub sends ten updates a second.
+ * With 50 robots, every update changes all of them; with 2,000, each changes every three seconds.
  *
- * Two figures: the page's own thread (script, style, layout, painting), and the whole process that shows the page.
- * Also the time to sort the table of robots, and to redraw a crowded timeline after a key press.
+ * It reports the page's main thread (script, style, layout, paint) and the whole renderer process,
+ * and the time to sort the robot table and to redraw a crowded timeline after a key press.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { orderRobots } from '../monitor/page/swarm/robot-order.ts';

@@ -1,6 +1,6 @@
 /**
- * How far `roost plan` is from the simulator: ten fleets, each for a calm week, three times over. Prints a row for each fleet; the
- * figures are the distances, of all fleets.
+ * Measures the error of `roost plan` against the simulator: ten fleets, each simulated three times
+ * for a week without faults. It prints one row per fleet; the figures cover all fleets.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { FleetLedger } from '../sim/campaign/ledger.ts';

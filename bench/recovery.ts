@@ -1,10 +1,10 @@
 /**
- * Recovery: how long until a robot that wants the pad gets it after others were killed with kill -9,
- * with leases of 2 s, and once with a longer docked lease. Bodies need no time and want only what they are told, so every run of a case
- * begins alike.
+ * Measures how long a waiting robot needs to get the pad after other members were killed with
+ * SIGKILL. Leases last 2 s, except in one case with a longer docked lease. The robots move
+ * instantly and act only on command, so every run of a case starts the same way.
  *
- * Without a robot on the pad the aim is three beats plus one election; after that robot was killed, its
- * lease's end plus 0.2 s; a restart frees the pad at once (docs: recovery).
+ * Targets: three heartbeats plus one election if the pad was empty, the lease's end plus 0.2 s if
+ * the robot on the pad was killed, and no delay if that robot restarts.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** A robot whose body needs no time: what is left is the protocol, the firmware and the broker. */
+/** A robot that moves instantly, so only the protocol, the firmware and the broker are measured. */
 
 import { findMember } from '../firmware/config/find-member.ts';
 import { loadSwarm } from '../firmware/config/load.ts';

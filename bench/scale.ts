@@ -1,6 +1,6 @@
 /**
- * What a robot costs in swarms of 8 to 2,000: the same zones, ever more of them, in the simulator with the whole stack
- * attached and every promise watched. A zone has three pads, and all sizes are measured in turns, round after round.
+ * Measures the cost per robot in simulated swarms of 8 to 2,000, with the full stack and all
+ * checks. Larger swarms have more zones of three pads each. The sizes are measured in rotation.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { quantile } from '../sim/compare/statistics.ts';

@@ -1,6 +1,6 @@
 /**
- * How fast the simulator is: deliveries of frames for each second of CPU time, with the whole stack attached
- * (encode, authenticate, decode, step), and how a great swarm keeps up with the clock on the wall.
+ * Measures the simulator: frame deliveries per CPU second with the full stack (encode,
+ * authenticate, decode, step), and the speed of a large swarm relative to real time.
  */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';

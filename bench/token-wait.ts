@@ -1,10 +1,11 @@
 /**
- * How long a token waits behind telemetry on an HC-12, from being handed to the radio until the receiver's
- * computer has it: simulated air, the real transmit queue.
+ * Measures how long a token waits behind telemetry on an HC-12, from the send call until the
+ * receiver has it. The air is simulated and the transmit queue is real.
  *
- * The worst case: there is always telemetry, one report in the module and two more waiting, of 200 bytes each, and the
- * token comes at any moment. Naive: first come, first served. Two classes: the token goes next. Pieces: what it
- * has to wait for is short as well. At the pace at which reports are allowed, most tokens meet none.
+ * This is the worst case: one 200-byte report is always in the module, two more are queued, and the
+ * token arrives at a random time. The strategies are first come, first served; priority for the
+ * token; and priority with fragmented reports. At the permitted report rate, most tokens do not
+ * wait.
  */
 import { Air } from '../sim/air/air.ts';
 import { Chance } from '../sim/world/chance.ts';

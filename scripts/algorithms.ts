@@ -1,7 +1,6 @@
 /**
- * Measures every figure of docs/algorithms/tour.md anew, and draws its pictures: `node scripts/algorithms.ts`.
- *
- * Tests fail when the page says something else than the commands that it shows, or a picture shows another run.
+ * `node scripts/algorithms.ts` regenerates the figures and pictures of docs/algorithms/tour.md.
+ * Tests fail if the page differs from the output of the commands that it shows.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

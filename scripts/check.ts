@@ -1,7 +1,6 @@
 /**
- * The quick checks before a commit: types, lint and format, and the arrows between the rooms.
- *
- * Every step runs, also after one that failed, so that one run shows all there is to mend.
+ * The quick checks before a commit: types, lint, format and import rules. Every step runs even
+ * after a failure, so one run shows everything that needs a fix.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -22,7 +21,7 @@ const steps: readonly { readonly name: string; readonly command: readonly string
     command: [join(bin, 'biome'), 'check', '--error-on-warnings', '.'],
   },
   {
-    name: 'arrows between the rooms',
+    name: 'import rules',
     command: [join(bin, 'vitest'), 'run', '--reporter=dot', 'test/architecture.test.ts'],
   },
 ];

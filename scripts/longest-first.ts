@@ -1,6 +1,6 @@
 /**
- * In which order vitest begins the files of a group: those that wait for longest come first, or else a last one goes on
- * alone for minutes. By itself it goes by their former times, which a new checkout has none of, and then by their size.
+ * Starts the slowest test files first, so that none runs alone for minutes at the end. Vitest's own
+ * order uses earlier timings, which a fresh checkout does not have.
  */
 
 import { BaseSequencer, type TestSpecification } from 'vitest/node';

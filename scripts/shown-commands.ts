@@ -1,4 +1,4 @@
-/** Commands of `roost` that a page shows together with what they print: blocks of ```console that begin with `$ roost`. */
+/** Finds the console blocks of a page that show a `$ roost` command with its output. */
 
 const BLOCK = /^```console\n\$ roost (.+)\n([\s\S]*?)^```$/gm;
 

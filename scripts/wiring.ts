@@ -1,7 +1,6 @@
 /**
- * Draws docs/pictures/wiring-*.svg anew, from hardware/boards/*.yaml, and sockets-*.svg: `node scripts/wiring.ts`.
- *
- * A test fails when a board file and its picture differ.
+ * `node scripts/wiring.ts` regenerates the wiring and socket pictures in docs/pictures from
+ * hardware/boards/*.yaml. A test fails when a board file and its picture differ.
  */
 
 import { writeFileSync } from 'node:fs';

@@ -1,8 +1,9 @@
 /**
- * One client of a lock, as a process of its own: `client.ts SYSTEM ID ADDRESS TRACE`.
+ * One lock client process: `client.ts SYSTEM ID ADDRESS TRACE`.
  *
- * It does what stands on its stdin, a line each: `want`, `leave`, `loop MS` (in, stay so long, out, and again) and
- * `rest`. Its trace says when: `ask`, `enter`, `exit`, `free`, by the clock that all processes of a host share.
+ * The client reads one command per line from stdin: `want`, `leave`, `loop MS` (repeatedly hold the
+ * lock for this long) and `rest`. It traces `ask`, `enter`, `exit` and `free` with the host's
+ * monotonic clock, which all processes share.
  */
 
 import { createInterface } from 'node:readline';

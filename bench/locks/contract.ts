@@ -1,4 +1,4 @@
-/** What every lock has to do before it is measured, whoever made it. It needs servers, so it runs in the bench alone. */
+/** Checks that a lock works before it is measured. This needs servers, so it is not a test. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Crew } from './crew.ts';

@@ -1,4 +1,4 @@
-/** The clients of one lock, each a process of its own, and what they have traced. */
+/** Starts the client processes of one lock and collects their traces. */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

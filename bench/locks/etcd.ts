@@ -1,6 +1,6 @@
 /**
- * etcd: its own lock service over gRPC, which answers when the lock is free. Locks hang on a lease of their client,
- * which lives as long as the client does.
+ * A client of etcd's gRPC lock service, which replies when the lock is free. Each lock is attached
+ * to a lease that the client keeps alive.
  */
 
 import { join } from 'node:path';

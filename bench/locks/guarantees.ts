@@ -1,4 +1,4 @@
-/** What each system promises, by its own documentation; the sources stand in docs/algorithms/locks.md, below this table. */
+/** The documented guarantees of each system. docs/algorithms/locks.md lists the sources. */
 export const GUARANTEES: readonly (readonly string[])[] = [
   ['', 'Roost', 'Redlock', 'etcd', 'ZooKeeper'],
   [

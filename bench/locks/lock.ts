@@ -1,6 +1,6 @@
-/** What all systems of the comparison are measured by: one lock, held by one client at a time. */
+/** The interface through which every system is measured: one lock, held by one client at a time. */
 
-/** A client's end of the lock. It renews its lease by itself, and throws into the void when it has lost it. */
+/** A client's handle on the lock. It renews its lease automatically, and throws if it loses it. */
 export interface Lock {
   /** Resolves when this client is in. */
   acquire(): Promise<void>;

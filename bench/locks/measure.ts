@@ -1,4 +1,4 @@
-/** One turn of one system: all that is measured of its lock, with fresh clients and servers that run already. */
+/** Measures one round of one system, with new clients and servers that are already running. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quantile } from '../../sim/compare/statistics.ts';

@@ -1,4 +1,4 @@
-/** What is used of redlock 4.2.0; its published types bring those of two old Redis clients along. */
+/** The used part of redlock 4.2.0. Its published types would pull in two old Redis clients. */
 
 declare module 'redlock' {
   import type { Redis } from 'ioredis';

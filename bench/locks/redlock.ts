@@ -1,6 +1,6 @@
 /**
- * Redlock: a key with an expiry on a majority of Redis servers that know nothing of each other. Who finds it taken
- * tries again after a random delay: nobody is told when it is free.
+ * Redlock: an expiring key on a majority of independent Redis servers. There is no notification
+ * when the lock is free, so clients retry after a random delay.
  */
 
 import { Redis } from 'ioredis';

@@ -1,6 +1,6 @@
 /**
- * The servers of the comparison: on free ports of this host, with their files in a folder of their own, and with the
- * settings that they come with, except where a comment says otherwise.
+ * Starts the compared servers on free local ports, each with a temporary folder. They use their
+ * default settings unless a comment says otherwise.
  */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

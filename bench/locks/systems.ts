@@ -1,4 +1,4 @@
-/** What is compared. Each is started as its own documentation has it; the first one is ours. */
+/** The compared systems, Roost first. Each is started as its documentation recommends. */
 
 import { CLIENTS } from './measure.ts';
 import { type Servers, startEtcd, startRedis, startRoost, startZookeeper } from './servers.ts';

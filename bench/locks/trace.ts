@@ -1,4 +1,4 @@
-/** What the clients of a lock trace, and whether two of them were ever inside at once. */
+/** Reads the clients' traces, and detects two clients that held the lock at the same time. */
 
 import { byTime } from '../../test/integration/processes/judge.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Bytes between clients and servers, by the kernel's own counters of their connections: what TCP carries, both ways,
- * without its headers. Nothing stands in the way of what is measured, and all systems are counted alike.
+ * Counts TCP payload bytes between clients and servers, in both directions. The kernel's counters
+ * add no overhead and treat all systems equally.
  */
 
 import { execFileSync } from 'node:child_process';

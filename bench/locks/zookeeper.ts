@@ -1,6 +1,6 @@
 /**
- * ZooKeeper: the recipe for locks of its own documentation. Everybody makes a numbered node that ends with its
- * session; the lowest number is in, and each other one watches the number before its own.
+ * ZooKeeper's documented lock recipe. Each client creates an ephemeral sequential node. The lowest
+ * number holds the lock, and every other client watches its predecessor.
  */
 
 import zookeeper from 'node-zookeeper-client';

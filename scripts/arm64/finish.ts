@@ -1,4 +1,4 @@
-/** Waits for the end of a process, and for what it says. */
+/** Waits for a process to exit and collects its output. */
 
 import type { ChildProcess } from 'node:child_process';
 

@@ -1,8 +1,8 @@
 /**
- * An ARM machine for the programs of this checkout: by qemu-user, which translates the instructions of one
- * process and passes its system calls to the kernel of this machine, or this machine itself if it is an ARM.
+ * Runs this checkout's programs as ARM64: natively on an ARM host, and otherwise under qemu-user,
+ * which translates one process and passes its system calls to the host kernel.
  *
- * What npm installs for an ARM is kept in the user's cache, one folder for each package-lock.json.
+ * The ARM packages are cached in the user's cache folder, once for each package-lock.json.
  */
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';

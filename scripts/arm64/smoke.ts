@@ -1,4 +1,4 @@
-/** Programs as a Raspberry Pi would start them, each with what must be seen; null when it was. */
+/** Smoke tests that start programs as a Raspberry Pi would. Each returns a problem, or null. */
 
 import { execFileSync, spawn } from 'node:child_process';
 import { createReadStream, existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * Makes what the package of npm holds, in dist/: the program, its types, and the licenses of what is in it. `npm pack`
- * does it, and scripts/dependencies.js.
+ * Builds the npm package in dist/: the program, its types and the licenses of bundled code. `npm
+ * pack` and scripts/dependencies.js call this script.
  */
 
 import { rm, writeFile } from 'node:fs/promises';

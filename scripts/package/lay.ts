@@ -1,4 +1,4 @@
-/** The program as npm installs it: bundled, with the files that it reads, the page of the monitor, and parts for serial ports. */
+/** Writes the installed program: the bundle, its assets, the monitor page and serial bindings. */
 
 import { cpSync } from 'node:fs';
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** The types that go with the package, in one file: those of bin/index.ts, and what they are made of. */
+/** Bundles the declarations of bin/index.ts and their dependencies into one file. */
 
 import { execFile } from 'node:child_process';
 import { rm } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 /** The fields of a JSON document by their paths: `hub.version`. */
 
-/** Objects whose keys are names: what they have depends on the moment. */
+/** Objects that are used as maps, so their keys are data and not public names. */
 const BY_NAME = /(^|\.)(robots|pads|zones|sent|heard|dropped|radioShare|tokenAgeMs|queueLengths)$/;
 
 export function fieldsOf(value: unknown, path = ''): string[] {

@@ -1,6 +1,6 @@
 /**
- * What a small swarm tells programs around it: topics, fields of documents, routes and metrics. Its members and its monitor
- * run in this process, over a broker in it, on 127.0.0.1.
+ * Collects the public names of a running swarm: topics, JSON fields, routes and metrics. The
+ * members, the monitor and the broker run in this process, on 127.0.0.1.
  */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,9 +1,6 @@
 /**
- * The settings of a board file by their paths (`drive.left.pwm`), so that the pictures show the very pins
- * that the members use.
- *
- * Nothing is checked here: `roost check` does that. But whoever draws a setting asks for it by its path,
- * and a path that is not there stops the drawing.
+ * Reads the settings of a board file by path (`drive.left.pwm`), so that the pictures show the pins
+ * that members use. A missing path is an error; `roost check` does all other validation.
  */
 
 import { readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * The computers that carry a member, with the sockets that are used: from the mechanical drawings of Raspberry Pi, in
- * millimetres, the header at the upper edge. What goes in is the same everywhere; where it goes in is not.
+ * Outlines and sockets of the supported Raspberry Pi models, from their mechanical drawings. Units
+ * are millimetres, and the header is at the top edge.
  */
 
 import type { Box } from './geometry.ts';

@@ -1,4 +1,4 @@
-/** The board as it lies: outline, sockets, holes, and its header with the labels of the pins. */
+/** Draws a board: its outline, sockets, holes, and its header with pin labels. */
 
 import { type HeaderPin, PITCH, type Point, tidy } from './geometry.ts';
 import { boardPoint, type RoutedNet } from './layout.ts';

@@ -1,4 +1,4 @@
-/** A part: its body, its terminals with their names, and a few words inside. */
+/** Draws a part: its outline, its labelled terminals and its caption. */
 
 import { PITCH, type PlacedPart, tidy } from './geometry.ts';
 import type { Shape } from './shapes.ts';

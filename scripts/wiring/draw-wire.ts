@@ -1,4 +1,4 @@
-/** The wires of a net, with a rim of paper that makes the lower of two crossing wires pass under the upper one. */
+/** Draws the wires of a net. A border in the background colour shows which wire is on top. */
 
 import type { RoutedNet } from './layout.ts';
 import type { Shape } from './shapes.ts';

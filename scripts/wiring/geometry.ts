@@ -1,6 +1,6 @@
 /**
- * The words that the pictures are made of. Everything is in millimetres, and the pictures use them as
- * their unit: printed at full size, a header of a picture lies on the header of the board.
+ * The geometric types of the pictures. Units are millimetres, so a picture printed at full size
+ * matches the real board.
  */
 
 /** The raster of all pin headers (0.1 inch), and that of screw terminals. */

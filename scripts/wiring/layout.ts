@@ -1,4 +1,4 @@
-/** Where every wire of a picture runs: from the names of its ends to lines. */
+/** Turns the named ends of each wire into line segments. */
 
 import type { HeaderPin, PlacedPart, Point, Terminal } from './geometry.ts';
 import { PITCH, tidy } from './geometry.ts';

@@ -1,6 +1,6 @@
 /**
- * The modules around a board, of the size that is common for them. Their pins stand at the raster of the
- * real ones; in which order differs from maker to maker, so wires go by the names.
+ * The modules around a board, with typical sizes and real pin spacing. Pin order differs between
+ * manufacturers, so wires refer to pins by name.
  */
 
 import { type Part, PITCH, SCREW_PITCH, type Side, type Terminal } from './geometry.ts';

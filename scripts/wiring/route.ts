@@ -1,10 +1,9 @@
 /**
- * Finds ways for wires in a channel: from the left or the right edge straight in, along a track of its own
- * up or down, and straight out again.
+ * Routes wires through a channel: horizontally in from an edge, vertically along the net's own
+ * track, and horizontally out.
  *
- * With a track for each net no two wires lie on one another along the channel. Which net takes which track
- * is tried out: starting from the order of the nets, two of them change places as long as that
- * saves crossings or removes an overlap of the straight pieces.
+ * Tracks start in the order of the nets. Two nets swap tracks as long as that removes a crossing or
+ * an overlap of horizontal segments.
  */
 
 import { type Side, tidy } from './geometry.ts';

@@ -1,7 +1,4 @@
-/**
- * A drawn picture as a list of simple shapes: what can be looked at by a test (do texts lie on one another?)
- * and written as SVG.
- */
+/** A picture as a list of simple shapes, which tests check for overlaps and svg.ts writes. */
 
 import type { Box, Point } from './geometry.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A picture of a computer with what goes into which of its sockets. Lines to the labels never cross: below the board the
- * socket furthest to the left has the lowest label.
+ * Draws a computer with a label for each used socket. Below the board, the leftmost socket has the
+ * lowest label, so the leader lines never cross.
  */
 
 import { COMPUTERS, type Computer, type Socket } from './computers.ts';

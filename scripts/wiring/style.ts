@@ -1,6 +1,6 @@
 /**
- * Colours, sizes and the simplest shapes, the same in all pictures. Paper of their own makes them legible on
- * light and on dark pages.
+ * Colours, sizes and basic shapes shared by all pictures. Each picture has its own background, so
+ * it is legible on light and dark pages.
  */
 
 import { type Box, type Point, tidy } from './geometry.ts';

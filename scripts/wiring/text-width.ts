@@ -1,6 +1,6 @@
 /**
- * How much room a text takes, without a font at hand: by classes of letters, after the wide DejaVu Sans, so
- * that with other fonts it is less and never more.
+ * Estimates text width without a font file. The widths are those of DejaVu Sans, which is wide, so
+ * the estimate is an upper bound for other fonts.
  */
 
 const NARROW = /[iljftr.,:;'|!() /\-I]/;

@@ -1,6 +1,7 @@
 /**
- * Files that the program reads while it runs, by a path from the source file that reads them. A bundle has no source
- * files: so a release has share/, where these files stand as in the checkout, and every source file is told its place in it.
+ * Files that the program reads at run time, relative to a source file. A release has no source
+ * files, so it keeps these assets in share/ with the checkout's layout, and the bundler redirects
+ * `import.meta` there.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The program is bundled for boards, and for whoever installs it with npm (scripts/package): in what the two differ. */
+/** The differences between the bundle for boards and the npm bundle (scripts/package). */
 
 import type { Plugin } from 'esbuild';
 import { nativePlugin } from './native.ts';
