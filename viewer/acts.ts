@@ -1,18 +1,18 @@
-/** What buttons and keys do: from what is looked at to what is looked at next. */
+/** The viewer's button and key actions, as pure functions from one view state to the next. */
 import type { Data, Moment } from './data.ts';
 import type { Shown } from './shown.ts';
 import { around, lengthOf, middleOf, panned, type Span, showing, zoomed } from './span.ts';
 
 export interface Look {
   readonly view: Span;
-  /** The line that is selected. */
+  /** The selected transcript line. */
   readonly chosen: Moment | null;
 }
 
 export interface Scene {
   readonly data: Data;
   readonly shown: Shown;
-  /** All that can be looked at. */
+  /** The full time range that can be viewed. */
   readonly whole: Span;
   readonly look: Look;
 }
@@ -54,7 +54,7 @@ export const KEYS: Readonly<Record<string, Act>> = {
 
 const ZOOM = 1.6;
 const CLOSER = 6;
-/** Frames can be told apart in so much time, mostly. */
+/** Individual frames are usually distinguishable in a window of this length. */
 const CLOSE_MS = 5000;
 
 /** The selected line; -1 for none. */
@@ -74,7 +74,7 @@ export function acting(scene: Scene, act: Act): Look {
   const show = (next: Span): Look => ({ view: next, chosen });
   const line = lineIn(scene);
   const chosenMs = data.atMs[line] ?? Number.NaN;
-  // What is selected keeps its place, if it is to be seen.
+  // Zoom around the selected line if it is visible, otherwise around the centre.
   const anchorMs = chosenMs >= view.fromMs && chosenMs <= view.toMs ? chosenMs : middleOf(view);
   switch (act) {
     case 'in':
@@ -108,13 +108,13 @@ export function acting(scene: Scene, act: Act): Look {
   }
 }
 
-/** The line so many rows further down in the transcript; the last of it when there are no more. */
+/** The line `rows` rows below `line` in the filtered transcript, clamped to its ends. */
 export function besides(shown: Shown, line: number, rows: number): number {
   const row = Math.min(shown.lines.length - 1, Math.max(0, shown.rowOf(line) + rows));
   return shown.lines[row] ?? -1;
 }
 
-/** The last thing that went wrong, then the one before; where there is no other, a closer look at it. */
+/** Jumps to the last violation, then to each earlier one. A single violation is zoomed into. */
 function goingWrong({ data, look }: Scene, line: number): Look {
   const { wrongs } = data.model;
   const here = line < 0 ? -1 : wrongs.findIndex((wrong) => wrong.line === line);

@@ -1,4 +1,4 @@
-/** A canvas that is drawn anew when its size, its time or what draws on it is another one. */
+/** A canvas that redraws when its size, its time window or its `draw` function changes. */
 import type { TargetedPointerEvent } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Span } from './span.ts';

@@ -1,23 +1,23 @@
 /**
- * What could have influenced what: a vector clock over the lines of the transcript. Each line of a member is an event
- * of it, and whoever hears a frame learns all that its sender could know of.
+ * Causal order of transcript lines, computed with vector clocks. Each line of a member is one of
+ * its events, and receiving a frame merges the sender's clock into the receiver's.
  */
 import { type Data, WHAT } from './data.ts';
 import { concurrent, happenedBefore, hear, start, tick, type VectorTime } from './vector-time.ts';
 
-/** How a line stands to another one. */
+/** The causal relation of one line to another. */
 export type Relation = 'before' | 'after' | 'concurrent';
 
 export class Causes {
   private readonly data: Data;
-  /** By line, worked out when one is asked for first. */
+  /** Indexed by line. Computed on first use. */
   private times: readonly (VectorTime | null)[] | null = null;
 
   constructor(data: Data) {
     this.data = data;
   }
 
-  /** How `line` stands to `other`; null for the same line, and where no member takes part in one of them. */
+  /** The relation of `line` to `other`. Null for the same line, or if either has no vector time. */
   relation(line: number, other: number): Relation | null {
     if (line === other || other < 0) return null;
     const [time, otherTime] = [this.timeOf(line), this.timeOf(other)];
@@ -26,7 +26,7 @@ export class Causes {
     return happenedBefore(time, otherTime) ? 'before' : 'after';
   }
 
-  /** Null where no member takes part (what the world tells, and frames that were lost), or nobody knows who heard what. */
+  /** Null for world events and lost frames, and if the model has no delivery information. */
   timeOf(line: number): VectorTime | null {
     if (this.data.model.known !== 'heard') return null;
     this.times ??= timesOf(this.data);
@@ -44,7 +44,7 @@ function timesOf(data: Data): (VectorTime | null)[] {
       times.push(null);
       continue;
     }
-    // A frame's own line comes before those of its arrivals.
+    // A frame's line precedes the lines of its arrivals.
     const sent = times[data.lineOfFrame[data.frameOf(line)] ?? -1];
     const time = sent ? hear(clock, sent, member) : tick(clock, member);
     clocks[member] = time;
@@ -53,7 +53,7 @@ function timesOf(data: Data): (VectorTime | null)[] {
   return times;
 }
 
-/** A frame that did not arrive: its receiver knows nothing of it. */
+/** A lost frame does not advance the receiver's clock. */
 function isLost({ what, ref, model }: Data, line: number): boolean {
   if (what[line] !== WHAT.arrival) return false;
   return model.fates[model.arrivals.fate[ref[line]!]!]!.group === 'lost';

@@ -1,14 +1,17 @@
-/** The model made quick to ask: what lies within a window of time, and what a line is about. */
+/** Indices over a model, for fast lookups by time window and by transcript line. */
 import type { Model } from './model.ts';
 import type { Span } from './span.ts';
 
-/** What a line of the transcript is. */
+/** The types of transcript lines. */
 export const WHAT = { frame: 0, arrival: 1, happening: 2 } as const;
 
-/** Frames are looked through by so many at a time. */
+/** Window queries skip frames in chunks of this size. */
 const CHUNK = 128;
 
-/** A line by its time, and by its place among those of the same time: another model may have other lines before it. */
+/**
+ * Identifies a line by its time and its position among lines with the same time. Unlike a line
+ * index, this stays valid when the model is rebuilt.
+ */
 export interface Moment {
   readonly atMs: number;
   readonly nth: number;
@@ -16,7 +19,7 @@ export interface Moment {
 
 export class Data {
   readonly model: Model;
-  /** Of each line: what it is, its place among those, and when it was. */
+  /** Indexed by line: its type, its index in that type's columns, and its time. */
   readonly what: Uint8Array;
   readonly ref: Int32Array;
   readonly atMs: Float64Array;
@@ -25,10 +28,10 @@ export class Data {
   readonly lineOfHappening: Int32Array;
   readonly sentMs: Float64Array;
   readonly happenedMs: Float64Array;
-  /** Arrivals by frame, and where those of each frame begin. */
+  /** Arrival indices sorted by frame, and the offset at which each frame's arrivals start. */
   private readonly byFrame: Int32Array;
   private readonly firstOf: Int32Array;
-  /** For each chunk of frames the last of their arrivals. */
+  /** The latest arrival time in each chunk of frames. */
   private readonly lastMs: Float64Array;
 
   constructor(model: Model) {
@@ -78,7 +81,7 @@ export class Data {
     return this.what[line] === WHAT.arrival ? this.model.arrivals.frame[ref]! : -1;
   }
 
-  /** The first line at a time or later; the last when there is none. */
+  /** The first line at or after `atMs`, or the last line if there is none. */
   lineAt(atMs: number): number {
     return Math.min(firstFrom(this.atMs, atMs), this.atMs.length - 1);
   }
@@ -88,7 +91,7 @@ export class Data {
     return { atMs, nth: line - firstFrom(this.atMs, atMs) };
   }
 
-  /** The line of that moment; where there is none, the one that is nearest in time. */
+  /** The line that a moment identifies, or else the line nearest in time. */
   lineOf({ atMs, nth }: Moment): number {
     const first = firstFrom(this.atMs, atMs);
     if (this.atMs[first + nth] === atMs) return first + nth;
@@ -97,20 +100,20 @@ export class Data {
     return after === undefined || atMs - before < after - atMs ? first - 1 : first;
   }
 
-  /** Frames that are sent or arrive within a window, in order of sending; some more may be among them. */
+  /** Frames sent or received within a window, in sending order. May include a few others. */
   framesWithin(view: Span): number[] {
     const found: number[] = [];
     const end = firstFrom(this.sentMs, view.toMs);
     for (let from = 0; from < end; from += CHUNK) {
       const to = Math.min(end, from + CHUNK);
-      // Sent before the window and heard before it, all of them.
+      // Skip a chunk whose frames were all sent and received before the window.
       if (this.lastMs[from / CHUNK]! < view.fromMs && this.sentMs[to - 1]! < view.fromMs) continue;
       for (let frame = from; frame < to; frame += 1) found.push(frame);
     }
     return found;
   }
 
-  /** The arrivals of a frame, as places. */
+  /** The indices of a frame's arrivals. */
   arrivalsOf(frame: number): Int32Array {
     return this.byFrame.subarray(this.firstOf[frame], this.firstOf[frame + 1]);
   }
@@ -120,7 +123,7 @@ export class Data {
   }
 }
 
-/** The place of the first value that is not below `least` in an ordered list. */
+/** Binary search: the index of the first value in a sorted list that is at least `min`. */
 export function firstFrom(values: ArrayLike<number>, least: number): number {
   let low = 0;
   let high = values.length;

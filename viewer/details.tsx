@@ -1,17 +1,17 @@
-/** Everything about the selected line: what could have led to it, what could have come of it, and who got a frame. */
+/** The details panel for the selected line: its causal relations and its frame's deliveries. */
 import type { Causes, Relation } from './causes.ts';
 import { type Data, firstFrom } from './data.ts';
 import { copiesOf, shortSentenceOf, whenOf } from './sentences.ts';
 import { timeText } from './times.ts';
 
-/** So many of the concurrent lines are named: the nearest. */
+/** How many of the nearest concurrent lines are listed. */
 const NAMED = 4;
 
 interface Props {
   readonly data: Data;
   readonly causes: Causes;
   readonly line: number;
-  /** Those that pass the filters. */
+  /** The lines that pass the filters. */
   readonly lines: readonly number[];
   onChoose(line: number): void;
 }
@@ -37,7 +37,7 @@ export function Details(props: Props) {
 
 const SIGNS: Readonly<Record<Relation, string>> = { before: '◂', after: '▸', concurrent: '∥' };
 
-/** How a line stands to the selected one. */
+/** A symbol for a line's causal relation to the selected line. */
 export function Sign({ relation }: { readonly relation: Relation | null }) {
   if (relation === null) return <span class="v-cause" />;
   return (
@@ -53,7 +53,10 @@ const MEANINGS: Readonly<Record<Relation, string>> = {
   concurrent: 'could not have known of it, nor it of them.',
 };
 
-/** How many lines could have influenced it, or it them; and, by name, the nearest of those that could not. */
+/**
+ * Counts the lines before, after and concurrent with the selected one, and lists the nearest
+ * concurrent lines.
+ */
 function Related({ data, causes, line, lines, onChoose }: Props) {
   if (causes.timeOf(line) === null) {
     return (

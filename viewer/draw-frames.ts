@@ -1,19 +1,19 @@
 /**
- * Frames as arrows, from the line of the sender to those of the receivers. What was lost ends in a cross
- * where it was lost; what was refused ends in an empty square. Where there are too many arrows to be told
- * apart, bars show how many frames were sent, and how many were lost.
+ * Draws frames as arrows from the sender's line to each receiver's line. A lost frame ends in a
+ * cross and a refused frame in an empty square. If there are too many arrows to distinguish,
+ * histograms of sent and lost frames replace them.
  */
 import type { FateGroup } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 const RANK = 2;
-/** More frames than these in the window are shown as bars. */
+/** Above this many frames in the window, histograms replace the arrows. */
 export const MANY_FRAMES = 900;
-/** Fewer than these have their kind beside them. */
+/** Below this many frames, each is labelled with its kind. */
 const FEW_FRAMES = 70;
 const BIN_PX = 4;
 
-/** @param chosen the frame that is selected, or -1 */
+/** @param chosen the selected frame, or -1 */
 export function drawFrames(sheet: Sheet, frames: readonly number[], chosen: number): void {
   if (frames.length > MANY_FRAMES) {
     drawDensity(sheet, frames);
@@ -102,7 +102,7 @@ function drawStroke(
   context.stroke();
 }
 
-/** The kind of each frame beside the place where it is sent, where there is room. */
+/** Labels each frame with its kind, at the start of its arrows, if there is room. */
 function drawKinds({ surface, theme, data, lines }: Sheet, shown: readonly number[]): void {
   const { frames, kinds } = data.model;
   const { context } = surface;
@@ -146,7 +146,7 @@ function drawDensity({ surface, theme, data, shown, lines }: Sheet, few: readonl
   const gap = ((heights[1] ?? 40) - (heights[1] === undefined ? 0 : heights[0]!)) / 2 - 4;
   const { context } = surface;
   context.globalAlpha = 0.75;
-  /** Upwards or downwards from the lines. */
+  /** Draws a histogram above or below each member's line. */
   const drawBins = (counts: typeof sent, colour: string, up: boolean) => {
     context.fillStyle = theme.of(colour);
     lines.forEach((y, member) => {

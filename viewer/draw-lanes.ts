@@ -1,6 +1,6 @@
 /**
- * Lanes of bars: what lasted from when to when. A bar that is too short to be seen is one pixel wide; one
- * that lasts no time at all is a diamond.
+ * Draws a lane's intervals as bars. Very short bars get a minimum width, and an instantaneous fault
+ * is a diamond.
  */
 import { rowTop, type Strip } from './layout.ts';
 import type { Bar } from './model.ts';
@@ -52,10 +52,10 @@ function drawMoment({ surface, theme }: Sheet, bar: Bar, top: number, height: nu
   surface.hitBox(bar.line, bar.words, RANK + 1, x - half, top, 2 * half, height);
 }
 
-/** Over the bars, in red: two beliefs at once. */
+/** A red overlay where two members claim the same thing at once. */
 function drawOverlap({ surface, theme }: Sheet, bar: Bar, top: number, height: number): void {
   const { context } = surface;
-  // The run ends where the overlap is seen: keep a moment of no length visible.
+  // A run ends when an overlap is detected, so the overlap may have zero length.
   const width = Math.max(8, surface.x(bar.toMs) - surface.x(bar.fromMs));
   const left = surface.x(bar.toMs) - width;
   context.fillStyle = theme.of('wrong');

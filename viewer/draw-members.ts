@@ -1,6 +1,6 @@
 /**
- * The lines of the members: grey dots while a member is down, a hatched band while it is frozen, thick
- * while it believes to be on a pad, a thin bar over it while it waits, and under it the colour of its epoch.
+ * Draws one line per member: dotted while the member is down, hatched while it is frozen, and thick
+ * while it believes it is on a pad. A thin bar above shows waiting, and one below shows the epoch.
  */
 import { firstFrom } from './data.ts';
 import type { Bar } from './model.ts';
@@ -8,13 +8,13 @@ import type { Sheet } from './sheet.ts';
 import { SIGNS, type SignId } from './signs.ts';
 
 const RANK = 2;
-/** With more happenings than these in the window only the rare ones are marked on the lines. */
+/** Above this many events in the window, the common ones get no marker on the members' lines. */
 const MANY = 1200;
 const COMMON: ReadonlySet<SignId> = new Set(['refuse', 'suspect', 'request', 'leader', 'election']);
-/** These have a lane of their own besides. */
+/** These markers also appear in a separate lane. */
 const RARE: ReadonlySet<SignId> = new Set(['election', 'mint', 'alarm', 'command']);
 
-/** Where each paint lies beside the line: from its middle, and how high. */
+/** For each bar style: its vertical offset from the member's line, and its height. */
 const PLACES: Partial<Record<Bar['paint'], { readonly offset: number; readonly height: number }>> =
   {
     waiting: { offset: -8, height: 3 },
@@ -92,9 +92,9 @@ function drawAbsence(
 }
 
 /**
- * The signs on the lines, and those of rare happenings in their lane.
+ * Draws event markers on the members' lines, and repeats the rare ones in the marker lane.
  *
- * @param laneY its middle
+ * @param laneY the vertical centre of that lane
  */
 export function drawSigns(sheet: Sheet, laneY: number): void {
   const { surface, theme, data, view, shown, lines } = sheet;
@@ -135,7 +135,7 @@ function drawSign({ surface: { context }, theme }: Sheet, id: SignId, x: number,
   context.save();
   context.translate(x, y);
   context.lineJoin = 'round';
-  // A rim of the ground keeps it apart from what it stands on.
+  // An outline in the background colour separates the marker from what is under it.
   context.strokeStyle = theme.of('panel');
   context.lineWidth = filled ? 2.5 : 4.5;
   context.stroke(path);

@@ -1,4 +1,4 @@
-/** What lies over or beside the lanes: the axis, the overview of all there is, and batteries as lines. */
+/** Draws the time axis, the grid, the overview and the battery curves. */
 import { type Data, firstFrom } from './data.ts';
 import { numberIn } from './hues.ts';
 import { rowTop, type Strip } from './layout.ts';
@@ -42,7 +42,7 @@ export function drawBatteries(sheet: Sheet, strip: Strip): void {
   if (strip.folded) return;
   context.font = theme.font(10);
   let free = Number.NEGATIVE_INFINITY;
-  // Moved apart where they would cover each other, as long as there is room.
+  // Move overlapping labels apart, as far as there is room.
   for (const end of ends.sort((a, b) => a.y - b.y)) {
     const height = Math.max(end.y, free);
     if (height > top + strip.rowPx) break;
@@ -57,7 +57,7 @@ export function drawBatteries(sheet: Sheet, strip: Strip): void {
   }
 }
 
-/** Fine lines at round times, behind everything. */
+/** Thin vertical lines at the axis ticks. */
 export function drawGrid({ surface, theme, data, view }: Sheet): void {
   for (const { atMs } of ticksOf(view, surface.widthPx, SPACING_PX, data.model.offsetMs))
     surface.upright(atMs, theme.of('line'), 1);
@@ -92,7 +92,10 @@ export function drawAxis(surface: Surface, theme: Theme, { model }: Data, view: 
   }
 }
 
-/** Everything, small: what went wrong on top, how many frames were sent, leaders at the bottom; and what of it is shown. */
+/**
+ * The whole time range in miniature: violations on top, a frame histogram, leaders at the bottom,
+ * and a box around the visible window.
+ */
 export function drawOverview(surface: Surface, theme: Theme, data: Data, view: Span): void {
   const { context, widthPx } = surface;
   const bins = new Float64Array(Math.ceil(widthPx / 2) + 1);

@@ -1,4 +1,6 @@
-/** The picture below the axis, drawn whole: lanes, lines, frames and signs, in this order. */
+/**
+ * Draws the whole diagram below the axis: lanes, member lines, frames and markers, in this order.
+ */
 import { firstFrom } from './data.ts';
 import { drawFrames } from './draw-frames.ts';
 import { drawLane } from './draw-lanes.ts';
@@ -8,8 +10,8 @@ import type { Strip } from './layout.ts';
 import type { Sheet } from './sheet.ts';
 
 /**
- * @param frames in the window
- * @param chosen the line that is selected, or -1
+ * @param frames the frames in the window
+ * @param chosen the selected line, or -1
  */
 export function drawSheet(
   sheet: Sheet,
@@ -39,7 +41,7 @@ export function drawSheet(
   if (chosen >= 0) surface.upright(data.atMs[chosen]!, theme.of('accent'), 1.5);
 }
 
-/** All faults end: a line over everything. */
+/** A vertical line at each `heal` event, where all faults end. */
 function drawHeals({ surface, theme, data, view }: Sheet): void {
   const { sorts, happenings } = data.model;
   const heal = sorts.findIndex(({ name }) => name === 'heal');

@@ -1,4 +1,4 @@
-/** What an event of a trace means, in plain words after the name of its member (contract.md, events). */
+/** Describes trace events as text that follows the member's name. */
 import { nOf } from '../src/protocol/index.ts';
 import { exitText, readWait, waitText } from '../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../src/runtime/trace.ts';
@@ -52,7 +52,7 @@ const EVENT_WORDS: Readonly<Record<string, Say>> = {
   finished: () => 'has finished',
 };
 
-/** Of the world. What tells of a member's life comes after its name, too. */
+/** Events of the simulated world. Those about a member's process also follow its name. */
 const WORLD_WORDS: Readonly<Record<string, Say>> = {
   lost: (record) =>
     `bytes of ${textOf(record, 'sender') ?? 'somebody'} are lost on the way to ${textOf(record, 'to') ?? 'all'}: ${text(record, 'reason')}`,
@@ -68,7 +68,7 @@ const WORLD_WORDS: Readonly<Record<string, Say>> = {
       : `${text(record, 'promise')} is broken: ${text(record, 'what')}`,
 };
 
-/** Null for records that only a replay needs; they would hide the others. */
+/** Null for records that only a replay needs, which would crowd out the others. */
 export function eventWords(record: TraceRecord, ofWorld: boolean): string | null {
   const words = ofWorld ? WORLD_WORDS : EVENT_WORDS;
   const say = Object.hasOwn(words, record.event) ? words[record.event] : undefined;
@@ -81,7 +81,7 @@ export function urgencyWords(urgency: number): string {
   return URGENCIES[urgency] ?? `urgency ${urgency}`;
 }
 
-/** A request's number, as a trace has it or as members keep it. */
+/** Formats a request number, given in trace form (a pair) or in the members' packed form. */
 export function requestWords(number: unknown): string {
   if (Array.isArray(number)) return `${number[1]}`;
   return typeof number === 'number' ? `${nOf(number)}` : '?';

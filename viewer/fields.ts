@@ -1,7 +1,9 @@
-/** Reads the fields of a trace record, which are of any type: what is not as expected counts as missing. */
+/**
+ * Typed accessors for the fields of a trace record. A field of the wrong type counts as missing.
+ */
 import type { TraceRecord } from '../src/runtime/trace.ts';
 
-/** Who the records of the simulated world are from. */
+/** The `from` of records written by the simulated world. */
 export const WORLD = 'world';
 
 export function textOf(record: TraceRecord, field: string): string | null {
@@ -19,13 +21,13 @@ export function textsOf(record: TraceRecord, field: string): string[] {
   return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
 }
 
-/** As people write it, `(3,7)`; null when the record has none. */
+/** Formatted as `(3,7)`; null if the record has no fence. */
 export function fenceOf(record: TraceRecord): string | null {
   const { fence } = record;
   return Array.isArray(fence) && fence.length === 2 ? `(${fence[0]},${fence[1]})` : null;
 }
 
-/** Whether the world tells of this. */
+/** Whether the record is the given event of the simulated world. */
 export function isOfWorld(record: TraceRecord, event: string): boolean {
   return record.from === WORLD && record.event === event;
 }

@@ -1,4 +1,4 @@
-/** Boxes for what is shown: kinds of frames, what became of them, members, faults, events. */
+/** Checkboxes that filter the viewer by frame kind, delivery outcome, member, fault and event. */
 import { useState } from 'preact/hooks';
 import type { Data } from './data.ts';
 import { type BoxGroup, boxesOf, type Choice, type Shown } from './shown.ts';

@@ -1,32 +1,32 @@
 /**
- * What hands do on a drawing over time: drag moves it, the wheel and two fingers zoom it, a press without movement is a
- * click.
+ * Pointer gestures on a time diagram: dragging pans, the wheel and pinching zoom, and a press
+ * without movement is a click.
  *
- * The wheel scrolls the page, as everywhere, until the drawing was clicked or Ctrl is held; a finger that goes up or down
- * always does: a drawing that swallows scrolling is a trap on a telephone.
+ * The wheel scrolls the page unless the diagram has the focus or Ctrl is held. A vertical swipe
+ * always scrolls, so that the diagram does not trap users on a phone.
  */
 
 export interface HandsListener {
-  /** Null: it has left. */
+  /** Null when the pointer leaves. */
   onHover(event: PointerEvent | null): void;
-  /** In points; positive: the hand went right, so what is seen is earlier. */
+  /** In CSS pixels. Positive is to the right, which reveals earlier times. */
   onDrag(byPx: number): void;
-  /** `factor` below 1 shows less time; `x` keeps its place. */
+  /** A `factor` below 1 zooms in. The time at `x` stays fixed. */
   onZoom(factor: number, x: number): void;
   onPress(event: PointerEvent): void;
 }
 
-/** A press may tremble by as much. */
+/** A press that moves less than this is still a click. */
 const STILL_PX = 4;
 const WHEEL_POWER = 0.0016;
 const NEAREST_PX = 20;
 
-/** @returns how to stop listening */
+/** @returns a function that removes the listeners */
 export function listenToHands(element: HTMLElement, listener: HandsListener): () => void {
   const fingers = new Map<number, number>();
   let travelledPx = 0;
   let spreadPx: number | null = null;
-  /** With two fingers, or a drag: the end of it is no press. */
+  /** Set by a drag or a pinch, whose release is not a click. */
   let moved = false;
   const xOf = (event: MouseEvent) => event.clientX - element.getBoundingClientRect().left;
 
@@ -63,7 +63,7 @@ export function listenToHands(element: HTMLElement, listener: HandsListener): ()
     if (known && !moved && event.type === 'pointerup') listener.onPress(event);
   };
   const wheel = (event: WheelEvent) => {
-    // Some mice count lines.
+    // Some mice report their delta in lines.
     const points = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 32 : 1;
     const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
     const wanted = event.ctrlKey || event.metaKey || element.contains(document.activeElement);
@@ -84,7 +84,7 @@ export function listenToHands(element: HTMLElement, listener: HandsListener): ()
   return () => stop.abort();
 }
 
-/** How far two fingers are apart; null unless there are two. */
+/** The distance between two fingers; null unless exactly two are down. */
 function spreadOf(fingers: ReadonlyMap<number, number>): number | null {
   if (fingers.size !== 2) return null;
   const [a = 0, b = 0] = fingers.values();

@@ -1,12 +1,12 @@
 /**
- * A hue for each robot, the same in every drawing: far from those of its neighbours by number, and never red, which
- * stands for what is wrong.
+ * Gives each robot a hue that is the same in every diagram and far from those of its neighbours by
+ * number. Red is reserved for errors.
  */
 
-/** The golden section puts each next hue into the widest gap that is left. */
+/** Stepping by the golden ratio puts each new hue into the widest remaining gap. */
 const GOLDEN = 0.618034;
 const FIRST_HUE = 52;
-/** The rest of the circle is that of red. */
+/** The rest of the colour wheel is red. */
 const HUES = 308;
 
 /** Degrees in OKLCH. */
@@ -14,7 +14,7 @@ export function hueOf(number: number): number {
   return FIRST_HUE + ((number * GOLDEN) % 1) * HUES;
 }
 
-/** The own number of a robot where it has one, as in r12. */
+/** The number in an id such as `r12`, or else a hash of the id. */
 export function numberIn(id: string): number {
   const digits = /\d+/.exec(id)?.[0];
   if (digits !== undefined) return Number(digits) % 100_000;

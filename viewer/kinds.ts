@@ -1,8 +1,8 @@
 /**
- * The kinds of frames in groups, for colours and filters.
+ * Groups frame kinds for colours and filters.
  *
- * Twenty kinds are too many to tell apart by colour. The groups are what a person asks about: is it asking for a
- * pad, passing the token, being let in, electing, or staying known to each other?
+ * Twenty kinds are too many to distinguish by colour, so they are grouped by purpose: requests,
+ * token passing, admission, elections, heartbeats and joining.
  */
 import type { MessageKind } from '../src/protocol/index.ts';
 
@@ -41,7 +41,7 @@ const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   have: 'joining',
 };
 
-/** A kind of a newer version that is not here belongs to the last. */
+/** An unknown kind, from a newer version, goes into the last group. */
 export function groupOf(kind: string): KindGroup {
   return Object.hasOwn(GROUP_OF, kind) ? GROUP_OF[kind as MessageKind] : 'joining';
 }

@@ -1,6 +1,6 @@
 /**
- * Where each lane stands, from the top: lanes of bars, marks, batteries, and the lines of the members. A
- * lane that was folded keeps thin rows.
+ * The vertical layout of the diagram, from the top: bar lanes, markers, batteries and member lines.
+ * A collapsed lane keeps thin rows.
  */
 import type { Data } from './data.ts';
 import type { Lane } from './model.ts';
@@ -22,7 +22,7 @@ const ROW_PX = 17;
 const FOLDED_PX = 5;
 const BATTERY_PX = 60;
 
-/** @param members those that are shown */
+/** @param members for each member, whether it is shown */
 export function layoutOf(
   { model }: Data,
   folded: ReadonlySet<string>,
@@ -83,7 +83,7 @@ export function rowTop(strip: Strip, row: number): number {
   return strip.topPx + PADDING_PX + row * strip.rowPx;
 }
 
-/** Height of each member's line; null for those that have none. */
+/** The y coordinate of each member's line; null for hidden members. */
 export function memberLines(
   strips: readonly Strip[],
   members: readonly boolean[],

@@ -1,4 +1,4 @@
-/** What signs and colours mean, and how the picture is used without a mouse. */
+/** The legend: markers, colours, and the mouse and keyboard controls. */
 import { GROUPS } from './kinds.ts';
 import type { Model } from './model.ts';
 import { SIGNS } from './signs.ts';

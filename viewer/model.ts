@@ -1,27 +1,27 @@
 /**
- * What the viewer draws: plain data, worked out beforehand, so that it has little to decide. A report of the simulator
- * carries it as JSON, and the monitor's page makes it of what the hub tells. Many things of one sort are columns (one array
- * for each field), which keeps a report small.
+ * The viewer's input: plain, precomputed data. A simulator report embeds it as JSON, and the
+ * monitor's page builds it from the hub's history. Long lists are stored as columns (one array per
+ * field), which keeps reports small.
  *
- * Members are places in `members`, -1 for the world, or for nobody. Words are places in `words`. Lines are places in
- * `lines`, -1 for none.
+ * Members are indices into `members`, with -1 for the world or for none. Strings are indices into
+ * `words`. Lines are indices into `lines`, with -1 for none.
  */
 import type { KindGroup } from './kinds.ts';
 import type { SignId } from './signs.ts';
 import type { Span } from './span.ts';
 
 export interface Model extends Span {
-  /** How far the clock on the wall is ahead of universal time; null: times are virtual, since the start of a run. */
+  /** The local time zone's offset from UTC. Null if times are virtual, since the start of a run. */
   readonly offsetMs: number | null;
   /**
-   * What is known of frames: what became of each copy; only that they were `sent`; or nothing, for so long a time: then
-   * there are lanes, and no lines of members.
+   * What is known about frames: the outcome of each delivery (`heard`), only that they were `sent`,
+   * or nothing (`lanes`, for long time ranges). With `lanes`, no member lines are drawn.
    */
   readonly known: 'heard' | 'sent' | 'lanes';
   readonly wrongs: readonly Wrong[];
   readonly members: readonly { readonly id: string; readonly robot: boolean }[];
   readonly lanes: readonly Lane[];
-  /** Bars on the lines of the members: `row` is the member. */
+  /** Bars on the members' lines. Here `row` is the member. */
   readonly memberBars: readonly Bar[];
   readonly batteries: readonly {
     readonly member: number;
@@ -36,36 +36,36 @@ export interface Model extends Span {
   readonly frames: FrameColumns;
   readonly arrivals: ArrivalColumns;
   readonly happenings: HappeningColumns;
-  /** The transcript: `3 * place + what`, where what is 0 for a frame, 1 an arrival, 2 a happening. */
+  /** The transcript. Each line is `3 * index + type`: 0 is a frame, 1 an arrival, 2 an event. */
   readonly lines: readonly number[];
 }
 
-/** A promise that was broken, or an alarm: it has a flag, and one press leads to it. */
+/** An invariant violation or an alarm. It is flagged on the axis, and one key jumps to it. */
 export interface Wrong {
   readonly name: string;
   readonly atMs: number;
   readonly line: number;
-  /** The time in which it came about. */
+  /** The time range that led up to it. */
   readonly focus: Span;
 }
 
 export type FateGroup = 'heard' | 'refused' | 'lost';
 
-/** What became of a copy of a frame. */
+/** The outcome of delivering a frame to one receiver. */
 export interface Fate {
   readonly name: string;
   readonly group: FateGroup;
-  /** In plain words. */
+  /** An explanation for the reader. */
   readonly help: string;
-  /** How far the frame came, from 0 at its sender to 1 at its receiver. */
+  /** How far the frame got, from 0 at its sender to 1 at its receiver. */
   readonly reach: number;
 }
 
 export interface Lane {
-  /** `wrong`, and those that begin with `leaders`, are in the overview too. */
+  /** The lane `wrong`, and lanes whose id starts with `leaders`, also appear in the overview. */
   readonly id: string;
   readonly title: string;
-  /** What it shows, for whoever has not seen it before. */
+  /** The tooltip that explains the lane. */
   readonly help: string;
   readonly rows: number;
   readonly bars: readonly Bar[];
@@ -84,12 +84,12 @@ export type Paint =
   | 'inside';
 
 export interface Bar extends Span {
-  /** -1: over all rows of the lane. */
+  /** -1 spans all rows of the lane. */
   readonly row: number;
   readonly paint: Paint;
   /** The number of the robot or the epoch, which decides the colour. */
   readonly index: number;
-  /** 0..1: a bar that stands for some of many acceptors is paler. */
+  /** 0..1. A bar that represents only some of the acceptors is paler. */
   readonly strength: number;
   readonly label: string;
   readonly words: string;
@@ -98,7 +98,7 @@ export interface Bar extends Span {
   readonly fault?: string;
 }
 
-/** In order of sending. */
+/** In sending order. */
 export interface FrameColumns {
   readonly name: readonly string[];
   readonly sender: readonly number[];
@@ -106,13 +106,13 @@ export interface FrameColumns {
   readonly bytes: readonly number[];
   readonly words: readonly number[];
   readonly sentMs: readonly number[];
-  /** 0: the trace has no word of the sending, and `sentMs` is when the frame was first heard of. */
+  /** 0 if the trace does not record the send. `sentMs` is then the frame's first appearance. */
   readonly seenSent: readonly (0 | 1)[];
 }
 
 export interface ArrivalColumns {
   readonly frame: readonly number[];
-  /** -1: it never left its sender. */
+  /** -1 if the frame never left its sender. */
   readonly to: readonly number[];
   readonly atMs: readonly number[];
   readonly fate: readonly number[];
@@ -125,7 +125,7 @@ export interface HappeningColumns {
   readonly words: readonly number[];
 }
 
-/** A lane with as many rows as its bars take. */
+/** Completes a lane with the number of rows that its bars need. */
 export function laneOf(lane: Omit<Lane, 'rows'>): Lane {
   return { ...lane, rows: Math.max(1, ...lane.bars.map(({ row }) => row + 1)) };
 }

@@ -1,4 +1,7 @@
-/** All there is, small, with a frame around what is shown: drag the frame or one of its edges, or press where it should be. */
+/**
+ * A miniature of the whole time range, with a box around the visible window. Drag the box or its
+ * edges, or click to move it.
+ */
 import { useCallback, useRef } from 'preact/hooks';
 import { Canvas } from './canvas.tsx';
 import type { Data } from './data.ts';

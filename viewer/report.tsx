@@ -1,4 +1,7 @@
-/** The viewer in a report, which is one file: its model stands in the page, and buttons around it lead to lines. */
+/**
+ * Entry point of the viewer in a single-file report. The model is embedded in the page, and buttons
+ * elsewhere in the report jump to transcript lines.
+ */
 import { render } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { acting, choosing, type Look } from './acts.ts';
@@ -37,7 +40,7 @@ async function copyText(from: HTMLElement, button: HTMLButtonElement): Promise<v
     await navigator.clipboard.writeText(from.textContent);
     button.textContent = 'Copied';
   } catch {
-    // Some browsers keep the clipboard from pages that are files: then the text is at least selected.
+    // Some browsers deny clipboard access to file: URLs. Select the text instead.
     window.getSelection()?.selectAllChildren(from);
     button.textContent = 'Selected, press Ctrl+C';
   }

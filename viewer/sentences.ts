@@ -1,6 +1,6 @@
 /**
- * Lines of the transcript as sentences. They are put together when they are shown: most of a trace is
- * frames, and each is told of many times.
+ * Formats transcript lines as sentences. They are built on demand rather than stored, because most
+ * of a trace is frames, and each frame appears in many lines.
  */
 import { type Data, WHAT } from './data.ts';
 import type { FateGroup } from './model.ts';
@@ -9,7 +9,7 @@ import { clockTime, dayAndTime, duration, timeText } from './times.ts';
 
 const MOST_OF_A_DAY_MS = 20 * 3_600_000;
 
-/** What happened in a line, after the name of its member, but not what became of a frame that it sends. */
+/** The text that follows the member's name, without the delivery outcomes of a sent frame. */
 export function shortSentenceOf(data: Data, line: number): string {
   const { words, happenings } = data.model;
   const ref = data.ref[line]!;
@@ -17,14 +17,14 @@ export function shortSentenceOf(data: Data, line: number): string {
   return data.what[line] === WHAT.frame ? `sends ${frameText(data, ref)}` : arrivalText(data, ref);
 }
 
-/** The same with everything. */
+/** Like `shortSentenceOf`, with the delivery outcomes. */
 export function sentenceOf(data: Data, line: number): string {
   const short = shortSentenceOf(data, line);
   if (data.what[line] !== WHAT.frame || data.model.known !== 'heard') return short;
   return `${short}${fatesText(data, data.ref[line]!)}`;
 }
 
-/** When it was; over days with the day. */
+/** The line's time, with the date if the model spans days. */
 export function whenOf({ atMs, model }: Data, line: number): string {
   const { offsetMs, known } = model;
   if (offsetMs === null || known !== 'lanes') return timeText(atMs[line]!, offsetMs);
@@ -32,14 +32,14 @@ export function whenOf({ atMs, model }: Data, line: number): string {
   return write(atMs[line]!, 'second', offsetMs);
 }
 
-/** With its time and its member. */
+/** The full line: time, member and sentence. */
 export function lineText(data: Data, line: number): string {
   const member = data.memberOf(line);
   const name = member < 0 ? '' : `${data.nameOf(member)} `;
   return `${whenOf(data, line)}  ${name}${sentenceOf(data, line)}`;
 }
 
-/** How many members heard a frame, refused it, or did not get it. */
+/** How many members received, refused or missed a frame. */
 export function fateCounts(data: Data, frame: number): Readonly<Record<FateGroup, number>> {
   const { arrivals, fates } = data.model;
   const counts = { heard: 0, refused: 0, lost: 0 };
@@ -65,7 +65,7 @@ function arrivalText(data: Data, arrival: number): string {
   return `does not get ${what} (${how})`;
 }
 
-/** Who heard a frame and who did not, in short. */
+/** A short list of a frame's receivers, grouped by outcome. */
 function fatesText(data: Data, frame: number): string {
   const { arrivals, fates } = data.model;
   const byFate = Map.groupBy(
@@ -87,7 +87,7 @@ export interface Copy {
   readonly fate: string;
 }
 
-/** Each copy of a frame: to whom, how long it took, what became of it. */
+/** Each delivery of a frame: receiver, latency and outcome. */
 export function copiesOf(data: Data, frame: number): Copy[] {
   const { arrivals, frames, fates } = data.model;
   return [...data.arrivalsOf(frame)].map((arrival) => {

@@ -1,4 +1,4 @@
-/** What every function that draws gets. */
+/** The context that every drawing function receives. */
 import type { Data } from './data.ts';
 import type { Shown } from './shown.ts';
 import type { Span } from './span.ts';
@@ -11,6 +11,6 @@ export interface Sheet {
   readonly data: Data;
   readonly shown: Shown;
   readonly view: Span;
-  /** Height of each member's line; null for those that have none. */
+  /** The y coordinate of each member's line; null for hidden members. */
   readonly lines: readonly (number | null)[];
 }

@@ -1,29 +1,29 @@
-/** What is shown and what is not: by boxes that can be ticked, and by a text that is searched for. */
+/** Applies the filter checkboxes and the search text to a model. */
 import { type Data, firstFrom, WHAT } from './data.ts';
 import { lineText } from './sentences.ts';
 import type { Span } from './span.ts';
 
 export interface Choice {
-  /** Boxes that are not ticked, as `member r1`. */
+  /** Keys of the unchecked boxes, such as `member r1`. */
   readonly hidden: ReadonlySet<string>;
-  /** Whether each arrival has a line in the transcript, beside the line of its frame. */
+  /** Whether each arrival has a separate transcript line, in addition to its frame's line. */
   readonly arrivals: boolean;
   readonly search: string;
 }
 
-/** What is written to disk comes so often that it hides the rest. */
+/** `persist` events are so frequent that they would crowd out the rest. */
 export const AT_FIRST: Choice = {
   hidden: new Set(['event persist']),
   arrivals: false,
   search: '',
 };
 
-/** More lines of members than these are no picture any more. */
+/** More member lines than this are unreadable. */
 const MOST_MEMBERS = 150;
 
 export interface BoxGroup {
   readonly title: string;
-  /** A box is known by this and its name. */
+  /** A checkbox's key is this prefix and its name. */
   readonly of: string;
   readonly names: readonly string[];
 }
@@ -48,11 +48,11 @@ export function boxesOf({ model }: Data): BoxGroup[] {
 
 export class Shown {
   readonly choice: Choice;
-  /** Those that have a line in the picture. */
+  /** For each member, whether it has a line in the diagram. */
   readonly members: readonly boolean[];
-  /** Members that are not hidden, and have none: there are too many. */
+  /** How many members pass the filter but are not drawn, because there are too many. */
   readonly left: number;
-  /** The lines of the transcript that pass. */
+  /** The transcript lines that pass the filter. */
   readonly lines: readonly number[];
   private readonly data: Data;
   private readonly kinds: readonly boolean[];
@@ -115,7 +115,10 @@ export class Shown {
     return this.data.framesWithin(view).filter((frame) => this.passesFrame(frame));
   }
 
-  /** The row of a line; of its frame, or what came just before, when it is filtered out. -1: there is none. */
+  /**
+   * The transcript row of a line. For a hidden line, the row of its frame or else the preceding
+   * row. -1 if there is none.
+   */
   rowOf(line: number): number {
     const { data, lines } = this;
     if (line < 0 || lines.length === 0) return -1;
@@ -131,7 +134,7 @@ export class Shown {
   }
 }
 
-/** Those of whom there is the most to tell, when they are too many. */
+/** If too many members pass the filter, keeps those with the most transcript lines. */
 function foremost(data: Data, passing: readonly boolean[]): readonly boolean[] {
   if (count(passing) <= MOST_MEMBERS) return passing;
   const lines = passing.map(() => 0);

@@ -1,13 +1,13 @@
 /**
- * The signs of what happens at a moment: a shape, a colour by its name in colours.css, and what it means.
+ * Markers for instantaneous events: a shape, a colour name from colours.css, and a legend text.
  *
- * They tell apart by shape first, so that they do without colour. All lie around (0, 0) and are about 12 px wide, as
- * outlines of an SVG path.
+ * The shapes differ, so the markers also work without colour. Each is an SVG path about 12 px wide,
+ * centred on (0, 0).
  */
 
 export interface Sign {
   readonly outline: string;
-  /** Filled with its colour, or only drawn with it. */
+  /** Whether the shape is filled or only outlined. */
   readonly filled: boolean;
   readonly colour: string;
   readonly name: string;
@@ -58,7 +58,7 @@ export const SIGNS = {
 
 export type SignId = keyof typeof SIGNS;
 
-/** The sign of an event by its name; null: it is not worth one. */
+/** The marker for an event name; null if the event has none. */
 export function signOf(event: string): SignId | null {
   return Object.hasOwn(SIGNS, event) ? (event as SignId) : null;
 }

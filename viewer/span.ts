@@ -1,13 +1,13 @@
-/** Stretches of time as values: zooming and moving make new ones. In milliseconds, virtual or since 1970. */
+/** Immutable time ranges, with zoom and pan. Times are milliseconds, virtual or since 1970. */
 
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** Nothing on a radio is quicker than this, so there is nothing to see below it. */
+/** The zoom limit. Nothing on a radio is faster than this. */
 const SMALLEST_MS = 0.2;
-/** So much beyond either end, as a share of the window, keeps the last arrow off the edge. */
+/** The margin beyond either end, as a share of the window. Keeps the last arrow off the edge. */
 const BEYOND = 0.04;
 
 export function lengthOf({ fromMs, toMs }: Span): number {
@@ -22,7 +22,7 @@ export function around(atMs: number, lengthMs: number): Span {
   return { fromMs: atMs - lengthMs / 2, toMs: atMs + lengthMs / 2 };
 }
 
-/** The span nearest to the one that is wanted, within a run. */
+/** Clamps the length and position of `wanted` to the run. */
 export function fitted(wanted: Span, run: Span): Span {
   const most = lengthOf(run) * (1 + 2 * BEYOND);
   const length = Math.min(Math.max(lengthOf(wanted), SMALLEST_MS), most);
@@ -32,7 +32,7 @@ export function fitted(wanted: Span, run: Span): Span {
   return { fromMs, toMs: fromMs + length };
 }
 
-/** `factor` below 1 shows less time, and more of it. What is at `anchorMs` stays where it is. */
+/** A `factor` below 1 zooms in. The time `anchorMs` stays fixed. */
 export function zoomed({ fromMs, toMs }: Span, factor: number, anchorMs: number): Span {
   return {
     fromMs: anchorMs - (anchorMs - fromMs) * factor,
@@ -40,13 +40,13 @@ export function zoomed({ fromMs, toMs }: Span, factor: number, anchorMs: number)
   };
 }
 
-/** By a share of its length; positive is later. */
+/** Shifts by a share of the span's length; positive is later. */
 export function panned(span: Span, share: number): Span {
   const byMs = lengthOf(span) * share;
   return { fromMs: span.fromMs + byMs, toMs: span.toMs + byMs };
 }
 
-/** Moved so that a time is in it; the same one when it is already. */
+/** Centres the view on `atMs`. Returns the same object if that time is already visible. */
 export function showing(view: Span, atMs: number): Span {
   const edge = lengthOf(view) * 0.02;
   if (atMs >= view.fromMs + edge && atMs <= view.toMs - edge) return view;
@@ -54,8 +54,8 @@ export function showing(view: Span, atMs: number): Span {
 }
 
 /**
- * A row for each span, from 0, the lowest that is free. Spans that only touch share a row. With
- * `maxRows` taken, the last one has to hold what is left.
+ * Assigns each span the lowest free row, starting at 0. Spans that only touch share a row. Once
+ * `maxRows` are in use, the last row takes the overflow.
  */
 export function rowsOf(spans: readonly Span[], maxRows: number): number[] {
   const rows = spans.map(() => 0);

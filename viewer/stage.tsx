@@ -1,6 +1,6 @@
 /**
- * The picture: names of lanes and members, which are text and buttons of the page so that they can be read aloud and
- * pressed, and beside them a canvas with all that lies on them.
+ * The interactive diagram: a canvas, with the names of lanes and members beside it. The names are
+ * DOM elements, so that they can be clicked and read by screen readers.
  */
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Act, KEYS } from './acts.ts';
@@ -70,10 +70,10 @@ export function Stage(props: Props) {
     const hit = surface.current?.find(x, y);
     if (hit && hit.line >= 0) props.onChoose(hit.line);
     else if (surface.current) props.onChoose(data.lineAt(surface.current.timeAt(x)));
-    // A finger does not hover.
+    // Touch screens have no hover.
     if (event.pointerType === 'touch') setPointed(pointAt(event));
   };
-  // The hands hear of the newest properties without being bound anew at each.
+  // A ref gives the gesture listeners the latest props without rebinding them on each render.
   const newest = useRef({ press, pointAt, props });
   newest.current = { press, pointAt, props };
   useLayoutEffect(

@@ -1,17 +1,17 @@
 /**
- * A canvas that is as sharp as the screen, with the scale from time to pixels, and a memory of what was
- * drawn where, so that the pointer can find it again.
+ * A canvas at the screen's pixel density, with a time-to-pixel scale. It records what was drawn
+ * where, for hit testing.
  */
 import { lengthOf, type Span } from './span.ts';
 
 export interface Hit {
   /** The line of the transcript, or -1. */
   readonly line: number;
-  /** What it is, if the line doesn't say it. */
+  /** The tooltip text; empty to use the line's text. */
   readonly words: string;
-  /** Of two hits the higher one counts. */
+  /** Where hits overlap, the higher rank wins. */
   readonly rank: number;
-  /** In pixels; 0 within. */
+  /** In pixels; 0 inside the shape. */
   distance(xPx: number, yPx: number): number;
 }
 
@@ -25,7 +25,7 @@ export class Surface {
   private readonly view: Span;
   private readonly hits: Hit[] = [];
 
-  /** Begins a new picture of a window of time. */
+  /** Clears the canvas and sets it up for a time window. */
   constructor(canvas: HTMLCanvasElement, view: Span, widthPx: number, heightPx: number) {
     this.context = canvas.getContext('2d')!;
     this.view = view;
@@ -71,7 +71,7 @@ export class Surface {
     this.hits.push({ line, words: '', rank, distance });
   }
 
-  /** What is drawn at a place, or near it. */
+  /** The best hit at or near a point. */
   find(xPx: number, yPx: number): Hit | null {
     let best: Hit | null = null;
     let bestScore = Number.NEGATIVE_INFINITY;
@@ -85,7 +85,7 @@ export class Surface {
     return best;
   }
 
-  /** A line over the whole height. */
+  /** Draws a full-height vertical line. */
   upright(atMs: number, colour: string, widthPx: number, dash: number[] = []): void {
     const { context } = this;
     const x = this.x(atMs);
@@ -100,7 +100,7 @@ export class Surface {
     context.setLineDash([]);
   }
 
-  /** A text that is cut off where its room ends. */
+  /** Draws text, clipped to `roomPx`. */
   label(text: string, x: number, y: number, roomPx: number): void {
     if (roomPx < 14) return;
     const { context } = this;

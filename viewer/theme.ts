@@ -1,6 +1,6 @@
 /**
- * Colours for a canvas, which knows no variables: those of the style sheet, so that light and dark are told apart in one
- * place. Robots and epochs have hues that lie far apart; red is left for what is wrong.
+ * Canvas colours, read from the style sheet's variables so that the light and dark themes are
+ * defined in one place. Robots and epochs get well-separated hues, and red is reserved for errors.
  */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { hueOf } from './hues.ts';
@@ -36,24 +36,24 @@ export class Theme {
     return this.of(paint === 'clash' ? 'wrong' : paint);
   }
 
-  /** Black or white, whichever can be read on a bar. */
+  /** Black or white, whichever has more contrast on the bar. */
   textOn({ paint, strength }: Bar): string {
     if (paint !== 'robot' && paint !== 'epoch') return this.of('on-bar');
     const share = shareOf(strength);
     const light =
       Number(this.of('bar-light')) * share + Number(this.of('panel-light')) * (1 - share);
-    // The luminance goes about with the third power of the lightness; contrast as WCAG defines it.
+    // Luminance is roughly the cube of lightness. Contrast is as defined by WCAG.
     const luminance = light ** 3 + 0.05;
     return 1.05 / luminance > luminance / 0.05 ? '#fff' : '#000';
   }
 }
 
-/** How much of a bar's colour covers the ground. */
+/** The opacity of a bar's colour. */
 function shareOf(strength: number): number {
   return 0.18 + 0.82 * strength;
 }
 
-/** Another one when the system, or a button of the page, changes between light and dark. */
+/** Returns a new theme whenever the system or the page switches between light and dark. */
 export function useTheme(): Theme {
   const [theme, setTheme] = useState(() => new Theme(document.body));
   useLayoutEffect(() => {

@@ -1,8 +1,9 @@
 /**
- * Times in words and on an axis: seconds since the start of a run, or the time of the day of whoever looks at the page.
+ * Formats times and computes axis ticks, as seconds since the start of a run or as local time of
+ * day.
  *
- * How far the clock on the wall is ahead of universal time is an argument, so that the same words come out wherever the
- * tests run. Null stands for virtual time.
+ * The offset from UTC is an argument, so that tests give the same output in any time zone. A null
+ * offset means virtual time.
  */
 import { lengthOf, type Span } from './span.ts';
 
@@ -13,7 +14,7 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** At `atMs`. */
+/** The local time zone's offset from UTC at `atMs`. */
 export function localOffsetMs(atMs: number): number {
   return -new Date(atMs).getTimezoneOffset() * MINUTE_MS;
 }
@@ -33,14 +34,14 @@ export function dayAndTime(atMs: number, precision: Precision, offsetMs: number)
   return `${clockTime(atMs, 'day', offsetMs)} ${clockTime(atMs, precision, offsetMs)}`;
 }
 
-/** As finely as a step between two times needs: `12.35 s`, or `14:03:09`. */
+/** Formats with just enough precision to resolve `stepMs`: `12.35 s`, or `14:03:09`. */
 export function timeText(atMs: number, offsetMs: number | null, stepMs = 1): string {
   if (offsetMs !== null) return clockTime(atMs, precisionOf(stepMs), offsetMs);
   const digits = stepMs >= SECOND_MS ? 0 : Math.min(6, Math.ceil(3 - Math.log10(stepMs)));
   return `${(atMs / SECOND_MS).toFixed(digits)} s`;
 }
 
-/** `12.3 s to 14.5 s (2.2 s)`, with the day where there are days. */
+/** `12.3 s to 14.5 s (2.2 s)`. Wall-clock times include the date. */
 export function spanText(span: Span, offsetMs: number | null): string {
   const lengthMs = lengthOf(span);
   const text = (atMs: number) => {
@@ -51,8 +52,8 @@ export function spanText(span: Span, offsetMs: number | null): string {
 }
 
 /**
- * `0.25 ms`, `8.2 s`, `3 min 20 s`, `2 h 5 min`, `3 d 4 h`. Not `3:20` as elsewhere (monitor/view/words.ts): beside times
- * of the day that would be read as one.
+ * `0.25 ms`, `8.2 s`, `3 min 20 s`, `2 h 5 min`, `3 d 4 h`. The monitor's usual `3:20` would be
+ * mistaken for a time of day here.
  */
 export function duration(lengthMs: number): string {
   if (lengthMs > 0 && lengthMs < 999.5) return `${Number(lengthMs.toPrecision(3))} ms`;
@@ -76,7 +77,7 @@ export interface Tick {
   readonly label: string;
 }
 
-/** Round times for an axis, `spacingPx` apart or more; where there are days, an axis of days has midnights. */
+/** Axis ticks at round times, at least `spacingPx` apart. Midnights are labelled with the date. */
 export function ticksOf(
   view: Span,
   widthPx: number,

@@ -1,8 +1,8 @@
 /**
- * The transcript beside the picture: all that it shows, as text, and what is known of the selected line.
+ * The transcript beside the diagram: the same content as text, and details of the selected line.
  *
- * Of hundreds of thousands of lines only those on the screen are in the page; all have the same height, so that it is
- * known which.
+ * The list is virtualized. All rows have the same height, and only the visible ones of possibly
+ * hundreds of thousands are in the DOM.
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { besides } from './acts.ts';
@@ -16,7 +16,7 @@ import { useSize } from './use-size.ts';
 const ROW_PX = 24;
 /** Rows beyond the edges, so that scrolling does not show gaps. */
 const SPARE_ROWS = 8;
-/** A text is searched for when nobody has typed for so long. */
+/** The debounce delay of the search field. */
 const TYPING_MS = 180;
 
 interface Props {
@@ -130,7 +130,7 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
           lines={lines}
           onChoose={(next) => {
             onChoose(next);
-            // The button that was pressed has gone with the details.
+            // The clicked button disappears with the old details, so move the focus to the list.
             list.current?.focus({ preventScroll: true });
           }}
         />

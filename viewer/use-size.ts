@@ -1,4 +1,4 @@
-/** How large an element is, as it changes: drawings fill their place instead of being scaled, so that lines stay crisp. */
+/** Tracks an element's size, so that canvases can be redrawn to fit instead of being scaled. */
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 

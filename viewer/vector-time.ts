@@ -1,29 +1,29 @@
 /**
- * Vector time: what an event could know of, as a number for each member: so many of its events.
+ * Vector clocks: for each member, the number of its events that precede a given event.
  *
- * Each member counts its own events, as with Lamport's clock, and keeps beside that the highest count that it has heard
- * of from every other, at first hand or through others. One event could have influenced another exactly when all that
- * the first could know of, itself included, the second could know of, too. If neither could, they are concurrent.
+ * Each member counts its own events and keeps the highest count that it has learned, directly or
+ * indirectly, for every other member. Event a happened before b exactly when a's vector is less
+ * than b's. If neither is less, the events are concurrent.
  *
- * Colin Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial Ordering", 11th Australian Computer
- * Science Conference, 1988. Friedemann Mattern, "Virtual Time and Global States of Distributed Systems", Parallel and
- * Distributed Algorithms, 1989.
+ * Colin Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial Ordering", 11th
+ * Australian Computer Science Conference, 1988. Friedemann Mattern, "Virtual Time and Global States
+ * of Distributed Systems", Parallel and Distributed Algorithms, 1989.
  */
 
-/** Counts of events, by the place of the member. */
+/** Event counts, indexed by member. */
 export type VectorTime = readonly number[];
 
-/** Before the first event of anybody. */
+/** The time before any event. */
 export function start(members: number): VectorTime {
   return Array.from({ length: members }, () => 0);
 }
 
-/** The time of the next event of the member at `place`, after one at `time`. */
+/** The time of a member's next local event after `time`. */
 export function tick(time: VectorTime, place: number): VectorTime {
   return time.with(place, time[place]! + 1);
 }
 
-/** The same, when that event is hearing a frame that was sent at `sent`. */
+/** The time of a member's next event, if that is receiving a frame sent at `sent`. */
 export function hear(time: VectorTime, sent: VectorTime, place: number): VectorTime {
   return tick(
     time.map((count, of) => Math.max(count, sent[of]!)),

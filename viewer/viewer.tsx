@@ -1,8 +1,9 @@
 /**
- * Who did what when: lanes for what lasts, lines for members with the frames between them, and all of it as text beside.
+ * The trace viewer: lanes of intervals, one line per member with frames as arrows between them, and
+ * a text transcript.
  *
- * The monitor's page shows with it what a hub remembers of a swarm, and a report of the simulator a whole run. Whoever
- * shows it keeps what is looked at, and may bound it.
+ * The monitor's page uses it for the hub's history, and simulator reports for a whole run. The
+ * parent component owns the view state and may clamp it.
  */
 import { useCallback, useMemo, useState } from 'preact/hooks';
 import { type Act, acting, choosing, type Look, lineIn } from './acts.ts';
@@ -23,7 +24,7 @@ import { useSize } from './use-size.ts';
 
 interface Props {
   readonly data: Data;
-  /** All that can be looked at. */
+  /** The full time range that can be viewed. */
   readonly whole: Span;
   readonly look: Look;
   onLook(look: Look): void;

@@ -1,4 +1,4 @@
-/** Texts that come again and again, each kept once; elsewhere its place stands for it. */
+/** Interns repeated strings, so that a model can store an index for each. */
 export class WordTable {
   readonly list: string[] = [];
   private readonly places = new Map<string, number>();
