@@ -1,4 +1,4 @@
-/** When alarms began and ended, from lists of those that last: a row each, closed when the alarm is gone. */
+/** Records one row per alarm, by comparing successive lists of active alarms. */
 
 import type { DatabaseSync } from 'node:sqlite';
 import type { AlarmView } from '../view/view.ts';
@@ -16,7 +16,7 @@ export class Alarms {
     this.rows = rows;
   }
 
-  /** In a file of a former life alarms may stand open: they ended, as far as is known, when that life did. */
+  /** Closes alarms that a previous hub process left open, at the last time that process wrote. */
   begin(database: DatabaseSync): void {
     database.exec(
       `UPDATE alarms SET until_ms = max(at_ms, coalesce((SELECT max(at_ms) FROM figures), at_ms))

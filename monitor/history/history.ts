@@ -1,6 +1,6 @@
 /**
- * What happened, kept in a file: bounded by age and by size, written in batches, and never in the way. When the
- * disk is full or the file breaks, the hub goes on without a history, says so, and tries again.
+ * The hub's history in an SQLite file, bounded by age and size and written in batches. If the disk
+ * is full or the file breaks, the hub continues without a history, warns, and retries.
  */
 
 import type { AlarmView, FiguresView } from '../view/view.ts';
@@ -16,12 +16,12 @@ import { Stays } from './stays.ts';
 import { oldestMs, trimStep, usedBytes } from './trim.ts';
 
 export interface HistoryOptions {
-  /** `:memory:` keeps it in memory alone. */
+  /** `:memory:` keeps the history in memory only. */
   readonly path: string;
   readonly keepMs: number;
   readonly maxBytes: number;
   readonly wallMs: () => number;
-  /** What a person should know, in plain words. */
+  /** Receives warnings for the operator. */
   onTrouble(text: string): void;
 }
 
@@ -30,14 +30,14 @@ export interface HistoryStatus {
   readonly sinceMs: number | null;
   /** Rows that were not written. */
   readonly lost: number;
-  /** Why nothing is written at the moment, or null. */
+  /** Why writing currently fails, or null. */
   readonly trouble: string | null;
 }
 
-/** Half a second of 2,000 busy robots, several times over. */
+/** Several flush intervals' worth of rows from 2,000 busy robots. */
 const MAX_WAITING_ROWS = 20_000;
 const TRY_AGAIN_MS = 30_000;
-/** SQLite is to stay below the bound by trimming; this is where it refuses. */
+/** Trimming keeps the file below `maxBytes`. At this multiple of it, SQLite refuses to write. */
 const LAST_BOUND = 1.25;
 
 export class History {
@@ -50,13 +50,13 @@ export class History {
   private statements!: Statements;
   private trouble: string | null = null;
   private failedAtMs = 0;
-  /** In memory, while there can be no file. */
+  /** True while an empty in-memory database replaces a file that cannot be opened. */
   private isStandIn = false;
   private lastEvent = 0;
   private lastCommand = 0;
   queries!: Queries;
 
-  /** Throws what the system says, when there can be no file at this path; but not for want of room. */
+  /** Throws the system's error if the file cannot be opened, unless the disk is merely full. */
   constructor(options: HistoryOptions) {
     this.options = options;
     try {
@@ -68,7 +68,7 @@ export class History {
     }
   }
 
-  /** An event's id is one more than that of the event before it, also of former lives of the hub. */
+  /** Event ids are consecutive, also across restarts of the hub. */
   event(event: Omit<HistoryEvent, 'id'>, zone: string | null): HistoryEvent {
     this.lastEvent += 1;
     const { atMs, from, pad, what } = event;
@@ -106,7 +106,7 @@ export class History {
     );
   }
 
-  /** All that last now: begins and ends are found by comparing. */
+  /** Takes all active alarms. Starts and ends are found by comparing with the previous call. */
   alarmsNow(alarms: readonly AlarmView[], atMs: number): void {
     this.alarms.take(alarms, atMs);
   }
@@ -118,7 +118,7 @@ export class History {
     );
   }
 
-  /** Returns its number, for the outcome. */
+  /** Returns the command's number, with which its outcome is recorded later. */
   command({ atMs, by, verb, member, reason, outcome, error }: HistoryCommand): number {
     this.lastCommand += 1;
     this.rows.add(
@@ -135,10 +135,10 @@ export class History {
     );
   }
 
-  /** Writes what has gathered; every half second or so. Never throws. */
+  /** Writes the queued rows. Call about every half second. Never throws. */
   flush(): void {
     const nowMs = this.options.wallMs();
-    // A clock that was set back must not keep it waiting.
+    // The absolute difference keeps a clock that was set back from delaying the retry.
     if (this.trouble !== null && Math.abs(nowMs - this.failedAtMs) < TRY_AGAIN_MS) {
       this.rows.drop();
       return;
@@ -154,7 +154,7 @@ export class History {
     }
   }
 
-  /** One small step; true while there is more to do. Never throws. */
+  /** Does one small trimming step, and returns whether more remain. Never throws. */
   trim(): boolean {
     const nowMs = this.options.wallMs();
     const { keepMs, maxBytes } = this.options;
@@ -182,7 +182,7 @@ export class History {
     this.file.close();
   }
 
-  /** `damage`: what is known to be wrong with the file. */
+  /** `damage` describes a known defect of the file. */
   private open(damage: string | null = null): void {
     const { path, maxBytes, wallMs, onTrouble } = this.options;
     const { database, warning } = openFile(path, maxBytes * LAST_BOUND, wallMs(), damage);
@@ -214,7 +214,7 @@ export class History {
         this.open(damage);
         return;
       } catch (again) {
-        // What was closed can be asked nothing any more.
+        // The old database is closed, so queries need a replacement.
         this.standIn();
         error = again;
       }

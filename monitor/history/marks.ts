@@ -1,8 +1,8 @@
-/** Events that change how the swarm is led, as marks of the timeline, in plain words. */
+/** Turns elections, new leaders and minted tokens into timeline marks. */
 
 import type { HistoryEvent, HistoryMark } from '../view/wire.ts';
 
-/** Null for events that are none. A leader marks its own election; what others hear of it is no news. */
+/** Null for other events. A `leader` event counts only if it comes from the leader itself. */
 export function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | null {
   const epoch = Number.isSafeInteger(what.epoch) ? (what.epoch as number) : null;
   const mark = (kind: HistoryMark['what'], text: string): HistoryMark => ({

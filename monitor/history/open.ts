@@ -1,6 +1,7 @@
 /**
- * Opens the file of the history. One of an earlier version gets what it lacks. One that is damaged, or of a later version,
- * is not written over: it is set aside under another name, and a new one begins with all that can be read of it.
+ * Opens the history file. A file from an earlier version gets the tables and columns that it lacks.
+ * A damaged file, or one from a later version, is never overwritten: it is renamed, and its
+ * readable rows are copied into a new file.
  */
 
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
@@ -11,20 +12,20 @@ import { addMissing, SCHEMA_VERSION } from './schema.ts';
 
 export interface OpenedFile {
   readonly database: DatabaseSync;
-  /** What a person should know, or null. */
+  /** A warning for the operator, or null. */
   readonly warning: string | null;
 }
 
 export const IN_MEMORY = ':memory:';
 const PAGE_BYTES = 4096;
-/** The log that SQLite writes ahead is cut back to this after each checkpoint. */
+/** SQLite's write-ahead log is truncated to this size after each checkpoint. */
 export const LOG_BYTES = 4 * 1024 * 1024;
-/** What belongs to a file of SQLite besides itself. */
+/** Suffixes of the files that make up an SQLite database. */
 const COMPANIONS = ['', '-wal', '-shm'] as const;
 
 /**
- * `maxBytes` is a last bound: SQLite itself refuses to let the file grow beyond it. `damage`: what is known to be wrong with
- * the file. Throws what the system says.
+ * `maxBytes` is a hard limit, enforced by SQLite. `damage` describes a known defect of the file.
+ * System errors are rethrown.
  */
 export function openFile(
   path: string,
@@ -51,7 +52,7 @@ export function openFile(
   return { database, warning };
 }
 
-/** In words, when an error says that the file is at fault; null for others: a full disk, missing rights. */
+/** Describes an error that is the file's fault. Null for others, such as a full disk. */
 export function damageOf(error: unknown): string | null {
   if (error instanceof Unfit) return error.message;
   return [SQLITE_CORRUPT, SQLITE_NOTADB].includes(kindOf(error)) ? DAMAGED : null;
@@ -59,7 +60,7 @@ export function damageOf(error: unknown): string | null {
 
 const DAMAGED = 'is damaged';
 
-/** Kinds of errors (sqlite.org/rescode.html): the low byte of the code. */
+/** Primary result codes (sqlite.org/rescode.html): the low byte of the error code. */
 const SQLITE_BUSY = 5;
 const SQLITE_CORRUPT = 11;
 const SQLITE_NOTADB = 26;
@@ -68,14 +69,14 @@ function kindOf(error: unknown): number {
   return ((error as { errcode?: number }).errcode ?? 0) & 0xff;
 }
 
-/** The file is not to be touched. The message is for the person at the terminal. */
+/** The file is in use or is not a history, and must not be touched. The message is for the user. */
 export class ForeignFile extends Error {
   constructor(what: string) {
     super(`${what}, or name another file with --history`);
   }
 }
 
-/** The new name. */
+/** Renames the database's files and returns the new path. */
 function setAside(path: string, wallMs: number): string {
   const aside = `${path}.aside-${wallMs}`;
   for (const end of COMPANIONS) {
@@ -90,9 +91,9 @@ class Unfit extends Error {}
 function prepared(path: string, maxBytes: number): OpenedFile {
   const database = new DatabaseSync(path);
   try {
-    // One hub a file: two would give the same numbers to different events.
+    // Only one hub may use a file: two would give the same ids to different events.
     database.exec('PRAGMA busy_timeout = 2000; PRAGMA locking_mode = EXCLUSIVE;');
-    // Before the first table; without it a file never gives room back.
+    // auto_vacuum must be set before the first table exists, or the file never shrinks.
     database.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL;`);
     database.exec(`PRAGMA journal_mode = WAL; PRAGMA journal_size_limit = ${LOG_BYTES};
       PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;`);
@@ -101,7 +102,7 @@ function prepared(path: string, maxBytes: number): OpenedFile {
       throw new Unfit(`is of version ${version}, and this is ${SCHEMA_VERSION}`);
     if (version === 0 && pragma(database, 'table_list(events)') !== undefined)
       throw new ForeignFile(`${path} is a database of something else: move it away`);
-    // Every page is looked at: one that is damaged would show when somebody asks for it, weeks later.
+    // Check every page now. Otherwise damage would surface in some query weeks later.
     if (version > 0 && pragma(database, 'quick_check(1)') !== 'ok') throw new Unfit(DAMAGED);
     const added = addMissing(database);
     database.exec(`PRAGMA max_page_count = ${Math.ceil(maxBytes / PAGE_BYTES)}`);
@@ -116,7 +117,7 @@ function prepared(path: string, maxBytes: number): OpenedFile {
   }
 }
 
-/** A card that damages its files would fill up with copies. */
+/** Limits the renamed copies, which would otherwise fill a failing SD card. */
 const MOST_ASIDE = 3;
 
 function removeOldest(path: string): void {

@@ -1,4 +1,7 @@
-/** What the page asks of the history (monitor/view/wire.ts). Every answer is bounded, and says when there was more. */
+/**
+ * The page's history queries (monitor/view/wire.ts). Every result is bounded in size and indicates
+ * truncation.
+ */
 
 import type {
   AroundAnswer,
@@ -16,7 +19,7 @@ import type {
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
 
-/** Both ends count. */
+/** Inclusive at both ends. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
@@ -27,7 +30,10 @@ const MAX_MARKS = 2000;
 const MAX_ALARMS = 1000;
 const MAX_AROUND = 5000;
 const MAX_COMMANDS = 500;
-/** A stay or an alarm that began longer ago than this before the span is not looked for. */
+/**
+ * Queries look back this far for stays that began before the span, and seven times as far for
+ * alarms.
+ */
 const LONGEST_MS = 86_400_000;
 const ROWS_A_PAGE = 500;
 
@@ -98,7 +104,7 @@ export class Queries {
     return { schemaVersion: 1, commands: rows.map(commandOf) };
   }
 
-  /** Lines as the members wrote them, some hundred at a time: whoever reads them decides how fast. */
+  /** Yields the members' events as NDJSON, a few hundred lines at a time, at the reader's pace. */
   *trace({ fromMs, toMs }: Span): Generator<string> {
     const [ends] = this.all(
       'SELECT min(id) AS first, max(id) AS last FROM events WHERE at_ms BETWEEN ? AND ?',
@@ -106,7 +112,7 @@ export class Queries {
     );
     let after = Number(ends!.first ?? 0) - 1;
     for (;;) {
-      // The plus keeps SQLite from the index of times: it would sort all that is left for each page.
+      // The unary plus stops SQLite from using the time index, which would re-sort for each page.
       const rows = this.all(
         'SELECT id, what FROM events WHERE id > ? AND id <= ? AND +at_ms BETWEEN ? AND ? ORDER BY id LIMIT ?',
         ...[after, ends!.last ?? 0, fromMs, toMs, ROWS_A_PAGE],
@@ -122,7 +128,7 @@ export class Queries {
   }
 }
 
-/** A null zone: all. */
+/** A null zone matches all zones. */
 const inZone = 'AND (? IS NULL OR zone = ?)';
 
 function stayOf(row: Row, nowMs: number): HistoryStay {

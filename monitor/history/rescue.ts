@@ -1,12 +1,12 @@
-/** What can still be read of a history that was set aside goes on in the new one. */
+/** Copies the readable rows of a damaged or incompatible history into a new one. */
 
 import { DatabaseSync } from 'node:sqlite';
 import { columnsOf, TABLES, type Table } from './schema.ts';
 
-/** When the new file is full, no more than this is lost of what was copied. */
+/** If the new file fills up, at most this many copied rows are lost. */
 const ROWS_A_TRANSACTION = 5000;
 
-/** Copies it; returns how many rows. Never throws: a new history is begun in any case. */
+/** Returns the number of rows copied. Never throws, so that the new history always starts. */
 export function rescue(aside: string, database: DatabaseSync): number {
   let old: DatabaseSync | null = null;
   let rows = 0;
@@ -14,14 +14,17 @@ export function rescue(aside: string, database: DatabaseSync): number {
     old = new DatabaseSync(aside, { readOnly: true });
     for (const table of TABLES) rows += copy(old, database, table);
   } catch {
-    // Not even its list of tables can be read, or there is no more room.
+    // The old schema is unreadable, or the new file is full.
   }
   if (database.isTransaction) database.exec('COMMIT');
   old?.close();
   return rows;
 }
 
-/** From the newest row back to a damaged page, and then from the oldest up to one: what is between is lost. */
+/**
+ * Reads backwards from the newest row and then forwards from the oldest, each time up to a damaged
+ * page. Rows in between are lost.
+ */
 function copy(old: DatabaseSync, database: DatabaseSync, table: Table): number {
   const here = new Set(columnsOf(database, table).map(({ name }) => name));
   const names = columnsOf(old, table).flatMap(({ name }) => (here.has(name) ? [name] : []));
@@ -49,7 +52,7 @@ function copy(old: DatabaseSync, database: DatabaseSync, table: Table): number {
 
 type Row = Record<string, string | number | null>;
 
-/** Null after the last one. */
+/** Null after the last row. */
 function nextOf(rows: Iterator<unknown>): Row | null | 'damaged' {
   try {
     const { done, value } = rows.next();

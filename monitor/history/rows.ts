@@ -1,6 +1,6 @@
 /**
- * Rows that wait to be written: they are gathered, and written together in one transaction, because each
- * transaction costs as much as a hundred rows. There is room for a bounded number; what comes beyond is counted and lost.
+ * Queues rows and writes them in one transaction, because a transaction costs as much as a hundred
+ * rows. The queue is bounded: excess rows are dropped and counted.
  */
 
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
@@ -21,7 +21,7 @@ export class RowQueue {
     this.maxRows = maxRows;
   }
 
-  /** So many rows were lost for want of room, or because they could not be written. */
+  /** Rows dropped because the queue was full or writing failed. */
   get lost(): number {
     return this.lostRows;
   }
@@ -31,13 +31,13 @@ export class RowQueue {
     else this.waiting.push({ sql, values });
   }
 
-  /** Forgets what waits. */
+  /** Discards the queued rows. */
   drop(): void {
     this.lostRows += this.waiting.length;
     this.waiting = [];
   }
 
-  /** All in one transaction. Throws what SQLite says; then nothing is written, and all still waits. */
+  /** Writes all rows in one transaction. On an SQLite error it throws, and the rows stay queued. */
   writeTo(database: DatabaseSync, prepared: Statements): void {
     if (this.waiting.length === 0) return;
     database.exec('BEGIN');
@@ -45,7 +45,7 @@ export class RowQueue {
       for (const { sql, values } of this.waiting) prepared.of(sql).run(...values);
       database.exec('COMMIT');
     } catch (error) {
-      // SQLite rolls back by itself for some errors.
+      // SQLite rolls back automatically for some errors.
       if (database.isTransaction) database.exec('ROLLBACK');
       throw error;
     }
@@ -53,7 +53,7 @@ export class RowQueue {
   }
 }
 
-/** Statements that were prepared, by their text. */
+/** A cache of prepared statements, keyed by their SQL. */
 export class Statements {
   private readonly database: DatabaseSync;
   private readonly known = new Map<string, StatementSync>();

@@ -1,11 +1,12 @@
 /**
- * The tables of the history, and the version that stands in the file (`user_version`).
+ * The history's tables, and the version stored in the file (`user_version`).
  *
- * Rows are written in the order of time, so the row id is a clock: the oldest rows are those with the lowest ids,
- * and go first (trim.ts). All times are milliseconds since 1970 on the hub's clock.
+ * Rows are written in time order, so the lowest ids are the oldest rows and are trimmed first
+ * (trim.ts). All times are milliseconds since 1970 on the hub's clock.
  *
- * A file of an earlier version gets the tables and columns that it lacks when it is opened (open.ts): so each column may
- * be null or has a default, nothing is ever renamed, and the version stays, since an older hub sets any other one aside.
+ * Opening an older file adds the tables and columns that it lacks (open.ts). Therefore every column
+ * is nullable or has a default, and nothing is ever renamed. The version must stay the same,
+ * because an older hub rejects a file with a higher one.
  */
 
 import { DatabaseSync } from 'node:sqlite';
@@ -73,12 +74,12 @@ interface Column {
   readonly dflt_value: string | null;
 }
 
-/** None for a table that is not there. */
+/** Empty if the table does not exist. */
 export function columnsOf(database: DatabaseSync, table: Table): readonly Column[] {
   return database.prepare(`PRAGMA table_info(${table})`).all() as unknown as Column[];
 }
 
-/** Makes the tables and columns that a file lacks; returns their names, as `marks` and `events.pad`. */
+/** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {
   const whole = new DatabaseSync(':memory:');
   whole.exec(SCHEMA);

@@ -1,16 +1,16 @@
 /**
- * Figures over time, as columns of equal length. The span is cut into buckets, 2,000 at most; a bucket without a
- * row of a series holds null.
+ * Time series as columns of equal length. The span is divided into at most 2,000 buckets, and a
+ * series has null in a bucket for which it has no row.
  */
 
 import type { SeriesAnswer, SeriesName } from '../view/wire.ts';
 import type { Statements } from './rows.ts';
 
 const MAX_POINTS = 2000;
-/** Of all series of one answer together. */
+/** The limit for all series of one response together. */
 const MAX_CELLS = 100_000;
 export const MAX_SERIES_MEMBERS = 100;
-/** Rows are not written more often. */
+/** Rows are written at most this often. */
 const SHORTEST_BUCKET_MS = 10_000;
 
 /** One value in one bucket. */
@@ -52,11 +52,11 @@ export function series(
   };
 }
 
-/** The first hundred by name, when nobody was named. */
+/** The default selection: the first hundred members by name. */
 function anyMembers(statements: Statements): string[] {
   const rows = statements
     .of(
-      // From one member to the next in the index; DISTINCT would read all of it.
+      // Skip from one member to the next in the index; DISTINCT would scan all of it.
       `WITH RECURSIVE found (member) AS (
          SELECT min(member) FROM samples
          UNION ALL

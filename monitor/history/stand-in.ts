@@ -1,11 +1,11 @@
-/** A history in memory, for as long as the disk has no room for one: it can be asked, and knows nothing. */
+/** An empty in-memory history that answers queries while the disk has no room for a file. */
 
 import type { DatabaseSync } from 'node:sqlite';
 import { IN_MEMORY, openFile } from './open.ts';
 
-/** Nothing is written to it. */
+/** Small, because no rows are written. */
 const BYTES = 1024 * 1024;
-/** Kinds of errors (sqlite.org/rescode.html): the low byte of the code. A full disk shows as either. */
+/** Primary result codes (sqlite.org/rescode.html). A full disk can cause either. */
 const SQLITE_IOERR = 10;
 const SQLITE_FULL = 13;
 
@@ -13,7 +13,7 @@ export function openStandIn(): DatabaseSync {
   return openFile(IN_MEMORY, BYTES, 0).database;
 }
 
-/** Room may come back; a wrong path does not mend itself. */
+/** A full disk is worth retrying, unlike a wrong path. */
 export function isFull(error: unknown): boolean {
   const { code, errcode = 0 } = error as { code?: string; errcode?: number };
   return (

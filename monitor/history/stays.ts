@@ -1,6 +1,6 @@
 /**
- * Who is on a pad from when to when, from the robots' own events. A robot that dies says no exit: then its stay
- * ends when an acceptor learns that it has left, or else with the last lease that it told of.
+ * Records robots' stays on pads, from their events. A robot that dies sends no `exit`. Its stay
+ * then ends when an acceptor learns that it has left, or else with its last reported lease.
  */
 
 import type { HistoryEvent } from '../view/wire.ts';
@@ -12,11 +12,11 @@ interface Open {
   readonly fromMs: number;
   readonly fence: string;
   leaseMs: number | null;
-  /** The lease is not written yet. */
+  /** The lease has changed since it was last written. */
   news: boolean;
 }
 
-/** A lease that ended so long ago was that of a robot that is gone: forget the stay. */
+/** A stay is forgotten this long after its lease has ended: the robot is gone. */
 const FORGET_AFTER_MS = 60_000;
 const MAX_OPEN = 10_000;
 
@@ -52,7 +52,7 @@ export class Stays {
           open.leaseMs = leaseEnd(event) ?? open.leaseMs;
           open.news = true;
         }
-        // It was there before the hub was.
+        // The robot entered before the hub started.
         else if (this.ended.get(pad) !== fence) this.begin(key, event, pad, zone);
         return;
       case 'release':
@@ -65,7 +65,7 @@ export class Stays {
     }
   }
 
-  /** Writes how far the leases go; before each batch. */
+  /** Queues the updated lease ends. Call before each batch. */
   settle(nowMs: number): void {
     for (const [key, stay] of this.open) {
       if (stay.news) this.rows.add(RENEW, stay.leaseMs, stay.pad, stay.robot, stay.fromMs);
@@ -91,7 +91,7 @@ export class Stays {
   }
 }
 
-/** On the hub's clock: `until` and `mono` are of the same clock, the robot's. */
+/** The lease's end on the hub's clock. `until` and `mono` are both on the robot's clock. */
 function leaseEnd({ atMs, what }: HistoryEvent): number | null {
   const { until, mono } = what;
   if (typeof until !== 'number' || typeof mono !== 'number') return null;

@@ -1,20 +1,20 @@
 /**
- * Keeps the history within its age and its size. Old rows go in small steps, some each time, so that whoever
- * waits for the hub meanwhile waits for milliseconds.
+ * Keeps the history within its age and size limits. Old rows are deleted in small steps, so that
+ * the hub is never blocked for more than milliseconds.
  */
 
 import type { DatabaseSync } from 'node:sqlite';
 import { TABLES, type Table } from './schema.ts';
 
-/** Rows that go in one step; some milliseconds. */
+/** Rows deleted per step, which takes a few milliseconds. */
 const ROWS_A_STEP = 300;
-/** Pages that are given back to the file system in one step. */
+/** Pages returned to the file system per step. */
 const PAGES_A_STEP = 100;
-/** These fill the file; the other tables say much with few rows, and go by age alone. */
+/** These tables fill the file. The others are small and are trimmed by age only. */
 const BULKY: readonly Table[] = ['events', 'frames', 'samples', 'stays', 'figures'];
 
 export interface TrimBounds {
-  /** What was before this goes. */
+  /** Rows older than this are deleted. */
   readonly beforeMs: number;
   readonly maxBytes: number;
 }
@@ -43,22 +43,22 @@ export function trimStep(database: DatabaseSync, { beforeMs, maxBytes }: TrimBou
   return more;
 }
 
-/** Of the file, without pages that are free. */
+/** The file's size without its free pages. */
 export function usedBytes(database: DatabaseSync): number {
   const pragma = (name: string) =>
     Object.values(database.prepare(`PRAGMA ${name}`).get() as Record<string, number>)[0]!;
   return (pragma('page_count') - pragma('freelist_count')) * pragma('page_size');
 }
 
-/** When the oldest row of all was written; null for none. */
+/** The time of the oldest row; null if there are no rows. */
 export function oldestMs(database: DatabaseSync): number | null {
   const times = TABLES.map((table) => firstMs(database, table)).filter((at) => at !== null);
   return times.length === 0 ? null : Math.min(...times);
 }
 
 /**
- * Frames of a large swarm are a thousand a second: by their age alone they would take the room of what the members have
- * told, which says more. So they have half of it.
+ * A large swarm sends a thousand frames a second. Trimmed by age only, frames would displace the
+ * more informative events, so they are limited to half of the rows.
  */
 function mostAreFrames(database: DatabaseSync): boolean {
   const others = BULKY.filter((table) => table !== 'frames');
@@ -67,7 +67,7 @@ function mostAreFrames(database: DatabaseSync): boolean {
   );
 }
 
-/** Rows go in the order of their numbers, so that counting them is not needed. */
+/** Rows are deleted in id order, so the id range gives the count without a scan. */
 function rowsOf(database: DatabaseSync, table: Table): number {
   const row = database
     .prepare(`SELECT (SELECT max(id) FROM ${table}) - (SELECT min(id) FROM ${table}) + 1 AS count`)

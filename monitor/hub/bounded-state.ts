@@ -1,16 +1,16 @@
 /**
- * The view as `hub/state` carries it: bounded, because brokers and their bridges bound messages. Of a large swarm the
- * robots that work and are calm are left out, and counted; whoever wants all of them asks the hub itself (/api/state).
+ * Encodes the view for `hub/state`, within a size that brokers and bridges accept. In a large
+ * swarm, healthy working robots are omitted and counted. /api/state always has all of them.
  */
 
 import type { RobotView, SwarmView } from '../view/view.ts';
 
 export const MAX_STATE_BYTES = 256 * 1024;
 
-/** Null when even the least of it is too long. */
+/** Null if the view is too large even without any robots. */
 export function boundedState(view: SwarmView, maxBytes = MAX_STATE_BYTES): Uint8Array | null {
   const robots = Object.values(view.robots);
-  // A robot has a few hundred bytes: a large swarm is not written out for nothing.
+  // A robot takes a few hundred bytes. Skip encoding a swarm that cannot fit.
   const mayFit = robots.length * 200 <= maxBytes;
   const all = mayFit ? encoded(view, robots, 0) : null;
   if (all !== null && all.length <= maxBytes) return all;

@@ -1,6 +1,6 @@
 /**
- * Commands to members: told on the topic of the member, with a name of their own by which the answer is known. Each is
- * answered once: by the member, or by the end of patience.
+ * Sends commands to members over MQTT and matches their replies by transaction id. Each command
+ * settles exactly once, with the member's reply or a timeout.
  */
 
 import { plainLine } from '../../src/runtime/plain-text.ts';
@@ -12,7 +12,7 @@ export interface CommandResult {
   readonly schemaVersion: 1;
   readonly ok: boolean;
   readonly error: string | null;
-  /** `unknown`: there was nobody to tell. */
+  /** `unknown`: the command had no recipient, or too many are pending. */
   readonly outcome: 'ok' | 'refused' | 'no-answer' | 'unknown';
 }
 
@@ -41,7 +41,7 @@ export class Commander {
     this.options = options;
   }
 
-  /** Where answers come. */
+  /** The reply topics to subscribe to. */
   get topics(): string[] {
     return ['robots', 'pads'].map((kind) => `roost/${this.options.swarm}/${kind}/+/cmd/+/reply`);
   }
@@ -79,12 +79,12 @@ export class Commander {
     }
   }
 
-  /** Whether the topic is one of answers. Those to others are passed over. */
+  /** Whether this is a reply topic. Replies to other clients' commands are ignored. */
   takes(topic: string): boolean {
     return topic.endsWith('/reply');
   }
 
-  /** False for what no member would answer. */
+  /** Handles a reply. Returns false if it is malformed. */
   take(topic: string, payload: Uint8Array): boolean {
     const reply = payload.length > MAX_REPLY_BYTES ? null : parsed(payload);
     if (reply === null || !['ok', 'error'].includes(reply.status as string)) return false;
@@ -100,7 +100,7 @@ export class Commander {
     return true;
   }
 
-  /** Nobody waits any longer. */
+  /** Fails all pending commands. */
   close(): void {
     const error = 'the hub ended before the answer came';
     for (const { settle } of this.waiting.values()) settle(failed('no-answer', error));
@@ -111,7 +111,7 @@ interface Target {
   /** `robots/r1` */
   readonly path: string;
   readonly who: string;
-  /** Where somebody else is asked on behalf of a pad. */
+  /** Set if a robot receives the command on behalf of this pad. */
   readonly pad: string | null;
 }
 
@@ -125,7 +125,7 @@ function targetOf(
   const pad = Object.hasOwn(view.pads, member) ? view.pads[member] : undefined;
   if (pad === undefined) return { error: `there is no member ${member}` };
   if (pad.guard !== 'robots') return { path: `pads/${member}`, who: member, pad: null };
-  // Nobody stands at bare contacts: the leader of the zone mints the new epoch.
+  // The pad has no controller, so the zone's leader gets the command and mints the new epoch.
   const leader = (pad.zone === null ? null : view.zones[pad.zone]?.leader) ?? pad.leader;
   if (leader === null || leader === undefined) {
     return { error: `no robot leads the zone of ${member} now: try again when one does` };

@@ -1,14 +1,14 @@
-/** How the hub itself does, for `hub/health`. */
+/** The hub's own resource usage and status, published on `hub/health`. */
 
 import type { HistoryStatus } from '../history/history.ts';
 
 export interface Usage {
-  /** Of one core, since the look before. */
+  /** The share of one core used since the previous sample. */
   readonly cpuShare: number | null;
   readonly memoryBytes: number;
 }
 
-/** Turns processor time so far into a share of a core. */
+/** Converts cumulative CPU time into a share of one core. */
 export class UsageMeter {
   private readonly usage: () => { readonly cpuMs: number; readonly memoryBytes: number };
   private readonly wallMs: () => number;

@@ -1,9 +1,9 @@
 /**
- * The hub: hears what all members tell, folds it into one view of the swarm, keeps what happened, tells the page and
- * `hub/state`, and passes commands on.
+ * The hub receives all members' telemetry, folds it into one view of the swarm and records the
+ * history. It publishes the view to pages and to `hub/state`, and forwards commands.
  *
- * A message is dealt with when it comes and nothing is queued: when there are more than the hub can take, they wait at
- * the broker, which loses some in the end, and not in the memory of the hub.
+ * Each message is handled on arrival, without a queue. Under overload, messages back up at the
+ * broker, which eventually drops some, and not in the hub's memory.
  */
 
 import type { History } from '../history/history.ts';
@@ -21,21 +21,21 @@ import { Recorder } from './recorder.ts';
 export interface HubOptions {
   readonly swarm: string;
   readonly version: string;
-  /** Which of several hubs this is: stands in `hub/health`. */
+  /** Distinguishes several hubs in `hub/health`. */
   readonly name: string;
   readonly ports: HubPorts;
   readonly ingest: IngestPort;
   readonly fold: FoldPort;
-  /** Null keeps nothing. */
+  /** Null disables the history. */
   readonly history: History | null;
-  /** Of the zones whose frames are heard. */
+  /** One for each zone whose frames the hub can decode. */
   readonly radios: readonly RadioEar[];
   /** Zones by member, from the swarm file. */
   readonly zones: ReadonlyMap<string, string>;
-  /** Somebody may command over the page. */
+  /** Whether pages may send commands. */
   readonly commands: boolean;
   readonly replyWithinMs: number;
-  /** Also told: what members tell, and kinds of frames. */
+  /** Notified of all telemetry and of each frame's kind. */
   readonly watcher?: HubWatcher | null;
   readonly log: { info(text: string): void; warn(text: string): void };
 }
@@ -45,7 +45,7 @@ export interface HubWatcher {
   frame(kind: string): void;
 }
 
-/** Ten times a second while a page is open, and less often for the history and `hub/state` alone. */
+/** Changes are collected ten times a second while a page is open, and less often otherwise. */
 const PUMP_MS = 100;
 const UNWATCHED_PUMPS = 5;
 const FOLD_TICK_PUMPS = 5;
@@ -70,10 +70,10 @@ export class Hub {
   private readonly radios: ReadonlyMap<string, RadioEar>;
   private messages = 0;
   private readonly strange: Record<string, number> = {};
-  /** Its link. */
+  /** The state of the broker connection. */
   broker: { readonly up: boolean; readonly reason: string | null } = { up: false, reason: null };
   private pumps = 0;
-  /** Something of the swarm has changed since `hub/state` was told. */
+  /** Whether the swarm has changed since `hub/state` was last published. */
   private news = true;
   private stateToldMs = Number.NEGATIVE_INFINITY;
   private closed = false;
@@ -114,7 +114,7 @@ export class Hub {
     return this.options.history?.queries ?? null;
   }
 
-  /** What came and was not looked at, by reason. */
+  /** Counts of discarded messages, by reason. */
   get dropped(): Readonly<Record<string, number>> {
     return { ...this.options.ingest.dropped, ...this.strange };
   }
@@ -132,7 +132,7 @@ export class Hub {
   }
 
   snapshot(): string {
-    // It may be newer than its number says: what is told again replaces it by the same.
+    // The view may be newer than its sequence number. That is safe: deltas are idempotent.
     return this.live.snapshot(this.view());
   }
 
@@ -161,7 +161,7 @@ export class Hub {
         : await this.commander.send(request, by, view);
     const outcome = result.outcome === 'unknown' ? 'refused' : result.outcome;
     if (number !== undefined) history?.commandEnded(number, outcome, result.error);
-    // Whoever asked may look at once.
+    // The client may query the history immediately after the reply.
     history?.flush();
     if (!result.ok) log.warn(`${verb} ${member}, asked by ${by}: ${result.error}`);
     return result;
@@ -177,7 +177,10 @@ export class Hub {
     this.options.history?.close();
   }
 
-  /** Told to all that watch the swarm, this hub among them, and kept by the broker for those that start later. */
+  /**
+   * Publishes an operator's acknowledgement of an offline member. All hubs receive it, including
+   * this one, and the broker retains it for those that start later.
+   */
   private looked(id: string, by: string, view: SwarmView): CommandResult {
     const all: Readonly<Record<string, MemberView>> = { ...view.robots, ...view.pads };
     const member = Object.hasOwn(all, id) ? all[id] : undefined;
@@ -236,7 +239,7 @@ export class Hub {
     this.live.flushEvents();
   }
 
-  /** Tells pages what has changed. */
+  /** Sends the fold's changes to the pages and to the alarm history. */
   private tell(): void {
     const { fold, history } = this.options;
     const changes = fold.changes();
@@ -282,7 +285,7 @@ export class Hub {
     this.publish(this.topic('health'), utf8.encode(text), true);
   }
 
-  /** Old rows go in small steps, with room for messages between them. */
+  /** Trims in small steps, so that messages are handled in between. */
   private trim(): void {
     const { history, ports } = this.options;
     if (this.closed || history === null || !history.trim()) return;

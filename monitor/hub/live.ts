@@ -1,12 +1,12 @@
 /**
- * What open pages are told: each change once, as text that is the same for all of them. Numbers run on from one delta to
- * the next, so that a page sees when it has missed one.
+ * The live feed to open pages. Each change is serialized once for all of them. Deltas are numbered
+ * consecutively, so that a page can detect a gap.
  */
 
 import type { SwarmView } from '../view/view.ts';
 import type { Delta, HistoryEvent, HubMessage } from '../view/wire.ts';
 
-/** Of one message. In a flood the timeline can do without the rest; the history has them. */
+/** Per message. In a flood the rest are omitted from the feed; the history still has them. */
 const MAX_EVENTS = 200;
 
 export class Live {
@@ -14,7 +14,7 @@ export class Live {
   private readonly listeners = new Set<(text: string) => void>();
   private seq = 0;
   private events: HistoryEvent[] = [];
-  /** A snapshot as text, for as long as nothing changes. */
+  /** The serialized snapshot, cached until the next change. */
   private made: string | null = null;
 
   constructor(commands: boolean) {
@@ -50,7 +50,7 @@ export class Live {
     if (this.watched && this.events.length < MAX_EVENTS) this.events.push(event);
   }
 
-  /** Tells the events that have gathered. */
+  /** Sends the buffered events. */
   flushEvents(): void {
     if (this.events.length === 0) return;
     this.say({ type: 'events', events: this.events });

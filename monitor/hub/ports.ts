@@ -1,11 +1,11 @@
-/** What the hub needs from outside: a broker, a clock, timers, and those who read and fold what members tell. */
+/** The hub's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
 
 import type { Told } from '../view/told.ts';
 import type { HubView, SwarmView } from '../view/view.ts';
 import type { Delta, HistoryFrame } from '../view/wire.ts';
 
 export interface HubLink {
-  /** False when it is lost. */
+  /** Returns false if the message could not be sent. */
   publish(topic: Uint8Array, payload: Uint8Array, retain: boolean): boolean;
   close(): Promise<void>;
 }
@@ -20,26 +20,26 @@ export interface HubLinkOptions {
 
 export interface HubPorts {
   openLink(options: HubLinkOptions): HubLink;
-  /** Since 1970. */
+  /** Milliseconds since 1970. */
   wallMs(): number;
-  /** Again and again; the function ends it. */
+  /** Starts a periodic timer and returns a function that cancels it. */
   every(periodMs: number, act: () => void): () => void;
-  /** Once; the function calls it off. */
+  /** Starts a one-shot timer and returns a function that cancels it. */
   after(delayMs: number, act: () => void): () => void;
-  /** Processor time that this process has used, and the memory that it has. */
+  /** This process's cumulative CPU time and current memory. */
   usage(): { readonly cpuMs: number; readonly memoryBytes: number };
-  /** A name for a command that no other command has. */
+  /** A unique transaction id for a command. */
   newTransaction(): string;
 }
 
-/** monitor/ingest/ingest.ts */
+/** Implemented by monitor/ingest/ingest.ts. */
 export interface IngestPort {
   readonly topics: readonly string[];
   take(topic: string, payload: Uint8Array, retained: boolean): Told | null;
   readonly dropped: Readonly<Record<string, number>>;
 }
 
-/** monitor/view/fold.ts */
+/** Implemented by monitor/view/fold.ts. */
 export interface FoldPort {
   take(told: Told, atMs: number): void;
   takeFrame(frame: HistoryFrame): void;
@@ -50,11 +50,11 @@ export interface FoldPort {
   changes(): Omit<Delta, 'type' | 'seq'> | null;
 }
 
-/** The frames of a zone whose radio is a topic and whose key is at hand. */
+/** Decodes the frames of a zone whose radio is an MQTT topic and whose key the hub has. */
 export interface RadioEar {
   readonly topic: string;
   readonly zone: string;
-  /** Null for bytes that are no authentic frame of the zone. */
+  /** Null unless the bytes are an authentic frame of the zone. */
   decode(bytes: Uint8Array): {
     readonly from: string;
     readonly kind: string;

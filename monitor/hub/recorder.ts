@@ -1,4 +1,4 @@
-/** What of the members' words goes into the history, and to pages that are open. */
+/** Writes members' events, faults and battery levels to the history, and passes events to pages. */
 
 import type { History } from '../history/history.ts';
 import type { Told } from '../view/told.ts';
@@ -11,7 +11,7 @@ interface Member {
 }
 
 export interface RecorderOptions {
-  /** Null keeps nothing. */
+  /** Null disables the history. */
   readonly history: History | null;
   /** By id, from the swarm file. */
   readonly zones: ReadonlyMap<string, string>;
@@ -21,7 +21,7 @@ export interface RecorderOptions {
 export class Recorder {
   private readonly options: RecorderOptions;
   private readonly members = new Map<string, Member>();
-  /** Of events, where there is no history to count them. */
+  /** Numbers the events when there is no history to do so. */
   private lastId = 0;
 
   constructor(options: RecorderOptions) {
@@ -62,7 +62,7 @@ export class Recorder {
     if (member === null) return;
     if (state.zone !== undefined) member.zone = state.zone;
     if (state.fault !== undefined) this.fault(id, kind, member, state.fault, retained, atMs);
-    // What the broker had kept may be hours old.
+    // A retained state may be hours old.
     if (retained || kind === 'pads' || typeof state.battery !== 'number') return;
     history?.battery(id, state.battery, atMs);
   }

@@ -1,8 +1,9 @@
 /**
- * Stops a whole swarm so that nothing is left half done: first nobody goes to a pad any more, then whoever is on one
- * leaves it, and only then they end, the leader after the other robots, the pads after the leader.
+ * Shuts down a whole swarm gracefully. First all robots are held, then those on pads leave, and
+ * only then do members stop: the other robots, the leader, the pads, and finally the gateway.
  *
- * Everything is asked of the members themselves; who does not answer is named, and nobody waits for it for ever.
+ * Each step is a command to the member itself. Members that do not respond are reported, and every
+ * wait has a timeout.
  */
 
 import type { RobotView, SwarmView } from '../view/view.ts';
@@ -10,38 +11,38 @@ import type { CommandRequest } from '../view/wire.ts';
 import type { CommandResult } from './commander.ts';
 
 export interface ShutdownPorts {
-  /** What is known of the swarm now. */
+  /** The current view of the swarm. */
   view(): SwarmView;
   /** Never rejects. */
   command(verb: CommandRequest['verb'], member: string): Promise<CommandResult>;
   sleep(ms: number): Promise<void>;
   nowMs(): number;
-  /** Progress, in plain words. */
+  /** Logs progress. */
   tell(text: string): void;
 }
 
 export interface ShutdownPlan {
   readonly robots: readonly string[];
-  /** Those with a controller. */
+  /** Only pads with a controller. */
   readonly pads: readonly string[];
-  /** Speaks for others, which nobody would hear without it; null where each speaks for itself. */
+  /** The member that forwards the others' telemetry and commands, or null if there is none. */
   readonly gateway: string | null;
-  /** How long robots may take to leave their pads, and each group to end. */
+  /** The time allowed for robots to leave their pads, and for each group to stop. */
   readonly patienceMs: number;
 }
 
 export interface ShutdownEnd {
   readonly stopped: readonly string[];
-  /** They were not there, as far as the broker knows. */
+  /** Members that were not online, according to the broker. */
   readonly absent: readonly string[];
-  /** They still run, or did not answer, each with what is known. */
+  /** Members that still run or did not respond, each with the reason. */
   readonly left: Readonly<Record<string, string>>;
 }
 
 const LOOK_MS = 100;
-/** Many at once would wait for each other's answers. */
+/** Limits concurrent commands, whose replies would delay each other. */
 const AT_ONCE = 32;
-/** The gateway learns only much later that somebody is gone; robots off the pads need no longer than this. */
+/** The gateway notices a stopped member only much later. A robot off the pads stops within this. */
 const UNSEEN_END_MS = 2000;
 
 export class Shutdown {
@@ -77,7 +78,7 @@ export class Shutdown {
     return { stopped: this.stopped, absent, left: this.left };
   }
 
-  /** Somebody may just have been admitted when it was told to stay away, so they are looked at until all are off. */
+  /** Polls until all robots are off the pads, since one may be admitted just as it is held. */
   private async clearPads(robots: readonly string[]): Promise<void> {
     const { plan, ports } = this;
     const untilMs = ports.nowMs() + plan.patienceMs;

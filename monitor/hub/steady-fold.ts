@@ -1,27 +1,28 @@
 /**
- * A fold that does not mind when somebody sets the clock of this machine: a board without a clock chip starts in the
- * past, a laptop wakes up in another time.
+ * Shields a fold from steps of the wall clock, as when a board without a real-time clock starts in
+ * the past or a laptop wakes up.
  *
- * The fold itself is told a time without such steps, so that alarms, waits and ages go on. What it shows has the time of the
- * wall clock as it is now, the moments before the step too; after a step all of it is shown anew.
+ * The inner fold gets a time without steps, so alarms, waits and ages continue. All times in its
+ * output, including those before a step, are shifted to the current wall clock. After a step the
+ * whole view is sent again.
  */
 import type { Told } from '../view/told.ts';
 import type { HubView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
 import type { FoldPort } from './ports.ts';
 
-/** Beyond what a clock is moved by little by little, and what a busy machine takes between two looks. */
+/** More than clock slewing, or a busy machine's delay between reading the two clocks. */
 const STEP_MS = 500;
 
 export class SteadyFold implements FoldPort {
   private readonly fold: FoldPort;
   private readonly monoMs: () => number;
   private last: { readonly wallMs: number; readonly monoMs: number } | null = null;
-  /** All steps together: how far the wall clock is ahead of the time that the fold knows. */
+  /** The sum of all steps: how far the wall clock is ahead of the inner fold's time. */
   private aheadMs = 0;
   private hasStepped = false;
 
-  /** `monoMs` must go on while the machine sleeps, or a sleep looks like a step. */
+  /** `monoMs` must keep running while the machine sleeps, or sleep would look like a step. */
   constructor(fold: FoldPort, monoMs: () => number) {
     this.fold = fold;
     this.monoMs = monoMs;
@@ -55,7 +56,7 @@ export class SteadyFold implements FoldPort {
     const changes = this.fold.changes();
     if (!this.hasStepped) return changes === null ? null : this.shown(changes);
     this.hasStepped = false;
-    // With what is gone, which no view names.
+    // Merge in the changes, because only they list the removed records.
     const { schemaVersion: _, swarm: __, ...all } = this.fold.view();
     const { robots, pads, zones } = changes ?? {};
     return this.shown({
@@ -83,7 +84,7 @@ export class SteadyFold implements FoldPort {
   }
 }
 
-/** Moments are named so, and lengths of time are not. What the history has is of the wall clock already. */
+/** Matches the names of timestamps, but not of durations. History times are already wall-clock. */
 const MOMENT = /^(?:atMs|sinceMs|(?!history)\w+(?:AtMs|SinceMs))$/;
 
 function moved(value: unknown, byMs: number): unknown {

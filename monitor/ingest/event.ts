@@ -1,6 +1,7 @@
 /**
- * The event topic: the fields of the contract, each of its type. A member of a later version may tell more: what is
- * simple goes on as it is, since the history keeps all that a member wrote; what is not is left out.
+ * Validates messages on the event topic (docs/reference/mqtt.md). Known fields must have their
+ * documented types. A newer member may send more: unknown scalar fields are kept for the history,
+ * and other unknown fields are omitted.
  */
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { isRecord, type TraceRecord } from '../../src/runtime/trace.ts';
@@ -11,7 +12,7 @@ import { isId } from './topic.ts';
 const MAX_FIELDS = 40;
 const FIELD_NAME = /^[A-Za-z][A-Za-z0-9]{0,31}$/;
 
-/** A member of a roster that is not the writer's stands there as its number. */
+/** A member that is not in the sender's roster appears as its number. */
 const NUMBERED = /^#\d{1,3}$/;
 const member: read.Reader<string> = (value) =>
   isId(value) || (typeof value === 'string' && NUMBERED.test(value)) ? value : undefined;
@@ -36,7 +37,7 @@ const KNOWN: Readonly<Record<string, read.Reader<unknown>>> = {
 
 const STAMP = ['v', 't', 'mono', 'from', 'boot', 'seq', 'event'];
 
-/** Undefined when it is none, or one that belongs into a trace alone. */
+/** Undefined if the event is invalid, or of a kind that belongs only in traces. */
 export function readEvent(given: JsonFields): TraceRecord | undefined {
   const { event } = given;
   const name = read.word(event);

@@ -1,6 +1,6 @@
 /**
- * Readers of single values: each gives what it read, or `undefined` for what is not of its type. A message in which a
- * known field is of the wrong type is thrown away as a whole: half a truth could not be told from a whole one.
+ * Validators for single values. Each returns the value, or `undefined` if its type is wrong. One
+ * invalid known field discards the whole message, because a partial message would look complete.
  */
 import type { Spot } from '../view/told.ts';
 import type { JsonFields } from './json.ts';
@@ -13,7 +13,7 @@ export function number(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
 }
 
-/** Milliseconds since whenever: no more than a date can be. */
+/** Milliseconds on any clock, within the range of a `Date`. */
 export function time(value: unknown): number | undefined {
   return typeof value === 'number' && value >= 0 && value <= 8.64e15 ? value : undefined;
 }
@@ -22,7 +22,7 @@ export function count(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : undefined;
 }
 
-/** A gauge may be a little out; the page draws from 0 to 100. */
+/** Tolerates a slightly miscalibrated gauge, and clamps to 0..100. */
 export function percent(value: unknown): number | undefined {
   if (typeof value !== 'number' || !(value >= -20 && value <= 120)) return undefined;
   return Math.min(100, Math.max(0, value));
@@ -38,7 +38,7 @@ export function text(value: unknown): string | undefined {
 
 const WORD = /^[a-z][a-z0-9-]{0,31}$/;
 
-/** A word of the protocol: a phase, a kind of frame, a reason. */
+/** A protocol keyword: a phase, a frame kind or a reason. */
 export function word(value: unknown): string | undefined {
   return typeof value === 'string' && WORD.test(value) ? value : undefined;
 }
@@ -53,7 +53,7 @@ export function fence(value: unknown): readonly [number, number] | undefined {
   return epoch === undefined || counter === undefined ? undefined : [epoch, counter];
 }
 
-/** In metres: no farm is larger. */
+/** The largest plausible coordinate, in metres. */
 const FARTHEST = 1e6;
 
 export function spot(value: unknown): Spot | undefined {
@@ -75,7 +75,7 @@ export function list<Value>(reader: Reader<Value>, most: number): Reader<readonl
   };
 }
 
-/** Values by key; keys that no member would write are left out. */
+/** An object used as a map. Entries with invalid keys are omitted. */
 export function table<Value>(
   key: Reader<string>,
   reader: Reader<Value>,
@@ -98,7 +98,7 @@ export function table<Value>(
 
 type Readers<Shape> = { readonly [Key in keyof Required<Shape>]: Reader<Shape[Key]> };
 
-/** An object with these fields, all optional but `required`; others are left out. */
+/** An object with these fields, optional unless `required`. Unknown fields are omitted. */
 export function fields<Shape extends object>(
   readers: Readers<Shape>,
   required: readonly (keyof Shape & string)[] = [],

@@ -1,8 +1,8 @@
 /**
- * From messages of a broker to what the fold takes (told.ts).
+ * Turns broker messages into validated telemetry for the fold.
  *
- * The broker may let anybody publish, so nothing is believed of a message: neither its size, nor its form, nor that
- * its sender is who it says. What is not sound is thrown away and counted by reason, and nothing is ever thrown.
+ * The broker may let anyone publish, so a message's size, format and claimed sender are all
+ * untrusted. Invalid messages are dropped and counted by reason. Nothing here throws.
  */
 import { DROP_REASONS, type DropReason } from '../view/drops.ts';
 import type { MemberState, Told } from '../view/told.ts';
@@ -14,7 +14,7 @@ import { lookedAfter, type MemberTopic, readTopic, topicsOf } from './topic.ts';
 
 export interface IngestOptions {
   readonly swarm: string;
-  /** Ids of the swarm file: there is always room for them, however many others somebody makes up. */
+  /** Ids from the swarm file. They are always accepted, however many ids an attacker invents. */
   readonly expected?: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export class Ingest {
   private readonly swarm: string;
   private readonly expected: ReadonlySet<string>;
   private readonly counts = new Map<DropReason, number>();
-  /** Members that have told anything, by the first part of their topics. */
+  /** Members that have sent a valid message, as `kind/id`. */
   private readonly known = new Set<string>();
 
   constructor({ swarm, expected = [] }: IngestOptions) {
@@ -39,7 +39,7 @@ export class Ingest {
     this.topics = topicsOf(swarm);
   }
 
-  /** Messages that were thrown away, by reason. */
+  /** Counts of dropped messages, by reason. */
   get dropped(): Readonly<Record<string, number>> {
     return Object.fromEntries(
       DROP_REASONS.filter((reason) => this.counts.has(reason)).map((reason) => [
@@ -49,7 +49,7 @@ export class Ingest {
     );
   }
 
-  /** Null: thrown away, and counted. */
+  /** Returns null if the message is dropped. */
   take(topic: string, payload: Uint8Array, retained: boolean): Told | null {
     const told = this.read(topic, payload, retained);
     if (typeof told !== 'string') return told;
@@ -70,7 +70,7 @@ export class Ingest {
     }
     const told = readPayload(member, payload, retained);
     if (typeof told === 'string') return told;
-    // Only with something sound to tell does a name take room.
+    // Only a valid message makes an id count towards the limit.
     if (!this.known.has(key)) {
       if (this.known.size >= MAX_MEMBERS && !this.expected.has(id)) return 'too-many-members';
       this.known.add(key);
@@ -128,7 +128,7 @@ function readMemberEvent({ kind, id }: MemberTopic, payload: Uint8Array): Told |
   return event.from === id ? { what: 'event', kind, id, event } : 'wrong-sender';
 }
 
-/** It names somebody, and not the member whose topic it is. */
+/** Whether the field names a member other than the topic's. */
 function isOfAnother(given: JsonFields, field: string, id: string): boolean {
   return Object.hasOwn(given, field) && given[field] !== id;
 }

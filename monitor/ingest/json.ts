@@ -1,12 +1,12 @@
 /**
- * JSON of somebody who may mean ill: its size is known before it is decoded, its depth and the number of its values
- * before it is parsed. So the work for a message is bounded, whatever is in it.
+ * Parses untrusted JSON with bounded work. The size is checked before decoding, and the depth and
+ * number of values before parsing.
  */
 
 export interface JsonBounds {
   readonly bytes: number;
   readonly depth: number;
-  /** Of all values, keys not counted. */
+  /** The total number of values, not counting keys. */
   readonly values: number;
 }
 
@@ -27,7 +27,7 @@ const COMMA = 0x2c;
 const OPENING = new Set([0x5b, 0x7b]);
 const CLOSING = new Set([0x5d, 0x7d]);
 
-/** The fields of a JSON object, or why it is none. */
+/** Returns the fields of a JSON object, or the reason for dropping the payload. */
 export function readJson(payload: Uint8Array, bounds: JsonBounds): JsonFields | JsonDrop {
   if (payload.length > bounds.bytes) return 'oversized';
   const excess = excessOf(payload, bounds);
@@ -51,7 +51,7 @@ export function isFields(value: unknown): value is JsonFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** In UTF-8 no byte of a longer character looks like one of these. */
+/** Scans raw bytes. This is safe because UTF-8 multi-byte characters contain no ASCII bytes. */
 function excessOf(payload: Uint8Array, bounds: JsonBounds): 'too-deep' | 'too-many-values' | null {
   let depth = 0;
   let values = 1;

@@ -1,10 +1,10 @@
-/** The state topic: the fields that the view knows, each of its type; all others are left out. */
+/** Validates messages on the state topic. Fields that the view does not use are omitted. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { FrameCounts, MemberHealth, MemberState, PadOverheard } from '../view/told.ts';
 import * as read from './fields.ts';
 
-/** More than there are kinds of frames, or reasons to drop one. */
+/** More than the number of frame kinds or drop reasons. */
 const MAX_KINDS = 64;
 
 const counts = read.table(read.word, read.count, MAX_KINDS);
@@ -28,7 +28,7 @@ const waiting = read.fields<WaitReport>(
   ['pad', 'reason', 'position'],
 );
 
-/** Undefined when it is not one. */
+/** Returns undefined for an invalid state. */
 export const readState = read.fields<MemberState>({
   zone: read.id,
   t: read.time,

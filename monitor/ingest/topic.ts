@@ -1,4 +1,4 @@
-/** Whose topic it is, and which. Whoever may publish chooses the names in it. */
+/** Builds and parses the topics that the hub subscribes to. Names in a topic are untrusted. */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
 import type { MemberKind } from '../view/told.ts';
 
@@ -21,12 +21,12 @@ export function topicsOf(swarm: string): string[] {
   return [...ofMembers, lookedTopic(swarm, '+')];
 }
 
-/** Here hubs tell each other, retained, that a person has looked after a member that is silent. */
+/** The retained topic on which hubs share an operator's acknowledgement of an offline member. */
 export function lookedTopic(swarm: string, id: string): string {
   return `roost/${swarm}/hub/looked/${id}`;
 }
 
-/** Whom such a message is about; null when it is none. */
+/** The member that an acknowledgement topic refers to; null for other topics. */
 export function lookedAfter(swarm: string, topic: string): string | null {
   const prefix = lookedTopic(swarm, '');
   const id = topic.startsWith(prefix) ? topic.slice(prefix.length) : null;
@@ -42,7 +42,7 @@ export function readTopic(swarm: string, topic: string): MemberTopic | 'foreign-
   return isId(id) ? { kind, id, leaf: known } : 'bad-id';
 }
 
-/** Names of what every object has (`constructor`, `__proto__`) would be found where nobody put them. */
+/** Rejects inherited names such as `constructor`, which a lookup would find in any object. */
 export function isId(text: unknown): text is string {
   return typeof text === 'string' && NAME_PATTERN.test(text) && !(text in Object.prototype);
 }

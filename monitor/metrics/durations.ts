@@ -1,12 +1,12 @@
-/** How long robots waited and stayed, from the events that begin and end it. */
+/** Measures robots' wait and stay durations from their events. */
 
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
 export interface Ended {
   readonly pad: string;
-  /** A robot has entered the pad. */
+  /** Whether a robot has just entered the pad. */
   readonly entered: boolean;
-  /** Null when nobody heard it ask. */
+  /** Null if the hub did not see the request. */
   readonly waitMs: number | null;
   readonly stayMs: number | null;
 }
@@ -22,7 +22,7 @@ const MAX_PAD_CHARACTERS = 64;
 export class Durations {
   private readonly robots = new Map<string, Robot>();
 
-  /** Null for what ends nothing. */
+  /** Null unless the event ends a wait or a stay. */
   take({ event, from, pad }: TraceRecord, atMs: number): Ended | null {
     if (!['request', 'enter', 'exit', 'boot'].includes(event)) return null;
     const robot = this.robot(from);
@@ -46,7 +46,7 @@ export class Durations {
         return { pad: stay.pad, entered: false, waitMs: null, stayMs };
       }
       default:
-        // It has forgotten both.
+        // A restarted robot has forgotten its request and its stay.
         this.robots.delete(from);
         return null;
     }

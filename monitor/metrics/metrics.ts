@@ -1,6 +1,6 @@
 /**
- * What Prometheus asks for: gauges are made from the view when they are asked for, so that a robot that was removed is
- * gone from them too; counters and histograms grow as members tell.
+ * Prometheus metrics. Gauges are rebuilt from the view on each scrape, so that removed robots
+ * disappear. Counters and histograms are updated as telemetry arrives.
  */
 
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
@@ -60,7 +60,7 @@ export class Metrics {
       ...{ name: 'roost_events_total', help: 'Events that members told' },
       ...{ labelNames: ['event'], registers },
     });
-    // A counter that appears with its first event has not grown, for `rate()`.
+    // Start at zero: `rate()` misses the first increment of a counter that did not exist before.
     for (const event of EVENTS) this.events.inc({ event }, 0);
     this.dropped = new Counter({
       ...{ name: 'roost_hub_dropped_total', help: 'Messages that the hub did not look at' },
@@ -79,7 +79,7 @@ export class Metrics {
   told(told: Told, atMs: number): void {
     if (told.what !== 'event') return;
     const { event } = told.event;
-    // Names come from outside: those of the contract alone, so that no flood of labels comes about.
+    // Event names are untrusted. Count only known ones, to bound the number of labels.
     if (EVENTS.has(event)) this.events.inc({ event });
     const ended = this.durations.take(told.event, atMs);
     if (ended === null) return;
@@ -90,7 +90,7 @@ export class Metrics {
     if (stayMs !== null) this.stays.observe({ pad }, stayMs / 1000);
   }
 
-  /** Its counters are there before anybody was on it. */
+  /** Initializes a pad's counters to zero. */
   private begin(pad: string): void {
     if (this.pads.has(pad)) return;
     this.pads.add(pad);
@@ -123,7 +123,7 @@ export class Metrics {
     gauges.memory.set(memoryBytes);
     gauges.pages.set(this.source.pages());
     for (const pad of Object.keys(view.pads)) this.begin(pad);
-    // Counted elsewhere: brought up to date as a whole.
+    // These are counted elsewhere, so replace their totals.
     this.dropped.reset();
     for (const reason of DROP_REASONS) this.dropped.inc({ reason }, 0);
     for (const [reason, count] of Object.entries(view.hub.dropped)) {
@@ -137,7 +137,7 @@ export class Metrics {
   }
 }
 
-/** contract: events */
+/** The counted events (docs/reference/mqtt.md). */
 const EVENTS: ReadonlySet<string> = new Set([
   ...['boot', 'stop', 'request', 'token', 'mint', 'enter', 'renew', 'exit', 'admit', 'refuse'],
   ...[
@@ -185,7 +185,7 @@ function makeGauges(registers: Registry[]) {
 function showRobot(gauges: Gauges, robot: RobotView): void {
   const { id, battery, online, phase, health } = robot;
   const zone = robot.zone ?? '';
-  // What the broker had kept is not what is.
+  // A retained battery level may be out of date.
   if (battery !== null && !robot.stale) gauges.battery.set({ robot: id, zone }, battery / 100);
   gauges.robotOnline.set({ robot: id, zone }, online === true ? 1 : 0);
   if (phase !== null && phase.length <= PHASES) gauges.phase.set({ robot: id, phase }, 1);

@@ -1,7 +1,7 @@
-/** Text that fits. */
+/** Helpers that fit text and lists to the size of the terminal. */
 
 export type Tone = 'title' | 'faint' | 'good' | 'busy' | 'waits' | 'bad' | 'plain';
-/** Colours a text, or not. */
+/** Applies a tone's colour to text, if colours are enabled. */
 export type Paint = (tone: Tone, text: string) => string;
 
 export interface Size {
@@ -9,7 +9,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** As many lines as there is room for; the last one says how many there are besides. */
+/** Formats at most `room` lines. If items are omitted, the last line says how many. */
 export function few<Item>(
   items: readonly Item[],
   room: number,
@@ -26,7 +26,7 @@ export function cut(text: string, width: number): string {
   return width < 2 ? text.slice(0, Math.max(0, width)) : `${text.slice(0, width - 1)}…`;
 }
 
-/** Parts of a line, each with its tone; together not longer than the width. */
+/** A segment of a line, with its tone. */
 export type Part = readonly [tone: Tone, text: string];
 
 export function lineOf(parts: readonly Part[], width: number, paint: Paint): string {

@@ -1,5 +1,6 @@
 /**
- * What a person has chosen to see, and what each key changes of it. Pure, so that keys can be tried without a terminal.
+ * The display state of `roost top`, and how each key changes it. Pure, so that keys can be tested
+ * without a terminal.
  */
 
 export const SORTS = ['queue', 'name', 'battery', 'phase'] as const;
@@ -7,9 +8,9 @@ export type Sort = (typeof SORTS)[number];
 
 export interface Look {
   readonly sort: Sort;
-  /** Robots above the first one that is shown. */
+  /** The number of robots scrolled off the top. */
   readonly scroll: number;
-  /** Only robots whose id, phase or zone has this in it. */
+  /** Shows only robots whose id, phase or zone contains this text. */
   readonly search: string;
   /** Whether keys go into `search`. */
   readonly typing: boolean;
@@ -27,10 +28,10 @@ export const FIRST_LOOK: Look = {
   help: false,
 };
 
-/** What the keys need to know of the screen. */
+/** What key handling needs to know about the screen. */
 export interface Ground {
   readonly zones: readonly string[];
-  /** Robots that pass the search, and how many of them are shown at a time. */
+  /** The number of robots that match the search, and how many fit on a page. */
   readonly robots: number;
   readonly page: number;
 }
@@ -43,7 +44,7 @@ export interface Pressed {
 
 const MOST_SEARCH = 40;
 
-/** The look after a key, or null to end. */
+/** Returns the state after a key press, or null to quit. */
 export function press(look: Look, key: Pressed, ground: Ground): Look | null {
   if (key.ctrl && (key.name === 'c' || key.name === 'd')) return null;
   if (look.typing) return type(look, key);

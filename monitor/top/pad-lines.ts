@@ -1,4 +1,4 @@
-/** Alarms, and pads with who is on them and who is next: one line each. */
+/** Formats one line per alarm, and one per pad with its occupant and queue. */
 import type { AlarmView, PadView } from '../view/view.ts';
 import { phaseWord, span } from '../view/words.ts';
 import { lineOf, type Paint, type Tone } from './fit.ts';

@@ -1,4 +1,4 @@
-/** Robots, one line each, under a head that names the columns. */
+/** Formats the robot table: a header and one line per robot. */
 import { queuePlaceOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
 import { phaseWord, span, waitText } from '../view/words.ts';
@@ -25,7 +25,7 @@ export function headLine(nameCells: number, width: number, paint: Paint): string
   return lineOf([['title', text.padEnd(width)]], width, paint);
 }
 
-/** `nameCells`: how wide the names are; a longer one is cut. */
+/** `nameCells` is the width of the name column. Longer names are truncated. */
 export function robotLine(
   robot: RobotView,
   nowMs: number,
@@ -54,7 +54,7 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
   const trouble = robot.fault ?? robot.alarm;
-  // In place of a turn, which it hardly gets.
+  // The problem replaces the queue columns, since the robot is unlikely to get a turn.
   if (trouble !== null && waiting === null) return [gauge, ['bad', trouble]];
   const cells = [
     robot.pad && !waiting ? `on ${robot.pad}` : turn(robot),
@@ -74,7 +74,7 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
   return [gauge, ['plain', `${cells.join(' ')} ${robot.held ? 'held' : ''}`.trimEnd()]];
 }
 
-/** Since when nothing came of a robot; null while it is there. */
+/** Says how long a robot has been offline; null while it is online. */
 function silence({ online, onlineSinceMs, heardAtMs }: RobotView, nowMs: number): string | null {
   if (online === null) return 'not heard yet';
   if (online) return null;

@@ -1,10 +1,10 @@
-/** Which robots are shown, and in which order. */
+/** Filters and sorts the robots that `roost top` shows. */
 import { compareIds } from '../view/order.ts';
 import type { RobotView, SwarmView } from '../view/view.ts';
 import { phaseWord } from '../view/words.ts';
 import type { Look, Sort } from './look.ts';
 
-/** All robots that pass the search and the zone, in the order that was chosen. */
+/** The robots that match the search and the zone, in the selected order. */
 export function chosenRobots(view: SwarmView, look: Look): RobotView[] {
   const wanted = look.search.toLowerCase();
   return Object.values(view.robots)
@@ -28,7 +28,7 @@ function compare(sort: Sort, a: RobotView, b: RobotView): number {
   }
 }
 
-/** Whoever is on a pad first, then those that wait, in the order of their turns, then the others. */
+/** Sort key: robots on a pad, then waiting robots in queue order, then the rest. */
 function turn({ pad, wait }: RobotView): number {
   if (pad !== null) return 0;
   if (wait === null) return Number.MAX_SAFE_INTEGER;

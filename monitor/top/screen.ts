@@ -1,6 +1,7 @@
 /**
- * The swarm as lines of text, whatever size the terminal has: alarms first, then pads with their queues, then as many
- * robots as fit. What gives way on a small screen is the robots, which scroll; an alarm never does.
+ * Renders the swarm as lines of text for a terminal of any size: alarms, then pads with their
+ * queues, then as many robots as fit. On a small screen the robot list scrolls, and alarms keep
+ * their space.
  */
 import type { MemberView, SwarmView } from '../view/view.ts';
 import { count as howMany, span } from '../view/words.ts';
@@ -13,12 +14,12 @@ import { chosenRobots } from './robots.ts';
 
 export interface Screen {
   readonly lines: readonly string[];
-  /** Robots that pass the search, and how many of them are shown. */
+  /** The number of robots that match the search, and how many fit on a page. */
   readonly robots: number;
   readonly page: number;
 }
 
-/** Of the screen, for alarms and for pads; the rest is for robots. */
+/** Maximum shares of the screen height for alarms and pads. Robots get the rest. */
 const ALARM_SHARE = 0.25;
 const PAD_SHARE = 0.4;
 const LEAST_NAME_CELLS = 5;
@@ -74,7 +75,7 @@ function titleLine(view: SwarmView, look: Look, width: number, paint: Paint): st
   return lineOf([['title', name], state], width, paint);
 }
 
-/** How many there are, and how many of them are silent; who leads is nobody's concern but of those who look for it. */
+/** Counts robots, pads, zones and offline members. The leader is omitted: few users need it. */
 function countsText({ robots, pads, zones }: SwarmView, zone: string | null): string {
   const inZone = <One extends MemberView>(all: Readonly<Record<string, One>>) =>
     Object.values(all).filter((one) => zone === null || one.zone === zone);

@@ -1,11 +1,11 @@
-/** A view with what a delta says has changed (wire.ts): what the page and the terminal do with each message. */
+/** Applies a delta (wire.ts) to a view. Used by the page and the terminal for each message. */
 import type { SwarmView } from './view.ts';
 import type { Delta } from './wire.ts';
 
 type Changes = Omit<Delta, 'type' | 'seq'>;
 type Records<Record_> = Readonly<Record<string, Record_>>;
 
-/** The view that was given stays as it was; records that did not change are the same objects. */
+/** Does not modify `view`. Unchanged records keep their identity. */
 export function applyDelta(view: SwarmView, delta: Changes): SwarmView {
   return {
     ...view,

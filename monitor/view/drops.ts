@@ -1,4 +1,4 @@
-/** Why the hub throws a message away unread. None of these comes from a member that is well. */
+/** Reasons for which the hub drops a message. A healthy member causes none of them. */
 export const DROP_REASONS = [
   'foreign-topic',
   'bad-id',

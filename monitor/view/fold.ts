@@ -1,9 +1,9 @@
 /**
- * Folds what members tell into one view of the swarm.
+ * Folds members' telemetry into one view of the swarm.
  *
- * Messages change records at once (fold/take-*.ts). What follows from several of them, and what passing time brings,
- * is worked out when somebody asks: `changes` looks only at what was touched, so its cost goes with the traffic and
- * not with the size of the swarm.
+ * A message updates its records immediately (fold/take-*.ts). Values derived from several records
+ * or from the time are computed on demand. `changes` visits only the modified records, so its cost
+ * depends on the traffic and not on the size of the swarm.
  */
 import { AlarmBoard } from './fold/alarm-board.ts';
 import { conditionsOf } from './fold/conditions.ts';
@@ -20,40 +20,42 @@ import type { MemberKind, Spot, Told } from './told.ts';
 import type { AlarmView, BrokerView, FiguresView, HubView, SwarmView } from './view.ts';
 import type { Delta, HistoryFrame } from './wire.ts';
 
-/** A member of the swarm file. */
+/** A member listed in the swarm file. */
 export interface ExpectedMember {
   readonly kind: MemberKind;
   readonly id: string;
   readonly zone: string;
-  /** Of pads. A pad that robots guard has no process of its own. */
+  /** Pads only. A pad that robots guard has no process. */
   readonly guard?: 'controller' | 'robots';
-  /** Of pads: nobody charges there, robots only drive through. */
+  /** Pads only. Robots drive through a corridor and do not charge there. */
   readonly corridor?: boolean | undefined;
-  /** Of pads: where it is. */
+  /** Pads only: the position. */
   readonly at?: Spot | undefined;
 }
 
 export interface FoldOptions {
   readonly swarm: string;
-  /** Of Roost. */
+  /** Roost's version. */
   readonly version: string;
   readonly startedAtMs: number;
   readonly expected: readonly ExpectedMember[];
-  /** Percent; a robot below it that waits is an alarm. */
+  /** A waiting robot whose battery percentage is at or below this raises an alarm. */
   readonly criticalBelow: number;
-  /** A member that tells nothing for so long has gone silent; states come every 30 s at least. */
+  /** A member that sends nothing for this long is silent. States arrive at least every 30 s. */
   readonly silentAfterMs: number;
-  /** So long a token may rest while somebody waits and nobody is on the pad. */
+  /** How long a token may stay idle while robots wait for an empty pad. */
   readonly tokenBoundMs: number;
-  /** A clock that is off by more than these parts in a million endangers the leases. */
+  /** Clock drift above this many parts per million endangers the leases. */
   readonly driftBoundPpm: number;
-  /** So long a zone may be without a leader: an election takes its time. 10 s without it. */
+  /** How long a zone may be without a leader, to allow for an election. Defaults to 10 s. */
   readonly leaderGraceMs?: number;
 }
 
 type Changes = Omit<Delta, 'type' | 'seq'>;
 
-/** Alarms, figures and expected waits are looked at so often, however often `tick` is called. */
+/**
+ * Minimum intervals between alarm evaluations, and between updates of figures and expected waits.
+ */
 const LOOK_MS = 250;
 const REFRESH_MS = 1000;
 const LEADER_GRACE_MS = 10_000;
@@ -68,7 +70,7 @@ export class SwarmFold {
   private lookedAtMs = Number.NEGATIVE_INFINITY;
   private refreshedAtMs = Number.NEGATIVE_INFINITY;
   private broker: BrokerView;
-  /** The last time; before the first connection nothing was heard either. */
+  /** When the connection was last lost; initially the start time. */
   private brokerLostAtMs: number;
   private hub: HubView;
   private shownFigures: FiguresView;
@@ -76,9 +78,9 @@ export class SwarmFold {
   private readonly robotViews = new Map<string, SwarmView['robots'][string]>();
   private readonly padViews = new Map<string, SwarmView['pads'][string]>();
   private readonly zoneViews = new Map<string, SwarmView['zones'][string]>();
-  /** Of the parts that are told as a whole. */
+  /** Changed parts of the view that are sent whole. */
   private readonly changed = new Set<'broker' | 'alarms' | 'figures' | 'hub'>();
-  /** Records that were worked out anew by `view`, and that `changes` has yet to tell. */
+  /** Ids of records that were rebuilt but not yet returned by `changes`. */
   private readonly untold = {
     robots: new Set<string>(),
     pads: new Set<string>(),
@@ -127,7 +129,7 @@ export class SwarmFold {
     const member = told.kind === 'robots' ? roll.robot(told.id) : roll.pad(told.id);
     if (!member) return;
     if (member.kind === 'pads' && member.guard === null) member.guard = 'controller';
-    // Who is heard is there, whatever an old last will says.
+    // A live message proves that the member is online, despite an earlier last will.
     if (member.online === false && told.what !== 'availability' && !isKept(told))
       takeAvailability(
         roll,
@@ -153,7 +155,7 @@ export class SwarmFold {
     if (member.kind === 'robots') settleWaiting(roll, member, this.nowMs);
   }
 
-  /** A frame that the hub itself has heard. */
+  /** Counts a frame that the hub itself received. */
   takeFrame({ kind, bytes, atMs }: HistoryFrame): void {
     this.advance(atMs);
     this.figures.noteFrame(kind, bytes, this.nowMs);
@@ -175,13 +177,13 @@ export class SwarmFold {
     this.changed.add('hub');
   }
 
-  /** Time passes. A few times a second is enough. */
+  /** Advances the time. A few calls a second are enough. */
   tick(atMs: number): void {
     this.advance(atMs);
     if (this.nowMs - this.lookedAtMs >= LOOK_MS) this.look();
   }
 
-  /** All of it, as of the last message or tick. */
+  /** The complete view, as of the last message or tick. */
   view(): SwarmView {
     this.refresh();
     return {
@@ -214,7 +216,7 @@ export class SwarmFold {
     return Object.keys(changes).length > 1 ? changes : null;
   }
 
-  /** A clock that was set back stands still here. */
+  /** The fold's time never goes backwards. */
   private advance(atMs: number): void {
     if (atMs > this.nowMs) this.nowMs = atMs;
   }
@@ -232,7 +234,7 @@ export class SwarmFold {
     }
   }
 
-  /** Alarms, and now and then what changes only by time. */
+  /** Evaluates alarms, and periodically refreshes values that depend only on the time. */
   private look(): void {
     const { roll, nowMs } = this;
     this.lookedAtMs = nowMs;
@@ -278,7 +280,7 @@ export class SwarmFold {
   }
 }
 
-/** By the broker, from whenever. */
+/** Whether this is a retained state, of unknown age. */
 function isKept(told: Told): boolean {
   return told.what === 'state' && told.retained;
 }
@@ -292,7 +294,7 @@ function renew<Facts, View>(
 ): void {
   for (const id of touched) {
     const facts = find(id);
-    // Gone before anybody was told of it: nothing to tell.
+    // The record was removed before it was ever published.
     if (!facts && !views.delete(id) && !untold.has(id)) continue;
     if (facts) views.set(id, show(facts));
     untold.add(id);

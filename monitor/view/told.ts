@@ -1,4 +1,4 @@
-/** What members tell, read from topics and found sound (monitor/ingest): input of the fold. */
+/** Validated telemetry from members: the output of monitor/ingest and the input of the fold. */
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
@@ -10,14 +10,14 @@ export type Told =
       readonly kind: MemberKind;
       readonly id: string;
       readonly online: boolean;
-      /** The broker had kept it: it may be old. */
+      /** A retained message, which may be old. */
       readonly retained: boolean;
     }
   | {
       readonly what: 'state';
       readonly kind: MemberKind;
       readonly id: string;
-      /** Known fields have their types, others were taken out. */
+      /** Known fields are validated, and unknown ones removed. */
       readonly state: MemberState;
       readonly retained: boolean;
     }
@@ -28,29 +28,29 @@ export type Told =
       readonly event: TraceRecord;
     }
   | {
-      /** An empty message: the broker keeps nothing on this topic any more, since the member was taken out. */
+      /** An empty message, which clears the retained topic of a removed member. */
       readonly what: 'cleared';
       readonly kind: MemberKind;
       readonly id: string;
     }
   | {
-      /** A person has looked after a member that is silent. */
+      /** An operator has acknowledged an offline member. */
       readonly what: 'looked';
       readonly id: string;
-      /** Since 1970, on the clock of the hub that was told. */
+      /** Since 1970, on the clock of the hub that took the acknowledgement. */
       readonly atMs: number;
     };
 
-/** The state topic (docs/reference/mqtt.md); a member of another version may tell less. */
+/** The state topic (docs/reference/mqtt.md). Other versions may omit fields. */
 export interface MemberState {
   readonly zone?: string;
-  /** The member's clocks when it said so. */
+  /** The member's wall and monotonic clocks at the time of sending. */
   readonly t?: number;
   readonly mono?: number;
   readonly phase?: string;
   readonly battery?: number | null;
   readonly place?: string;
-  /** In metres, on the map of whoever drives it. */
+  /** In metres, in the coordinates of the robot's own map. */
   readonly at?: Spot;
   readonly charging?: boolean | null;
   readonly power?: boolean;
@@ -65,16 +65,16 @@ export interface MemberState {
   readonly leader?: string | null;
   readonly epoch?: number;
   readonly via?: string;
-  /** False: it was taken out of the swarm, or not taken in yet. */
+  /** False if the robot was removed from the swarm or has not been added yet. */
   readonly member?: boolean;
-  /** Who belongs to the swarm, once somebody has changed that: ranks by id. */
+  /** Ranks by robot id. Present once the roster has been changed. */
   readonly roster?: { readonly robots?: Readonly<Record<string, number>> };
   readonly pads?: readonly PadOverheard[];
   readonly frames?: FrameCounts;
   readonly health?: MemberHealth;
 }
 
-/** A place on the ground, in metres. */
+/** A position in metres. */
 export type Spot = readonly [x: number, y: number];
 
 export interface PadOverheard {
@@ -84,27 +84,27 @@ export interface PadOverheard {
   readonly queue?: readonly string[];
   readonly occupied?: boolean;
   readonly lease?: string | null;
-  /** `open`, `draining` or `held`; absent while it was never anything but open. */
+  /** `open`, `draining` or `held`. Absent if the pad has always been open. */
   readonly service?: string;
 }
 
-/** Since the member's start: by kind, by kind, by reason. */
+/** Counters since the member's start: `sent` and `heard` by kind, `dropped` by reason. */
 export interface FrameCounts {
   readonly sent?: Readonly<Record<string, number>>;
   readonly heard?: Readonly<Record<string, number>>;
   readonly dropped?: Readonly<Record<string, number>>;
 }
 
-/** What `health` of the state topic holds. */
+/** The `health` field of the state topic. */
 export interface MemberHealth {
-  /** Frames that were sent again because no answer came, since the start. */
+  /** Retransmitted frames since the start. */
   readonly retries?: number;
   /** From ENTER to ADMIT, median of the last sixteen; null before the first. */
   readonly roundTripMs?: number | null;
-  /** By pad: since this member last saw the fence grow. */
+  /** By pad: the time since this member last saw the fence increase. */
   readonly tokenAgeMs?: Readonly<Record<string, number>>;
-  /** By pad: how many wait. */
+  /** By pad: the number of waiting robots. */
   readonly queueLengths?: Readonly<Record<string, number>>;
-  /** Frames that wait for the radio; 0 where it takes them at once. */
+  /** Frames queued for the radio; 0 if the radio sends immediately. */
   readonly unsent?: number;
 }

@@ -1,32 +1,33 @@
 /**
- * What is known of a swarm at one moment, as the hub tells it to the page, to the terminal, and to whoever
- * reads `hub/state`.
+ * The state of a swarm at one moment, as the hub sends it to the page, the terminal and
+ * `hub/state`.
  *
- * It is flat: records by id, each small and told as a whole when it changes (wire.ts). All times are
- * milliseconds since 1970 on the hub's clock: members' clocks are never compared. `null`: not known.
+ * The view is flat: small records by id, each sent whole when it changes (wire.ts). All times are
+ * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
+ * unknown.
  */
 import type { Spot } from './told.ts';
 
 export interface SwarmView {
   readonly schemaVersion: 1;
   readonly swarm: string;
-  /** When this was so. */
+  /** The time of this view. */
   readonly atMs: number;
   readonly broker: BrokerView;
   readonly zones: Readonly<Record<string, ZoneView>>;
   readonly robots: Readonly<Record<string, RobotView>>;
   readonly pads: Readonly<Record<string, PadView>>;
-  /** The gravest first, then the oldest. */
+  /** The most severe first, then the oldest. */
   readonly alarms: readonly AlarmView[];
   readonly figures: FiguresView;
   readonly hub: HubView;
 }
 
-/** The hub's link to the broker. While it is down nothing else here is live. */
+/** The hub's broker connection. While it is down, the rest of the view is stale. */
 export interface BrokerView {
   readonly up: boolean;
   readonly sinceMs: number;
-  /** Why it is down, in plain words. */
+  /** Why the connection is down. */
   readonly reason: string | null;
 }
 
@@ -35,7 +36,7 @@ export interface ZoneView {
   readonly leader: string | null;
   readonly epoch: number;
   readonly leaderSinceMs: number | null;
-  /** Members that say `online`, and all that are known. */
+  /** The number of online members, and of all known members. */
   readonly online: number;
   readonly members: number;
 }
@@ -44,17 +45,17 @@ export interface ZoneView {
 export interface MemberView {
   readonly id: string;
   readonly zone: string | null;
-  /** What its availability topic says; null before it said anything. */
+  /** From the availability topic; null before the first message. */
   readonly online: boolean | null;
-  /** Since when `online` is so. */
+  /** When `online` last changed. */
   readonly onlineSinceMs: number | null;
-  /** The last state that was not one that the broker had kept. */
+  /** The time of the last state that was not retained. */
   readonly heardAtMs: number | null;
-  /** What is shown was kept by the broker, and nothing newer came yet. */
+  /** The data comes from a retained state, and nothing newer has arrived. */
   readonly stale: boolean;
-  /** It is silent, and a person has looked after it: nobody need worry until it speaks again. */
+  /** The member is offline and an operator has acknowledged that. Reset by its next message. */
   readonly looked: boolean;
-  /** Where it is; null for most, who tell no place. */
+  /** The position; null for the many members that report none. */
   readonly at: Spot | null;
   readonly boot: number | null;
   readonly standing: string | null;
@@ -62,7 +63,7 @@ export interface MemberView {
   readonly epoch: number | null;
   readonly fault: string | null;
   readonly alarm: string | null;
-  /** Id of the gateway that speaks for it. */
+  /** The id of the gateway that forwards the member's telemetry. */
   readonly via: string | null;
   readonly health: HealthView;
   readonly clock: ClockView | null;
@@ -76,11 +77,11 @@ export interface RobotView extends MemberView {
   readonly place: string | null;
   readonly charging: boolean | null;
   readonly held: boolean;
-  /** False: it was taken out of the swarm, or not taken in yet. */
+  /** False if the robot was removed from the swarm or has not been added yet. */
   readonly member: boolean;
-  /** The pad that it is on, by what it says itself. */
+  /** The pad that the robot reports being on. */
   readonly pad: string | null;
-  /** Its wait, while it waits. */
+  /** The robot's queue entry, while it waits. */
   readonly wait: WaitView | null;
   /** Why it waits, as it reports itself. Null when it does not wait, or runs an older release. */
   readonly waiting: WaitingView | null;
@@ -101,30 +102,30 @@ export interface WaitingView {
 export interface WaitView {
   readonly robot: string;
   readonly pad: string;
-  /** 1 is next. Null: it has asked, and is in no queue that was heard of. */
+  /** 1 is next. Null if the robot has made a request but is in no reported queue. */
   readonly place: number | null;
   readonly sinceMs: number | null;
-  /** 0 is calm; the higher, the sooner it is served. */
+  /** 0 is routine; higher values are served sooner. */
   readonly urgency: number | null;
-  /** From now, from what stays took on this pad lately; null while there were none. */
+  /** The time from now, estimated from the pad's recent stays; null without an estimate. */
   readonly expectedMs: number | null;
 }
 
 export interface PadView extends MemberView {
   readonly guard: 'controller' | 'robots' | null;
-  /** Nobody charges there: robots only drive through. */
+  /** Robots drive through a corridor and do not charge there. */
   readonly corridor: boolean;
   readonly phase: string | null;
   readonly power: boolean | null;
   readonly contact: boolean | null;
-  /** An operator has it power a flat robot. */
+  /** The pad is powering a flat robot at an operator's request. */
   readonly waking: boolean;
-  /** `open`, or a person has taken it out of service: `held`, or `draining` while some are still served. */
+  /** `open`, or out of service: `held`, or `draining` while waiting robots are still served. */
   readonly service: string;
   readonly fence: readonly [epoch: number, counter: number] | null;
   readonly holder: string | null;
   readonly occupant: OccupantView | null;
-  /** Robots that fell silent there: each may still stand there until it speaks, or a person has looked. */
+  /** Robots that went offline here and may still be on the pad, until back or acknowledged. */
   readonly lost: readonly string[];
   /** In the order of service. */
   readonly queue: readonly WaitView[];
@@ -137,13 +138,13 @@ export interface OccupantView {
   readonly fence: readonly [epoch: number, counter: number] | null;
 }
 
-/** A member's own counts since its start; all null or empty where it tells none. */
+/** A member's own counters since its start; null or empty if it reports none. */
 export interface HealthView {
   readonly sent: number | null;
   readonly heard: number | null;
   /** By reason. */
   readonly dropped: Readonly<Record<string, number>>;
-  /** Frames that were sent again because no answer came. */
+  /** Retransmitted frames. */
   readonly retries: number | null;
   /** From a request for admission to its answer, median of the last ones. */
   readonly roundTripMs: number | null;
@@ -151,11 +152,11 @@ export interface HealthView {
   readonly tokenAgeMs: Readonly<Record<string, number>>;
 }
 
-/** A member's wall clock against the hub's, and its rate. */
+/** The offset and drift of a member's clocks relative to the hub's. */
 export interface ClockView {
-  /** Positive: it is ahead. Includes the time on the way. */
+  /** Positive if the member's wall clock is ahead. Includes the network delay. */
   readonly offsetMs: number;
-  /** Parts in a million, of the monotonic clock; null until it was watched for long enough. */
+  /** Of the monotonic clock, in parts per million; null until there is enough data. */
   readonly driftPpm: number | null;
 }
 
@@ -177,7 +178,7 @@ export const ALARM_KINDS = [
 export type AlarmKind = (typeof ALARM_KINDS)[number];
 
 export interface AlarmView {
-  /** The same for as long as it lasts: `member-silent:r3`. */
+  /** Stable for the alarm's duration, such as `member-silent:r3`. */
   readonly id: string;
   readonly kind: AlarmKind;
   readonly severity: Severity;
@@ -185,32 +186,32 @@ export interface AlarmView {
   readonly zone: string | null;
   readonly member: string | null;
   readonly pad: string | null;
-  /** What is wrong, in plain words. */
+  /** The problem. */
   readonly text: string;
-  /** What to do about it. */
+  /** The suggested fix. */
   readonly mend: string;
 }
 
-/** Over the last ten minutes, unless it says otherwise. */
+/** Statistics over the last ten minutes, unless noted otherwise. */
 export interface FiguresView {
   readonly entries: number;
   /** Since the hub's start. */
   readonly entriesInAll: number;
   readonly waitP50Ms: number | null;
   readonly waitP99Ms: number | null;
-  /** Frames of the protocol for each entry, beats and renewals included. */
+  /** Protocol frames per entry, including heartbeats and renewals. */
   readonly framesPerEntry: number | null;
-  /** Share of the channel by kind of frame, 0 to 1, of the bytes that were sent. */
+  /** Each frame kind's share of the bytes sent, from 0 to 1. */
   readonly radioShare: Readonly<Record<string, number>>;
   readonly framesPerSecond: number | null;
 }
 
-/** How the hub itself does. */
+/** The hub's own status. */
 export interface HubView {
   readonly version: string;
   readonly startedAtMs: number;
   readonly messages: number;
-  /** What came and was not looked at, by reason. */
+  /** Counts of dropped messages, by reason. */
   readonly dropped: Readonly<Record<string, number>>;
   readonly historyBytes: number | null;
   readonly historySinceMs: number | null;

@@ -1,6 +1,8 @@
 /**
- * What the hub tells the page over its one WebSocket (/api/live), as JSON: first a snapshot, then what has changed, ten
- * times a second at most, and at least once a second something, so that silence means that nothing is live.
+ * The JSON messages between the hub and the page.
+ *
+ * The WebSocket (/api/live) carries a snapshot and then deltas, at most ten a second. The hub sends
+ * something at least once a second, so silence means that the page is not live.
  */
 import type {
   AlarmView,
@@ -23,10 +25,10 @@ export interface Snapshot {
   readonly commands: boolean;
 }
 
-/** Records replace those of the same id; null removes one. What is not there has not changed. */
+/** Records replace those with the same id, and null removes one. Absent parts are unchanged. */
 export interface Delta {
   readonly type: 'delta';
-  /** One more than that of the message before it; after a gap the page asks anew. */
+  /** One more than the previous message's. After a gap the page requests a new snapshot. */
   readonly seq: number;
   readonly atMs: number;
   readonly broker?: BrokerView;
@@ -43,15 +45,15 @@ export interface Tick {
   readonly atMs: number;
 }
 
-/** Events of members as they come, for the timeline; some may be left out when there are too many. */
+/** Members' events as they arrive, for the timeline. Some are omitted in a flood. */
 export interface LiveEvents {
   readonly type: 'events';
   readonly events: readonly HistoryEvent[];
 }
 
 /**
- * An event of a member (contract: events), with the hub's time of its arrival. `id` grows; `what` has all that the
- * member wrote.
+ * A member's event (docs/reference/mqtt.md) with its arrival time at the hub. `id` increases, and
+ * `what` holds the complete record.
  */
 export interface HistoryEvent {
   readonly id: number;
@@ -68,13 +70,13 @@ export interface HistoryFrame {
   readonly zone: string;
   readonly from: string;
   readonly kind: string;
-  /** The member that it is for, where it names one. */
+  /** The addressee, if the frame has one. */
   readonly to: string | null;
   readonly pad: string | null;
   readonly bytes: number;
 }
 
-/** Somebody on a pad. `untilMs` null: still there, at the end of what was asked for. */
+/** A robot's stay on a pad. `untilMs` is null if the stay has not ended. */
 export interface HistoryStay {
   readonly pad: string;
   readonly robot: string;
@@ -83,14 +85,14 @@ export interface HistoryStay {
   readonly fence: readonly [number, number] | null;
 }
 
-/** Something that happened at one moment, for the timeline. */
+/** An instantaneous event on the timeline. */
 export interface HistoryMark {
   readonly atMs: number;
   readonly what: 'election' | 'leader' | 'mint' | 'fault' | 'command';
   readonly from: string;
   readonly pad: string | null;
   readonly epoch: number | null;
-  /** In plain words. */
+  /** A description for the reader. */
   readonly text: string;
 }
 
@@ -101,9 +103,9 @@ export interface TimelineAnswer {
   readonly toMs: number;
   readonly stays: readonly HistoryStay[];
   readonly marks: readonly HistoryMark[];
-  /** Alarms that began, lasted or ended within. */
+  /** Alarms that overlap the range. */
   readonly alarms: readonly HistoryAlarm[];
-  /** There was more than this; ask for less time. */
+  /** The result is incomplete. Request a shorter range. */
   readonly truncated: boolean;
 }
 
@@ -129,14 +131,14 @@ export interface SeriesAnswer {
   readonly schemaVersion: 1;
   readonly name: SeriesName;
   readonly atMs: readonly number[];
-  /** By member, or by `p50`, `p99`, `framesPerEntry`, or kind of frame; null: nothing known. */
+  /** Keyed by member, `p50`, `p99`, `framesPerEntry` or frame kind. Null means no data. */
   readonly series: Readonly<Record<string, readonly (number | null)[]>>;
 }
 
 export const SERIES = ['battery', 'wait', 'frames-per-entry', 'radio-share'] as const;
 export type SeriesName = (typeof SERIES)[number];
 
-/** GET /api/history/commands?from=MS&to=MS: who asked for what, and why; the newest first. */
+/** GET /api/history/commands?from=MS&to=MS: the command log, newest first. */
 export interface CommandsAnswer {
   readonly schemaVersion: 1;
   readonly commands: readonly HistoryCommand[];
@@ -144,9 +146,9 @@ export interface CommandsAnswer {
 
 export interface HistoryCommand extends CommandRequest {
   readonly atMs: number;
-  /** Whom the token belongs to. */
+  /** The name of the token's owner. */
   readonly by: string;
-  /** `sent` while no reply came. */
+  /** `sent` until a reply arrives. */
   readonly outcome: 'sent' | 'ok' | 'refused' | 'no-answer';
   readonly error: string | null;
 }
@@ -156,7 +158,7 @@ export interface HistoryCommand extends CommandRequest {
  * such token), 403 (read-only), 504 (the member did not answer).
  */
 export interface CommandRequest {
-  /** `looked` is for the hub and all who watch: a person has looked after a member that is silent. */
+  /** `looked` acknowledges an offline member. It goes to all hubs, not to the member. */
   readonly verb: 'charge' | 'release' | 'hold' | 'resume' | 'drain' | 'lead' | 'stop' | 'looked';
   /** A robot; or a pad, with `release`, `hold`, `drain`, `resume`, `stop` and `looked`. */
   readonly member: string;
@@ -170,5 +172,6 @@ export interface CommandAnswer {
   readonly error: string | null;
 }
 
-// GET /api/history/trace?from=MS&to=MS: NDJSON of the members' events as they wrote them (contract: traces).
-// GET /api/state: SwarmView. GET /metrics: Prometheus. GET /healthz: 200 `ok`, 503 while the broker is down.
+// GET /api/history/trace?from=MS&to=MS: the members' event records as NDJSON.
+// GET /api/state: SwarmView. GET /metrics: Prometheus.
+// GET /healthz: 200 `ok`, or 503 while the broker is down.

@@ -1,9 +1,9 @@
-/** Times and phases in few letters, the same on the page and in the terminal. */
+/** Short formats for durations, counts and phases, shared by the page and the terminal. */
 
 // The page may not import `src` itself.
 export { waitText } from '../../src/runtime/reason-text.ts';
 
-/** How long: `45 s`, `3:20`, `2 h 05`, `3 d 4 h`. */
+/** `45 s`, `3:20`, `2 h 05`, `3 d 4 h`. */
 export function span(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   if (seconds < 60) return `${seconds} s`;
@@ -38,7 +38,7 @@ const PHASES: Readonly<Record<string, string>> = {
   draining: 'closing',
 };
 
-/** What a robot does, or how a pad is, in the words of people. */
+/** The display label for a robot's phase or a pad's state. */
 export function phaseWord(phase: string | null): string {
   if (phase === null) return 'not known';
   return Object.hasOwn(PHASES, phase) ? PHASES[phase]! : phase;

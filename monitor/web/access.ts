@@ -1,14 +1,14 @@
 /**
- * Who may ask at all. A page of another site, opened in a browser that can reach the hub, must get nothing: neither by
- * a name of its own that it lets point here (DNS rebinding; seen by `Host`), nor by a WebSocket or a form (by `Origin`).
+ * Rejects requests from other sites' pages in a browser that can reach the hub. The `Host` check
+ * stops DNS rebinding, and the `Origin` check stops cross-site WebSockets and forms.
  */
 
 import { isIP } from 'node:net';
 
-/** Names by which the hub is reached, besides localhost and addresses. */
+/** Allowed host names, in addition to localhost and IP addresses. */
 export type HostNames = readonly string[];
 
-/** Null when it is in order; else what is wrong, in plain words. */
+/** Returns why the request is refused, or null if it is allowed. */
 export function problemOf(
   headers: { readonly host?: string | undefined; readonly origin?: string | undefined },
   names: HostNames,
@@ -21,10 +21,10 @@ export function problemOf(
     return `this hub is not known as ${name}; start it with --name ${name} if that is right`;
   }
   const { origin } = headers;
-  if (origin === undefined) return null; // no browser, or its own page reading
+  if (origin === undefined) return null; // not a browser, or a same-origin read
   const page = hostOf(origin);
   if (page === host) return null;
-  // A proxy may ask in its own name, or leave the port out; the page has the name that people use.
+  // A proxy may rewrite `Host` or omit the port, but `Origin` has the public name.
   if (page !== null && names.some((one) => one.toLowerCase() === nameOf(page))) return null;
   return (
     `a page of ${page ?? 'another site'} may not ask this hub` +
@@ -34,14 +34,14 @@ export function problemOf(
   );
 }
 
-/** With the port where one is named. */
+/** Includes the port, if there is one. */
 function hostOf(url: string | null): string | null {
   const parsed = url === null ? null : URL.parse(url);
   if (parsed === null || parsed.host === '') return null;
   return parsed.host.toLowerCase();
 }
 
-/** Without the port and the brackets of IPv6. */
+/** Strips the port and IPv6 brackets. */
 function nameOf(host: string): string {
   return host.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
 }

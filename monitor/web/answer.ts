@@ -1,4 +1,4 @@
-/** Answers over HTTP: the headers that every one has, JSON, and compression where it pays. */
+/** HTTP responses: common security headers, JSON bodies and gzip compression. */
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
@@ -9,8 +9,8 @@ const compress = promisify(gzip);
 const WORTH_COMPRESSING_BYTES = 1024;
 
 /**
- * Everything comes from the hub itself and nothing runs inline, so that a name of a robot that holds HTML is never
- * more than a name.
+ * The policy allows only the hub's own resources and no inline code, so HTML in a robot's name
+ * cannot run.
  */
 const HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy':
@@ -38,12 +38,12 @@ export function json(value: unknown, status = 200): Answer {
   return { status, body: JSON.stringify(value), type: 'application/json' };
 }
 
-/** `error` says what is wrong and what to do instead. */
+/** `error` states the problem and the fix. */
 export function refusal(status: number, error: string): Answer {
   return json({ schemaVersion: 1, ok: false, error }, status);
 }
 
-/** Not to be kept: the next moment it is otherwise. */
+/** Sends a response that must not be cached. */
 export async function send(
   request: IncomingMessage,
   response: ServerResponse,

@@ -1,4 +1,6 @@
-/** POST /api/command: who asks, whether that makes sense, and what came of it. */
+/**
+ * POST /api/command: authenticates, rate-limits and validates a command, and returns its outcome.
+ */
 
 import type { IncomingMessage } from 'node:http';
 import { PAD_ORDERS } from '../../src/roles/orders.ts';
@@ -12,17 +14,17 @@ import { headerMistake, type Tokens } from './tokens.ts';
 const MAX_BODY_BYTES = 4096;
 const MAX_MEMBER_CHARACTERS = 64;
 export const REASON_CHARACTERS = { min: 3, max: 200 } as const;
-/** Nobody stops a member from a page: it could not start it again. */
+/** `stop` is excluded, because the page could not start the member again. */
 const VERBS = ['charge', 'release', 'hold', 'resume', 'drain', 'lead', 'looked'] as const;
 const OF_PADS: ReadonlySet<string> = new Set([...PAD_ORDERS, 'looked']);
 
 export interface CommandRoute {
   readonly hub: WebHub;
-  /** Null: read-only. */
+  /** Null makes the hub read-only. */
   readonly tokens: Tokens | null;
-  /** By the address of who tries tokens. */
+  /** Limits failed authentications, by remote address. */
   readonly attempts: RateLimit;
-  /** By the name of the token. */
+  /** Limits commands, by token name. */
   readonly commands: RateLimit;
 }
 
@@ -58,7 +60,7 @@ function tooMany(): Answer {
   return { ...refusal(429, 'too often; wait some seconds'), headers: { 'retry-after': '5' } };
 }
 
-/** Null when it is too long. */
+/** Returns null if the body is too long. */
 async function read(request: IncomingMessage): Promise<Uint8Array | null> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -70,7 +72,7 @@ async function read(request: IncomingMessage): Promise<Uint8Array | null> {
   return Buffer.concat(chunks);
 }
 
-/** The command, or what is wrong with it. */
+/** Returns the command, or an error message. */
 function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
   let text: string;
   try {
@@ -113,7 +115,7 @@ function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
   const { guard, waking } = view.pads[member]!;
   if (verb === 'charge' && guard === 'robots')
     return `${member} has no controller that could switch its power: charge the robot by hand`;
-  // To stop waking takes the pad from no robot.
+  // Cancelling a wake-up takes the pad from no robot, so it needs no reason.
   if (verb === 'release' && !waking && (why === null || why.length < min)) {
     return `to release a pad on behalf of a robot, give a reason of ${min} to ${max} characters`;
   }

@@ -1,4 +1,4 @@
-/** GET /api/history/...: parameters in, answers of the history out. The trace is sent as fast as it is taken. */
+/** The routes under GET /api/history/. The trace is streamed with backpressure. */
 
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
@@ -6,7 +6,7 @@ import type { Queries, Span } from '../history/queries.ts';
 import { type Answer, json } from './answer.ts';
 import { membersOf, onlyThese, seriesNameOf, spanOf, windowOf, zoneOf } from './parameters.ts';
 
-/** Null for a path that is none of these. Throws ParameterError. */
+/** Returns null for an unknown path. Throws ParameterError. */
 export function answerHistory(
   queries: Queries,
   path: string,
@@ -31,7 +31,7 @@ export function answerHistory(
   }
 }
 
-/** Ends early when whoever asked has gone. */
+/** Stops early if the client disconnects. */
 export async function sendTrace(
   queries: Queries,
   span: Span,
@@ -47,7 +47,7 @@ export async function sendTrace(
   for (const lines of queries.trace(span)) {
     if (gone.signal.aborted) return;
     if (response.write(lines)) {
-      // Others have their turn between two pieces.
+      // Yield to the event loop between chunks.
       await new Promise<void>((resolve) => setImmediate(resolve));
     } else {
       await once(response, 'drain', { signal: gone.signal }).catch(() => {});

@@ -1,4 +1,4 @@
-/** What the web server asks of the hub. */
+/** The web server's interface to the hub. */
 
 import type { Queries } from '../history/queries.ts';
 import type { SwarmView } from '../view/view.ts';
@@ -6,20 +6,20 @@ import type { CommandAnswer, CommandRequest } from '../view/wire.ts';
 
 export interface WebHub {
   view(): SwarmView;
-  /** Without the rest of the view, which is large. */
+  /** The broker's state, without the cost of building the whole view. */
   readonly broker: { readonly up: boolean; readonly reason: string | null };
   /** A Snapshot as JSON. */
   snapshot(): string;
-  /** Deltas, ticks and events as JSON, each made once for all who listen; the function ends it. */
+  /** Subscribes to deltas, ticks and events as JSON. Returns a function that unsubscribes. */
   listen(onText: (text: string) => void): () => void;
-  /** Null where nothing is kept. */
+  /** Null if the hub keeps no history. */
   readonly queries: Queries | null;
-  /** Has a member told, and waits for its answer. `by` stands in the history. */
+  /** Sends a command to a member and waits for the reply. `by` is recorded in the history. */
   command(request: CommandRequest, by: string): Promise<CommandResult>;
   wallMs(): number;
 }
 
 export interface CommandResult extends CommandAnswer {
-  /** `unknown`: there is no such member, or no way to it. */
+  /** `unknown`: the member does not exist or cannot be reached. */
   readonly outcome: 'ok' | 'refused' | 'no-answer' | 'unknown';
 }

@@ -1,6 +1,6 @@
 /**
- * The WebSockets of open pages. All get the same text, which is made once. A page that takes it too slowly is not
- * queued for: it misses messages, and gets a new snapshot when it has caught up.
+ * The WebSockets of open pages. All get the same serialized messages. Nothing is queued for a slow
+ * page: it misses messages and gets a new snapshot once it has caught up.
  */
 
 import type { IncomingMessage } from 'node:http';
@@ -8,11 +8,11 @@ import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { WebHub } from './hub-port.ts';
 
-/** Each may have half a megabyte and a snapshot on its way. */
+/** Each page may have half a megabyte and a snapshot buffered. */
 const MAX_PAGES = 64;
-/** Pages say nothing. */
+/** Pages send no messages. */
 const MAX_PAYLOAD_BYTES = 1024;
-/** With more than this on its way, a page is behind; with less than the second, it has caught up. */
+/** A page is behind above the first buffer size, and has caught up below the second. */
 const BEHIND_BYTES = 512 * 1024;
 const CAUGHT_UP_BYTES = 16 * 1024;
 const PING_EVERY_MS = 15_000;
@@ -20,13 +20,13 @@ const PING_EVERY_MS = 15_000;
 interface Page {
   readonly socket: WebSocket;
   behind: boolean;
-  /** It has answered the last ping. */
+  /** Whether the page answered the last ping. */
   alive: boolean;
 }
 
 export class LiveSockets {
   private readonly hub: WebHub;
-  // Deltas are small, and the hub is near: compression would cost more than it saves.
+  // Deltas are small and the hub is local, so compression would cost more than it saves.
   private readonly server = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_PAYLOAD_BYTES,
@@ -48,7 +48,7 @@ export class LiveSockets {
     return this.pages.size;
   }
 
-  /** The request has been found to be in order. */
+  /** The caller has already checked the request's host and origin. */
   upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
     if (this.pages.size >= MAX_PAGES) {
       stream.end('HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\n\r\n');

@@ -1,6 +1,6 @@
 /**
- * The files of the page, read once at the start: what was not found then cannot be asked for, so no path can lead out
- * of their folder.
+ * Serves the page's static files. They are read once at start-up, so no request path can escape
+ * their folder.
  */
 
 import { createHash } from 'node:crypto';
@@ -12,11 +12,11 @@ import { takesGzip } from './answer.ts';
 
 interface PageFile {
   readonly bytes: Buffer;
-  /** Null where it gains nothing. */
+  /** Null if compression saves too little. */
   readonly compressed: Buffer | null;
   readonly type: string;
   readonly tag: string;
-  /** Its name changes when its content does. */
+  /** The file name contains a content hash. */
   readonly immutable: boolean;
 }
 
@@ -35,7 +35,7 @@ export class PageFiles {
   /** By path, `/index.html`. */
   private readonly files = new Map<string, PageFile>();
 
-  /** Throws what the system says when the folder cannot be read. */
+  /** Throws the system's error if the folder cannot be read. */
   constructor(folder: string) {
     for (const entry of readdirSync(folder, { withFileTypes: true, recursive: true })) {
       if (!entry.isFile()) continue;

@@ -1,19 +1,19 @@
-/** What stands behind the `?` of a question to the history: checked to the last name, with errors that say the mend. */
+/** Strictly validates the query parameters of history requests. Errors suggest a fix. */
 
 import type { Span } from '../history/queries.ts';
 import { MAX_SERIES_MEMBERS } from '../history/series.ts';
 import { SERIES, type SeriesName } from '../view/wire.ts';
 
-/** The message is for whoever asked. */
+/** The message is sent to the client. */
 export class ParameterError extends Error {}
 
 const MAX_NAME_CHARACTERS = 64;
 const LONGEST_SPAN_MS = 31 * 86_400_000;
 const LONGEST_WINDOW_MS = 10 * 60_000;
-/** A time after this is no time in milliseconds. */
+/** The largest valid `Date`. */
 const MAX_MS = 8.64e15;
 
-/** Throws for a name that is not known: a mistyped one must not be taken for left out. */
+/** Throws for an unknown parameter, so that a typo is not silently ignored. */
 export function onlyThese(query: URLSearchParams, known: readonly string[]): void {
   for (const name of query.keys()) {
     if (known.includes(name)) continue;
@@ -23,7 +23,7 @@ export function onlyThese(query: URLSearchParams, known: readonly string[]): voi
   }
 }
 
-/** `from` and `to`; to is now and from an hour before when they are left out. */
+/** Reads `from` and `to`. `to` defaults to now, and `from` to an hour before `to`. */
 export function spanOf(query: URLSearchParams, nowMs: number): Span {
   const toMs = timeOf(query, 'to') ?? nowMs;
   const fromMs = timeOf(query, 'from') ?? toMs - 3_600_000;
@@ -34,7 +34,7 @@ export function spanOf(query: URLSearchParams, nowMs: number): Span {
   return { fromMs, toMs };
 }
 
-/** `at`, and `window` before and after it. */
+/** The span from `window` before `at` to `window` after it. */
 export function windowOf(query: URLSearchParams): Span {
   const atMs = timeOf(query, 'at');
   if (atMs === null) throw new ParameterError('at is missing: the time in milliseconds since 1970');

@@ -1,4 +1,4 @@
-/** How often somebody may do something: so many at once, and then so many a second. */
+/** A token-bucket rate limiter with one bucket per key. */
 
 const MAX_KEYS = 1000;
 
@@ -14,16 +14,16 @@ export class RateLimit {
     this.wallMs = wallMs;
   }
 
-  /** True when it may be done now; then it counts. */
+  /** Takes one token, or returns false if the bucket is empty. */
   take(key: string): boolean {
     const nowMs = this.wallMs();
     const bucket = this.buckets.get(key) ?? { left: this.burst, atMs: nowMs };
-    // A clock that was set back gives nothing, once.
+    // If the clock was set back, refill from the new time.
     if (nowMs < bucket.atMs) bucket.atMs = nowMs;
     const gained = ((nowMs - bucket.atMs) / 1000) * this.perSecond;
     const left = Math.min(this.burst, bucket.left + gained);
     if (left < 1) return false;
-    // The one that was used longest ago makes room.
+    // Evict the least recently used bucket.
     this.buckets.delete(key);
     if (this.buckets.size >= MAX_KEYS) this.buckets.delete(this.buckets.keys().next().value!);
     this.buckets.set(key, { left: left - 1, atMs: nowMs });

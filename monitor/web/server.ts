@@ -1,6 +1,6 @@
 /**
- * The hub over HTTP: the page, its WebSocket, answers of the history, commands, and figures for Prometheus. On the
- * loopback unless told otherwise; read-only without tokens.
+ * The hub's HTTP server: the page, its WebSocket, history queries, commands and Prometheus metrics.
+ * It listens on the loopback interface by default, and is read-only without tokens.
  */
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -17,18 +17,18 @@ import type { Tokens } from './tokens.ts';
 
 export interface WebOptions {
   readonly hub: WebHub;
-  /** Null: no page, only what programs ask for. */
+  /** Null serves only the API, without the page. */
   readonly files: PageFiles | null;
   readonly host: string;
-  /** 0: any that is free. */
+  /** 0 picks a free port. */
   readonly port: number;
   readonly names: HostNames;
   readonly tokens: Tokens | null;
-  /** Text for Prometheus; null where it is not asked for. */
+  /** Renders the Prometheus metrics; null disables them. */
   readonly metrics: (() => Promise<{ readonly type: string; readonly text: string }>) | null;
-  /** A fault of the hub itself while it answered. */
+  /** Called for an internal error while handling a request. */
   onFault(error: unknown): void;
-  /** Somebody was not let in, as seen from a browser; each reason once, and no more than some. */
+  /** Called when a host or origin is refused: once per reason, for the first few reasons. */
   onRefused?(reason: string): void;
 }
 
@@ -41,10 +41,10 @@ export interface Web {
 
 const MAX_CONNECTIONS = 1000;
 const MAX_TRACES_AT_ONCE = 4;
-/** Names come from whoever asks. */
+/** Reasons contain names that the client chose, so their number must be bounded. */
 const MAX_REFUSALS_TOLD = 10;
 
-/** Rejects with what the system says when the port is taken. */
+/** Rejects with the system's error if the port is in use. */
 export async function startWeb(options: WebOptions): Promise<Web> {
   const { hub, files, names, metrics } = options;
   const sockets = new LiveSockets(hub);
@@ -122,7 +122,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
   };
 
   const server = createServer((request, response) => {
-    response.on('error', () => {}); // whoever asked has gone
+    response.on('error', () => {}); // the client has disconnected
     handle(request, response).catch((error: unknown) => {
       const expected = error instanceof ParameterError;
       if (!expected) options.onFault(error);

@@ -1,11 +1,11 @@
 /**
- * Who may command: names and tokens. Tokens are compared by their digests and all of them each time, so that the time that
- * it takes says nothing.
+ * The named bearer tokens that authorize commands. Every check compares digests against all tokens,
+ * so its timing reveals nothing.
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto';
 
-/** The message is for the person at the terminal. */
+/** The message is for the user at the terminal. */
 export class TokensError extends Error {}
 
 const MIN_TOKEN_CHARACTERS = 16;
@@ -16,7 +16,7 @@ const NOT_ASCII =
 
 interface Known {
   readonly name: string;
-  /** Of the token as it is written, and without its quotes. */
+  /** Digests of the token as written and without its quotes. */
   readonly digest: Buffer;
   readonly unquotedDigest: Buffer;
 }
@@ -39,8 +39,8 @@ export class Tokens {
   }
 
   /**
-   * Whom the token belongs to, or null. `header` is that of `Authorization`. Quotes around a token
-   * are optional on both sides, unless they are all that distinguishes two tokens.
+   * Returns the name of the token in an `Authorization` header, or null. Quotes around a token are
+   * optional on both sides, unless they are all that distinguishes two tokens.
    */
   nameOf(header: string | undefined): string | null {
     const token = /^Bearer +([\x21-\x7e]{1,512})$/i.exec(header ?? '')?.[1];
@@ -82,8 +82,8 @@ function strayPunctuation(token: string): string | null {
 }
 
 /**
- * Lines of `NAME TOKEN`; empty ones and those that begin with # are passed over. Throws TokensError, which repeats no word
- * of a line: it may be a token in the place of a name.
+ * Parses lines of `NAME TOKEN`, skipping blank lines and those that start with #. A TokensError
+ * never quotes a line, because a token may have been written where the name belongs.
  */
 export function parseTokens(text: string, where: string): Tokens {
   const found: { name: string; token: string }[] = [];

@@ -1,15 +1,15 @@
 /**
- * Alarms that are up. A condition must last for a while before it is an alarm, and be over for a while before the alarm
- * goes: what flickers would teach people not to look.
+ * Turns conditions into alarms, with hysteresis. A condition must last a while to raise an alarm
+ * and be over for a while to clear it, because operators learn to ignore flapping alarms.
  */
 import type { AlarmView } from '../view.ts';
 
 export interface Condition extends Omit<AlarmView, 'sinceMs'> {
-  /** So long it may last before it is an alarm. */
+  /** How long the condition must last before the alarm is raised. */
   readonly graceMs: number;
-  /** So long after its end the alarm stays. */
+  /** How long the alarm stays after the condition ends. */
   readonly holdMs: number;
-  /** Since when it is so; when it was first seen without it. */
+  /** When the condition began. Defaults to when it was first seen. */
   readonly sinceMs?: number | null;
 }
 
@@ -19,7 +19,7 @@ interface Raised {
   holdMs: number;
 }
 
-/** More would be told again and again to everybody, and read by nobody. */
+/** A longer list would be resent to every client on each change, and not be read. */
 const MAX_SHOWN = 300;
 const MAX_KEPT = 20_000;
 
@@ -28,7 +28,8 @@ export class AlarmBoard {
   private readonly raised = new Map<string, Raised>();
 
   /**
-   * What is so now; `frozen`: nobody can tell whether the rest is still so. True when the alarms have changed.
+   * Takes the current conditions and returns whether the alarms have changed. With `frozen`, the
+   * swarm's state is unknown, so only the broker alarm can clear.
    */
   look(conditions: readonly Condition[], nowMs: number, frozen: boolean): boolean {
     let changed = false;
@@ -47,7 +48,7 @@ export class AlarmBoard {
     return changed;
   }
 
-  /** The gravest first, then the oldest; the first few hundred. */
+  /** The most severe first, then the oldest, up to `MAX_SHOWN`. */
   alarms(): AlarmView[] {
     const all = [...this.raised.values()].map(({ alarm }) => alarm);
     all.sort(

@@ -1,10 +1,10 @@
 /**
- * How a member's clocks run against the hub's.
+ * Estimates the offset and drift of a member's clocks relative to the hub's.
  *
- * A message takes its time on the way, never less than nothing. So the difference between its arrival and the
- * sender's stamp is the difference of the clocks plus a delay, and the smallest differences are the true ones. The
- * rate is the slope of the line under all of them that is closest to them: the edge of the lower convex hull below
- * their middle (Moon, Skelly, Towsley: Estimation and removal of clock skew from network delay measurements, 1999).
+ * Arrival time minus the sender's timestamp is the clock difference plus a non-negative delay, so
+ * the smallest differences are the most accurate. The drift is the slope of the closest line below
+ * all of them: the edge of the lower convex hull under their mean time (Moon, Skelly, Towsley:
+ * Estimation and removal of clock skew from network delay measurements, 1999).
  */
 import type { ClockView } from '../view.ts';
 
@@ -14,32 +14,35 @@ interface Point {
   readonly behindMs: number;
 }
 
-/** The smallest difference of each such span is kept. */
+/** The smallest difference in each span of this length is kept. */
 const SPAN_MS = 10_000;
-/** Spans that are looked at: ten minutes. */
+/** Ten minutes of spans. */
 const MAX_SPANS = 60;
-/** Below this a delay of some milliseconds would look like drift. */
+/** Over a shorter period, a delay of a few milliseconds would look like drift. */
 const MIN_WATCH_MS = 120_000;
 const MIN_SPANS = 6;
-/** A step of the monotonic clock, of all messages of three spans: the host slept, or it was restarted. */
+/** A shift this large in all messages of three spans is a step: the host slept or restarted. */
 export const JUMP_MS = 1000;
 const JUMP_SPANS = 3;
-/** A difference that is no delay and no drift: another clock, after a restart of the host. */
+/** A shift this large is neither delay nor drift, but a new clock after a host restart. */
 const OTHER_CLOCK_MS = 60_000;
 
 export class ClockTrack {
-  /** The last time that the monotonic clock was seen to have made a step, and how far; null for never. */
+  /** The time and size of the last step of the monotonic clock; null if none was seen. */
   jump: { readonly atMs: number; readonly byMs: number } | null = null;
-  /** Smallest difference of each span, the oldest first; the last span goes on. */
+  /** The smallest difference of each span, oldest first. The last span is still open. */
   private points: Point[] = [];
   private spanStartMs: number | null = null;
-  /** How far the wall clock is ahead, by the message of a span that was the fastest on its way: the last span, and this one. */
+  /**
+   * How far the member's wall clock is ahead, by the fastest message of the previous and the
+   * current span.
+   */
   private formerOffsetMs: number | null = null;
   private offsetMs: number | null = null;
   private drift: Drift | null = null;
   private shown: ClockView | null = null;
 
-  /** A live message with the stamps `t` and `mono` has arrived. True when what is shown has changed. */
+  /** Takes a live message's timestamps. Returns whether `view` has changed. */
   take(atMs: number, t: number | undefined, mono: number | undefined): boolean {
     if (this.spanStartMs === null || atMs - this.spanStartMs >= SPAN_MS) this.beginSpan(atMs);
     if (mono !== undefined) this.note({ atMs, behindMs: atMs - mono });
@@ -54,7 +57,7 @@ export class ClockTrack {
     return this.shown;
   }
 
-  /** By how much it drifts at the least, whatever messages took on their way; 0 while nobody can tell. */
+  /** A lower bound on the drift, allowing for network delays. 0 while it is unknown. */
   get leastDriftPpm(): number {
     if (this.drift === null) return 0;
     const { ppm, marginPpm } = this.drift;
@@ -83,7 +86,7 @@ export class ClockTrack {
       this.points[current < 0 ? 0 : current] = point;
   }
 
-  /** All of the last spans differ from all before them: that was no delay. */
+  /** If all recent spans differ from all those before them, the cause is a step and not a delay. */
   private lookForJump(): void {
     const known = this.points.filter(({ behindMs }) => behindMs < Number.POSITIVE_INFINITY);
     const before = known.slice(-2 * JUMP_SPANS, -JUMP_SPANS).map(({ behindMs }) => behindMs);
@@ -111,11 +114,11 @@ export class ClockTrack {
 export interface Drift {
   /** Positive: the member's clock runs faster than the hub's. */
   readonly ppm: number;
-  /** It may be off by so much: messages that always take long look like clocks. */
+  /** The margin of error. Persistent delays are indistinguishable from drift. */
   readonly marginPpm: number;
 }
 
-/** Null until it was watched for long enough. */
+/** Null until the points cover enough time. */
 export function driftOf(points: readonly Point[]): Drift | null {
   const known = points.filter(({ behindMs }) => behindMs < Number.POSITIVE_INFINITY);
   const [first] = known;
@@ -135,12 +138,12 @@ export function driftOf(points: readonly Point[]): Drift | null {
   return { ppm: -slope * 1e6, marginPpm: (Math.max(...scatterMs) / watchedMs) * 1e6 };
 }
 
-/** Rounded, and never the zero with a minus that JSON does not know. */
+/** Rounds, and avoids -0, which JSON cannot represent. */
 function whole(value: number): number {
   return Math.round(value) || 0;
 }
 
-/** Points in order of time; those that no line from below touches are left out. */
+/** The lower convex hull of points in time order. */
 function lowerHull(points: readonly Point[]): Point[] {
   const hull: Point[] = [];
   for (const point of points) {

@@ -1,4 +1,7 @@
-/** What is wrong now, by the records: input of the alarm board. Each text says what, and each mend what to do. */
+/**
+ * Collects the current alarm conditions for the alarm board. In each, `text` states the problem and
+ * `mend` suggests a fix.
+ */
 import type { BrokerView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { memberConditions } from './member-conditions.ts';
@@ -8,7 +11,7 @@ import { zoneConditions } from './zone-conditions.ts';
 
 export function conditionsOf(situation: Situation): Condition[] {
   const { roll, broker } = situation;
-  // While the broker is down nobody can say how the others are.
+  // While the broker is down, the members' states are unknown.
   if (!broker.up) return [brokerDown(broker)];
   const found: Condition[] = [];
   if (situation.thrownAway.length > 0) found.push(hostileInput(situation.thrownAway));

@@ -1,6 +1,6 @@
 /**
- * What the fold remembers of each member, pad and zone: one record each, changed in place as messages come, and shown
- * by show.ts. Times are the hub's, unless their name says `mono`, which is a member's own clock.
+ * The fold's internal state: one mutable record per member, pad and zone, which show.ts converts to
+ * views. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { FrameCounts, MemberKind, PadOverheard, Spot } from '../told.ts';
@@ -12,36 +12,38 @@ export type FencePair = readonly [epoch: number, counter: number];
 export interface MemberFacts {
   readonly kind: MemberKind;
   readonly id: string;
-  /** It stands in the swarm file: it is never forgotten. */
+  /** Listed in the swarm file, and therefore never removed. */
   readonly expected: boolean;
   zone: string | null;
   online: boolean | null;
   onlineSinceMs: number | null;
   heardAtMs: number | null;
-  /** The last live message of any sort, while it was on. */
+  /** The time of the last live message of any kind. */
   signAtMs: number | null;
   stale: boolean;
-  /** When a state that the broker has kept was written, by the member's wall clock. */
+  /** When the retained state was written, by the member's wall clock. */
   keptFromMs: number | null;
-  /** When a person has looked after its silence, on the hub's wall clock; null once it speaks. */
+  /**
+   * When an operator acknowledged the member's silence (hub's wall clock). Reset by a new message.
+   */
   lookedAtMs: number | null;
   at: Spot | null;
   boot: number | null;
   standing: string | null;
   leader: string | null;
   epoch: number | null;
-  /** Since when it says that it leads itself, in this epoch. */
+  /** Since when the member has claimed leadership in this epoch. */
   leadsSinceMs: number | null;
   fault: string | null;
   alarm: string | null;
-  /** An alarm that it told as an event, and that its state has not shown. */
+  /** An alarm that arrived as an event and has not appeared in the member's state. */
   cried: { readonly reason: string; readonly atMs: number } | null;
-  /** Why it stopped in order, until it speaks again. */
+  /** The reason for a graceful stop, until the member is back online. */
   stopped: string | null;
   via: string | null;
   health: HealthView;
   frames: FrameCounts | null;
-  /** What it heard lately: frames that fit its key, and others. */
+  /** Recent counts of received frames: those with a mismatched key, and those accepted. */
   readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[];
   readonly clock: ClockTrack;
   pads: readonly PadOverheard[];
@@ -51,7 +53,7 @@ export interface RobotFacts extends MemberFacts {
   readonly kind: 'robots';
   phase: string | null;
   phaseSinceMs: number | null;
-  /** When the robot entered its phase, by its own clock; an older state does not undo it. */
+  /** When the robot entered its phase, by its own clock. An older state does not override it. */
   phaseMono: number | null;
   battery: number | null;
   place: string | null;
@@ -59,38 +61,38 @@ export interface RobotFacts extends MemberFacts {
   held: boolean;
   member: boolean;
   stay: Stay | null;
-  /** The pad that it was on last, until it says that it is elsewhere: longer than any lease. */
+  /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
   lastPad: string | null;
   ask: Ask | null;
   wait: WaitView | null;
-  /** Why it waits according to its last state, and when that countdown began. */
+  /** The wait reason from the last state, and when its countdown began. */
   waitReport: (WaitReport & { readonly atMs: number }) | null;
   waiting: WaitingView | null;
   entries: number;
 }
 
-/** A robot on a pad, by what it says. */
+/** A robot's stay on a pad, as the robot reports it. */
 export interface Stay {
   readonly pad: string;
   readonly fence: FencePair | null;
   readonly sinceMs: number;
-  /** Its own clock, when it first said so; null where that cannot be compared. */
+  /** The robot's clock at the first report; null if that clock is no longer comparable. */
   mono: number | null;
-  /** It was seen to enter: this is how long it stays, and not only the rest of it. */
+  /** The `enter` event was seen, so the stay's full length can be measured. */
   readonly isWhole: boolean;
-  /** Until when it believes that it may be there, on the hub's clock; null: it did not say. */
+  /** The end of the robot's lease, on the hub's clock; null if not reported. */
   untilMs: number | null;
-  /** How long what it was granted last was to last; 0: it did not say. */
+  /** The length of the last lease; 0 if not reported. */
   leaseMs: number;
   /** When it last renewed, or has since reported being on the pad. Null before the first renewal. */
   confirmedAtMs: number | null;
 }
 
-/** A robot that has asked for a pad. */
+/** A robot's pending request for a pad. */
 export interface Ask {
   readonly pad: string;
   readonly sinceMs: number;
-  /** As in a stay. */
+  /** As in `Stay`. */
   mono: number | null;
   readonly urgency: number | null;
 }
@@ -105,38 +107,38 @@ export interface PadFacts extends MemberFacts {
   waking: boolean;
   service: string;
   token: TokenHeard | null;
-  /** By acceptor: whom it has admitted. */
+  /** The robot that each acceptor has admitted. */
   readonly grants: Map<string, string | null>;
-  /** The last admission that is known to have ended; what still comes of it was on its way. */
+  /** The last admission known to have ended. Later messages with this fence were delayed. */
   released: FencePair | null;
-  /** Robots that say that they are on it. */
+  /** Robots that report being on the pad. */
   readonly guests: Set<string>;
-  /** Robots whose last pad it is. */
+  /** Robots whose `lastPad` is this pad. */
   readonly lastOn: Set<string>;
-  /** Those of them that are silent, and that nobody has looked after. */
+  /** Those of `lastOn` that are offline and not acknowledged. */
   lost: readonly string[];
-  /** Robots that have asked for it. */
+  /** Robots that have requested the pad. */
   readonly askers: Set<string>;
   occupant: OccupantView | null;
   queue: readonly WaitView[];
-  /** How long the last stays took, the oldest first. */
+  /** Durations of recent stays, oldest first. */
   readonly staysMs: number[];
-  /** Since when robots wait and nobody is on it; null while it is not so. */
+  /** Since when robots have been waiting while the pad is empty, or null. */
   stalledSinceMs: number | null;
-  /** Two robots have believed since then that they may be on it. */
+  /** Since when two robots have both claimed the pad, or null. */
   overlapSinceMs: number | null;
-  /** The last time that this had lasted for too long, and who they were. */
+  /** The last time that such an overlap lasted too long, and the robots involved. */
   crowded: { readonly atMs: number; readonly robots: readonly string[] } | null;
   entries: number;
 }
 
-/** The newest that anybody has told of a pad's token. */
+/** The newest report of a pad's token from any member. */
 export interface TokenHeard {
   readonly fence: FencePair;
   readonly holder: string | null;
   readonly queue: readonly string[];
   readonly reporter: string;
-  /** When this fence was first heard of. */
+  /** When this fence was first reported. */
   readonly sinceMs: number;
 }
 
@@ -147,7 +149,7 @@ export interface ZoneFacts {
   epoch: number;
   leaderSinceMs: number | null;
   online: number;
-  /** The robots that belong to it, as its leader tells; null while nobody has changed that. */
+  /** The zone's robots according to its leader; null if the roster was never changed. */
   roster: ReadonlySet<string> | null;
 }
 
@@ -245,12 +247,12 @@ export function newZone(id: string): ZoneFacts {
   return { id, members: new Set(), ...nobody };
 }
 
-/** Positive: `one` is the higher fence. */
+/** Positive if `one` is the higher fence. */
 export function compareFences(one: FencePair, other: FencePair): number {
   return one[0] - other[0] || one[1] - other[1];
 }
 
-/** Somebody has looked after it since it last spoke. */
+/** Whether an operator has acknowledged the member's silence since its last message. */
 export function isLookedAfter({ lookedAtMs, keptFromMs }: MemberFacts): boolean {
   return lookedAtMs !== null && (keptFromMs === null || keptFromMs <= lookedAtMs);
 }
@@ -260,7 +262,7 @@ export function nameOf({ id, corridor }: PadFacts): string {
   return `${corridor ? 'corridor' : 'pad'} ${id}`;
 }
 
-/** What it tells is of now: it is not known to be off, and its state is no kept one. */
+/** Whether the member's data is current: it is not offline, and its state is not a retained one. */
 export function isLive(member: MemberFacts): boolean {
   return member.online !== false && !member.stale && member.signAtMs !== null;
 }

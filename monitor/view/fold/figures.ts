@@ -1,8 +1,9 @@
 /**
- * The figures of the last ten minutes.
+ * Statistics over the last ten minutes.
  *
- * Frames that the hub hears itself are counted, with their bytes. Where it hears none, the members' own counts are
- * summed up: what each has sent since its last state. Those know no bytes, so shares are of frames then.
+ * Frames that the hub receives itself are counted with their sizes. If it receives none, the
+ * members' counts of sent frames are summed instead. Those have no sizes, so radio shares are then
+ * by number of frames.
  */
 import type { FiguresView } from '../view.ts';
 import type { Growth } from './frames.ts';
@@ -64,7 +65,7 @@ export class Figures {
   }
 }
 
-/** To three digits after the point: more would be told anew all the time. */
+/** Rounds to three decimals. More precision would cause a delta on every update. */
 function rounded(value: number): number {
   return Math.round(value * 1000) / 1000;
 }

@@ -1,22 +1,22 @@
-/** What a member's counts of frames have grown by. They begin anew when the member does. */
+/** Computes the increase in a member's frame counters, which reset when the member restarts. */
 import type { FrameCounts } from '../told.ts';
 
 export interface Growth {
   /** Sent, by kind. */
   readonly sent: ReadonlyMap<string, number>;
-  /** Heard, and sealed with another key than this member's. */
+  /** Received frames that were sealed with a different key. */
   readonly misfits: number;
-  /** Heard and taken. */
+  /** Received frames that were accepted. */
   readonly taken: number;
 }
 
 type Counts = Readonly<Record<string, number>>;
 
-/** Reasons for which a frame is dropped when its sender has another key (docs/inside/wire.md, dropped frames). */
+/** Drop reasons that indicate a different key (docs/inside/wire.md, dropped frames). */
 const MISFITS: ReadonlySet<string> = new Set(['foreign', 'unknown-key', 'forged']);
 const NONE: Counts = {};
 
-/** Null when there is nothing to compare with. */
+/** Null if there are no earlier counters. */
 export function growthOf(before: FrameCounts | null, after: FrameCounts): Growth | null {
   if (!before) return null;
   const isNew =

@@ -1,4 +1,4 @@
-/** What the hub threw away in the last minute, by the growth of its counts. */
+/** Tracks the reasons for which the hub dropped messages in the last minute. */
 import { DROP_REASONS } from '../drops.ts';
 
 const WINDOW_MS = 60_000;
@@ -7,7 +7,7 @@ export class HostileInput {
   private readonly counts = new Map<string, number>();
   private readonly grownAtMs = new Map<string, number>();
 
-  /** Reasons of others, that it was too busy for instance, are nobody's fault. */
+  /** Only `DROP_REASONS` count. Other reasons, such as overload, are not the sender's fault. */
   note(dropped: Readonly<Record<string, number>>, nowMs: number): void {
     for (const reason of DROP_REASONS) {
       const count = dropped[reason] ?? 0;

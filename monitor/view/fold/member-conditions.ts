@@ -1,4 +1,4 @@
-/** What can be wrong with one member. */
+/** Alarm conditions of a single member: silence, its own alarms, clock drift and a low battery. */
 import { waitText } from '../../../src/runtime/reason-text.ts';
 import type { Condition } from './alarm-board.ts';
 import {
@@ -13,15 +13,17 @@ import { mendOf } from './mends.ts';
 import { ABOUT_NOTHING, type Situation } from './situation.ts';
 import { isAsking } from './waits.ts';
 
-/** A link that breaks and comes back at once is not worth a word. */
+/** A connection that drops and returns immediately raises no alarm. */
 const OFFLINE_GRACE_MS = 1000;
-/** A broker that ends says of all members that they have gone; its clients know a moment later that it has. */
+/**
+ * A stopping broker sends all members' last wills just before its clients notice the disconnect.
+ */
 const BROKER_ENDS_MS = 500;
-/** Once it is back, everybody tries to connect every 5 s at least, and may take as long for it. */
+/** After a broker restart, clients retry at least every 5 s, and connecting may take as long. */
 const BROKER_RETURNS_MS = 15_000;
-/** An alarm that a member tells only once is shown for so long. */
+/** How long an alarm that was only sent as an event is shown. */
 const CRIED_SHOWN_MS = 60_000;
-/** A clock that has made a step is shown for so long. */
+/** How long a clock step is shown. */
 const JUMP_SHOWN_MS = 600_000;
 
 export function memberConditions(member: RobotFacts | PadFacts, situation: Situation): Condition[] {
@@ -48,7 +50,7 @@ function silence(member: RobotFacts | PadFacts, situation: Situation): Condition
     ...aboutOf(member),
     id: `member-silent:${id}`,
     kind: 'member-silent',
-    // Without a pad robots cannot charge; without a robot the others can.
+    // A missing pad stops robots from charging, but a missing robot does not.
     severity: isPad ? 'critical' : 'warning',
     holdMs: 0,
   } as const;
@@ -83,7 +85,7 @@ function silence(member: RobotFacts | PadFacts, situation: Situation): Condition
           mend: `${mend} If it stays off for good: press "I have looked" at ${id}.`,
         };
   }
-  // A pad that robots guard has no process; others that are only spoken of may be on another broker.
+  // A robot-guarded pad has no process. Members that others only mention may use another broker.
   const wasHeard = online !== null || signAtMs !== null;
   if (!wasHeard && (!member.expected || (isPad && member.guard === 'robots'))) return null;
   const quietSinceMs = Math.max(signAtMs ?? startedAtMs, broker.sinceMs);
@@ -101,13 +103,13 @@ function silence(member: RobotFacts | PadFacts, situation: Situation): Condition
   };
 }
 
-/** Then there is one alarm about all of them (zone-conditions.ts). */
+/** If the whole zone is silent, one alarm covers all its members (zone-conditions.ts). */
 function isAllSilent({ zone: id }: MemberFacts, { roll }: Situation): boolean {
   const zone = id === null ? undefined : roll.zones.get(id);
   return zone !== undefined && silentTogether(zone).length > 0;
 }
 
-/** All members of a zone that were ever on, when none of them is any more; nobody, where there is but one. */
+/** A zone's offline members, if there are at least two and no member is online. */
 export function silentTogether({ online, members }: ZoneFacts): MemberFacts[] {
   if (online > 0) return [];
   const silent = [...members].filter((member) => member.online === false);
@@ -115,8 +117,8 @@ export function silentTogether({ online, members }: ZoneFacts): MemberFacts[] {
 }
 
 /**
- * When a broker starts anew, or this monitor does, members seem to be off that are only not connected yet: one alarm about the
- * broker is enough.
+ * After a restart of the broker or the monitor, members appear offline until they reconnect. The
+ * broker alarm covers that period.
  */
 export function mayComeBack(
   { onlineSinceMs, signAtMs }: MemberFacts,

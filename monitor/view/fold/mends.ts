@@ -1,6 +1,6 @@
-/** What to do about an alarm that a member tells itself, by its words (docs/run/alarms.md). */
+/** Suggested fixes for members' own alarms, matched by their text (docs/run/alarms.md). */
 const MENDS: readonly (readonly [words: RegExp, mend: string])[] = [
-  // Before the next one, whose words it contains.
+  // Order matters: this alarm's text also matches a later pattern.
   [
     /old copy of its state/,
     'Do not restore state files from a backup. A pad recovers automatically; take a robot back in with roost member replace (docs/run/failures.md, A lost disk).',

@@ -1,11 +1,11 @@
-/** What can be wrong on a pad, beside what its controller says itself. */
+/** Alarm conditions of a pad that its controller does not report itself. */
 import { waitText } from '../../../src/runtime/reason-text.ts';
 import type { Condition } from './alarm-board.ts';
 import { nameOf, type PadFacts } from './facts.ts';
 import { ABOUT_NOTHING, type Situation } from './situation.ts';
 import { obstaclesAt } from './waiting.ts';
 
-/** So grave that nobody should miss it for having looked away. */
+/** Two robots on a pad is serious, so the alarm stays long enough to be noticed. */
 const CROWD_SHOWN_MS = 60_000;
 
 export function padConditions(
@@ -26,7 +26,7 @@ export function padConditions(
       graceMs: 0,
       holdMs: 0,
     });
-  // Out of service it is free on purpose; of one that is silent or broken there is an alarm already.
+  // A pad out of service is empty on purpose, and an offline or faulty one already has an alarm.
   const isUsable = pad.service === 'open' && pad.online !== false && pad.fault === null;
   if (stalledSinceMs !== null && isUsable && pad.lost.length === 0) {
     const restsSinceMs = Math.max(stalledSinceMs, token?.sinceMs ?? 0, broker.sinceMs);

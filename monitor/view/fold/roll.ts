@@ -1,8 +1,8 @@
 /**
- * Who is known, and what of it has changed since it was last told.
+ * The registry of known members and zones, with change tracking.
  *
- * What follows from several records (who is on a pad, the queue, the leader) is worked out once for all messages of a
- * while: what may have changed is noted as unsettled (settle.ts).
+ * Values derived from several records (occupant, queue, leader) are computed once per batch of
+ * messages. Pads and zones that need this are marked dirty and updated by settle.ts.
  */
 import type { MemberKind } from '../told.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 
-/** A stranger who makes names up must not fill the memory. */
+/** Bounds memory if a publisher invents ids. */
 const MAX_OF_A_KIND = 10_000;
 const MAX_ZONES = 1000;
 
@@ -23,7 +23,7 @@ export class Roll {
   readonly robots = new Map<string, RobotFacts>();
   readonly pads = new Map<string, PadFacts>();
   readonly zones = new Map<string, ZoneFacts>();
-  /** Ids of what looks different; also of what is gone. */
+  /** Ids of records that have changed or were removed. */
   readonly touched = {
     robots: new Set<string>(),
     pads: new Set<string>(),
@@ -36,7 +36,7 @@ export class Roll {
     return (kind === 'robots' ? this.robots.get(id) : this.pads.get(id)) ?? null;
   }
 
-  /** The record of a member, a new one if need be; null when there are too many. */
+  /** Finds or creates a robot's record. Null if there are too many. */
   robot(id: string, expected = false): RobotFacts | null {
     const known = this.robots.get(id);
     if (known || this.robots.size >= MAX_OF_A_KIND) return known ?? null;
@@ -59,7 +59,7 @@ export class Roll {
     this.touched[member.kind].add(member.id);
   }
 
-  /** Something on which the leader or the counts of its zone rest has changed. */
+  /** Call when an input to the zone's leader or member counts has changed. */
   unsettleZoneOf(member: MemberFacts): void {
     const zone = member.zone === null ? undefined : this.zones.get(member.zone);
     if (zone) this.unsettledZones.add(zone);

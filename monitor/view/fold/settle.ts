@@ -1,4 +1,4 @@
-/** Works out what follows from several records, for those that may have changed (roll.ts). */
+/** Recomputes the derived values of the pads and zones that are marked dirty. */
 import type { OccupantView, WaitView } from '../view.ts';
 import { compareFences, type PadFacts } from './facts.ts';
 import type { Roll } from './roll.ts';
@@ -7,14 +7,14 @@ import { obstacleOf } from './waiting.ts';
 import { queueOf } from './waits.ts';
 import { settleZone } from './zones.ts';
 
-/** An expected wait that differs by less is told later. */
+/** Smaller changes of an expected wait are not published. */
 const NOTICEABLE_MS = 5000;
 
 export function settle(roll: Roll, nowMs: number): void {
   for (const zone of roll.unsettledZones)
     if (settleZone(roll, zone, nowMs)) roll.touched.zones.add(zone.id);
   roll.unsettledZones.clear();
-  // Ending a stay unsettles its pad again; one pass over the pads that were there is enough for it.
+  // Ending a stay marks its pad dirty again. One pass over a copy of the set is enough.
   const pads = [...roll.unsettledPads];
   for (const pad of pads) settlePad(roll, pad, nowMs);
   roll.unsettledPads.clear();
@@ -46,7 +46,7 @@ function settlePad(roll: Roll, pad: PadFacts, nowMs: number): void {
   roll.touch(pad);
 }
 
-/** A robot stands in one queue; where messages crossed, in that of the pad for which it asked last. */
+/** A robot is shown in one queue only: if messages crossed, that of the pad it requested last. */
 function tellRobots(roll: Roll, pad: PadFacts, queue: readonly WaitView[]): void {
   for (const { robot: id } of pad.queue) {
     const robot = roll.robots.get(id);
@@ -69,7 +69,7 @@ function isSameOccupant(one: OccupantView | null, other: OccupantView | null): b
   return compareFences(one.fence, other.fence) === 0;
 }
 
-/** But for the seconds that went by: those are told now and then. */
+/** Ignores small changes of the expected waits. */
 function isSameQueue(one: readonly WaitView[], other: readonly WaitView[]): boolean {
   if (one.length !== other.length) return false;
   return one.every((wait, at) => {

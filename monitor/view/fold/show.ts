@@ -1,4 +1,4 @@
-/** Records as others see them (view.ts). */
+/** Converts the fold's internal records to the public views of view.ts. */
 import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
 import {
   isLookedAfter,

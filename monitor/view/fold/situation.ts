@@ -1,13 +1,13 @@
-/** What alarms are judged by: all that is known, and the bounds of this swarm. */
+/** The inputs of alarm evaluation: the swarm's records and its thresholds. */
 import type { AlarmView, BrokerView } from '../view.ts';
 import type { Roll } from './roll.ts';
 
 export interface Situation {
   readonly roll: Roll;
   readonly broker: BrokerView;
-  /** The last time, or when the hub began. */
+  /** When the connection was last lost, or when the hub started. */
   readonly brokerLostAtMs: number;
-  /** Messages that the hub threw away lately, by reason. */
+  /** The reasons for which the hub recently dropped messages. */
   readonly thrownAway: readonly string[];
   readonly startedAtMs: number;
   readonly criticalBelow: number;
@@ -18,5 +18,5 @@ export interface Situation {
   readonly nowMs: number;
 }
 
-/** What an alarm is about: at most one of each. */
+/** Defaults for an alarm's subject. */
 export const ABOUT_NOTHING = { zone: null, member: null, pad: null } satisfies Partial<AlarmView>;

@@ -1,9 +1,9 @@
 /**
- * Who is on a pad.
+ * Tracks which robot is on each pad.
  *
- * A robot says when it enters, until when it believes that it may stay, and when it no longer does. A robot that dies
- * there says nothing: then it is shown until the pad's acceptors say that its lease is over, for its body still
- * stands there. Events may be lost, so states are heard as well; they may be older than the events before them.
+ * A robot reports its entry, its lease and its exit. A robot that dies on a pad reports nothing but
+ * still stands there, so it is shown until the pad's acceptors end its lease. Events can be lost,
+ * so states are used too, although a state may be older than an event that arrived before it.
  */
 import {
   compareFences,
@@ -19,7 +19,7 @@ import { mayPrecede } from './said.ts';
 
 /** A renewal may be late on its way to the hub. */
 const SLACK_MS = 1500;
-/** Two robots that believe for so long that they are on one pad: not just two messages that crossed. */
+/** An overlap that lasts this long is real, and not just two messages that crossed. */
 export const OVERLAP_MS = 1000;
 /** A lease longer than this, such as a docked one, outlasts a lost `exit` by far. */
 const LONG_LEASE_MS = 10_000;
@@ -37,7 +37,7 @@ export function beginStay(roll: Roll, robot: RobotFacts, pad: PadFacts, stay: St
   roll.unsettledPads.add(pad);
 }
 
-/** Null: it says itself that it is elsewhere. */
+/** `id` is null if the robot reports being elsewhere. */
 export function setLastPad(roll: Roll, robot: RobotFacts, id: string | null): void {
   if (robot.lastPad === id) return;
   for (const one of [robot.lastPad, id]) {
@@ -55,14 +55,14 @@ export function isElsewhere(phase: string | null): boolean {
   return phase !== null && ELSEWHERE.has(phase);
 }
 
-/** Who fell silent on the pad, and has neither spoken again nor been looked after. */
+/** Robots that went offline on the pad, and have neither returned nor been acknowledged. */
 export function lostOn(roll: Roll, { lastOn }: PadFacts): string[] {
   const isLost = (robot: RobotFacts | undefined) =>
     robot?.online === false && !isLookedAfter(robot);
   return [...lastOn].filter((id) => isLost(roll.robots.get(id))).sort();
 }
 
-/** `endMs`: when it was seen to end, for the length of later stays; null when nobody saw it. */
+/** `endMs` is the observed end, used to estimate later stays. Null if the end was not observed. */
 export function endStay(roll: Roll, robot: RobotFacts, endMs: number | null): void {
   const { stay } = robot;
   if (!stay) return;
@@ -77,7 +77,7 @@ export function endStay(roll: Roll, robot: RobotFacts, endMs: number | null): vo
   if (pad.staysMs.length > MAX_STAYS) pad.staysMs.shift();
 }
 
-/** What a live state says of where the robot is, when no event has told it. */
+/** Updates a robot's stay from a live state, in case events were lost. */
 export function stayByState(
   roll: Roll,
   robot: RobotFacts,
@@ -110,13 +110,13 @@ export function stayByState(
   });
 }
 
-/** The pad that a robot's state has it on. */
+/** The pad that the robot is on according to its state. */
 export function padByState({ id, phase, pads }: RobotFacts) {
   if (phase === null || !ON_THE_PAD.has(phase)) return null;
   return pads.find(({ holder, occupied }) => holder === id && occupied === true) ?? null;
 }
 
-/** Whom the acceptors have let onto the pad; undefined when they cannot be asked. */
+/** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */
 export function admitted(roll: Roll, pad: PadFacts): string | null | undefined {
   if (pad.guard !== 'robots') return isLive(pad) ? pad.grants.get(pad.id) : undefined;
   const counts = new Map<string, number>();
@@ -125,7 +125,7 @@ export function admitted(roll: Roll, pad: PadFacts): string | null | undefined {
     if (member.kind !== 'robots') continue;
     voters += 1;
     const robot = pad.grants.get(member.id) ?? null;
-    // Of a robot that is off nobody knows what it would say; a restart forgets no lease.
+    // An offline acceptor's grant is unknown. A restart does not forget a lease.
     if (robot !== null && isLive(member)) counts.set(robot, (counts.get(robot) ?? 0) + 1);
   }
   if (voters === 0) return undefined;
@@ -133,7 +133,7 @@ export function admitted(roll: Roll, pad: PadFacts): string | null | undefined {
   return null;
 }
 
-/** Ends stays of which nothing has been heard for too long, and says who is on the pad now. */
+/** Ends expired stays and returns the pad's current occupant. */
 export function occupantOf(roll: Roll, pad: PadFacts, nowMs: number) {
   const lease = admitted(roll, pad);
   let newest: { readonly robot: RobotFacts; readonly stay: Stay } | null = null;
@@ -148,7 +148,7 @@ export function occupantOf(roll: Roll, pad: PadFacts, nowMs: number) {
     const { robot, stay } = newest;
     return { robot: robot.id, sinceMs: stay.sinceMs, fence: stay.fence };
   }
-  // What the broker has kept of the pad is all that there is just after the start.
+  // Just after the hub starts, the pad's retained state is the only information.
   const leased = lease === undefined && pad.online === true ? pad.grants.get(pad.id) : lease;
   if (leased == null || isGone(roll, leased)) return null;
   const same = pad.occupant?.robot === leased ? pad.occupant : null;
@@ -161,14 +161,14 @@ function isOver(
   lease: string | null | undefined,
   nowMs: number,
 ): boolean {
-  // One that is off renews nothing any more.
+  // An offline robot has no renewal in flight.
   const slackMs = robot.online === false ? 0 : SLACK_MS;
   if (untilMs !== null && nowMs <= untilMs + slackMs) return false;
   if (lease === robot.id) return false;
-  // What the robot said last may be old, and what the pad says is not.
+  // The robot's last report may be old, whereas the pad's is current.
   if (lease !== undefined || !isLive(robot)) return true;
   if (robot.phase === null || isElsewhere(robot.phase)) return true;
-  // Renewals may be lost; that all of a whole lease are is not likely.
+  // Renewal events can be lost, but hardly all of them for a whole lease.
   return untilMs !== null && nowMs > untilMs + Math.max(slackMs, leaseMs);
 }
 
@@ -176,13 +176,13 @@ function isHigher(one: FencePair | null, other: FencePair | null): boolean {
   return one !== null && (other === null || compareFences(one, other) > 0);
 }
 
-/** A robot that was admitted has not come yet, or has left: the acceptor hears of it a little later. */
+/** An admitted robot has not arrived yet or has already left. The acceptor learns of it later. */
 function isGone(roll: Roll, id: string): boolean {
   const robot = roll.robots.get(id);
   return robot !== undefined && isLive(robot) && isElsewhere(robot.phase);
 }
 
-/** Notes since when two robots believe that they may be on the pad, by what they said themselves. */
+/** Tracks how long two robots have both claimed the pad. */
 export function lookForCrowd(roll: Roll, pad: PadFacts, nowMs: number): void {
   const guests = [...pad.guests].flatMap((id) => roll.robots.get(id) ?? []);
   const lastEntryMs = Math.max(...guests.map(({ stay }) => stay?.sinceMs ?? 0));

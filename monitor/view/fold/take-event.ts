@@ -1,4 +1,7 @@
-/** What a member's events change. An event may be lost or come twice; states mend that (take-state.ts). */
+/**
+ * Applies a member's events to the records. Events can be lost or duplicated; states correct that
+ * (take-state.ts).
+ */
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Roll } from './roll.ts';
@@ -7,12 +10,12 @@ import { setLeader, setPhase, unsettlePadsOf } from './take-state.ts';
 import { hearToken, setGrant } from './token.ts';
 import { askByPhase, beginAsk, endAsk } from './waits.ts';
 
-/** What of an event counts for the figures. */
+/** A robot's entry onto a pad, for the statistics. */
 export interface Entry {
   readonly waitedMs: number | null;
 }
 
-/** An entry, when the event was one. */
+/** Returns an entry if the event began a stay. */
 export function takeEvent(
   roll: Roll,
   member: RobotFacts | PadFacts,
@@ -21,7 +24,7 @@ export function takeEvent(
 ): Entry | null {
   member.signAtMs = atMs;
   member.lookedAtMs = null;
-  // Times of an event that came over a gateway are the gateway's.
+  // An event forwarded by a gateway has the gateway's timestamps.
   if (member.via === null && event.via === undefined)
     if (member.clock.take(atMs, event.t, event.mono)) roll.touch(member);
   const pad = typeof event.pad === 'string' ? roll.pad(event.pad) : null;
@@ -156,7 +159,8 @@ function takeRelease(
   const fence = fenceOf(event);
   if (acceptor.id === pad.id) pad.released = fence;
   const robot = typeof event.robot === 'string' ? roll.robots.get(event.robot) : undefined;
-  // Where robots guard the pad, the lease may expire at one of them alone. Other reasons prove that the robot has left.
+  // On a robot-guarded pad, the lease may expire at one acceptor only. Any other reason proves that
+  // the robot has left.
   const isSure = acceptor.id === pad.id || acceptor === robot || event.reason !== 'lease-over';
   if (!robot?.stay || !isSure || robot.stay.pad !== pad.id) return;
   if (fence && robot.stay.fence && compareFences(robot.stay.fence, fence) > 0) return;

@@ -1,4 +1,4 @@
-/** A member's availability and state go into its record. */
+/** Applies a member's availability and state messages to its record. */
 import type { MemberState, Told } from '../told.ts';
 import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { type Growth, growthOf } from './frames.ts';
@@ -9,7 +9,7 @@ import { askAll, hearPads } from './token.ts';
 import { takeWaitReport } from './waiting.ts';
 import { askByPhase } from './waits.ts';
 
-/** More than ten states a second, as far back as anybody looks. */
+/** One minute of samples at ten states a second. */
 const MAX_HEARING = 600;
 
 export function takeAvailability(
@@ -18,14 +18,14 @@ export function takeAvailability(
   { online, retained }: Told & { what: 'availability' },
   atMs: number,
 ): void {
-  // That it has gone is not its own word as a rule.
+  // `offline` usually comes from the broker (the last will), so it is no sign of life.
   if (!retained && online) member.signAtMs = atMs;
   if (online) {
     member.stopped = null;
     member.lookedAtMs = null;
   }
   if (member.online === online) return;
-  // What the broker had kept may have been so for long.
+  // A retained value has an unknown age.
   member.onlineSinceMs = retained && member.online === null ? null : atMs;
   member.online = online;
   roll.touch(member);
@@ -40,7 +40,7 @@ export function takeAvailability(
   }
 }
 
-/** What the member's frames have grown by, since its last state. */
+/** Returns the increase in the member's frame counters since its previous state. */
 export function takeState(
   roll: Roll,
   member: RobotFacts | PadFacts,
@@ -84,7 +84,7 @@ export function takeState(
   return growth;
 }
 
-/** A new life, whose start was not heard of. Its host may have started anew, and counts its time from nothing. */
+/** The robot restarted without a `boot` event. If its host rebooted, its monotonic clock reset. */
 function forgetClock(robot: RobotFacts): void {
   robot.phaseMono = null;
   if (robot.stay) robot.stay.mono = null;
@@ -105,7 +105,7 @@ function takeCommon(roll: Roll, member: MemberFacts, state: MemberState, atMs: n
   setLeader(roll, member, leader, epoch, atMs);
 }
 
-/** `atMs` null: so the broker had it. */
+/** `atMs` is null for a retained state. */
 export function setLeader(
   roll: Roll,
   member: MemberFacts,
@@ -165,13 +165,13 @@ function takeRobot(
   setPhase(robot, phase, retained || robot.phase === null ? null : atMs);
 }
 
-/** Written before the event that told of the robot's phase. */
+/** Whether the state may predate the event that reported the robot's phase. */
 function isOlder({ phaseMono, phaseSinceMs }: RobotFacts, mono: number | null, atMs: number) {
   if (phaseMono === null) return false;
   return mayPrecede({ atMs, mono }, { atMs: phaseSinceMs ?? 0, mono: phaseMono });
 }
 
-/** Who belongs to the swarm: the leader knows, and each robot of itself. */
+/** Updates membership from the leader's roster and from each robot's own report. */
 function hearRoster(roll: Roll, member: RobotFacts | PadFacts, state: MemberState): void {
   const zone = member.zone === null ? undefined : roll.zones.get(member.zone);
   if (member.kind === 'robots') setMember(roll, member, state.member ?? belongs(zone, member));
@@ -185,7 +185,7 @@ function hearRoster(roll: Roll, member: RobotFacts | PadFacts, state: MemberStat
   }
 }
 
-/** Visitors stand in no roster: only of those whom the swarm file has as members does it say that they are none. */
+/** Visitors are in no roster, so only robots listed in the swarm file can be excluded by one. */
 function belongs(zone: ZoneFacts | undefined, { id, expected }: MemberFacts): boolean {
   return !zone?.roster || !expected || zone.roster.has(id);
 }
@@ -203,7 +203,7 @@ export function setPhase(robot: RobotFacts, phase: string | null, atMs: number |
   robot.phaseSinceMs = atMs;
 }
 
-/** Who waits and who is there follows from what robots say of themselves. */
+/** Marks a member's pads dirty, since their queues and occupants derive from its reports. */
 export function unsettlePadsOf(roll: Roll, member: RobotFacts | PadFacts): void {
   if (member.kind === 'pads') {
     roll.unsettledPads.add(member);

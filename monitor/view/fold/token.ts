@@ -1,15 +1,15 @@
 /**
- * Where a pad's token is, and who waits for it: all members overhear it, some of them late.
+ * Tracks each pad's token and queue from the members' reports, some of which lag.
  *
- * The highest fence is the newest. Of two that tell of the same fence, the holder knows best, then the leader, then
- * whoever told of it first: not whoever spoke last. When the one who told of it takes it back (a swarm that was
- * started anew counts from one), the others are asked again.
+ * The highest fence is the newest. For equal fences the holder's report wins, then the leader's,
+ * then the first reporter's. If the current reporter goes back to a lower fence (a new swarm counts
+ * from one), the token is recomputed from all members' reports.
  */
 import type { PadOverheard } from '../told.ts';
 import { compareFences, type FencePair, isLive, type MemberFacts, type PadFacts } from './facts.ts';
 import type { Roll } from './roll.ts';
 
-/** A member's state has told of all pads anew; `before` is what its last one told. */
+/** Applies the pads in a member's new state. `before` holds those of its previous state. */
 export function hearPads(
   roll: Roll,
   member: MemberFacts,
@@ -55,7 +55,7 @@ export function setGrant(roll: Roll, pad: PadFacts, acceptor: string, robot: str
   roll.unsettledPads.add(pad);
 }
 
-/** One member tells where it believes the token to be. */
+/** Applies one member's report of the token. */
 export function hearToken(
   roll: Roll,
   pad: PadFacts,
@@ -88,7 +88,9 @@ function isSame(one: readonly string[], other: readonly string[]): boolean {
   return one.length === other.length && one.every((id, at) => id === other[at]);
 }
 
-/** From what the members last told, those before all that are live. */
+/**
+ * Recomputes the token from the members' last reports, using only live members if there are any.
+ */
 export function askAll(roll: Roll, pad: PadFacts, atMs: number): void {
   const members = pad.zone === null ? undefined : roll.zones.get(pad.zone)?.members;
   const all = [...(members ?? [])];

@@ -17,7 +17,7 @@ export function takeWaitReport(robot: RobotFacts, report: WaitReport | null, atM
   robot.waitReport = report && { ...report, atMs: before && isRepeat ? before.atMs : atMs };
 }
 
-/** Brings what is shown up to date with the robot's other facts and with the time. */
+/** Updates the displayed wait reason from the robot's other facts and the time. */
 export function settleWaiting(roll: Roll, robot: RobotFacts, nowMs: number): void {
   const waiting = waitingOf(robot, nowMs);
   if (isSame(waiting, robot.waiting)) return;
@@ -49,7 +49,7 @@ export function obstacleOf(robot: RobotFacts | undefined, pad: PadFacts): Waitin
   return waiting?.pad === pad.id && waiting.reason !== 'queue' ? waiting : null;
 }
 
-/** The same for all robots in the pad's queue, in its order. */
+/** `obstacleOf` for all robots in the pad's queue, in queue order. */
 export function obstaclesAt(roll: Roll, pad: PadFacts): WaitingView[] {
   return pad.queue.flatMap(({ robot }) => obstacleOf(roll.robots.get(robot), pad) ?? []);
 }

@@ -1,9 +1,10 @@
 /**
- * Who waits for a pad, in the order of service, and for how long yet.
+ * Computes each pad's queue in service order, with expected waits.
  *
- * First comes whoever holds the token and is not in yet, then the token's queue, then those that have asked and are in
- * no queue that was heard of. Each of those ahead will stay for about as long as robots stayed there lately, and
- * whoever is there now for what those took longer who had stayed for so long.
+ * The order is: the token holder if it has not entered yet, the token's queue, then robots whose
+ * requests are in no reported queue. Each robot ahead is expected to take the median of recent
+ * stays. The occupant is expected to take the median remainder of the stays that lasted longer than
+ * its own so far.
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { WaitView } from '../view.ts';
@@ -13,7 +14,7 @@ import { obstacleOf } from './waiting.ts';
 
 const ASKING: ReadonlySet<string> = new Set(['requesting', 'waiting']);
 
-/** Nobody serves a robot that was taken out of the swarm. */
+/** A robot that was removed from the swarm is never served. */
 export function isAsking({ phase, member }: RobotFacts): boolean {
   return member && phase !== null && ASKING.has(phase);
 }
@@ -35,12 +36,15 @@ export function endAsk(roll: Roll, robot: RobotFacts): void {
   roll.unsettledPads.add(pad);
 }
 
-/** The robot tells of a phase after it has asked. One in which nobody waits: it has given up, or events were lost. */
+/** Ends the request if the robot's phase is not a waiting one: it gave up, or events were lost. */
 export function askByPhase(roll: Roll, robot: RobotFacts): void {
   if (robot.phase !== null && !isAsking(robot)) endAsk(roll, robot);
 }
 
-/** For a robot that waits, and of which nobody heard for which pad: its state names one, there is only one, or it is in the queue of one. */
+/**
+ * Infers the pad of a waiting robot whose request was not seen: the pad that its state names, its
+ * only pad, or one whose queue it is in.
+ */
 function likelyPad({ id, pads, waiting }: RobotFacts): string | null {
   if (waiting) return waiting.pad;
   const [only] = pads;
@@ -48,7 +52,7 @@ function likelyPad({ id, pads, waiting }: RobotFacts): string | null {
   return pads.find(({ queue, holder }) => holder === id || queue?.includes(id))?.pad ?? null;
 }
 
-/** The queue as it is now. Robots that nobody knows, of another version perhaps, keep their places. */
+/** The current queue. Unknown robots, perhaps of another version, keep their positions. */
 export function queueOf(roll: Roll, pad: PadFacts, nowMs: number): WaitView[] {
   const { token, occupant } = pad;
   const placed = new Set<string>();
@@ -81,7 +85,7 @@ function waitsAt(pad: PadFacts, robot: RobotFacts): boolean {
   );
 }
 
-/** A queue that was overheard may be behind: what the robot says itself counts more. */
+/** A reported queue may lag, so the robot's own report takes precedence. */
 function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
   if (robot?.member === false) return false;
   if (!robot || !isLive(robot) || robot.phase === null) return true;
@@ -91,7 +95,7 @@ function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
 function askersOf(roll: Roll, pad: PadFacts): RobotFacts[] {
   const found: RobotFacts[] = [];
   const add = (robot: RobotFacts | undefined) => {
-    // Whoever is off and in no queue does not wait.
+    // An offline robot that is in no queue is not waiting.
     if (robot?.member && robot.online !== false) found.push(robot);
   };
   for (const id of pad.askers) add(roll.robots.get(id));
@@ -103,7 +107,7 @@ function askersOf(roll: Roll, pad: PadFacts): RobotFacts[] {
   return found;
 }
 
-/** So long it takes until `ahead` others have been served. Null: nobody can tell. */
+/** The expected time until `ahead` robots have been served; null if unknown. */
 function expectedMs(pad: PadFacts, ahead: number, nowMs: number): number | null {
   const stayMs = median(pad.staysMs);
   const admitsNobody = pad.online === false || pad.fault !== null || pad.service === 'held';
@@ -112,7 +116,7 @@ function expectedMs(pad: PadFacts, ahead: number, nowMs: number): number | null 
   return restMs === null ? null : Math.round(restMs + ahead * stayMs);
 }
 
-/** Of a stay that goes on since `sinceMs`: what others took beyond that. Null: none was so long. */
+/** The expected remainder of a stay that has lasted `sinceMs`. Null if no stay was that long. */
 function restOf(staysMs: readonly number[], sinceMs: number): number | null {
   return median(staysMs.filter((stayMs) => stayMs > sinceMs).map((stayMs) => stayMs - sinceMs));
 }

@@ -1,4 +1,7 @@
-/** Sums and values of the last ten minutes. Sums are kept in spans of ten seconds, so that nothing grows with the traffic. */
+/**
+ * Sliding windows over the last ten minutes. Sums are kept in ten-second buckets, so memory does
+ * not grow with traffic.
+ */
 
 export const WINDOW_MS = 600_000;
 const SPAN_MS = 10_000;
@@ -38,7 +41,7 @@ export class WindowSums {
   }
 }
 
-/** Single values, the latest ones if there are too many. */
+/** Individual values. On overflow the older half is dropped. */
 export class WindowValues {
   private values: { readonly atMs: number; readonly value: number }[] = [];
 
@@ -53,7 +56,7 @@ export class WindowValues {
   }
 }
 
-/** The smallest value that at least this share of them does not exceed (nearest rank). */
+/** The nearest-rank quantile of sorted values. */
 export function nearestRank(sorted: readonly number[], share: number): number | null {
   if (sorted.length === 0) return null;
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]!;

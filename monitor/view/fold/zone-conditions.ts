@@ -1,22 +1,22 @@
-/** What can be wrong with a zone as a whole: its leader, and its key. */
+/** Alarm conditions of a whole zone: no leader, two leaders, total silence and mismatched keys. */
 import type { Condition } from './alarm-board.ts';
 import { isLive, isLookedAfter, type MemberFacts, nameOf, type ZoneFacts } from './facts.ts';
 import { mayComeBack, silentTogether } from './member-conditions.ts';
 import { ABOUT_NOTHING, type Situation } from './situation.ts';
 
-/** So long after another has taken the lead a leader may not have heard of it. */
+/** How long a replaced leader may take to learn of its successor. */
 const OUSTED_GRACE_MS = 2000;
 const HEARING_MS = 60_000;
 const ALL_SILENT_GRACE_MS = 1000;
-/** Noise that looks like a frame comes now and then, and so do frames that were damaged on their way. */
+/** Noise and damaged frames cause a few key mismatches, too. */
 const MANY_MISFITS = 5;
-/** Of all that somebody hears. A member with a wrong key finds nothing fit. */
+/** As a share of a member's received frames. With a wrong key, all of them mismatch. */
 const MISFIT_SHARE = 1 / 3;
 
 export function zoneConditions(zone: ZoneFacts, situation: Situation): Condition[] {
   const about = { ...ABOUT_NOTHING, zone: zone.id };
   const members = [...zone.members];
-  // Whoever has one zone need not know that there are zones.
+  // Messages name the zone only if there are several.
   const many = situation.roll.zones.size > 1;
   const name = many ? ` zone ${zone.id}` : '';
   const found: Condition[] = [];
@@ -77,7 +77,9 @@ export function zoneConditions(zone: ZoneFacts, situation: Situation): Condition
   return found;
 }
 
-/** A controller serves robots without a leader. `guarded`: the pads and corridors that have none. */
+/**
+ * A controller serves robots without a leader. `guarded` lists the pads and corridors without one.
+ */
 function leaderlessTexts(zoneName: string, guarded: readonly string[], attendance: string) {
   if (guarded.length === 0)
     return {
@@ -94,8 +96,8 @@ function leaderlessTexts(zoneName: string, guarded: readonly string[], attendanc
 }
 
 /**
- * Two that both say that they lead. With different epochs this counts only when the older one has said so again,
- * well after the newer one began: one that is frozen says nothing new.
+ * Finds two members that both claim to lead. With different epochs, the older claim counts only if
+ * it was repeated well after the newer one began, which excludes a frozen leader.
  */
 function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts] | null {
   const claims = members.filter((member) => member.leadsSinceMs !== null && isLive(member));
@@ -113,7 +115,7 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
   const many = heard.filter(({ misfits }) => misfits >= MANY_MISFITS);
   const odd = many.filter(({ misfits, taken }) => misfits >= MISFIT_SHARE * (misfits + taken));
   if (odd.length === 0) return null;
-  // With one wrong key among many, its member hears it from everybody.
+  // If one member has the wrong key, that member sees the most mismatches.
   const most = odd.reduce((one, other) => (other.misfits > one.misfits ? other : one)).member;
   const others = many.length === 2 ? 'one other' : `${many.length - 1} others`;
   const who = many.length === 1 ? `${most.id} hears` : `${most.id} and ${others} hear`;

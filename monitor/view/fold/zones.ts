@@ -1,12 +1,12 @@
 /**
- * Who leads a zone: the leader of the highest epoch that any member tells of, of those that are on.
+ * Determines a zone's leader: the one with the highest epoch that any online member reports.
  *
- * After a swarm was started anew its epochs begin at one again; nobody who is on tells of the old ones then.
+ * Offline members are ignored, because a new swarm's epochs start at one again.
  */
 import { isLive, type MemberFacts, type ZoneFacts } from './facts.ts';
 import type { Roll } from './roll.ts';
 
-/** True when the zone looks different. */
+/** Updates the zone's leader and online count, and returns whether anything changed. */
 export function settleZone(roll: Roll, zone: ZoneFacts, nowMs: number): boolean {
   const members = [...zone.members];
   const live = members.filter((member) => isLive(member));
