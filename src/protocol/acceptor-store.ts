@@ -1,18 +1,18 @@
 /**
- * What an acceptor keeps on disk: a ceiling above every fence that it has admitted (S3), and the
- * leases that may outlive a restart (S1). An ADMIT leaves only after the save that covers it.
+ * An acceptor's durable state: a ceiling at or above every fence that it has admitted (S3), and the
+ * leases that may outlive a restart (S1). An ADMIT is sent only after the save that covers it.
  */
 import type { Context } from './context.ts';
 import type { AcceptorRecord, DockedRecord } from './durable.ts';
 import { type Fence, isNewer, isSame, NO_FENCE } from './fence.ts';
 import type { PadIndex } from './roster.ts';
 
-/** So many counters are promised to disk at once, to keep the disk out of the hand-over. */
+/** The ceiling is saved this many counters ahead, so that most ADMITs need no disk write. */
 const CEILING_STEP = 64;
 
 const NO_RECORD: AcceptorRecord = { ceiling: NO_FENCE, leaseMs: 0, floorEpoch: 0 };
 
-/** What the disk has to cover from now on. */
+/** The state that must be on disk before the next ADMIT is sent. */
 interface Commitments {
   /** The highest fence that was admitted or issued. */
   readonly fence: Fence;
@@ -43,7 +43,7 @@ export class AcceptorStore {
     return docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null;
   }
 
-  /** Saves only when the record on disk does not say this already. */
+  /** Saves only if the stored record does not already cover these commitments. */
   commit({ fence, leaseMs, docked }: Commitments): void {
     const { docked: before, ...record } = this.record;
     const savedInBoot = this.context.durable.boot;
@@ -59,7 +59,7 @@ export class AcceptorStore {
     this.save({ ...record, ceiling, leaseMs, ...(lease && { docked: { ...lease, savedInBoot } }) });
   }
 
-  /** Only epochs from this one on are admitted; 0: none, until a new floor is set. */
+  /** Admits only epochs from `floorEpoch` on. 0 admits none until a new floor is set. */
   setFloor(floorEpoch: number): void {
     this.save({ ...this.record, floorEpoch });
   }

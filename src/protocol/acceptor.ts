@@ -1,9 +1,13 @@
 /**
- * An acceptor: it alone decides whether a fence may use the pad, and its word is bound to its disk.
+ * The acceptor grants leases on one pad. Mutual exclusion (S1) depends on this layer, not on the
+ * token (docs/protocol.md, "Admission").
  *
- * It admits when no live lease of another fence stands and the fence is above all that it has seen;
- * a token that is stale, doubled or minted anew therefore does no harm (docs/protocol.md, "Admission"). Each
- * pad controller is one, and on a passive pad each robot is; the code is the same.
+ * A new lease is granted only if no other lease is live and the fence is above every fence that was
+ * admitted or released. A stale, duplicated or newly minted token is therefore harmless. Answers
+ * are sent only after the state that they depend on is on disk.
+ *
+ * A pad's controller is its only acceptor. On a passive pad every voting robot is an acceptor, and
+ * runs the same code.
  */
 import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
@@ -35,19 +39,19 @@ import { passPatienceMs } from './token.ts';
 import type { View } from './view.ts';
 
 export interface Lease extends Occupant {
-  /** The life of the robot that holds it. */
+  /** The boot number of the robot that holds the lease. */
   readonly boot: number;
   readonly untilMs: number;
   /** The longest grant so far. */
   readonly lengthMs: number;
   readonly docked: boolean;
-  /** A person has taken the pad from it: it is not renewed. */
+  /** An operator has revoked the lease. It runs to its end but is not renewed. */
   readonly revoked: boolean;
-  /** It was read from disk, and the robot has not renewed it since. */
+  /** The lease was restored from disk, and the robot has not renewed it since. */
   readonly unconfirmed?: true;
 }
 
-/** In intervals between renewals. */
+/** A docked lease is announced as overdue after this many renewal intervals. */
 const OVERDUE_AFTER = 2;
 const RESUMED = { docked: true, revoked: false, unconfirmed: true } as const;
 
@@ -63,13 +67,13 @@ interface Zone {
 export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
-  /** The pad's contact sensor, where there is one. */
+  /** The reading of the pad's contact sensor; null without a sensor. */
   private contact: boolean | null = null;
-  /** The pad itself is not safe to use. */
+  /** The pad is not safe to use. */
   private faulty = false;
   /** The highest fence that was admitted or released. */
   private highest: Fence;
-  /** The newest token epoch that was heard of (S4). */
+  /** The newest known token epoch. Fences of older epochs are stale (S4). */
   private newestEpoch: number;
   private readonly answers: AdmissionAnswers;
   private readonly revocation: Revocation;
@@ -80,7 +84,7 @@ export class Acceptor {
   private readonly pad: PadIndex;
   private readonly view: View;
 
-  /** `rested`: its former life has left no lease. */
+  /** `stoppedCleanly`: the previous incarnation recorded that it left no live lease. */
   constructor({ context, services, presence }: Zone, pad: PadIndex, view: View, rested: boolean) {
     this.context = context;
     this.services = services;
@@ -103,11 +107,15 @@ export class Acceptor {
     }
     const unknownMs = Math.max(timing.leaseMs, formerDocked ? 0 : record.leaseMs);
     this.quarantine = new Quarantine(context, pad, rested ? 0 : unknownMs);
-    // A robot that lost its disk never admits, but a controller does.
+    // A controller with an empty disk will admit again, so it must outwait any forgotten lease. A
+    // robot that lost its disk does not admit.
     if (isEmpty && !this.isRobot) this.quarantine.assumeDockedLease();
   }
 
-  /** Where robots guard the pad, tokens of before the last change of the roster are void (membership.ts). */
+  /**
+   * The lowest valid token epoch under the current roster. On a passive pad, a roster change voids
+   * all earlier tokens (membership.ts).
+   */
   private rosterEpoch(): number {
     const { durable, roster } = this.context;
     const last = durable.changes?.at(-1);
@@ -119,14 +127,17 @@ export class Acceptor {
   }
 
   /**
-   * Whether its disk allows it to admit: a controller whose disk was lost waits for an epoch that was
-   * won after that, a robot for its standing (S5).
+   * Whether the durable state allows this acceptor to admit (S5). A controller with a new disk
+   * needs an epoch that began after the disk was created. A robot must be a voting member.
    */
   get mayAdmit(): boolean {
     return this.isRobot ? this.context.votes : this.store.record.floorEpoch !== 0;
   }
 
-  /** A controller without a disk asks the leader for an epoch that is won from now on (docs/protocol.md, "Starting again"). */
+  /**
+   * A controller with a new disk asks the leader to win a new epoch, and repeats the request until
+   * it may admit (docs/protocol.md, "Starting again").
+   */
   askForEpoch(): void {
     const { context, pad, view } = this;
     if (this.mayAdmit) return;
@@ -143,12 +154,12 @@ export class Acceptor {
     return this.quarantine.untilMs;
   }
 
-  /** It has no lease left, and none of a former life to fear. */
+  /** No lease is live, including any that a previous incarnation may have granted. */
   get isAtRest(): boolean {
     return !this.lease && this.quarantine.isOver;
   }
 
-  /** The member has just started. */
+  /** Called once when the member starts. */
   begin(): void {
     const { context, pad } = this;
     const service = this.services.of(pad);
@@ -159,7 +170,9 @@ export class Acceptor {
     this.trackQuarantine();
   }
 
-  /** The disk is an old copy, so this acceptor has forgotten fences and leases (S5). */
+  /**
+   * The disk turned out to be a restored backup, so fences and leases may be missing from it (S5).
+   */
   distrustDisk(): void {
     this.quarantine.assumeDockedLease();
     this.store.setFloor(0);
@@ -168,7 +181,7 @@ export class Acceptor {
     if (!this.isRobot) this.askForEpoch();
   }
 
-  /** A robot has answered this boot's HELLO. */
+  /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
     const { lease, pad } = this;
     if (lease?.unconfirmed && lease.robot === robot && report && !report.pads.includes(pad))
@@ -177,7 +190,10 @@ export class Acceptor {
     this.trackQuarantine();
   }
 
-  /** The disk demands a long quarantine only while one is needed, so an idle pad restarts quickly. */
+  /**
+   * Keeps the stored lease length current. The disk demands a long quarantine only while a long
+   * lease may be live, so an idle pad restarts quickly.
+   */
   trackQuarantine(): void {
     const { context, pad, quarantine } = this;
     const { leaseMs } = context.timing;
@@ -187,20 +203,26 @@ export class Acceptor {
     if (isLong || this.store.record.leaseMs > leaseMs) this.commit();
   }
 
-  /** Admits from `epoch` on, which was won after the disk was lost. The floor never sinks. */
+  /** Admits from `epoch` on. The floor never decreases. */
   setFloor(epoch: number): void {
     this.store.setFloor(Math.max(epoch, this.store.record.floorEpoch));
     this.context.clearTimer('epoch', this.pad);
   }
 
-  /** The controller issues a token of its own (last-resort.ts), and never another in that epoch. */
+  /**
+   * Records a token that this controller issues (last-resort.ts). Raising the floor ensures that
+   * one disk issues at most one token per epoch (S2).
+   */
   reserve(fence: Fence): void {
     this.setFloor(fence.epoch);
     this.highest = fence;
     this.commit(fence);
   }
 
-  /** Answers an ENTER: a lease, its renewal, or a refusal that says what would help. */
+  /**
+   * Answers an ENTER: grants or renews a lease, or refuses with a fence to exceed or a time to
+   * wait.
+   */
   decide(from: MemberIndex, boot: number, enter: Enter): void {
     const { context, pad } = this;
     const { now, timing } = context;
@@ -211,14 +233,14 @@ export class Acceptor {
     if (refusal) {
       if (refusal.reason === 'stale') this.keepTokensApart(fence);
       context.event({ event: 'refuse', pad, fence, robot: from, reason: refusal.reason });
-      // What was raised on disk is promised with the refusal, too: it tells the fence to go beyond.
+      // A refusal also waits for the disk, because it reports the fence that the robot must exceed.
       this.answers.send({ kind: 'refuse', ...answer, ...refusal, highest: this.highestKnown });
       return;
     }
     const before = this.lease;
     const docked = attempt >= DOCKED_ATTEMPTS || (before?.docked ?? false);
     const leaseMs = attempt >= DOCKED_ATTEMPTS ? dockedLeaseOf(timing) : timing.leaseMs;
-    // Nothing shortens a lease: an earlier attempt may arrive after a docked one.
+    // Never shorten a lease: an earlier attempt may arrive after a docked one.
     const untilMs = Math.max(now + leaseMs, before?.untilMs ?? 0);
     const lengthMs = Math.max(leaseMs, before?.lengthMs ?? 0);
     this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false };
@@ -244,7 +266,7 @@ export class Acceptor {
       return { reason: 'roster', waitMs: timing.slotMs };
     const stale = { reason: 'stale', waitMs: 0 } as const;
     if (lease?.revoked && isSame(lease.fence, fence)) return { reason: 'released', waitMs: 0 };
-    // A newer token decides who is next. It does not throw a docked robot off the pad.
+    // A newer token decides who is next. It does not evict a docked robot.
     if (renews && enter.attempt >= DOCKED_ATTEMPTS) return null;
     if (fence.epoch < this.newestEpoch) return stale;
     if (fence.epoch < this.store.record.floorEpoch) return stale;
@@ -253,7 +275,7 @@ export class Acceptor {
     const closed = this.services.refusalOf(this.pad, from);
     if (closed) return closed;
     if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - now) };
-    // A person has to come; there is no hurry to ask again.
+    // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
     const { presence, pad, contact } = this;
     const isBlocked = presence.blocks(pad, from) || (contact && presence.occupantOf(pad) !== from);
@@ -261,31 +283,34 @@ export class Acceptor {
   }
 
   /**
-   * A refused robot would go on above the highest fence. In the epoch of a controller's token it may
-   * hold another token, and two robots would then share fences. So the next epoch voids both (S2).
+   * A robot that is refused as stale continues above the highest fence. If that fence belongs to a
+   * controller's token, the robot may hold another token of the same epoch, and the two would then
+   * share fences. Advancing the epoch voids both (S2).
    */
   private keepTokensApart({ epoch }: Fence): void {
     if (epoch === this.highest.epoch && isControllerFence(this.highest)) this.raiseEpoch(epoch + 1);
   }
 
-  /** Another acceptor admits. */
+  /** Records another acceptor's ADMIT, which may make our own unnecessary. */
   overhearAdmit(from: MemberIndex, admit: Admit): void {
     this.answers.overhear(from, admit);
   }
 
-  /** What a refused robot must go beyond, with the newest epoch that voids its token (S4). */
+  /**
+   * The fence that a refused robot must exceed. A newer epoch in it voids the robot's token (S4).
+   */
   get highestKnown(): Fence {
     const epoch = Math.max(this.newestEpoch, this.store.record.floorEpoch);
     return newest(this.highest, { epoch, counter: 0 });
   }
 
-  /** A lease that the quarantine after a restart would not outlast. */
+  /** The current lease, if it is longer than the ordinary quarantine covers. */
   private get longLease(): Lease | null {
     const { lease, context } = this;
     return lease && lease.lengthMs > context.timing.leaseMs ? lease : null;
   }
 
-  /** Brings the disk up to date with the leases that may be live, and with a fence that is promised. */
+  /** Saves the leases that may be live, and raises the stored ceiling to cover `fence`. */
   private commit(fence: Fence = NO_FENCE): void {
     const { lease, longLease, quarantine, context } = this;
     this.store.commit({
@@ -295,14 +320,16 @@ export class Acceptor {
     });
   }
 
-  /** A newer token epoch was heard of, or minted here. */
+  /** Records a token epoch that was received or minted locally. */
   raiseEpoch(epoch: number): void {
     this.newestEpoch = Math.max(this.newestEpoch, epoch);
   }
 
   /**
-   * An entry is over, by EXIT or by the released fence in a TOKEN or ENTER: its lease ends, and so does
-   * one of an older fence of the same token that the sender itself had. Late ENTERs of it are refused.
+   * Handles the end of an entry, reported by EXIT or by the `released` fence of a TOKEN or ENTER.
+   *
+   * Ends the lease of that fence. Also ends a lease of an older fence in the same epoch if `from`
+   * holds it, because a robot has one entry at a time. Late ENTERs for the fence are then stale.
    */
   release(from: MemberIndex, fence: Fence): void {
     const { lease } = this;
@@ -312,7 +339,7 @@ export class Acceptor {
     this.highest = newest(this.highest, fence);
   }
 
-  /** A robot's former life is over and its body is off the pad: its lease ends at once. */
+  /** Ends the lease of a robot that has restarted and reports that it is off the pad. */
   releaseFormerLife(robot: MemberIndex, boot: number): void {
     if (this.lease?.robot === robot && this.lease.boot < boot) this.endLease('restarted');
   }
@@ -330,10 +357,13 @@ export class Acceptor {
     this.services.dropGuest(pad, lease.robot);
   }
 
-  /** A docked robot has missed its renewal. Those who wait would hear nothing until its lease ends. */
+  /**
+   * Announces that a docked robot has missed its renewals. Otherwise waiting robots would hear
+   * nothing until the lease ends.
+   */
   announceOverdue(): void {
     const { context, pad, longLease, view } = this;
-    // After a freeze this timer fires before that of the lease.
+    // After a process freeze this timer fires before the lease timer, even if both are due.
     if (!longLease || context.now >= longLease.untilMs) return;
     const everyMs = renewAfterMs(longLease.lengthMs, context.timing);
     if (context.now - view.insideAtMs > everyMs)
@@ -354,7 +384,10 @@ export class Acceptor {
     context.output({ do: 'lease', pad, lease: shown });
   }
 
-  /** Who is on the pad: a controller goes by its lease, a robot that guards it also by what it overheard. */
+  /**
+   * The entry that occupies the pad. A controller uses its own lease. A robot may have missed the
+   * ENTER, so it also uses what it has overheard.
+   */
   get occupant(): Occupant | null {
     const { lease, view } = this;
     const { inside, holder } = view;
@@ -364,13 +397,13 @@ export class Acceptor {
   }
 
   /**
-   * An operator takes the pad from a robot that hangs there and renews for ever. The lease runs to
-   * its end (S1) but is not renewed, and a newer epoch voids the token everywhere (S4).
+   * Revokes the current entry on an operator's command. The lease runs to its end (S1) but is not
+   * renewed, and a newer epoch voids the token everywhere (S4).
    */
   revoke(): void {
     const { occupant, lease } = this;
     if (!occupant) return;
-    // On a shared channel an ADMIT may still wait for its place: it would be heard after the REFUSE (S4).
+    // A staggered ADMIT may still be waiting. It must not be sent after the REFUSE (S4).
     this.context.withdraw('admit', this.pad);
     if (lease?.robot === occupant.robot) this.refuseRenewal(lease);
     this.raiseEpoch(this.revocation.begin(occupant));

@@ -1,4 +1,7 @@
-/** When an acceptor's ADMIT or REFUSE leaves. Where robots guard a pad, all of them answer one ENTER. */
+/**
+ * Schedules an acceptor's ADMIT and REFUSE messages. On a passive pad every robot answers the same
+ * ENTER, so the answers are staggered (docs/protocol.md, "Staggered answers").
+ */
 import { type Context, Overheard } from './context.ts';
 import { NO_FENCE } from './fence.ts';
 import type { Admit, Refuse } from './message.ts';
@@ -12,7 +15,7 @@ import {
 } from './roster.ts';
 
 export class AdmissionAnswers {
-  /** Which other acceptors have admitted the attempt that this one admitted last. */
+  /** The other acceptors that have admitted the attempt that this acceptor admitted last. */
   private readonly overheard: Overheard;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -24,8 +27,9 @@ export class AdmissionAnswers {
   }
 
   /**
-   * The robots after the asker in the roster answer first. With each attempt the first ones move on
-   * by one, so that robots which the asker does not hear cannot silence for ever those that it would.
+   * Acceptors answer in roster order, starting after the requesting robot. The order rotates with
+   * each attempt, so that acceptors which the requester cannot hear do not always suppress the
+   * rest.
    */
   send(message: Admit | Refuse): void {
     const { context, pad } = this;
@@ -42,7 +46,7 @@ export class AdmissionAnswers {
     context.answer({ name: 'admit', place, pad, durable: true }, message);
   }
 
-  /** Tells everybody, unasked, for how long this robot still has the pad. */
+  /** Broadcasts an unsolicited REFUSE that says how long `robot` still occupies the pad. */
   announce(robot: MemberIndex, waitMs: number): void {
     const { context, pad } = this;
     const { roster, self } = context;
@@ -54,7 +58,7 @@ export class AdmissionAnswers {
     );
   }
 
-  /** Once the robot has heard its quorum, and one to spare, it needs no more answers. */
+  /** Cancels our pending answer once a quorum of other acceptors has admitted the attempt. */
   overhear(from: MemberIndex, admit: Admit): void {
     const { context, pad } = this;
     const admits = this.overheard.count(attemptName(admit), from);

@@ -1,26 +1,28 @@
 /**
- * Who takes part in elections that keep failing. A claim costs every voter a write to its disk, so
- * a robot that hears too few others for a majority only asks, until enough are back.
+ * Tracks whether a majority is reachable while elections keep failing.
+ *
+ * Each claim costs every voter a disk write. A robot that hears no majority therefore sends only
+ * ELECTION until enough voters are back (docs/protocol.md, "Leader").
  */
 import type { Context } from './context.ts';
 import { isMajority, type MemberIndex } from './roster.ts';
 
-/** Without a majority it still claims once in so many beats: some voters may only answer claims. */
+/** Without a majority, still claim once per this many beats: some voters only answer claims. */
 const CLAIM_BEATS = 1000;
 
 const NO_MAJORITY = 'no majority of the robots is in reach';
 const NEEDS_MAJORITY = 'pads and corridors that robots guard admit nobody until enough are back';
 const NEEDS_NONE = 'there is no leader, and each pad serves the robots that it hears';
 
-/** The longest wait between two elections of one robot. */
+/** The longest back-off between two elections of one robot. */
 export function maxBackOffMs({ timing, answersMs }: Context): number {
   return 16 * timing.beatMs + 8 * answersMs;
 }
 
 export class Attendance {
-  /** Too few robots were heard, and the alarm was raised. */
+  /** No majority is reachable, and the alarm has been raised. */
   private isShort = false;
-  /** When the count began; null while elections work. */
+  /** When tracking began; null while elections succeed. */
   private sinceMs: number | null = null;
   private claimedAtMs = 0;
   private readonly heardAtMs = new Map<MemberIndex, number>();
@@ -30,7 +32,7 @@ export class Attendance {
     this.context = context;
   }
 
-  /** Every robot without a leader speaks several times within this. */
+  /** Every robot without a leader sends several frames within this window. */
   private get windowMs(): number {
     return 3 * maxBackOffMs(this.context);
   }
@@ -42,7 +44,7 @@ export class Attendance {
     return isMajority(roster, { has: (robot) => robot === self || isHeard(robot) });
   }
 
-  /** Another election is due after several have failed. Returns whether a claim is worth its writes. */
+  /** Called when an election is due after repeated failures. Returns whether to claim an epoch. */
   shouldClaim(): boolean {
     const { context } = this;
     const { now, timing, roster } = context;
@@ -59,7 +61,7 @@ export class Attendance {
     return true;
   }
 
-  /** A robot takes part in an election. Returns true when it restores a missing majority. */
+  /** Records that `robot` takes part in an election. Returns true if that restores a majority. */
   note(robot: MemberIndex): boolean {
     if (this.sinceMs === null) return false;
     this.heardAtMs.set(robot, this.context.now);

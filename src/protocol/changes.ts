@@ -1,9 +1,8 @@
 /**
- * Changes of the roster while the swarm runs. The roster of the configuration is the first one; each change makes
- * the next version of it, and versions are made one after the other (membership.ts).
+ * Roster changes as values, and the rules for applying them. The configured roster is version 0,
+ * and each change produces the next version. Agreement on changes is in membership.ts.
  *
- * A place belongs to one robot for as long as the swarm lives: frames name their sender by it, so nobody else may
- * ever speak from there.
+ * A roster index is never reassigned to another robot, because frames identify their sender by it.
  */
 import {
   type Group,
@@ -19,7 +18,7 @@ import {
 } from './roster.ts';
 
 export type RosterChange =
-  /** `disk`: the number of the disk that it has now. Only with that disk is it a member (S5). */
+  /** `disk` is the robot's current disk number. It is a voting member only with that disk (S5). */
   | {
       readonly do: 'add';
       readonly place: MemberIndex;
@@ -27,25 +26,25 @@ export type RosterChange =
       readonly rank: number;
       readonly disk: number;
     }
-  /** The same robot with another disk: what the old one had promised is forgotten. */
+  /** The same robot with a new disk. The promises on its old disk are lost. */
   | { readonly do: 'replace'; readonly place: MemberIndex; readonly disk: number }
   | { readonly do: 'remove'; readonly place: MemberIndex }
   | { readonly do: 'rank'; readonly place: MemberIndex; readonly rank: number };
 
 export interface MadeChange {
-  /** That of the leader under whom it was made. */
+  /** The epoch of the leader that proposed or committed the change. */
   readonly epoch: number;
   readonly change: RosterChange;
 }
 
-/** Fills a place before one that is taken. */
+/** Placeholder for an unused index below a used one. */
 const VACANT: RobotEntry = { id: '', rank: 0, out: true };
 
 export function rosterAfter(first: Roster, made: readonly MadeChange[]): Roster {
   return made.reduce((roster, { change }) => changed(roster, change), first);
 }
 
-/** The next version of the roster. */
+/** Returns the next version of the roster. */
 export function changed(roster: Roster, change: RosterChange): Roster {
   const { place } = change;
   const { id, rank, disk } = robotAt(roster, place) ?? VACANT;
@@ -71,7 +70,7 @@ function withRobot(roster: Roster, place: MemberIndex, robot: RobotEntry): Roste
   return { ...roster, later };
 }
 
-/** Why the change makes no sense for this roster, in plain words; null when it does. */
+/** Returns why the change is invalid for this roster, as text for the operator, or null. */
 export function whyNotChange(roster: Roster, change: RosterChange): string | null {
   const { place } = change;
   const robot = robotAt(roster, place);
@@ -112,14 +111,15 @@ function whyNotRank(roster: Roster, rank: number, place: MemberIndex): string | 
 }
 
 /**
- * A majority of all rosters that may count: of the one that a member has, and, once it has agreed to a change of it, of
- * the roster after that as well. So whoever leads or changes the roster next shares a robot with whoever did so last,
- * whichever of the two rosters that one went by (Ongaro & Ousterhout 2014, joint consensus).
+ * Whether `group` is a majority of the current roster and, if a change has been agreed to, of the
+ * next roster as well. Any two quorums then intersect, whichever of the two versions each one used
+ * (Ongaro & Ousterhout 2014, joint consensus).
  */
 export function isQuorum(roster: Roster, agreed: MadeChange | undefined, group: Group): boolean {
   if (!agreed) return isMajority(roster, group);
   const { change } = agreed;
-  // Whoever is to have another disk says what it says with that one, which the present roster does not count.
+  // A robot whose disk is being replaced votes with its new disk, which counts only in the next
+  // roster.
   const renewed = change.do === 'replace' ? change.place : null;
   return isMajority(roster, group, renewed) && isMajority(changed(roster, change), group);
 }

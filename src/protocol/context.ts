@@ -1,6 +1,6 @@
 /**
- * What every layer of a member works with during a step: who it is, what time it is, whom it hears, what
- * its disk has, and where its outputs and timers go. The layers keep no time, no chance and no outputs of their own.
+ * The state that all layers of a member share: identity, roster, clock, durable state, timers,
+ * random generator and output buffer. Layers keep no clock, random source or outputs of their own.
  */
 import { type RosterChange, rosterAfter } from './changes.ts';
 import type { Durable } from './durable.ts';
@@ -32,32 +32,38 @@ export interface MemberConfig {
   readonly roster: Roster;
   readonly timing: Timing;
   readonly self: MemberIndex;
-  /** L2: how often a request may be overtaken. */
+  /** How many times a request may be overtaken (L2). */
   readonly maxOvertakes: number;
-  /** How long before a lease's end the body must start to leave. */
+  /** How long the body needs to leave the pad. */
   readonly undockMs: number;
 }
 
-/** How an answer is given that others give as well. */
+/** Options for an answer that several members send to the same frame. */
 interface Answering {
   readonly name: AnswerName;
-  /** So many others go first. */
+  /** The number of members that answer first. */
   readonly place: number;
   readonly pad?: PadIndex;
-  /** It is a promise. */
+  /** Send only after the state is on disk. */
   readonly durable: boolean;
 }
 
-/** Kinds that the sender itself must hear when it is one of a pad's acceptors. */
+/** Message kinds that loop back to the sender if it is one of the pad's acceptors. */
 const HEARD_BY_ACCEPTORS: ReadonlySet<MessageKind> = new Set(['enter', 'exit', 'token']);
 
-/** Few members ever start so often. Beyond it chance tells the lives of two disks apart. */
+/**
+ * A new disk that must act before it has joined takes a random boot number above this. Few members
+ * boot this often, so the number is unlikely to have been used with an earlier disk.
+ */
 const FORMER_BOOTS = 1000;
 
-/** So often somebody may call before the first robot that hears it takes the matter up; two calls more for each one after it. */
+/**
+ * How many unanswered requests the first robot in the roster overhears before it helps the sender.
+ * Each later robot waits for two more.
+ */
 const CALLS = 5;
 
-/** A silence of so many slow beats may be an outage. */
+/** A silence of this many idle beats may be an outage. */
 const OUTAGE_BEATS = 3;
 
 const NOTHING: readonly Output[] = [];
@@ -68,29 +74,38 @@ export class Context {
   readonly timers = new Timers();
   readonly random: RandomState;
   durable: Durable;
-  /** By member: the highest boot that was heard, as `durable.peers` has it. Each frame is compared with it. */
+  /** The highest known boot of each peer: a copy of `durable.peers` for fast per-frame lookup. */
   readonly boots: number[] = [];
-  /** The member's clock at this step, in milliseconds. */
+  /** The member's monotonic clock at this step, in milliseconds. */
   now = 0;
-  /** The newest epoch heard of, won or not: the next claim goes above it. */
+  /** The newest epoch seen in any message, won or not. The next claim must exceed it. */
   epochSeen: number;
-  /** When anybody else was heard last. */
+  /** When a message from another member last arrived. */
   heardAtMs = Number.NEGATIVE_INFINITY;
-  /** When somebody was heard again after a silence so long that it may have been an outage. */
+  /** When messages last resumed after a silence long enough to be an outage. */
   reconnectedAtMs = Number.NEGATIVE_INFINITY;
-  /** Who has left its token to somebody that had not asked, as whoever stops does, and was not heard since. */
+  /**
+   * Robots that appear to have stopped: each passed its token to a robot that had not requested it,
+   * and has been silent since.
+   */
   departed: ReadonlySet<MemberIndex> = NOBODY;
-  /** Nobody has answered when all were asked, and nobody was heard since: it neither leads, nor holds, nor claims. */
+  /**
+   * No member answered our HELLO, and none has been heard since. A deaf member does not lead, hold
+   * the token, send requests or claim.
+   */
   isDeaf = false;
-  /** It has started into a swarm that runs (join.ts): until then it leaves it to the others who leads. */
+  /** Until this time, a member that restarted into a running swarm lets others lead (join.ts). */
   newcomerUntilMs = Number.NEGATIVE_INFINITY;
-  /** Grows with whatever is new of the pads (view.ts): most frames say nothing new, and call for no decision. */
+  /**
+   * Incremented whenever the known state of a pad changes (view.ts). Most frames change nothing, so
+   * callers use this to skip work.
+   */
   news = 0;
-  /** Null while there are none. */
+  /** The outputs of the current step; null if there are none. */
   private outputs: Output[] | null = null;
-  /** The roster after the changes that were made; null while there are none. */
+  /** The roster after all committed changes; null if there are none. */
   private laterRoster: Roster | null = null;
-  /** Answers that wait for their place among those of others, by the timer that ends the wait. */
+  /** Staggered answers that have not been sent yet, keyed by the timer that sends them. */
   private waiting: Map<TimerKey, Send> | null = null;
 
   constructor(config: MemberConfig, durable: Durable, seed: number) {
@@ -106,22 +121,22 @@ export class Context {
     return this.config.self;
   }
 
-  /** As far as this member knows it (membership.ts). */
+  /** The newest roster that this member knows (membership.ts). */
   get roster(): Roster {
     return this.laterRoster ?? this.config.roster;
   }
 
-  /** Of the roster: how many changes of it were made. */
+  /** The roster version: the number of committed changes. */
   get version(): number {
     return this.durable.changes?.length ?? 0;
   }
 
-  /** Goes by the roster from now on, which a change has led to that is in the durable state already. */
+  /** Switches to `roster`. The change that produced it must already be in the durable state. */
   goBy(roster: Roster): void {
     this.laterRoster = roster;
   }
 
-  /** What this member says that it has of the roster; nothing where it has never changed. */
+  /** The `roster` field of CLAIM and BEAT. Omitted at version 0 with no change pending. */
   get told(): { readonly roster?: RosterState } {
     const { version } = this;
     const agreed = this.durable.agreed?.epoch ?? 0;
@@ -132,64 +147,67 @@ export class Context {
     return this.config.timing;
   }
 
-  /** Robots of good standing vote, lead and guard passive pads (S5). */
+  /** Whether this is a voting robot. Only those vote, lead and guard passive pads (S5). */
   get votes(): boolean {
     return this.durable.standing === 'member' && isRobotMember(this.roster, this.self);
   }
 
-  /** Boots of a new disk begin at one again: what was meant for a former life, whose disk was lost, might be taken for its own. */
+  /**
+   * A new disk counts boots from 1 again. While this is true, the member could mistake a TOKEN
+   * addressed to an incarnation with a lost disk for its own.
+   */
   get isMistakable(): boolean {
     const { standing, boot } = this.durable;
     return standing === 'joining' && boot <= FORMER_BOOTS;
   }
 
-  /** Whether it may ask for the pad, and take its token. */
+  /** Whether this member may request the pad and take its token. */
   mayAsk(pad: PadIndex): boolean {
     const { roster, self, durable, isMistakable } = this;
-    // Where robots guard the pad, those who do not answer a new disk do not admit it either.
+    // On a passive pad, too few answers to join also means too few to be admitted.
     const isHeard = durable.standing !== 'joining' || roster.pads[pad]!.guard === 'controller';
     return isHeard && !isMistakable && mayEnter(roster, self, pad);
   }
 
-  /** A boot number that tells this life from those with older disks. */
+  /** A random boot number that an incarnation with an earlier disk is unlikely to have used. */
   unusedBoot(): number {
     return FORMER_BOOTS + 1 + (this.uint32() % (4 * FORMER_BOOTS));
   }
 
-  /** Whether it votes: as a member, or as one that a change under way makes a member. */
+  /** Whether this robot is a voter, or becomes one through the pending `change`. */
   mayVote(change: RosterChange | undefined = this.durable.agreed?.change): boolean {
     if (this.votes) return true;
     const { disk } = this.durable;
     return change?.place === this.self && 'disk' in change && change.disk === disk;
   }
 
-  /** How many calls in vain it leaves to others before it helps whoever calls. */
+  /** How many unanswered requests this robot overhears before it helps the sender. */
   get callsLeftToOthers(): number {
     return CALLS + 2 * robotOrder(this.roster, this.self);
   }
 
-  /** Nobody else has been heard for a whole lease. */
+  /** No other member has been heard for a whole lease. */
   get hearsNobody(): boolean {
     return this.now - this.heardAtMs >= this.timing.leaseMs;
   }
 
-  /** Whether it lets others lead, whatever its rank. */
+  /** Whether this robot still lets others lead, regardless of rank. */
   get isNewcomer(): boolean {
     return this.now < this.newcomerUntilMs;
   }
 
-  /** The other robots that were ever heard. */
+  /** The other voting robots in the roster that this member has ever heard. */
   get known(): MemberIndex[] {
     const { roster, self, durable } = this;
     return robotMembers(roster).filter((robot) => robot !== self && durable.peers[robot]);
   }
 
-  /** Those of them that have not stopped since. */
+  /** The known robots that do not appear to have stopped. */
   get present(): MemberIndex[] {
     return this.known.filter((robot) => !this.departed.has(robot));
   }
 
-  /** Somebody else was heard: whatever was wrong is over. */
+  /** Records a message from another member, which ends any deafness or outage. */
   noteHearing(from: MemberIndex): void {
     if (this.departed.has(from)) this.departed = this.departedBut(from);
     const { beatMs, idleFactor } = this.timing;
@@ -199,7 +217,7 @@ export class Context {
     this.isDeaf = false;
   }
 
-  /** It has left its token to somebody that had not asked. */
+  /** Records that `robot` passed its token unrequested, as a stopping robot does. */
   noteDeparture(robot: MemberIndex): void {
     this.departed = new Set(this.departed).add(robot);
   }
@@ -209,7 +227,6 @@ export class Context {
     return others.length > 0 ? new Set(others) : NOBODY;
   }
 
-  /** Somebody speaks of this epoch. */
   noteEpoch(epoch: number): void {
     this.epochSeen = Math.max(this.epochSeen, epoch);
   }
@@ -230,7 +247,7 @@ export class Context {
     this.output({ do: 'event', event });
   }
 
-  /** Broadcasts a message that promises nothing. */
+  /** Broadcasts a message immediately, without waiting for the disk. */
   send(message: Message): void {
     const self =
       HEARD_BY_ACCEPTORS.has(message.kind) &&
@@ -239,24 +256,24 @@ export class Context {
     this.output({ do: 'send', message, durable: false, air: true, self });
   }
 
-  /** Broadcasts a promise: it leaves when the state that it rests on is on disk (S5). */
+  /** Sends a promise: a message that leaves only after all earlier saves are on disk (S5). */
   promise(message: Message, to = { air: true, self: false }): void {
     this.output({ do: 'send', message, durable: true, ...to });
   }
 
-  /** Whether members of this swarm answer one after the other: on a channel that all share they would drown each other. */
+  /** Whether members answer one at a time. On a shared channel simultaneous answers collide. */
   get isStaggered(): boolean {
     return this.timing.staggerMs > 0;
   }
 
-  /** How long it takes until all members that answer one frame have done so. */
+  /** How long it takes for all members to answer one frame; 0 without staggering. */
   get answersMs(): number {
     return memberCount(this.roster) * this.timing.staggerMs;
   }
 
   /**
-   * Broadcasts an answer that others give to the same frame as well, after `place` others. It takes the
-   * place of an earlier one of that name that still waits.
+   * Broadcasts an answer that other members also send, delayed until its position in the order of
+   * answers. Replaces a pending answer with the same name and pad.
    */
   answer({ name, place, pad, durable }: Answering, message: Message): void {
     this.withdraw(name, pad);
@@ -272,14 +289,14 @@ export class Context {
     this.timers.set(key, this.now + waitMs);
   }
 
-  /** Nobody needs the answer of that name any more. */
+  /** Cancels a pending staggered answer. */
   withdraw(name: AnswerName, pad?: PadIndex): void {
     if (!this.waiting) return;
     const key = timerKey(`answer-${name}`, pad);
     if (this.waiting.delete(key)) this.timers.delete(key);
   }
 
-  /** A timer has rung; true when it was that of an answer, which leaves now. */
+  /** Sends the staggered answer that was waiting for this timer. Returns false if there is none. */
   sendWaiting(key: TimerKey): boolean {
     const send = this.waiting?.get(key);
     if (!send) return false;
@@ -305,7 +322,7 @@ export class Context {
     this.timers.delete(timerKey(name, pad));
   }
 
-  /** In [0, 1). */
+  /** A random number in [0, 1). */
   fraction(): number {
     return nextFraction(this.random);
   }
@@ -316,12 +333,12 @@ export class Context {
 }
 
 /**
- * Who has given the same answer as this member was about to give: once enough have, nobody needs its own. Nothing is
- * kept where nobody waits.
+ * Counts the members that have already sent the answer that this member is about to send, so that a
+ * redundant answer can be cancelled. Does nothing unless answers are staggered.
  */
 export class Overheard {
   private readonly context: Context;
-  /** What it is an answer to. */
+  /** Identifies the request that is being answered. */
   private to = '';
   private readonly by = new Set<MemberIndex>();
 
@@ -329,14 +346,16 @@ export class Overheard {
     this.context = context;
   }
 
-  /** A question is put, perhaps again: then whoever asks has not heard all answers. */
+  /** Restarts the count. A repeated request means that its sender missed some answers. */
   begin(to: string): void {
     if (!this.context.isStaggered) return;
     this.to = to;
     this.by.clear();
   }
 
-  /** Counts an answer of somebody else to the question that this member has to answer; returns how many were heard. */
+  /**
+   * Counts `from` if it answered the current request. Returns the count, or 0 for another request.
+   */
   count(to: string, from: MemberIndex): number {
     if (!this.context.isStaggered || this.to !== to) return 0;
     this.by.add(from);

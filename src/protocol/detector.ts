@@ -1,28 +1,28 @@
 /**
- * The failure detector: an adaptive time-out for each member that is watched (after Chandra & Toueg 1996).
+ * The failure detector: an adaptive timeout for each watched member (after Chandra & Toueg 1996).
  *
- * A watch expects a sign of life every interval and suspects after two missed ones and a margin.
- * The margin follows the delays that were seen (mean and deviation, as Jacobson 1988 does for TCP),
- * and each suspicion that proves wrong makes the watch more patient. That is forgotten again, since patience
- * is paid for when a leader dies (docs/protocol.md, "Leader").
+ * A watch expects a sign of life in every interval, and suspects the member after two missed
+ * intervals plus a margin. The margin tracks the mean and deviation of observed delays, as in TCP
+ * (Jacobson 1988). Each false suspicion lengthens the timeout. That extension decays, because it
+ * delays recovery when a leader really fails (docs/protocol.md, "Leader").
  */
 export interface Watch {
-  /** When the last sign of life came, in the watcher's milliseconds. */
+  /** When the last sign of life arrived, on the watcher's clock. */
   heardAtMs: number;
-  /** How soon the next sign was promised. */
+  /** The announced time until the next sign. */
   intervalMs: number;
-  /** Smoothed lateness of signs against the promise, and its deviation. */
+  /** The smoothed lateness of signs, and its mean deviation. */
   lateMs: number;
   lateDeviationMs: number;
-  /** Extra intervals that wrong suspicions have taught. */
+  /** Intervals added to the timeout because of false suspicions. */
   patience: number;
   suspected: boolean;
 }
 
-/** Signs that may be missed before suspicion: one lost frame is no death. */
+/** Missed intervals before suspicion. One lost frame must not trigger it. */
 const MISSES = 2;
 const MAX_PATIENCE = 6;
-/** After so many good signs in a row patience sinks by one step again. */
+/** Added for each false suspicion. Every other sign of life subtracts the decay below. */
 const PATIENCE_STEP = 0.5;
 const PATIENCE_DECAY = 1 / 64;
 
@@ -38,8 +38,8 @@ export function startWatch(nowMs: number, intervalMs: number): Watch {
 }
 
 /**
- * Notes a sign of life, and by when the next one is promised. Returns true when it proves a
- * suspicion wrong.
+ * Records a sign of life and the interval until the next one. Returns true if the member was
+ * falsely suspected.
  */
 export function noteSign(watch: Watch, nowMs: number, nextIntervalMs: number): boolean {
   const wrong = watch.suspected;
@@ -56,7 +56,7 @@ export function noteSign(watch: Watch, nowMs: number, nextIntervalMs: number): b
   return wrong;
 }
 
-/** When silence becomes suspicion. `marginMs` covers one exchange on the medium. */
+/** The time at which a silent member is suspected. `marginMs` covers one exchange on the medium. */
 export function suspectAtMs(watch: Watch, marginMs: number): number {
   const adaptedMs = Math.min(watch.intervalMs, watch.lateMs + 4 * watch.lateDeviationMs);
   return watch.heardAtMs + watch.intervalMs * (MISSES + watch.patience) + marginMs + adaptedMs;

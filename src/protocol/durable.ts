@@ -1,18 +1,22 @@
 /**
- * What a member must not forget (docs/protocol.md, "Starting again"). Everything else is volatile.
+ * The state that a member keeps on disk (docs/protocol.md, "Starting again"). All other state is
+ * lost in a restart. Field names are part of the stored format.
  */
 import type { MadeChange } from './changes.ts';
 import type { Fence } from './fence.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 
 /**
- * `joining`: the disk is new, and it is not yet known whether an older one was lost.
- * `member`: takes part in full. `outsider`: an older disk was lost, so it may ask for a pad but
- * neither votes nor admits (S5).
+ * Whether a member's disk can be trusted to hold all of its promises (S5).
+ *
+ * - `joining`: the disk is new, and peers have not yet confirmed that there was no earlier one.
+ * - `member`: takes part fully.
+ * - `outsider`: an earlier disk may have been lost. The robot may request pads, but neither votes
+ *   nor admits.
  */
 export type Standing = 'joining' | 'member' | 'outsider';
 
-/** The live lease of a docked robot, which the acceptor takes up again after a restart. */
+/** A docked robot's live lease, which the acceptor restores after a restart. */
 export interface DockedRecord {
   readonly robot: MemberIndex;
   readonly boot: number;
@@ -21,25 +25,25 @@ export interface DockedRecord {
   readonly savedInBoot: number;
 }
 
-/** An acceptor's promise: nothing at or below the ceiling is admitted after a restart (S3). */
+/** An acceptor's state. After a restart it grants no new lease at or below the ceiling (S3). */
 export interface AcceptorRecord {
   readonly ceiling: Fence;
-  /** The longest lease that may be live now, for the quarantine after a restart. */
+  /** The length of the longest lease that may be live. Sets the quarantine after a restart. */
   readonly leaseMs: number;
   readonly docked?: DockedRecord | undefined;
-  /** Only epochs from here on: the disk before was lost. 0 while no epoch has answered yet. */
+  /** The lowest epoch that may be admitted. A controller admits none while this is 0. */
   readonly floorEpoch: number;
-  /** A planned stop left nothing that could still run (`atRest`). */
+  /** Set by a planned stop that left no live lease, so the next start needs no quarantine. */
   readonly atRest?: true | undefined;
 }
 
-/** What a member remembers of a peer, so that the peer can learn what it has forgotten itself. */
+/** What a member stores about a peer, so that it can detect the loss of that peer's disk. */
 export interface PeerRecord {
-  /** The highest boot that was heard. */
+  /** The highest boot heard from the peer. */
   readonly boot: number;
-  /** The disk that the peer had when it was first heard; 0 while that is not known. */
+  /** The first disk number heard from the peer; 0 if unknown. */
   readonly disk: number;
-  /** The disk that the highest boot belongs to, and the highest boot that belongs to another. */
+  /** The disk of the highest boot, and the highest boot heard with a different disk. */
   readonly bootDisk: number;
   readonly otherBoot: number;
   /** The newest HELLO. Another nonce in the same boot reveals a restored backup. */
@@ -47,34 +51,36 @@ export interface PeerRecord {
 }
 
 /**
- * Who is still served at a pad that is out of service: nobody on hold. Where robots guard a pad, whoever waits for it
- * knows that by itself.
+ * The robots that an out-of-service pad still serves; empty if the pad is on hold. A draining
+ * passive pad uses `who-waits`, because each robot knows whether it was already waiting.
  */
 export type Guests = readonly MemberIndex[] | 'who-waits';
 
-/** The pads that a person has taken out of service (service.ts). */
+/** The pads that an operator has taken out of service (service.ts). */
 export interface Closures {
-  /** When that was said last: a leader's epoch, and its count in it. */
+  /** The version of this record: an epoch and a counter within it. The newest version wins. */
   readonly at: Fence;
   readonly guests: Readonly<Record<PadIndex, Guests>>;
 }
 
 export interface Durable {
-  /** Starts of this member: grows at each. */
+  /** The boot number, which increases at each start. Each boot is one incarnation of the member. */
   readonly boot: number;
-  /** 32 random bits, drawn when the disk was first written. */
+  /** The disk number: 32 random bits, drawn when the disk was first written. */
   readonly disk: number;
   readonly standing: Standing;
-  /** The newest epoch voted in, and for whom. */
+  /**
+   * The newest epoch that this robot voted in or promised itself to, and its vote in that epoch.
+   */
   readonly epoch: number;
   readonly votedFor: MemberIndex | null;
   readonly acceptors: Readonly<Record<PadIndex, AcceptorRecord>>;
   readonly peers: Readonly<Record<MemberIndex, PeerRecord>>;
-  /** The changes of the roster that were made, in order; absent while there are none. */
+  /** The committed roster changes, in order; absent if there are none. */
   readonly changes?: readonly MadeChange[] | undefined;
-  /** The change that it has agreed to, for the version after those, and under which leader's epoch. */
+  /** The next roster change, which this robot has agreed to but not yet seen committed. */
   readonly agreed?: MadeChange | undefined;
-  /** Of a pad's controller about its own pad, of a robot about those that robots guard; absent while there were none. */
+  /** A controller stores its own pad here, a robot the passive pads. Absent until first used. */
   readonly closures?: Closures | undefined;
 }
 
@@ -92,8 +98,8 @@ export function freshDurable(disk: number): Durable {
 }
 
 /**
- * What a robot starts with at a place that it has just been given for good (places/seating.ts): nobody has ever promised
- * anything there, so it need not ask for witnesses of that. A state that is there, or was damaged, stays what it is.
+ * The initial state of a robot that has just settled in a slot (slots/allocator.ts). No promise was
+ * ever made from that slot, so the robot needs no witnesses. Any other state is returned unchanged.
  */
 export function atNewPlace(durable: Durable): Durable {
   const isFresh = durable.standing === 'joining' && durable.boot === 0;
@@ -101,11 +107,11 @@ export function atNewPlace(durable: Durable): Durable {
 }
 
 /**
- * The records of a planned stop: these pads have no lease left, and none of a former life to fear. So the next life need
- * not wait for leases that nobody has.
+ * Marks the acceptors of `pads` as stopped with no live lease, so that the next start skips their
+ * quarantine.
  *
- * From the mark on their acceptors admit nobody, and the next life takes the mark off its disk before it promises
- * anything. So a crash never finds one, and the wait after a crash stays whole (S1).
+ * A marked acceptor admits no robot, and the next incarnation clears the mark before it promises
+ * anything. A mark is therefore never on disk while a lease may be live (S1).
  */
 export function markedAtRest(
   { acceptors }: Durable,
@@ -121,7 +127,7 @@ export function restedPads({ acceptors }: Durable): ReadonlySet<PadIndex> {
   return new Set(rested.map(([pad]) => Number(pad)));
 }
 
-/** The records without their marks. */
+/** The acceptor records without the marks of a planned stop. */
 export function awakened({ acceptors }: Durable): Pick<Durable, 'acceptors'> {
   const awake = Object.entries(acceptors).map(([pad, { atRest: _, ...record }]) => [pad, record]);
   return { acceptors: Object.fromEntries(awake) as Record<PadIndex, AcceptorRecord> };

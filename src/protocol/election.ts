@@ -1,9 +1,11 @@
 /**
- * Who leads: Bully with slotted answers and majority votes (docs/protocol.md, "Leader").
+ * Leader election: Bully (Garcia-Molina 1982) with slotted answers and majority votes
+ * (docs/protocol.md, "Leader").
  *
- * The highest rank that is alive should win, as in Garcia-Molina 1982; but a win takes the votes of a
- * majority of the roster, each given once per epoch and on disk before anybody hears of it, so that an epoch has
- * at most one leader whatever the timing (S2, S5). Answers come in slots by rank, so that one is enough.
+ * Ranks decide which robot should win, and votes make the result safe. A candidate needs a majority
+ * of the roster. Each robot votes once per epoch and saves the vote before sending it, so an epoch
+ * has at most one leader regardless of timing (S2, S5). Higher ranks answer an ELECTION in earlier
+ * time slots, so one ANSWER suppresses the rest.
  */
 import { Attendance, maxBackOffMs } from './attendance.ts';
 import { isQuorum } from './changes.ts';
@@ -14,23 +16,23 @@ import { type MemberIndex, majority, outranks, ranksAbove, robotCount } from './
 
 type Phase = 'follower' | 'asking' | 'claiming' | 'leading';
 
-/** After so many elections in vain, a higher rank that only answers is not waited for. */
+/** After this many failed elections a robot stops deferring to higher ranks. */
 const DEFERENCES = 2;
-/** Of the wait for somebody else's claim: so much each claim has for itself, once several were in vain. */
+/** After repeated failures, another robot's claim is given this fraction of the back-off to win. */
 const CLAIM_SHARE = 1 / 4;
 
 export class Election {
   readonly following: Following;
   phase: Phase = 'follower';
-  /** Who leads on a person's word, whatever its rank, or claims to; null when ranks decide. */
+  /** The leader or candidate that an operator has appointed; null when ranks decide. */
   appointed: MemberIndex | null = null;
-  /** What each voter of this robot's newest claim knows, by robot. They count for as long as its epoch stands. */
+  /** The votes for this robot's newest claim, with each voter's knowledge of the tokens. */
   votes = new Map<MemberIndex, readonly PadKnowledge[]>();
   private claimsSent = 0;
   private readonly attendance: Attendance;
-  /** Elections in a row from which no leader came. */
+  /** Consecutive elections that produced no leader. */
   private failures = 0;
-  /** Whose votes for the claim of somebody else were heard. */
+  /** The votes overheard for another robot's claim. */
   private readonly overheard: Overheard;
   private readonly context: Context;
 
@@ -53,24 +55,28 @@ export class Election {
     return this.isLeading || this.following.hearsLeader;
   }
 
-  /** Elections fail one after the other: claim only when the back-off is over, not at each question. */
+  /**
+   * Elections keep failing: claim only when the back-off ends, not in response to each ELECTION.
+   */
   private get isTired(): boolean {
     return this.failures > DEFERENCES;
   }
 
-  /** This member is one in full, as it has just found: it waits for a leader. */
+  /** Starts waiting for a leader. Called when this member starts as a voter or becomes one. */
   takePart(): void {
     const { timing, answersMs } = this.context;
     if (!this.leader) this.following.expect(3 * timing.slotMs + 4 * answersMs);
   }
 
-  /** The leader was silent for too long, or none was ever heard. */
+  /** The leader has been silent for too long, or no leader was ever heard. */
   onLeaderTimer(): void {
     this.following.suspect();
     this.start();
   }
 
-  /** Asks whether a higher rank is alive; without one, claims at once. */
+  /**
+   * Sends ELECTION to find a live higher rank, or claims immediately if there is none to defer to.
+   */
   private start(): void {
     const { context, appointed } = this;
     const { self, roster, epochSeen } = context;
@@ -93,7 +99,7 @@ export class Election {
     context.setTimer('answers', context.now + (above + 2) * context.timing.slotMs);
   }
 
-  /** A robot takes part in an election. If a majority is back with it, elections start afresh. */
+  /** Records that `robot` takes part in an election. A restored majority resets the back-off. */
   noteVoter(robot: MemberIndex): void {
     if (!this.attendance.note(robot)) return;
     this.forgetFailures();
@@ -105,12 +111,12 @@ export class Election {
     this.attendance.reset();
   }
 
-  /** Nobody above answered in time. */
+  /** No higher rank answered in time. */
   onAnswersTimer(): void {
     if (this.phase === 'asking') this.claim();
   }
 
-  /** Somebody looks for a leader. A higher rank answers in its slot, unless one above it does. */
+  /** Handles ELECTION. A higher rank answers in its time slot, unless a still higher one does. */
   hearElection(from: MemberIndex, epoch: number): void {
     const { context } = this;
     context.noteEpoch(epoch);
@@ -120,14 +126,14 @@ export class Election {
     else if (this.phase === 'follower') this.expectWinner();
   }
 
-  /** Sets this robot's answer slot: the highest rank goes first. */
+  /** Schedules this robot's ANSWER. The highest rank answers first. */
   private answerInTurn(): void {
     const { context } = this;
     const slots = ranksAbove(context.roster, context.self);
     context.setTimer('reply', context.now + slots * context.timing.slotMs);
   }
 
-  /** This robot's answer slot has come, and nobody above has answered. */
+  /** This robot's time slot has come, and no higher rank has answered. */
   onReplyTimer(): void {
     if (this.isLeading || this.phase === 'claiming') return;
     this.context.send({ kind: 'answer', epoch: this.context.epochSeen });
@@ -150,7 +156,7 @@ export class Election {
     this.failures += 1;
   }
 
-  /** Somebody else may win now: gives it time, and ever more of it while nobody does. */
+  /** Gives another candidate time to win. The wait grows with each failed election. */
   private expectWinner(): void {
     const waitMs = this.grownMs(claimMs(this.context));
     if (this.isTired) this.takeTurns(waitMs);
@@ -158,8 +164,9 @@ export class Election {
   }
 
   /**
-   * Elections fail one after the other: perhaps whoever claims does not hear enough of the others, its rank notwithstanding. So chance
-   * decides who is next, and claims of others put nobody off for longer than they need, or who hears all would never come to it.
+   * Randomizes the next claim after repeated failures, because the highest rank may hear too few
+   * voters to win. Another robot's claim postpones ours only briefly. Otherwise a robot that hears
+   * every claim would never make its own.
    */
   private takeTurns(waitMs: number): void {
     const { context } = this;
@@ -170,8 +177,8 @@ export class Election {
   }
 
   /**
-   * Each election in vain doubles the waits of the next one. So they outgrow whatever a medium or a disk takes, and a
-   * profile that is too quick for it only makes elections slower.
+   * Doubles a wait for each failed election, up to a cap. Waits thus outgrow the real delays of the
+   * medium and the disks, and a timing profile that is too fast only makes elections slower.
    */
   private grownMs(ms: number): number {
     return Math.min(
@@ -181,8 +188,8 @@ export class Election {
   }
 
   /**
-   * A person wants this robot to lead: it claims the next epoch, and is voted for whatever its rank (Ongaro 2014,
-   * section 3.10). Nobody takes over from it by rank while it is heard.
+   * Claims the next epoch on an operator's command (Ongaro 2014, section 3.10). Voters ignore ranks
+   * for this claim, and higher ranks do not take over while the appointed leader is heard.
    */
   appoint(): void {
     if (!this.context.votes) return;
@@ -190,7 +197,7 @@ export class Election {
     this.claim();
   }
 
-  /** What this robot had in mind as a candidate or leader is over: it waits for whoever leads next. */
+  /** Stops being a candidate or leader, and waits for the next leader. */
   giveWay(): void {
     if (this.phase === 'follower') return;
     this.phase = 'follower';
@@ -199,7 +206,7 @@ export class Election {
     this.expectWinner();
   }
 
-  /** Takes the next epoch, votes for itself and asks for the votes of the others. */
+  /** Takes the next epoch, votes for this robot and requests the other votes. */
   claim(): void {
     const { context } = this;
     if (!context.votes) return;
@@ -217,7 +224,7 @@ export class Election {
   private sendClaim(): void {
     const { context } = this;
     this.claimsSent += 1;
-    // Its own vote comes back to it when the disk has it, like everybody else's.
+    // The claim loops back after the save, so our own vote counts only once it is on disk (S2).
     const { epoch } = context.durable;
     const appointed = this.appointed === context.self ? { appointed: true as const } : {};
     const message: Claim = { kind: 'claim', epoch, ...appointed, ...context.told };
@@ -225,7 +232,7 @@ export class Election {
     context.setTimer('votes', context.now + 2 * context.timing.slotMs + context.answersMs);
   }
 
-  /** The claim has no majority yet: repeat it, or give up for a random while. */
+  /** The claim has no majority yet. Repeats it, or backs off for a random time. */
   onVotesTimer(): void {
     const { context } = this;
     if (this.phase !== 'claiming') return;
@@ -236,7 +243,7 @@ export class Election {
     }
     this.phase = 'follower';
     this.failures += 1;
-    // Who cannot win does not keep the others from it.
+    // An appointed robot that cannot win must not block the others.
     if (this.appointed === context.self && this.failures >= DEFERENCES) this.appointed = null;
     if (this.isTired) {
       this.expectWinner();
@@ -244,11 +251,11 @@ export class Election {
     }
     const { slotMs } = context.timing;
     const spreadMs = this.grownMs(2 * slotMs + context.answersMs);
-    // Votes may still be on their way, and the next claim gives them up: so half of the wait is certain.
+    // Votes may still be in flight and a new claim discards them, so wait at least half the spread.
     this.following.expect(slotMs + (0.5 + context.fraction() / 2) * spreadMs);
   }
 
-  /** A vote, once per epoch and on disk before it is heard; or an answer that says why not. */
+  /** Handles CLAIM: votes at most once per epoch, saving the vote before sending it, or refuses. */
   hearClaim(from: MemberIndex, claim: Claim, knowledge: readonly PadKnowledge[]): void {
     const { context } = this;
     const { durable, self } = context;
@@ -270,7 +277,7 @@ export class Election {
     for (const timer of ['answers', 'reply', 'votes', 'beat'] as const) context.clearTimer(timer);
     this.expectWinner();
     if (!again) this.failures += 1;
-    // Whoever asks again may not hear those who went first: then nobody keeps back.
+    // A candidate that repeats its claim may not hear the first voters, so suppress no votes.
     this.overheard.begin(again ? '' : claimName(from, epoch));
     context.answer(
       { name: 'vote', place: this.placeAfter(from), durable: true },
@@ -278,7 +285,10 @@ export class Election {
     );
   }
 
-  /** Not for a candidate below this robot, or below a leader that it still hears, or that a person has appointed. */
+  /**
+   * While a leader is heard, refuses other candidates unless they outrank it and it was not
+   * appointed. Without a leader, refuses candidates below this robot's own rank.
+   */
   private refuses(from: MemberIndex): boolean {
     const { roster, self, isNewcomer } = this.context;
     const leader = this.isLeading ? self : this.leader?.member;
@@ -287,13 +297,13 @@ export class Election {
     return outranks(roster, self, from) && !isNewcomer && this.failures < DEFERENCES;
   }
 
-  /** Says why not; a higher rank that hears no leader would lead itself. */
+  /** Refuses a claim with ANSWER. A higher rank that hears no leader then claims for itself. */
   private refuse(from: MemberIndex): void {
     const { context } = this;
     const above = outranks(context.roster, context.self, from);
     const wouldLead = above && !this.hearsLeader && this.phase === 'follower';
     if (wouldLead && context.isStaggered) {
-      // Several outrank it: the highest answers and claims first, as in an election.
+      // Several robots may outrank the candidate. The highest answers and claims first.
       this.answerInTurn();
       return;
     }
@@ -304,12 +314,12 @@ export class Election {
     if (wouldLead && !this.isTired) this.claim();
   }
 
-  /** Robots answer a claim in the order of their ranks. */
+  /** This robot's position among the answers to a claim, which are ordered by rank. */
   private placeAfter(candidate: MemberIndex): number {
     return ranksAbove(this.context.roster, this.context.self, candidate);
   }
 
-  /** Counts a vote. Returns whether it made the majority. */
+  /** Counts a vote. Returns true if this robot's claim now has a quorum. */
   hearVote(from: MemberIndex, vote: Vote): boolean {
     const { context } = this;
     context.noteEpoch(vote.epoch);
@@ -320,7 +330,7 @@ export class Election {
     return this.hasMajority;
   }
 
-  /** Somebody else's vote: once the candidate has its majority, nobody needs ours. */
+  /** Cancels our pending vote once the candidate has a majority without it. */
   private overhearVote(from: MemberIndex, { candidate, epoch }: Vote): void {
     const { context } = this;
     const votes = 1 + this.overheard.count(claimName(candidate, epoch), from);
@@ -333,15 +343,17 @@ export class Election {
   }
 
   /**
-   * This robot's own claim may still win, however late the votes for it come: until it votes for another, claims again,
-   * or somebody leads in that epoch or a later one.
+   * Whether this robot's claim can still win. Late votes count until the robot votes for another
+   * candidate, claims again, or learns of a leader in the same or a later epoch.
    */
   private get mayWin(): boolean {
     const { durable, self } = this.context;
     return durable.votedFor === self && (this.leader?.epoch ?? 0) < durable.epoch;
   }
 
-  /** The epoch is won. `disk`: that of a pad which has asked for it, or 0. */
+  /**
+   * Becomes leader. `disk` is the disk number of the controller that requested this epoch, or 0.
+   */
   win(disk: number): void {
     const { context } = this;
     const { epoch } = context.durable;
@@ -355,8 +367,8 @@ export class Election {
   }
 
   /**
-   * A COORDINATOR or BEAT was heard; `intervalMs` is when its sender will beat again; `appointed`: a person wants it to
-   * lead. Returns whether it counts.
+   * Handles COORDINATOR or BEAT. `intervalMs` is the time until the sender's next beat. Returns
+   * false if the message is ignored because it is stale or conflicts with the known leader.
    */
   hearLeader(from: MemberIndex, epoch: number, intervalMs: number, appointed = false): boolean {
     const { context, leader } = this;
@@ -366,7 +378,7 @@ export class Election {
       context.event({ event: 'alarm', reason: `two leaders in epoch ${epoch}` });
       return false;
     }
-    // Its claim may still be on the way: a candidate goes on until a newer epoch has a leader.
+    // A claim for a later epoch may still win, so its candidate keeps campaigning.
     const claims = this.phase === 'claiming' && context.durable.epoch > epoch;
     if (!claims) this.appointed = appointed ? from : null;
     this.following.noteSign(from, epoch, intervalMs);
@@ -381,7 +393,7 @@ export class Election {
     return true;
   }
 
-  /** This robot has been up for a while under a leader that it outranks. */
+  /** The leader that this robot outranks has been followed for long enough to take over. */
   onTakeoverTimer(): void {
     if (this.phase !== 'follower' || this.appointed === this.leader?.member) return;
     if (this.following.tryTakeover()) this.claim();

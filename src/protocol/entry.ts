@@ -1,9 +1,9 @@
 /**
- * One entry of a robot, from its first ENTER to its exit: a lease asked of a quorum of acceptors.
+ * The robot's side of admission: one entry, from its first ENTER to its exit.
  *
- * The robot may occupy the pad until the send time of an attempt that a quorum admitted, plus the
- * lease, shrunk by the drift bound (Gray & Cheriton 1989; S1). An admission counts for its own
- * attempt alone (docs/protocol.md, "Admission").
+ * The robot may occupy the pad once a quorum of acceptors has admitted the same attempt. That right
+ * ends at the attempt's send time plus the lease, shortened by the drift bound (Gray & Cheriton
+ * 1989; S1). ADMITs of different attempts never combine (docs/protocol.md, "Admission").
  */
 import type { Context } from './context.ts';
 import { type Fence, isSame } from './fence.ts';
@@ -17,45 +17,51 @@ interface Attempt {
   readonly number: number;
   readonly sentAtMs: number;
   readonly admittedBy: MemberIndex[];
-  /** By refusing acceptor: when it said that asking again makes sense, from then on. */
+  /** For each acceptor that refused, how long to wait before asking again. */
   readonly refusals: Map<MemberIndex, number>;
-  /** The leases that were granted. Acceptors of older releases grant no docked one. */
+  /** The granted lease lengths. Acceptors of older releases grant no docked lease. */
   readonly grantsMs: number[];
 }
 
-/** Attempts that are remembered: more than are under way when a round trip takes most of a lease. */
+/** More attempts than can be in flight when a round trip takes most of a lease. */
 const ATTEMPTS_KEPT = 12;
-/** After so many unanswered attempts a renewal is overdue. */
+/** A renewal is overdue after this many unanswered attempts. */
 const OVERDUE_ATTEMPTS = 3;
-/** So many leases a robot asks in vain before its turn is over: whoever was admitted and fell silent is gone by then. */
+/**
+ * A robot yields its turn after this many leases without an answer from a quorum. By then the
+ * ordinary lease of a robot that went silent has ended.
+ */
 export const UNANSWERED_LEASES = 2;
 
 export class Entry {
   readonly fence: Fence;
-  /** The robot may occupy the pad until then; null while it only asks. */
+  /** The robot may occupy the pad until this time; null until it is admitted. */
   untilMs: number | null = null;
-  /** A newer token exists: pass nothing on, and renew only if docked (docs/protocol.md, "Minting"). */
+  /**
+   * A newer token exists. Do not pass the token on, and renew only if docked (docs/protocol.md,
+   * "Minting").
+   */
   orphaned = false;
-  /** The robot stands on the pad, and asks for the docked lease. */
+  /** The robot is on the pad and requests the docked lease. */
   docked = false;
-  /** A person took the pad from it. */
+  /** An operator has revoked this entry. */
   revoked = false;
-  /** What the acceptors are told to be over. */
+  /** The previous entry of this token, which each ENTER reports as over. */
   private readonly released: Fence | null;
   private attempts: Attempt[] = [];
   private lastAttempt = 0;
   /** Attempts since the last one that a quorum admitted. */
   private unanswered = 0;
-  /** An operator has ended the turn. */
+  /** The entry was revoked or the robot was removed from the roster, so renewals have stopped. */
   private dismissed = false;
-  /** The body knows that it has to leave. */
+  /** `must-leave` has been output for the current lease. */
   private told = false;
-  /** When enough acceptors for a quorum answered last, whatever they said; or the beginning of the entry. */
+  /** When a quorum last answered one attempt, with ADMIT or REFUSE. Initially the entry's start. */
   private answeredAtMs: number;
   private readonly context: Context;
   private readonly pad: PadIndex;
 
-  /** `waitedMs`: so long the acceptors have not answered in turns before. */
+  /** `waitedMs` is unanswered time carried over from earlier turns. */
   constructor(
     context: Context,
     pad: PadIndex,
@@ -67,17 +73,17 @@ export class Entry {
     this.pad = pad;
     this.fence = fence;
     this.released = released;
-    // A beat is left in which they may answer.
+    // Leave the acceptors at least one beat to answer.
     const mostMs = UNANSWERED_LEASES * context.timing.leaseMs - context.timing.beatMs;
     this.answeredAtMs = context.now - Math.min(waitedMs, mostMs);
   }
 
-  /** How long the acceptors have not answered. */
+  /** The time since a quorum last answered. */
   get waitedMs(): number {
     return this.context.now - this.answeredAtMs;
   }
 
-  /** Too few acceptors answer, and have not done so for so long that others should have their turn. */
+  /** The robot is not admitted, and no quorum has answered for so long that it should yield. */
   get isInVain(): boolean {
     const mostMs = UNANSWERED_LEASES * this.context.timing.leaseMs;
     return this.untilMs === null && this.waitedMs >= mostMs;
@@ -91,7 +97,9 @@ export class Entry {
     return this.untilMs !== null && this.unanswered >= OVERDUE_ATTEMPTS;
   }
 
-  /** The body has arrived: the robot asks for the docked lease, at once if that is the longer one. */
+  /**
+   * Switches to the docked lease. Asks immediately if that lease is longer or the token is void.
+   */
   dock(): void {
     const { timing } = this.context;
     if (this.docked || this.untilMs === null || timing.dockedLeaseMs === undefined) return;
@@ -100,14 +108,14 @@ export class Entry {
     if (this.mayRenew && (this.orphaned || dockedLeaseOf(timing) > timing.leaseMs)) this.ask();
   }
 
-  /** Sends the next ENTER no later than this. */
+  /** Brings a scheduled ENTER forward to `atMs`. */
   askBy(atMs: number): void {
     const { context, pad } = this;
     if (atMs < (context.timers.get(timerKey('enter', pad)) ?? atMs))
       context.setTimer('enter', atMs, pad);
   }
 
-  /** Sends the next ENTER; inside, it asks for a renewal. */
+  /** Sends the next ENTER. After admission this is a renewal. */
   ask(): void {
     const { context, pad } = this;
     const { timing, now } = context;
@@ -133,13 +141,15 @@ export class Entry {
     context.setTimer('enter', now + Math.min(waitMs, timing.leaseMs / 4), pad);
   }
 
-  /** Robots that guard a pad must count the same robots as whoever wants to enter. */
+  /**
+   * On a passive pad, the robot and its acceptors must count quorums by the same roster version.
+   */
   private countedBy(): { roster?: number } {
     const { roster, version } = this.context;
     return version > 0 && roster.pads[this.pad]!.guard === 'robots' ? { roster: version } : {};
   }
 
-  /** How long an ENTER takes to be answered: by one controller, or by robots one after the other. */
+  /** How long all acceptors need to answer an ENTER. */
   private answerTimeMs(): number {
     const { timing, roster } = this.context;
     return timing.retryMs + (acceptorCount(roster, this.pad) - 1) * timing.staggerMs;
@@ -151,7 +161,7 @@ export class Entry {
     if (answers >= admissionQuorum(roster, this.pad)) this.answeredAtMs = now;
   }
 
-  /** Counts an ADMIT. Returns whether it was the one with which the robot may enter. */
+  /** Counts an ADMIT. Returns true if it completes the first quorum of this entry. */
   noteAdmit(from: MemberIndex, admit: Admit): boolean {
     const { context, pad } = this;
     const { timing, now, roster } = context;
@@ -183,8 +193,9 @@ export class Entry {
   }
 
   /**
-   * `usableMs` is what the round trip left of the lease. Two attempts must fit in, since one may be
-   * lost. The interval counts from the last attempt: on a slow medium it is still under way.
+   * Schedules the next renewal. `usableMs` is the time left before the robot must start leaving.
+   * Two attempts must fit into it, since one may be lost. The gap counts from the latest attempt,
+   * which may still be in flight on a slow medium.
    */
   private planRenewal(leaseMs: number, usableMs: number): void {
     const { context, pad } = this;
@@ -194,8 +205,8 @@ export class Entry {
   }
 
   /**
-   * Counts a refusal. When the attempt cannot reach its quorum any more, it is asked again as soon as
-   * enough acceptors have said that it makes sense; until then a lost answer is repeated as ever.
+   * Counts a refusal. Once the attempt cannot reach a quorum, the next one is scheduled for when
+   * enough acceptors expect to admit. Until then the normal retry timer applies.
    */
   noteRefusal(from: MemberIndex, refuse: Refuse): void {
     const { context, pad } = this;
@@ -214,12 +225,15 @@ export class Entry {
     context.setTimer('enter', now + Math.min(Math.max(waitMs, 1), timing.leaseMs), pad);
   }
 
-  /** The acceptors have changed, or one has restarted: answers to earlier attempts no longer count. */
+  /**
+   * Discards open attempts after the acceptors changed or one restarted, so late ADMITs do not
+   * count.
+   */
   forgetAnswers(): void {
     this.attempts = [];
   }
 
-  /** The lease will not be renewed in time for the body to be clear of the pad. */
+  /** Tells the role to leave, because the lease was not renewed in time. */
   tellToLeave(): void {
     if (!this.untilMs || this.told) return;
     this.told = true;
@@ -227,7 +241,7 @@ export class Entry {
     this.context.output({ do: 'must-leave', pad: this.pad, byMs: this.untilMs, ...revoked });
   }
 
-  /** Nobody renews it any more, so the body leaves the pad at once. */
+  /** Stops renewing and tells the role to leave immediately. */
   leaveNow(): void {
     this.dismissed = true;
     this.context.clearTimer('enter', this.pad);
@@ -238,7 +252,10 @@ export class Entry {
     this.context.send({ kind: 'exit', pad: this.pad, fence: this.fence });
   }
 
-  /** The belief that the pad may be occupied ends here. */
+  /**
+   * Ends the robot's right to occupy the pad. Must precede any message that releases the fence
+   * (S1).
+   */
   end(reason: ExitReason): void {
     const { context, pad, fence } = this;
     for (const timer of ['enter', 'depart', 'expire'] as const) context.clearTimer(timer, pad);

@@ -1,21 +1,21 @@
 /**
- * Fences order all the entries that a pad ever admits.
+ * Fencing numbers, which order all entries of a pad.
  *
- * A fence is (epoch, counter): the epoch in which the token was minted, and a counter that grows at
- * each pass and at each entry. Comparing two fences compares two moments of the token's history
- * (Gray & Cheriton 1989; docs/protocol.md, "Token").
+ * A fence is (epoch, counter): the epoch in which the token was minted, and a counter that
+ * increases at each pass and each entry. Fences compare by epoch first (Gray & Cheriton 1989;
+ * docs/protocol.md, "Token").
  */
 export interface Fence {
   readonly epoch: number;
   readonly counter: number;
 }
 
-/** Below every fence that was ever minted: epochs start at 1. */
+/** Lower than every real fence, because epochs start at 1. */
 export const NO_FENCE: Fence = { epoch: 0, counter: 0 };
 
 /**
- * A token that a controller issues counts from a random number between this and twice this. A
- * leader's token counts from 1, so the two never share a fence, even in the same epoch (S2).
+ * A controller's token counts from a random number in [2^30, 2^31). A leader's token counts from 1,
+ * so the two share no fence even in the same epoch (S2).
  */
 export const CONTROLLER_COUNTERS = 2 ** 30;
 

@@ -1,6 +1,7 @@
 /**
- * Following a leader: hearing its beats, suspecting its silence, and planning to take over from one of lower
- * rank after a while (Garcia-Molina 1982; docs/protocol.md, "Leader").
+ * The follower's side of leadership: tracks the leader's beats, suspects a silent leader, and
+ * schedules a takeover from a leader of lower rank (Garcia-Molina 1982; docs/protocol.md,
+ * "Leader").
  */
 import type { Context } from './context.ts';
 import { noteSign, startWatch, suspectAtMs, type Watch } from './detector.ts';
@@ -11,22 +12,22 @@ export interface Leadership {
   readonly epoch: number;
 }
 
-/** A claim is repeated so often before it has failed. */
+/** A claim fails after it has been sent this many times without a majority. */
 export const CLAIM_SENDS = 3;
-/** A takeover waits twice as long after each try in vain, up to so many times. */
+/** Each failed takeover doubles the wait for the next, up to this many times. */
 const MOST_TAKEOVERS = 8;
 
-/** How long a claim may take until its winner is heard. */
+/** The longest time from a claim until its winner is heard. */
 export function claimMs({ timing, answersMs }: Context): number {
   return (2 * CLAIM_SENDS + 4) * timing.slotMs + CLAIM_SENDS * answersMs;
 }
 
 export class Following {
-  /** The newest epoch that was won, and by whom. */
+  /** The newest epoch known to be won, and its winner. */
   leader: Leadership | null = null;
-  /** Null while this robot leads itself. */
+  /** The failure detector for the leader; null if there is none or this robot leads. */
   private watch: Watch | null = null;
-  /** How often in a row it has tried to take over from a lower rank, and did not come to lead. */
+  /** Takeover attempts since this robot last led. */
   private takeovers = 0;
   private readonly context: Context;
 
@@ -42,7 +43,10 @@ export class Following {
     );
   }
 
-  /** Waits so long for a leader, and a slot more for each higher rank, which goes first. */
+  /**
+   * Starts an election unless a leader is heard within `withinMs`, plus one time slot for each
+   * higher rank, so that higher ranks go first.
+   */
   expect(withinMs: number): void {
     const { context, leader } = this;
     if (!context.votes) return;
@@ -50,14 +54,14 @@ export class Following {
     context.setTimer('leader', context.now + withinMs + slots * context.timing.slotMs);
   }
 
-  /** The same for as long as the leader that is followed may be silent. */
+  /** Sets the election timer to when the failure detector would suspect the leader. */
   expectSign(): void {
     const { watch, context } = this;
     if (!watch) return;
     this.expect(Math.max(0, suspectAtMs(watch, context.timing.slotMs) - context.now));
   }
 
-  /** It was silent for too long. */
+  /** Marks the leader as suspected. */
   suspect(): void {
     const { leader, watch, context } = this;
     if (!leader || !watch || watch.suspected) return;
@@ -65,7 +69,7 @@ export class Following {
     context.event({ event: 'suspect', member: leader.member });
   }
 
-  /** The leader of the newest epoch has spoken, and will again after `intervalMs`. */
+  /** Records a message from the leader of the newest epoch. The next is due after `intervalMs`. */
   noteSign(from: MemberIndex, epoch: number, intervalMs: number): void {
     const { leader, watch, context } = this;
     if (!leader || epoch > leader.epoch) this.follow(from, epoch, intervalMs);
@@ -81,7 +85,7 @@ export class Following {
     else this.watch = startWatch(context.now, intervalMs);
     context.clearTimer('beat');
     context.event({ event: 'leader', leader: from, epoch });
-    // Whoever outranks it takes over, once it has been stable for a while.
+    // A robot that outranks the leader takes over after `stableMs`.
     if (watch) this.reconsiderTakeover();
     else if (this.outranksLeader) this.expectTakeover();
     else context.clearTimer('takeover');
@@ -92,7 +96,7 @@ export class Following {
     return leader !== null && outranks(context.roster, context.self, leader.member);
   }
 
-  /** Ranks may be others than before: whoever outranks the leader now takes over as if it had just followed it. */
+  /** Schedules or cancels the takeover, because ranks may have changed. Keeps a running timer. */
   reconsiderTakeover(): void {
     const { timers } = this.context;
     if (!this.outranksLeader) this.context.clearTimer('takeover');
@@ -102,13 +106,13 @@ export class Following {
   private expectTakeover(): void {
     const { context, takeovers } = this;
     const { slotMs, stableMs } = context.timing;
-    // Several that outrank the leader go one after the other, the highest first.
+    // If several robots outrank the leader, the highest goes first.
     const turnMs = ranksAbove(context.roster, context.self) * claimMs(context);
     const waitMs = stableMs * 2 ** Math.min(takeovers, MOST_TAKEOVERS);
     context.setTimer('takeover', context.now + waitMs + turnMs + context.fraction() * slotMs);
   }
 
-  /** It has been up for a while under this leader. Returns whether it is to take over from it now. */
+  /** Called by the takeover timer. Returns whether to claim now, and schedules the next attempt. */
   tryTakeover(): boolean {
     if (!this.outranksLeader) return false;
     this.takeovers += 1;
@@ -116,7 +120,7 @@ export class Following {
     return true;
   }
 
-  /** A request while the beat is slow: the leader will beat sooner now, if it is alive. */
+  /** A request makes a live leader leave its idle pace, so expect the next beat sooner. */
   hasten(): void {
     const { watch, context } = this;
     if (!watch || watch.intervalMs <= context.timing.beatMs) return;
@@ -125,7 +129,7 @@ export class Following {
     this.expectSign();
   }
 
-  /** This robot leads itself now. */
+  /** Records that this robot is the leader of `epoch`. */
   lead(epoch: number): void {
     this.leader = { member: this.context.self, epoch };
     this.watch = null;

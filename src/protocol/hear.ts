@@ -1,6 +1,6 @@
 /**
- * What each message means to the layers of a member. What one layer learns that concerns others it returns, and it is
- * passed on here. Messages about a pad have their branches in pad.ts.
+ * Dispatches received messages to the layers of a member. A layer returns what other layers need to
+ * know, and this file passes it on. Messages about one pad are dispatched further in pad.ts.
  */
 import type { Context } from './context.ts';
 import type { Election } from './election.ts';
@@ -22,7 +22,7 @@ import type { Services } from './service.ts';
 import type { Heard } from './step.ts';
 import { knowledgeOf } from './token-summary.ts';
 
-/** All that a member has in memory. */
+/** All in-memory state of a member. */
 export interface Layers {
   readonly context: Context;
   readonly join: Join;
@@ -34,7 +34,7 @@ export interface Layers {
   readonly membership: Membership;
 }
 
-/** What the controllers of pads say as well, beside what is about pads. */
+/** Zone messages that are accepted from pad controllers as well as from robots. */
 const OF_ALL_MEMBERS: ReadonlySet<MessageKind> = new Set([
   'hello',
   'welcome',
@@ -64,14 +64,17 @@ export function hear(layers: Layers, heard: Heard): void {
     hearOfZone(layers, heard, message);
 }
 
-/** An acceptor has restarted. A late ADMIT of its former life must not belie what WELCOME reports. */
+/**
+ * An acceptor has restarted, and our WELCOME will report no lease. A late ADMIT from its previous
+ * incarnation must not start one afterwards (S1).
+ */
 function forgetAnswersOf({ context, pads }: Layers, acceptor: MemberIndex): void {
   for (const { turn, index } of pads)
     if (turn.entry?.untilMs === null && isAcceptor(context.roster, acceptor, index))
       turn.entry.forgetAnswers();
 }
 
-/** A robot has started again: what its former life asked for and held is gone. */
+/** A peer has restarted, so its previous incarnation's requests and tokens are gone. */
 function noteNewLife({ context, pads, leader }: Layers, from: MemberIndex, boot: number): void {
   recordPeer(context, from, boot, null);
   for (const pad of pads) {
@@ -96,7 +99,7 @@ function hearOfPad(layers: Layers, pad: Pad, { from, boot }: Heard, message: Pad
   if (!isOwn && election.isLeading) leader.noteSign(pad, from, message.kind);
 }
 
-/** Somebody wants a pad: whoever leads beats sooner now, if it is alive. */
+/** A robot wants a pad: the leader leaves its idle pace, and followers expect it to. */
 export function hastenBeat({ leader, election }: Layers): void {
   leader.hasten();
   election.following.hasten();
@@ -135,7 +138,7 @@ function hearOfZone(layers: Layers, heard: Heard, message: ZoneMessage): void {
         break;
       }
       election.hearClaim(from, message, knowledgeOf(context, pads));
-      // A swarm of one has its majority here.
+      // In a swarm of one robot, its own vote is the majority.
       if (election.hasMajority) takeLead(layers);
       if (from !== context.self) leader.beatNow();
       break;

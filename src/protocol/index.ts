@@ -1,7 +1,18 @@
 /**
- * The front door of the protocol: all that other rooms may use.
+ * The public API of the protocol. Code outside this folder imports only this file.
  *
- * A `Member` is one robot or pad controller: give it inputs, carry out its outputs, and ask it what it knows.
+ * A `Member` is the state machine of one robot or pad controller. It performs no I/O: the caller
+ * passes it inputs and the time, and executes the outputs. Start reading at member.ts, alongside
+ * docs/protocol.md, which defines the properties S1-S7 and L1-L4 that comments cite.
+ *
+ * Terms used throughout:
+ *
+ * - incarnation: one run of a member, identified by its boot number.
+ * - disk: a member's durable state, identified by a random disk number.
+ * - promise: a message that is sent only after the state that it depends on is on disk.
+ * - entry: one use of a pad under one fence, from ENTER to exit.
+ * - passive pad: a pad without a controller, guarded by a majority of the robots.
+ * - role, body: the code that drives a member (src/roles), and the hardware that it controls.
  */
 export { changed, type MadeChange, type RosterChange, rosterAfter } from './changes.ts';
 export type { MemberConfig } from './context.ts';

@@ -1,9 +1,10 @@
 /**
- * Starting again: what a member says first, and what the others tell it of its former life.
+ * The start-up handshake of a member (docs/protocol.md, "Starting again").
  *
- * HELLO carries a nonce; whoever answers WELCOME with it has proved to be alive now, so recorded
- * frames of its past are not believed (docs/protocol.md, "Starting again"). The answer also says which disk the member was
- * first heard with: one whose disk was lost learns here that it forgot promises (S5).
+ * HELLO carries a nonce. A peer that repeats the nonce in WELCOME proves that it is alive now, so
+ * replayed frames are not accepted. WELCOME also says whether the peer knew this member with
+ * another disk, which is how a member learns that it has lost its promises (S5). The same exchange
+ * detects restored backups and duplicate identities.
  */
 import type { Context } from './context.ts';
 import type { Durable } from './durable.ts';
@@ -21,17 +22,17 @@ import {
 import { Rounds } from './rounds.ts';
 import type { Heard } from './step.ts';
 
-/** HELLOs that are sent without being asked for, until somebody answers. */
+/** How many HELLOs a member sends if no witness answers and nothing else requires more. */
 const HELLOS = 4;
-/** Once somebody has answered, so many more are enough for all who hear this member at all. */
+/** After this many HELLOs without a new answer, every peer in range is assumed to have answered. */
 const HELLOS_TO_JOIN = 6;
-/** Beats between HELLOs at least, while somebody unproven is heard: recordings must not make a member chatter. */
+/** Minimum beats between HELLOs to an unverified peer, so that replays cannot flood the channel. */
 const HELLO_BEATS = 8;
-/** Where all answer one after the other, this member introduces itself once to all new ones that come within so many rounds. */
+/** With staggered answers, one introduction covers all new disks heard within this many rounds. */
 const ROUNDS_OF_NEW = 8;
-/** Answers that one WELCOME may carry, so that it fits the shortest frame of our radios (XBee: 100 bytes). */
+/** Maximum answers per WELCOME, so that it fits the smallest radio frame (XBee: 100 bytes). */
 const ANSWERS = 7;
-/** So long another process of the same name has time to say that it is there. */
+/** Time slots to wait for another process with the same identity to answer. */
 const TWIN_SLOTS = 4;
 
 const NO_WITNESSES =
@@ -43,31 +44,40 @@ const RESTORED =
   'this member started from an old copy of its state, such as a restored backup: it continues as one that lost its state';
 
 export class Join {
-  /** When the last HELLO went out, on the member's clock. */
+  /** When the last HELLO was sent. */
   helloAtMs = 0;
-  /** What this life's WELCOMEs must repeat. */
+  /** The nonce that WELCOMEs for this incarnation must repeat. */
   nonce = 0;
-  /** Those of boots that this process has gone beyond: who answers them late is alive all the same. */
+  /**
+   * Nonces that this process used under earlier boot numbers, to recognize late echoes and answers.
+   */
   private readonly formerNonces = new Set<number>();
   private witnesses = new Set<MemberIndex>();
-  /** Who has answered this life's HELLO. */
+  /** The peers that have answered this incarnation's HELLO. */
   private answered = new Set<MemberIndex>();
-  /** Peers whose frames are not believed yet. */
+  /** Peers that were heard but have not yet proved that they are alive. */
   private readonly unproven = new Set<MemberIndex>();
-  /** HELLOs to be answered together. */
+  /** Answers for the next WELCOME, by recipient. */
   private readonly owed = new Map<MemberIndex, WelcomeAnswer>();
-  /** Answers that told an acceptor that the body may stand on its pad. */
+  /**
+   * Answers that told an acceptor that the body may be on its pad. Resent once the body has left.
+   */
   private readonly provisional = new Map<MemberIndex, WelcomeAnswer>();
   private hellosSent = 0;
-  /** Since the last new answer: what was said before may never have left, as with a full disk. */
+  /**
+   * HELLOs sent since the last new answer. Those before the first answer do not count, because they
+   * may never have been transmitted (with a full disk, for example).
+   */
   private heardHellos = 0;
-  /** A witness knows another disk: the boot to go beyond; null while none does. */
+  /**
+   * The highest boot known to belong to a lost disk, which this member must exceed; otherwise null.
+   */
   private forgottenBoot: number | null = null;
-  /** The body is known to stand on no pad. */
+  /** The body is known not to be on any pad. */
   offPad = false;
-  /** The disk was used before this process started, and has not been found to be an old copy. */
+  /** The disk existed before this process started, and has not yet been exposed as a backup. */
   private mayBeBackup: boolean;
-  /** In which boots the others were heard by an earlier life: whoever still speaks in one has run on since then. */
+  /** The peer records at start. A peer still in the same boot kept running through our restart. */
   private before: Durable['peers'] = {};
   private startedAtMs = 0;
   private readonly context: Context;
@@ -79,7 +89,7 @@ export class Join {
     this.mayBeBackup = context.durable.boot > 0;
   }
 
-  /** Starts a life under the boot number that is in the durable state. */
+  /** Starts an incarnation under the boot number in the durable state. */
   start(offPad: boolean): void {
     const { context } = this;
     this.offPad = offPad;
@@ -95,7 +105,7 @@ export class Join {
     this.sendHello();
   }
 
-  /** Starts a life under a boot number that nobody has heard of ours yet. */
+  /** Starts a new incarnation, without a process restart, under a boot number above `known`. */
   private goBeyond(known: number, offPad: boolean): void {
     const boot = Math.min(MAX_BOOT, known + 1);
     this.formerNonces.add(this.nonce);
@@ -104,7 +114,7 @@ export class Join {
     this.start(offPad);
   }
 
-  /** The body has left the pad on which a former life was. Acceptors may now end their quarantine. */
+  /** The body has left the pad that it started on. Acceptors may now end their quarantine. */
   leftPad(): void {
     const { context, owed, provisional } = this;
     this.offPad = true;
@@ -115,21 +125,21 @@ export class Join {
       this.rounds.speak('welcome', context.now + context.timing.slotMs);
   }
 
-  /** `askAll`: also those who have answered before, to find out whether anybody is in reach. */
+  /** `askAll` also asks peers that have already answered, to test whether any is reachable. */
   sendHello(askAll = false): void {
     const { context, nonce } = this;
     this.hellosSent += 1;
     if (this.answered.size > 0) this.heardHellos += 1;
     this.helloAtMs = context.now;
     const { disk, standing } = context.durable;
-    // Only the disk that the leases were taken with proves that their life is over.
+    // Only the disk that held a lease can prove that the lease's incarnation has ended (S1).
     const offPad = this.offPad && standing === 'member';
     context.promise({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
     context.clearTimer('hello');
     if (this.needsAnswers) this.expectAnswers();
   }
 
-  /** Where answers take turns, only those are asked again who have not answered. */
+  /** With staggered answers, a repeated HELLO asks only the peers that have not answered. */
   private unanswered(): Pick<Hello, 'asks'> {
     const { context, answered } = this;
     const { roster, self } = context;
@@ -140,7 +150,7 @@ export class Join {
     return { asks };
   }
 
-  /** It still has to be heard by somebody, to become a member, or to believe somebody. */
+  /** Whether to repeat HELLO: to finish joining, to be heard at all, or to verify a peer. */
   private get needsAnswers(): boolean {
     const unheard = this.witnesses.size === 0 && this.hellosSent < HELLOS;
     return this.context.durable.standing === 'joining' || unheard || this.unproven.size > 0;
@@ -149,22 +159,23 @@ export class Join {
   private expectAnswers(): void {
     const { context } = this;
     const { slotMs, beatMs } = context.timing;
-    // A peer that never answers, or a recording of one, is asked ever more rarely.
+    // Back off exponentially: the peer may never answer, or may be a replay.
     const mostMs = context.durable.standing === 'joining' ? 4 * beatMs : 400 * beatMs;
     const doubledMs = Math.min(mostMs, 2 * slotMs * 2 ** this.hellosSent);
     const waitMs = (doubledMs + context.answersMs) * (1 + context.fraction() / 2);
     this.askBy(context.now + waitMs);
   }
 
-  /** Says HELLO then, unless it is about to anyway. */
+  /** Schedules a HELLO for `atMs`, unless one is due sooner. */
   private askBy(atMs: number): void {
     const dueMs = this.context.timers.get('hello');
     if (dueMs === undefined || dueMs > atMs) this.rounds.speak('hello', atMs);
   }
 
   /**
-   * `waits`: it wants a pad that could serve it. Returns true when it goes on under another boot number: too few answer, as where
-   * some never hear each other. So it charges already, and tries on to become a member.
+   * Repeats HELLO if answers are missing. `waits` means that the robot wants a pad that could serve
+   * it. If too few peers answer for it to join, such a robot takes a random boot number, so that it
+   * can charge while it keeps trying. Returns true if the boot number changed.
    */
   onHelloTimer(waits: boolean): boolean {
     const { context } = this;
@@ -181,11 +192,11 @@ export class Join {
     return false;
   }
 
-  /** A frame came from a peer that has not proved itself: ask it to. */
+  /** Schedules a HELLO that asks an unverified peer to prove that it is alive. */
   hearUnproven(peer: MemberIndex): void {
     const { context, unproven } = this;
     if (unproven.has(peer) && context.timers.has('hello')) {
-      // It goes on speaking: it may be alive, and have missed our HELLO or lost its answer.
+      // The peer keeps sending. It may have missed our HELLO, or its answer may have been lost.
       const soonestMs = this.helloAtMs + HELLO_BEATS * context.timing.beatMs + context.answersMs;
       this.askBy(Math.max(context.now, soonestMs));
       return;
@@ -195,7 +206,7 @@ export class Join {
     this.expectAnswers();
   }
 
-  /** Owes the newcomer an answer; answers to several go out together. Returns whether the HELLO is new. */
+  /** Queues an answer to HELLO. Answers are batched. Returns whether the HELLO's nonce is new. */
   hearHello(from: MemberIndex, boot: number, hello: Hello): boolean {
     const { context } = this;
     const { timers, timing, self, now } = context;
@@ -203,7 +214,7 @@ export class Join {
     const before = context.durable.peers[from];
     const isNew = before?.hello?.nonce !== hello.nonce;
     recordPeer(context, from, boot, hello);
-    // A new disk has no record of ours, and may be asked one day whether we had another.
+    // A new disk has no record of our disk number, and needs one to serve as our witness later.
     const isNewDisk = before?.disk !== hello.disk;
     if (isNewDisk && context.durable.standing === 'member' && !timers.has('introduce')) {
       const turnMs = (1 + self) * timing.slotMs;
@@ -212,7 +223,8 @@ export class Join {
     if (hello.asks && !hello.asks.includes(self)) return isNew;
     this.owed.set(from, answerTo(context, from, boot, hello));
     if (timers.has('welcome')) return isNew;
-    // A little spread is enough where all may answer at once. Else the first place is left to whoever acts on the HELLO.
+    // Without staggering a little jitter suffices. With it, leave the first position to any member
+    // that must react to the HELLO.
     const spreadMs = context.isStaggered
       ? timing.staggerMs / 2
       : context.fraction() * timing.slotMs;
@@ -220,13 +232,13 @@ export class Join {
     return isNew;
   }
 
-  /** Says which disk this member has, and asks nobody. */
+  /** Announces this member's disk number without requesting answers. */
   introduce(): void {
     const { disk } = this.context.durable;
     this.context.promise({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks: [] });
   }
 
-  /** `leased`: the pads that this robot has a lease for. */
+  /** Sends the queued answers. `leased` lists the pads for which this robot holds a lease. */
   onWelcomeTimer(leased: readonly PadIndex[]): void {
     const { context, owed } = this;
     const { roster, self, version } = context;
@@ -234,7 +246,7 @@ export class Join {
     const guards = (member: MemberIndex): boolean =>
       all.some((pad) => isAcceptor(roster, member, pad));
     const reports = isRobot(roster, self) && [...owed.keys()].some(guards);
-    // The report takes the room of one answer.
+    // The lease report takes the space of one answer.
     const answers = [...owed.values()].slice(0, reports ? ANSWERS - 1 : ANSWERS);
     for (const answer of answers) {
       owed.delete(answer.to);
@@ -247,32 +259,34 @@ export class Join {
   }
 
   /**
-   * Somebody starts under our own name: tell it that we are here, and it will stop. If the others have
-   * heard it in a later boot than ours, they take us for its past; then we go on beyond it. Returns true
-   * when we do.
+   * Handles a HELLO under our own identity by answering it, which stops the other process. Peers
+   * that heard its boot number would drop our frames as old unless ours is higher, so a full member
+   * moves beyond it. Returns true if the boot number changed.
    */
   hearOwnHello(boot: number, hello: Hello): boolean {
     const { context } = this;
     const { standing, boot: own, disk } = context.durable;
-    // A late echo: it would be answered to ourselves.
+    // A late echo of our own HELLO. Answering it would stop this process.
     if (this.formerNonces.has(hello.nonce)) return false;
     const answer = { to: context.self, nonce: hello.nonce, boot: own, otherDisk: true };
     context.promise({ kind: 'welcome', answers: [answer] });
     if (standing !== 'member') {
-      // Of a former life, whose disk was lost: whoever hears it takes us for the past of that life.
+      // The HELLO may be a replay from a lost disk. Peers that accept it would drop our frames as
+      // old.
       if (hello.disk !== disk) this.hearLaterBoot(boot);
       return false;
     }
     if (boot < own) return false;
-    // The body may stand on a pad: what was true of it at the start says nothing now.
+    // `offPad` was known only at the start. The body may be on a pad by now.
     this.goBeyond(boot, false);
     return true;
   }
 
   /**
-   * A frame in our name that this process never sent. Another process speaks as this member, or somebody has recorded a
-   * former life whose disk was lost: witnesses tell a new disk of that, unless nobody had heard it. So we go on beyond its
-   * boot; another living process answers our HELLO. Returns true when we do.
+   * Handles a frame under our identity that this process did not send. It comes from a duplicate
+   * process, or is a replay from a lost disk that no witness knows of. This member moves beyond
+   * that boot, and a live duplicate will answer the new HELLO. Returns true if the boot number
+   * changed now.
    */
   hearOwnFrame(boot: number): boolean {
     if (this.context.durable.standing !== 'member') {
@@ -284,15 +298,19 @@ export class Join {
   }
 
   /**
-   * Others believe in a boot of ours above this one: somebody has sent a recording of a life whose disk was lost. They
-   * would drop what we say for ever, so we go on beyond it. Not so a member in full, whose disk knows all its boots.
+   * Peers know this member under a higher boot, from a lost disk or a replay of its frames. They
+   * would drop our frames forever, so move beyond that boot. A full member ignores this, because
+   * its disk records all of its boots.
    */
   hearLaterBoot(boot: number): void {
     const { standing, boot: own } = this.context.durable;
     if (standing !== 'member' && boot > own) this.forget(boot);
   }
 
-  /** A life in this boot was ours, and its disk is lost. Another living process answers at once: it has the time to say so. */
+  /**
+   * Records that `boot` belonged to a lost disk. Waits before acting, so that a live duplicate has
+   * time to answer.
+   */
   private forget(boot: number): void {
     const { context } = this;
     this.forgottenBoot = Math.max(this.forgottenBoot ?? 0, boot);
@@ -301,14 +319,15 @@ export class Join {
     context.setTimer('forgotten', context.now + waitMs);
   }
 
-  /** The answer to this life's HELLO, if the WELCOME has one. */
+  /** The answer to this incarnation's HELLO, if the WELCOME contains one. */
   answerIn({ answers }: Welcome): WelcomeAnswer | undefined {
     return answers.find(({ to, nonce }) => to === this.context.self && nonce === this.nonce);
   }
 
   /**
-   * A peer names a later boot than this one, so the disk is an old copy and has forgotten
-   * promises (S5). It takes a new number, and counts as a lost disk. Returns true when that happens.
+   * Detects a restored backup: a peer reports a later boot than this disk knows, so the disk lacks
+   * promises (S5). The member then draws a new disk number and continues as if its disk were lost.
+   * Returns true in that case.
    */
   discardsBackup({ otherDisk, boot }: WelcomeAnswer): boolean {
     const { context } = this;
@@ -322,8 +341,8 @@ export class Join {
   }
 
   /**
-   * Takes a WELCOME that answers this life's HELLO: its sender is alive. Returns true when this member
-   * has just become one in full.
+   * Handles WELCOME. An answer to this incarnation's HELLO proves that its sender is alive. Returns
+   * true if this member has just become a full member.
    */
   hearWelcome({ from, boot, sequence }: Heard, welcome: Welcome): boolean {
     const { context, formerNonces } = this;
@@ -331,7 +350,8 @@ export class Join {
     const answer = this.answerIn(welcome);
     if (from === self) {
       this.hearLaterBoot(boot);
-      // At once, also when it comes late: a twin that spoke on would be taken for the one that was there first.
+      // Stop immediately, even on a late answer. Peers would mistake this duplicate for the
+      // original.
       if (answer || welcome.answers.some(({ to, nonce }) => to === self && formerNonces.has(nonce)))
         context.output({ do: 'twin', reason: 'another process answered under the same id' });
       return false;
@@ -339,7 +359,7 @@ export class Join {
     this.rounds.hear(from);
     if (!answer) return false;
     context.output({ do: 'prove', peer: from, boot, sequence });
-    // The others have a leader, or are about to find one; a robot that crashes again and again is none.
+    // The swarm kept running, so leave leadership to it. A robot in a crash loop must not lead.
     if (isRobotMember(roster, from) && this.before[from]?.boot === boot)
       context.newcomerUntilMs = this.startedAtMs + context.timing.stableMs;
     if (!this.answered.has(from)) this.heardHellos = 0;
@@ -354,7 +374,9 @@ export class Join {
     return this.becomeMember();
   }
 
-  /** With enough witnesses a new disk is a member's. Returns true when that has just happened. */
+  /**
+   * Completes joining once a quorum of witnesses knows no other disk. Returns true on that change.
+   */
   becomeMember(): boolean {
     const { context } = this;
     if (context.durable.standing !== 'joining' || this.forgottenBoot !== null) return false;
@@ -364,8 +386,9 @@ export class Join {
   }
 
   /**
-   * Others remember a disk that this member has lost (S5): it goes on beyond its old boot number, asks
-   * for the pad, and neither votes nor admits. Returns true when its boot number is another now.
+   * Acts on a lost disk (S5): the member becomes an outsider, which may request pads but neither
+   * votes nor admits, and moves beyond its old boot number. Returns true if the boot number
+   * changed.
    */
   onForgottenTimer(): boolean {
     const { context } = this;

@@ -1,8 +1,9 @@
 /**
- * A pad's controller issues a token itself when robots keep asking for its free pad and neither a
+ * A pad's controller issues a token itself when robots keep requesting its free pad and neither a
  * holder nor a leader serves them (docs/protocol.md, "The controller's token").
  *
- * The controller alone decides admission, so this cannot endanger S1. The token travels as any other.
+ * The controller is the pad's only acceptor, so this cannot violate S1. The token is then passed
+ * like any other.
  */
 import type { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';
@@ -16,20 +17,20 @@ import type { View } from './view.ts';
 /** A robot that sends REQUESTs. */
 interface Caller {
   readonly boot: number;
-  /** When its current series of requests began, and when the last one came. */
+  /** When its current series of requests began, and when the last one arrived. */
   readonly sinceMs: number;
   readonly lastMs: number;
-  /** Tokens that it was sent and did not use: it may be deaf, or run an older release. */
+  /** Tokens that it was sent and did not use. It may be deaf, or run an older release. */
   readonly offers: number;
-  /** A holder has put it in the queue, so its turn will come. */
+  /** A holder has queued it, so its turn will come. */
   readonly isQueued: boolean;
 }
 
-/** While a leader is heard, the normal path gets this many times longer. */
+/** The timeout is multiplied by this while a leader is heard. */
 const LEADER_FACTOR = 3;
 /** Each unused token doubles the wait for the next, up to this many times. */
 const MAX_DOUBLINGS = 6;
-/** A robot that lost this many turns while it waited at the occupied pad is served out of turn. */
+/** A robot that has lost this many turns while the pad was occupied is served out of turn. */
 const MAX_LOST_TURNS = 2;
 /** Beats between two notices that the pad is in quarantine. */
 const NOTICE_BEATS = 10;
@@ -41,21 +42,21 @@ function timeoutMs({ timing, answersMs }: Pace): number {
   return 20 * timing.beatMs + 8 * answersMs;
 }
 
-/** The longest that a free pad lets a robot ask before its controller issues a token. */
+/** The longest that a robot requests a free pad before the controller first issues it a token. */
 export function lastResortMs(context: Pace): number {
   return LEADER_FACTOR * timeoutMs(context);
 }
 
-/** A controller that hears a robot has served it by then, or has said why it cannot. */
+/** Within this time, a controller that hears a robot has served it or sent a refusal. */
 export function answerTimeoutMs(context: Context): number {
   return 1.5 * lastResortMs(context);
 }
 
 export class LastResort {
   private readonly callers = new Map<MemberIndex, Caller>();
-  /** By robot: its turns since its last admission in which the pad was occupied. */
+  /** For each robot, how many of its turns in a row found the pad leased to another robot. */
   private readonly blocked = new Map<MemberIndex, { fence: Fence; turns: number }>();
-  /** The last token that was issued, until a robot asks to enter. */
+  /** The last token issued; null once any robot sends ENTER. */
   private offer: TokenPass | null = null;
   /** When a token was last issued or used. */
   private activeAtMs = Number.NEGATIVE_INFINITY;
@@ -70,7 +71,7 @@ export class LastResort {
     this.view = view;
   }
 
-  /** A HOLD or a TOKEN has named everybody who is in the queue. */
+  /** Records which robots a HOLD or TOKEN lists as queued. */
   noteQueue(robots: readonly MemberIndex[]): void {
     for (const [robot, caller] of this.callers)
       if (caller.isQueued !== robots.includes(robot))
@@ -78,8 +79,8 @@ export class LastResort {
   }
 
   /**
-   * An ENTER shows that a token is in use. If its holders or the leader keep passing over a robot that
-   * they do not hear, that robot gets a new token between two turns. Returns that token.
+   * Handles ENTER, which shows that a token is in use. If holders or the leader keep skipping a
+   * robot that they cannot hear, issues a token to that robot between two turns and returns it.
    */
   hearEnter(from: MemberIndex, fence: Fence, acceptor: Acceptor): TokenPass | null {
     const { callers, context, view } = this;
@@ -110,7 +111,9 @@ export class LastResort {
     return !caller.isQueued && this.isCalling(caller) && waitedMs >= this.timeoutOf(caller, true);
   }
 
-  /** A robot that the pad would admit asks for it. Returns the token if one was issued. */
+  /**
+   * Handles a request from a robot that the pad would serve. Returns the token if one was issued.
+   */
   hearRequest(
     from: MemberIndex,
     boot: number,
@@ -155,7 +158,9 @@ export class LastResort {
     return this.context.now - lastMs <= timeoutMs(this.context) / 2;
   }
 
-  /** Without a token no robot sends ENTER, so none would learn why it waits. */
+  /**
+   * Reports the quarantine unasked. Without a token no robot sends ENTER, so none would be told.
+   */
   private explainQuarantine(robot: MemberIndex, { sinceMs }: Caller, acceptor: Acceptor): void {
     const { context, pad } = this;
     const { now, timing, answersMs } = context;
@@ -166,19 +171,24 @@ export class LastResort {
     context.promise({ kind: 'refuse', pad, ...entry, reason: 'quarantine', waitMs: untilMs - now });
   }
 
-  /** Those who still ask, in the order in which they have waited. The others are written off. */
+  /**
+   * Returns the robots that are still requesting, in queue order but with fewer unused tokens
+   * first. Marks the requests of the other waiting robots as served.
+   */
   private takeLine(): MemberIndex[] {
     const { view } = this;
     view.putHolderFirst();
     const calling = new Map([...this.callers].filter(([, caller]) => this.isCalling(caller)));
     const waiting = view.waiting().map(({ robot }) => robot);
     for (const robot of waiting) if (!calling.has(robot)) view.noteLastServed(robot);
-    // A caller whose request was taken for served comes last.
+    // Append robots that are still requesting although the view has them as served.
     const line = new Set([...waiting.filter((robot) => calling.has(robot)), ...calling.keys()]);
     return [...line].sort((a, b) => calling.get(a)!.offers - calling.get(b)!.offers);
   }
 
-  /** The first of the line is a caller. */
+  /**
+   * Issues a token in a new epoch to the first robot of `line`, which must be a known requester.
+   */
   private issue(acceptor: Acceptor, line: readonly MemberIndex[]): TokenPass {
     const { context, pad, view } = this;
     const [to, ...others] = line as [MemberIndex, ...MemberIndex[]];

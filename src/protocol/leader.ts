@@ -1,10 +1,10 @@
 /**
- * What a leader does: its beat says who leads and where each token is, and the holders answer; a token that was
- * lost is replaced, at most once in an epoch (S2; docs/protocol.md, "Minting").
+ * The leader's duties: it broadcasts BEAT with the location of each token, watches the holders, and
+ * replaces a lost token. It mints at most once per pad and epoch (S2; docs/protocol.md, "Minting").
  *
- * The beat is slow while nobody wants a pad, so an idle swarm costs two frames per slow beat, whatever its size. A
- * minted token never trusts that the old one is gone: its higher epoch makes the old one harmless at every acceptor.
- * So a wrong suspicion costs frames, and nothing else.
+ * Beats are slow while no robot wants a pad, so idle traffic does not grow with the number of
+ * robots. Minting never assumes that the old token is gone: the higher epoch makes the old token
+ * stale at every acceptor that learns of it. A false suspicion therefore never violates safety.
  */
 import type { Context } from './context.ts';
 import { noteSign, startWatch, suspectAtMs, type Watch } from './detector.ts';
@@ -17,42 +17,46 @@ import type { MintReason } from './step.ts';
 import { whereTokensAre } from './token-summary.ts';
 import type { View } from './view.ts';
 
-/** A token that is to be minted once a new epoch is won. */
+/** A token to mint once a new epoch is won. */
 interface PendingMint {
   readonly reason: MintReason;
   /** The disk number of a pad controller that waits for a newer epoch, or 0. */
   readonly disk: number;
 }
 
-/** Whom a leader watches at one pad. */
+/** The leader's watch on the token holder of one pad. */
 interface Watched {
-  /** Who is believed to hold the token; null while that is not looked into. */
+  /** The presumed holder; null if no watch has been started. */
   whom: MemberIndex | null;
   watch: Watch | null;
 }
 
-/** Watched for a while, in case somebody turns out to hold the token after all. */
+/** No holder is known. The leader waits briefly for one to appear before it mints. */
 const NOBODY = -1;
-/** What only the holder says. A robot that asks for the token has lost it, whoever thinks it has it. */
+/** Messages that prove possession of the token. REQUEST does not: its sender lacks the token. */
 const SHOWS_POSSESSION: ReadonlySet<MessageKind> = new Set(['hold', 'enter', 'exit']);
-/** Of a lease: whoever is on the pad has renewed it by then, and others have heard its acceptors say so. */
+/** A live occupant has renewed, and been heard to be admitted, within this fraction of a lease. */
 const RENEWED_BY = 2 / 3;
-/** After an outage members reconnect one by one, within 5 s over MQTT. Tokens are replaced after that. */
+/** Beats to wait after an outage before replacing tokens. MQTT clients reconnect within 5 s. */
 export const RECONNECT_BEATS = 17;
 const NOTHING_PENDING: ReadonlyMap<PadIndex, PendingMint> = new Map();
 
 export class Leader {
-  /** By pad: the last epoch in which this robot minted. */
+  /** For each pad, the last epoch in which this robot minted. */
   private readonly mintedEpoch = new Map<PadIndex, number>();
   private readonly mintedAtMs: number[] = [];
   private pending: ReadonlyMap<PadIndex, PendingMint> = NOTHING_PENDING;
-  /** By pad; null until this robot leads: most never do, and hear a leader at each beat. */
+  /**
+   * Indexed by pad. Null until this robot first leads, so that followers do no work here per beat.
+   */
   private watched: Watched[] | null = null;
-  /** The lost disk that the running claim answers to, or 0. */
+  /** The number of the controller's new disk that the current claim answers, or 0. */
   private claimDisk = 0;
-  /** Between the leader's beats at present. */
+  /** The current interval between beats. */
   private paceMs: number;
-  /** How often each new disk of a pad was heard to ask for an epoch while somebody else led. */
+  /**
+   * For each new controller disk, how many epoch requests were heard while this robot did not lead.
+   */
   private readonly calls = new Map<number, number>();
   private readonly context: Context;
   private readonly election: Election;
@@ -65,7 +69,7 @@ export class Leader {
     this.paceMs = context.timing.beatMs;
   }
 
-  /** The majority is there: says so, and looks after the tokens. */
+  /** Takes office after winning a majority: announces the epoch and checks every token. */
   begin(): void {
     const { context, election } = this;
     const former = election.leader?.member ?? null;
@@ -79,7 +83,7 @@ export class Leader {
     context.setTimer('beat', context.now + context.timing.slotMs);
   }
 
-  /** What this robot had planned as leader is somebody else's business now. */
+  /** Drops pending mints and holder watches, because another robot leads. */
   private end(): void {
     this.pending = NOTHING_PENDING;
     this.watched?.forEach((watched, pad) => {
@@ -89,8 +93,8 @@ export class Leader {
   }
 
   /**
-   * A new leader learns from its votes where the token is, and mints one that nobody knows of, or that the leader before
-   * it had, whose silence it has waited for already (`silent`; null for none).
+   * Locates the pad's token from the votes. Mints if a mint was pending, if no token is known, or
+   * if the token was with `silent`: the previous leader, whose timeout has already expired.
    */
   private learnFromVotes(pad: Pad, silent: MemberIndex | null): void {
     const { view, index } = pad;
@@ -112,7 +116,7 @@ export class Leader {
     else this.watchHolder(pad);
   }
 
-  /** The holder is silent, but it is too early to give it up. `isBack`: it has just voted. */
+  /** Whether it is too early to give up on a silent holder. `isBack`: the holder has just voted. */
   private mayReturn(pad: Pad, reason: MintReason, isBack = false): boolean {
     const { now } = this.context;
     if (reason !== 'token-stuck' && reason !== 'holder-silent') return false;
@@ -120,7 +124,7 @@ export class Leader {
     return reason === 'holder-silent' && now < this.aliveUntilMs(pad);
   }
 
-  /** No robot has entered, and no token was minted, since the network came back. */
+  /** An outage has ended, and since then no entry was heard and no token was minted. */
   private isAfterOutage({ view, index }: Pad): boolean {
     return this.context.reconnectedAtMs > Math.max(view.insideAtMs, this.mintedAtMs[index] ?? 0);
   }
@@ -131,22 +135,26 @@ export class Leader {
     return reconnectedAtMs + RECONNECT_BEATS * timing.beatMs;
   }
 
-  /** A robot that was heard to be admitted is alive as long as a renewal may still come. */
+  /** An admitted robot counts as alive for as long as its renewal may still arrive. */
   private aliveUntilMs({ view }: Pad): number {
     if (view.isHolderDocked) return view.docked!.untilMs;
     const renewedByMs = view.insideAtMs + RENEWED_BY * this.context.timing.leaseMs;
     return view.inside ? renewedByMs : Number.NEGATIVE_INFINITY;
   }
 
-  /** The newest token is above any that this leader could mint: another leader or a controller made it. */
+  /**
+   * The newest token is above any that this leader could mint: it is from a later epoch, or from a
+   * controller in this one.
+   */
   private isDeposed({ fence }: View): boolean {
     const { epoch } = this.election.leader!;
     return fence.epoch > epoch || (fence.epoch === epoch && isControllerFence(fence));
   }
 
   /**
-   * Mints now, or first wins a new epoch: when this one has had its token or is over (S4), or when the
-   * mint answers a lost disk, which needs an epoch that was won after it was lost.
+   * Replaces the pad's token. Wins a new epoch first if this epoch already has a token (S2) or is
+   * superseded (S4), if the leader may be cut off, or if a controller with a new `disk` needs an
+   * epoch that was claimed after its request.
    */
   replaceToken(pad: Pad, reason: MintReason, disk = 0): void {
     const { election } = this;
@@ -161,19 +169,22 @@ export class Leader {
     election.claim();
   }
 
-  /** A turn was under way and now nobody is heard. Minting without votes could reorder the queue for nothing. */
+  /**
+   * A turn was in progress and now no member is heard. Minting without votes could needlessly
+   * reorder the queue.
+   */
   private mayBeCutOff({ view, turn }: Pad): boolean {
     const { now, heardAtMs, timing } = this.context;
     const wasBusy = view.inside !== null || turn.token.passing !== null;
     return wasBusy && now - heardAtMs > 2 * timing.beatMs && view.waiting().length > 0;
   }
 
-  /** The pad is to have a token of the next epoch that this robot wins. */
+  /** Schedules a mint for the next epoch that this robot wins. */
   private plan({ index }: Pad, reason: MintReason, disk: number): void {
     this.pending = new Map(this.pending).set(index, { reason, disk });
   }
 
-  /** Tokens of these pads are void for good: new ones take a new epoch. */
+  /** Claims a new epoch and mints in it, because the tokens of these pads are void. */
   replaceAnew(pads: readonly Pad[], reason: MintReason): void {
     if (pads.length === 0 || !this.election.isLeading) return;
     for (const pad of pads) this.plan(pad, reason, 0);
@@ -181,8 +192,9 @@ export class Leader {
   }
 
   /**
-   * A pad without a disk asks for an epoch that is won from now on. When it goes on asking, it and the leader do not hear each
-   * other: then somebody leads who hears it, as if a person had appointed it, so that no higher rank takes the lead back.
+   * Handles a controller with a new disk that requests a new epoch. If the requests continue, the
+   * controller and the leader cannot hear each other. A robot that hears the controller then
+   * appoints itself, so that no higher rank takes the lead back.
    */
   hearPadAsking(pad: Pad, disk: number): void {
     const { context, election, calls } = this;
@@ -193,7 +205,7 @@ export class Leader {
     if (!context.votes) return;
     const called = (calls.get(disk) ?? 0) + 1;
     calls.set(disk, called);
-    // In vain so far, it tries ever more rarely: after so many calls, twice as many, and so on.
+    // Back off exponentially: try when the count reaches 1, 2, 4, ... times the threshold.
     const rounds = called / context.callsLeftToOthers;
     if (!Number.isInteger(Math.log2(rounds)) || rounds < 1) return;
     this.plan(pad, 'pad-lost-disk', disk);
@@ -208,8 +220,9 @@ export class Leader {
     const { epoch } = this.election.leader!;
     const fence = { epoch, counter: 1 };
     this.mintedEpoch.set(index, epoch);
-    // Whoever had the old token and is silent is not served first; if it is alive, it asks again. Whom a TOKEN did not reach may only
-    // not hear its sender: it keeps its place, unless this leader was the sender. After an outage every holder does.
+    // A silent holder loses its position, and requests again if it is alive. The receiver of a
+    // stuck TOKEN may only be unable to hear the sender, so it is not dropped, unless this leader
+    // was the sender. After an outage the holder always goes first.
     const isUnreached = reason === 'token-stuck' && !turn.token.passing;
     if (this.isAfterOutage(pad)) view.putHolderFirst();
     else if (holder !== null && holder !== context.self && !isUnreached)
@@ -225,7 +238,10 @@ export class Leader {
     this.watchHolder(pad);
   }
 
-  /** While this robot leads, a message about a pad was heard: a new holder is watched from now on, a sign of the old one is noted. */
+  /**
+   * Called on the leader for each message about a pad. Starts watching a new holder, or records a
+   * sign of life from the current one.
+   */
   noteSign(pad: Pad, from: MemberIndex, kind: MessageKind): void {
     const { context } = this;
     const { holder } = pad.view;
@@ -238,7 +254,7 @@ export class Leader {
     }
   }
 
-  /** Starts to watch whoever is believed to hold the token. */
+  /** Starts watching the presumed holder of the token. */
   private watchHolder(pad: Pad): void {
     const { context } = this;
     const { index } = pad;
@@ -264,7 +280,7 @@ export class Leader {
     context.setTimer('holder', suspectAtMs(watch, context.timing.slotMs), pad);
   }
 
-  /** The holder gave no sign, or nobody is known to hold the token. */
+  /** The holder has timed out, or no holder is known. */
   onHolderTimer(pad: Pad): void {
     const { context, election } = this;
     if (!election.isLeading) return;
@@ -284,7 +300,7 @@ export class Leader {
     this.replaceToken(pad, 'holder-silent');
   }
 
-  /** Says who leads, and where the tokens are. */
+  /** Broadcasts BEAT with the leader's epoch and the location of each token. */
   onBeatTimer(): void {
     const { context, election, pads } = this;
     if (!election.isLeading) return;
@@ -301,12 +317,12 @@ export class Leader {
     });
     context.setTimer('beat', context.now + intervalMs);
     this.setPace(intervalMs);
-    // Others answer when they have heard the BEAT, so its sender's own answer comes a place later.
+    // Other holders answer after receiving the BEAT, so our own HOLD goes one position later.
     for (const { turn, view, index } of pads)
       if (!view.isHolderDocked) turn.token.sayHold(index + 1);
   }
 
-  /** Somebody else has won. Returns whether that counts. */
+  /** Handles another robot's COORDINATOR. Returns whether it was accepted. */
   hearCoordinator(from: MemberIndex, { epoch, disk }: Coordinator): boolean {
     const { context, election, pads } = this;
     if (!election.hearLeader(from, epoch, context.timing.beatMs)) return false;
@@ -317,7 +333,7 @@ export class Leader {
     return true;
   }
 
-  /** Somebody else leads, and says where the tokens are. */
+  /** Handles another robot's BEAT. */
   hearBeat(from: MemberIndex, { epoch, idle, appointed, pads }: Beat): void {
     if (!this.election.hearLeader(from, epoch, this.intervalMs(idle), appointed)) return;
     this.end();
@@ -327,13 +343,13 @@ export class Leader {
     }
   }
 
-  /** How long after a BEAT the next one comes. */
+  /** The time from one BEAT to the next. */
   private intervalMs(idle: boolean): number {
     const { beatMs, idleFactor } = this.context.timing;
     return idle ? beatMs * idleFactor : beatMs;
   }
 
-  /** The beat has another pace: signs of the holders follow it. */
+  /** Changes the beat interval. Holders answer beats, so their watches use the same interval. */
   private setPace(intervalMs: number): void {
     this.paceMs = intervalMs;
     this.watched?.forEach(({ watch }, pad) => {
@@ -344,7 +360,7 @@ export class Leader {
     });
   }
 
-  /** Somebody wants a pad: the next beat comes at the quick pace. */
+  /** Leaves the idle pace, because a robot wants a pad. */
   hasten(): void {
     const { context } = this;
     const { beatMs } = context.timing;
@@ -355,7 +371,7 @@ export class Leader {
     if (dueMs === undefined || dueMs > soonMs + beatMs) context.setTimer('beat', soonMs);
   }
 
-  /** Says at once that this robot leads, unless it has just done so. */
+  /** Brings the next BEAT forward, for a member that may not know the leader. */
   beatNow(): void {
     const { context } = this;
     const dueMs = context.timers.get('beat');

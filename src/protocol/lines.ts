@@ -1,23 +1,26 @@
-/** Who waits for which pad, and how many come before this robot: what it goes by when it asks, waits and moves. */
+/**
+ * The waiting line of each pad, derived from the views. A robot uses the lines to choose a pad and
+ * to report its position.
+ */
 import type { Context } from './context.ts';
 import type { PadIndex } from './roster.ts';
 import type { View, Waiting } from './view.ts';
 
-/** The queue of one pad as it was worked out last. */
+/** The cached line of one pad. */
 interface Line {
-  /** All that was new by then. */
+  /** The context's revision when the line was computed. */
   readonly news: number;
-  /** Everybody who has asked, and those of them that this robot has to reckon with. */
+  /** All robots with an open request, and the others among them that compete with this robot. */
   readonly asking: readonly Waiting[];
   readonly waiting: readonly Waiting[];
-  /** So many of them come before this robot; null while it does not stand in the queue. */
+  /** How many of `waiting` are ahead of this robot; null if it is not in the queue. */
   readonly before: number | null;
 }
 
 export class Lines {
   private readonly context: Context;
   private readonly views: readonly View[];
-  /** By pad, as far as somebody has asked. */
+  /** Indexed by pad, and computed on demand. */
   private readonly known: Line[] = [];
 
   constructor(context: Context, views: readonly View[]) {
@@ -45,30 +48,33 @@ export class Lines {
     return line;
   }
 
-  /** Who else waits for the pad, in order. Whoever has come onto another pad does not wait any more, though it still stands in the queue. */
+  /**
+   * The other robots that wait for the pad, in order. Excludes queued robots that are now on
+   * another pad.
+   */
   waitingAt(pad: PadIndex): readonly Waiting[] {
     return this.at(pad).waiting;
   }
 
-  /** How many would come before this robot if it asked for the pad now. */
+  /** How many robots would be ahead of this one if it requested the pad now. */
   ahead(pad: PadIndex): number {
     return this.waitingAt(pad).length + this.onPad(pad);
   }
 
-  /** The same where the most wait. */
+  /** The maximum of `ahead` over all pads. */
   get mostAhead(): number {
     let most = 0;
     for (let pad = 0; pad < this.views.length; pad += 1) most = Math.max(most, this.ahead(pad));
     return most;
   }
 
-  /** How many come before this robot, which waits for the pad. */
+  /** How many robots are ahead of this one, which is already waiting for the pad. */
   before(pad: PadIndex): number {
     const { before } = this.at(pad);
     return before === null ? this.ahead(pad) : before + this.onPad(pad);
   }
 
-  /** This robot's place among those who wait for the pad, from 1 for the next. */
+  /** This robot's position among those that wait for the pad. The next robot has position 1. */
   position(pad: PadIndex): number {
     const { holder, inside, docked } = this.views[pad]!;
     const { self } = this.context;

@@ -1,13 +1,12 @@
 /**
- * A member of the swarm, composed of its layers: `step(input, now) -> outputs`.
+ * The state machine of one robot or pad controller: `step(input, now) -> outputs`.
  *
- * The rule for driving it: give it one input and the time, then carry out all outputs in order, then
- * ask for the next deadline. Time that has passed comes first: whatever was due before this input
- * arrived is done before the input is looked at, so a frozen process ends its lease before anything
- * else when it thaws (S1).
+ * The caller passes one input and the time, executes all outputs in order, and then asks for the
+ * next deadline. Each step handles overdue timers before its input, so a process that resumes after
+ * a freeze ends an expired lease before it does anything else (S1).
  *
- * Each layer owns its state, and knows the layers below it alone. What it learns that concerns others it returns, and
- * the member passes it on.
+ * Each layer owns its state and depends only on the layers below it. A layer returns what other
+ * layers need to know, and the member passes it on.
  */
 import { maxBackOffMs } from './attendance.ts';
 import type { RosterChange } from './changes.ts';
@@ -29,10 +28,10 @@ import type { MemberInput, Output } from './step.ts';
 import { ringOf, type ZoneTimer } from './timers.ts';
 import { passPatienceMs } from './token.ts';
 
-/** More timers than this in one step mean that one keeps setting itself. */
+/** More timers than this in one step mean that a timer keeps rescheduling itself. */
 const MAX_TIMERS_A_STEP = 1000;
 
-/** Starts are numbered on air up to 65,535; a person learns of it while some thousands are left. */
+/** Boot numbers on the wire end at 65,535. Warn the operator while some thousands are left. */
 const WARNED_BOOT = 60_000;
 const FEW_STARTS =
   'this member was started more than 60,000 times, and falls silent after 65,535: remove it from the swarm, and add it under a new id';
@@ -67,24 +66,26 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   news: ({ membership }) => membership.onNewsTimer(),
 };
 
-/** This robot goes on under another boot number: its requests need numbers of that boot. */
+/** The boot number has changed, so open requests need numbers from the new boot. */
 function askAgain({ pads }: Layers): void {
   for (const { turn } of pads) turn.askAgain();
 }
 
-/** To be read, and never changed. */
+/** A read-only view of the member's state. */
 type MemberFacts = Readonly<Pick<Context, 'self' | 'roster' | 'version' | 'votes' | 'durable'>>;
 
 export class Member {
-  /** For those alone who search or test the protocol itself: all others ask the member. */
+  /**
+   * Only for tests and state-space searches of the protocol. Other code uses the member's methods.
+   */
   readonly layers: Layers;
-  /** Who waits where. */
+  /** The waiting line of each pad. */
   readonly lines: Lines;
-  /** It has no number left to speak under. */
+  /** The boot numbers are exhausted, so the member stays silent. */
   private isSpent = false;
 
   /**
-   * `durable` is what the disk has; `seed` is 32 random bits. The first input must be `start`.
+   * `durable` is the stored state, and `seed` is 32 random bits. The first input must be `start`.
    */
   constructor(config: MemberConfig, durable: Durable, seed: number) {
     const context = new Context(config, durable, seed);
@@ -102,7 +103,9 @@ export class Member {
     this.layers = { context, join, services, presence, pads, election, leader, membership };
   }
 
-  /** One input at `nowMs` of the member's clock, and everything that follows from it. */
+  /**
+   * Processes one input at `nowMs` on the member's clock. Returns the outputs to execute in order.
+   */
   step(input: MemberInput, nowMs: number): readonly Output[] {
     const { context } = this.layers;
     if (this.isSpent) return context.drain();
@@ -112,24 +115,27 @@ export class Member {
     return context.drain();
   }
 
-  /** Does what was due before this input came. An entry has a timer at its end. */
+  /**
+   * Handles everything that was due. Every admitted entry has a timer at its end, so an expired
+   * lease always leads here.
+   */
   private catchUp(): void {
     this.endOverdueEntries();
     this.forgiveFrozenTime();
     this.fireTimers();
   }
 
-  /** When the member wants the next `tick`, in milliseconds of its clock; null for never. */
+  /** When the member needs its next `tick`, on its own clock; null if no timer is set. */
   nextDeadlineMs(): number | null {
     return this.layers.context.timers.nextDeadlineMs();
   }
 
-  /** What it goes by, and what it has written down. */
+  /** The member's identity, roster and durable state. */
   get facts(): MemberFacts {
     return this.layers.context;
   }
 
-  /** Whom it follows: the newest epoch that was won, and by whom. */
+  /** The newest epoch known to be won, and its winner. */
   get leader(): Leadership | null {
     return this.layers.election.leader;
   }
@@ -138,27 +144,29 @@ export class Member {
     return this.layers.election.isLeading;
   }
 
-  /** Why it cannot change the roster so now, in plain words; null when it can. */
+  /**
+   * Returns why this member cannot make the roster change now, as text for the operator, or null.
+   */
   whyNotChange(change: RosterChange): string | null {
     return this.layers.membership.whyNot(change);
   }
 
-  /** Grows with whatever is new of the pads. */
+  /** Increases whenever the known state of a pad changes. */
   get news(): number {
     return this.layers.context.news;
   }
 
-  /** What it knows of each pad. */
+  /** What this member knows about each pad. */
   get pads(): readonly PadFacts[] {
     return this.layers.pads;
   }
 
-  /** The pad is out of service, and does not take this robot, as it knows for sure. */
+  /** The pad is known to be out of service for this robot. */
   isTurnedAway(pad: PadIndex): boolean {
     return this.layers.pads[pad]?.isTurnedAway ?? false;
   }
 
-  /** The pad is blocked, or not long ago it said that it cannot be used, or did not answer this robot at all. */
+  /** The pad is blocked, recently reported that it is unusable, or did not answer this robot. */
   isOutOfOrder(pad: PadIndex): boolean {
     return this.layers.pads[pad]?.view.isOutOfOrder || this.isOccupied(pad);
   }
@@ -173,7 +181,7 @@ export class Member {
     return this.layers.pads[pad]?.turn.entry?.isRenewalOverdue ?? false;
   }
 
-  /** Its disk is new, and it may not ask for the pad until others have answered. */
+  /** The member has a new disk, and may not request the pad until more peers have answered. */
   isJoining(pad: PadIndex): boolean {
     const { context } = this.layers;
     return context.durable.standing === 'joining' && !context.mayAsk(pad);
@@ -251,7 +259,7 @@ export class Member {
     const { context, join, pads, election } = this.layers;
     const { durable, roster, self } = context;
     if (durable.boot >= WARNED_BOOT) context.event({ event: 'alarm', reason: FEW_STARTS });
-    // Others would take any number for its past, so it says nothing at all.
+    // Peers would drop any reused boot number as a replay, so send nothing.
     this.isSpent = durable.boot >= MAX_BOOT;
     if (this.isSpent) return;
     const rested = restedPads(durable);
@@ -269,14 +277,14 @@ export class Member {
   }
 
   /**
-   * Leaves what it has to others. A pad that the body still stands on is not released: its lease
-   * runs out instead.
+   * Cancels requests and hands over tokens. A pad that the body may still be on is not released:
+   * its lease runs out instead.
    */
   private stop(reason: string): void {
     const heir = this.heir();
     this.layers.context.clearTimer('present');
     for (const { turn, index } of this.layers.pads) {
-      // Others would take a later frame for its return.
+      // Peers would interpret a later frame as this robot's return.
       this.layers.context.clearTimer('exit', index);
       if (turn.entry?.untilMs) turn.abandon();
       else {
@@ -288,8 +296,8 @@ export class Member {
   }
 
   /**
-   * Who gets a resting token when this robot stops: the leader, or else the highest rank heard of; nobody who has
-   * stopped itself, as long as there is another.
+   * The robot that receives an idle token when this one stops: the leader, or else the highest
+   * known rank. Robots that appear to have stopped are chosen only if there is no other.
    */
   private heir(): MemberIndex | null {
     const { roster, self, departed, known, present } = this.layers.context;
@@ -299,7 +307,10 @@ export class Member {
     return heirs.sort((a, b) => (outranks(roster, a, b) ? -1 : 1))[0] ?? null;
   }
 
-  /** The whole swarm was stopped: acceptors with nothing to fear write that down, and admit nobody any more. */
+  /**
+   * Called after the whole swarm has stopped. Each acceptor without a live lease records that on
+   * disk and stops admitting.
+   */
   private markCleanStop(): void {
     const { context, pads } = this.layers;
     const { durable } = context;
@@ -315,14 +326,16 @@ export class Member {
     for (const pad of resting) pad.acceptor = null;
   }
 
-  /** The belief that the pad is ours never outlives its lease, however late this step comes. */
+  /** Ends expired entries first, so that the robot never acts on an expired lease (S1). */
   private endOverdueEntries(): void {
     const { context, pads } = this.layers;
     for (const { turn } of pads)
       if (turn.entry?.untilMs && turn.entry.untilMs <= context.now) turn.leave('lease-over');
   }
 
-  /** After a freeze others seem silent because we were deaf: give them time to be heard. */
+  /**
+   * After a process freeze, peers only seem silent. Extends their timeouts so they can be heard.
+   */
   private forgiveFrozenTime(): void {
     const { timers, now, timing } = this.layers.context;
     const deadlineMs = timers.nextDeadlineMs();
@@ -355,8 +368,9 @@ export class Member {
   }
 
   /**
-   * Neither a pad nor anybody else has answered, so the robot says HELLO, which all answer. If nobody does, it may
-   * be heard and not hear: it neither leads, holds nor claims, and only repeats HELLO until it hears somebody.
+   * Tests this robot's reception after a long silence by sending a HELLO that all members answer.
+   * If none does, the robot may be able to send but not receive. It then gives up leadership,
+   * tokens and claims, and only repeats HELLO until it hears a member.
    */
   private doubtHearing(): void {
     const { context, join, election, pads } = this.layers;

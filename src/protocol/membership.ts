@@ -1,16 +1,18 @@
 /**
- * Changing the roster while the swarm runs, one change at a time (docs/protocol.md, "Members come and go").
+ * Agreement on roster changes, one change at a time (S7; docs/protocol.md, "Members come and go").
  *
- * The leader proposes the next version; robots write down that they agree, and say so. When a majority of the roster
- * and one of the roster to come have agreed, the change is made, and nobody can make another one in its place:
- * whoever is elected next has the votes of a majority, of which one has agreed, and votes for nobody who has not
- * (Lamport 1998, with the election as its first phase). A leader that finds a change half made goes on with it.
+ * The leader proposes the next version. Robots save their agreement and then report it with HAVE.
+ * The change is committed ("made" on the wire) once a majority of the current roster and a majority
+ * of the next have agreed. No other change can then take that version: every later leader needs the
+ * vote of a robot that agreed, and that robot votes only for candidates that know the change
+ * (Lamport 1998, with the election as the first phase). A new leader completes a pending change.
  *
- * Majorities of two rosters that are one change apart share a robot; of two that are further apart they need not. So the next
- * change waits until a majority goes by the last one, and until the leases are over that were granted before (S1).
+ * Majorities of consecutive versions intersect, but those of versions further apart need not. The
+ * next change therefore waits until a majority has stored the last one, and until leases granted
+ * under the previous version have ended (S1).
  *
- * Everybody keeps all changes, so anybody can tell them to whoever was off or out of hearing. The leader does it at once,
- * the others only when it does not.
+ * Every member stores all changes, so any member can update one that is behind. The leader does so
+ * immediately, and the others only if the leader does not.
  */
 import {
   changed,
@@ -45,7 +47,9 @@ import {
 } from './roster.ts';
 import { quarantineMs } from './timing.ts';
 
-/** What is heard of somebody who is no member, or of whom this member has not heard yet that it is one. */
+/**
+ * Message kinds that are accepted from a sender that is not a member in our version of the roster.
+ */
 const OF_OUTSIDERS: ReadonlySet<MessageKind> = new Set([
   'hello',
   'welcome',
@@ -53,21 +57,23 @@ const OF_OUTSIDERS: ReadonlySet<MessageKind> = new Set([
   'change',
   'have',
 ]);
-/** What is meant where nothing is said. */
+/** The meaning of an absent `roster` field. */
 const FIRST_ROSTER: RosterState = { version: 0, agreed: 0 };
 
 export class Membership {
-  /** What a person has asked this leader for, until it is proposed. */
+  /** The change that an operator has requested and this leader has not yet proposed. */
   private wanted: RosterChange | null = null;
-  /** Who has agreed to this leader's proposal. */
+  /** The members that have agreed to this leader's proposal. */
   private readonly agreeing = new Set<MemberIndex>();
-  /** Who is known to have the present version on disk. */
+  /** The members known to have stored the current version. */
   private readonly having = new Set<MemberIndex>();
-  /** Since when a majority is known to have it; null while none is. */
+  /**
+   * When majorities of the current and previous rosters were known to have stored it; else null.
+   */
   private settledAtMs: number | null = null;
-  /** Somebody lacks this version: it is told unless another member does it first. */
+  /** A version that a peer lacks. This member sends it unless another member does so first. */
   private owed: number | null = null;
-  /** When this member asked for news the last time. */
+  /** When this member last asked for missing changes. */
   private askedAtMs = Number.NEGATIVE_INFINITY;
   private readonly context: Context;
   private readonly election: Election;
@@ -81,7 +87,7 @@ export class Membership {
     this.pads = pads;
   }
 
-  /** Why this member cannot make the change now, in plain words; null when it can. */
+  /** Returns why this member cannot make the change now, as text for the operator, or null. */
   whyNot(change: RosterChange): string | null {
     if (!this.election.isLeading) return 'this robot does not lead';
     if (this.wanted || this.context.durable.agreed)
@@ -89,14 +95,14 @@ export class Membership {
     return whyNotChange(this.context.roster, change);
   }
 
-  /** A person wants the change, and nothing speaks against it. */
+  /** Starts a change on an operator's command. Does nothing if the change is not allowed now. */
   propose(change: RosterChange): void {
     if (this.whyNot(change) !== null) return;
     this.wanted = change;
     this.pursue();
   }
 
-  /** The leader goes on with the change that is under way, if there is one. */
+  /** On the leader, advances the pending change, if there is one. */
   pursue(): void {
     const { context, election } = this;
     if (!election.isLeading) {
@@ -112,7 +118,7 @@ export class Membership {
       if (this.hasFormerLease) return;
       const waitMs = this.settlesInMs();
       if (waitMs === null) {
-        // They say what they have when they hear it.
+        // Members answer with HAVE, which shows when the last change has settled.
         this.tellMade(context.version);
         return;
       }
@@ -122,7 +128,7 @@ export class Membership {
       }
     }
     if (agreed?.epoch === epoch && context.epochSeen > epoch) {
-      // Some have promised themselves to a later epoch, and agree to nothing of this one.
+      // Some robots may have moved to a later epoch, and would reject a proposal from this one.
       election.claim();
       return;
     }
@@ -132,7 +138,7 @@ export class Membership {
       context.persist({ agreed: { epoch, change } });
     }
     const version = context.version + 1;
-    // Its own word comes back to it when the disk has it.
+    // The proposal loops back after the save, so our own agreement counts only once it is on disk.
     context.promise(
       { kind: 'change', version, epoch, made: false, change },
       { air: true, self: true },
@@ -147,7 +153,10 @@ export class Membership {
     return this.pads.some((pad) => pad.hasFormerLease);
   }
 
-  /** How long until the next change may be proposed; null while it is not known that the last one has settled. */
+  /**
+   * The time until the next change may be proposed; null until the last one is known to have
+   * settled.
+   */
   private settlesInMs(): number | null {
     const { version, timing, roster, now } = this.context;
     if (version === 0) return 0;
@@ -157,7 +166,7 @@ export class Membership {
     return isGuarded ? Math.max(0, overAtMs - now) : 0;
   }
 
-  /** A robot has agreed to this leader's proposal. */
+  /** Counts an agreement to this leader's proposal, and commits the change on a quorum. */
   private noteAgreed(from: MemberIndex): void {
     const { context, election, agreeing } = this;
     const { agreed } = context.durable;
@@ -166,18 +175,18 @@ export class Membership {
     if (!agreeing.has(context.self) || !isQuorum(context.roster, agreed, agreeing)) return;
     this.install(agreed);
     this.tellMade(context.version);
-    // The change has made the tokens void of pads that robots guard.
+    // The change has voided the tokens of passive pads.
     const { roster } = context;
     const guarded = this.pads.filter(({ index }) => roster.pads[index]!.guard === 'robots');
     this.leader.replaceAnew(guarded, 'roster');
   }
 
-  /** A member has the present version of the roster on disk. */
+  /** Records that `from` has stored the current version. */
   private noteHaving(from: MemberIndex): void {
     const { having, context } = this;
     const { config, version, durable, roster, self } = context;
     if (version === 0 || this.settledAtMs !== null) return;
-    // This member's own save is as good as done: what it knows of the others would not survive a crash either.
+    // Counting ourselves before our save completes is safe: a crash would also lose this set.
     having.add(self).add(from);
     const before = rosterAfter(config.roster, durable.changes!.slice(0, -1));
     if (!isMajority(roster, having) || !isMajority(before, having)) return;
@@ -185,7 +194,7 @@ export class Membership {
     this.pursue();
   }
 
-  /** A change was made: from now on this member goes by the new version. */
+  /** Applies a committed change and switches to the new roster version. */
   private install({ epoch, change }: MadeChange): void {
     const { context, election } = this;
     const { following } = election;
@@ -203,18 +212,21 @@ export class Membership {
     context.event({ event: 'roster', version, change: change.do, who: memberId(roster, place) });
     for (const pad of this.pads) {
       if (!mayEnter(roster, place, pad.index)) pad.forget(place);
-      // So a fence that the acceptors of then have admitted is not followed by an older one, though none of them may
-      // be among those of later (S4).
+      // Void older tokens. The new acceptors may include none of those that admitted the highest
+      // fence, and must not admit an older one after it (S4).
       if (roster.pads[pad.index]!.guard === 'robots') pad.changeGuards(epoch + 1);
     }
-    // Votes were given for the roster that it had; and who is no member any more does not lead.
+    // A candidate's votes were for the old roster, and a robot that no longer votes cannot lead.
     if (!election.isLeading || !context.votes) election.giveWay();
     if (!context.votes) return;
     if (election.leader && election.phase === 'follower') following.reconsiderTakeover();
     if (!didVote && !election.leader) following.expect(claimMs(context));
   }
 
-  /** Whether a message of somebody counts who is no member. It may be one whom this member does not know: then it has missed something. */
+  /**
+   * Whether to accept a message from a non-member. If not, asks for missing changes, because the
+   * sender may have been added without our knowledge.
+   */
   mayHearOutsider(from: MemberIndex, message: Message): boolean {
     const { roster, self } = this.context;
     if (from === self || OF_OUTSIDERS.has(message.kind)) return true;
@@ -223,7 +235,9 @@ export class Membership {
     return false;
   }
 
-  /** Somebody goes by this version of the roster. */
+  /**
+   * Reacts to a peer's roster version: asks for changes that we lack, or sends those that it lacks.
+   */
   private noteVersion(version: number): void {
     const own = this.context.version;
     if (version > own) this.askForNews();
@@ -231,15 +245,16 @@ export class Membership {
   }
 
   /**
-   * Whether this robot may vote for a candidate that has so much of the roster. One that does not know of a change which may have
-   * been made is told of it: it could lead a majority of those that are not to count any more.
+   * Whether a candidate's roster state is current enough for this robot's vote. A candidate that
+   * lacks a change which may be committed is sent that change. Otherwise it could win with a
+   * majority of an obsolete roster (S7).
    */
   knowsEnough({ version, agreed }: RosterState = FIRST_ROSTER): boolean {
     const { context } = this;
     this.noteVersion(version);
     if (version !== context.version) return false;
     const known = context.durable.agreed?.epoch ?? 0;
-    // The change may be one that lets this robot vote: without it nobody could win.
+    // The pending change may make this robot a voter, and the election may need its vote.
     if (agreed > known && !context.votes && padOf(context.roster, context.self) === null)
       this.askForNews();
     if (agreed >= known) return true;
@@ -247,7 +262,7 @@ export class Membership {
     return false;
   }
 
-  /** Says to which change this robot has agreed, unless somebody else says it first. */
+  /** Sends the pending change that this robot has agreed to, as a staggered answer. */
   private tellProposal(): void {
     const { context } = this;
     const { agreed } = context.durable;
@@ -256,13 +271,16 @@ export class Membership {
     context.answer({ name: 'refusal', place: context.self, durable: false }, change);
   }
 
-  /** Tells the change that has led to a version. */
+  /** Broadcasts the committed change that produced `version`. */
   private tellMade(version: number): void {
     const { epoch, change } = this.context.durable.changes![version - 1]!;
     this.context.send({ kind: 'change', version, epoch, made: true, change });
   }
 
-  /** Says what it has, and so learns what it lacks; not more often than a beat, as others may be as far behind. */
+  /**
+   * Sends HAVE, which peers answer with missing changes. At most once per beat, because they may be
+   * equally far behind.
+   */
   private askForNews(): void {
     const { now, timing } = this.context;
     if (now - this.askedAtMs < timing.beatMs) return;
@@ -276,7 +294,7 @@ export class Membership {
     const have: Have = {
       kind: 'have',
       version: context.version,
-      // Whoever has promised itself to a later leader since is not counted by that of the proposal.
+      // Withhold the agreement after moving to a later epoch: the older leader must not count it.
       agreed: agreed?.epoch === epoch ? epoch : 0,
     };
     context.answer({ name: 'have', place: context.self, durable: true }, have);
@@ -294,7 +312,7 @@ export class Membership {
     if (have.agreed !== 0 && have.agreed === this.election.leader?.epoch) this.noteAgreed(from);
   }
 
-  /** Somebody lacks this version: the leader tells it at once, others one after the other. */
+  /** Schedules sending `version` to a peer that lacks it: the leader first, the others in turn. */
   private owe(version: number): void {
     const { context } = this;
     this.owed = Math.min(version, this.owed ?? version);
@@ -331,9 +349,10 @@ export class Membership {
   }
 
   /**
-   * Agrees to the change that the leader of an epoch proposes, unless this robot has promised itself to a later one. Even then
-   * it is taken in by a candidate that was refused for not knowing of it, to propose it itself when it has won, and by whom it
-   * lets vote.
+   * Agrees to a leader's proposal, unless this robot has moved to a later epoch.
+   *
+   * Two kinds of robot store a proposal of an older epoch anyway: a candidate, which was refused
+   * for lacking it and must propose it again if it wins, and a robot that the change makes a voter.
    */
   private hearProposal({ epoch, change }: Change): void {
     const { context, election } = this;
@@ -360,7 +379,7 @@ export class Membership {
     this.sayHave();
   }
 
-  /** Somebody has got further than this robot. */
+  /** Steps down, because another robot has a newer epoch or proposal. */
   private letLead(): void {
     const { context, election } = this;
     context.noteEpoch(context.durable.epoch);
@@ -369,8 +388,9 @@ export class Membership {
   }
 
   /**
-   * A leader beats, and has no change in mind: one that this robot had agreed to before that leader was elected was not made,
-   * and never will be, for a majority has voted since that did not know of it.
+   * Handles the roster state in a BEAT. If a leader of a later epoch has no pending change, the
+   * change that this robot agreed to was not committed and never will be, because a majority
+   * without it has voted since.
    */
   hearLeader(epoch: number, told: RosterState = FIRST_ROSTER): void {
     const { context } = this;
@@ -381,7 +401,7 @@ export class Membership {
   }
 }
 
-/** The roster says which disk a robot was taken in with: no other one has its promises (S5). */
+/** A robot is a full member only with the disk that the roster records for it, if any (S5). */
 function standingIn(roster: Roster, { self, durable }: Context): Standing {
   const disk = robotAt(roster, self)?.disk;
   if (disk === undefined) return durable.standing;

@@ -1,36 +1,40 @@
 /**
- * Everything that members say to each other, as values (docs/protocol.md, "Messages").
+ * The messages that members exchange (docs/protocol.md, "Messages").
  *
- * A message does not name its sender: the frame around it does, and proves it (docs/inside/wire.md).
+ * A message does not name its sender. The enclosing frame identifies and authenticates the sender
+ * (docs/inside/wire.md).
  */
 import type { RosterChange } from './changes.ts';
 import type { Fence } from './fence.ts';
 import type { Queue, RequestNumber, Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 
-/** A started member asks everybody to prove that they are alive now. */
+/** Sent after a start. Asks peers to prove that they are alive now. */
 export interface Hello {
   readonly kind: 'hello';
   /** 32 random bits that the answer must repeat. */
   readonly nonce: number;
-  /** 32 random bits drawn when this member's disk was first written. */
+  /** The sender's disk number: 32 random bits, drawn when its disk was first written. */
   readonly disk: number;
-  /** Its former life is over and its body stands on no pad (docs/protocol.md, "Starting again"). */
+  /**
+   * The sender's previous incarnation has ended, and its body is not on any pad (docs/protocol.md,
+   * "Starting again").
+   */
   readonly offPad: boolean;
-  /** Who has not answered yet, in order; absent for everybody. */
+  /** The members that should answer, in roster order; absent for all. */
   readonly asks?: readonly MemberIndex[];
 }
 
 export interface WelcomeAnswer {
   readonly to: MemberIndex;
   readonly nonce: number;
-  /** The highest boot on record for `to` that was not of the disk which its HELLO names. */
+  /** The highest boot on record for `to` that its current disk does not account for. */
   readonly boot: number;
-  /** The record was made with another disk: what that disk had promised is forgotten (S5). */
+  /** `to` was known with another disk, or its disk is a backup. It has lost promises (S5). */
   readonly otherDisk: boolean;
 }
 
-/** What a robot tells an acceptor that has just started (quarantine.ts). */
+/** A robot's report to an acceptor that has just started (quarantine.ts). */
 export interface LeaseReport {
   /** The robot's version of the roster. */
   readonly version: number;
@@ -50,7 +54,7 @@ export interface Request {
   readonly pad: PadIndex;
   /** The newest token epoch that the sender knows. */
   readonly epoch: number;
-  /** Count within the sender's boot. */
+  /** The request's number within the sender's boot. */
   readonly n: number;
   readonly urgency: Urgency;
 }
@@ -59,17 +63,20 @@ export interface TokenPass {
   readonly kind: 'token';
   readonly pad: PadIndex;
   readonly to: MemberIndex;
-  /** The life that the token goes to: a later one cannot know whether it was taken already. */
+  /**
+   * The receiver's boot. A later incarnation must not take the token, because it cannot know
+   * whether its predecessor already did.
+   */
   readonly toBoot: number;
   readonly fence: Fence;
   /** The newest entry of this token that is over, or null. */
   readonly released: Fence | null;
-  /** LN of Suzuki & Kasami, by robot: the request that was served last. */
+  /** LN of Suzuki & Kasami: the last served request of each robot. */
   readonly lastServed: readonly RequestNumber[];
   readonly queue: Queue;
 }
 
-/** The holder says that it holds, and whom it has heard asking. */
+/** Confirms that the sender holds the token, and lists the robots whose requests it knows. */
 export interface Hold {
   readonly kind: 'hold';
   readonly pad: PadIndex;
@@ -77,14 +84,14 @@ export interface Hold {
   readonly asking: readonly MemberIndex[];
 }
 
-/** Answer to a TOKEN that came again after it was passed on: the newest fence known. */
+/** Answers a repeated TOKEN that has already been passed on, with the newest known fence. */
 interface Passed {
   readonly kind: 'passed';
   readonly pad: PadIndex;
   readonly fence: Fence;
 }
 
-/** A token that its sender could not hand over, or a pad that needs a newer epoch. */
+/** Reports a token that could not be handed over, or a controller that needs a newer epoch. */
 export interface Stuck {
   readonly kind: 'stuck';
   readonly pad: PadIndex;
@@ -105,7 +112,7 @@ export interface Enter {
   readonly fence: Fence;
   readonly attempt: number;
   readonly released: Fence | null;
-  /** On a pad that robots guard: by which version of the roster it counts them; absent for the first. */
+  /** On a passive pad, the roster version by which the sender counts its quorum; absent for 0. */
   readonly roster?: number;
 }
 
@@ -126,9 +133,9 @@ export type RefuseReason =
   | 'lost-disk' // the acceptor waits for a newer epoch
   | 'fault' // the pad is not safe to use
   | 'roster' // the acceptor and the robot have different versions of the roster
-  | 'held' // a person has taken the pad out of service
-  | 'draining' // the same, and others than this robot are still served
-  | 'released'; // a person took the pad from this entry; also said without being asked, as attempt 0
+  | 'held' // an operator has put the pad on hold
+  | 'draining' // the pad is draining, and serves only robots that were already waiting
+  | 'released'; // an operator revoked this entry; also sent unsolicited, as attempt 0
 
 export interface Refuse {
   readonly kind: 'refuse';
@@ -138,7 +145,7 @@ export interface Refuse {
   readonly attempt: number;
   readonly reason: RefuseReason;
   readonly highest: Fence;
-  /** When asking again makes sense. */
+  /** How long to wait before asking again. */
   readonly waitMs: number;
 }
 
@@ -161,17 +168,17 @@ export interface Answer {
 export interface Claim {
   readonly kind: 'claim';
   readonly epoch: number;
-  /** A person wants its sender to lead: ranks do not count. */
+  /** An operator has appointed the sender, so voters ignore ranks. */
   readonly appointed?: true;
-  /** What the candidate has of the roster; absent for the first version with no change under way. */
+  /** The candidate's roster state; absent at version 0 with no change pending. */
   readonly roster?: RosterState;
 }
 
-/** How much a member has of the roster's history (membership.ts). */
+/** How much of the roster's history a member has stored (membership.ts). */
 export interface RosterState {
-  /** Counts the changes that were made; 0 is the roster of the configuration. */
+  /** The number of committed changes; 0 is the configured roster. */
   readonly version: number;
-  /** The epoch of the change that it has agreed to, and of which it has not heard that it was made; 0 for none. */
+  /** The epoch of the pending change that the member has agreed to; 0 for none. */
   readonly agreed: number;
 }
 
@@ -194,39 +201,39 @@ export interface Vote {
 export interface Coordinator {
   readonly kind: 'coordinator';
   readonly epoch: number;
-  /** The disk number whose STUCK came before this epoch was claimed, or 0. */
+  /** The disk number from a STUCK that was received before this epoch was claimed, or 0. */
   readonly disk: number;
 }
 
 export interface Beat {
   readonly kind: 'beat';
   readonly epoch: number;
-  /** The next beat comes at the slow pace. */
+  /** The next beat follows after the idle interval. */
   readonly idle: boolean;
-  /** The sender leads on a person's word: nobody takes over from it by rank. */
+  /** An operator has appointed the sender, so higher ranks do not take over. */
   readonly appointed?: true;
   readonly pads: readonly { readonly fence: Fence; readonly holder: MemberIndex | null }[];
   /** As in CLAIM. */
   readonly roster?: RosterState;
 }
 
-/** A change of the roster that a leader proposes, or that was made. */
+/** A proposed roster change, or a committed one if `made` is set. */
 export interface Change {
   readonly kind: 'change';
-  /** Of the roster that it leads to. */
+  /** The roster version that the change produces. */
   readonly version: number;
-  /** That of the leader who proposes it, or under whom it was made. */
+  /** The epoch of the leader that proposed or committed the change. */
   readonly epoch: number;
   readonly made: boolean;
   readonly change: RosterChange;
 }
 
-/** What the sender has on disk of the roster. Whoever has more tells it. */
+/** The sender's stored roster state. A member with a newer version answers with CHANGE. */
 export interface Have extends RosterState {
   readonly kind: 'have';
 }
 
-/** What a person has said last of the pads that robots guard (service.ts): all others are in service. */
+/** The passive pads that are out of service (service.ts). All others are in service. */
 export interface ClosedPads {
   readonly kind: 'closed';
   readonly at: Fence;
@@ -234,7 +241,9 @@ export interface ClosedPads {
   readonly draining: readonly PadIndex[];
 }
 
-/** The sender's body stands on one of these pads without a lease; none once it has left (presence.ts). */
+/**
+ * The sender's body is on one of these pads without a lease. Empty once it has left (presence.ts).
+ */
 export interface Present {
   readonly kind: 'present';
   readonly pads: readonly PadIndex[];
@@ -270,6 +279,6 @@ export type MessageKind = Message['kind'];
 
 /** Whether a message is about one pad. */
 export function isPadMessage(message: { readonly kind: string }): message is PadMessage {
-  // Not `'pad' in message`: this is asked of every frame, and that is many times slower.
+  // `'pad' in message` is many times slower, and this runs for every frame.
   return (message as Partial<PadMessage>).pad !== undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * One pad, as one member has it: what it has overheard of it (view.ts), what it does there as a robot (turn.ts), and its
- * word as an acceptor (acceptor.ts). `hear` says what each message about a pad means to all three.
+ * One member's state for one pad: what it has overheard (view.ts), its turn as a robot (turn.ts)
+ * and its role as an acceptor (acceptor.ts). This file dispatches the pad's messages and timers to
+ * those three.
  */
 import { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';
@@ -16,16 +17,16 @@ import type { PadTimer } from './timers.ts';
 import { Turn } from './turn.ts';
 import { View } from './view.ts';
 
-/** The pad needs a new token, for this reason. */
+/** Why the pad needs a new token. */
 type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
 
-/** What others may know of a pad through a member. */
+/** The read-only state of a pad that is visible outside the protocol. */
 export interface PadFacts {
   readonly index: PadIndex;
   readonly view: Readonly<Pick<View, 'fence' | 'holder' | 'queue' | 'inside' | 'docked'>>;
-  /** Whether it takes robots, as far as is known here. */
+  /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
-  /** Set where the member is one of the pad's acceptors: to whom it has admitted, and who is on the pad. */
+  /** The current lease and occupant; null unless this member is one of the pad's acceptors. */
   readonly acceptor: Readonly<Pick<Acceptor, 'lease' | 'occupant'>> | null;
 }
 
@@ -33,11 +34,11 @@ export class Pad implements PadFacts {
   readonly index: PadIndex;
   readonly view: View;
   readonly turn: Turn;
-  /** Set where this member is one of the pad's acceptors. */
+  /** Null unless this member is one of the pad's acceptors. */
   acceptor: Acceptor | null = null;
-  /** When the lease that this member granted before the last change of the roster ends. */
+  /** The end of the lease that this member granted before the last roster change. */
   private formerRosterUntilMs = 0;
-  /** Set where this member is the pad's controller. */
+  /** Null unless this member is the pad's controller. */
   private readonly lastResort: LastResort | null;
   private readonly context: Context;
   private readonly services: Services;
@@ -54,7 +55,9 @@ export class Pad implements PadFacts {
     this.lastResort = isController ? new LastResort(context, index, this.view) : null;
   }
 
-  /** Who may say what: a robot asks and passes, an acceptor answers. */
+  /**
+   * Whether `from` has the right role for the message: robots request and pass, acceptors answer.
+   */
   maySend(from: MemberIndex, message: PadMessage): boolean {
     const { roster } = this.context;
     if (message.kind === 'admit' || message.kind === 'refuse')
@@ -66,7 +69,7 @@ export class Pad implements PadFacts {
     return isRobot(roster, from);
   }
 
-  /** A robot has asked for the pad. Its controller issues a token if nobody else serves that robot. */
+  /** On the controller, issues a token to a requesting robot that no holder or leader serves. */
   serveAsLastResort(from: MemberIndex, boot: number, hasLeader: boolean): void {
     const { lastResort, acceptor, services, index } = this;
     if (!lastResort || !acceptor || services.refusalOf(index, from)) return;
@@ -79,7 +82,9 @@ export class Pad implements PadFacts {
     this.view.notePass(pass);
   }
 
-  /** Takes a message of another member; a REFUSE is also an answer (`hearRefuse`). */
+  /**
+   * Handles a message from another member. The caller passes a REFUSE to `handleRefuse` as well.
+   */
   hear(from: MemberIndex, boot: number, message: PadMessage): TokenLoss | null {
     const { view, turn, acceptor, context } = this;
     const { token } = turn;
@@ -93,7 +98,7 @@ export class Pad implements PadFacts {
         return null;
       case 'token':
         token.noteArrival(from, message.fence);
-        // Whoever stops leaves its token to somebody.
+        // A robot that passes its token unrequested is probably stopping.
         if (!view.isAwaitedBy(message.to)) context.noteDeparture(from);
         view.notePass(message);
         this.lastResort?.noteQueue(message.queue.map(({ robot }) => robot));
@@ -144,7 +149,9 @@ export class Pad implements PadFacts {
     }
   }
 
-  /** Takes what this member says itself, where it is an acceptor of the pad. */
+  /**
+   * Handles one of this member's own messages, looped back because it is an acceptor of the pad.
+   */
   hearSelf(boot: number, message: PadMessage): TokenLoss | null {
     const { self } = this.context;
     if (message.kind === 'enter') this.acceptor?.decide(self, boot, message);
@@ -157,7 +164,7 @@ export class Pad implements PadFacts {
     return this.noteReleased(message);
   }
 
-  /** Perhaps a person has taken the pad from somebody: its entry settles its request, and its token is void. */
+  /** Handles a revocation: the entry's request counts as served, and its token is void. */
   private noteReleased({ reason, robot, fence, highest }: Refuse): TokenLoss | null {
     if (reason !== 'released') return null;
     this.view.settle(robot, fence);
@@ -167,13 +174,13 @@ export class Pad implements PadFacts {
   private hearStuck({ disk, fence }: Stuck): TokenLoss | null {
     if (disk !== 0) return 'pad-lost-disk';
     const { token } = this.turn;
-    // The token did arrive, and its sender has not heard so.
+    // The token did arrive, but its sender missed the acknowledgement.
     if (token.held && compareFences(token.held.fence, fence) >= 0) token.sayHold();
     else if (compareFences(fence, this.view.fence) >= 0) return 'token-stuck';
     return null;
   }
 
-  /** The holder has named who waits: guests of a pad that is drained are not waited for in vain. */
+  /** Reports the robots that still wait, so that a draining pad drops guests that have given up. */
   private noteWaiting(holder: MemberIndex, { asking }: Hold): void {
     const { view, acceptor, context } = this;
     const { now, timing } = context;
@@ -185,23 +192,25 @@ export class Pad implements PadFacts {
     );
   }
 
-  /** An acceptor has refused somebody; perhaps this robot. */
+  /**
+   * Passes a REFUSE to this robot's turn, and drops the token if the refusal names a newer epoch.
+   */
   hearRefuse(from: MemberIndex, refuse: Refuse): void {
     if (!this.turn.hearRefuse(from, refuse)) return;
     this.view.observe({ epoch: refuse.highest.epoch, counter: 0 }, null);
     this.dropOlder(refuse.highest.epoch);
   }
 
-  /** The leader has said where the token is. Several holders answer one BEAT. */
+  /** Handles this pad's part of a BEAT. The holder answers with HOLD, staggered by pad index. */
   hearBeat(from: MemberIndex, fence: Fence, holder: MemberIndex | null): void {
     this.noteEpoch(fence.epoch);
     this.view.observe(fence, holder);
     this.turn.token.noteArrival(from, fence);
-    // A leader that knows of the docked lease leaves the pad out, and expects no answer.
+    // A leader that knows of the docked lease omits the pad, and expects no answer.
     if (fence.epoch > 0 || !this.view.isHolderDocked) this.turn.token.sayHold(this.index);
   }
 
-  /** A newer token epoch voids what is left of older tokens here (S4). */
+  /** Records a token epoch. A newer epoch voids older tokens (S4). */
   private noteEpoch(epoch: number): void {
     this.context.noteEpoch(epoch);
     this.acceptor?.raiseEpoch(epoch);
@@ -210,13 +219,16 @@ export class Pad implements PadFacts {
     this.dropOlder(epoch);
   }
 
-  /** Tokens of before this epoch are void. */
+  /** Voids tokens of epochs below `epoch`. */
   dropOlder(epoch: number): void {
     this.acceptor?.raiseEpoch(epoch);
     this.turn.dropOlder(epoch);
   }
 
-  /** What a timer of this pad is for; that of the holder is the leader's. Returns what the pad needs then. */
+  /**
+   * Handles one of this pad's timers; `holder` belongs to the leader. Returns any problem that the
+   * member must act on.
+   */
   ring(timer: Exclude<PadTimer, 'holder'>): TokenLoss | 'no-answer' | null {
     const { turn, acceptor } = this;
     switch (timer) {
@@ -256,7 +268,9 @@ export class Pad implements PadFacts {
     }
   }
 
-  /** Guards the pad from now on. `rested`: the former life has left no lease. */
+  /**
+   * Makes this member an acceptor. `stoppedCleanly`: the previous incarnation left no live lease.
+   */
   guard(rested: boolean): Acceptor {
     const { context, services, presence, index, view } = this;
     this.acceptor = new Acceptor({ context, services, presence }, index, view, rested);
@@ -264,7 +278,9 @@ export class Pad implements PadFacts {
     return this.acceptor;
   }
 
-  /** Other robots guard the pad than before, and tokens of before this epoch are void. */
+  /**
+   * Applies a roster change to a passive pad: updates the acceptor and voids epochs below `epoch`.
+   */
   changeGuards(epoch: number): void {
     const { roster, self } = this.context;
     if (isAcceptor(roster, self, this.index)) this.acceptor ??= this.guard(false);
@@ -287,7 +303,7 @@ export class Pad implements PadFacts {
     return lease !== null && lease.lengthMs > timing.leaseMs && now < formerRosterUntilMs;
   }
 
-  /** A person takes the pad out of service, or puts it into service again: what its acceptor does then. */
+  /** Applies an operator's command to hold, drain or reopen the pad. */
   setService(service: Service): void {
     const { services, acceptor, view, index } = this;
     if (!acceptor) return;
@@ -299,12 +315,12 @@ export class Pad implements PadFacts {
     } else {
       services.setGuests(index, []);
       acceptor.revoke();
-      // Everybody hears it, and goes to another pad if there is one.
+      // All robots overhear this refusal, and move to another pad if there is one.
       if (waiting[0] !== undefined) services.turnAway(index, waiting[0]);
     }
   }
 
-  /** A robot has started again: what its former life asked for and held is gone. */
+  /** A member has restarted, so its previous incarnation's requests and token are gone. */
   forgetFormerLife(robot: MemberIndex, boot: number): void {
     this.view.forgetFormerLife(robot, boot);
     this.turn.token.forgetFormerLife(robot, boot);
@@ -314,14 +330,14 @@ export class Pad implements PadFacts {
     if (entry?.docked) entry.askBy(now + timing.beatMs + 2 * answersMs);
   }
 
-  /** A robot may not use the pad any more. */
+  /** Removes a robot that may no longer use the pad. */
   forget(robot: MemberIndex): void {
     this.view.forget(robot);
     this.turn.token.leaveQueue(robot);
     if (robot === this.context.self) this.turn.leaveForGood();
   }
 
-  /** Nobody waits for, asks for or uses this pad, as far as was heard. */
+  /** As far as this member knows, the token is idle and no robot requests or uses the pad. */
   get isQuiet(): boolean {
     const { view, turn } = this;
     const { held, passing } = turn.token;
@@ -339,7 +355,7 @@ export class Pad implements PadFacts {
     return this.services.of(this.index);
   }
 
-  /** The pad is out of service, and does not take this robot, as it knows for sure. */
+  /** The pad is known to be out of service for this robot. */
   get isTurnedAway(): boolean {
     if (this.view.isTurnedAway) return true;
     const guests = this.services.guestsOf(this.index);
@@ -347,7 +363,7 @@ export class Pad implements PadFacts {
   }
 }
 
-/** The token epoch that the sender of a message knows of. */
+/** The token epoch that the message's sender knows. */
 function epochOf(message: PadMessage): number {
   switch (message.kind) {
     case 'request':

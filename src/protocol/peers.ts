@@ -1,22 +1,22 @@
 /**
- * What a member remembers of its peers, so that it can tell one whose disk was lost or restored from
- * a backup that it has forgotten promises (S5).
+ * The durable records that a member keeps of its peers. They let it tell a peer whose disk was lost
+ * or restored from a backup that the peer has lost promises (S5).
  *
- * A new disk counts as never used when a majority of the other members has no other on record.
- * Whoever votes was first recorded by such a majority, and two majorities share a member; so a
- * lost disk is noticed unless the disks of its witnesses were lost with it.
+ * A new disk counts as the member's first once a majority of the other members has no other disk on
+ * record. Every voter was recorded by such a majority, and any two majorities intersect. A lost
+ * disk is therefore detected unless its witnesses lost their disks too.
  */
 import type { Context } from './context.ts';
 import type { PeerRecord } from './durable.ts';
 import type { Hello, WelcomeAnswer } from './message.ts';
 import { isMember, type MemberIndex, majority, padOf } from './roster.ts';
 
-/** The last start whose number fits a frame. */
+/** The highest boot number that fits in a frame. */
 export const MAX_BOOT = 0xffff;
 
 const UNKNOWN_PEER: PeerRecord = { boot: 0, disk: 0, bootDisk: 0, otherBoot: 0 };
 
-/** Notes that a peer was heard in a boot, and with which disk if the frame was a HELLO. */
+/** Records a peer's boot number and, if the frame was a HELLO, its disk number and nonce. */
 export function recordPeer(
   context: Context,
   peer: MemberIndex,
@@ -31,7 +31,7 @@ export function recordPeer(
     record.disk ||= disk;
     if (boot > known.boot && disk !== known.bootDisk)
       record = { ...record, bootDisk: disk, otherBoot: known.boot };
-    // Another frame of this boot came before its HELLO: nobody has said yet which disk it has.
+    // Another frame of this boot arrived before its HELLO, so the boot's disk was still unknown.
     else if (boot === known.boot && known.bootDisk === 0) record = { ...record, bootDisk: disk };
     if (boot === record.boot && disk === record.bootDisk && known.hello?.boot !== boot)
       record.hello = { boot, nonce };
@@ -46,7 +46,7 @@ export function recordPeer(
   context.persist({ peers: { ...peers, [peer]: record } });
 }
 
-/** What the sender of a HELLO is told of its past. The HELLO has been recorded. */
+/** Builds the answer to a HELLO, which must already have been recorded. */
 export function answerTo(
   { durable }: Context,
   to: MemberIndex,
@@ -54,10 +54,11 @@ export function answerTo(
   { nonce, disk }: Hello,
 ): WelcomeAnswer {
   const known = durable.peers[to] ?? UNKNOWN_PEER;
-  // A disk knows all its boots, and each boot has one nonce. Otherwise it is another disk, or a copy.
+  // A disk knows all its boots, and each boot has one nonce. Anything else is a new disk or a copy.
   const isReused = known.hello?.boot === boot && known.hello.nonce !== nonce;
   const isBehind = known.boot > boot || isReused;
-  // Naming the sender's own boot proves nothing: its first HELLO may only have been missed.
+  // For a reused boot, report a higher one. The sender's own boot number would prove nothing,
+  // because its first HELLO may simply have been missed.
   const latest = isReused ? Math.min(MAX_BOOT, known.boot + 1) : known.boot;
   return {
     to,
@@ -67,13 +68,13 @@ export function answerTo(
   };
 }
 
-/** Those that the swarm began with: of later ones the roster itself says which disk they have. */
+/** Only the original members are witnesses. The roster itself records the disks of later ones. */
 export function isWitness({ config }: Context, member: MemberIndex): boolean {
   const { robots, pads } = config.roster;
   return member < robots.length + pads.length;
 }
 
-/** How many others must have no other disk on record before a new disk is a member's. */
+/** How many witnesses must have no other disk on record before a new disk becomes a full member. */
 export function witnessQuorum(context: Context): number {
   const { roster, self } = context.config;
   const guards = roster.pads.filter((pad) => pad.guard === 'controller').length;
@@ -81,7 +82,7 @@ export function witnessQuorum(context: Context): number {
   return others > 0 ? majority(others) : 0;
 }
 
-/** Whether enough of those that the swarm began with still belong to it. */
+/** Whether enough of the original members remain in the roster to form a witness quorum. */
 export function hasWitnesses(context: Context): boolean {
   const { config, roster, self } = context;
   const robots = config.roster.robots.filter(

@@ -24,7 +24,7 @@ interface Announcement {
   readonly pads: readonly PadIndex[];
   readonly sentAtMs: number;
   readonly gapMs: number;
-  /** Until then another member may still believe that this robot is on a pad. */
+  /** Until this time, another member may still believe that this robot is on a pad. */
   readonly rememberedUntilMs: number;
 }
 
@@ -40,7 +40,9 @@ export class Presence {
     this.context = context;
   }
 
-  /** This robot stands on one of `pads` without a lease, or on none. */
+  /**
+   * Announces that this robot is on one of `pads` without a lease, or on none if `pads` is empty.
+   */
   announce(pads: readonly PadIndex[]): void {
     const { now, timing } = this.context;
     const { rememberedUntilMs = now } = this.own ?? {};
@@ -85,7 +87,7 @@ export class Presence {
     if (isMissed && atMs < (timers.get('present') ?? atMs)) context.setTimer('present', atMs);
   }
 
-  /** Returns the pads that the sender has left. */
+  /** Handles PRESENT. Returns the pads that the sender has left. */
   hear({ from: robot, boot, sequence }: Heard, pads: readonly PadIndex[]): readonly PadIndex[] {
     const { context } = this;
     const last = this.sightings.find((each) => each.robot === robot);
@@ -96,26 +98,29 @@ export class Presence {
     return last?.pads.filter((pad) => !pads.includes(pad)) ?? [];
   }
 
-  /** A robot has restarted, and stands on no pad. */
+  /** A robot has restarted and is not on any pad. */
   forgetFormerLife(robot: MemberIndex, boot: number): void {
     const isPast = (each: Sighting): boolean => each.robot === robot && each.boot !== boot;
     if (this.sightings.some(isPast))
       this.sightings = this.sightings.filter((each) => !isPast(each));
   }
 
-  /** For an acceptor: a robot other than `asker` may stand on the pad. One that fell silent counts for a docked lease. */
+  /**
+   * For an acceptor: whether a robot other than `asker` may be on the pad. An announcement counts
+   * for the length of a docked lease.
+   */
   blocks(pad: PadIndex, asker: MemberIndex): boolean {
     const { self, timing } = this.context;
     if (asker !== self && this.own?.pads.includes(pad)) return true;
     return this.on(pad, dockedLeaseOf(timing)).some(({ robot }) => robot !== asker);
   }
 
-  /** For a robot: another one has said lately that it may stand on the pad. */
+  /** For a robot: whether another robot has recently announced that it may be on the pad. */
   isOccupied(pad: PadIndex): boolean {
     return this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs).length > 0;
   }
 
-  /** The robot that has said lately that it stands on this very pad, or null. */
+  /** The robot that has recently announced exactly this pad, or null. */
   occupantOf(pad: PadIndex): MemberIndex | null {
     const seen = this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs);
     return seen.find(({ pads }) => pads.length === 1)?.robot ?? null;

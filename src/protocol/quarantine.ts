@@ -1,8 +1,9 @@
 /**
- * The time after a start in which an acceptor admits nobody, because a lease that it granted before
- * may still be live (S1; docs/protocol.md, "Quarantine").
+ * The period after a start in which an acceptor grants no new lease, because one from its previous
+ * incarnation may still be live (S1; docs/protocol.md, "Quarantine").
  *
- * It ends early when every robot has answered this boot's HELLO and reported that it holds no lease.
+ * It ends early when every robot has answered this boot's HELLO and reported that it holds no
+ * lease.
  */
 import type { Context } from './context.ts';
 import type { LeaseReport } from './message.ts';

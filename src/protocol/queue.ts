@@ -1,15 +1,15 @@
 /**
- * The order in which waiting robots get the token: urgency first, then age, and nobody is overtaken
- * more often than a bound allows (L2; docs/protocol.md, "Liveness").
+ * The order in which waiting robots get the token: by urgency, then by age, with a bound on how
+ * often a request is overtaken (L2; docs/protocol.md, "Liveness").
  *
- * The queue travels in the token, with the times that each entry was overtaken, so the bound holds
- * whoever holds it.
+ * The queue travels in the token, together with each entry's overtake count, so the bound holds
+ * across holders.
  */
 import type { MemberIndex } from './roster.ts';
 
 /**
- * `boot * 2^32 + n`; 0 stands for "none". So request numbers grow across restarts without a disk write per request, and
- * compare as one number. Exact, since boots stay below 2^16.
+ * `boot * 2^32 + n`, or 0 for none. Request numbers thus increase across restarts without a disk
+ * write per request, and compare as one number. Exact, because boots stay below 2^16.
  */
 export type RequestNumber = number;
 
@@ -23,26 +23,26 @@ export function bootOf(number: RequestNumber): number {
   return Math.floor(number / N_SPAN);
 }
 
-/** The count within its boot. */
+/** The request's number within its boot. */
 export function nOf(number: RequestNumber): number {
   return number % N_SPAN;
 }
 
-/** 0 routine .. 3 about to run empty. */
+/** From 0 (routine) to 3 (battery almost empty). */
 export type Urgency = 0 | 1 | 2 | 3;
 
 export interface QueueEntry {
   readonly robot: MemberIndex;
-  /** Which life of the robot asked: the lowest bits of its boot number. */
+  /** The incarnation that made the request: the lowest two bits of the robot's boot number. */
   readonly life: number;
   readonly urgency: Urgency;
-  /** How many later requests were put before this one so far. */
+  /** How many later requests have been inserted ahead of this one. */
   readonly overtaken: number;
 }
 
 export type Queue = readonly QueueEntry[];
 
-/** So many lives can be told apart. */
+/** The number of consecutive incarnations that a queue entry can distinguish. */
 const LIVES = 4;
 
 export function lifeOf(boot: number): number {
@@ -50,21 +50,22 @@ export function lifeOf(boot: number): number {
 }
 
 /**
- * Whether the entry is of a life before this boot. A holder may hear of a robot's new life after it got
- * its request with the token: then that is of this life, or of a later one, and stays.
+ * Whether the entry is from one of the `max` incarnations before `boot`. A token may bring a
+ * request from the same or a later incarnation before the holder learns of the restart, and such an
+ * entry must stay.
  */
 function isFormer(entry: QueueEntry, boot: number, most: number): boolean {
   const livesAgo = (lifeOf(boot) - entry.life + LIVES) % LIVES;
   return livesAgo > 0 && livesAgo <= most;
 }
 
-/** The queue without what one of the last two lives before this boot has asked for, or only the `most` last: it is over, and with it its request. */
+/** Removes the robot's request if it is from one of the `max` incarnations before `boot`. */
 export function withoutFormerLife(queue: Queue, robot: MemberIndex, boot: number, most = 2): Queue {
   const isOver = (entry: QueueEntry) => entry.robot === robot && isFormer(entry, boot, most);
   return queue.some(isOver) ? queue.filter((entry) => !isOver(entry)) : queue;
 }
 
-/** The most that `overtaken` can say on the wire; a bound above it is not possible. */
+/** The largest `overtaken` count that fits on the wire, and so the largest configurable bound. */
 export const MAX_OVERTAKES = 63;
 
 export function isQueued(queue: Queue, robot: MemberIndex): boolean {
@@ -72,9 +73,9 @@ export function isQueued(queue: Queue, robot: MemberIndex): boolean {
 }
 
 /**
- * The queue with one more request. It goes before the entries of lower urgency at the tail, up to the
- * first that was overtaken `maxOvertakes` times already; a robot that is queued stays where it is,
- * unless it has become more urgent.
+ * Returns the queue with a request added. The request moves forward from the tail past entries of
+ * lower urgency, and stops at the first that has been overtaken `maxOvertakes` times. A robot that
+ * is already queued keeps its position unless its urgency has increased.
  */
 export function enqueue(
   queue: Queue,
@@ -83,7 +84,7 @@ export function enqueue(
 ): Queue {
   const standing = queue.findIndex((entry) => entry.robot === robot);
   if (standing >= 0 && queue[standing]!.urgency >= urgency) return queue;
-  // An entry that has become more urgent may overtake what stands before it, not what stands behind.
+  // An entry whose urgency has increased moves forward from its current position.
   const from = standing >= 0 ? standing : queue.length;
   const overtaken = standing >= 0 ? queue[standing]!.overtaken : 0;
   let place = from;

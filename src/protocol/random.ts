@@ -1,6 +1,6 @@
 /**
- * Chance as part of the state: a small generator that a member is seeded with at boot, so that the
- * same inputs give the same outputs. For spreading frames and nonces' tie-breaks, never for keys.
+ * A small seeded generator whose state is part of the member, so that the same inputs give the same
+ * outputs. Used for jitter, nonces and tie-breaks, and never for keys.
  */
 export interface RandomState {
   word: number;
@@ -15,7 +15,7 @@ export function nextUint32(state: RandomState): number {
   return (mixed ^ (mixed >>> 14)) >>> 0;
 }
 
-/** In [0, 1). */
+/** A random number in [0, 1). */
 export function nextFraction(state: RandomState): number {
   return nextUint32(state) / 2 ** 32;
 }

@@ -1,8 +1,8 @@
 /**
- * A robot's requests for one pad: it repeats REQUEST until somebody names it as waiting.
+ * A robot's requests for one pad. The robot repeats REQUEST until a holder acknowledges it.
  *
- * Everybody overhears TOKEN and HOLD, which name who was heard asking. A robot that is named knows
- * that it will be served and stays silent, so most of a wait passes without a frame.
+ * TOKEN and HOLD name the robots that are waiting, and every member overhears them. A named robot
+ * knows that it will be served and stops repeating, so most of a wait needs no frames.
  */
 import type { Context } from './context.ts';
 import { answerTimeoutMs } from './last-resort.ts';
@@ -10,27 +10,29 @@ import { bootOf, nOf, type RequestNumber, requestNumber, type Urgency } from './
 import type { MemberIndex, PadIndex } from './roster.ts';
 import type { View } from './view.ts';
 
-/** A robot's wish for a pad, from its request until the entry is over. */
+/** A robot's open request for a pad, which lasts until its entry is over. */
 export interface Want {
   number: RequestNumber;
   urgency: Urgency;
-  /** Somebody has named this robot as waiting, under this token epoch; 0 for nobody yet. */
+  /** The newest token epoch in which a TOKEN or HOLD named this robot; 0 for none. */
   namedEpoch: number;
-  /** It was named after its last REQUEST. */
+  /** The robot was named after its last REQUEST. */
   isNamed: boolean;
   tries: number;
-  /** When the first of the REQUESTs that nobody has answered was sent; null for none. */
+  /** When the oldest unanswered REQUEST was sent; null for none. */
   unansweredSinceMs: number | null;
-  /** How often it has kept the token after its lease was not renewed. */
+  /** How many times the robot has kept its turn after losing its lease. */
   resumed: number;
 }
 
-/** After so many REQUESTs that nobody answered, their number may be taken for settled. */
+/**
+ * Renumber after this many unanswered REQUESTs: the holder may have the number marked as served.
+ */
 const TRIES_PER_NUMBER = 5;
 
 export class Requests {
   want: Want | null = null;
-  /** The last count of requests in this boot. */
+  /** The number of the last request within this boot. */
   lastN = 0;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -64,14 +66,14 @@ export class Requests {
     return requestNumber(this.context.durable.boot, this.lastN);
   }
 
-  /** Broadcasts the REQUEST, and sets when to repeat it. */
+  /** Broadcasts the REQUEST and schedules its repetition. */
   send(want: Want): void {
     const { context, pad, view } = this;
     const { isDeaf, answersMs } = context;
     const { beatMs, retryMs } = context.timing;
     want.isNamed = false;
     if (isDeaf || !context.mayAsk(pad)) {
-      // It could not take the token yet.
+      // This robot could not take the token yet.
       want.unansweredSinceMs = null;
       context.setTimer('request', context.now + (isDeaf ? beatMs : retryMs), pad);
       return;
@@ -81,17 +83,17 @@ export class Requests {
     context.send({ kind: 'request', pad, epoch: view.fence.epoch, n: nOf(number), urgency });
     want.tries += 1;
     want.unansweredSinceMs ??= context.now;
-    // A free pad answers at once; an occupied one names us with the next beat.
+    // The holder of a free pad answers immediately, that of an occupied pad after the next beat.
     const patientMs = 1.5 * beatMs + 4 * answersMs;
     const soonMs = retryMs * 2 ** want.tries + answersMs;
     const waitMs = view.inside ? patientMs : Math.min(patientMs, soonMs);
     context.setTimer('request', context.now + waitMs * (1 + context.fraction() / 4), pad);
   }
 
-  /** The timer has rung. Returns true when the robot has heard nobody at all for a long time. */
+  /** Handles the request timer. Returns true if the robot has heard no member for a long time. */
   repeat(want: Want): boolean {
     const { context, view } = this;
-    // A docked holder sends no HOLD, and forgets no request.
+    // A docked holder sends no periodic HOLD, but keeps the request.
     if (want.isNamed && view.isHolderDocked) {
       this.awaitNaming();
       return false;
@@ -99,7 +101,7 @@ export class Requests {
     const isInVain =
       context.now - (want.unansweredSinceMs ?? context.now) >= answerTimeoutMs(context);
     if (isInVain && !context.hearsNobody) {
-      // The network works, so the pad does not: another pad may be better.
+      // The network works but the pad does not answer, so another pad may be better.
       view.noteSilence();
       want.unansweredSinceMs = null;
     }
@@ -107,12 +109,12 @@ export class Requests {
     return context.isDeaf || (isInVain && context.hearsNobody);
   }
 
-  /** The pad's acceptors were heard, or the token came: the pad is there. */
+  /** Resets the unanswered time, because the pad's acceptors or token were heard. */
   noteAnswer(): void {
     if (this.want) this.want.unansweredSinceMs = null;
   }
 
-  /** The same wish under a new number, which nobody can take for settled. */
+  /** Gives the request a new number, which no member can have marked as served. */
   private renumber(want: Want): void {
     want.number = this.nextNumber();
     want.tries = 0;
@@ -120,7 +122,9 @@ export class Requests {
     this.view.noteRequest(this.context.self, want.number, want.urgency);
   }
 
-  /** Asks again under a new number, a little later, so that not all robots send at once. */
+  /**
+   * Requests again under a new number, after a jittered delay so that robots do not send together.
+   */
   renew(want: Want): void {
     const { context } = this;
     this.renumber(want);
@@ -129,7 +133,9 @@ export class Requests {
     context.setTimer('request', context.now + spreadMs, this.pad);
   }
 
-  /** The holder or a TOKEN has named this robot: it is silent until it is named no more. */
+  /**
+   * A HOLD or TOKEN has named this robot. It stops repeating for as long as it keeps being named.
+   */
   noteNamed(want: Want, epoch: number): void {
     const { context, pad } = this;
     if (want.namedEpoch < epoch) {
@@ -148,7 +154,7 @@ export class Requests {
     context.setTimer('request', context.now + 2 * beatMs * idleFactor + slotMs, pad);
   }
 
-  /** Asks in this robot's own name, without a wish for the pad, to pass the token on to another. */
+  /** Requests the token under this robot's own id, only to pass it on to `robot`. */
   askFor(robot: MemberIndex): void {
     const { view, pad, context } = this;
     const { self, durable } = context;

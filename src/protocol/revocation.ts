@@ -8,14 +8,14 @@ import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import { passPatienceMs } from './token.ts';
 import type { View } from './view.ts';
 
-/** An entry that may be taken from its robot. */
+/** An entry that an operator can revoke. */
 export interface Occupant {
   readonly robot: MemberIndex;
   readonly fence: Fence;
 }
 
 export class Revocation {
-  /** Who has to leave, and the epoch from which tokens are valid again. */
+  /** The revoked entry, and the epoch from which tokens are valid again. */
   private pending: (Occupant & { readonly epoch: number }) | null = null;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -34,7 +34,7 @@ export class Revocation {
     return epoch;
   }
 
-  /** `highest`: what the acceptor's refusals name at present. */
+  /** `highest` is the fence that the acceptor currently reports in its refusals. */
   announce(highest: Fence): void {
     const { context, pad, pending, view } = this;
     if (!pending) return;
@@ -45,7 +45,7 @@ export class Revocation {
     }
     context.promise(
       { kind: 'refuse', pad, robot, fence, attempt: 0, reason: 'released', highest, waitMs: 0 },
-      // A robot that announces it may have a token, an entry or the lead of its own to update.
+      // A robot loops the REFUSE back, because it may itself be the holder, occupant or leader.
       { air: true, self: isRobot(context.roster, context.self) },
     );
     context.setTimer('revoke', context.now + passPatienceMs(context), pad);

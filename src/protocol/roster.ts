@@ -1,98 +1,102 @@
 /**
- * Who belongs to the swarm.
+ * The roster: the members of a zone, their ranks and their quorums.
  *
- * Every frame names its sender by the index in this list: robots first, in the
- * order of the configuration, then the pads. So all members must be given the
- * same list (docs/protocol.md, "Messages").
+ * A frame identifies its sender by roster index: first the configured robots in order, then the
+ * pads, then robots that were added later. All members must therefore be configured with the same
+ * list (docs/protocol.md, "Messages").
  */
 
-/** Names of swarms, zones and members: they stand in topics of MQTT and in names of files. */
+/** Valid names of swarms, zones and members. Names appear in MQTT topics and file names. */
 export const NAME_PATTERN = /^[A-Za-z0-9_-]{1,32}$/;
 
-/** A robot: it asks for pads, votes, and may lead, but for a visitor. A higher rank leads first. */
+/**
+ * A robot requests pads and, unless it is a visitor, votes and may lead. The highest rank leads.
+ */
 export interface RobotEntry {
   readonly id: string;
-  /** Distinct among the robots. */
+  /** Unique among the robots. */
   readonly rank: number;
-  /** It is no member: not yet, or no more (changes.ts). */
+  /** Not yet a member, or no longer one (changes.ts). */
   readonly out?: true | undefined;
-  /** It passes through, and may be in another zone now: it asks for pads, and no majority counts it. */
+  /** The robot travels between zones. It requests pads but counts in no majority. */
   readonly visitor?: true | undefined;
-  /** The number of the disk that it was taken in with, unless it was there from the beginning. */
+  /** The disk number with which a roster change added or replaced the robot; otherwise absent. */
   readonly disk?: number | undefined;
 }
 
 /**
- * What one robot at a time may use: a charging place, or a corridor that leads to some. Its guard says who admits: its
- * controller, or a majority of the robots.
+ * A resource for one robot at a time: a charging pad, or a corridor that leads to pads. `guard`
+ * says what grants admission: its controller, or a majority of the robots.
  */
 export interface PadEntry {
   readonly id: string;
   readonly guard: 'controller' | 'robots';
-  /** Nobody charges here: robots only drive through. Left out for a pad. */
+  /** Robots drive through without charging. Absent for a pad. */
   readonly corridor?: true | undefined;
-  /** Ids of the corridors that lead to this pad. Left out for none. */
+  /** The ids of the corridors that lead to this pad. Absent if there are none. */
   readonly through?: readonly string[] | undefined;
 }
 
 export interface Roster {
-  /** Those that the swarm began with. */
+  /** The robots of the initial configuration. */
   readonly robots: readonly RobotEntry[];
   readonly pads: readonly PadEntry[];
-  /** Robots that came later: their places follow those of the pads, so that nobody else's ever changes. */
+  /**
+   * Robots added later. Their indices follow those of the pads, so existing indices never change.
+   */
   readonly later?: readonly RobotEntry[] | undefined;
 }
 
-/** Index of a member in the roster: 0..robots-1 are robots, the pads follow, and then the later robots. */
+/** A member's index in the roster: the initial robots, then the pads, then the later robots. */
 export type MemberIndex = number;
 
-/** Index of a pad among the pads of the roster. */
+/** A pad's index in `Roster.pads`. */
 export type PadIndex = number;
 
-/** The most of each in one zone, so that every message about them fits a frame. */
+/** Limits per zone, chosen so that every message fits in one frame. */
 export const MAX_ROBOTS = 64;
 export const MAX_PADS = 12;
 
-/** How many places there are, taken or not. */
+/** The number of roster indices, including vacant ones. */
 export function memberCount({ robots, pads, later }: Roster): number {
   return robots.length + pads.length + (later?.length ?? 0);
 }
 
-/** The robot of a place, member or not. */
+/** The robot entry at an index, even if that robot is not currently a member. */
 export function robotAt(roster: Roster, member: MemberIndex): RobotEntry | undefined {
   return (
     roster.robots[member] ?? roster.later?.[member - roster.robots.length - roster.pads.length]
   );
 }
 
-/** Whether the place is a robot's, be it a member or not. */
+/** Whether the index belongs to a robot, even one that is not currently a member. */
 export function isRobot(roster: Roster, member: MemberIndex): boolean {
   return robotAt(roster, member) !== undefined;
 }
 
-/** Whether it is a robot that majorities count now. */
+/** Whether the index belongs to a robot that currently counts in majorities. */
 export function isRobotMember(roster: Roster, member: MemberIndex): boolean {
   const robot = robotAt(roster, member);
   return robot !== undefined && counts(robot);
 }
 
-/** Whether whoever has this place is a member now, or a visitor: others hear it, and it may ask for pads. */
+/** Whether the index belongs to a current member or a visitor. */
 export function isMember(roster: Roster, member: MemberIndex): boolean {
   const robot = robotAt(roster, member);
   return robot === undefined ? padOf(roster, member) !== null : !robot.out;
 }
 
-/** Whether a member may use a pad. Who was taken out on a pad still has to get away from there: through its corridors. */
+/** Whether a member may use a pad. A removed robot may still use corridors, to get off its pad. */
 export function mayEnter(roster: Roster, member: MemberIndex, pad: PadIndex): boolean {
   return isMember(roster, member) || (isRobot(roster, member) && isCorridor(roster, pad));
 }
 
-/** A visitor is in no majority, so it is never counted in two zones. */
+/** A visitor counts in no majority, so it is never counted in two zones. */
 function counts({ out, visitor }: RobotEntry): boolean {
   return !out && !visitor;
 }
 
-/** The robots that majorities count now, in the order of their places. */
+/** The robots that currently count in majorities, in roster order. */
 export function robotMembers(roster: Roster): MemberIndex[] {
   const robots: MemberIndex[] = [];
   for (let member = 0; member < memberCount(roster); member += 1)
@@ -100,17 +104,17 @@ export function robotMembers(roster: Roster): MemberIndex[] {
   return robots;
 }
 
-/** Where a robot stands in the row of all robots, in which the pads have no place. */
+/** A robot's position among all robots, skipping the indices of pads. */
 export function robotOrder(roster: Roster, robot: MemberIndex): number {
   return robot < roster.robots.length ? robot : robot - roster.pads.length;
 }
 
-/** All robots that the roster names, members or not. */
+/** All robots in the roster, including those that are not currently members. */
 export function allRobots({ robots, later = NOBODY }: Roster): readonly RobotEntry[] {
   return later.length === 0 ? robots : [...robots, ...later];
 }
 
-/** How many robots majorities count now. */
+/** The number of robots that currently count in majorities. */
 export function robotCount({ robots, later = NOBODY }: Roster): number {
   let count = 0;
   for (const robot of robots) if (counts(robot)) count += 1;
@@ -125,7 +129,7 @@ export function controllerOf(roster: Roster, pad: PadIndex): MemberIndex {
   return roster.robots.length + pad;
 }
 
-/** The pad whose controller a member is, or null for a robot. */
+/** The pad that a member controls, or null for a robot. */
 export function padOf(roster: Roster, member: MemberIndex): PadIndex | null {
   const pad = member - roster.robots.length;
   return pad >= 0 && pad < roster.pads.length ? pad : null;
@@ -136,25 +140,24 @@ export function memberId(roster: Roster, member: MemberIndex): string {
   return entry?.id || `#${member}`;
 }
 
-/** The ids of all places, in their order. */
+/** All ids, in roster order. */
 export function memberIds({ robots, pads, later = NOBODY }: Roster): string[] {
   return [...robots, ...pads, ...later].map(({ id }) => id);
 }
 
-/** The roster index of an id, or null when nobody bears it. */
+/** The roster index of an id, or null if the id is unknown. */
 export function memberOf(roster: Roster, id: string): MemberIndex | null {
   const member = memberIds(roster).indexOf(id);
   return member < 0 ? null : member;
 }
 
-/** Whether robots only drive through, and never charge there. */
 export function isCorridor(roster: Roster, pad: PadIndex): boolean {
   return roster.pads[pad]?.corridor === true;
 }
 
 /**
- * The corridors that lead to a pad, or all of them for null, in the order of their names: the one order in which everybody
- * takes what it needs together (docs/protocol.md, "Admission").
+ * The corridors that lead to a pad, or all corridors for null, sorted by id. Every robot acquires
+ * corridors in this order, which prevents deadlock (docs/protocol.md, "Admission").
  */
 export function corridorsTo({ pads }: Roster, pad: PadIndex | null): readonly PadIndex[] {
   const through = pad === null ? null : (pads[pad]?.through ?? []);
@@ -166,15 +169,15 @@ export function corridorsTo({ pads }: Roster, pad: PadIndex | null): readonly Pa
     .map(({ index }) => index);
 }
 
-/** The smallest number of `count` members that any two such groups share one of. */
+/** The smallest group size for which any two groups out of `count` members intersect. */
 export function majority(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** Some members, known by their places. */
+/** A set of members, by roster index. */
 export type Group = { has(member: MemberIndex): boolean };
 
-/** Whether the group has a majority of the robots, one left out. */
+/** Whether the group contains a majority of the voting robots, without counting `except`. */
 export function isMajority(
   roster: Roster,
   group: Group,
@@ -184,20 +187,22 @@ export function isMajority(
   return heard.length >= majority(robotCount(roster));
 }
 
-/** Whether one robot should rather lead than another: the highest rank that is alive (Garcia-Molina 1982). */
+/** Whether `a` has priority over `b` for leadership (Garcia-Molina 1982). */
 export function outranks(roster: Roster, a: MemberIndex, b: MemberIndex): boolean {
   return rankOf(roster, a) > rankOf(roster, b);
 }
 
-/** Whoever does not vote ranks below all others. */
+/** A non-voter ranks below every voter. */
 function rankOf(roster: Roster, robot: MemberIndex): number {
   return isRobotMember(roster, robot) ? robotAt(roster, robot)!.rank : -1;
 }
 
-/** By roster and robot: it is asked for at each beat that is heard, and grows with the swarm. */
+/**
+ * Caches `ranksAbove` by roster and robot. It is needed at every beat, and is linear to compute.
+ */
 const above = new WeakMap<Roster, number[]>();
 
-/** How many robots rank above one, not counting `except`. */
+/** How many robots outrank `robot`, not counting `except`. */
 export function ranksAbove(
   roster: Roster,
   robot: MemberIndex,

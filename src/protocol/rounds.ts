@@ -1,7 +1,10 @@
 /**
- * When members introduce themselves on a channel that all share. Those that start together have to hear from each other, and
- * would drown each other. So each speaks once in a round at most, in its own place, and works out from whom it heard last when
- * the round began: all mean the same one.
+ * Schedules HELLO and WELCOME on a shared channel, where members that start together would
+ * otherwise collide (docs/protocol.md, "Staggered answers").
+ *
+ * Each member sends at most once per round, at the position given by its roster index. It derives
+ * the start of the round from the last HELLO or WELCOME that it heard, so no common clock is
+ * needed.
  */
 import type { Context } from './context.ts';
 import type { MemberIndex } from './roster.ts';
@@ -17,18 +20,22 @@ export class Rounds {
     this.context = context;
   }
 
-  /** Until somebody is heard, this member's places count from now. */
+  /** Starts a round now. This holds until another member is heard. */
   begin(): void {
     if (this.context.isStaggered) this.beganAtMs = this.context.now;
   }
 
-  /** An introduction was heard, that took the time of a frame from its sender's place on. */
+  /**
+   * Synchronizes to a frame from `from`, which ends one stagger interval after its position begins.
+   */
   hear(from: MemberIndex): void {
     const { context } = this;
     if (context.isStaggered) this.beganAtMs = context.now - (from + 1) * context.timing.staggerMs;
   }
 
-  /** Sets the timer to this time, or to this member's next place after it that is free. */
+  /**
+   * Sets the timer to `fromMs` or, with staggering, to this member's next free position from then.
+   */
   speak(introduction: Introduction, fromMs: number): void {
     const { context } = this;
     context.setTimer(

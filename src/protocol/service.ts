@@ -1,14 +1,15 @@
 /**
- * Pads out of service, on a person's word: on hold a pad admits nobody; while it is drained, only its guests, who
- * waited for it then (docs/protocol.md, "Out of service").
+ * Pads that an operator has taken out of service (docs/protocol.md, "Out of service"). A pad on
+ * hold admits no robot. A draining pad admits only its guests: the robots that were already
+ * waiting.
  *
- * The word is on disk, with the guests: a pad that somebody works at must not come to life again with the power.
- * Nothing here is about safety between robots: an acceptor only refuses more than it must.
+ * This state is durable, because a pad under maintenance must stay closed after a power cut. Mutual
+ * exclusion does not depend on it: it only adds refusals.
  *
- * Where robots guard a pad, all of them must know that it is out of service, and the leader alone is told. So it tells
- * the others, now and then again, and all keep what was said last. Whoever hears an older word than its own says its
- * own: thus a leader that was away learns of it, and whoever was away learns that it is over. Nothing of this is on air
- * in a swarm where no such pad was ever taken out of service.
+ * For a passive pad all robots need the state, but only the leader receives the command. The leader
+ * broadcasts it periodically in CLOSED, and every robot stores the newest version. A robot that
+ * hears an older version answers with its own, which updates a leader or robot that was away. No
+ * CLOSED is sent in a swarm that has never closed a passive pad.
  */
 import type { Context } from './context.ts';
 import type { Closures, Durable, Guests } from './durable.ts';
@@ -18,12 +19,12 @@ import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Service } from './step.ts';
 
 const NO_CLOSURES: Closures = { at: NO_FENCE, guests: {} };
-/** So long, in beats, a robot that came too late keeps off a pad that is drained. */
+/** How many beats a robot that is not a guest avoids a draining pad. */
 const TURNED_AWAY_BEATS = 20;
-/** The leader says it again after so many beats. */
+/** The leader repeats CLOSED after this many beats. */
 const AGAIN_BEATS = 20;
 
-/** What a disk says of a pad. */
+/** A pad's service state according to the durable state. */
 export function serviceOn({ closures }: Durable, pad: PadIndex): Service {
   const guests = closures?.guests[pad];
   if (guests === undefined) return 'open';
@@ -31,7 +32,9 @@ export function serviceOn({ closures }: Durable, pad: PadIndex): Service {
 }
 
 export class Services {
-  /** When each guest of a pad that is drained was last known to wait; a controller has one pad. */
+  /**
+   * When each guest was last known to be waiting. Only controllers use this, so there is one pad.
+   */
   private readonly guestsNamedMs = new Map<MemberIndex, number>();
   private readonly context: Context;
 
@@ -43,12 +46,12 @@ export class Services {
     return serviceOn(this.context.durable, pad);
   }
 
-  /** Who is still served at a pad that is out of service; null while it is in service. */
+  /** The robots that an out-of-service pad still serves; null if the pad is in service. */
   guestsOf(pad: PadIndex): Guests | null {
     return this.context.durable.closures?.guests[pad] ?? null;
   }
 
-  /** How an acceptor refuses this robot on a person's word; null when it need not. */
+  /** The refusal for `robot` if the pad is out of service for it; otherwise null. */
   refusalOf(
     pad: PadIndex,
     robot: MemberIndex,
@@ -61,7 +64,7 @@ export class Services {
       : { reason: 'draining', waitMs: TURNED_AWAY_BEATS * beatMs };
   }
 
-  /** Takes a pad out of service but for these guests; null: it is in service again. */
+  /** Takes a pad out of service for all but `guests`. Null returns it to service. */
   setGuests(pad: PadIndex, guests: Guests | null): void {
     const { durable } = this.context;
     const { at, guests: known } = durable.closures ?? NO_CLOSURES;
@@ -74,7 +77,7 @@ export class Services {
     });
   }
 
-  /** The turn of a guest is over: the next time it is turned away like others. */
+  /** Removes a guest whose turn is over. Its next request is refused like any other. */
   dropGuest(pad: PadIndex, robot: MemberIndex): void {
     const guests = this.guestsOf(pad);
     if (guests === null || guests === 'who-waits' || !guests.includes(robot)) return;
@@ -84,15 +87,15 @@ export class Services {
     );
   }
 
-  /** From now on only those who are on the pad or wait for it are served, as far as its controller has heard. */
+  /** Starts draining: only the robots that are on the pad or waiting for it are still served. */
   drain(pad: PadIndex, present: readonly MemberIndex[]): void {
     this.guestsNamedMs.clear();
     this.setGuests(pad, this.isShared ? 'who-waits' : present);
   }
 
   /**
-   * Somebody has named who waits. A guest that nobody has named for a while, and that does not enter either, has
-   * given up, or is dead: the pad need not wait for it.
+   * Updates the guests from a HOLD. A guest that has been neither named nor seen entering for two
+   * idle beats has given up or failed, and is dropped.
    */
   noteWaiting(pad: PadIndex, waits: (robot: MemberIndex) => boolean): void {
     const guests = this.guestsOf(pad);
@@ -100,7 +103,7 @@ export class Services {
     const { now, timing } = this.context;
     const patienceMs = 2 * timing.beatMs * timing.idleFactor;
     for (const guest of guests) {
-      // One of whom nothing was heard yet has its time from now on.
+      // The timeout of a guest that has never been named starts now.
       const namedMs = waits(guest) ? now : (this.guestsNamedMs.get(guest) ?? now);
       this.guestsNamedMs.set(guest, namedMs);
       if (now - namedMs > patienceMs) this.dropGuest(pad, guest);
@@ -108,18 +111,18 @@ export class Services {
   }
 
   /**
-   * The controller of a closed pad says so to a robot that asks for it, long before it would be its turn. Robots that
-   * guard a pad know it by themselves.
+   * The controller of a closed pad refuses a REQUEST immediately, long before the robot's turn. A
+   * passive pad needs no such refusal, because every robot stores its state.
    */
   turnAway(pad: PadIndex, robot: MemberIndex): void {
     const refusal = this.refusalOf(pad, robot);
     if (!refusal || this.isShared) return;
-    // About no entry: it asks for none yet.
+    // The robot has no entry yet, so the refusal names none.
     const entry = { fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
     this.context.promise({ kind: 'refuse', pad, robot, ...entry, ...refusal });
   }
 
-  /** Keeps the new word, and tells of the pads that it changes. */
+  /** Saves new closures, and emits an event for each pad whose state changed. */
   private take(closures: Closures): void {
     const { context } = this;
     const { pads } = context.roster;
@@ -131,12 +134,12 @@ export class Services {
     });
   }
 
-  /** Robots tell each other; a pad's controller keeps it to itself. */
+  /** Robots share closures with each other. A controller keeps its own to itself. */
   private get isShared(): boolean {
     return isRobot(this.context.roster, this.context.self);
   }
 
-  /** Says what was said last; the leader goes on with it. */
+  /** Broadcasts CLOSED. The leader also schedules its repetition. */
   tell(leads: boolean): void {
     const { context } = this;
     const { closures } = context.durable;
@@ -149,7 +152,10 @@ export class Services {
     else context.clearTimer('closed');
   }
 
-  /** Another robot leads, and may not know of it: whoever does says so, unless somebody else was quicker. */
+  /**
+   * Schedules CLOSED for a leader or peer that may be out of date. Hearing it from another robot
+   * first cancels it.
+   */
   expect(): void {
     const { context } = this;
     if (!context.durable.closures || !this.isShared) return;
@@ -175,12 +181,14 @@ export class Services {
     this.take({ at, guests: Object.fromEntries(guests) });
   }
 
-  /** With each beat the leader looks whether a pad that is drained has nobody left to serve. */
+  /**
+   * Called by the leader at each beat. Puts a draining pad on hold once no robot is left to serve.
+   */
   tend(isQuiet: (pad: PadIndex) => boolean): void {
     const { context } = this;
     const { closures } = context.durable;
     if (!closures) return;
-    // It has just won.
+    // This robot has just become leader, so no repetition is scheduled yet.
     if (!context.timers.has('closed')) this.expect();
     const drained = context.roster.pads
       .map((_, pad) => pad)

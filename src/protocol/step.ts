@@ -1,8 +1,8 @@
 /**
- * What goes into a step of a member, what it asks of the world, and what it reports.
+ * The inputs, outputs and trace events of a member's step.
  *
- * Outputs are carried out in order. A send that is `durable` leaves only when every state that was
- * given out before it is on disk: a promise that could be forgotten must not be heard (S5).
+ * Outputs must be executed in order. A `durable` send may leave only after every earlier `persist`
+ * is on disk, so that no peer receives a promise that a crash could erase (S5).
  */
 import type { RosterChange } from './changes.ts';
 import type { Durable } from './durable.ts';
@@ -11,60 +11,60 @@ import type { Hello, Message, RefuseReason } from './message.ts';
 import type { Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 
-/** A message with what its frame proved of its sender. */
+/** A received message, with the sender information from its authenticated frame. */
 export interface Heard {
   readonly from: MemberIndex;
   readonly boot: number;
   readonly sequence: number;
   readonly message: Message;
-  /** Its sender has proved to be alive; only HELLO and WELCOME are heard before. */
+  /** The sender has proved that it is alive. Until then only HELLO and WELCOME are delivered. */
   readonly proven: boolean;
 }
 
 export type MemberInput =
-  /** The process starts; `offPad`: the body is known to stand on no pad. */
+  /** The process has started. `offPad`: the body is known not to be on any pad. */
   | { readonly type: 'start'; readonly offPad: boolean; readonly reason: string }
   | ({ readonly type: 'message' } & Heard)
-  /** A frame came from a peer that has not proved itself. */
+  /** A frame arrived from an unverified peer. */
   | { readonly type: 'stranger'; readonly from: MemberIndex }
-  /** A HELLO under this member's own name, from another process. */
+  /** Another process sent a HELLO under this member's identity. */
   | { readonly type: 'own-hello'; readonly boot: number; readonly hello: Hello }
-  /** Another frame under this member's own name, in this or a later boot. */
+  /** Any other frame under this member's identity, from the current or a later boot. */
   | { readonly type: 'own-frame'; readonly boot: number }
   | { readonly type: 'want'; readonly pad: PadIndex; readonly urgency: Urgency }
-  /** The pad is not wanted any more; also ends an entry that is only asked for. */
+  /** The pad is no longer wanted. Also ends an entry that has not been admitted yet. */
   | { readonly type: 'cancel'; readonly pad: PadIndex }
   /** The body stands on the pad, so the robot needs the docked lease. */
   | { readonly type: 'docked'; readonly pad: PadIndex }
-  /** The body is clear of the pad. `resumes`: it will come back, and keeps its turn if it can. */
+  /** The body is clear of the pad. `resumes`: it will return, and keeps its turn if possible. */
   | {
       readonly type: 'leave';
       readonly pad: PadIndex;
       readonly reason?: LeaveReason;
       readonly resumes?: boolean;
     }
-  /** The body has left the pad on which a former life was. */
+  /** The body has left the pad that it was on when the process started. */
   | { readonly type: 'off-pad' }
-  /** The body stands on one of these pads without a lease, or on none any more. */
+  /** The body is on one of these pads without a lease. Empty once it has left. */
   | { readonly type: 'present'; readonly pads: readonly PadIndex[] }
-  /** What the sensor of the pad says; null without a sensor. */
+  /** The pad's sensor readings. `contact` is null without a contact sensor. */
   | {
       readonly type: 'contact';
       readonly pad: PadIndex;
       readonly contact: boolean | null;
-      /** The pad itself is not safe to use: nobody is to be admitted. */
+      /** The pad is not safe to use, so no new lease is granted. */
       readonly faulty: boolean;
     }
-  /** A person takes the pad from whoever has it. */
+  /** An operator revokes the pad's current entry. */
   | { readonly type: 'release'; readonly pad: PadIndex }
-  /** A person changes who belongs to the swarm; only the leader does it (membership.ts). */
+  /** An operator changes the roster. Only the leader acts on this (membership.ts). */
   | { readonly type: 'change'; readonly change: RosterChange }
-  /** A person takes the pad out of service, or puts it into service again. */
+  /** An operator takes the pad out of service or returns it to service. */
   | { readonly type: 'service'; readonly pad: PadIndex; readonly service: Service }
-  /** A person wants this robot to lead. */
+  /** An operator appoints this robot as leader. */
   | { readonly type: 'lead' }
   | { readonly type: 'stop'; readonly reason: string }
-  /** After a stop that was planned for the whole swarm (Member.markCleanStop). */
+  /** Follows `stop` when the whole swarm was stopped on purpose (`markCleanStop` in member.ts). */
   | { readonly type: 'rest' }
   | { readonly type: 'tick' };
 
@@ -96,16 +96,16 @@ export type MintReason =
   | 'token-stuck'
   | 'pad-lost-disk'
   | 'last-resort' // the pad's controller issued it, because no holder or leader served a request
-  | 'roster' // robots guard the pad, and others than before
-  | 'released'; // a person took the pad from whoever had it
+  | 'roster' // the roster changed, and with it the acceptors of a passive pad
+  | 'released'; // an operator revoked the current entry
 
 /** Why an acceptor's lease ended. */
 export type ReleaseReason = 'released' | 'lease-over' | 'restarted';
 
-/** Whether a pad takes robots: a person may take it out of service, at once or once all who wait are served. */
+/** A pad's service state. `draining` serves only robots that were already waiting, `held` none. */
 export type Service = 'open' | 'draining' | 'held';
 
-/** What a trace tells, with roster indices in place of names. */
+/** Trace events, with roster indices in place of ids. */
 export type MemberEvent =
   | { readonly event: 'boot' | 'stop'; readonly reason: string }
   | {
@@ -165,7 +165,7 @@ export type MemberEvent =
   | { readonly event: 'suspect' | 'trust'; readonly member: MemberIndex }
   | { readonly event: 'election'; readonly epoch: number }
   | { readonly event: 'leader'; readonly leader: MemberIndex; readonly epoch: number }
-  /** It goes by another version of the roster from now on: what was done to whom. */
+  /** The member has switched to a new roster version. `who` is the id of the affected robot. */
   | {
       readonly event: 'roster';
       readonly version: number;
@@ -174,11 +174,11 @@ export type MemberEvent =
     }
   | { readonly event: 'alarm'; readonly reason: string };
 
-/** What the protocol tells the role that it serves. */
+/** Notifications from the protocol to the role that drives it. */
 type Notice =
   | { readonly do: 'named'; readonly pad: PadIndex }
   | { readonly do: 'entered'; readonly pad: PadIndex; readonly untilMs: number }
-  /** The lease cannot be renewed in time: be clear of the pad by then. */
+  /** The lease cannot be renewed in time. The body must be clear of the pad by `byMs`. */
   | {
       readonly do: 'must-leave';
       readonly pad: PadIndex;
@@ -194,9 +194,9 @@ type Notice =
       readonly lease: {
         readonly robot: MemberIndex;
         readonly untilMs: number;
-        /** A person took the pad from it: no power. */
+        /** An operator has revoked the lease, so power must be off. */
         readonly revoked: boolean;
-        /** It was read from disk, and the robot has not renewed it since: no power yet. */
+        /** The lease was restored from disk and not renewed since, so power must stay off. */
         readonly unconfirmed?: true;
       } | null;
     };
@@ -205,9 +205,9 @@ export interface Send {
   readonly do: 'send';
   readonly message: Message;
   readonly durable: boolean;
-  /** Goes out on the radio. */
+  /** Transmit the message on the radio. */
   readonly air: boolean;
-  /** Comes back as an input to the sender, which is an acceptor or a voter itself. */
+  /** Loop the message back as an input, because the sender is itself an acceptor or a voter. */
   readonly self: boolean;
 }
 
@@ -215,15 +215,15 @@ export type Output =
   | Send
   | { readonly do: 'persist'; readonly durable: Durable }
   | { readonly do: 'event'; readonly event: MemberEvent }
-  /** The peer has proved that it is alive in this boot: believe its frames after this one. */
+  /** The peer has proved that it is alive in this boot. Accept its frames after this sequence. */
   | {
       readonly do: 'prove';
       readonly peer: MemberIndex;
       readonly boot: number;
       readonly sequence: number;
     }
-  /** The member goes on under this higher boot number. */
+  /** The member continues under this higher boot number. */
   | { readonly do: 'reboot'; readonly boot: number }
-  /** Another process speaks as this member: this one must stop. */
+  /** Another process uses this member's identity, so this process must stop. */
   | { readonly do: 'twin'; readonly reason: string }
   | Notice;

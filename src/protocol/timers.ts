@@ -1,10 +1,10 @@
 /**
- * All the timers of a member in one table, so that the next moment at which it wants to be called
- * is one question, and a thawed process can see what it slept through.
+ * All timers of a member in one table. The next deadline is then a single lookup, and a process
+ * that resumes after a freeze can find everything that it missed.
  */
 import type { PadIndex } from './roster.ts';
 
-/** An answer that waits for its place among those of others (context.ts). */
+/** The kinds of staggered answer (context.ts). */
 export type AnswerName = 'vote' | 'refusal' | 'admit' | 'hold' | 'have';
 
 export type ZoneTimer =
@@ -50,10 +50,10 @@ export type PadTimer =
 
 type Name = ZoneTimer | PadTimer | `answer-${AnswerName}`;
 
-/** A timer's name, with the pad that it is about where there is one: `enter/0`. */
+/** A timer's name, followed by its pad if it has one: `enter/0`. */
 export type TimerKey = ZoneTimer | `answer-${AnswerName}` | `${Name}/${PadIndex}`;
 
-/** By name and pad, each made once: a new text would have to be hashed at each look into the table. */
+/** Interned keys by name and pad. A newly built string would be hashed again at each lookup. */
 const keysOfPads = new Map<Name, TimerKey[]>();
 
 export function timerKey(name: Name, pad: PadIndex | undefined): TimerKey {
@@ -67,7 +67,7 @@ export function timerKey(name: Name, pad: PadIndex | undefined): TimerKey {
   return keys[pad];
 }
 
-/** What has rung: of the zone, or of one pad. */
+/** A parsed timer key: a zone timer, or a timer of one pad. */
 export type Ring =
   | { readonly timer: ZoneTimer; readonly pad: null }
   | { readonly timer: PadTimer; readonly pad: PadIndex };
@@ -80,12 +80,12 @@ export function ringOf(key: TimerKey): Ring {
 }
 
 /**
- * The table. Who looks far more often than the table changes is told the earliest deadline at once: a
- * member asks for it at every frame that it hears.
+ * The timer table. It caches the earliest deadline, because the member reads that for every frame
+ * and the table changes far less often.
  */
 export class Timers<Key extends string = TimerKey> {
   private readonly table = new Map<Key, number>();
-  /** Infinity for an empty table; NaN when it must be looked for again. */
+  /** Infinity for an empty table; NaN if the cache is invalid. */
   private earliestMs = Number.POSITIVE_INFINITY;
 
   get(key: Key): number | undefined {
@@ -110,12 +110,12 @@ export class Timers<Key extends string = TimerKey> {
     if (before === this.earliestMs) this.earliestMs = Number.NaN;
   }
 
-  /** Whether any is due at `nowMs`. */
+  /** Whether any timer is due at `nowMs`. */
   isDue(nowMs: number): boolean {
     return this.earliest() <= nowMs;
   }
 
-  /** Those that are due at `nowMs`. */
+  /** The timers that are due at `nowMs`. */
   due(nowMs: number): Key[] {
     return [...this.table].filter(([, atMs]) => atMs <= nowMs).map(([key]) => key);
   }
@@ -126,7 +126,7 @@ export class Timers<Key extends string = TimerKey> {
     return earliestMs === Number.POSITIVE_INFINITY ? null : earliestMs;
   }
 
-  /** Takes the earliest timer that is due at `nowMs` off the table; null when none is. */
+  /** Removes and returns the earliest timer that is due at `nowMs`; null if none is. */
   takeDue(nowMs: number): Key | null {
     const earliestMs = this.earliest();
     if (earliestMs > nowMs || earliestMs === Number.POSITIVE_INFINITY) return null;

@@ -1,26 +1,26 @@
 /**
- * The timing profile: every duration that the protocol uses, from a few numbers.
+ * The timing profile, from which the protocol derives all of its durations.
  *
- * Safety rests on the leases and `drift` alone; all the rest is a guess about the
- * medium that decides how fast things go (docs/protocol.md, "World and promises").
+ * Safety depends only on the lease lengths and `drift`. The other values are estimates about the
+ * medium, and affect only speed (docs/protocol.md, "World and promises").
  */
 export interface Timing {
-  /** Between two BEATs of the leader while somebody waits or charges. */
+  /** The leader's heartbeat interval while a robot wants a free pad or drives to one. */
   readonly beatMs: number;
-  /** The beat is this many times longer while nobody wants a pad. */
+  /** The heartbeat interval is multiplied by this while the swarm is idle. */
   readonly idleFactor: number;
-  /** One slot of a slotted answer: longer than a frame takes to reach everybody. */
+  /** One time slot for slotted answers: longer than a frame takes to reach every member. */
   readonly slotMs: number;
-  /** First wait before a frame that nobody acted on is repeated. */
+  /** The initial wait before an unanswered frame is repeated. */
   readonly retryMs: number;
   /**
-   * So long a member waits after another before it answers the same frame; 0 where a medium carries all
-   * answers side by side.
+   * The gap between two members' answers to the same frame; 0 if the medium can carry simultaneous
+   * answers.
    */
   readonly staggerMs: number;
-  /** How long an acceptor's admission lasts without renewal (the ttl). */
+  /** How long an admission lasts without renewal. */
   readonly leaseMs: number;
-  /** The same once the robot is docked. Without it a docked robot has the ordinary lease. */
+  /** The lease of a docked robot. If absent, a docked robot has the ordinary lease. */
   readonly dockedLeaseMs?: number;
   /** How long a returning higher rank listens before it takes the lead. */
   readonly stableMs: number;
@@ -52,8 +52,8 @@ export function beliefMs(leaseMs: number, drift: number): number {
 }
 
 /**
- * How long an acceptor that has just started refuses everybody: a lease that its
- * former life granted may still run on another member's slower clock (S1).
+ * How long a restarted acceptor grants no new lease, on its own clock. A robot with a slower clock
+ * may still rely on a lease from the previous incarnation (S1).
  */
 export function quarantineMs(leaseMs: number, drift: number): number {
   return (leaseMs * (1 + drift)) / (1 - drift);

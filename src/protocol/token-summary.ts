@@ -1,17 +1,19 @@
-/** What a BEAT and a VOTE say of the tokens, cut down to fit the shortest frame (XBee: 100 bytes). */
+/**
+ * The token summaries in BEAT and VOTE, trimmed to fit the smallest radio frame (XBee: 100 bytes).
+ */
 import type { Context } from './context.ts';
 import { NO_FENCE } from './fence.ts';
 import type { Beat, PadKnowledge } from './message.ts';
 import type { Pad } from './pad.ts';
 
-/** A BEAT tells of so many pads; with more, each time of others. */
+/** Maximum pads per BEAT. With more pads, each BEAT reports a randomly placed window of them. */
 const PADS_IN_BEAT = 8;
-/** With more pads than the first a vote tells of the second alone. */
+/** With more than this many pads, a VOTE reports only `PADS_IN_VOTE` of them. */
 const FEW_PADS = 6;
 const PADS_IN_VOTE = 3;
 const NOTHING_KNOWN: PadKnowledge = { fence: NO_FENCE, holder: null, holds: false, queue: [] };
 
-/** A pad whose holder is docked is left out, which tells that holder that no HOLD is needed. */
+/** The pads of a BEAT. A pad whose holder is docked is omitted, which tells it to send no HOLD. */
 export function whereTokensAre(context: Context, pads: readonly Pad[]): Beat['pads'] {
   const first = pads.length > PADS_IN_BEAT ? context.uint32() % pads.length : 0;
   const isTold = (pad: number) => (pad - first + pads.length) % pads.length < PADS_IN_BEAT;
@@ -20,11 +22,11 @@ export function whereTokensAre(context: Context, pads: readonly Pad[]): Beat['pa
   );
 }
 
-/** What a vote says: where there are many pads, above all which tokens this robot holds. */
+/** The pads of a VOTE. If not all fit, those whose token this robot holds come first. */
 export function knowledgeOf({ self }: Context, pads: readonly Pad[]): readonly PadKnowledge[] {
   const known = pads.map(({ view, turn }) => view.told(turn.token.held !== null, pads.length));
   if (pads.length <= FEW_PADS) return known;
-  // Each voter begins with another pad, so that together they tell of all.
+  // Each voter starts at a different pad, so that the votes together cover more pads.
   const turn = (pad: number) => (pad + self * PADS_IN_VOTE) % pads.length;
   const order = pads.map(({ index }) => index).sort((a, b) => turn(a) - turn(b));
   const held = order.filter((pad) => known[pad]!.holds);

@@ -1,10 +1,10 @@
 /**
- * The token, after Suzuki & Kasami 1985: whoever has it may enter, and passes it to the head of the
- * queue that it carries (docs/protocol.md, "Token").
+ * The token, after Suzuki & Kasami 1985. Its holder is next to request admission, and afterwards
+ * passes the token to the head of the queue that it carries (docs/protocol.md, "Token").
  *
- * Passing is reliable and final: the sender repeats TOKEN until it hears the receiver act on that
- * fence, and never takes a sent token back. If it gives up it says so (STUCK), and the leader mints
- * a new token; the old one is harmless, wherever it is (docs/protocol.md, "Minting").
+ * Passing is final: the sender repeats TOKEN until it hears the receiver act on that fence, and
+ * never takes the token back. On a timeout it sends STUCK, and the leader mints a new token. The
+ * old token is then harmless, wherever it is (docs/protocol.md, "Minting").
  */
 import type { Context } from './context.ts';
 import { compareFences, type Fence, isNewer, isSame, NO_FENCE, next } from './fence.ts';
@@ -23,46 +23,49 @@ import { newestServed, reaching, type View } from './view.ts';
 
 interface Token {
   fence: Fence;
-  /** LN by robot. */
+  /** LN of Suzuki & Kasami: the last served request of each robot. */
   lastServed: RequestNumber[];
   queue: Queue;
   /** The newest entry under this token that is over. */
   released: Fence | null;
 }
 
-/** A token on its way: sent, and not yet seen to have arrived. */
+/** A token that was sent and is not yet known to have arrived. */
 interface Passing {
   readonly pass: TokenPass;
   tries: number;
   giveUpAtMs: number;
 }
 
-/** A TOKEN between two others, as often as it was heard of its sender. */
+/** A TOKEN between two other members, and how many copies its sender has been heard to send. */
 interface Overheard {
   readonly pass: TokenPass;
   readonly from: MemberIndex;
   copies: number;
-  /** This robot has carried it on. */
+  /** This robot has forwarded it. */
   carried: boolean;
 }
 
-/** A TOKEN that was heard so often does not arrive: copies get lost, and answers to them. */
+/**
+ * A TOKEN that its sender repeats this often is not reaching its receiver. Fewer copies can be
+ * explained by ordinary loss.
+ */
 const COPIES_IN_VAIN = 4;
-/** Up to so many robots a TOKEN tells all of LN; in a larger swarm, so much of it that it fits a frame. */
+/** Up to this many robots, a TOKEN carries all of LN. Beyond that only a part fits in the frame. */
 const SMALL_SWARM = 16;
 const SERVED_TOLD = 12;
 
-/** How long a receiver may be silent before its token is reported. */
+/** How long the receiver of a TOKEN may stay silent before the sender reports STUCK. */
 export function passPatienceMs({ timing }: Context): number {
   return 2 * timing.beatMs + timing.slotMs;
 }
 
-/** What a robot has of one pad's token. */
+/** One robot's state for one pad's token. */
 export class PadToken {
-  /** Null while it is elsewhere. */
+  /** Null unless this robot holds the token. */
   held: Token | null = null;
   passing: Passing | null = null;
-  /** The newest fence at which this robot itself held the token in this life. */
+  /** The newest fence at which this incarnation held the token. Prevents taking a TOKEN twice. */
   taken: Fence = NO_FENCE;
   private overheard: Overheard | null = null;
   private readonly context: Context;
@@ -75,7 +78,9 @@ export class PadToken {
     this.view = view;
   }
 
-  /** Whether a TOKEN that names this robot is one that it has not had yet. */
+  /**
+   * Whether the TOKEN is addressed to this incarnation, is not stale, and has not been taken yet.
+   */
   private isNew(pass: TokenPass): boolean {
     const { context, pad } = this;
     const { durable, self } = context;
@@ -88,7 +93,7 @@ export class PadToken {
     );
   }
 
-  /** Takes a TOKEN that is for this robot. Returns whether that was news. */
+  /** Takes the token if the TOKEN is new and addressed to this robot. Returns whether it did. */
   take(pass: TokenPass): boolean {
     if (!this.isNew(pass)) return false;
     const { self } = this.context;
@@ -103,7 +108,7 @@ export class PadToken {
     return true;
   }
 
-  /** A new token, which its leader alone may make (leader.ts). */
+  /** Creates a new token. Only the leader may call this (leader.ts). */
   mint(fence: Fence): void {
     this.held = {
       fence,
@@ -114,7 +119,10 @@ export class PadToken {
     this.taken = fence;
   }
 
-  /** The queue without the requests of lives that are known to be over. Two lives ago may as well be two lives on: others may know of later ones. */
+  /**
+   * Removes the requests of each robot's previous incarnation. Looks only one back: in two bits,
+   * two incarnations ago equals two ahead, and the queue may be newer than our knowledge.
+   */
   private ofPresentLives(queue: Queue): Queue {
     const { boots } = this.context;
     return queue.reduce((left, { robot }) => {
@@ -123,7 +131,7 @@ export class PadToken {
     }, queue);
   }
 
-  /** Puts everybody who was heard asking into the queue, the oldest request first. */
+  /** Adds all overheard requests to the queue, oldest first, and applies increased urgencies. */
   absorbRequests(): void {
     const { held, view } = this;
     if (!held) return;
@@ -147,7 +155,7 @@ export class PadToken {
     }
   }
 
-  /** This robot's request of that number is served, and it does not wait any more. */
+  /** Marks this robot's request as served and removes it from the queue. */
   serveSelf(number: RequestNumber): void {
     if (!this.held) return;
     this.held.lastServed[this.context.self] = number;
@@ -191,7 +199,7 @@ export class PadToken {
     context.setTimer('pass', context.now + context.timing.retryMs, pad);
   }
 
-  /** Leaves a resting token to another member: this one stops, or wants others to have their turn. */
+  /** Passes the token on, to `heir` if the queue is empty. Used when this robot stops or yields. */
   handOver(heir: MemberIndex): void {
     const { held } = this;
     if (!held) return;
@@ -202,7 +210,7 @@ export class PadToken {
     this.passOn();
   }
 
-  /** Repeats an unanswered TOKEN, then reports it; both until somebody acts on it. Returns whether it is given up. */
+  /** Repeats an unacknowledged TOKEN, or STUCK after the timeout. Returns true if it sent STUCK. */
   repeatPass(): boolean {
     const { context, pad, passing } = this;
     if (!passing) return false;
@@ -220,8 +228,8 @@ export class PadToken {
   }
 
   /**
-   * Ends the repetition of a TOKEN when its receiver was heard to act on it, or anybody on a later
-   * fence. Hearing others say that the receiver has it is no proof that it arrived.
+   * Stops repeating a TOKEN once its receiver acts on that fence, or any member on a later one.
+   * Another member's report that the receiver is the holder does not prove arrival.
    */
   noteArrival(from: MemberIndex, fence: Fence): void {
     const { passing } = this;
@@ -233,8 +241,8 @@ export class PadToken {
   }
 
   /**
-   * A TOKEN for somebody else was heard. If it does not arrive, its receiver may only not hear its sender: whoever hears
-   * both carries it on. A token is taken once, so a copy too many does no harm.
+   * Handles a TOKEN for another robot. If it keeps being repeated, its receiver may not hear its
+   * sender, so this robot forwards it. A token is taken only once, so an extra copy is harmless.
    */
   overhear(from: MemberIndex, pass: TokenPass): void {
     const { context, pad, overheard } = this;
@@ -244,13 +252,13 @@ export class PadToken {
     }
     if (!isSame(pass.fence, overheard.pass.fence)) return;
     if (from !== overheard.from) {
-      // Somebody else has carried it on.
+      // Another robot has already forwarded it.
       context.clearTimer('carry', pad);
       return;
     }
     overheard.copies += 1;
     const isUnderWay = isSame(this.view.fence, pass.fence);
-    // Whoever does not reach its receiver may not hear it either.
+    // A sender that cannot reach the receiver may not hear its acknowledgement either.
     if (overheard.carried && !isUnderWay)
       context.send({ kind: 'passed', pad, fence: this.view.fence });
     else if (
@@ -273,7 +281,7 @@ export class PadToken {
     context.send(overheard.pass);
   }
 
-  /** A robot has started again: the life that the token was sent to will never answer. */
+  /** A robot has restarted. Drops its old request, and gives up on a TOKEN that was sent to it. */
   forgetFormerLife(robot: MemberIndex, boot: number): void {
     if (this.held) this.held.queue = withoutFormerLife(this.held.queue, robot, boot);
     if (this.passing?.pass.to !== robot) return;
@@ -281,7 +289,7 @@ export class PadToken {
     this.repeatPass();
   }
 
-  /** A newer epoch has a token, or will have one: an older one is void, here and on its way (S4). */
+  /** Drops a held or in-flight token of an epoch below `epoch` (S4). */
   dropOlder(epoch: number): void {
     if (this.passing && this.passing.pass.fence.epoch < epoch) {
       this.passing = null;
@@ -291,7 +299,7 @@ export class PadToken {
     if (!this.held) this.context.withdraw('hold', this.pad);
   }
 
-  /** The holder says that it holds, and whom it has heard asking. */
+  /** If this robot holds the token, sends HOLD with the robots that it knows to be waiting. */
   sayHold(place = 0): void {
     const { context, pad, held, view } = this;
     if (!held) return;
@@ -305,7 +313,10 @@ export class PadToken {
     );
   }
 
-  /** A TOKEN came that was addressed to this robot and already taken: its sender missed our answer. */
+  /**
+   * Answers a TOKEN that names this robot but was not taken: STUCK if it is for another
+   * incarnation, otherwise the acknowledgement that its sender missed.
+   */
   answerAgain(pass: TokenPass): void {
     const { context, pad, view } = this;
     if (pass.toBoot !== context.durable.boot)
@@ -317,8 +328,8 @@ export class PadToken {
 }
 
 /**
- * The part of LN that a TOKEN tells. In a large swarm not all of it fits a frame: then the robots that
- * were told last time are left out but for the sender, and hearers keep what they know of the others.
+ * The part of LN that a TOKEN carries. In a large swarm this is the sender's own number and a
+ * window that rotates with the fence counter. Receivers keep what they know of the other robots.
  */
 export function toldServed(
   token: { readonly fence: Fence; readonly lastServed: readonly RequestNumber[] },

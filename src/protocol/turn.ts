@@ -1,9 +1,10 @@
 /**
- * What a robot does at one pad: it asks for the token until somebody names it, enters when it is its turn, and
- * passes the token on.
+ * A robot's turn at one pad: it requests the token, asks for admission when the token arrives, and
+ * then passes the token on.
  *
- * Here the three layers meet: the wish (requests.ts), the order (token.ts), and the lease (entry.ts). Each method
- * leaves the pad in one of these states: not wanting, waiting, asking, inside; with or without the token.
+ * This class coordinates the request (requests.ts), the token (token.ts) and the lease (entry.ts).
+ * After each method the robot is idle, waiting, asking for admission or admitted, in each case with
+ * or without the token.
  */
 import type { Context } from './context.ts';
 import { Entry, UNANSWERED_LEASES } from './entry.ts';
@@ -24,9 +25,9 @@ const MAX_RESUMES = 2;
 export class Turn {
   readonly token: PadToken;
   readonly requests: Requests;
-  /** The entry that this robot asks for or has. */
+  /** This robot's current entry, admitted or not. */
   entry: Entry | null = null;
-  /** A docked entry that is over, while an acceptor that missed its EXIT may still keep its lease. */
+  /** A finished docked entry whose lease may still be live at an acceptor that missed the EXIT. */
   private exited: { readonly fence: Fence; readonly untilMs: number } | null = null;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -50,7 +51,10 @@ export class Turn {
     return this.requests.lastN;
   }
 
-  /** The role wants the pad, or wants it more urgently than before. Whom the pad did not answer last time is not let past the others. */
+  /**
+   * Requests the pad, or raises the urgency of the open request. A robot that the pad last failed
+   * to answer requests with urgency 0, so that it overtakes no other robot.
+   */
   ask(wanted: Urgency): void {
     const { want, view, context, requests } = this;
     const urgency = view.silence.times > 0 ? 0 : wanted;
@@ -66,27 +70,27 @@ export class Turn {
     else requests.send(started);
   }
 
-  /** Whether this robot has the token, or sees to it that it is passed on. */
+  /** Whether this robot holds the token, is still passing it on, or has an entry. */
   get hasToken(): boolean {
     return this.token.held !== null || this.token.passing !== null || this.entry !== null;
   }
 
-  /** The REQUEST was not answered. Returns true when nobody at all was heard for a long time. */
+  /** Repeats an unanswered REQUEST. Returns true if no member was heard for a long time. */
   repeatRequest(): boolean {
     const { want, entry, token, requests } = this;
     return want !== null && !entry && !token.held && requests.repeat(want);
   }
 
   /**
-   * A newer token may not know of this robot, or take it for dead, and so may others when it goes on under another boot
-   * number: it asks again.
+   * Requests again under a new number. Needed after a new token, which may not know of this robot,
+   * and after a change of boot number.
    */
   askAgain(): void {
     const { want, entry, requests } = this;
     if (want && !entry) requests.renew(want);
   }
 
-  /** The holder or a TOKEN named those who wait; perhaps this robot. */
+  /** Handles the list of waiting robots in a HOLD or TOKEN, which may acknowledge our request. */
   noteNames(epoch: number, names: readonly MemberIndex[]): void {
     const { context, want } = this;
     this.view.endCalls(names);
@@ -95,16 +99,19 @@ export class Turn {
     this.requests.noteNamed(want, epoch);
   }
 
-  /** The role does not want the pad any more, and is not inside. */
+  /** Withdraws the request. The body must not be on the pad. */
   cancel(): void {
     if (!this.want) return;
-    // Some acceptor may have admitted the attempt; say that it is over.
+    // An acceptor may already have admitted an attempt, so the entry must be released.
     if (this.entry) this.endEntry(this.entry, 'done');
     else this.serveSelf();
     this.proceed();
   }
 
-  /** The role has left the pad: release it and hand the token over, unless the robot `resumes` its turn. */
+  /**
+   * The body has left the pad. Releases the entry and passes the token on, unless the robot
+   * `resumes` its turn.
+   */
   leave(reason: ExitReason, resumes = false): void {
     const { entry, want, token } = this;
     if (!entry) return;
@@ -136,13 +143,14 @@ export class Turn {
     this.planExit();
   }
 
-  /** Ends the entry; says so on air unless a TOKEN will. */
+  /** Ends the entry. Sends EXIT, unless a TOKEN is about to carry the release. */
   private endEntry(entry: Entry, reason: ExitReason): void {
     const { context, view, want } = this;
     const { held } = this.token;
     this.entry = null;
     entry.end(reason !== 'lease-over' && entry.revoked ? 'released' : reason);
-    // Its token is void, so nothing else says that this request was served: the next one is younger than the others'.
+    // The token is void and cannot record this request as served. Without this, the robot's next
+    // request would keep the old one's age and go before the others.
     if (entry.revoked && want) view.noteServed(context.self, want.number);
     this.serveSelf();
     view.noteOutside(entry.fence);
@@ -162,7 +170,9 @@ export class Turn {
     this.token.serveSelf(want.number);
   }
 
-  /** The process ends with the body on the pad: nothing is released, and the token dies with it. */
+  /**
+   * Ends the entry without releasing it, because the body may still be on the pad. Drops the token.
+   */
   abandon(): void {
     if (!this.entry) return;
     this.entry.end('stopped');
@@ -171,7 +181,10 @@ export class Turn {
     this.requests.end();
   }
 
-  /** This robot is no member any more: nobody renews its lease, so it leaves the pad at once. */
+  /**
+   * This robot was removed from the roster. Its lease will not be renewed, so it leaves
+   * immediately.
+   */
   leaveForGood(): void {
     const { entry, token } = this;
     if (entry?.untilMs) {
@@ -182,7 +195,7 @@ export class Turn {
     token.passing = null;
   }
 
-  /** The holder's next act. Does nothing while an entry is under way. */
+  /** If this robot holds the token and has no entry, serves the head of the queue. */
   proceed(): void {
     const { token, context } = this;
     const { held } = token;
@@ -199,7 +212,7 @@ export class Turn {
     else this.proceed();
   }
 
-  /** Every entry takes a new fence. */
+  /** Starts an entry. Every entry takes a new fence. */
   private enter(): void {
     const { context, pad, token, view } = this;
     context.clearTimer('request', pad);
@@ -210,16 +223,18 @@ export class Turn {
     this.entry.ask();
   }
 
-  /** A TOKEN was heard: if it is for this robot, it enters, or passes it on, or tells who has it. */
+  /**
+   * Handles TOKEN. A robot that takes the token enters, passes it on, or acknowledges it with HOLD.
+   */
   hearToken(pass: TokenPass): void {
     const { context, token, want } = this;
     if (token.take(pass)) {
       const { held } = token;
-      // Another life of ours was served under this number: the wish of this one still stands.
+      // Another incarnation was served under this number. The current request is still open.
       if (want && want.number <= (held!.lastServed[context.self] ?? 0))
         held!.lastServed[context.self] = want.number - 1;
       this.settleOldWish();
-      // It is still inside under an older token, and must leave first.
+      // The robot still has an entry under an older token, and must finish that first.
       if (this.entry) token.sayHold();
       else if (want) this.enter();
       else {
@@ -233,7 +248,7 @@ export class Turn {
     this.noteNames(pass.fence.epoch, [pass.to, ...queue]);
   }
 
-  /** A wish that was given up while the token was elsewhere must not come back with it. */
+  /** Marks a request as served if it was cancelled while the token was elsewhere. */
   settleOldWish(): void {
     const { context, token, want, view } = this;
     const own = view.heard[context.self];
@@ -241,19 +256,21 @@ export class Turn {
     token.serveSelf(Math.max(own.number, token.held.lastServed[context.self] ?? 0));
   }
 
-  /** This robot hears nobody, so nobody should wait for it: it gives up the token, and is not on the pad. */
+  /**
+   * Drops the token of a deaf robot, so that others do not wait for it. An admitted robot keeps it.
+   */
   loseToken(): void {
     const { entry, token, context, pad } = this;
     if (!token.held || entry?.untilMs) return;
     token.held = null;
     context.withdraw('hold', pad);
     if (entry) this.giveUp(entry);
-    // The pad is not to blame for the silence.
+    // The silence was not the pad's fault.
     this.view.noteCutShort(0);
     this.askAgain();
   }
 
-  /** An entry that was only asked for is over. */
+  /** Ends an entry that was never admitted. */
   private giveUp(entry: Entry): void {
     this.entry = null;
     this.view.noteCutShort(entry.waitedMs);
@@ -261,7 +278,7 @@ export class Turn {
     entry.sayExit();
   }
 
-  /** A newer token epoch exists: what is left of the older token here is void (S4). */
+  /** Voids this robot's token and entry if their epoch is below `epoch` (S4). */
   dropOlder(epoch: number): void {
     const { token, entry, want, context, pad } = this;
     token.dropOlder(epoch);
@@ -274,12 +291,12 @@ export class Turn {
   }
 
   /**
-   * Another robot asks. When nobody names it though it goes on, perhaps the holder does not hear it: then whoever does asks in its
-   * own name, without a wish for the pad, and passes the token on when it comes.
+   * Handles another robot's REQUEST. If the holder keeps omitting that robot, it may not hear it.
+   * This robot then requests the token under its own id, only to pass it on.
    */
   hearRequest(from: MemberIndex): void {
     const { view, context, entry, token } = this;
-    // A docked holder answers no BEAT, so it names the robot at once.
+    // A docked holder answers no BEAT, so it acknowledges the request immediately.
     if (entry?.docked && view.isHolderDocked) token.sayHold();
     if (view.countCall(from) % context.callsLeftToOthers !== 0 || !view.hasHolderMissedCalls)
       return;
@@ -289,23 +306,23 @@ export class Turn {
 
   hearAdmit(from: MemberIndex, admit: Admit): void {
     const { entry, pad, context, exited } = this;
-    // A controller admits a newer fence only when the former lease is over.
+    // A controller admits a newer fence only after the previous lease has ended.
     if (exited && isNewer(admit.fence, exited.fence) && !isRobot(context.roster, from))
       this.exited = null;
     if (!entry || admit.robot !== context.self) return;
-    // The acceptor has missed the PRESENT, or is of an older release.
+    // The acceptor has missed the PRESENT, or runs an older release.
     if (entry.untilMs === null && this.presence.isOccupied(pad)) return;
     if (!entry.noteAdmit(from, admit)) return;
     this.view.endSilence();
     context.output({ do: 'entered', pad, untilMs: entry.untilMs! });
   }
 
-  /** An acceptor refused this robot's ENTER. Returns whether a newer token is the reason. */
+  /** Handles a REFUSE of this robot's entry. Returns true if the refusal names a newer epoch. */
   hearRefuse(from: MemberIndex, refuse: Refuse): boolean {
     const { entry, token, context } = this;
     if (!entry || refuse.robot !== context.self || !isSame(entry.fence, refuse.fence)) return false;
     const { highest, reason } = refuse;
-    // A person took the pad from this robot: it leaves at once, though its lease lets it stay for a while.
+    // An operator revoked the entry. Leave immediately, although the lease has time left.
     if (reason === 'released' && entry.untilMs) {
       entry.revoked = true;
       entry.leaveNow();
@@ -317,7 +334,7 @@ export class Turn {
     return false;
   }
 
-  /** The acceptor has seen later fences of this token: go beyond them. */
+  /** The acceptor has seen later fences in this epoch, so enter again above them. */
   private enterBeyond(refused: Entry, highest: Fence): void {
     const held = this.token.held!;
     if (isNewer(highest, held.fence)) held.fence = highest;
@@ -331,13 +348,13 @@ export class Turn {
     this.enter();
   }
 
-  /** It is time to ask again, or to renew. Returns true when neither the pad nor anybody else answers. */
+  /** Retries or renews the entry. Returns true if neither the pad nor any other member answers. */
   repeatEntry(): boolean {
     const { entry, want, context } = this;
     if (!entry?.mayRenew) return false;
     if (this.letsOccupantGoFirst(entry)) return false;
     const isInVain = want !== null && entry.isInVain;
-    // In an outage the token would be lost on its way, and the queue would lose its order.
+    // Do not yield during an outage: the token would be lost, and with it the order of the queue.
     if (isInVain && !context.hearsNobody) {
       this.yieldTurn(entry);
       return false;
@@ -346,7 +363,10 @@ export class Turn {
     return isInVain;
   }
 
-  /** A robot that already stands on the pad and asks for it cannot wait behind those that it blocks. */
+  /**
+   * Yields to a robot that is already on the pad and has requested it. That robot cannot wait
+   * behind the robots that it blocks.
+   */
   private letsOccupantGoFirst(entry: Entry): boolean {
     const { want, view } = this;
     const occupant = this.presence.occupantOf(this.pad);
@@ -359,8 +379,9 @@ export class Turn {
   }
 
   /**
-   * The pad does not answer this robot. It may answer the others: they come first, and this robot asks again behind them. It may not
-   * hear these either, so it leaves the token to another one each time.
+   * Gives up the turn because the pad does not answer this robot, and requests again behind the
+   * others. This robot may not hear their requests either, so with an empty queue it passes the
+   * token to a different robot each time.
    */
   private yieldTurn(entry: Entry): void {
     const { context, view, token, pad } = this;
@@ -370,7 +391,7 @@ export class Turn {
     const others = context.present;
     if (others.length > 0) token.handOver(others[times % others.length]!);
     this.requests.start(0);
-    // Others have the time to be heard first, the more of it the more turns were in vain.
+    // Let the others go first, for longer after each failed turn.
     const { beatMs, leaseMs } = context.timing;
     const pauseMs = Math.min(beatMs * 2 ** times, UNANSWERED_LEASES * leaseMs);
     if (token.held) this.proceed();

@@ -1,9 +1,9 @@
 /**
- * What a member has overheard of one pad's token: on a broadcast medium everybody hears every TOKEN
- * and REQUEST, so everybody knows the queue, the holder and the newest fence, at no cost.
+ * What a member has overheard about one pad. TOKEN and REQUEST are broadcast, so every member can
+ * track the queue, the holder and the newest fence without extra frames.
  *
- * A view may be behind; nothing that must be safe rests on it. It tells a holder whom to serve, a
- * leader what to mint, and a robot which pad to wait for.
+ * A view may be out of date, so no safety property depends on it. It tells a holder which robot to
+ * serve, a leader what to mint, and a robot which pad to wait for.
  */
 import type { Context } from './context.ts';
 import { compareFences, type Fence, isNewer, isSame, NO_FENCE } from './fence.ts';
@@ -20,79 +20,84 @@ import {
 } from './queue.ts';
 import type { MemberIndex } from './roster.ts';
 
-/** The newest request that was heard of one robot: RN of Suzuki & Kasami, with what orders it. */
+/** A robot's newest known request: RN of Suzuki & Kasami, plus the fields that order it. */
 interface HeardRequest {
   readonly number: RequestNumber;
   readonly urgency: Urgency;
   readonly heardAtMs: number;
 }
 
-/** Somebody who waits, and how urgently at most. */
+/** A waiting robot and its highest known urgency. */
 export interface Waiting {
   readonly robot: MemberIndex;
   readonly urgency: Urgency;
 }
 
-/** Refusals that may last: a person has to come, or whoever stands there without a lease has to go. */
+/** Refusals that may last until an operator acts or a robot without a lease leaves. */
 const OF_NO_USE: ReadonlySet<RefuseReason> = new Set(['fault', 'held', 'contact']);
-/** In beats: a pad that was of no use so long ago may be well again, and somebody should try it. */
+/** After this many beats an unusable pad is tried again. */
 const FAULTY_BEATS = 60;
-/** So long, in beats, a robot prefers other pads to one that did not answer it; twice as long each time, up to the second. */
+/**
+ * Beats for which a robot avoids a pad that did not answer it. Doubles each time, up to the cap.
+ */
 const SILENCE_BEATS = 60;
 const MOST_SILENCE_BEATS = 64 * SILENCE_BEATS;
-/** So much of their queues a vote carries, so that it fits a frame with as many pads as a zone has. */
+/** Queue entries per VOTE across all pads, so that it fits in one frame. */
 const QUEUES_IN_VOTE = 24;
 
 interface Silence {
-  /** So often in a row the pad has not answered this very robot when it was its turn. */
+  /** How many times in a row the pad has failed to answer this robot. */
   readonly times: number;
-  /** Until then others are better. */
+  /** Until this time the robot prefers other pads. */
   readonly untilMs: number;
-  /** So long this robot has asked in vain in turns that a newer token cut short. */
+  /** Unanswered time from turns that a newer token cut short. */
   readonly waitedMs: number;
 }
 
-/** A docked lease that was granted, and not heard to be over. */
+/** A docked lease that was granted and is not known to have ended. */
 interface Docked {
   readonly robot: MemberIndex;
   readonly fence: Fence;
   readonly untilMs: number;
 }
 
-/** The same for all: it is looked at with most frames. */
+/** Shared by all views, because most frames read it while it is empty. */
 const NO_CALLS: ReadonlyMap<MemberIndex, number> = new Map();
 
 const NO_SILENCE: Silence = { times: 0, untilMs: Number.NEGATIVE_INFINITY, waitedMs: 0 };
 
 export class View {
-  /** The newest fence that was heard of, and who held the token then. */
+  /** The newest known fence, and the token's holder at that fence. */
   fence: Fence = NO_FENCE;
   holder: MemberIndex | null = null;
-  /** From the newest TOKEN: LN by robot, and the queue. */
+  /** LN by robot, and the queue, as of the newest TOKEN. */
   lastServed: readonly RequestNumber[];
   queue: Queue = [];
-  /** By robot; null when nothing was heard. */
+  /** The newest request of each robot; null if none was heard. */
   heard: readonly (HeardRequest | null)[];
-  /** The fence of the entry that seems to be on the pad, or null. */
+  /** The fence of the entry that appears to be on the pad, or null. */
   inside: Fence | null = null;
-  /** When that entry was heard of last. */
+  /** When that entry was last heard. */
   insideAtMs = 0;
   silence = NO_SILENCE;
-  /** Kept apart from the token, because it outlives a newer one. */
+  /** The docked lease. Tracked separately from the token, because it survives a newer token. */
   private lease: Docked | null = null;
-  /** How often each robot was heard asking since it was named last. */
+  /** How many REQUESTs each robot has sent since a holder last named it. */
   private calls: ReadonlyMap<MemberIndex, number> = NO_CALLS;
-  /** The holder has spoken without naming them. So it is alive, and asking on their behalf may help. */
+  /**
+   * The holder omitted a requesting robot. It is alive, so requesting on that robot's behalf may
+   * help.
+   */
   hasHolderMissedCalls = false;
-  /** The newest entry that was heard of, and the request that it serves. */
+  /** The newest known entry, and the request that it serves. */
   private entry: {
     readonly fence: Fence;
     readonly robot: MemberIndex;
     readonly number: RequestNumber;
   } | null = null;
-  /** The pad said that it is not safe to use, or out of service: until then nobody expects anything else of it. */
+  /** The pad counts as unusable until this time, after a refusal for a fault, hold or contact. */
   private faultyUntilMs = Number.NEGATIVE_INFINITY;
-  /** The pad is drained, and has told this very robot not to wait for it: it keeps off until then. */
+  /** This robot avoids the pad until this time, after a `draining` refusal. */
   private turnedAwayUntilMs = Number.NEGATIVE_INFINITY;
   private readonly context: Context;
 
@@ -103,7 +108,7 @@ export class View {
     this.heard = new Array(robots).fill(null);
   }
 
-  /** Not long ago the pad was heard to say that it cannot be used, or did not answer this robot at all. */
+  /** The pad recently reported that it is unusable, or did not answer this robot. */
   get isOutOfOrder(): boolean {
     return this.context.now < Math.max(this.faultyUntilMs, this.silence.untilMs);
   }
@@ -117,13 +122,13 @@ export class View {
     return this.lease && this.context.now < this.lease.untilMs ? this.lease : null;
   }
 
-  /** The token rests with a docked robot: nothing changes until that robot leaves. */
+  /** A docked robot holds the token, which will not move until that robot leaves. */
   get isHolderDocked(): boolean {
     const { docked, fence } = this;
     return docked !== null && isSame(docked.fence, fence);
   }
 
-  /** An acceptor has granted a lease. */
+  /** Records a lease that an acceptor has granted. */
   noteLease(robot: MemberIndex, fence: Fence, leaseMs: number): void {
     const { now, timing } = this.context;
     const isPast = fence.epoch === this.fence.epoch && isNewer(this.fence, fence);
@@ -131,7 +136,7 @@ export class View {
     else if (this.lease && isNewer(fence, this.lease.fence)) this.lease = null;
   }
 
-  /** Notes that `holder` had the token at `fence`. */
+  /** Records that `holder` had the token at `fence`. The view's fence never decreases (S4). */
   observe(fence: Fence, holder: MemberIndex | null): void {
     const order = compareFences(fence, this.fence);
     if (order < 0) return;
@@ -151,7 +156,7 @@ export class View {
     const heard = this.heard[robot];
     if (heard && (heard.number > number || (heard.number === number && heard.urgency >= urgency)))
       return;
-    // A request that is renewed before it was served keeps its age.
+    // A request that is renumbered before it was served keeps its age.
     const waits = heard && heard.number > (this.lastServed[robot] ?? 0);
     const heardAtMs = waits ? heard.heardAtMs : this.context.now;
     this.setHeard(robot, { number, urgency, heardAtMs });
@@ -163,7 +168,7 @@ export class View {
     return calls;
   }
 
-  /** Somebody has named these: they will be served. */
+  /** Resets the request counts of robots that a holder has named or that have entered. */
   endCalls(robots: readonly MemberIndex[]): void {
     if (this.calls.size === 0) return;
     const others = [...this.calls].filter(([robot]) => !robots.includes(robot));
@@ -178,7 +183,7 @@ export class View {
     this.noteNews();
   }
 
-  /** A TOKEN is on its way, unless a newer fence is known. */
+  /** Records a TOKEN, unless a newer fence is known. */
   notePass(pass: TokenPass): void {
     if (isNewer(this.fence, pass.fence)) return;
     this.observe(pass.fence, pass.to);
@@ -188,14 +193,14 @@ export class View {
     this.noteNews();
   }
 
-  /** Whether a robot has asked for the token, as far as was heard. */
+  /** Whether `robot` is known to be waiting for the token. */
   isAwaitedBy(robot: MemberIndex): boolean {
     return (
       isQueued(this.queue, robot) || this.unqueued(this.lastServed, this.queue).includes(robot)
     );
   }
 
-  /** An ENTER was heard: what its robot asked for last, as far as was heard, is being served. */
+  /** Records an ENTER, which is taken to serve the robot's newest known request. */
   noteEnter(robot: MemberIndex, fence: Fence): void {
     this.endCalls([robot]);
     this.observe(fence, robot);
@@ -216,7 +221,7 @@ export class View {
     if (compareFences(fence, this.fence) >= 0) this.setInside(fence);
   }
 
-  /** A renewal is no news. */
+  /** A renewal updates the time but does not count as a change. */
   private setInside(fence: Fence): void {
     this.insideAtMs = this.context.now;
     if (this.inside && isSame(this.inside, fence)) return;
@@ -224,7 +229,7 @@ export class View {
     this.noteNews();
   }
 
-  /** This robot itself asks to be admitted. */
+  /** Records this robot's own entry. */
   noteOwnEntry(fence: Fence): void {
     this.observe(fence, this.context.self);
     this.setInside(fence);
@@ -242,21 +247,21 @@ export class View {
     this.faultyUntilMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** An EXIT was heard. */
+  /** Records an EXIT. */
   noteExit(robot: MemberIndex, fence: Fence): void {
     this.observe(fence, robot);
     this.settle(robot, fence);
     this.noteOutside(fence);
   }
 
-  /** An entry is over: that settles the request which it served, and no later one. */
+  /** Marks the request that a finished entry served as served. Later requests stay open. */
   settle(robot: MemberIndex, fence: Fence): void {
     const { entry } = this;
     if (entry && entry.robot === robot && compareFences(fence, entry.fence) >= 0)
       this.noteServed(robot, entry.number);
   }
 
-  /** Whoever was on the pad under this fence, or an older one, is not there any more. */
+  /** Records that the entry with this fence, or any older one, has left the pad. */
   noteOutside(fence: Fence): void {
     if (this.lease && isSame(this.lease.fence, fence)) {
       this.lease = null;
@@ -270,14 +275,16 @@ export class View {
     this.noteNews();
   }
 
-  /** An entry that nobody has heard of for a whole lease is over, though its EXIT was lost. */
+  /**
+   * Assumes that an entry has ended and its EXIT was lost if it was not heard for a whole lease.
+   */
   forgetOldEntry(): void {
     const { now, timing } = this.context;
     if (this.inside && !this.isHolderDocked && now - this.insideAtMs > timing.leaseMs)
       this.leaveEmpty();
   }
 
-  /** The robot's requests up to this one are settled. */
+  /** Marks the robot's requests up to `number` as served. */
   noteServed(robot: MemberIndex, number: RequestNumber): void {
     if (number <= (this.lastServed[robot] ?? 0)) return;
     const lastServed = reaching(this.lastServed, robot);
@@ -287,12 +294,15 @@ export class View {
     this.noteNews();
   }
 
-  /** What a robot has asked for last, as far as was heard, is settled. */
+  /** Marks the robot's newest known request as served. */
   noteLastServed(robot: MemberIndex): void {
     this.noteServed(robot, this.heard[robot]?.number ?? 0);
   }
 
-  /** The token is lost through no fault of its holder: if that robot still waits, it is next. */
+  /**
+   * Moves the holder to the head of the queue if it still waits. Used when the token was lost
+   * through no fault of the holder.
+   */
   putHolderFirst(): void {
     const { holder: robot } = this;
     const heard = robot === null ? null : this.heard[robot];
@@ -302,7 +312,7 @@ export class View {
     this.queue = [first, ...withoutRobot(this.queue, robot)];
   }
 
-  /** The pad did not answer this robot though it was its turn. */
+  /** Records that the pad did not answer this robot, and backs off from it. */
   noteSilence(): void {
     const { now, timing } = this.context;
     const times = this.silence.times + 1;
@@ -310,17 +320,17 @@ export class View {
     this.silence = { times, untilMs: now + beats * timing.beatMs, waitedMs: 0 };
   }
 
-  /** A newer token has ended this robot's turn, in which the pad had not answered for so long. */
+  /** Records the unanswered time of a turn that a newer token has ended. */
   noteCutShort(waitedMs: number): void {
     this.silence = { ...this.silence, waitedMs };
   }
 
-  /** The pad has admitted this very robot. */
+  /** The pad has admitted this robot, which resets the back-off. */
   endSilence(): void {
     this.silence = NO_SILENCE;
   }
 
-  /** Forgets what a former life of a robot has asked for: it is over, and with it its request. */
+  /** Forgets the request and the docked lease of a robot's previous incarnation. */
   forgetFormerLife(robot: MemberIndex, boot: number): void {
     const heard = this.heard[robot];
     if (heard && bootOf(heard.number) < boot) this.setHeard(robot, null);
@@ -329,13 +339,13 @@ export class View {
     this.noteNews();
   }
 
-  /** Nobody waits for a robot that is no member any more. */
+  /** Forgets the request of a robot that was removed from the roster. */
   forget(robot: MemberIndex): void {
     this.setHeard(robot, null);
     this.queue = withoutRobot(this.queue, robot);
   }
 
-  /** Robots with a request above what was served, the oldest first, that are not in the queue. */
+  /** The robots with an unserved request that are not in the queue, oldest request first. */
   unqueued(lastServed: readonly RequestNumber[], queue: Queue): MemberIndex[] {
     const { heard } = this;
     const queued: boolean[] = [];
@@ -348,7 +358,7 @@ export class View {
     return robots.sort((a, b) => heard[a]!.heardAtMs - heard[b]!.heardAtMs || a - b);
   }
 
-  /** Who waits for the pad as far as was heard, in order. */
+  /** The robots that are known to be waiting, in order. */
   waiting(): Waiting[] {
     const { queue, lastServed, heard } = this;
     const urgent = (robot: MemberIndex, queued: Urgency): Urgency => {
@@ -360,13 +370,13 @@ export class View {
     return [...queued, ...others.map((robot) => ({ robot, urgency: urgent(robot, 0) }))];
   }
 
-  /** What a vote says of one of `pads` pads. */
+  /** This pad's part of a VOTE in a zone with `pads` pads. */
   told(holds: boolean, pads: number): PadKnowledge {
     const queue = this.queue.slice(0, Math.floor(QUEUES_IN_VOTE / pads));
     return { fence: this.fence, holder: this.holder, holds, queue };
   }
 
-  /** Takes in what a voter has told. */
+  /** Merges a voter's knowledge into the view. */
   learn(known: PadKnowledge): void {
     if (isNewer(known.fence, this.fence)) {
       this.observe(known.fence, known.holder);
@@ -377,7 +387,7 @@ export class View {
   }
 }
 
-/** LN only grows, whoever tells of it: the newest number of each robot. */
+/** Merges two LN arrays by taking each robot's maximum, because LN only increases. */
 export function newestServed(
   known: readonly RequestNumber[],
   told: readonly RequestNumber[],
@@ -392,7 +402,9 @@ export function newestServed(
   return newest ?? known;
 }
 
-/** A copy that has a number for the robot, who may have come after the list was made. */
+/**
+ * A copy padded with zeros to include `robot`, which may have been added after the array was made.
+ */
 export function reaching(numbers: readonly RequestNumber[], robot: MemberIndex): RequestNumber[] {
   const copy = [...numbers];
   while (copy.length <= robot) copy.push(0);

@@ -1,52 +1,58 @@
 /**
- * Which disk has which place in the roster, as one member has it written down.
+ * One member's durable record of which disk holds which roster slot, and the SEAT message that
+ * shares it. Identical robots have no configured ids, so they draw slots (allocator.ts;
+ * docs/run/identical-robots.md).
  *
- * Robots that are all alike draw their places (docs/run/identical-robots.md). A disk is known by 32 random bits, and it takes its
- * places one after the other, in turns: a later turn proves that it has left the place before. Whoever gives a place
- * to a disk gives it to no other until it hears of such a turn. So a place that more than half have given to one disk
- * is that disk's alone.
+ * A disk is identified by 32 random bits. It claims one slot at a time and numbers its claims
+ * (`turn`), so a later turn proves that it has abandoned the earlier slot. A member that grants a
+ * slot to one disk grants it to no other until it sees such a turn. A slot granted by a majority
+ * therefore belongs to one disk only.
+ *
+ * Stored and wire fields call a slot `place`.
  */
 import { type MemberIndex, majority, type PadIndex, type Roster } from '../roster.ts';
 
-/** A disk at a place, in one of its turns. */
+/** One disk's claim to a slot. */
 export interface Seat {
   /** 32 random bits, not 0. */
   readonly disk: number;
-  /** How many places the disk has drawn, this one included. */
+  /** The number of this claim, which increases with each draw. */
   readonly turn: number;
   readonly place: MemberIndex;
-  /** The place is the disk's for good. */
+  /** The slot belongs to the disk permanently. */
   readonly settled: boolean;
 }
 
-/** What must survive a restart. A pad's controller has no seat, and gives places all the same. */
+/** The allocator's durable state. A pad's controller claims no slot, but grants slots to robots. */
 export interface PlaceBook {
   /** 0 for a pad's controller. */
   readonly disk: number;
   readonly turn: number;
-  /** Null before the first draw, and while no place is free. */
+  /** The claimed slot. Null before the first draw, and while no slot is free. */
   readonly place: MemberIndex | null;
   readonly settled: boolean;
-  /** To whom each place is given, by this member; its own place to itself. */
+  /** The claims that this member has granted, by slot, including its own. */
   readonly given: Readonly<Record<MemberIndex, Seat>>;
 }
 
-/** The book of a disk that was never written. `disk`: 32 random bits, not 0; 0 for a pad's controller. */
+/** The ledger of a new disk. `disk` is 32 random bits and not 0, or 0 for a pad's controller. */
 export function newBook(disk: number): PlaceBook {
   return { disk, turn: 0, place: null, settled: false, given: {} };
 }
 
-/** What a robot goes on with that has to begin anew: nobody can have its old place again, nor those that it has given. */
+/**
+ * Starts over under a new disk number. Keeps all grants, including that of the robot's old slot.
+ */
 export function withNewDisk({ given }: PlaceBook, disk: number): PlaceBook {
   return { ...newBook(disk), given };
 }
 
-/** Where the book's own disk is, or null. */
+/** The ledger's own claim, or null. */
 function ownSeat({ disk, turn, place, settled }: PlaceBook): Seat | null {
   return place === null ? null : { disk, turn, place, settled };
 }
 
-/** With the own disk at another place, or at none, in its next turn. */
+/** Abandons the current claim and starts the next turn, with a claim to another slot or to none. */
 export function withNextTurn(book: PlaceBook, place: MemberIndex | null): PlaceBook {
   const next = { ...book, turn: book.turn + 1, place, settled: false };
   const given = without(book.given, book.disk);
@@ -54,13 +60,13 @@ export function withNextTurn(book: PlaceBook, place: MemberIndex | null): PlaceB
   return { ...next, given: seat ? { ...given, [seat.place]: seat } : given };
 }
 
-/** With the own place as one for good. */
+/** Marks the ledger's own claim as permanent. */
 export function withSettled(book: PlaceBook): PlaceBook {
   const seat = ownSeat({ ...book, settled: true })!;
   return { ...book, settled: true, given: { ...book.given, [seat.place]: seat } };
 }
 
-/** A disk was heard to be there: what it wanted in earlier turns is free again. */
+/** Applies an observed claim. A later turn frees the slot that its disk was granted earlier. */
 export function withNews(book: PlaceBook, seat: Seat): PlaceBook {
   const noted = Object.values(book.given).find(({ disk }) => disk === seat.disk);
   if (!noted || noted.settled || noted.turn > seat.turn) return book;
@@ -68,7 +74,7 @@ export function withNews(book: PlaceBook, seat: Seat): PlaceBook {
   return { ...book, given: without(book.given, seat.disk) };
 }
 
-/** With the place given to the disk that asks for it, unless another has it, or the disk has gone on to a later turn. */
+/** Grants the claim, unless its slot is already granted or its disk already has a grant. */
 export function withPlaceFor(book: PlaceBook, seat: Seat): PlaceBook {
   const isTaken = book.given[seat.place] !== undefined;
   const isElsewhere = Object.values(book.given).some(({ disk }) => disk === seat.disk);
@@ -85,40 +91,42 @@ function without(given: PlaceBook['given'], disk: number): PlaceBook['given'] {
 }
 
 /**
- * SEAT: where its sender is, and to whom it has given the places that it was asked for.
+ * SEAT: the sender's own claim, and its grants for the slots that it was asked about.
  *
- * Its claims never become untrue: a place is given until its disk takes a later turn. So a recording of one does no
- * harm, and it needs no numbers that only grow.
+ * A grant holds until its disk takes a later turn, so a SEAT never becomes false. Replays are
+ * therefore harmless, and the message needs no sequence numbers.
  */
 export interface SeatMessage {
   readonly kind: 'seat';
-  /** The pad whose controller says it; null for a robot. */
+  /** The pad whose controller sends the message; null for a robot. */
   readonly guard: PadIndex | null;
-  /** Of a robot; 0 for a pad's controller. */
+  /** The sending robot's disk number; 0 for a pad's controller. */
   readonly disk: number;
   readonly turn: number;
   readonly place: MemberIndex | null;
   readonly settled: boolean;
-  /** Whoever hears it shall say to whom it has given that place; without one, which places are taken. */
+  /** Asks receivers for their grant of that slot, or for all their grants if no slot is claimed. */
   readonly asks: boolean;
   readonly given: readonly Seat[];
 }
 
-/** One message tells of so many places, so that it fits the shortest frame of our radios (XBee: 100 bytes). */
+/** Maximum grants per message, so that it fits the smallest radio frame (XBee: 100 bytes). */
 export const MAX_GIVEN = 7;
 
-/** Who has given a robot the place that it wants, and whether that is enough to make it the robot's for good. */
+/** Counts the members that have granted this robot's current claim. */
 export class Backing {
-  /** Robots by their disks: those that have no place yet count as well. */
+  /** Robots are counted by disk number, so those without a slot count too. */
   private readonly robots = new Set<number>();
   private readonly guards = new Set<PadIndex>();
 
-  /** `disk`: that of the robot itself, whose own book counts like any other. */
+  /** `disk` is this robot's own, whose grant counts like any other. */
   constructor(disk: number) {
     this.robots.add(disk);
   }
 
-  /** `guard`: the pad whose controller has given the place; null for a robot. False when it had before. */
+  /**
+   * Counts a grant from the controller of `guard`, or from a robot if null. False for a duplicate.
+   */
   add(guard: PadIndex | null, disk: number): boolean {
     const before = this.robots.size + this.guards.size;
     if (guard === null) this.robots.add(disk);
@@ -127,8 +135,9 @@ export class Backing {
   }
 
   /**
-   * More than half as many robots as there are places, and more than half of the controllers: any two such groups have
-   * somebody in common, as long as no more disks than places have taken part, or the controllers have kept theirs.
+   * A quorum is as many robots as a majority of the slots, plus a majority of the controllers. Any
+   * two quorums intersect, provided that no more disks than slots have taken part or that the
+   * controllers have kept their disks.
    */
   isEnough({ robots, pads }: Roster): boolean {
     const controllers = pads.filter(({ guard }) => guard === 'controller').length;
@@ -137,15 +146,17 @@ export class Backing {
   }
 }
 
-/** Disks that were lost or replaced leave their traces for ever: the oldest are forgotten. */
+/** Claims of lost or replaced disks never expire, so only this many of the newest are kept. */
 const KEPT = 256;
 
-/** Where disks were heard to be, by anybody: good for a guess at which place is free, and for nothing else. */
+/**
+ * The claims heard from any source. Only a hint for choosing a slot: safety does not depend on it.
+ */
 export class Hearsay {
-  /** By disk, the newest of each. */
+  /** The newest claim of each disk. */
   private readonly seats = new Map<number, Seat>();
 
-  /** False when it is no news. */
+  /** Records a claim. Returns false if it adds nothing new. */
   note(seat: Seat): boolean {
     const known = this.seats.get(seat.disk);
     if (known && !isNews(seat, known)) return false;
@@ -155,12 +166,12 @@ export class Hearsay {
     return true;
   }
 
-  /** Whether its disk is not known to have gone on since. */
+  /** Whether no later turn of the claim's disk is known. */
   isNewest({ disk, turn }: Seat): boolean {
     return (this.seats.get(disk)?.turn ?? 0) <= turn;
   }
 
-  /** Somebody is at the place, or wants it. */
+  /** Whether any disk holds or claims the slot. */
   isWanted(place: MemberIndex): boolean {
     return [...this.seats.values()].some((seat) => seat.place === place);
   }

@@ -1,13 +1,14 @@
 /**
- * How robots that are all alike come to a place of their own in the roster, which is from then on their identity.
+ * Allocates each identical robot a roster slot, which is its identity from then on.
  *
- * A robot with a new disk draws a place that it has not heard anybody at, and asks the others to give it that. Whoever
- * is asked writes down the first disk that wants the place, and says whom it has written down. The place is the robot's
- * for good when more than half as many robots as there are places have given it, and more than half of the pads'
- * controllers: two robots would need somebody who has given it to both. Of two that want one place, the one with the
- * smaller disk number stays, and the other draws again.
+ * A robot with a new disk draws a slot that seems free and asks the others to grant it. Each member
+ * stores the first claim to a slot and reports the claim that it has stored. The slot is settled
+ * once a quorum has granted it (`SlotVotes`). Two robots cannot settle in one slot, because some
+ * member would have had to grant both claims. In a conflict the smaller disk number keeps its
+ * claim, and the other robot draws again.
  *
- * A pure step: inputs and the time in, outputs out. It speaks of nothing that is not on the disk yet.
+ * Like a member, the allocator is a pure step function. It sends only state that is already on
+ * disk.
  */
 import { nextFraction, nextUint32, type RandomState } from '../random.ts';
 import { type MemberIndex, memberCount, type PadIndex, type Roster } from '../roster.ts';
@@ -29,38 +30,38 @@ import {
 export interface SeatingConfig {
   readonly roster: Roster;
   readonly timing: Timing;
-  /** The pad whose controller this is; null for a robot. */
+  /** The pad that this member controls; null for a robot. */
   readonly guard: PadIndex | null;
 }
 
 export type SeatingInput =
   | { readonly type: 'start' }
   | { readonly type: 'heard'; readonly message: SeatMessage }
-  /** The book that was put out last is on disk. */
+  /** The ledger from the last `save` output is on disk. */
   | { readonly type: 'saved' }
   | { readonly type: 'tick' };
 
 export type SeatingOutput =
-  /** Keep this book; `saved` answers when it would survive a power cut. */
+  /** Store this ledger, and input `saved` once it would survive a power cut. */
   | { readonly do: 'save'; readonly book: PlaceBook }
   | { readonly do: 'say'; readonly message: SeatMessage }
-  /** The place is this robot's for good. */
+  /** The slot belongs to this robot permanently. */
   | { readonly do: 'settled'; readonly place: MemberIndex }
-  /** It has been looking for a place for long: all are taken, or too few have answered. */
+  /** The search is taking long: all slots are taken, or too few members have answered. */
   | { readonly do: 'waits'; readonly isFull: boolean }
-  /** Another robot has a copy of this disk: both must begin with new ones. */
+  /** Another robot has a copy of this disk. Both must start over with new disks. */
   | { readonly do: 'copied' };
 
-/** Of a robot that has given up its place, and has no other yet. */
+/** Stands for the slot of a robot that currently claims none. */
 const NOWHERE: MemberIndex = -1;
-/** After so many questions in vain the place is given up, if somebody has written down another disk for it. */
+/** A contested claim is abandoned after this many requests without progress. */
 const PATIENCE = 4;
-/** Where all answer one after the other: rounds of answers between two frames of one member. */
+/** With staggered answers, the number of rounds between two frames of one member. */
 const ROUNDS = 3;
-/** Beats between two questions at most, while it looks for a place, and while all are taken. */
+/** The maximum back-off between requests, in beats: normally, and while all slots are taken. */
 const BEATS = 8;
 const BEATS_WHEN_FULL = 400;
-/** After so many questions without news a person should know that it waits. */
+/** After this many requests without progress, report that the robot is waiting. */
 const QUESTIONS_TO_TELL = 7;
 
 export class Seating {
@@ -70,22 +71,22 @@ export class Seating {
   private onDisk: PlaceBook;
   private saving: PlaceBook | null = null;
   private readonly hearsay = new Hearsay();
-  /** Of the place that it wants at present. */
+  /** The grants for the current claim. */
   private backing: Backing;
-  /** Somebody has written down another disk for the place, be it one that has left it since. */
+  /** Some member has granted the slot to another disk, which may have abandoned it since. */
   private isContested = false;
-  /** Questions since the last news. */
+  /** Requests sent since the last progress. */
   private questions = 0;
-  /** Places that others want to know of. */
+  /** Slots that other members have asked about. */
   private readonly asked = new Set<MemberIndex>();
-  /** When it asks for its place next, and when it answers others. */
+  /** When to send the next request, and the next answer. */
   private askAtMs = Number.POSITIVE_INFINITY;
   private answerAtMs = Number.POSITIVE_INFINITY;
   private saidAtMs = Number.NEGATIVE_INFINITY;
   private nowMs = 0;
   private outputs: SeatingOutput[] = [];
 
-  /** `book` is what the disk has; `seed` is 32 random bits. */
+  /** `ledger` is the stored state, and `seed` is 32 random bits. */
   constructor(config: SeatingConfig, book: PlaceBook, seed: number) {
     this.config = config;
     this.book = book;
@@ -95,7 +96,7 @@ export class Seating {
     for (const seat of Object.values(book.given)) this.hearsay.note(seat);
   }
 
-  /** The place that is this robot's for good, as the disk has it; null while it has none. */
+  /** This robot's permanent slot, once that is on disk; otherwise null. */
   get place(): MemberIndex | null {
     return this.onDisk.settled ? this.onDisk.place : null;
   }
@@ -105,7 +106,7 @@ export class Seating {
     return Number.isFinite(nextMs) ? nextMs : null;
   }
 
-  /** All outputs are to be carried out, in order, before the next step. */
+  /** The caller must execute all outputs, in order, before the next step. */
   step(input: SeatingInput, nowMs: number): readonly SeatingOutput[] {
     this.nowMs = Math.max(this.nowMs, nowMs);
     this.outputs = [];
@@ -129,7 +130,7 @@ export class Seating {
     return this.outputs;
   }
 
-  /** A robot that has no place for good. */
+  /** Whether this is a robot without a permanent slot. */
   private get seeks(): boolean {
     return this.config.guard === null && !this.book.settled;
   }
@@ -139,7 +140,7 @@ export class Seating {
     const isOwn = guard === this.config.guard && disk === this.book.disk;
     const speaker = guard === null ? { disk, turn, place: place ?? NOWHERE, settled } : null;
     for (const seat of speaker ? [speaker, ...given] : given) this.learn(seat);
-    // A medium that all share gives back what was said.
+    // A shared medium may echo our own messages.
     if (isOwn) return;
     if (this.seeks) this.judge(message, speaker);
     if (speaker && place !== null && this.hearsay.isNewest(speaker))
@@ -152,7 +153,7 @@ export class Seating {
   private learn(seat: Seat): void {
     if (seat.disk === this.book.disk) {
       if (seat.turn > this.book.turn) this.noteCopy();
-      // Somebody has missed where it went since.
+      // The sender has missed our newer claim.
       else if (seat.turn < this.book.turn) this.answerWithin(this.turnMs());
       return;
     }
@@ -160,7 +161,7 @@ export class Seating {
     this.book = withNews(this.book, seat);
   }
 
-  /** What somebody says of the place that this robot wants. */
+  /** Counts the grants and conflicts that a message reports for the slot that this robot claims. */
   private judge({ guard, disk, given }: SeatMessage, speaker: Seat | null): void {
     const { book } = this;
     for (const seat of speaker ? [speaker, ...given] : given) {
@@ -175,19 +176,19 @@ export class Seating {
         return;
       }
       this.isContested = true;
-      // So that the other one hears of it, and draws again.
+      // Announce our claim, so that the other robot draws again.
       if (isThere) this.answerWithin(this.turnMs());
     }
     this.settle();
   }
 
-  /** The place is the robot's when enough have given it. */
+  /** Makes the claim permanent once a quorum has granted it. */
   private settle(): void {
     if (!this.seeks || this.book.place === null) return;
     if (this.backing.isEnough(this.config.roster)) this.book = withSettled(this.book);
   }
 
-  /** Wants another place from now on: one that nobody is heard at, or else one that may yet become free. */
+  /** Claims another slot: an unclaimed one if possible, or else one that may still become free. */
   private draw(): void {
     const open = this.config.roster.robots
       .map((_, place) => place)
@@ -205,12 +206,15 @@ export class Seating {
     return this.book.given[place] === undefined && !this.hearsay.isSettled(place);
   }
 
-  /** Every place is another robot's for good. */
+  /** Every slot is known to be settled. */
   private get isFull(): boolean {
     return this.config.roster.robots.every((_, place) => this.hearsay.isSettled(place));
   }
 
-  /** The disk was copied, or is an old copy itself: what it had promised since is not known here. */
+  /**
+   * A later turn of our own disk number exists, so this disk was copied or restored from a backup
+   * and may lack grants.
+   */
   private noteCopy(): void {
     if (!this.seeks) {
       this.outputs.push({ do: 'copied' });
@@ -232,7 +236,7 @@ export class Seating {
     this.answerAtMs = Number.POSITIVE_INFINITY;
     const { guard } = this.config;
     const { disk, turn, place, given } = this.onDisk;
-    // What it wants is not on the disk yet; it asks when it is.
+    // The current claim is not on disk yet. The request is sent after the save.
     if (this.seeks && (turn !== this.book.turn || disk !== this.book.disk)) return;
     const told = [...this.asked].flatMap((wanted) => given[wanted] ?? []).slice(0, MAX_GIVEN);
     for (const seat of told) this.asked.delete(seat.place);
@@ -254,7 +258,7 @@ export class Seating {
     this.askWithin(this.pauseMs());
   }
 
-  /** From one question to the next: ever longer while there is no news. */
+  /** The time until the next request: exponential back-off while there is no progress. */
   private pauseMs(): number {
     const { slotMs, beatMs } = this.config.timing;
     const mostMs = (this.isFull ? BEATS_WHEN_FULL : BEATS) * beatMs;
@@ -270,7 +274,10 @@ export class Seating {
     this.answerAtMs = Math.min(this.answerAtMs, this.nowMs + waitMs);
   }
 
-  /** All members answer one frame: one after the other where they share a channel, else spread a little. */
+  /**
+   * The delay before sending. All members answer the same frame, so they take turns on a shared
+   * channel and add jitter otherwise.
+   */
   private turnMs(): number {
     const { timing, roster, guard } = this.config;
     const { staggerMs, slotMs } = timing;
@@ -298,7 +305,7 @@ export class Seating {
     this.saving = null;
     if (this.onDisk.settled && !before.settled)
       this.outputs.push({ do: 'settled', place: this.onDisk.place! });
-    // A swarm of one robot asks nobody.
+    // In a swarm of one robot, its own grant is the quorum.
     this.settle();
     if (this.seeks && this.onDisk.turn !== before.turn)
       this.askWithin(this.questions === 0 ? this.turnMs() : this.pauseMs());
