@@ -6,15 +6,13 @@ import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
-import { settingWarnings } from './radio-settings.ts';
 import { placeOf } from './serial/band.ts';
 import type { SerialConfig } from './serial/config.ts';
+import { moduleOf } from './serial/modules.ts';
 import { driverOf } from './serial/open.ts';
 
 /** A HELLO or a WELCOME with a few answers. */
 const INTRODUCTION_BYTES = 50;
-/** A SiK radio's time division is made for so many. */
-const SIK_MEMBERS = 2;
 /** HELLOs that one WELCOME answers, as the limit below was found with; and what a TOKEN tells of a large swarm. */
 const ANSWERS = 12;
 /**
@@ -28,8 +26,12 @@ const USABLE = { deaf: 0.2, listening: 0.5 };
  */
 const LONGEST_INTRODUCTION_MS = 120_000;
 
-/** A SiK radio sends empty packets while nobody has anything to say (SiK firmware, tdm.c). */
-const SIK_IDLE_SHARE = 0.02;
+/** The frame size that the timing profiles assume (src/radio/timing.ts). */
+const FRAME_BYTES = 40;
+/** A module may be slower than its timing profile by this factor without harm. */
+const TOLERANCE = 1.25;
+/** With a lower duty cycle than this, a swarm soon runs out of air time. */
+const PLENTY = 0.1;
 const LEAST_SHARE = 0.001;
 
 /** Over so long the share of time on the air is counted where the timing profile has no rule (ETSI EN 300 220-1). */
@@ -44,23 +46,19 @@ export function sharedProfile({
   if (profile?.medium !== 'shared') return null;
   const { serial } = radio;
   if (serial === undefined) return profile;
-  const isSik = serial.driver === 'transparent' && serial.module.kind === 'sik';
+  const kind = moduleOf(serial);
   const allowed = radio.dutyShare ?? placeOf(serial)?.share ?? profile.dutyCycle?.share ?? 1;
-  const share = isSik && allowed < 1 ? Math.max(LEAST_SHARE, allowed - SIK_IDLE_SHARE) : allowed;
+  const share =
+    kind.idleShare !== undefined && allowed < 1
+      ? Math.max(LEAST_SHARE, allowed - kind.idleShare)
+      : allowed;
+  const listens = profile.airtime.kind !== 'lora' || kind.listensOnLora?.(serial);
   const { windowMs } = profile.dutyCycle ?? { windowMs: HOUR_MS };
   return {
     ...profile,
     dutyCycle: share < 1 ? { share, windowMs } : null,
-    listenBeforeTalk: listens(serial, profile) ? profile.listenBeforeTalk : null,
+    listenBeforeTalk: listens ? profile.listenBeforeTalk : null,
   };
-}
-
-/** Of LoRa modules only an E22 can, and does when it is told to (E22 manual, REG3 bit 4). */
-function listens(serial: SerialConfig, { airtime }: SharedProfile): boolean {
-  if (airtime.kind !== 'lora') return true;
-  return (
-    serial.driver === 'transparent' && serial.module.kind === 'e22' && serial.module.listen === true
-  );
 }
 
 /** What a person should know before the swarm is built, each in one sentence; nothing for MQTT. */
@@ -71,11 +69,8 @@ export function radioWarnings(config: SwarmConfig): string[] {
   const { dutyShare } = config.radio;
   const warnings = settingWarnings(serial, config.timingProfile, profile, dutyShare);
   const members = memberCount(config.roster);
-  if (serial.driver === 'transparent' && serial.module.kind === 'sik' && members > SIK_MEMBERS)
-    warnings.push(
-      `a SiK radio takes turns with one other, and there are ${members} members; use its multi-point ` +
-        'firmware, or radios that share a channel, such as HC-12 or E22',
-    );
+  const sizeWarning = moduleOf(serial).swarmSizeWarning?.(members);
+  if (sizeWarning) warnings.push(sizeWarning);
   const introductionMs = introductionTimeMs(profile, members);
   if (introductionMs > LONGEST_INTRODUCTION_MS)
     warnings.push(
@@ -91,6 +86,50 @@ export function radioWarnings(config: SwarmConfig): string[] {
         `${mtuBytes}: it would not be passed on then; have fewer robots in the zone, or another radio`,
     );
   return warnings;
+}
+
+/** What a person should know, each in one sentence. `timing` is the name of the profile, `dutyShare` what the file says. */
+function settingWarnings(
+  serial: SerialConfig,
+  timing: string,
+  profile: SharedProfile,
+  dutyShare: number | null,
+): string[] {
+  const warnings: string[] = [];
+  const driver = driverOf(serial, profile, STOPPED);
+  const airtime = moduleOf(serial).airtime?.(serial, profile.airtime) ?? profile.airtime;
+  const packed = driver.pack(new Uint8Array(FRAME_BYTES)).length;
+  const ratio =
+    endToEndMs({ ...driver.profile, airtime }, packed) / endToEndMs(profile, FRAME_BYTES);
+  if (ratio > TOLERANCE)
+    warnings.push(
+      `as the module is set, a frame takes ${ratio.toFixed(1)} times as long as timing ${timing} reckons ` +
+        'with: answers come too late, and more air time is used than is counted; ' +
+        'set the module to be faster, or name the timing that fits it',
+    );
+  const air = airWarning(serial, dutyShare);
+  return air === null ? warnings : [...warnings, air];
+}
+
+/** Of the rules of Europe; `dutyShare` null: they are kept by themselves, as far as the channel is known. */
+function airWarning(serial: SerialConfig, dutyShare: number | null): string | null {
+  const kind = moduleOf(serial);
+  const place = placeOf(serial);
+  if (place === null)
+    return dutyShare === null ? (kind.unknownBandWarning?.(serial) ?? null) : null;
+  const { mhz, share } = place;
+  const allowed = `at ${Number(mhz.toFixed(3))} MHz a transmitter may use ${percent(share)} of the time in Europe`;
+  const better = kind.bandHint === undefined ? '' : `${kind.bandHint}, `;
+  if (dutyShare !== null)
+    return dutyShare <= share
+      ? null
+      : `${allowed}, and dutyPercent says ${percent(dutyShare)}; ${better}or see that your country allows it`;
+  if (share >= PLENTY) return null;
+  return `${allowed}, and members keep to that; ${better}or write what your country allows as dutyPercent`;
+}
+
+function percent(share: number): string {
+  return `${Number((share * 100).toFixed(2))} %`;
 }
 
 /** How long all members take to prove to each other that they are alive, with everybody heard at once. */

@@ -7,8 +7,8 @@
  * A system tells of changes of a line by no event that Node.js has, so it is looked at.
  */
 
-import type { InputLine } from './config.ts';
 import type { Bench } from './driver.ts';
+import type { InputLine } from './port.ts';
 
 const LOOK_EVERY_MS = 5;
 /** The pin falls some milliseconds after the first byte. */

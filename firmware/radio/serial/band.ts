@@ -4,6 +4,7 @@
  */
 
 import type { SerialConfig } from './config.ts';
+import { moduleOf } from './modules.ts';
 
 interface Part {
   readonly fromMhz: number;
@@ -22,8 +23,7 @@ const PARTS: readonly Part[] = [
 /** What lies between the parts is for alarms, with less than this in most of it. */
 const BETWEEN = { fromMhz: 863, toMhz: 870, share: 0.001 };
 
-/** Half of what a LoRa signal of 125 kHz takes. */
-const HALF_MHZ = 0.0625;
+const DEFAULT_BANDWIDTH_KHZ = 125;
 
 export interface Place {
   readonly mhz: number;
@@ -33,31 +33,13 @@ export interface Place {
 
 /** Null where the file does not say, or the band has no rule that we know. */
 export function placeOf(serial: SerialConfig): Place | null {
-  for (const mhz of frequenciesOf(serial)) {
-    const share = shareAt(mhz, halfWidthOf(serial));
+  const kind = moduleOf(serial);
+  const halfMhz = (kind.bandwidthKhz?.(serial) ?? DEFAULT_BANDWIDTH_KHZ) / 2000;
+  for (const mhz of kind.frequenciesMhz?.(serial) ?? []) {
+    const share = shareAt(mhz, halfMhz);
     if (share !== null) return { mhz, share };
   }
   return null;
-}
-
-/**
- * Ebyte makes its modules for two bands, with one numbering for each (manuals of E22-400T22S, E22-900T22S, E32-433T20D,
- * E32-868T20D and E32-900T20D). No channel lies in a band of Europe in both.
- */
-function frequenciesOf(serial: SerialConfig): readonly number[] {
-  if (serial.driver === 'xbee') return [];
-  if (serial.driver === 'reyax')
-    return serial.module.frequencyMhz === null ? [] : [serial.module.frequencyMhz];
-  const { module } = serial;
-  if (!('channel' in module) || module.channel === null) return [];
-  const { kind, channel } = module;
-  if (kind === 'hc12') return [433 + 0.4 * channel];
-  return kind === 'e22' ? [410.125 + channel, 850.125 + channel] : [410 + channel, 862 + channel];
-}
-
-function halfWidthOf(serial: SerialConfig): number {
-  const lora = serial.driver === 'reyax' ? serial.module.lora : null;
-  return lora === null ? HALF_MHZ : lora.bandwidthKhz / 2000;
 }
 
 function shareAt(mhz: number, halfMhz: number): number | null {

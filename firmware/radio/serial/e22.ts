@@ -6,10 +6,21 @@
  * own encryption can't be read and isn't touched.
  */
 
-import type { E22Settings } from './config.ts';
-import { askBytes, equalBytes, inHex, inSettingMode, noRegisters, powerCode } from './ebyte.ts';
+import {
+  askBytes,
+  EBYTE_BAUDS,
+  ebyteAirtime,
+  equalBytes,
+  inHex,
+  inSettingMode,
+  noRegisters,
+  powerCode,
+  unknownChannelWarning,
+} from './ebyte.ts';
 import type { ModuleBench } from './module-bench.ts';
-import { E22_AIR_RATES, E22_POWERS, EBYTE_BAUDS } from './setting-rules.ts';
+import { COMMON, type Setting, UINT16 } from './module-kind.ts';
+import type { OutputLine } from './port.ts';
+import { transparentKind } from './transparent.ts';
 
 /** ADDH, ADDL, NETID, REG0 to REG3. */
 const REGISTERS = 7;
@@ -20,8 +31,70 @@ const ANSWER = READ;
 
 const WIRES = 'M1 wired to the line that lines.set names, M0 to ground';
 
+/** Air rates in bits per second, indexed by their code in REG0 (E22-900T22S manual, 7.2). */
+const E22_AIR_RATES: readonly number[] = [300, 1200, 2400, 4800, 9600, 19_200, 38_400, 62_500];
+
+/** Transmit power in dBm, indexed by code: one row for the T22 models, one for the T30 models. */
+const E22_POWERS = [
+  [22, 17, 13, 10],
+  [30, 27, 24, 21],
+] as const;
+
+export interface E22Settings {
+  readonly kind: 'e22';
+  /** The line that M1 is wired to. M0 is wired to ground. */
+  readonly setLine: OutputLine | null;
+  readonly channel: number | null;
+  readonly network: number | null;
+  readonly address: number | null;
+  readonly airRate: number | null;
+  readonly powerDbm: number | null;
+  /** Listen before talk (REG3, bit 4). */
+  readonly listen: boolean | null;
+}
+
+const LISTEN: Setting<boolean> = {
+  type: 'boolean',
+  description: 'Whether an E22 listens before it talks',
+  example: true,
+};
+
+export const E22 = transparentKind({
+  label: 'an E22',
+  defaultBaud: 9600,
+  bauds: EBYTE_BAUDS,
+  settings: {
+    channel: COMMON.channel({ from: 0, to: 83 }),
+    network: COMMON.network({ from: 0, to: 255 }),
+    address: COMMON.address(UINT16),
+    airRate: COMMON.airRate({ oneOf: E22_AIR_RATES }),
+    powerDbm: COMMON.powerDbm({ oneOf: E22_POWERS.flat() }),
+    listen: LISTEN,
+  },
+  setPins: 'pin M1, with M0 on ground',
+  hasAux: true,
+  defaultTiming: () => 'lora-sf9',
+  settingsOf: (file): E22Settings => ({
+    kind: 'e22',
+    setLine: file.lines?.set ?? null,
+    channel: file.channel ?? null,
+    network: file.network ?? null,
+    address: file.address ?? null,
+    airRate: file.airRate ?? null,
+    powerDbm: file.powerDbm ?? null,
+    listen: file.listen ?? null,
+  }),
+  setUp: setUpE22,
+  unknownBandWarning: unknownChannelWarning,
+  // The E22-400T22S and the E22-900T22S. No channel is in a European band on both.
+  frequenciesMhz: ({ module: { channel } }) =>
+    channel === null ? [] : [410.125 + channel, 850.125 + channel],
+  airtime: ebyteAirtime,
+  listensOnLora: ({ module }) => module.listen === true,
+});
+
 /** Null when the module is as the settings want it, or what is wrong. */
-export async function setUpE22(settings: E22Settings, bench: ModuleBench): Promise<string | null> {
+async function setUpE22(settings: E22Settings, bench: ModuleBench): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
   return inSettingMode(bench, setLine, async () => {

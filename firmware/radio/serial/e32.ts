@@ -6,10 +6,21 @@
  * differ in how they answer a write, so the parameters are read again after it.
  */
 
-import type { E32Settings } from './config.ts';
-import { askBytes, equalBytes, inHex, inSettingMode, noRegisters, powerCode } from './ebyte.ts';
+import {
+  askBytes,
+  EBYTE_BAUDS,
+  ebyteAirtime,
+  equalBytes,
+  inHex,
+  inSettingMode,
+  noRegisters,
+  powerCode,
+  unknownChannelWarning,
+} from './ebyte.ts';
 import type { ModuleBench } from './module-bench.ts';
-import { E32_AIR_RATES, E32_POWERS, EBYTE_BAUDS } from './setting-rules.ts';
+import { COMMON, UINT16 } from './module-kind.ts';
+import type { OutputLine } from './port.ts';
+import { transparentKind } from './transparent.ts';
 
 const READ = [0xc1, 0xc1, 0xc1];
 /** Parameters that the module keeps without power. */
@@ -20,8 +31,64 @@ const WRITE_MS = 250;
 
 const WIRES = 'M0 and M1 wired to the line that lines.set names';
 
+/** Air rates in bits per second, indexed by their code in SPED (E32-433T20D manual, 7.5). */
+const E32_AIR_RATES: readonly number[] = [300, 1200, 2400, 4800, 9600, 19_200];
+
+/** Transmit power in dBm, indexed by code: one row for the T20 models, one for the T30 models. */
+const E32_POWERS = [
+  [20, 17, 14, 10],
+  [30, 27, 24, 21],
+] as const;
+
+/** 931 MHz on an E32-900. The 433 and 868 MHz models end at channel 31. */
+const E32_LAST_CHANNEL = 69;
+
+export interface E32Settings {
+  readonly kind: 'e32';
+  /** The line that both M0 and M1 are wired to. */
+  readonly setLine: OutputLine | null;
+  readonly channel: number | null;
+  readonly address: number | null;
+  readonly airRate: number | null;
+  readonly powerDbm: number | null;
+}
+
+export const E32 = transparentKind({
+  label: 'an E32',
+  defaultBaud: 9600,
+  bauds: EBYTE_BAUDS,
+  settings: {
+    channel: COMMON.channel({ from: 0, to: 255 }),
+    address: COMMON.address(UINT16),
+    airRate: COMMON.airRate({ oneOf: E32_AIR_RATES }),
+    powerDbm: COMMON.powerDbm({ oneOf: E32_POWERS.flat() }),
+  },
+  setPins: 'pins M0 and M1',
+  hasAux: true,
+  defaultTiming: () => 'lora-sf9',
+  settingsOf: (file): E32Settings => ({
+    kind: 'e32',
+    setLine: file.lines?.set ?? null,
+    channel: file.channel ?? null,
+    address: file.address ?? null,
+    airRate: file.airRate ?? null,
+    powerDbm: file.powerDbm ?? null,
+  }),
+  setUp: setUpE32,
+  settingWarning({ channel = 0 }) {
+    if (channel <= E32_LAST_CHANNEL) return null;
+    const what = `no E32 is specified for channel ${channel}`;
+    return { key: 'channel', what, mend: `write a channel from 0 to ${E32_LAST_CHANNEL}` };
+  },
+  unknownBandWarning: unknownChannelWarning,
+  // The E32-433T20D, and the E32-868T20D or E32-900T20D. No channel is in a European band on both.
+  frequenciesMhz: ({ module: { channel } }) =>
+    channel === null ? [] : [410 + channel, 862 + channel],
+  airtime: ebyteAirtime,
+});
+
 /** Null when the module is as the settings want it, or what is wrong. */
-export async function setUpE32(settings: E32Settings, bench: ModuleBench): Promise<string | null> {
+async function setUpE32(settings: E32Settings, bench: ModuleBench): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
   return inSettingMode(bench, setLine, async () => {

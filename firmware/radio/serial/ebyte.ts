@@ -3,14 +3,47 @@
  * a mode that the pins M0 and M1 choose (E22-900T22S and E32-433T20D user manuals, chapters 6 and 7).
  */
 
-import type { OutputLine } from './config.ts';
+import { type Airtime, airtimeMs } from '../../../src/radio/airtime.ts';
 import { driveLine, type ModuleBench, noAnswer, useBaud } from './module-bench.ts';
+import type { OutputLine } from './port.ts';
+import type { TransparentConfig } from './transparent.ts';
 
 /** The registers are written and read at this speed only, whatever the module's own. */
 const SETTING_BAUD = 9600;
 /** A change of mode: 2 ms, and up to 90 ms while the module reads its registers. */
 const SWITCH_MS = 120;
 const ANSWER_MS = 500;
+
+/** UART baud rates, indexed by their register code. */
+export const EBYTE_BAUDS: readonly number[] = [
+  1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200,
+];
+
+/** The frame size that the timing profiles assume (src/radio/timing.ts). */
+const FRAME_BYTES = 40;
+
+/**
+ * Ebyte does not publish the LoRa parameters behind its air rates, so this uses the nominal rate,
+ * but only if that is slower than the timing profile.
+ */
+export function ebyteAirtime(
+  { module }: TransparentConfig<{ readonly airRate: number | null }>,
+  assumed: Airtime,
+): Airtime {
+  if (module.airRate === null) return assumed;
+  const nominal: Airtime = { kind: 'bits', bitsPerSecond: module.airRate, overheadBytes: 0 };
+  return airtimeMs(nominal, FRAME_BYTES) > airtimeMs(assumed, FRAME_BYTES) ? nominal : assumed;
+}
+
+export function unknownChannelWarning({
+  module,
+}: TransparentConfig<{ readonly channel: number | null }>): string | null {
+  if (module.channel !== null) return null;
+  return (
+    'which channel the module has is not known: as it is delivered, one for 868 or 900 MHz may send for 1 % of the ' +
+    'time in Europe, and members take 10 %; write dutyPercent: 1, or 10 for one of 433 MHz'
+  );
+}
 
 /**
  * Holds the pin high, lets `work` speak with the module, and lets the pin go. High is the line not

@@ -5,10 +5,11 @@
  * What already is as it should be isn't written, since the module keeps its settings in flash.
  */
 
-import type { Hc12Settings } from './config.ts';
 import { ascii, linesOf, shown } from './inbox.ts';
 import { driveLine, type ModuleBench, noAnswer, useBaud } from './module-bench.ts';
-import { HC12_POWERS } from './setting-rules.ts';
+import { COMMON, type Setting } from './module-kind.ts';
+import type { OutputLine } from './port.ts';
+import { transparentKind, withRate } from './transparent.ts';
 
 /** The manual: 40 ms from SET low to the first command, 80 ms from SET high to the first byte. */
 const ENTER_MS = 60;
@@ -21,11 +22,70 @@ const SETTINGS_LINES = 4;
 /** What SET low at power-up, and AT+DEFAULT, lead to; and to what modes FU2 and FU4 lower it. */
 const LIKELY_BAUDS = [9600, 4800, 1200];
 
+/** Transmit power in dBm of AT+P1 to AT+P8. */
+const HC12_POWERS: readonly number[] = [-1, 2, 5, 8, 11, 14, 17, 20];
+const MODES = ['FU1', 'FU2', 'FU3', 'FU4'] as const;
+/** The modes that limit the baud rate. The module lowers a higher rate automatically. */
+const MAX_BAUD: Readonly<Record<string, number>> = { FU2: 4800, FU4: 1200 };
+
+type Hc12Mode = (typeof MODES)[number];
+
+export interface Hc12Settings {
+  readonly kind: 'hc12';
+  /** The line that SET is wired to. Without it the module cannot be configured. */
+  readonly setLine: OutputLine | null;
+  /** 1 to 100. Channel 1 is 433.4 MHz, and channels are 0.4 MHz apart. */
+  readonly channel: number | null;
+  readonly powerDbm: number | null;
+  readonly mode: Hc12Mode | null;
+}
+
+const MODE: Setting<Hc12Mode> = {
+  type: MODES,
+  description: 'Transmission mode of an HC-12',
+  example: 'FU3',
+};
+
+export const HC12 = transparentKind({
+  label: 'an HC-12',
+  defaultBaud: 9600,
+  bauds: [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200],
+  settings: {
+    channel: COMMON.channel({ from: 1, to: 100 }),
+    powerDbm: COMMON.powerDbm({ oneOf: HC12_POWERS }),
+    mode: MODE,
+  },
+  setPins: 'pin SET',
+  defaultTiming: () => 'hc12',
+  settingsOf: (file): Hc12Settings => ({
+    kind: 'hc12',
+    setLine: file.lines?.set ?? null,
+    channel: file.channel ?? null,
+    powerDbm: file.powerDbm ?? null,
+    mode: file.mode ?? null,
+  }),
+  setUp: setUpHc12,
+  settingWarning({ mode = '', baud = 9600 }) {
+    const maxBaud = MAX_BAUD[mode] ?? baud;
+    if (baud <= maxBaud) return null;
+    const what = `in mode ${mode} an HC-12 supports at most ${maxBaud} baud, and this port has ${baud}`;
+    return { key: 'mode', what, mend: `write baud: ${maxBaud}, or another mode` };
+  },
+  frequenciesMhz: ({ module: { channel } }) => (channel === null ? [] : [433 + 0.4 * channel]),
+  airtime: ({ module, baud }, assumed) => withRate(assumed, hc12Rate(module, baud)),
+});
+
+/** The air rate in bits per second. In FU3, the factory mode, it depends on the baud rate. */
+function hc12Rate({ mode }: Hc12Settings, baud: number): number {
+  if (mode === 'FU4') return 500;
+  if (mode === 'FU1' || mode === 'FU2') return 250_000;
+  if (baud <= 2400) return 5000;
+  if (baud <= 9600) return 15_000;
+  return baud <= 38_400 ? 58_000 : 236_000;
+}
+
 /** Null when the module is as the settings want it, or what is wrong. */
-export async function setUpHc12(
-  settings: Hc12Settings,
-  bench: ModuleBench,
-): Promise<string | null> {
+async function setUpHc12(settings: Hc12Settings, bench: ModuleBench): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
   // The port was opened with the line asserted, which is SET low: out of it first, for a clean start.

@@ -2,9 +2,9 @@
  * What setting a transparent module up works with, and the steps that all modules share.
  */
 
-import type { OutputLine } from './config.ts';
 import type { Bench } from './driver.ts';
 import type { Inbox } from './inbox.ts';
+import type { OutputLine } from './port.ts';
 
 export interface ModuleBench extends Bench {
   readonly inbox: Inbox;

@@ -10,12 +10,10 @@ import type { Radio, RadioListener } from '../../../src/runtime/ports.ts';
 import type { SerialConfig } from './config.ts';
 import { DeafWatch } from './deaf-watch.ts';
 import type { ModuleDriver } from './driver.ts';
+import { moduleOf } from './modules.ts';
 import type { OpenPort } from './port.ts';
-import { reyaxDriver } from './reyax.ts';
 import { SerialLink } from './serial-link.ts';
 import { openSerialPort } from './serialport-port.ts';
-import { transparentDriver } from './transparent.ts';
-import { xbeeDriver } from './xbee.ts';
 
 const FIRST_RETRY_MS = 100;
 const LONGEST_RETRY_MS = 5000;
@@ -62,14 +60,7 @@ export function driverOf(
   profile: SharedProfile,
   timeline: Timeline,
 ): ModuleDriver {
-  switch (config.driver) {
-    case 'transparent':
-      return transparentDriver(config, profile, timeline);
-    case 'reyax':
-      return reyaxDriver(config, profile, timeline);
-    case 'xbee':
-      return xbeeDriver(config, profile, timeline);
-  }
+  return moduleOf(config).open(config, profile, timeline);
 }
 
 /**

@@ -2,7 +2,10 @@
  * What the drivers need of a serial port; serialport-port.ts has the real one, tests have their own.
  */
 
-import type { InputLine, OutputLine } from './config.ts';
+/** Control lines that the computer drives. */
+export type OutputLine = 'rts' | 'dtr';
+/** Control lines that the computer reads. */
+export type InputLine = 'cts' | 'dsr';
 
 /** A port that is open. Nothing of it throws: a port that breaks tells its listener. */
 export interface Port {

@@ -3,9 +3,41 @@
  * module has another (REYAX, "LoRa AT command guide").
  */
 
-import type { ReyaxConfig, ReyaxSettings } from './config.ts';
 import { shown } from './inbox.ts';
-import { REYAX_BANDWIDTHS, REYAX_PREAMBLE } from './setting-rules.ts';
+import type { PortConfig } from './module-kind.ts';
+
+export interface ReyaxConfig extends PortConfig {
+  readonly driver: 'reyax';
+  readonly module: ReyaxSettings;
+}
+
+export interface ReyaxSettings {
+  readonly address: number | null;
+  readonly network: number | null;
+  readonly frequencyMhz: number | null;
+  readonly lora: ReyaxLora | null;
+  readonly powerDbm: number | null;
+}
+
+/** The four values of AT+PARAMETER, which are set together. */
+export interface ReyaxLora {
+  readonly spreadingFactor: number;
+  readonly bandwidthKhz: number;
+  /** 1 for 4/5 to 4 for 4/8. */
+  readonly codingRate: number;
+  /** Null keeps the module's value: the RYLR896 and the RYLR998 accept different ranges. */
+  readonly preambleSymbols: number | null;
+}
+
+/** The factory preamble of a RYLR998, in symbols. That of a RYLR896 is shorter. */
+export const REYAX_PREAMBLE = 12;
+
+/** The AT+PARAMETER code of each bandwidth in kHz (RYLR998 AT command guide). */
+export const REYAX_BANDWIDTHS = new Map([
+  [125, 7],
+  [250, 8],
+  [500, 9],
+]);
 
 /** Sends a command and gives the first line that is an answer to it, or +ERR; null for none in time. */
 export type ReyaxAsk = (

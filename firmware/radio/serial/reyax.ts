@@ -7,14 +7,31 @@
  * so the transmit queue counts that besides and takes the later of both.
  */
 
+import type { LoraAirtime } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import type { ReyaxConfig } from './config.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
 import { ascii, latin, shown } from './inbox.ts';
+import {
+  COMMON,
+  integerSetting,
+  type ModuleFile,
+  type ModuleKind,
+  type Setting,
+  UINT16,
+} from './module-kind.ts';
 import type { Port } from './port.ts';
 import { REYAX_DATA_BYTES, ReyaxLines, type ReyaxSaid } from './reyax-lines.ts';
-import { answerWords, type ReyaxAsk, setUpReyax, spreadingFactorOf } from './reyax-setup.ts';
+import {
+  answerWords,
+  REYAX_BANDWIDTHS,
+  REYAX_PREAMBLE,
+  type ReyaxAsk,
+  type ReyaxConfig,
+  type ReyaxLora,
+  setUpReyax,
+  spreadingFactorOf,
+} from './reyax-setup.ts';
 
 /** `AT+SEND=0,240,` and the end of the line; on the air the module adds 8 bytes, and LoRa its header. */
 const FRAMING_BYTES = 16;
@@ -26,11 +43,86 @@ const SILENT_FRAMES = 5;
 
 const TEXT = /^[A-Za-z0-9_-]+$/;
 
-export function reyaxDriver(
-  config: ReyaxConfig,
-  given: SharedProfile,
-  timeline: Timeline,
-): ModuleDriver {
+/** The values for AT+PARAMETER that a file leaves out (RYLR998 AT command guide). */
+const LORA_DEFAULTS = { spreadingFactor: 9, bandwidthKhz: 125, codingRate: 1 };
+/** Longer symbols require low data rate optimization (SX1272/73 data sheet, 4.1.1.6). */
+const LONG_SYMBOL_MS = 16;
+
+const FREQUENCY: Setting<number> = {
+  type: 'number',
+  description: 'Centre frequency of a RYLR module, in MHz',
+  example: 869.525,
+  limit: { from: 137, to: 1020 },
+};
+
+const SETTINGS = {
+  address: COMMON.address(UINT16),
+  network: COMMON.network({ from: 0, to: 18 }),
+  frequencyMhz: FREQUENCY,
+  spreadingFactor: integerSetting('Spreading factor of a RYLR module', 9, { from: 5, to: 12 }),
+  bandwidthKhz: integerSetting('Bandwidth of a RYLR module, in kHz', 125, {
+    oneOf: [...REYAX_BANDWIDTHS.keys()],
+  }),
+  codingRate: integerSetting('Coding rate of a RYLR module: 1 for 4/5 to 4 for 4/8', 1, {
+    from: 1,
+    to: 4,
+  }),
+  preambleSymbols: integerSetting('Preamble of a RYLR module, in symbols', 12, { from: 4, to: 25 }),
+  powerDbm: COMMON.powerDbm({ from: 0, to: 22 }),
+};
+
+export const REYAX: ModuleKind<ReyaxConfig, typeof SETTINGS> = {
+  driver: 'reyax',
+  protocol: 'AT commands of REYAX',
+  label: 'a RYLR module',
+  defaultBaud: 115_200,
+  settings: SETTINGS,
+  bandHint: 'choose frequencyMhz: 869.525, which has 10 %',
+  defaultTiming: ({ spreadingFactor }) => (spreadingFactor === 7 ? 'lora-sf7' : 'lora-sf9'),
+  configOf: (file, port) => ({
+    driver: 'reyax',
+    ...port,
+    module: {
+      address: file.address ?? null,
+      network: file.network ?? null,
+      powerDbm: file.powerDbm ?? null,
+      frequencyMhz: file.frequencyMhz ?? null,
+      lora: loraOf(file),
+    },
+  }),
+  open: reyaxDriver,
+  frequenciesMhz: ({ module }) => (module.frequencyMhz === null ? [] : [module.frequencyMhz]),
+  bandwidthKhz: ({ module }) => module.lora?.bandwidthKhz ?? null,
+  airtime: ({ module }, assumed) => (module.lora === null ? assumed : loraAirtime(module.lora)),
+};
+
+function loraOf(file: ModuleFile<typeof SETTINGS>): ReyaxLora | null {
+  const { spreadingFactor, bandwidthKhz, codingRate, preambleSymbols } = file;
+  const given = [spreadingFactor, bandwidthKhz, codingRate, preambleSymbols];
+  if (given.every((value) => value === undefined)) return null;
+  return {
+    spreadingFactor: spreadingFactor ?? LORA_DEFAULTS.spreadingFactor,
+    bandwidthKhz: bandwidthKhz ?? LORA_DEFAULTS.bandwidthKhz,
+    codingRate: codingRate ?? LORA_DEFAULTS.codingRate,
+    preambleSymbols: preambleSymbols ?? null,
+  };
+}
+
+function loraAirtime(lora: ReyaxLora): LoraAirtime {
+  const { spreadingFactor, bandwidthKhz, codingRate, preambleSymbols } = lora;
+  return {
+    kind: 'lora',
+    spreadingFactor,
+    bandwidthHz: bandwidthKhz * 1000,
+    codingRate,
+    preambleSymbols: preambleSymbols ?? REYAX_PREAMBLE,
+    implicitHeader: false,
+    crc: true,
+    lowDataRate: 2 ** spreadingFactor / bandwidthKhz > LONG_SYMBOL_MS,
+  };
+}
+
+function reyaxDriver(config: ReyaxConfig, given: SharedProfile, timeline: Timeline): ModuleDriver {
   const uart = uartOf(given, { baud: config.baud, framingBytes: FRAMING_BYTES, onAir: true });
   const mtuBytes = Math.min(given.mtuBytes, MTU_BYTES);
   return {

@@ -9,8 +9,7 @@ import type { SerialPort } from 'serialport';
 import { allSent } from '../../../hardware/serial/all-sent.ts';
 import { openPort } from '../../../hardware/serial/open-port.ts';
 import { describePortTrouble, unplugged } from '../../../hardware/serial/port-trouble.ts';
-import type { InputLine, OutputLine } from './config.ts';
-import type { OpenPort, Port, PortListener } from './port.ts';
+import type { InputLine, OpenPort, OutputLine, Port, PortListener } from './port.ts';
 
 /** A port that takes nothing any more: one frame is in flight at a time, so this is many of them. */
 const BACKLOG_BYTES = 4096;

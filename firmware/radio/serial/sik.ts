@@ -6,9 +6,10 @@
  * already is as it should be isn't written, since the radio keeps it in flash and must start again.
  */
 
-import type { SikSettings } from './config.ts';
 import { ascii, linesOf, shown } from './inbox.ts';
 import { type ModuleBench, noAnswer } from './module-bench.ts';
+import { COMMON, UINT16 } from './module-kind.ts';
+import { transparentKind, withRate } from './transparent.ts';
 
 /** A second of silence before and after the plus signs. */
 const GUARD_MS = 1100;
@@ -24,8 +25,62 @@ const POWER = 4;
 /** 0 is raw: packets are made of what comes, and not cut where MAVLink would. */
 const MAVLINK = 6;
 
+/** Air rates in bits per second. Parameter S2 holds them in thousands. */
+const SIK_AIR_RATES = [
+  2000, 4000, 8000, 16_000, 19_000, 24_000, 32_000, 48_000, 64_000, 96_000, 128_000, 192_000,
+  250_000,
+];
+/**
+ * Power steps in dBm: up to 20 of an HM-TRP, from 21 of an RFD900. The radio rounds other values
+ * up to the next step (SiK firmware, radio_443x.c).
+ */
+const SIK_POWERS = [1, 2, 5, 8, 11, 14, 17, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30];
+/** SiK's time-division multiplexing is designed for this many radios. */
+const SIK_MEMBERS = 2;
+
+export interface SikSettings {
+  readonly kind: 'sik';
+  readonly network: number | null;
+  /** Bits per second on the air. */
+  readonly airRate: number | null;
+  readonly powerDbm: number | null;
+}
+
+export const SIK = transparentKind({
+  label: 'a SiK radio',
+  defaultBaud: 57_600,
+  bauds: [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200],
+  settings: {
+    network: COMMON.network(UINT16),
+    airRate: COMMON.airRate({ oneOf: SIK_AIR_RATES }),
+    powerDbm: COMMON.powerDbm({ from: 0, to: 30 }),
+  },
+  // The radio sends empty packets while it has no data (SiK firmware, tdm.c).
+  idleShare: 0.02,
+  defaultTiming: () => 'sik',
+  settingsOf: (file): SikSettings => ({
+    kind: 'sik',
+    network: file.network ?? null,
+    airRate: file.airRate ?? null,
+    powerDbm: file.powerDbm ?? null,
+  }),
+  setUp: setUpSik,
+  settingWarning({ powerDbm = 1 }) {
+    if (SIK_POWERS.includes(powerDbm)) return null;
+    const used = SIK_POWERS.find((power) => power > powerDbm);
+    const what = `a SiK radio of 20 dBm has no step of ${powerDbm} dBm, and transmits at ${used} dBm`;
+    return { key: 'powerDbm', what, mend: `write one of ${SIK_POWERS.slice(0, 8).join(', ')}` };
+  },
+  swarmSizeWarning: (members) =>
+    members > SIK_MEMBERS
+      ? `a SiK radio takes turns with one other, and there are ${members} members; use its multi-point ` +
+        'firmware, or radios that share a channel, such as HC-12 or E22'
+      : null,
+  airtime: ({ module }, assumed) => withRate(assumed, module.airRate),
+});
+
 /** Null when the radio is as the settings want it, or what is wrong. */
-export async function setUpSik(settings: SikSettings, bench: ModuleBench): Promise<string | null> {
+async function setUpSik(settings: SikSettings, bench: ModuleBench): Promise<string | null> {
   const { network, airRate, powerDbm } = settings;
   if (network === null && airRate === null && powerDbm === null) return null;
   if (!(await enter(bench))) {

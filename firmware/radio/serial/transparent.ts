@@ -6,26 +6,87 @@
  * one: that is computed, or read from AUX where it is wired.
  */
 
+import type { Airtime } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { CobsReader, encodeCobs, MAX_COBS_FRAME_BYTES } from '../../../src/wire/cobs.ts';
 import { AuxWatch } from './aux-watch.ts';
 import { BaudWatch } from './baud-watch.ts';
-import type { TransparentConfig } from './config.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
-import { setUpE22 } from './e22.ts';
-import { setUpE32 } from './e32.ts';
 import { Echoes } from './echoes.ts';
-import { setUpHc12 } from './hc12.ts';
 import { Inbox } from './inbox.ts';
-import type { Port } from './port.ts';
-import { setUpSik } from './sik.ts';
+import type { ModuleBench } from './module-bench.ts';
+import type { ModuleFile, ModuleKind, PortConfig, Settings } from './module-kind.ts';
+import type { InputLine, Port } from './port.ts';
 
 /** The reckoning of src/radio/profiles.ts: COBS takes three bytes of the radio's packet. */
 const COBS_BYTES = 3;
 
-export function transparentDriver(
+export interface TransparentConfig<Module = { readonly kind: string }> extends PortConfig {
+  readonly driver: 'transparent';
+  readonly module: Module;
+  /** The input line that AUX is wired to. AUX is high while the module has nothing to send. */
+  readonly auxLine: InputLine | null;
+}
+
+/** What distinguishes one transparent module from the others. */
+interface TransparentKind<Module, Own extends Settings>
+  extends Omit<
+    ModuleKind<TransparentConfig<NoInfer<Module>>, Own>,
+    'driver' | 'protocol' | 'configOf' | 'open'
+  > {
+  /** Resolves the module's settings. Their `kind` is the module's key in modules.ts. */
+  settingsOf(file: ModuleFile<Own>): Module;
+  /** Applies the settings. Resolves to an error message, or to null on success. */
+  setUp(settings: Module, bench: ModuleBench): Promise<string | null>;
+}
+
+type SetUp = (bench: ModuleBench) => Promise<string | null>;
+
+/** Completes the record of a module that uses the transparent driver. */
+export function transparentKind<
+  const Module extends { readonly kind: string },
+  Own extends Settings,
+>({
+  settingsOf,
+  setUp,
+  ...kind
+}: TransparentKind<Module, Own>): ModuleKind<TransparentConfig<Module>, Own> {
+  return {
+    ...kind,
+    driver: 'transparent',
+    protocol: 'raw bytes',
+    configOf: (file, port) => ({
+      driver: 'transparent',
+      ...port,
+      module: settingsOf(file),
+      auxLine: file.lines?.aux ?? null,
+    }),
+    open: (config, profile, timeline) =>
+      transparentDriver(config, (bench) => setUp(config.module, bench), profile, timeline),
+  };
+}
+
+/** A module that Roost does not configure: an ESP-NOW bridge, or a module set up by hand. */
+export const PLAIN = transparentKind({
+  label: 'a plain module',
+  defaultBaud: 9600,
+  settings: {},
+  defaultTiming: () => 'hc12',
+  settingsOf: () => ({ kind: 'plain' }),
+  setUp: async () => null,
+});
+
+/** `airtime` at another bit rate. A LoRa air time has no bit rate and is returned unchanged. */
+export function withRate(airtime: Airtime, bitsPerSecond: number | null): Airtime {
+  return airtime.kind === 'bits' && bitsPerSecond !== null
+    ? { ...airtime, bitsPerSecond }
+    : airtime;
+}
+
+function transparentDriver(
   config: TransparentConfig,
+  setUp: SetUp,
   given: SharedProfile,
   timeline: Timeline,
 ): ModuleDriver {
@@ -36,7 +97,7 @@ export function transparentDriver(
     profile: { ...given, uart, mtuBytes: encodedBytes(mtuBytes) },
     completion: config.auxLine === null ? 'computed' : 'signalled',
     pack: encodeCobs,
-    begin: (port, events) => new TransparentSession(config, { port, timeline }, events),
+    begin: (port, events) => new TransparentSession(config, setUp, { port, timeline }, events),
   };
 }
 
@@ -46,6 +107,7 @@ function encodedBytes(frameBytes: number): number {
 
 class TransparentSession implements Session {
   private readonly config: TransparentConfig;
+  private readonly setUp: SetUp;
   private readonly bench: { readonly port: Port; readonly timeline: Timeline };
   private readonly events: SessionEvents;
   private readonly reader = new CobsReader();
@@ -57,10 +119,12 @@ class TransparentSession implements Session {
 
   constructor(
     config: TransparentConfig,
+    setUp: SetUp,
     bench: { readonly port: Port; readonly timeline: Timeline },
     events: SessionEvents,
   ) {
     this.config = config;
+    this.setUp = setUp;
     this.bench = bench;
     this.events = events;
     this.inbox = new Inbox(bench.timeline);
@@ -69,27 +133,11 @@ class TransparentSession implements Session {
   }
 
   async ready(): Promise<string | null> {
-    const trouble = (await this.setUp()) ?? (await this.aux?.trouble()) ?? null;
+    const bench = { ...this.bench, inbox: this.inbox, baud: this.config.baud };
+    const trouble = (await this.setUp(bench)) ?? (await this.aux?.trouble()) ?? null;
     this.inbox.end();
     this.isReady = true;
     return trouble;
-  }
-
-  private async setUp(): Promise<string | null> {
-    const { module, baud } = this.config;
-    const bench = { ...this.bench, inbox: this.inbox, baud };
-    switch (module.kind) {
-      case 'plain':
-        return null;
-      case 'hc12':
-        return setUpHc12(module, bench);
-      case 'e22':
-        return setUpE22(module, bench);
-      case 'e32':
-        return setUpE32(module, bench);
-      case 'sik':
-        return setUpSik(module, bench);
-    }
   }
 
   onData(bytes: Uint8Array): void {

@@ -5,9 +5,23 @@
  * Nothing is written to its flash: a module that starts again is set up again.
  */
 
-import type { XbeeConfig, XbeeSettings } from './config.ts';
 import { ascii, type Inbox, linesOf } from './inbox.ts';
+import type { PortConfig } from './module-kind.ts';
 import type { Port } from './port.ts';
+
+export interface XbeeConfig extends PortConfig {
+  readonly driver: 'xbee';
+  readonly module: XbeeSettings;
+}
+
+export interface XbeeSettings {
+  readonly channel: number | null;
+  /** The PAN id. */
+  readonly network: number | null;
+  readonly address: number | null;
+  /** 0 to 4. The power in dBm depends on the model. */
+  readonly powerLevel: number | null;
+}
 
 /** Sends an AT command in a frame, and gives its status and value; null when no answer comes. */
 export type XbeeAsk = (

@@ -7,12 +7,12 @@
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import type { XbeeConfig } from './config.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
 import { ascii, Inbox } from './inbox.ts';
+import { COMMON, integerSetting, type ModuleKind, UINT16 } from './module-kind.ts';
 import type { Port } from './port.ts';
 import { encodeXbee, XbeeReader } from './xbee-frames.ts';
-import { setUpXbee, type XbeeAsk } from './xbee-setup.ts';
+import { setUpXbee, type XbeeAsk, type XbeeConfig } from './xbee-setup.ts';
 
 /** The most in one packet with the module's own header on (guide, "Maximum payload"). */
 const MTU_BYTES = 100;
@@ -46,11 +46,30 @@ const WATCHDOG_RESET = 0x01;
 /** Reasons for which nothing was sent (guide, "Transmit Status"); another status than 0 has a number. */
 const CHANNEL_BUSY = 0x02;
 
-export function xbeeDriver(
-  config: XbeeConfig,
-  given: SharedProfile,
-  timeline: Timeline,
-): ModuleDriver {
+const SETTINGS = {
+  channel: COMMON.channel({ from: 11, to: 26 }),
+  network: COMMON.network(UINT16),
+  address: COMMON.address(UINT16),
+  powerLevel: integerSetting('Transmit power of an XBee, 0 to 4', 4, { from: 0, to: 4 }),
+};
+
+export const XBEE: ModuleKind<XbeeConfig, typeof SETTINGS> = {
+  driver: 'xbee',
+  protocol: 'API frames of XBee',
+  label: 'an XBee',
+  // At the factory's 9600 baud, a frame would spend many times longer on the UART than on the air.
+  defaultBaud: 115_200,
+  settings: SETTINGS,
+  defaultTiming: () => 'xbee',
+  configOf: ({ channel = null, network = null, address = null, powerLevel = null }, port) => ({
+    driver: 'xbee',
+    ...port,
+    module: { channel, network, address, powerLevel },
+  }),
+  open: xbeeDriver,
+};
+
+function xbeeDriver(config: XbeeConfig, given: SharedProfile, timeline: Timeline): ModuleDriver {
   const uart = uartOf(given, { baud: config.baud, framingBytes: FRAMING_BYTES, onAir: false });
   const mtuBytes = Math.min(given.mtuBytes, MTU_BYTES);
   return {

@@ -11,8 +11,9 @@ import type { LossReason, Transmission, UnsentReason } from '../../air/transmiss
 import { CALM, type Weather } from '../../air/weather.ts';
 import { Chance } from '../../world/chance.ts';
 import { HashFate } from './fate.ts';
-import type { Family, ModulePorts, Packet, RadioModule } from './module.ts';
+import type { ModulePorts, Packet, RadioModule } from './module.ts';
 import { moduleAir } from './module-air.ts';
+import type { Family } from './modules/make.ts';
 import { Jammer, MAX_JAM_MS, noiseBurst } from './noise.ts';
 import { Station } from './station.ts';
 import { type Statistics, Tally } from './tally.ts';
@@ -75,7 +76,7 @@ export class Ether {
     this.startMs = timeline.nowMs;
     this.noise = new Chance(seed, 'noise');
     const air = new Air({
-      profile: moduleAir(profile, family),
+      profile: moduleAir(profile, family === 'transparent'),
       stations: stations + 1,
       timeline,
       fate: new HashFate(seed),

@@ -3,7 +3,6 @@
  * takes time for itself.
  */
 import type { SharedProfile } from '../../../src/radio/profile.ts';
-import type { Family } from './module.ts';
 
 /** A modem without frames takes this long a silence for the end of one (E32 manual, 6.2: "3-byte time"). */
 export const SILENCE_BYTES = 3;
@@ -16,9 +15,9 @@ const AT_ONCE = Number.POSITIVE_INFINITY;
  * driver puts around a frame is part of the packets of transparent modems. Packets of any length are taken,
  * since the modules have limits of their own and the jammer has none.
  */
-export function moduleAir(profile: SharedProfile, family: Family): SharedProfile {
+export function moduleAir(profile: SharedProfile, isTransparent: boolean): SharedProfile {
   const { uart, settleMs } = profile;
-  const silenceMs = family === 'transparent' ? (SILENCE_BYTES * 10_000) / uart.bitsPerSecond : 0;
+  const silenceMs = isTransparent ? (SILENCE_BYTES * 10_000) / uart.bitsPerSecond : 0;
   return {
     ...profile,
     mtuBytes: Number.POSITIVE_INFINITY,

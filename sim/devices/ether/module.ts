@@ -47,6 +47,3 @@ export interface RadioModule {
   /** What a receiver without any check makes of noise. */
   onNoise(bytes: Uint8Array): void;
 }
-
-export const FAMILIES = ['transparent', 'reyax', 'xbee'] as const;
-export type Family = (typeof FAMILIES)[number];

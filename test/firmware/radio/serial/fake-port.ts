@@ -1,7 +1,11 @@
 /** Serial ports in memory, with modules behind them that are plugged in and out. */
 
-import type { OutputLine } from '../../../../firmware/radio/serial/config.ts';
-import type { OpenPort, Port, PortListener } from '../../../../firmware/radio/serial/port.ts';
+import type {
+  OpenPort,
+  OutputLine,
+  Port,
+  PortListener,
+} from '../../../../firmware/radio/serial/port.ts';
 
 /** A module, from the side of its wires. */
 export interface FakeModule {

@@ -1,6 +1,6 @@
 /** Transparent modules in memory: what one hears from its computer, the others give to theirs. */
 
-import type { OutputLine } from '../../../../firmware/radio/serial/config.ts';
+import type { OutputLine } from '../../../../firmware/radio/serial/port.ts';
 import type { FakeModule } from './fake-port.ts';
 
 /** A channel: bytes that come in at one place come out at all others, soon. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { ReyaxConfig, ReyaxSettings } from '../../../../firmware/radio/serial/config.ts';
 import { ReyaxLines, type ReyaxSaid } from '../../../../firmware/radio/serial/reyax-lines.ts';
+import type { ReyaxConfig, ReyaxSettings } from '../../../../firmware/radio/serial/reyax-setup.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { FakeReyax } from './fake-commanded.ts';
 import { ascii, FakeEther } from './fake-transparent.ts';

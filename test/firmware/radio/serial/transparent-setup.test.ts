@@ -1,15 +1,11 @@
 /** HC-12, E22, E32 and SiK radios are set up as their manuals say. */
 
 import { describe, expect, test } from 'vitest';
-import type {
-  E22Settings,
-  E32Settings,
-  Hc12Settings,
-  SikSettings,
-  TransparentModule,
-} from '../../../../firmware/radio/serial/config.ts';
-import { e22Registers } from '../../../../firmware/radio/serial/e22.ts';
-import { e32Parameters } from '../../../../firmware/radio/serial/e32.ts';
+import type { TransparentModule } from '../../../../firmware/radio/serial/config.ts';
+import { type E22Settings, e22Registers } from '../../../../firmware/radio/serial/e22.ts';
+import { type E32Settings, e32Parameters } from '../../../../firmware/radio/serial/e32.ts';
+import type { Hc12Settings } from '../../../../firmware/radio/serial/hc12.ts';
+import type { SikSettings } from '../../../../firmware/radio/serial/sik.ts';
 import { FakeEbyte, FakeHc12, FakeSik } from './fake-transparent.ts';
 import { rigOn } from './rig.ts';
 import { VirtualTime } from './virtual-time.ts';

@@ -2,11 +2,13 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { TransparentConfig } from '../../../../firmware/radio/serial/config.ts';
+import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { Echoes } from '../../../../firmware/radio/serial/echoes.ts';
 import { encodeCobs } from '../../../../src/wire/cobs.ts';
 import { FakeEbyte, FakePlain } from './fake-transparent.ts';
 import { hex, rigOn } from './rig.ts';
+
+type TransparentConfig = Extract<SerialConfig, { driver: 'transparent' }>;
 
 const PLAIN: TransparentConfig = {
   driver: 'transparent',

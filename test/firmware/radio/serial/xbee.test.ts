@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { XbeeConfig, XbeeSettings } from '../../../../firmware/radio/serial/config.ts';
 import {
   encodeXbee,
   XBEE_DATA_BYTES,
   XbeeReader,
 } from '../../../../firmware/radio/serial/xbee-frames.ts';
+import type { XbeeConfig, XbeeSettings } from '../../../../firmware/radio/serial/xbee-setup.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { FakeXbee } from './fake-commanded.ts';
 import { FakeEther } from './fake-transparent.ts';

@@ -1,12 +1,7 @@
 /** An ether in virtual time: what computers write, what they read, and when. */
 import { Ether, type EtherEvent } from '../../../../sim/devices/ether/ether.ts';
-import type {
-  Family,
-  ModulePorts,
-  Packet,
-  RadioModule,
-} from '../../../../sim/devices/ether/module.ts';
-import { makeModule } from '../../../../sim/devices/ether/modules/make.ts';
+import type { ModulePorts, Packet, RadioModule } from '../../../../sim/devices/ether/module.ts';
+import { type Family, makeModule } from '../../../../sim/devices/ether/modules/make.ts';
 import { bytesOf, textOf } from '../../../../sim/devices/ether/modules/text.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
