@@ -6,20 +6,21 @@ import { MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { progressOn } from '../sim/progress.ts';
-import type { CompareCommand } from './action.ts';
+
+/** The options that apply to this topic. `run` rejects any other option of `roost compare`. */
+interface PolicyOptions {
+  readonly topic?: string;
+  readonly seed?: number;
+  readonly robots?: number;
+  readonly json?: boolean;
+}
 
 const DAYS = 7;
 const ROBOTS = 50;
 const ROBOTS_PER_PAD = 17;
 
 /** Ends with code 6 when a promise was broken. */
-export function run({
-  topic: _,
-  seed = 1,
-  robots = ROBOTS,
-  json,
-  ...others
-}: CompareCommand): void {
+export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: PolicyOptions): void {
   const [other] = Object.keys(others);
   if (other !== undefined)
     throw new ExitError(`compare policies has no --${other}: leave it out`, EXIT.usage);

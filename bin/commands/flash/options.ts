@@ -1,25 +1,20 @@
-/** The commands that make firmware packages and put them on boards, with their arguments. */
+/** Arguments, options and help of `roost flash`. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { commaSeparated, duration } from './arguments.ts';
-import { ARCHITECTURES } from './commands/flash/command.ts';
+import { commaSeparated, duration } from '../../arguments.ts';
+import { addSwarmOptions } from '../../shared-options.ts';
 
-/** `onSwarm` gives a command the options of all that need the swarm file. */
-export function addFlashCommands(program: Command, onSwarm: (command: Command) => Command): void {
-  addUpdateVerify(program);
-  program
-    .command('build')
-    .description(
-      'make the firmware packages for robot boards: a .deb, a tarball, a bill of materials',
-    )
-    .addOption(new Option('--arch <arch>', 'only for this kind of machine').choices(ARCHITECTURES))
-    .option('--out <folder>', 'where to write them', 'dist')
-    .option('--json', 'print the result as JSON')
-    .action(async (options) => {
-      await (await import('./commands/build/action.ts')).run(options);
-    });
+const HELP = `
+If the member does not run well within --wait, the board goes back to what it had. It keeps the last two releases.
 
-  onSwarm(program.command('flash'))
+  roost flash r3 --ssh pi@r3.local
+  roost flash --all --ssh pi@%id.local
+  roost flash r3 --sd /media/you/bootfs --wifi barn --country DE
+  roost flash r3 --ota
+  roost flash --arduino /dev/ttyACM0`;
+
+export function addFlashCommand(program: Command): void {
+  addSwarmOptions(program.command('flash'))
     .description('put the firmware on a board')
     .argument('[id]', 'id of the robot or the pad in the swarm file')
     .option('--ssh <address>', 'over ssh: user@host; %id stands for the id of the member')
@@ -60,41 +55,19 @@ export function addFlashCommands(program: Command, onSwarm: (command: Command) =
     .option('--release-key <file>', 'with --ota: the key that signs (default: release.key)')
     .option('--downgrade', 'with --ota: allow an older version than the one that runs')
     .option('--abort', 'with --ota: cancel the update that is under way')
-    .option('--firmware <name>', 'with --arduino: roost, standard or a HEX file', hexOrName)
+    .option('--firmware <name>', 'with --arduino: roost, standard or a HEX file', parseFirmware)
     .option(
       '--force',
       'also replace another member, settings of others on a card, or unknown firmware',
     )
     .option('--json', 'print the result as JSON')
-    .addHelpText('after', FLASH_HELP)
+    .addHelpText('after', HELP)
     .action(async (id, { wait: waitMs, ...options }) => {
-      await (await import('./commands/flash/action.ts')).run({ id, waitMs, set: [], ...options });
+      await (await import('./action.ts')).run({ id, waitMs, set: [], ...options });
     });
 }
 
-/** For the guard of a board; not in the help. */
-function addUpdateVerify(program: Command): void {
-  program
-    .command('update-verify', { hidden: true })
-    .description('for the guard of a board: whether an update is whole and meant')
-    .argument('<folder>', 'a copy of the update that the member cannot reach')
-    .requiredOption('-c, --config <file>', 'the swarm file')
-    .requiredOption('--last <file>', 'file with the serial of the order that was taken last')
-    .action(async (folder, options) => {
-      await (await import('./commands/update-verify/action.ts')).run(folder, options);
-    });
-}
-
-function hexOrName(text: string): string {
+function parseFirmware(text: string): string {
   if (text === 'roost' || text === 'standard' || text.endsWith('.hex')) return text;
   throw new InvalidArgumentError('Write roost, standard, or the path of a .hex file.');
 }
-
-const FLASH_HELP = `
-If the member does not run well within --wait, the board goes back to what it had. It keeps the last two releases.
-
-  roost flash r3 --ssh pi@r3.local
-  roost flash --all --ssh pi@%id.local
-  roost flash r3 --sd /media/you/bootfs --wifi barn --country DE
-  roost flash r3 --ota
-  roost flash --arduino /dev/ttyACM0`;

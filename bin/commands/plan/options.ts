@@ -1,9 +1,17 @@
-/** `roost plan` and its options. */
+/** Arguments, options and help of `roost plan`. */
+
 import { type Command, Option } from 'commander';
-import { MAX_PADS, MAX_ROBOTS } from '../src/protocol/index.ts';
-import { collect, distance, duration, wholeNumber } from './arguments.ts';
+import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
+import { collect, distance, duration, wholeNumber } from '../../arguments.ts';
 
 const HOUR_MS = 3_600_000;
+
+const HELP = `
+How many robots and pads there are, a swarm file can say as well.
+
+  roost plan --robots 12 --pads 2
+  roost plan --robots 12 --pads 2 --work 4h --charge 45min --distance 120m
+  roost plan -c swarm.yaml`;
 
 export function addPlanCommand(program: Command): void {
   program
@@ -34,15 +42,8 @@ export function addPlanCommand(program: Command): void {
     .option('-c, --config <file>', 'the swarm file (default: swarm.yaml, where it is needed)')
     .option('--set <path=value>', 'another value for a setting (repeatable)', collect)
     .option('--json', 'print the result as JSON')
-    .addHelpText('after', PLAN_HELP)
+    .addHelpText('after', HELP)
     .action(async (options) => {
-      (await import('./commands/plan/action.ts')).run({ set: [], ...options });
+      (await import('./action.ts')).run({ set: [], ...options });
     });
 }
-
-const PLAN_HELP = `
-How many robots and pads there are, a swarm file can say as well.
-
-  roost plan --robots 12 --pads 2
-  roost plan --robots 12 --pads 2 --work 4h --charge 45min --distance 120m
-  roost plan -c swarm.yaml`;

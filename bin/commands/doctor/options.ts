@@ -1,0 +1,17 @@
+/** Arguments, options and help of `roost doctor`. */
+
+import type { Command } from 'commander';
+import { collect } from '../../arguments.ts';
+
+export function addDoctorCommand(program: Command): void {
+  program
+    .command('doctor')
+    .description('check this machine: what would keep a robot or pad from running well')
+    .option('-c, --config <file>', 'the swarm file (default: swarm.yaml where there is one)')
+    .option('--set <path=value>', 'another value for a setting (repeatable)', collect)
+    .option('--as <id>', 'log in to the broker as this member')
+    .option('--json', 'print the result as JSON')
+    .action(async (options) => {
+      await (await import('./action.ts')).run({ set: [], ...options });
+    });
+}

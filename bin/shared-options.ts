@@ -1,0 +1,17 @@
+/** Options that several commands declare in the same way. */
+
+import { type Command, Option } from 'commander';
+import { collect } from './arguments.ts';
+
+export const GUARDS = ['controller', 'robots'] as const;
+
+export function guardOption(description: string): Option {
+  return new Option('--guard <guard>', description).choices(GUARDS).default('controller');
+}
+
+/** Adds the options of a command that requires the swarm file. */
+export function addSwarmOptions(command: Command): Command {
+  return command
+    .option('-c, --config <file>', 'the swarm file', 'swarm.yaml')
+    .option('--set <path=value>', 'another value for a setting (repeatable)', collect);
+}
