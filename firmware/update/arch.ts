@@ -1,6 +1,6 @@
-/** The kind of a machine. */
+/** CPU architecture names. */
 
-/** Of this one, as Debian calls it. */
+/** The Debian name of a Node.js architecture; by default, of this machine. */
 export function archOf(nodeArch: string = process.arch): string {
   return nodeArch === 'x64' ? 'amd64' : nodeArch;
 }

@@ -1,4 +1,7 @@
-/** What a member can see of its board's releases, and of what the guard made of an update (docs/run/board.md). */
+/**
+ * The member's read-only view of the releases installed on its board, and of the guard's result for
+ * an update (docs/run/board.md).
+ */
 
 import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
@@ -10,7 +13,7 @@ import { readSums } from './sums.ts';
 
 export const RESULT_FILE = 'update-result';
 
-/** What the guard tells of the update that it took last. */
+/** The guard's report on the last update that it processed. */
 export interface UpdateResult {
   readonly order: string;
   readonly phase: Phase;
@@ -22,32 +25,34 @@ export class BoardSide {
   private readonly folder: string;
   private readonly user: number;
 
-  /** ROOST_ROOT stands before all paths of a board, for tests. `user`: as whom the member runs. */
+  /** ROOST_ROOT prefixes all board paths, for tests. `user` is the member's uid. */
   constructor(env: NodeJS.ProcessEnv = process.env, user = process.getuid?.() ?? 0) {
     this.root = env.ROOST_ROOT || '/';
     this.folder = join(this.root, 'opt/roost');
     this.user = user;
   }
 
-  /** Releases are kept here, and one of them runs. */
+  /** True if this machine runs an installed release. */
   get isBoard(): boolean {
     return existsSync(join(this.folder, 'current'));
   }
 
-  /** The member could change its own swarm file, so the guard does not believe the release key in it. */
+  /**
+   * If true, the member could edit its swarm file, so the guard distrusts the release key in it.
+   */
   get ownsSwarmFile(): boolean {
     const file = statSync(join(this.folder, 'current/etc/swarm.yaml'), { throwIfNoEntry: false });
     return this.user !== 0 && file?.uid === this.user;
   }
 
-  /** A time server has set the clock of this board since it started. */
+  /** True if a time server has set the clock since boot. */
   get isClockSet(): boolean {
     return existsSync(join(this.root, 'run/systemd/timesync/synchronized'));
   }
 
   /**
-   * Which of these an update needs not bring: files of the board's releases that really are what their hash says. Lists
-   * alone prove nothing: one may have come without its files, and a card loses some.
+   * The subset of `wanted` that installed releases already contain, so an update can skip it. Each
+   * file is hashed: a list may have arrived without its files, and SD cards corrupt data.
    */
   async hashesOf(wanted: ReadonlySet<string>): Promise<Set<string>> {
     const releases = join(this.folder, 'releases');
@@ -68,7 +73,7 @@ export class BoardSide {
     return found;
   }
 
-  /** Null as long as there is none. */
+  /** Null until the guard has written a result. */
   async result(): Promise<UpdateResult | null> {
     const [own, verdict] = await Promise.all([this.text(RESULT_FILE), this.text('result')]);
     return readResult(own, verdict);
@@ -80,8 +85,9 @@ export class BoardSide {
 }
 
 /**
- * `text`: KEY=VALUE lines, order, phase, deployment and reason. `verdict`: of the trial that was last, `good 4` or
- * `rolled-back 4 REASON`; it counts when it is about that deployment.
+ * Parses the guard's result. `text` has KEY=VALUE lines: order, phase, deployment and reason.
+ * `verdict` is the outcome of the last trial, `good 4` or `rolled-back 4 REASON`, and applies only
+ * if it names the same deployment.
  */
 export function readResult(text: string, verdict: string): UpdateResult | null {
   const lines = text.split('\n').map((line): [string, string] => {

@@ -1,18 +1,21 @@
-/** What a member that takes updates says of itself, retained: so that whoever sends one knows what fits. */
+/**
+ * The retained `board` message: a member that accepts updates describes itself, so that the sender
+ * can choose a matching release.
+ */
 
 export interface UpdateBoard {
   readonly v: 1;
-  /** As Debian calls it. */
+  /** Debian architecture name. */
   readonly arch: string;
-  /** Of Roost, as it runs. */
+  /** The running version of Roost. */
   readonly version: string;
-  /** As `/opt/roost/releases` calls it; null for a member that runs otherwise. */
+  /** Folder name in `/opt/roost/releases`; null if the member does not run from a release. */
   readonly release: string | null;
-  /** Whose updates it takes, as the swarm file has it. */
+  /** The trusted release key, as written in the swarm file. */
   readonly publicKey: string;
 }
 
-/** Null for what is none. */
+/** Returns null for a malformed payload. */
 export function readUpdateBoard(payload: Uint8Array): UpdateBoard | null {
   if (payload.length > 1024) return null;
   try {

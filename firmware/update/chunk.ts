@@ -1,13 +1,13 @@
 /**
- * A piece of a file on its way to a member, signed by itself: a forged or damaged piece is dropped where it arrives,
- * and can't spoil the hundred megabytes around it.
+ * A chunk of a file sent to a member. Each chunk is signed separately, so a forged or damaged one
+ * is dropped on arrival and cannot spoil the rest of a large file.
  *
  * ```
- * 0    id of the order      8 bytes
- * 8    SHA-256 of the file  32 bytes
- * 40   offset in it         4 bytes, the most significant first
- * 44   signature            64 bytes, over all before and all behind it
- * 108  the piece            1 to 32768 bytes
+ *   0    order id             8 bytes
+ *   8    SHA-256 of the file  32 bytes
+ *   40   offset in the file   4 bytes, big-endian
+ *   44   signature            64 bytes, over all other fields
+ *   108  data                 1 to 32768 bytes
  * ```
  */
 
@@ -19,7 +19,7 @@ const HEAD_BYTES = 8 + 32 + 4;
 const DATA_AT = HEAD_BYTES + SIGNATURE_BYTES;
 
 export interface Chunk {
-  /** Id of the order, in hexadecimal. */
+  /** Order id, in hexadecimal. */
   readonly order: string;
   readonly sha256: string;
   readonly offset: number;
@@ -34,7 +34,7 @@ export function sealChunk({ order, sha256, offset, data }: Chunk, key: KeyObject
   return Buffer.concat([head, signed('chunk', Buffer.concat([head, data]), key), data]);
 }
 
-/** What a payload says of itself, without a look at its signature; null for what can be no chunk. */
+/** Decodes a payload without verifying its signature. Returns null if the length is invalid. */
 export function parseChunk(payload: Uint8Array): Chunk | null {
   if (payload.length <= DATA_AT || payload.length > DATA_AT + CHUNK_BYTES) return null;
   const bytes = Buffer.from(payload.buffer, payload.byteOffset, payload.length);
@@ -46,7 +46,7 @@ export function parseChunk(payload: Uint8Array): Chunk | null {
   };
 }
 
-/** `payload`: one that `parseChunk` has taken. */
+/** `payload` must have been accepted by `parseChunk`. */
 export function isChunkSigned(payload: Uint8Array, key: KeyObject): boolean {
   const head = payload.subarray(0, HEAD_BYTES);
   const signature = payload.subarray(HEAD_BYTES, DATA_AT);

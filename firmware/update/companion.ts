@@ -1,6 +1,6 @@
 /**
- * Listens for updates over a member's telemetry connection. All that works on one is loaded when the first comes, for
- * most lives of a member see none.
+ * Listens for updates on a member's telemetry connection. The receiver is loaded lazily, because
+ * most member processes never get an update.
  */
 
 import { existsSync } from 'node:fs';
@@ -13,11 +13,11 @@ import { HEARD_BY_MEMBER, updateTopic } from './topics.ts';
 import type { Updates } from './updates.ts';
 
 export interface UpdateListenerOptions extends TopicOwner {
-  /** Of Roost, as it runs. */
+  /** The running version of Roost. */
   readonly version: string;
   /** The folder for durable state. */
   readonly state: string;
-  /** As the swarm file has it. */
+  /** The trusted release key, as written in the swarm file. */
   readonly publicKey: string;
   readonly log: { info(message: string): void; warn(message: string): void };
   readonly wallMs: () => number;
@@ -44,14 +44,14 @@ export function updateListener(options: UpdateListenerOptions): Companion {
     onUp(now) {
       publish = now;
       publish(updateTopic(options, 'board'), boardText(options));
-      // Broken off by the end of an earlier life.
+      // A stored order means that a restart interrupted an update.
       if (updates === null && !existsSync(join(path, 'order'))) return;
       load().then((loaded) => loaded.onUp(), tell);
     },
     onMessage(topic, payload, retained) {
       const name = topics.get(topic);
       if (name === undefined) return;
-      // It would be heard anew at each connection.
+      // A retained message would be delivered again at every reconnect.
       if (retained) return log.warn(`update: a retained ${name} is not heeded`);
       if (updates === null && name !== 'order') return;
       load().then((loaded) => loaded.onMessage(name, payload), tell);

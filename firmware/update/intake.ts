@@ -1,9 +1,9 @@
 /**
- * Which pieces of which files a member asks for, and when: the receiver drives, so a slow one is never flooded, and
- * whoever comes back after a break goes on where it was.
+ * Decides which ranges of which files a member requests, and when. The receiver drives the
+ * transfer, so a slow one is never flooded and an interrupted one resumes where it stopped.
  *
- * A window of bytes is on its way at any time. Each file grows from its beginning to its end; a piece that is lost is
- * noticed because nothing comes any more, and all that is open is then asked for anew. Pure: the time is an argument.
+ * At most one window of bytes is in flight, and each file is received in order. A lost chunk shows
+ * as a timeout, after which all outstanding ranges are requested again. Pure: time is an argument.
  */
 
 import { CHUNK_BYTES } from './chunk.ts';
@@ -12,7 +12,7 @@ import { type Range, WINDOW_BYTES } from './want.ts';
 export interface IntakeFile {
   readonly sha256: string;
   readonly bytes: number;
-  /** How much of it is there already. */
+  /** Bytes already on disk. */
   readonly have: number;
 }
 
@@ -24,14 +24,14 @@ interface Growing {
 }
 
 export interface IntakeOptions {
-  /** Not more than this in a second, so that the radio beside it has room. */
+  /** Rate limit, which leaves bandwidth for the member's radio. */
   readonly bytesPerSecond: number;
 }
 
 export const USUAL_INTAKE: IntakeOptions = { bytesPerSecond: 512 * 1024 };
 
 const MOST_RANGES = 64;
-/** Without a piece for so long, all is asked for anew; longer and longer while nobody answers. */
+/** Time without a chunk before all outstanding ranges are requested again. Doubles each time. */
 const FIRST_PATIENCE_MS = 2000;
 const LONGEST_PATIENCE_MS = 15_000;
 
@@ -56,19 +56,14 @@ export class Intake {
     return true;
   }
 
-  /** Of all files together. */
+  /** Bytes received, summed over all files. */
   get haveBytes(): number {
     let sum = 0;
     for (const { have } of this.files.values()) sum += have;
     return sum;
   }
 
-  /** Since when nothing that was asked for has come, as long as something is missing. */
-  get silentSinceMs(): number {
-    return this.heardMs;
-  }
-
-  /** What to ask for now, or null. */
+  /** The next request, or null if none is due. */
   ask(nowMs: number): { readonly anew: boolean; readonly ranges: readonly Range[] } | null {
     const anew = this.openBytes() > 0 && nowMs - this.heardMs >= this.patienceMs;
     if (anew) {
@@ -86,13 +81,13 @@ export class Intake {
     return { anew, ranges };
   }
 
-  /** Whether a piece is the next one of its file. */
+  /** Whether a chunk is the next one of its file. */
   expects(sha256: string, offset: number, length: number): boolean {
     const file = this.files.get(sha256);
     return file !== undefined && offset === file.have && offset + length <= file.bytes;
   }
 
-  /** A piece that was expected is on the disk. */
+  /** Records that an expected chunk has been written to disk. */
   took(sha256: string, length: number, nowMs: number): void {
     const file = this.files.get(sha256);
     if (file === undefined) return;
@@ -107,7 +102,7 @@ export class Intake {
     return file !== undefined && file.have === file.bytes;
   }
 
-  /** What was there turned out to be wrong: the file begins anew. */
+  /** Restarts a file whose content failed verification. */
   restart(sha256: string): void {
     const file = this.files.get(sha256);
     if (file !== undefined) {
@@ -129,7 +124,7 @@ export class Intake {
       if (left <= 0 || ranges.length === MOST_RANGES) break;
       const missing = file.bytes - file.asked;
       if (missing <= 0) continue;
-      // Whole pieces, but for the end of a file.
+      // Request whole chunks, except at the end of a file.
       const bytes = missing <= left ? missing : left - (left % CHUNK_BYTES);
       if (bytes === 0) break;
       ranges.push({ sha256: file.sha256, offset: file.asked, bytes });

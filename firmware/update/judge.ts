@@ -1,29 +1,33 @@
-/** Whether a board takes an order that is signed rightly: is it meant, is it new, does it fit? */
+/**
+ * Decides whether a board accepts a validly signed order: it must be addressed to this member,
+ * fresh, and for a release that can run here.
+ */
 
 import compareVersions from 'semver/functions/compare.js';
 import type { Order } from './order.ts';
 
-/** What a board knows of itself. */
+/** The board's side of the comparison. */
 export interface BoardFacts {
   readonly swarm: string;
   readonly member: string;
   readonly arch: string;
-  /** Of the release that runs. */
+  /** Version of the running release. */
   readonly version: string;
-  /** The highest that was ever accepted; 0 before the first. */
+  /** The highest serial ever accepted; 0 before the first. */
   readonly lastSerial: number;
   /** Wall clock, ms since 1970. */
   readonly nowMs: number;
-  /** A time server has set it. */
+  /** True if a time server has set the clock. */
   readonly isClockSet: boolean;
 }
 
-/** Clocks in wrong time zones are off by half a day. */
+/** A clock set to the wrong time zone is off by about half a day. */
 const MOST_AHEAD_MS = 24 * 3_600_000;
 
 /**
- * Null, or why not, in words that end with what to do. A clock that is behind keeps nobody from updating, so what
- * has expired is found by a board whose clock is right; `lastSerial` stops what was recorded earlier in any case.
+ * Returns the reason for refusing the order, with a suggested fix, or null to accept it. A board
+ * whose clock is behind can still be updated, so expiry works only with a correct clock.
+ * `lastSerial` blocks replayed orders in any case.
  */
 export function refusalOf(order: Order, board: BoardFacts): string | null {
   if (order.swarm !== board.swarm || order.member !== board.member) {
@@ -32,7 +36,7 @@ export function refusalOf(order: Order, board: BoardFacts): string | null {
   if (order.serial <= board.lastSerial) {
     return 'it is no newer than an order that this board took before; order the update again';
   }
-  // Taken, it would keep out all later orders until then.
+  // Accepting a serial from the future would block all later orders until that time.
   if (board.isClockSet && order.serial > board.nowMs + MOST_AHEAD_MS) {
     return (
       `it was signed at ${new Date(order.serial).toISOString()}, and it is ${new Date(board.nowMs).toISOString()}; ` +

@@ -1,11 +1,12 @@
 /**
- * An order: what the administrator signs to have one member run one release, and how it is taken back.
+ * Update orders and aborts. The administrator signs an order to make one member run one release.
  *
- * It names the release by the hash of its list, so that it names every byte of it, and says how large each file is, so
- * that nobody can send more. It holds for one member, until a time, once.
+ * An order identifies the release by the hash of its checksum list, which covers every byte, and
+ * gives each file's size, which bounds the transfer. It is valid once, for one member, until it
+ * expires.
  *
- * As it travels, and as it lies on the disk: one line of JSON, and one line with the signature over exactly those
- * bytes. Nothing is put into a canonical form, for nothing is ever written anew.
+ * The format on the wire and on disk is one line of JSON, then one line with the signature over
+ * exactly those bytes. An order is never serialized again, so it needs no canonical form.
  */
 
 import { createHash, type KeyObject } from 'node:crypto';
@@ -15,38 +16,38 @@ export interface Order {
   readonly schemaVersion: 1;
   readonly swarm: string;
   readonly member: string;
-  /** Id of the release: version, and twelve digits of `sums`. */
+  /** Release id: the version and the first twelve digits of `sums`. */
   readonly release: string;
   readonly version: string;
   readonly arch: 'arm64' | 'amd64';
-  /** SHA-256 of the list of the release, SHA256SUMS, in hexadecimal, and its length. */
+  /** SHA-256 of the release's SHA256SUMS file, in hexadecimal. `sumsBytes` is that file's size. */
   readonly sums: string;
   readonly sumsBytes: number;
-  /** Lengths of the files, in the order of the list. */
+  /** File sizes, in the order of SHA256SUMS. */
   readonly sizes: readonly number[];
-  /** When it was signed, in ms since 1970. A board takes none that is not above all earlier ones. */
+  /** Signing time, in ms since 1970. A board requires it to exceed every earlier serial. */
   readonly serial: number;
-  /** After this time nobody obeys it; ms since 1970. */
+  /** Expiry time, in ms since 1970. */
   readonly expires: number;
-  /** It may be an older version than the one that runs. */
+  /** Allows a version older than the running one. */
   readonly downgrade: boolean;
 }
 
-/** Takes an order back while its files are still on their way. */
+/** Cancels an order while its files are still being transferred. */
 export interface Abort {
   readonly schemaVersion: 1;
   readonly swarm: string;
   readonly member: string;
-  /** Id of the order. */
+  /** Id of the order to cancel. */
   readonly abort: string;
 }
 
-/** What was signed, with the id of it. */
+/** A signed value with its id. */
 export interface SignedText<T> {
   readonly value: T;
-  /** Sixteen hexadecimal digits of the SHA-256 of the line that was signed. */
+  /** The first sixteen hexadecimal digits of the SHA-256 of the signed line. */
   readonly id: string;
-  /** Both lines. */
+  /** The JSON line and the signature line. */
   readonly text: string;
 }
 
@@ -58,7 +59,7 @@ const MAX_SUMS_BYTES = 1024 * 1024;
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
 const HASH = /^[0-9a-f]{64}$/;
 const ID = /^[0-9a-f]{16}$/;
-/** What may stand in the name of a folder. */
+/** Restricted to characters that are safe in a folder name. */
 const VERSION = /^\d{1,6}\.\d{1,6}\.\d{1,6}(-[0-9A-Za-z.-]{1,40})?$/;
 
 export function signOrder(order: Order, key: KeyObject): SignedText<Order> {
@@ -75,12 +76,12 @@ function signText<T>(purpose: Purpose, value: T, key: KeyObject): SignedText<T> 
   return { value, id: idOf(line), text: `${line}\n${signature}\n` };
 }
 
-/** An order by the owner of the key, or why it is none. Never throws. */
+/** Verifies and parses an order, or returns why it is invalid. Never throws. */
 export function readOrder(payload: Uint8Array, key: KeyObject): SignedText<Order> | string {
   return readSigned('order', payload, key, orderOf);
 }
 
-/** As `readOrder`. */
+/** Verifies and parses an abort, or returns why it is invalid. Never throws. */
 export function readAbort(payload: Uint8Array, key: KeyObject): SignedText<Abort> | string {
   return readSigned('abort', payload, key, abortOf);
 }
@@ -97,7 +98,7 @@ function readSigned<T>(
   if (line === undefined || signature === undefined || rest !== '' || more.length > 0) {
     return 'it does not have the form of one';
   }
-  // First of all: nothing of what a stranger sends is looked into.
+  // Verify the signature first, so that unauthenticated input is never parsed.
   const bytes = Buffer.from(line);
   if (!isSigned(purpose, bytes, Buffer.from(signature, 'base64'), key)) {
     return 'its signature is not by the release key that this member trusts';
@@ -112,7 +113,7 @@ function readSigned<T>(
   return typeof value === 'string' ? value : { value, id: idOf(line), text };
 }
 
-/** The id that the order in a payload would have, whoever wrote it. */
+/** The order id of a payload, without verifying it. */
 export function orderIdOf(payload: Uint8Array): string {
   return idOf(Buffer.from(payload).toString('utf8').split('\n', 1)[0]!);
 }
@@ -183,7 +184,7 @@ function isCount(most: number): (value: unknown) => boolean {
     Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= most;
 }
 
-/** Of the whole release, its list too. */
+/** Size of the whole release, including SHA256SUMS. */
 export function totalBytes({ sizes, sumsBytes }: Pick<Order, 'sizes' | 'sumsBytes'>): number {
   return sizes.reduce((sum, bytes) => sum + bytes, sumsBytes);
 }

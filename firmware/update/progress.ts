@@ -1,13 +1,13 @@
-/** What a member tells of an update, retained: how far it is, and in the end what came of it. */
+/** The retained `progress` message: how far a member's update is, and finally its outcome. */
 
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
 export const PHASES = [
-  /** Files are on their way. */
+  /** Files are being transferred. */
   'receiving',
-  /** All is there; the board's guard looks at it and puts it in place. */
+  /** All files have arrived. The board's guard verifies and installs them. */
   'checking',
-  /** The new release runs, and has to get well. */
+  /** The new release is running and must pass its health checks. */
   'trial',
   'good',
   'rolled-back',
@@ -16,19 +16,19 @@ export const PHASES = [
 ] as const;
 export type Phase = (typeof PHASES)[number];
 
-/** After these nothing more comes. */
+/** Phases that end an update. */
 export const LAST_PHASES: readonly Phase[] = ['good', 'rolled-back', 'refused', 'aborted'];
 
 export interface Progress {
   readonly v: 1;
-  /** Id of the order; null where it was none that could be read. */
+  /** Order id; null if the order could not be read. */
   readonly order: string | null;
   readonly release: string | null;
   readonly phase: Phase;
-  /** Of the files that the board does not have already. */
+  /** Counts only the files that the board did not already have. */
   readonly bytes: number;
   readonly totalBytes: number;
-  /** The reason, or what it waits for. */
+  /** The reason for the phase, or what the update is waiting for. */
   readonly message: string | null;
   /** Wall clock of the member, in ms. */
   readonly t: number;
@@ -37,7 +37,7 @@ export interface Progress {
 const MAX_PROGRESS_BYTES = 8192;
 const MAX_MESSAGE = 2000;
 
-/** Null for what is none. */
+/** Returns null for a malformed payload. */
 export function readProgress(payload: Uint8Array): Progress | null {
   if (payload.length > MAX_PROGRESS_BYTES) return null;
   try {

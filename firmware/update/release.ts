@@ -1,28 +1,29 @@
 /**
- * A release: the tree of files that runs on a board, known by what it holds (docs/run/board.md).
+ * A release is the tree of files that runs on a board, identified by its content
+ * (docs/run/board.md).
  *
- * Its list, SHA256SUMS, names every other file with its hash, so that whoever has the list can tell whether a tree is
- * whole, and whoever has signed the list has signed everything.
+ * Its checksum list, SHA256SUMS, gives the hash of every other file. The list is therefore enough
+ * to verify a tree, and a signature over the list covers the whole release.
  */
 
 export const SUMS_FILE = 'SHA256SUMS';
 export const MANIFEST_FILE = 'manifest.json';
 
-/** What `manifest.json` says. */
+/** The content of `manifest.json`. */
 export interface Manifest {
   readonly schemaVersion: 1;
   readonly name: 'roost';
   /** Semantic version. */
   readonly version: string;
-  /** As Debian calls them. */
+  /** Debian architecture name. */
   readonly arch: 'arm64' | 'amd64';
-  /** Version of the runtime in it. */
+  /** Version of the bundled Node.js. */
   readonly node: string;
-  /** Version of the frames that it speaks (src/wire/frame.ts). */
+  /** Wire format version (src/wire/frame.ts). */
   readonly wire: number;
 }
 
-/** A file of a release, by its path from the root of it. */
+/** A file of a release. The path is relative to the release's root. */
 export interface ReleaseFile {
   readonly path: string;
   /** Hexadecimal, lower case. */

@@ -1,8 +1,9 @@
 /**
- * The release key: an Ed25519 pair. The administrator signs with the one half, boards trust the other.
+ * The release key, an Ed25519 pair. The administrator signs with the private key, and boards trust
+ * the public key.
  *
- * What is signed begins with what it is for, so that a signature under one kind of thing never passes for one under
- * another.
+ * Signed data is prefixed with its purpose (domain separation), so a signature on one kind of
+ * message is never valid for another.
  */
 
 import {
@@ -19,22 +20,25 @@ import { publicKeyBytes } from '../config/public-key.ts';
 import { shownPath } from '../config/shown-path.ts';
 import { parseWords } from '../config/text/read-file.ts';
 
-/** What a signature can be under. */
+/** The kinds of signed message. */
 export type Purpose = 'order' | 'abort' | 'chunk';
 
 export const SIGNATURE_BYTES = 64;
 export const RELEASE_KEY_FILE = 'release.key';
 
-/** RFC 8410: the frame around the 32 bytes of an Ed25519 public key. */
+/** The SPKI prefix of the 32 bytes of an Ed25519 public key (RFC 8410). */
 const SPKI_START = Buffer.from('302a300506032b6570032100', 'hex');
 
-/** A new private key, as its file has it: PKCS #8 in PEM, which openssl reads too. */
+/** Generates a private key in its file format: PKCS #8 in PEM, which openssl also reads. */
 export function newReleaseKeyText(): string {
   const { privateKey } = generateKeyPairSync('ed25519');
   return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
-/** Reads the private key. Throws ConfigError: it is missing, others may read it, or it is no such key. */
+/**
+ * Reads the private key. Throws ConfigError if the file is missing, readable by other users, or not
+ * an Ed25519 key.
+ */
 export function readReleaseKey(path: string): KeyObject {
   const bytes = readSecret(path, {
     what: 'the release key',
@@ -49,7 +53,7 @@ function parseReleaseKey(text: string, path: string): KeyObject {
     const key = createPrivateKey(text);
     if (key.asymmetricKeyType === 'ed25519') return key;
   } catch {
-    // told below
+    // Reported below.
   }
   throw configError(
     shownPath(path),
@@ -58,13 +62,16 @@ function parseReleaseKey(text: string, path: string): KeyObject {
   );
 }
 
-/** The public half of a private key, as the swarm file has it: `ed25519:` and 32 bytes in base64. */
+/** The public key in the swarm file's format: `ed25519:` and 32 bytes in base64. */
 export function publicKeyText(privateKey: KeyObject): string {
   const spki = createPublicKey(privateKey).export({ type: 'spki', format: 'der' });
   return `ed25519:${spki.subarray(SPKI_START.length).toString('base64')}`;
 }
 
-/** The key that a swarm file names. Throws when the text is none, which the check of the file has found before. */
+/**
+ * Parses the public key of a swarm file. Throws if it is malformed, which validation of the swarm
+ * file has already ruled out.
+ */
 export function publicKeyOf(text: string): KeyObject {
   const bytes = publicKeyBytes(text);
   if (bytes === null) throw new TypeError('this is no public key of a release');
@@ -75,12 +82,12 @@ export function publicKeyOf(text: string): KeyObject {
   });
 }
 
-/** 64 bytes. */
+/** Returns a 64-byte signature. */
 export function signed(purpose: Purpose, bytes: Uint8Array, privateKey: KeyObject): Buffer {
   return sign(null, covered(purpose, bytes), privateKey);
 }
 
-/** Whether the signature is that of the key's owner. Never throws. */
+/** Verifies a signature. Never throws. */
 export function isSigned(
   purpose: Purpose,
   bytes: Uint8Array,

@@ -1,4 +1,7 @@
-/** The list of a release, SHA256SUMS, as it came from somewhere: read strictly, for its paths become files of root. */
+/**
+ * Parses a received checksum list (SHA256SUMS). Parsing is strict because root creates files at the
+ * listed paths.
+ */
 
 import { MAX_FILES } from './order.ts';
 import { type ReleaseFile, SUMS_FILE } from './release.ts';
@@ -7,7 +10,7 @@ import { type ReleaseFile, SUMS_FILE } from './release.ts';
 const LINE =
   /^([0-9a-f]{64}) {2}([A-Za-z0-9][A-Za-z0-9._@+-]*(?:\/[A-Za-z0-9_@+][A-Za-z0-9._@+-]*)*)$/;
 
-/** The files in the order of the list, or what is wrong with it. */
+/** Returns the files in list order, or why the list is invalid. */
 export function readSums(bytes: Uint8Array): ReleaseFile[] | string {
   const lines = Buffer.from(bytes).toString('latin1').split('\n');
   if (lines.pop() !== '') return 'its last line has no end';
@@ -25,7 +28,7 @@ export function readSums(bytes: Uint8Array): ReleaseFile[] | string {
   return files;
 }
 
-/** Lengths by hash. Null where the two don't belong together. */
+/** Maps each hash to its file size. Returns null if `files` and `sizes` do not match. */
 export function sizesByHash(
   files: readonly ReleaseFile[],
   sizes: readonly number[],

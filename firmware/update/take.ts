@@ -1,9 +1,10 @@
 /**
- * The board's own look at an update, with the rights of root and before anything of it is put in place. What it looks at
- * is a copy that the member can't reach; what it believes is the release key of the configuration that runs.
+ * The board's own verification of an update, run as root before anything is installed. It works on
+ * a copy that the member cannot access, and trusts only the release key of the running
+ * configuration.
  *
- * What holds becomes the folder `release`: the list, and the files that came, at their paths. The guard adds those that
- * the board has already, and checks the whole against the list.
+ * The result is the folder `release`, with the checksum list and the received files at their paths.
+ * The guard adds the files that the board already has, and checks the whole tree against the list.
  */
 
 import type { KeyObject } from 'node:crypto';
@@ -17,14 +18,14 @@ import { readSums, sizesByHash } from './sums.ts';
 
 export interface TakenUpdate {
   readonly order: SignedText<Order>;
-  /** How many files came. */
+  /** Number of files received. */
   readonly files: number;
 }
 
-/** The message can be shown as it is. */
+/** The message is ready to show to the user. */
 export class UpdateRefused extends Error {
   override readonly name = 'UpdateRefused';
-  /** Id of the order, once it is known to be one. */
+  /** The order's id; null if the order itself is missing or invalid. */
   readonly order: string | null;
 
   constructor(message: string, order: string | null) {
@@ -33,7 +34,7 @@ export class UpdateRefused extends Error {
   }
 }
 
-/** `folder`: the copy. Rejects with UpdateRefused. */
+/** Verifies the copy in `folder`. Rejects with UpdateRefused. */
 export async function takeUpdate(
   folder: string,
   key: KeyObject,
@@ -74,7 +75,7 @@ export async function takeUpdate(
   }
   return { order, files: [...came.values()].filter(Boolean).length };
 
-  /** False when it did not come: the board may have it. */
+  /** Returns false if the file was not sent, since the board may have it. Throws if it is wrong. */
   async function isRight(path: string, sha256: string, bytes: number): Promise<boolean> {
     const there = await lstat(path).catch(() => null);
     if (there === null) return false;
@@ -83,7 +84,7 @@ export async function takeUpdate(
   }
 }
 
-/** Null when it is no file, or longer. */
+/** Returns null unless `path` is a regular file within the size limit. */
 async function whole(path: string, mostBytes: number): Promise<Buffer | null> {
   const there = await lstat(path).catch(() => null);
   return there?.isFile() && there.size <= mostBytes ? readFile(path) : null;

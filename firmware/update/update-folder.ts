@@ -1,15 +1,16 @@
 /**
- * The folder in which an update grows on its member, below the member's state.
+ * The download folder of an update, inside the member's state folder.
  *
  * ```
- * order          both lines, as they came
- * serial         the highest serial that was ever accepted
- * files/HASH     whole, and checked against that hash
- * files/HASH.part
- * ready          all is there: the board's guard takes over (roost-update.path)
+ *   order             the order's two lines, as received
+ *   serial            the highest serial ever accepted
+ *   files/HASH        a complete file, verified against HASH
+ *   files/HASH.part   a partial file
+ *   ready             all files are complete: the guard takes over (roost-update.path)
  * ```
  *
- * A break of any kind leaves it such that the rest can be asked for. It is the member's, so the guard believes none of it.
+ * The download can resume after any interruption. The member owns this folder, so the guard trusts
+ * nothing in it.
  */
 
 import {
@@ -27,7 +28,7 @@ import { join } from 'node:path';
 import { replaceFile } from '../store/replace-file.ts';
 import { sha256OfFile } from './sha256.ts';
 
-/** So often what was written goes to the disk: much at once would hold up the member's own state. */
+/** Sync interval. One large sync would delay writes of the member's own state. */
 const SYNC_BYTES = 256 * 1024;
 
 export class UpdateFolder {
@@ -48,12 +49,12 @@ export class UpdateFolder {
     await mkdir(this.files, { recursive: true, mode: 0o700 });
   }
 
-  /** Null when there is none. */
+  /** The stored order, or null. */
   order(): Promise<Buffer | null> {
     return orNull(readFile(join(this.path, 'order')));
   }
 
-  /** The serial goes first: what is forgotten in between is an order, and no serial. */
+  /** Writes the serial first: a crash in between may lose the order, but never the serial. */
   async saveOrder(text: string, serial: number): Promise<void> {
     await replaceFile(this.path, 'serial', Buffer.from(`${serial}\n`));
     await replaceFile(this.path, 'order', Buffer.from(text));
@@ -65,7 +66,7 @@ export class UpdateFolder {
     return Number.isSafeInteger(serial) ? serial : 0;
   }
 
-  /** How much of a file is there: all of it, or a beginning. */
+  /** How much of a file is on disk, and whether it is complete. */
   async have(sha256: string): Promise<{ readonly bytes: number; readonly isWhole: boolean }> {
     const whole = await orNull(stat(this.whole(sha256)));
     if (whole !== null) return { bytes: whole.size, isWhole: true };
@@ -91,11 +92,13 @@ export class UpdateFolder {
     await growing!.handle.datasync();
   }
 
-  /** The last piece is there: whether the file is what its hash says. One that isn't is gone. */
+  /**
+   * Verifies a fully received file against its hash. Deletes it and returns false on a mismatch.
+   */
   async finish(sha256: string): Promise<boolean> {
     await this.rest();
     const part = this.part(sha256);
-    // An empty file has no piece.
+    // An empty file has no chunks, so it may not exist yet.
     await (await open(part, 'a', 0o600)).close();
     if ((await sha256OfFile(part)) !== sha256) {
       await rm(part, { force: true });
@@ -105,7 +108,7 @@ export class UpdateFolder {
     return true;
   }
 
-  /** Removes what belongs to nothing any more. */
+  /** Removes all files except those with these hashes. */
   async keepOnly(hashes: ReadonlySet<string>): Promise<void> {
     await this.rest();
     for (const name of (await orNull(readdir(this.files))) ?? []) {
@@ -114,7 +117,7 @@ export class UpdateFolder {
     }
   }
 
-  /** Of the disk that it is on. */
+  /** Free space on the folder's file system. */
   async freeBytes(): Promise<number> {
     const { bavail, bsize } = await statfs(this.path);
     return bavail * bsize;
@@ -130,13 +133,13 @@ export class UpdateFolder {
     await replaceFile(this.path, 'ready', Buffer.from(`${id}\n`));
   }
 
-  /** The serial stays. */
+  /** Removes everything except the serial. */
   async clear(): Promise<void> {
     await this.keepOnly(new Set());
     for (const name of ['ready', 'order']) await rm(join(this.path, name), { force: true });
   }
 
-  /** Nothing of it is open any more. */
+  /** Syncs and closes the partial file, if one is open. */
   async rest(): Promise<void> {
     const { growing } = this;
     if (growing === null) return;
@@ -159,7 +162,7 @@ async function syncFolder(path: string): Promise<void> {
   await handle.sync().finally(() => handle.close());
 }
 
-/** What is not there is null; all else is an error. */
+/** Maps ENOENT to null and rethrows other errors. */
 async function orNull<T>(work: Promise<T>): Promise<T | null> {
   try {
     return await work;

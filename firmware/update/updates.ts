@@ -1,8 +1,9 @@
 /**
- * A member's part in an update over MQTT: it judges orders, asks for the files that its board lacks, and hands them to
- * the board's guard, which judges everything once more with rights that the member does not have.
+ * The member's side of an update over MQTT. It checks orders, requests the files that the board
+ * lacks, and hands them to the board's guard, which verifies everything again as root.
  *
- * One message is worked on at a time, and a piece of a file is little work, so the member's own loop gets its turns.
+ * Messages are processed one at a time and each chunk is cheap, so the member's own loop is not
+ * starved.
  */
 
 import type { KeyObject } from 'node:crypto';
@@ -21,31 +22,31 @@ import { wantText } from './want.ts';
 export interface UpdatesOptions {
   readonly swarm: string;
   readonly id: string;
-  /** Of Roost, as it runs. */
+  /** The running version of Roost. */
   readonly version: string;
-  /** As the swarm file has it. */
+  /** The trusted release key, as written in the swarm file. */
   readonly publicKey: string;
   readonly folder: UpdateFolder;
   readonly board: BoardSide;
   readonly log: { info(message: string): void; warn(message: string): void };
-  /** Publishes now, or never: false when it is lost. */
+  /** Publishes without queueing. Returns false if the message was dropped. */
   say(topic: 'want' | 'progress', payload: string, retain: boolean): boolean;
   readonly wallMs: () => number;
   readonly intake?: IntakeOptions;
-  /** For tests. */
+  /** Overrides `TICK_MS` in tests. */
   readonly turnMs?: number;
 }
 
 type SignedOrder = SignedText<Order>;
 
-/** How often it looks what is to be done. */
+/** Polling interval while an update is in progress. */
 const TURN_MS = 100;
 const PROGRESS_EVERY_MS = 1000;
-/** More would be a flood: what is lost is asked for again. */
+/** Further messages are dropped. Lost chunks are requested again. */
 const MOST_WAITING = 32;
-/** The guard starts within seconds; where there is none, nobody waits for ever. */
+/** The guard normally starts within seconds. The timeout covers a board without one. */
 const GUARD_PATIENCE_MS = 120_000;
-/** The guard copies and unpacks what comes, beside what is here. */
+/** Disk space factor: the download, plus the guard's copy and its unpacked tree. */
 const COPIES = 3;
 const SPARE_BYTES = 16 * 1024 * 1024;
 
@@ -61,7 +62,7 @@ export class Updates {
 
   private order: SignedOrder | null = null;
   private intake: Intake | null = null;
-  /** Lengths of what is asked for, by hash; null while that is the list of the release. */
+  /** Sizes of the requested files by hash; null while the checksum list is being downloaded. */
   private lengths: Map<string, number> | null = null;
   private phase: Phase = 'receiving';
   private total = 0;
@@ -74,7 +75,7 @@ export class Updates {
     this.key = publicKeyOf(options.publicKey);
   }
 
-  /** Goes on with what a restart has broken off. */
+  /** Resumes an update that a restart interrupted. */
   async start(): Promise<void> {
     const { folder, board, log } = this.options;
     await folder.make();
@@ -85,13 +86,13 @@ export class Updates {
       log.warn(`update: the order that was there is given up: ${order}`);
       return folder.clear();
     }
-    // Members of one machine may share a folder; on a board there is only one.
+    // Members on one machine may share a state folder. A board has only one member.
     if (order.value.member !== this.options.id) return;
     this.order = order;
     const result = await board.result();
     if (result?.order !== order.id && !(await folder.isReady())) await this.receive(order);
     else {
-      // The power failed while the guard looked at it: nothing was changed yet, and it may look again.
+      // Power failed while the guard was checking. Nothing has changed yet, so it can retry.
       if (result?.order === order.id && result.phase === 'checking')
         await folder.markReady(order.id);
       this.awaitGuard();
@@ -99,12 +100,12 @@ export class Updates {
     this.turnAgain();
   }
 
-  /** The link is up: what was told may be lost. */
+  /** Republishes the last progress after a reconnect, since it may have been lost. */
   onUp(): void {
     if (this.told !== null) this.options.say('progress', progressText(this.told), true);
   }
 
-  /** `topic`: the last word of it. */
+  /** `topic` is the last level of the MQTT topic. */
   onMessage(topic: string, payload: Uint8Array): void {
     if (this.waiting.length >= MOST_WAITING) return;
     this.waiting.push({ topic, payload });
@@ -160,7 +161,7 @@ export class Updates {
     const order = readOrder(payload, this.key);
     const refuse = (message: string): void => {
       log.warn(`update: an order was refused: ${message}`);
-      // Not retained: it says nothing of the update that may be under way.
+      // Not retained, so that it does not replace the progress of a running update.
       const release = typeof order === 'string' ? null : order.value.release;
       const named = { order: orderIdOf(payload), release, phase: 'refused' as const, message };
       this.options.say('progress', progressText(this.progress(named)), false);
@@ -194,7 +195,7 @@ export class Updates {
     this.tell(true);
   }
 
-  /** First the list; what else is needed follows from it. */
+  /** Downloads the checksum list first, since it determines which other files are needed. */
   private async receive(order: SignedOrder): Promise<void> {
     const { sums, sumsBytes } = order.value;
     this.phase = 'receiving';
@@ -226,7 +227,7 @@ export class Updates {
     if (this.intake?.isDone) await this.handOver(order);
   }
 
-  /** What is there of these files already counts, when it is right. */
+  /** Starts downloading these files, reusing valid data that is already on disk. */
   private async expect(lengths: ReadonlyMap<string, number>): Promise<void> {
     const { folder } = this.options;
     const files = [];
@@ -256,7 +257,7 @@ export class Updates {
     await this.options.folder.append(sha256, data);
     intake.took(sha256, data.length, performance.now());
     if (intake.isWhole(sha256) && !(await this.options.folder.finish(sha256))) {
-      // The disk did not keep what was written.
+      // Every chunk had a valid signature, so the disk must have corrupted the file.
       this.options.log.warn('update: a file was damaged on this board, and is asked for again');
       intake.restart(sha256);
     }
@@ -320,7 +321,7 @@ export class Updates {
     await folder.clear().catch((error: Error) => log.warn(`update: ${troubleOf(error)}`));
   }
 
-  /** Now, or when a second has gone by since it was told last. */
+  /** Publishes the progress: immediately if `atOnce`, otherwise at most once per second. */
   private tell(atOnce = false, message: string | null = null): void {
     if (this.order === null) {
       if (this.told !== null) this.options.say('progress', progressText(this.told), true);

@@ -1,4 +1,4 @@
-/** What a member asks its sender for: ranges of files, by their hashes. */
+/** The `want` message: a member requests byte ranges of files, identified by hash. */
 
 import { CHUNK_BYTES } from './chunk.ts';
 
@@ -9,14 +9,14 @@ export interface Range {
 }
 
 export interface Want {
-  /** Id of the order. */
+  /** Order id. */
   readonly order: string;
-  /** What was asked for before is not to be sent any more. */
+  /** Cancels all earlier requests. */
   readonly anew: boolean;
   readonly ranges: readonly Range[];
 }
 
-/** A member never has more than this on its way to it. */
+/** The maximum number of bytes in flight to a member. */
 export const WINDOW_BYTES = 8 * CHUNK_BYTES;
 const MAX_RANGES = 256;
 const MAX_WANT_BYTES = 64 * 1024;
@@ -26,7 +26,7 @@ export function wantText({ order, anew, ranges }: Want): string {
   return JSON.stringify({ v: 1, order, anew, files });
 }
 
-/** Null for what is no such message: whoever may publish as the member can send anything. */
+/** Returns null for a malformed payload. The message is unsigned, so it may contain anything. */
 export function readWant(payload: Uint8Array): Want | null {
   if (payload.length > MAX_WANT_BYTES) return null;
   try {

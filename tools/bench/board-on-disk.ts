@@ -1,6 +1,6 @@
 /**
- * The board file that a calibration writes to: the user's own, or a copy of a shipped one beside his swarm file,
- * since nobody's calibration belongs to everybody.
+ * The board file that a calibration writes to. Shipped board files are shared by all robots, so
+ * they are first copied next to the user's swarm file.
  */
 
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
@@ -14,13 +14,16 @@ import { shownPath } from '../../firmware/config/shown-path.ts';
 export interface BoardOnDisk {
   readonly id: string;
   readonly role: BoardRole;
-  /** By its absolute path; another one after a copy. */
+  /** Absolute path. Points to the copy once one has been made. */
   file: string;
-  /** By its absolute path. */
+  /** Absolute path. */
   readonly swarmFile: string;
 }
 
-/** Changes one number; what is to be told about it. Rejects with ConfigError or StoreError, nothing changed then. */
+/**
+ * Writes one number and returns lines for the user. Rejects with ConfigError or StoreError, leaving
+ * the board file unchanged.
+ */
 export async function changeNumber(
   board: BoardOnDisk,
   path: Path,

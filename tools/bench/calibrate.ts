@@ -1,6 +1,6 @@
 /**
- * `calibrate` and `zero`: one number of the board file, corrected by what is known for sure: the volts on a
- * voltmeter, or that no current flows.
+ * The `calibrate` and `zero` commands. Each corrects one number in the board file against a known
+ * reference: a voltmeter reading, or zero current.
  */
 
 import type { Path } from '../../firmware/config/path.ts';
@@ -13,11 +13,11 @@ import { type Ground, waitFor } from './ground.ts';
 import { signed } from './rows.ts';
 import { confirm, DONE, failed, type Outcome } from './talk.ts';
 
-/** Readings are averaged over this time: one step of the converter is 15 mV of the battery. */
+/** Readings are averaged over this time, because one ADC step is 15 mV of battery voltage. */
 const LISTEN_MS = 2000;
 const EVERY_MS = 50;
 const LEAST_READINGS = 10;
-/** An ACS712 is off by some tens of millivolts; more is a wire, or a current. */
+/** An ACS712's offset is some tens of millivolts. More means a wiring fault or a real current. */
 const MOST_ZERO_SHIFT_VOLTS = 0.3;
 
 const RATIO: Path = ['battery', 'volts', 'divider', 'ratio'];
@@ -53,7 +53,7 @@ interface ZeroOf {
   readonly sensor: CurrentBoard | null;
   readonly path: Path;
   amps(): number | null;
-  /** Nothing flows afterwards. */
+  /** Switches off the load, so that no current flows. */
   rest(): void;
   changed(sensor: AnalogCurrentBoard): void;
 }
@@ -108,9 +108,9 @@ function zeroOfPad(bench: PadBench): ZeroOf {
   };
 }
 
-/** Null when too little was read. */
+/** Returns null if there were too few readings, or after a stop. */
 async function average(ground: Ground, read: () => number | null): Promise<number | null> {
-  // What the switch has stirred up settles first.
+  // Let the switching transient settle first.
   await waitFor(ground, () => false, LISTEN_MS / 4);
   const values: number[] = [];
   for (let passedMs = 0; passedMs < LISTEN_MS && !ground.isStopped(); passedMs += EVERY_MS) {

@@ -1,4 +1,4 @@
-/** Carries out one command at a board on the bench. What goes wrong comes back as an outcome, never as an error. */
+/** Executes one bench command. Expected failures are returned as an `Outcome`, not thrown. */
 
 import { ConfigError } from '../../firmware/config/config-error.ts';
 import { StoreError } from '../../firmware/store/store-error.ts';
@@ -12,7 +12,7 @@ import { type BenchCommand, helpLines } from './parse.ts';
 import { deadManOfRobot, dockRobot, turn } from './robot-hands.ts';
 import { DONE, failed, type Outcome } from './talk.ts';
 
-/** `quit` and `stop` are for whoever reads the lines. */
+/** The session handles `quit` and `stop` itself. */
 export type Deed = Exclude<BenchCommand, { readonly do: 'stop' | 'quit' }>;
 
 export async function carryOut(command: Deed, ground: Ground): Promise<Outcome> {
@@ -26,7 +26,7 @@ export async function carryOut(command: Deed, ground: Ground): Promise<Outcome> 
   }
 }
 
-/** Only those that the role has were parsed. */
+/** The parser has already rejected commands that the board's role does not have. */
 async function obey(command: Deed, ground: Ground): Promise<Outcome> {
   const { bench, talk } = ground;
   switch (command.do) {

@@ -1,11 +1,11 @@
-/** The docking of a robot and of a pad, step by step, as far as their boards have the sensors. */
+/** The docking sequences of a robot and a pad. Steps that need a missing sensor are omitted. */
 
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import type { PadReadings, RobotReadings } from './boards/readings.ts';
 import { signed } from './rows.ts';
 import type { Step } from './steps.ts';
 
-/** More than this into the battery is charge, and no noise. */
+/** A battery current above this is charging rather than noise. */
 const CHARGE_AMPS = 0.02;
 const SEEN_WITHIN_MS = 500;
 const CHARGE_WITHIN_MS = 5000;

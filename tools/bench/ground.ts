@@ -1,4 +1,4 @@
-/** What every command at the bench works with, and how it waits. */
+/** The context shared by all bench commands, and a way to wait for a condition. */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
 import type { BoardOnDisk } from './board-on-disk.ts';
@@ -10,17 +10,17 @@ export interface Ground<Bench = RobotBench | PadBench> {
   readonly bench: Bench;
   readonly talk: Talk;
   readonly file: BoardOnDisk;
-  /** Motors and relay need no confirmation. */
+  /** Skips the confirmation before motors or the relay are switched on (--yes). */
   readonly isSure: boolean;
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Stop was said since the command began. */
+  /** Whether the operator has requested a stop since the command began. */
   isStopped(): boolean;
 }
 
 const LOOK_EVERY_MS = 20;
 
-/** True as soon as the condition holds; false when it does not in this time, or after a stop. */
+/** Resolves to true as soon as `condition` holds, or to false on a timeout or a stop. */
 export function waitFor(
   { clock, makeAlarm, isStopped }: Pick<Ground, 'clock' | 'makeAlarm' | 'isStopped'>,
   condition: () => boolean,

@@ -1,18 +1,18 @@
-/** What has power at a pad on the bench: always after a question, and never for long. */
+/** Bench commands that power a pad's contacts. Each asks for confirmation and is time-limited. */
 
 import type { PadBench, Silence } from './boards/pad-bench.ts';
 import type { PadReadings } from './boards/readings.ts';
 import { padDocking } from './docking.ts';
 import { type Ground, waitFor } from './ground.ts';
 import { LONGEST_SECONDS } from './parse.ts';
-import { type Hands, runSteps } from './run-steps.ts';
 import type { Act } from './steps.ts';
+import { type Hands, runSteps } from './steps.ts';
 import { confirm, DONE, failed, type Outcome } from './talk.ts';
 
 type PadGround = Ground<PadBench>;
 
 const LONGEST_MS = LONGEST_SECONDS * 1000;
-/** The line, the relay, the debouncing, and a busy computer. */
+/** Allowance for the serial line, the relay, debouncing and a busy computer. */
 const LATE_MS = 500;
 
 export async function closeRelay(ground: PadGround, forMs: number): Promise<Outcome> {
@@ -35,7 +35,7 @@ export async function openRelay(ground: PadGround): Promise<Outcome> {
   return (await isSeen(ground, false)) ?? say(ground.talk, 'relay open');
 }
 
-/** Null when the feedback follows, or there is none. */
+/** Waits for the feedback contact. Returns a failure, or null if it follows or there is none. */
 async function isSeen(ground: PadGround, closed: boolean): Promise<Outcome | null> {
   const { bench } = ground;
   const { feedback, settleMs } = bench.board.relay;
@@ -73,7 +73,7 @@ async function actOfPad(ground: PadGround, act: Act): Promise<Outcome | null> {
   return null;
 }
 
-/** Closes the relay; one that was open just now needs a moment to be seen open. */
+/** Closes the relay. Retries briefly, because a relay that just opened must first be seen open. */
 async function power(ground: PadGround, forMs: number): Promise<Outcome | null> {
   let why: string | null = null;
   const isClosed = (): boolean => {

@@ -1,4 +1,4 @@
-/** What a person may type at a board on the bench: one command a line. */
+/** Parses bench commands, one per line. */
 
 import type { Wheels } from '../../hardware/drivers/drive.ts';
 import { LED_BEATS, type LedPattern } from '../../hardware/drivers/led-patterns.ts';
@@ -24,13 +24,13 @@ export type BenchCommand =
   | { readonly do: 'stop' }
   | { readonly do: 'quit' };
 
-/** A line that is no command: what is wrong with it, and what to type. */
+/** An invalid line. The message explains the error and the correct form. */
 export interface NoCommand {
   readonly do: 'none';
   readonly wrong: string;
 }
 
-/** Nothing stays on for longer by hand. */
+/** The longest time for which a command can switch anything on. */
 export const LONGEST_SECONDS = 10;
 
 const PATTERNS = Object.keys(LED_BEATS) as LedPattern[];
@@ -68,7 +68,6 @@ export function helpLines(role: Role): string[] {
   return rows.map(([form, what]) => `${form.padEnd(FORM_CELLS)} ${what}`);
 }
 
-/** Reads one line. */
 export function parseBench(line: string, role: Role): BenchCommand | NoCommand {
   const [verb = '', ...words] = line.trim().split(/\s+/);
   switch (verb) {
@@ -140,7 +139,7 @@ function led([name, ...rest]: readonly string[]): BenchCommand | NoCommand {
   return { do: 'led', pattern };
 }
 
-/** Milliseconds. A number without a unit means seconds. */
+/** Returns milliseconds. A number without a unit means seconds. */
 function durationOf(words: readonly string[]): number | null {
   const ms = parseDuration(words.join(' ').replace(/^[\d.,]+$/, '$&s'));
   return ms !== null && ms <= LONGEST_SECONDS * 1000 ? ms : null;

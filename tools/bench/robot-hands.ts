@@ -1,20 +1,21 @@
-/** What moves at a robot on the bench: always after a question, and never without an end. */
+/** Bench commands that run a robot's motors. Each asks for confirmation and is time-limited. */
 
+import { formatSeconds } from '../../src/runtime/format.ts';
 import type { RobotReadings } from './boards/readings.ts';
 import type { EndOfMove, RobotBench } from './boards/robot-bench.ts';
 import { robotDocking } from './docking.ts';
 import type { Ground } from './ground.ts';
 import type { MotorCommand } from './parse.ts';
-import { type Hands, runSteps } from './run-steps.ts';
 import type { Act } from './steps.ts';
+import { type Hands, runSteps } from './steps.ts';
 import { confirm, DONE, failed, type Outcome } from './talk.ts';
 
 type RobotGround = Ground<RobotBench>;
 
 const MOTORS_WILL_TURN = 'Motors will turn. Robot off the ground?';
-/** A dead-man that has done nothing by then does nothing. */
+/** The dead-man test fails after twice the dead-man's timeout plus this margin. */
 const SILENCE_PATIENCE_MS = 1000;
-/** The line, the report of the firmware, and a busy computer. */
+/** Allowance for the serial line, the firmware's report and a busy computer. */
 const LATE_MS = 300;
 
 export async function turn(ground: RobotGround, command: MotorCommand): Promise<Outcome> {
@@ -26,7 +27,7 @@ export async function turn(ground: RobotGround, command: MotorCommand): Promise<
     ground.talk.say('these motors are only switched: full speed');
   const end = await ground.bench.move({ wheels, drive, speedPercent, forMs });
   if (end.how !== 'time') return unwanted(end, ground);
-  ground.talk.say(`motors off after ${seconds(end.afterMs)}`);
+  ground.talk.say(`motors off after ${formatSeconds(end.afterMs, 2)}`);
   return DONE;
 }
 
@@ -53,8 +54,8 @@ async function actOfRobot(ground: RobotGround, act: Act): Promise<Outcome | null
     until: isApproach ? 'contact' : { openForMs: clearMs },
   });
   if (end.how !== 'arrived' && end.how !== 'time') return unwanted(end, ground);
-  // Whether the contact is as it should be by then is looked at as with every step.
-  talk.say(`    motors off after ${seconds(end.afterMs)}`);
+  // The step's `expect` checks the contact afterwards.
+  talk.say(`    motors off after ${formatSeconds(end.afterMs, 2)}`);
   return null;
 }
 
@@ -97,7 +98,7 @@ function unwanted({ how, afterMs }: EndOfMove, { bench }: RobotGround): Outcome 
   switch (how) {
     case 'current':
       return failed(
-        `motors off after ${seconds(afterMs)}: they drew more than ${bench.board.drive.limitAmps} A; blocked?`,
+        `motors off after ${formatSeconds(afterMs, 2)}: they drew more than ${bench.board.drive.limitAmps} A; blocked?`,
         'timeout',
       );
     case 'trip':
@@ -107,10 +108,6 @@ function unwanted({ how, afterMs }: EndOfMove, { bench }: RobotGround): Outcome 
     case 'time':
     case 'arrived':
     case 'stopped':
-      return failed(`stopped after ${seconds(afterMs)}`, 'timeout');
+      return failed(`stopped after ${formatSeconds(afterMs, 2)}`, 'timeout');
   }
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(2)} s`;
 }

@@ -1,4 +1,4 @@
-/** Readings as words: a row for each thing, the same on the panel and as the answer to `read`. */
+/** Formats readings as text rows, for both the panel and the `read` command. */
 
 import type {
   ContactBoard,
@@ -6,6 +6,7 @@ import type {
   PadBoard,
   RobotBoard,
 } from '../../hardware/board/board.ts';
+import { formatSeconds, plural } from '../../src/runtime/format.ts';
 import type {
   AmpsReading,
   BoardReading,
@@ -14,7 +15,7 @@ import type {
   RobotReadings,
 } from './boards/readings.ts';
 
-/** How it is meant: for colours. */
+/** Selects the row's colour. */
 export type Tone = 'good' | 'bad' | 'on' | 'plain';
 
 export interface Row {
@@ -51,7 +52,7 @@ export function padRows(readings: PadReadings, board: PadBoard): Row[] {
   const rows = boardRows(readings.board);
   if (contact && board.contact)
     rows.push(contactRow('contact', contact, board.contact, 'a robot is there', 'nobody there'));
-  const left = `${(relay.remainingMs / 1000).toFixed(1)} s left`;
+  const left = `${formatSeconds(relay.remainingMs, 1)} left`;
   const told = relay.closed ? `told to close, ${left}` : 'told to open';
   rows.push(row('relay', `${told} (${relay.pin})`, relay.closed ? 'on' : 'plain'));
   if (feedback && board.relay.feedback) {
@@ -93,14 +94,14 @@ function deadManRow({ kind, state }: BoardReading['deadMan']): Row {
   const words = [
     armed ? `armed, ${timeoutMs} ms` : 'NOT ARMED',
     grantWords,
-    `${trips} ${trips === 1 ? 'trip' : 'trips'}`,
+    plural(trips, 'trip'),
     `started by ${causeOf(resetCause)}`,
   ];
   const tone = !armed || tripped ? 'bad' : granted ? 'on' : 'plain';
   return row('dead-man', words.join(', '), tone);
 }
 
-/** Flags of MCUSR. A boot loader may have cleared them. */
+/** Decodes the MCUSR reset flags. A boot loader may have cleared them. */
 function causeOf(flags: number): string {
   const names = [
     [1, 'power'],

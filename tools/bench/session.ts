@@ -1,19 +1,18 @@
 /**
- * What is typed at a bench, one command after the other. Only `stop` waits for nobody: it switches everything off in
- * the middle of whatever goes on.
+ * A bench session runs typed commands in sequence. Only `stop` bypasses the queue: it switches
+ * everything off immediately, even during another command.
  */
 
 import { BoardAway } from './boards/board-hold.ts';
 import { carryOut } from './carry-out.ts';
 import type { Ground } from './ground.ts';
-import { LineQueue } from './line-queue.ts';
 import { parseBench } from './parse.ts';
 import { type Failure, failed, type Outcome, type Talk } from './talk.ts';
 
 export interface SessionTalk extends Omit<Talk, 'ask'> {
-  /** What was asked, before the answer is awaited; null when it has come. */
+  /** Shows a question while its answer is awaited. Called with null once the answer arrives. */
   question(text: string | null): void;
-  /** The end of a command that did not do what it should. */
+  /** Reports a failed command. */
   failed(text: string): void;
 }
 
@@ -41,7 +40,7 @@ export class Session {
     else this.lines.push(line);
   }
 
-  /** Whatever was typed is still carried out. */
+  /** Marks the end of input. Queued lines still run. */
   end(): void {
     this.lines.end();
   }
@@ -60,7 +59,7 @@ export class Session {
     }
   }
 
-  /** Until `quit` or the end of the lines; why the first command failed that did, or null. */
+  /** Runs until `quit` or the end of input. Returns the first failure, or null. */
   async run(): Promise<Failure | null> {
     let first: Failure | null = null;
     for (;;) {
@@ -74,7 +73,7 @@ export class Session {
     }
   }
 
-  /** One command, from a line. */
+  /** Parses and executes one line. */
   one(line: string): Promise<Outcome> {
     this.stopped = false;
     const command = parseBench(line, this.ground.bench.role);
@@ -89,5 +88,45 @@ export class Session {
     const answer = await this.lines.next();
     this.talk.question(null);
     return answer ?? '';
+  }
+}
+
+/** Buffers typed lines until they are read as the next command or as the answer to a question. */
+class LineQueue {
+  private readonly lines: string[] = [];
+  private taker: ((line: string | null) => void) | null = null;
+  private hasEnded = false;
+
+  push(line: string): void {
+    if (this.taker === null) this.lines.push(line);
+    else this.give(line);
+  }
+
+  /** Marks the end of input. */
+  end(): void {
+    this.hasEnded = true;
+    if (this.taker !== null) this.give(null);
+  }
+
+  /** Discards type-ahead. A waiting reader gets an empty line. */
+  clear(): void {
+    this.lines.length = 0;
+    if (this.taker !== null) this.give('');
+  }
+
+  /** Resolves to null at the end of input. Only one reader may wait at a time. */
+  next(): Promise<string | null> {
+    const line = this.lines.shift();
+    if (line !== undefined) return Promise.resolve(line);
+    if (this.hasEnded) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      this.taker = resolve;
+    });
+  }
+
+  private give(line: string | null): void {
+    const { taker } = this;
+    this.taker = null;
+    taker?.(line);
   }
 }

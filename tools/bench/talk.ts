@@ -1,12 +1,12 @@
-/** How commands talk with whoever typed them: at a panel, over a pipe, or as JSON. */
+/** How bench commands interact with the operator: on a panel, over a pipe, or as JSON. */
 
 import type { BenchReadings } from './boards/readings.ts';
 
 export interface Talk {
   say(text: string): void;
-  /** All readings, as an answer to `read`. */
+  /** Shows all readings, in answer to `read`. */
   show(readings: BenchReadings): void;
-  /** What is typed next; empty when nothing comes any more. */
+  /** Resolves to the next typed line, or to an empty string at the end of input. */
   ask(question: string): Promise<string>;
 }
 
@@ -14,7 +14,7 @@ export type Outcome =
   | { readonly ok: true }
   | { readonly ok: false; readonly text: string; readonly why: Failure };
 
-/** Wrongly asked; a file that is wrong; no way to the board; or it did not do its part in time. */
+/** Invalid request, invalid file, no link to the board, or the board did not react in time. */
 export type Failure = 'usage' | 'config' | 'unreachable' | 'timeout';
 
 export const DONE: Outcome = { ok: true };
@@ -23,7 +23,7 @@ export function failed(text: string, why: Failure): Outcome {
   return { ok: false, text, why };
 }
 
-/** Null when it may be done. `isSure`: it was said beforehand (--yes). */
+/** Asks for confirmation, unless --yes was given. Returns a failure if declined, else null. */
 export async function confirm(
   { talk, isSure }: { readonly talk: Talk; readonly isSure: boolean },
   question: string,

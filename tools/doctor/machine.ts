@@ -1,4 +1,4 @@
-/** What the doctor says of the runtime, the machine and its clocks. */
+/** Checks the Node.js version, the architecture and the monotonic clock. */
 
 import { uptime } from 'node:os';
 import { pinnedNode } from '../../firmware/platform/manifest.ts';
@@ -6,7 +6,7 @@ import { failed, ok, type Row, warn } from './row.ts';
 
 export interface Machine {
   readonly nodeVersion: string;
-  /** The version that was tested with, for this kind of machine; null when there is none. */
+  /** The Node.js version tested on this architecture; null if there is none. */
   readonly pinnedNode: string | null;
   readonly platform: string;
   readonly architecture: string;
@@ -21,7 +21,7 @@ export function nodeRow({ nodeVersion, pinnedNode: pinned }: Machine): Row {
   if (nodeVersion === pinned) return ok('node', `${nodeVersion}, the version tested with`);
   const mend = 'run bin/roost of a checkout after npm ci, or the package built for the board';
   const detail = `${nodeVersion}; tested with ${pinned ?? 'none on this kind of machine'}`;
-  // Below 24 Node.js doesn't run TypeScript as it is.
+  // Node.js before 24 does not run TypeScript directly.
   if (Number.parseInt(nodeVersion, 10) < 24) return failed('node', detail, mend);
   return warn('node', detail, mend);
 }
@@ -34,11 +34,11 @@ export function architectureRow({ platform, architecture }: Machine): Row {
   return warn('machine', `${text} is not tested with`, mend);
 }
 
-/** What the clock row looks at; tests give their own. */
+/** Input of `clockRow`. Tests supply their own. */
 export interface ClockReadings {
   /** Smallest step seen between two readings of the monotonic clock, in microseconds. */
   readonly stepMicroseconds: number;
-  /** Time since the start, with and without the time slept. */
+  /** Time since boot, with and without the time spent suspended. */
   readonly uptimeSeconds: number;
   readonly awakeSeconds: number;
 }
@@ -56,11 +56,11 @@ export function readClocks(): ClockReadings {
   return { stepMicroseconds: step, awakeSeconds: Number(last) / 1e9, uptimeSeconds: uptime() };
 }
 
-/** The uptime comes in steps of 10 ms, and is read after the other clock. */
+/** The uptime has a resolution of 10 ms and is read after the monotonic clock. */
 const TOLERANCE_SECONDS = 1;
 const COARSE_MICROSECONDS = 1000;
 
-/** A lease must not outlive a sleep of the machine, so the clocks must tell of it. */
+/** A lease must not outlive a suspend, so the clocks must reveal time spent suspended. */
 export function clockRow({ stepMicroseconds, uptimeSeconds, awakeSeconds }: ClockReadings): Row {
   const step = `steps of ${stepMicroseconds.toFixed(1)} us`;
   const sleptSeconds = uptimeSeconds - awakeSeconds;

@@ -1,8 +1,8 @@
-/** Whether this user may use a device. */
+/** Checks whether this user may read and write a device. */
 
 import { accessSync, constants } from 'node:fs';
 
-/** Of a path; given by tests. */
+/** Tests inject their own. */
 export type MayOpen = (path: string) => boolean;
 
 export const mayOpen: MayOpen = (path) => {

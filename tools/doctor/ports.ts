@@ -1,14 +1,15 @@
-/** What the doctor says of serial ports: which there are, and whether this user may open them. */
+/** Lists the serial ports and checks that this user may open them. */
 
-import { readdirSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { namesIn } from './board/files.ts';
 import { mayOpen as canOpen, type MayOpen } from './may-open.ts';
 import { ok, type Row, warn } from './row.ts';
 
-/** Of USB adapters, of boards, and of the pins of a Raspberry Pi. */
+/** USB adapters, USB boards and the Raspberry Pi's UART. */
 const PORT = /^(ttyUSB|ttyACM|ttyAMA)\d+$|^serial\d$/;
 
-/** `mayOpen` and `devices` are given by tests. */
+/** Tests override `devices` and `mayOpen`. */
 export function portsRow(devices = '/dev', mayOpen: MayOpen = canOpen): Row {
   const ports = portsIn(devices);
   if (ports.length === 0) return ok('ports', 'no serial ports');
@@ -21,12 +22,10 @@ export function portsRow(devices = '/dev', mayOpen: MayOpen = canOpen): Row {
   );
 }
 
-/** By their lasting names where they have one; each port once. */
+/** Lists each port once, by its stable by-id name if it has one. */
 function portsIn(devices: string): string[] {
-  const byId = namesIn(join(devices, 'serial/by-id')).map((name) =>
-    join(devices, 'serial/by-id', name),
-  );
-  const plain = namesIn(devices)
+  const byId = namesIn(devices, 'serial/by-id').map((name) => join(devices, 'serial/by-id', name));
+  const plain = namesIn(devices, '.')
     .filter((name) => PORT.test(name))
     .map((name) => join(devices, name));
   const seen = new Set<string>();
@@ -36,14 +35,6 @@ function portsIn(devices: string): string[] {
     seen.add(target);
     return true;
   });
-}
-
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder).sort();
-  } catch {
-    return []; // no such folder without such devices
-  }
 }
 
 function realpath(path: string): string {

@@ -1,13 +1,13 @@
-/** One line of what the doctor found. */
+/** The result of one `roost doctor` check, and its formatting. */
 
 import { styleText } from 'node:util';
 
 export interface Row {
-  /** What was looked at, in a word or two. */
+  /** The check's name, in a word or two. */
   readonly check: string;
   readonly status: 'ok' | 'warn' | 'fail';
   readonly detail: string;
-  /** What to do about it; null when all is well. */
+  /** The suggested fix; null if the check passed. */
   readonly mend: string | null;
 }
 
@@ -15,19 +15,19 @@ export function ok(check: string, detail: string): Row {
   return { check, status: 'ok', detail, mend: null };
 }
 
-/** It works, but not as it might. */
+/** A problem that does not stop a member from running. */
 export function warn(check: string, detail: string, mend: string): Row {
   return { check, status: 'warn', detail, mend };
 }
 
-/** A member would not run. */
+/** A problem that stops a member from running. */
 export function failed(check: string, detail: string, mend: string): Row {
   return { check, status: 'fail', detail, mend };
 }
 
 const COLOURS = { ok: 'green', warn: 'yellow', fail: 'red' } as const;
 
-/** In colour on a terminal that wants it. */
+/** Formats the rows, in colour if `stream` supports it. */
 export function rowsText(rows: readonly Row[], stream: NodeJS.WriteStream): string {
   const width = Math.max(...rows.map(({ check }) => check.length));
   const indent = ' '.repeat(4 + 2 + width + 2);

@@ -1,6 +1,6 @@
 /**
- * What the doctor says of the folder for durable state: whether a write there survives a power cut,
- * as far as one can tell without cutting it, and how long that takes.
+ * Checks the state folder: whether a write there should survive a power cut, and how long a flushed
+ * write takes.
  */
 
 import {
@@ -17,12 +17,12 @@ import { shownPath } from '../../firmware/config/shown-path.ts';
 import { flushFolder } from '../../firmware/store/files.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
-/** Magic numbers of statfs(2): file systems in memory. */
+/** statfs(2) magic numbers of tmpfs and ramfs. */
 const IN_MEMORY: ReadonlySet<number> = new Set([0x01021994, 0x858458f6]);
 const WRITES = 9;
 const BLOCK = Buffer.alloc(512, 1);
 
-/** Leaves nothing behind; a folder that isn't there yet is judged by the one it will stand in. */
+/** Leaves no files behind. If the folder does not exist yet, checks its nearest ancestor. */
 export function stateRow(folder: string, slotMs: number): Row {
   const nearest = nearestExisting(folder);
   const shown = shownPath(folder);
@@ -50,14 +50,14 @@ export function stateRow(folder: string, slotMs: number): Row {
   return ok('state', detail);
 }
 
-/** The folder itself, or the first one above it that is there. */
+/** The folder itself, or its nearest existing ancestor. */
 export function nearestExisting(folder: string): string {
   let path = folder;
   while (!existsSync(path) && dirname(path) !== path) path = dirname(path);
   return path;
 }
 
-/** The median of a few. */
+/** The median time of a few flushed writes. */
 function measureFlushMs(folder: string): number {
   const path = join(folder, `.roost-doctor-${process.pid}`);
   const descriptor = openSync(path, 'wx', 0o600);

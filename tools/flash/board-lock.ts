@@ -1,9 +1,9 @@
 /**
- * One hand at a board at a time: while it is held, whoever else wants to flash it is refused, on whatever machine they sit.
+ * A lock on the board that keeps two machines from flashing it at the same time.
  *
- * A process there holds a lock for as long as its input is open. So the lock ends with the connection, however that ends,
- * and none is ever left behind. Without the board's lock two laptops could switch it under each other's hands; with the
- * locks of all boards (`--all`) they cannot take the swarm apart from two ends.
+ * A process on the board holds the lock while its stdin is open, so the lock always ends with the
+ * connection and is never left stale. `--all` locks every board first, so two concurrent runs
+ * cannot restart different members at once.
  */
 
 import { PassThrough } from 'node:stream';
@@ -22,12 +22,12 @@ const HOLD = [
   'exec cat > /dev/null',
 ].join('\n');
 
-/** Rejects with a FlashError when somebody else has it. */
+/** Rejects with a FlashError if the lock is taken. */
 export async function holdBoard(shell: BoardShell): Promise<Held> {
   const input = new PassThrough();
   const first = Promise.withResolvers<string>();
   const running = shell.run(HOLD, { asRoot: true, input, onLine: first.resolve });
-  // It is told apart below; without a listener the process would end of it.
+  // The rejection is handled below. This avoids an unhandled rejection later.
   running.catch(() => {});
   const said = await Promise.race([first.promise, running.then(({ stderr }) => stderr)]);
   if (said === 'held')

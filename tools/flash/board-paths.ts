@@ -1,9 +1,9 @@
 /**
- * Where the files that a swarm file names lie on a board: all of them in one folder, `etc/`, beside the swarm file.
+ * Maps the files that a swarm file names to paths on a board, all under `etc/` with the swarm file.
  *
- * What lies below the swarm file's folder keeps its path. What lies elsewhere on the administrator's machine
- * (`../keys/%id.key`, `/home/anna/ca.crt`) moves into `files/`, and the swarm file that goes to the board names it there:
- * the text is changed at that one place and nowhere else.
+ * Files under the swarm file's folder keep their relative paths. Files elsewhere on the
+ * administrator's machine (`../keys/%id.key`, `/home/anna/ca.crt`) move to `files/`. The board's
+ * copy of the swarm file is edited at those values only.
  */
 
 import { basename, isAbsolute, posix, relative, resolve, sep } from 'node:path';
@@ -13,28 +13,28 @@ import { applySettings } from '../../firmware/config/settings.ts';
 import { readSettings, readSource } from '../../firmware/config/source.ts';
 
 export interface BoardPath {
-  /** As it stands in the swarm file, `%id` in it. */
+  /** As written in the swarm file. May contain `%id`. */
   readonly written: string;
-  /** Below `etc/` on the board, `%id` in it. */
+  /** Relative to `etc/` on the board. May contain `%id`. */
   readonly onBoard: string;
 }
 
-/** Names in `etc/` that are not the user's. */
+/** Names in `etc/` that Roost reserves. */
 const OWN_NAMES = /^(swarm\.yaml.*|member\.env|files)$/;
-/** What neither tar, nor a shell, nor a list of sums could mistake for something else. */
+/** Paths that are safe in tar, in a shell and in a checksum list. */
 const PLAIN = /^[A-Za-z0-9._%@+-]+(\/[A-Za-z0-9._%@+-]+)*$/;
 
-/** Gives each path of a swarm file its place on the board; two that name one file share it. */
+/** Assigns each path in a swarm file its board path. Paths to the same file share one. */
 export class BoardPaths {
   private readonly folder: string;
   private readonly places = new Map<string, string>();
 
-  /** `folder`: that of the swarm file. */
+  /** `folder` is the swarm file's folder. */
   constructor(folder: string) {
     this.folder = folder;
   }
 
-  /** `written`: as the swarm file has it. */
+  /** `written` is the path as it appears in the swarm file. */
   placeOf(written: string): BoardPath {
     const path = resolve(this.folder, written);
     const known = this.places.get(path);
@@ -58,15 +58,15 @@ export class BoardPaths {
   }
 }
 
-/** A place of the swarm file, and what is to stand there on the board. */
+/** A setting in the swarm file, and its value on the board. */
 export interface Change {
   readonly path: Path;
   readonly to: unknown;
 }
 
 /**
- * The text of a swarm file with some of its values changed; all else stays byte for byte as it is. The settings of
- * `--set` are written into it, and the parts that they are in lose their comments.
+ * Returns the swarm file's text with some values replaced and everything else byte-identical.
+ * `--set` overrides are also written in, and the sections that they touch lose their comments.
  */
 export function changedText(
   file: string,
@@ -87,7 +87,7 @@ export function changedText(
   return changed;
 }
 
-/** The text of a swarm file that was put together, for one zone of many, and so has no text of its own. */
+/** Serializes a swarm file that has no source text, such as one zone of a multi-zone file. */
 export function newText(value: unknown, changes: readonly Change[]): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   for (const { path, to } of changes) document.setIn(path, to);
@@ -116,7 +116,7 @@ function nodeAt(document: Document, path: Path): Node | null {
   return isNode(node) ? node : null;
 }
 
-/** A mapping by lines ends with its last value: the line end behind that belongs to what follows. */
+/** A block mapping ends with its last value. The newline after it belongs to what follows. */
 function endOf(node: Node): number {
   if (!isMap(node) || node.flow) return node.range![1];
   const last = node.items.at(-1)?.value;

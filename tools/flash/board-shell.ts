@@ -1,8 +1,9 @@
 /**
- * A way to run commands on a board: over ssh, or on the board itself. All that flashing does there goes through it.
+ * Runs commands on a board, over ssh or locally. Flashing accesses the board only through this
+ * interface.
  *
- * Scripts are for `sh`, without single quotes; what they are to work on comes as arguments ($1, $2, ...) and on the
- * standard input, so that nothing that was typed can turn into a command, and no secret stands on a command line.
+ * Scripts are for `sh` and contain no single quotes. Data is passed as arguments ($1, $2, ...) or
+ * on stdin, so user input cannot become a command and no secret appears on a command line.
  */
 
 import type { Readable } from 'node:stream';
@@ -10,41 +11,41 @@ import { shellWord } from '../../firmware/platform/shell-word.ts';
 
 export interface RunOptions {
   readonly args?: readonly string[];
-  /** Root is needed; otherwise the user that logs in. */
+  /** Runs as root instead of the login user. */
   readonly asRoot?: boolean;
-  /** Nothing without it. */
+  /** Standard input; empty by default. */
   readonly input?: Readable | Uint8Array;
-  /** Each line of its output as it comes. */
+  /** Called with each line of stdout as it arrives. */
   readonly onLine?: (line: string) => void;
-  /** Clears away: is run after Ctrl-C, too. */
+  /** Marks a cleanup command, which runs even after Ctrl-C. */
   readonly isLast?: boolean;
 }
 
 export interface Ran {
-  /** Null when it was ended by a signal, or never ran to its end. */
+  /** Null if the command was killed by a signal or did not finish. */
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** The way to the board broke: nobody knows whether the command came to its end. */
+  /** True if the connection broke, so it is unknown whether the command finished. */
   readonly isCut: boolean;
 }
 
 export interface BoardShell {
-  /** As messages call the board: `pi@r3.local`, `this machine`. */
+  /** The board's name in messages: `pi@r3.local` or `this machine`. */
   readonly shown: string;
-  /** What a person types to have `command` run there, for the mends in messages. */
+  /** The command line that a user would type to run `command` on the board, for hints. */
   byHand(command: string): string;
-  /** Rejects with a FlashError when the command could not be begun, or was broken off by Ctrl-C. */
+  /** Rejects with a FlashError if the command could not start or was interrupted by Ctrl-C. */
   run(script: string, options?: RunOptions): Promise<Ran>;
   close(): Promise<void>;
 }
 
-/** Words for any POSIX shell that make it run `script` with `args` by sh. */
+/** Quotes arguments and joins them into a command line for any POSIX shell. */
 export function shellWords(words: readonly string[]): string {
   return words.map(shellWord).join(' ');
 }
 
-/** The last lines of what a command complained, on one line. */
+/** The last lines of a command's stderr (or else stdout), joined into one line. */
 export function complaintOf({ stdout, stderr }: Pick<Ran, 'stdout' | 'stderr'>): string {
   const text = stderr.trim() === '' ? stdout : stderr;
   const lines = text
@@ -55,7 +56,7 @@ export function complaintOf({ stdout, stderr }: Pick<Ran, 'stdout' | 'stderr'>):
   return lines.slice(-4).join('; ').slice(0, 800);
 }
 
-/** Passes a line of the board's own on, further in. */
+/** Logs a non-empty line of the board's output, indented. */
 export function tellTrimmed(tell: (line: string) => void, line: string): void {
   if (line.trim() !== '') tell(`  ${line.trim()}`);
 }

@@ -1,48 +1,49 @@
-/** What is known of a board before anything is done to it, and what of that stands in the way. */
+/** Facts gathered from a board before flashing, and the preflight checks on them. */
 
 import { commandFor } from '../../firmware/platform/command-line.ts';
 import type { Manifest } from '../../firmware/update/release.ts';
+import { formatBytes } from '../../src/runtime/format.ts';
 import type { BoardShell } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 
 export interface Kept {
   /** The board also runs the monitor. */
   readonly monitor: boolean;
-  /** Lines of member.env that a person has put there. */
+  /** Settings that the user added to member.env. */
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** Of `slots facts`; null for what the board doesn't say. */
+/** The output of `slots facts`. Values that the board does not report are null. */
 export interface Facts {
-  /** As Debian calls it: `arm64`. */
+  /** Debian architecture name, such as `arm64`. */
   readonly arch: string;
   readonly init: string;
   readonly freeKib: number | null;
   /** Wall clock, milliseconds since 1970. */
   readonly clockMs: number | null;
   readonly isReadOnly: boolean;
-  /** Groups of the system; empty when it doesn't say. */
+  /** The system's user groups; empty if not reported. */
   readonly groups: readonly string[];
   readonly current: { readonly deployment: number; readonly release: string } | null;
   readonly previous: { readonly deployment: number; readonly release: string | null } | null;
-  /** The deployment that has still to prove itself. */
+  /** The deployment that is still on trial. */
   readonly trial: number | null;
-  /** Whom the board runs now. */
+  /** The role and id of the installed member. */
   readonly role: string | null;
   readonly id: string | null;
-  /** Of the configuration that it runs (etc-files.ts). */
+  /** Digest of the installed configuration (etc-files.ts). */
   readonly digest: string | null;
-  /** What it has beside that of a swarm file, and keeps when it is flashed again. */
+  /** Board-local settings, which flashing preserves. */
   readonly kept: Kept;
-  /** What the running member says of itself: `radio`, `store`, `body`, `pid`, ... Empty when none runs. */
+  /** The running member's health: `radio`, `store`, `body`, `pid`, ... Empty if none is running. */
   readonly health: Readonly<Record<string, string>>;
-  /** All that was said, as it was said. */
+  /** All reported values, unparsed. */
   readonly raw: Readonly<Record<string, string>>;
 }
 
 const HEALTH = 'health_';
 
-/** Lines `key=value`, in any order; what is not known is kept in `raw`. */
+/** Parses `key=value` lines in any order. Unknown keys remain available in `raw`. */
 export function parseFacts(text: string): Facts {
   const raw: Record<string, string> = {};
   for (const line of text.split('\n')) {
@@ -88,13 +89,13 @@ export interface Demands {
   readonly shell: Pick<BoardShell, 'shown' | 'byHand'>;
   readonly id: string;
   readonly nowMs: number;
-  /** It was said to go on although the board runs another member. */
+  /** Continue even if the board runs a different member. */
   readonly force: boolean;
 }
 
 const MOST_CLOCK_MS = 60_000;
 
-/** Throws a FlashError with the first thing that stands in the way, whatever the release is. */
+/** The checks that apply to any release. Throws a FlashError for the first one that fails. */
 export function checkFacts(facts: Facts, demands: Demands): void {
   const { shell, id, nowMs, force } = demands;
   const { shown } = shell;
@@ -130,7 +131,7 @@ export function checkFacts(facts: Facts, demands: Demands): void {
     );
 }
 
-/** Throws a FlashError when this release cannot run there, or doesn't fit on it. */
+/** Throws a FlashError if the release is for another architecture or there is too little space. */
 export function checkFit(
   facts: Facts,
   { shown }: Pick<BoardShell, 'shown'>,
@@ -148,19 +149,14 @@ export function checkFit(
   if (freeBytes < bytesNeeded)
     throw new FlashError(
       'refused',
-      `${shown}: ${sizeText(bytesNeeded)} of free space are needed, and there are ${sizeText(freeBytes)}; make room ` +
+      `${shown}: ${formatBytes(bytesNeeded)} of free space are needed, and there are ${formatBytes(freeBytes)}; make room ` +
         '(sudo apt-get clean, sudo journalctl --vacuum-size=50M); nothing was changed on the board',
     );
 }
 
-/** `3.4 MB`. */
-export function sizeText(bytes: number): string {
-  if (bytes < 1000) return `${bytes} B`;
-  if (bytes < 1e6) return `${(bytes / 1e3).toFixed(1)} kB`;
-  return bytes < 1e9 ? `${(bytes / 1e6).toFixed(1)} MB` : `${(bytes / 1e9).toFixed(1)} GB`;
-}
+export { formatBytes as sizeText };
 
-/** `3 minutes`. */
+/** Formats a duration roughly, such as `3 minutes`. */
 function spanText(ms: number): string {
   const [minutes, hours, days] = [ms / 60_000, ms / 3_600_000, ms / 86_400_000].map(Math.round) as [
     number,

@@ -1,9 +1,10 @@
 /**
- * A whole swarm, one board after the other, while it goes on sharing its pads.
+ * A rolling update of a whole swarm, which keeps sharing its pads meanwhile.
  *
- * A member that restarts is one that leaves and comes back, which the swarm is made for; two at once could cost it the
- * majority. So there is one at a time, the next only when the last one is well and hears the others, and no other is worse
- * off than in the beginning. Pads come last: a robot that a bad release keeps off the air is missed by nobody, a pad by all.
+ * The swarm tolerates one restarting member, but two at once could cost it the majority. So boards
+ * are flashed one at a time. The next starts only when the previous one is healthy and hears its
+ * peers, and no other member's health has degraded. Pads come last, because losing a robot to a bad
+ * release affects only that robot, while losing a pad affects all.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,20 +17,23 @@ import type { FlashReport } from './flash-board.ts';
 import { FlashError } from './flash-error.ts';
 
 export interface AllRequest {
-  /** In the order in which they are flashed. */
+  /** In flashing order. */
   readonly ids: readonly string[];
   /** Rejects with a FlashError. */
   readonly open: (id: string) => Promise<BoardShell>;
   readonly facts: (shell: BoardShell) => Promise<Facts>;
-  /** The board is held already. */
+  /** Called with the board's lock already held. */
   readonly flash: (id: string, shell: BoardShell) => Promise<FlashReport>;
-  /** So long a member, and the others, have to be well after a switch. */
+  /** How long all members have to become healthy after a switch. */
   readonly waitMs: number;
   readonly dryRun: boolean;
   readonly tell: (line: string) => void;
 }
 
-/** Robots as the swarm file has them, but for visitors, which may be in another zone; then pads that have a board. */
+/**
+ * Robots in swarm file order, then pads with a controller. Visitors are skipped, since they may be
+ * in another zone.
+ */
 export function flashingOrder(roster: Roster, without: readonly string[]): string[] {
   const withBoard = [
     ...allRobots(roster).filter(({ visitor }) => !visitor),
@@ -42,13 +46,13 @@ interface Board {
   readonly id: string;
   readonly shell: BoardShell;
   readonly held: Held | null;
-  /** As it was in the beginning. */
+  /** The member's health before the first board was flashed. */
   readonly health: Facts['health'];
 }
 
 const ASK_EVERY_MS = 1000;
 
-/** Rejects with a FlashError that says who has the release and who has not. */
+/** Rejects with a FlashError that lists which members have the release and which do not. */
 export async function flashAll(request: AllRequest): Promise<FlashReport[]> {
   const boards: Board[] = [];
   const reports: FlashReport[] = [];
@@ -57,7 +61,7 @@ export async function flashAll(request: AllRequest): Promise<FlashReport[]> {
     for (const board of boards) {
       const report = await request.flash(board.id, board.shell);
       reports.push(report);
-      // Two wire versions don't hear each other until all are through: nobody can be asked to.
+      // Different wire versions cannot hear each other, so there is nothing to wait for.
       if (report.verdict === 'good' && !report.isOtherWire) await settle(request, board, boards);
     }
     return reports;
@@ -71,7 +75,7 @@ export async function flashAll(request: AllRequest): Promise<FlashReport[]> {
   }
 }
 
-/** Nothing is flashed before all can be. */
+/** Connects to a board and locks it. Flashing starts only once every board is locked. */
 async function reach({ open, facts, dryRun }: AllRequest, id: string): Promise<Board> {
   const shell = await open(id);
   try {
@@ -84,7 +88,7 @@ async function reach({ open, facts, dryRun }: AllRequest, id: string): Promise<B
   }
 }
 
-/** Waits until the member hears others, if there are others, and nobody is worse off. */
+/** Waits until the flashed member hears its peers, if any are running, and none has degraded. */
 async function settle(
   request: AllRequest,
   flashed: Board,

@@ -1,54 +1,57 @@
 /**
- * One board from what it runs to a release with a configuration, whatever the way to it.
+ * Flashes one board with a release and a configuration, over any `BoardShell`.
  *
- * Look, send, switch, watch: nothing is changed before all that can be looked at is looked at, and nothing that runs is
- * changed before all is there and checked. What is done is told line by line; where it ends, the error says in what state
- * the board is.
+ * The steps are inspect, send, switch and watch. The board is not modified until all checks pass,
+ * and the running release is not touched until all files have arrived and been verified. Every
+ * error states the condition in which the board was left.
  */
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/update/release.ts';
+import { formatBytes, formatSeconds } from '../../src/runtime/format.ts';
 import { holdBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
 import { warnOfDevices } from './devices.ts';
 import type { Etc } from './etc-files.ts';
-import { checkFacts, checkFit, type Facts, type Kept, sizeText } from './facts.ts';
+import { checkFacts, checkFit, type Facts, type Kept } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
 import { prove } from './prove.ts';
 import { releaseTar } from './tar-stream.ts';
 import { wireNotice } from './wire-notice.ts';
 
-/** A release on this machine's disk, checked against its list. */
+/** A local release, verified against its checksum list. */
 export interface LocalRelease {
   readonly id: string;
-  /** Where its files lie. */
+  /** The release's root folder. */
   readonly folder: string;
   readonly manifest: Manifest;
-  /** All but the list itself. */
+  /** All files except SHA256SUMS. */
   readonly files: readonly ReleaseFile[];
 }
 
 export interface FlashRequest {
   readonly shell: BoardShell;
   readonly id: string;
-  /** The member's configuration, for a board that has these things beside it. Throws ConfigError. */
+  /**
+   * Builds the member's configuration, given the board's preserved settings. Throws ConfigError.
+   */
   readonly etcFor: (kept: Kept) => Etc;
   /** For a board that has no guard yet. */
   readonly guard: GuardFiles;
-  /** Builds or reads the release for a kind of board. Rejects with errors of its own. */
+  /** Builds or reads the release for an architecture. Its errors are passed through. */
   readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
   readonly waitMs: number;
-  /** Only tell what would be done. */
+  /** Only reports what would be done. */
   readonly dryRun: boolean;
-  /** Also a board that runs another member. */
+  /** Flashes even a board that runs a different member. */
   readonly force: boolean;
-  /** Whoever calls holds its lock (board-lock.ts). */
+  /** True if the caller already holds the board's lock (board-lock.ts). */
   readonly isHeld?: boolean;
-  /** One line for the person who watches. */
+  /** Receives progress lines. */
   readonly tell: (line: string) => void;
-  /** What should be known and stops nobody. */
+  /** Receives non-fatal warnings. */
   readonly warn: (line: string) => void;
   readonly onBytes: (sent: number, total: number) => void;
 }
@@ -56,29 +59,32 @@ export interface FlashRequest {
 export interface FlashReport {
   readonly id: string;
   readonly board: string;
-  /** `unchanged`: the board had it already. `planned`: a dry run. */
+  /** `unchanged`: the board already had this release and configuration. `planned`: a dry run. */
   readonly verdict: 'good' | 'unchanged' | 'planned';
   readonly release: string;
-  /** Null when nothing was switched. */
+  /** Null if nothing was switched. */
   readonly deployment: number | null;
-  /** Null for a bare board. */
+  /** The previous release; null for a bare board. */
   readonly before: string | null;
-  /** It speaks another wire version than what ran, so it doesn't hear those that still run that. */
+  /** The wire version changed, so this member cannot hear members on the previous release. */
   readonly isOtherWire: boolean;
   readonly filesSent: number;
   readonly bytesSent: number;
-  /** What the member says of itself in the end. */
+  /** The member's health afterwards. */
   readonly health: Readonly<Record<string, string>>;
 }
 
-/** Room for the list, folders, the configuration, and what the system writes meanwhile. */
+/** Space for the checksum list, folders, the configuration and concurrent system writes. */
 const MARGIN_BYTES = 32_000_000;
-/** Of a member that nobody can hear yet: those that understand it come after it. */
+/** The health required after a wire version change, when no peer can be heard yet. */
 const ALONE = 'radio=up,store=ok,body=ok';
 
 const NOTHING_KEPT: Kept = { monitor: false, settings: {} };
 
-/** Rejects with a FlashError; the board then runs what it ran, unless the message says otherwise. */
+/**
+ * Rejects with a FlashError. The previous release then still runs, unless the message says
+ * otherwise.
+ */
 export async function flashBoard(request: FlashRequest): Promise<FlashReport> {
   const { shell, dryRun, isHeld = false } = request;
   const held = dryRun || isHeld ? null : await holdBoard(shell);
@@ -97,7 +103,7 @@ async function flashHeld(request: FlashRequest, guard: Guard): Promise<FlashRepo
   const facts = await guard.facts();
   tell(`${id} at ${shell.shown}: ${factsLine(facts)}`);
   checkFacts(facts, { shell, id, nowMs: Date.now(), force });
-  // Another member's monitor and settings are not this one's.
+  // Do not inherit the monitor or the settings of a different member.
   const etc = request.etcFor(facts.id === id ? facts.kept : NOTHING_KEPT);
   await warnOfDevices(request, etc.devices, facts.groups);
   const release = await request.release(facts.arch as Manifest['arch']);
@@ -146,10 +152,10 @@ function factsLine({ arch, freeKib, current, id, health }: Facts): string {
       ? 'no firmware yet'
       : `${id ?? 'nobody'} on ${current.release} (deployment ${current.deployment})`;
   const radio = health.radio === undefined ? '' : `, radio ${health.radio}`;
-  return `${arch}, ${freeKib === null ? '' : `${sizeText(freeKib * 1024)} free, `}${runs}${radio}`;
+  return `${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
 }
 
-/** Well, and with nothing of it changed. */
+/** Whether the board is healthy and already has this release and configuration. */
 function isThere({ current, digest, id, health }: Facts, release: LocalRelease, etc: Etc): boolean {
   const isWell =
     health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '');
@@ -157,7 +163,7 @@ function isThere({ current, digest, id, health }: Facts, release: LocalRelease, 
 }
 
 interface Load {
-  /** What the board lacks, its list first. */
+  /** The files that the board lacks, with SHA256SUMS first. */
   readonly paths: readonly string[];
   readonly bytes: number;
 }
@@ -178,7 +184,7 @@ function loadLine(
 ): string {
   const all = files.length + 1;
   const what = paths.length === all ? `all ${all}` : `${paths.length} of ${all}`;
-  return `${id}: ${what} files ${dryRun ? 'would be' : 'are'} sent, ${sizeText(bytes)}`;
+  return `${id}: ${what} files ${dryRun ? 'would be' : 'are'} sent, ${formatBytes(bytes)}`;
 }
 
 async function send(
@@ -192,11 +198,10 @@ async function send(
   await staying(request, before, guard.bootstrap());
   const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
   await staying(request, before, guard.receive(id, tar));
-  const seconds = ((performance.now() - beganMs) / 1000).toFixed(1);
-  request.tell(`sent in ${seconds} s, and found whole there`);
+  request.tell(`sent in ${formatSeconds(performance.now() - beganMs, 1)}, and found whole there`);
 }
 
-/** Says of whatever goes wrong before the switch that the board is as it was. */
+/** Adds to any FlashError before the switch that the board still runs its previous release. */
 async function staying<T>(
   { shell }: FlashRequest,
   before: string | null,

@@ -1,19 +1,19 @@
-/** Why a board was not flashed. */
+/** Errors of flashing a board. */
 
 /**
- * - `refused`: something has to be mended first; the board runs what it ran.
- * - `unreachable`: no way to the board, or none any more.
- * - `time-out`: nobody knows yet how it ends.
- * - `rolled-back`: the member did not get well; the board runs what it ran before.
- * - `interrupted`: somebody pressed Ctrl-C.
+ * - `refused`: something must be fixed first. The board still runs its previous release.
+ * - `unreachable`: the connection failed or broke.
+ * - `time-out`: the outcome is not known yet.
+ * - `rolled-back`: the member failed its health checks, and the previous release runs again.
+ * - `interrupted`: the user pressed Ctrl-C.
  */
 export type FlashTrouble = 'refused' | 'unreachable' | 'time-out' | 'rolled-back' | 'interrupted';
 
-/** The message can be shown as it is: what, where, the mend, and in what state the board is. */
+/** The message is ready to show: the problem, its location, the fix, and the board's state. */
 export class FlashError extends Error {
   override readonly name = 'FlashError';
   readonly trouble: FlashTrouble;
-  /** For programs, beside the message. */
+  /** Machine-readable details that accompany the message. */
   readonly details: Readonly<Record<string, unknown>>;
 
   constructor(

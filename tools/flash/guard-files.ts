@@ -1,4 +1,4 @@
-/** The guard that a bare board is given: the one that this program was shipped with. */
+/** Reads the guard shipped with this program, for boards that have none yet. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';

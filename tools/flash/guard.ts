@@ -1,9 +1,10 @@
 /**
- * The guard of a board (docs/run/board.md: the program `slots`), as seen from here: its commands, with their answers as
- * values and its refusals as errors.
+ * A client for a board's guard, the `slots` program (docs/run/board.md). Parses its answers and
+ * turns its refusals into errors.
  *
- * On a bare board there is none yet. What only looks is then fed to `sh`, so that looking leaves nothing behind; before
- * something is changed the guard of the release is put into a folder there, which `leave` removes.
+ * A bare board has no guard. Read-only commands then pipe the script to `sh`, which leaves nothing
+ * behind. Before the first change, the guard is uploaded to a temporary folder, which `cleanUp`
+ * removes.
  */
 
 import type { Readable } from 'node:stream';
@@ -13,25 +14,25 @@ import { FlashError } from './flash-error.ts';
 import type { EtcFile } from './named-files.ts';
 import { etcTar } from './tar-stream.ts';
 
-/** Files of a guard by their names; `slots` is the program. */
+/** The guard's files by name. `slots` is the program. */
 export type GuardFiles = ReadonlyMap<string, Buffer>;
 
 export type Verdict =
   | { readonly end: 'good'; readonly deployment: number }
   | { readonly end: 'rolled-back'; readonly deployment: number; readonly reason: string }
   | { readonly end: 'trial' }
-  /** There never was a trial. */
+  /** No trial has ever run. */
   | { readonly end: 'none' };
 
 const INSTALLED = '"$ROOST_ROOT/opt/roost/guard/slots"';
-/** $@ are the words of the command. */
+/** $@ is the guard's command and its arguments. */
 const CALL = `exec ${INSTALLED} "$@"`;
 const IS_INSTALLED = `[ -x ${INSTALLED} ] && echo yes || echo no`;
-/** Names it on stdout. */
+/** Unpacks the guard from stdin into a temporary folder, and prints the folder's path. */
 const MAKE_FOLDER = [
   'umask 077',
   'folder=$(mktemp -d /tmp/roost-guard-XXXXXXXX) || exit',
-  // Cut off in the middle, it leaves nothing behind.
+  // Remove the folder if the upload is cut off.
   'tar -xf - -C "$folder" && echo "$folder" || { rm -rf "$folder"; exit 1; }',
 ].join('\n');
 const CALL_THERE = 'folder=$1; shift; exec sh "$folder/slots" "$@"';
@@ -50,19 +51,22 @@ export class Guard {
     this.isInstalled = isInstalled;
   }
 
-  /** `own`: the guard to use where there is none. Rejects with a FlashError when the board can't be asked. */
+  /**
+   * `own` is the guard to use on a bare board. Rejects with a FlashError if the board is
+   * unreachable.
+   */
   static async of(shell: BoardShell, own: GuardFiles): Promise<Guard> {
     const { stdout, isCut } = await shell.run(IS_INSTALLED, { asRoot: true });
     if (isCut) throw cutOff(shell);
     return new Guard(shell, own, stdout.trim() === 'yes');
   }
 
-  /** Changes nothing, on a bare board either. */
+  /** Read-only, even on a bare board. */
   async facts(): Promise<Facts> {
     return parseFacts(await this.look('facts'));
   }
 
-  /** Hashes of all files of all complete releases there. */
+  /** The hashes of all files in the board's complete releases. */
   async has(): Promise<Set<string>> {
     const text = await this.look('has');
     return new Set(
@@ -70,18 +74,18 @@ export class Guard {
     );
   }
 
-  /** Makes user and folders, on a bare board with this guard. */
+  /** Creates the user and the folders. On a bare board, uploads the guard first. */
   async bootstrap(): Promise<void> {
     if (!this.isInstalled) await this.put();
     await this.call(['bootstrap']);
   }
 
-  /** The stream is a tar of SHA256SUMS and the files that `has` lacks. */
+  /** Sends a release. `input` is a tar of SHA256SUMS and the files that the board lacks. */
   async receive(id: string, input: Readable): Promise<void> {
     await this.call(['receive', id], { input });
   }
 
-  /** Returns the number of the deployment. With `etc` null the configuration stays. */
+  /** Returns the new deployment's number. If `etc` is null, the configuration is kept. */
   async deploy(id: string, etc: readonly EtcFile[] | null): Promise<number> {
     const input = etc === null ? {} : { input: etcTar(etc) };
     const { stdout } = await this.call(
@@ -96,7 +100,7 @@ export class Guard {
     );
   }
 
-  /** Wire version of the release that runs; null where none runs, or it doesn't say. */
+  /** The running release's wire version; null if there is no release or it does not state one. */
   async wire(): Promise<number | null> {
     const { stdout } = await this.shell.run(MANIFEST, { asRoot: true });
     const found = /"wire":\s*(\d+)/.exec(stdout);
@@ -104,8 +108,9 @@ export class Guard {
   }
 
   /**
-   * Switches, and watches the trial; cut or not, the board goes on with it. `need`: what its health has to be, such as
-   * `radio=up,store=ok`; without it, no worse than before.
+   * Switches to a deployment and follows its trial, which the board completes even if the
+   * connection breaks. `need` is the required health, such as `radio=up,store=ok`. Null means no
+   * worse than before.
    */
   async try(
     deployment: number,
@@ -128,7 +133,7 @@ export class Guard {
     await this.call(['rollback', 'by hand'], { onLine });
   }
 
-  /** Removes what was put there for a bare board. */
+  /** Removes the guard that was uploaded to a bare board. */
   async leave(): Promise<void> {
     if (this.folder === null) return;
     await this.shell
@@ -181,7 +186,7 @@ function cutOff({ shown }: BoardShell): FlashError {
   return new FlashError('unreachable', `${shown}: the connection broke`);
 }
 
-/** `good 4`, `rolled-back 4 it ended with exit code 1`, `trial`. */
+/** Parses `good 4`, `rolled-back 4 it ended with exit code 1` or `trial`. */
 export function parseVerdict(text: string): Verdict {
   const [word = '', number = '', ...reason] = text.trim().split(/\s+/);
   const deployment = Number(number);

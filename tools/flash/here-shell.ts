@@ -1,10 +1,10 @@
-/** The board that this runs on. */
+/** A `BoardShell` for the local machine. */
 
 import type { BoardShell, Ran, RunOptions } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 import { runProgram } from './run-program.ts';
 
-/** Throws a FlashError when this user is not root, and can't become it. */
+/** Throws a FlashError if this user is not root and cannot use sudo without a password. */
 export async function openHereShell(signal?: AbortSignal): Promise<BoardShell> {
   const isRoot = process.getuid?.() === 0;
   if (!isRoot) {

@@ -1,11 +1,17 @@
-/** What a member that was taken back has said last: from the board's journal, without what the old release said since. */
+/**
+ * Reads the last log lines of a rolled-back member from the board's journal, excluding what the
+ * restored release has logged since.
+ */
 
 import type { BoardShell } from './board-shell.ts';
 
 const MOST = 8;
 const LOG = 'journalctl -u "$1" --since "@$2" --no-pager -q -o json -n 400 2>/dev/null || true';
 
-/** Lines for people; none where the board has no journal. `sinceSeconds`: since 1970, by the board's clock or nearly. */
+/**
+ * Returns readable lines, or none if the board has no journal. `sinceSeconds` is a Unix time that
+ * must roughly match the board's clock.
+ */
 export async function lastWords(
   shell: BoardShell,
   role: string,
@@ -16,7 +22,10 @@ export async function lastWords(
   return wordsOf(stdout);
 }
 
-/** `text`: journal entries as JSON, one a line, over several lives of the unit; the last life is the old release's. */
+/**
+ * `text` has one JSON journal entry per line, from several invocations of the unit. The last
+ * invocation is the restored release.
+ */
 export function wordsOf(text: string): string[] {
   const entries = text.split('\n').flatMap((line) => {
     try {
@@ -34,7 +43,7 @@ export function wordsOf(text: string): string[] {
   return failed.slice(-MOST).map(({ MESSAGE: message }) => plain(message));
 }
 
-/** A line of the member's log is JSON; what it says stands in `msg`. */
+/** The member logs JSON lines, with the message in `msg`. */
 function plain(message: unknown): string {
   if (typeof message !== 'string') return '(bytes that are no text)';
   try {

@@ -1,4 +1,4 @@
-/** A board that has been flashed: what is on it, and back to what it ran before. */
+/** Operations on an already flashed board: reading its status, and rolling it back. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { holdBoard } from './board-lock.ts';
@@ -7,7 +7,7 @@ import type { Facts } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles, type Verdict } from './guard.ts';
 
-/** Changes nothing. Rejects with a FlashError. */
+/** Read-only. Rejects with a FlashError. */
 export async function lookAtBoard(
   shell: BoardShell,
   own: GuardFiles,
@@ -21,7 +21,7 @@ export interface RollBackRequest {
   readonly shell: BoardShell;
   readonly guard: GuardFiles;
   readonly id: string;
-  /** So long the member has to run again. */
+  /** How long the member has to start again. */
   readonly waitMs: number;
   readonly tell: (line: string) => void;
 }
@@ -29,7 +29,7 @@ export interface RollBackRequest {
 export interface RolledBack {
   readonly id: string;
   readonly board: string;
-  /** What it runs now, and what it ran before. */
+  /** The release that runs now. `before` is the one that ran until the rollback. */
   readonly release: string;
   readonly deployment: number;
   readonly before: string;
@@ -38,7 +38,10 @@ export interface RolledBack {
 
 const ASK_EVERY_MS = 500;
 
-/** Swaps the two deployments of a board. Rejects with a FlashError; without one to go back to nothing happens. */
+/**
+ * Swaps the board's current and previous deployments. Rejects with a FlashError, changing nothing
+ * if there is no previous one.
+ */
 export async function rollBack(request: RollBackRequest): Promise<RolledBack> {
   const { shell, id, tell } = request;
   const held = await holdBoard(shell);

@@ -1,6 +1,6 @@
 /**
- * The key that a board is given: that of its member alone, where the administrator's master is here to make it; else a
- * copy of what there is.
+ * Chooses the key file for a board: a per-member key if the master key is available to derive it,
+ * otherwise a copy of the existing key file.
  */
 
 import { existsSync } from 'node:fs';
@@ -17,19 +17,19 @@ import { memberFile, openAdministrator, stillRevoked } from '../keys/administrat
 import { masterPathBeside } from '../keys/master.ts';
 
 export interface BoardKey {
-  /** As the key file on the board has it, with a line end. */
+  /** The content of the board's key file, with a trailing newline. */
   readonly text: string;
-  /** What the owner should know, or null. */
+  /** A warning for the user, or null. */
   readonly warning: string | null;
 }
 
-/** Throws ConfigError where there is no key for this member, or it was revoked. */
+/** Throws ConfigError if there is no key for this member, or the member was revoked. */
 export function boardKey(
   config: SwarmConfig,
   id: string,
   env: NodeJS.ProcessEnv = process.env,
 ): BoardKey {
-  // Robots that are all alike have one key: keys of their own would need names.
+  // Identical robots share one key, because per-member keys need names.
   const own = config.anonymous && id === ALIKE_ID ? null : ownKey(config, id, env);
   if (own !== null) return own;
   const copied = loadKeyFile(config, ADMINISTRATOR_ID, env);
@@ -43,7 +43,10 @@ export function boardKey(
   return { text: `${formatKeyFile(copied)}\n`, warning };
 }
 
-/** From the master; or the member's own file, as `roost join` wrote it beside the swarm's. Null without either. */
+/**
+ * Derives the key from the master key, or reads the member's file written by `roost join`. Returns
+ * null if neither exists.
+ */
 function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardKey | null {
   if ('env' in config.key) return null;
   const { file } = config.key;

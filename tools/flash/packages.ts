@@ -1,21 +1,24 @@
-/** The release for a board: from the package that was named, or built for this kind of board when it is known. */
+/**
+ * Provides the release to flash: from the given package, or built on demand for the board's
+ * architecture.
+ */
 
 import type { Manifest } from '../../firmware/update/release.ts';
 import type { LocalRelease } from './flash-board.ts';
 import { readRelease } from './release/read-release.ts';
 
 export interface Packages extends AsyncDisposable {
-  /** Reads what was named, so that a package that is broken is told before a board is reached. */
+  /** Reads the given package, so that a broken one is reported before any board is contacted. */
   check(): Promise<void>;
   readonly of: (arch: Manifest['arch']) => Promise<LocalRelease>;
 }
 
 export interface PackageChoice {
-  /** A package of `roost build`; without it, one is built. */
+  /** A package from `roost build`. If absent, a release is built. */
   readonly image?: string | undefined;
 }
 
-/** Disposed, it removes what it has unpacked. Its promises reject with a ConfigError. */
+/** Disposal removes unpacked files. The methods reject with a ConfigError. */
 export function openPackages(
   { image }: PackageChoice,
   { tell }: { readonly tell: (line: string) => void },

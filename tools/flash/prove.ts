@@ -1,6 +1,6 @@
 /**
- * The switch to a new deployment, and the wait for the board's verdict on it. The board decides by itself; what is done
- * here is to watch, to ask again when the way to it breaks, and to tell how it ended.
+ * Switches a board to a new deployment and waits for the verdict of its trial. The board decides
+ * autonomously; this code only watches, reconnects if needed, and reports the outcome.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,7 +12,7 @@ import { FlashError } from './flash-error.ts';
 import type { Guard, Verdict } from './guard.ts';
 import { lastWords } from './last-words.ts';
 
-/** So long the board is asked for the verdict after its time is over. */
+/** How long to keep polling for the verdict after the trial's time is up. */
 const PATIENCE_MS = 60_000;
 const ASK_EVERY_MS = 1000;
 
@@ -24,17 +24,17 @@ export interface Watched {
 }
 
 export interface Switch {
-  /** Its id. */
+  /** The release id. */
   readonly release: string;
   readonly deployment: number;
-  /** The release that runs until then; null on a bare board. */
+  /** The previous release; null on a bare board. */
   readonly before: string | null;
   readonly role: Etc['role'];
-  /** What its health has to be (guard.ts); null: no worse than before. */
+  /** The required health (guard.ts). Null means no worse than before. */
   readonly need: string | null;
 }
 
-/** Switches, and waits for the verdict. Returns what the member says of itself. */
+/** Switches and waits for the verdict. Returns the member's health. */
 export async function prove(
   request: Watched,
   guard: Guard,
@@ -67,7 +67,7 @@ export async function prove(
   );
 }
 
-/** The trial goes on without us, so a connection that breaks is only made again. */
+/** The board continues the trial on its own, so a broken connection is simply retried. */
 async function watch(
   request: Watched,
   guard: Guard,

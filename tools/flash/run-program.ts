@@ -1,4 +1,6 @@
-/** Runs a program for a board shell: input in, lines out, and gone when somebody presses Ctrl-C. */
+/**
+ * Runs a child process for a `BoardShell`: feeds stdin, collects output, and kills it on Ctrl-C.
+ */
 
 import { spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
@@ -12,12 +14,12 @@ export interface ProgramEnd {
   readonly stderr: string;
 }
 
-/** What a command may say in all; the rest is dropped. */
+/** Limit on collected output per stream, in characters. The rest is dropped. */
 const MOST_TEXT = 4_000_000;
 
 /**
- * Rejects with a FlashError when the program isn't there. `onStderr` sees what it complains as it comes.
- * A signal that is aborted kills the program.
+ * Rejects with a FlashError if the program cannot be started. `onStderr` receives stderr as it
+ * arrives. Aborting `signal` kills the program.
  */
 export async function runProgram(
   [program, ...words]: readonly [string, ...string[]],
@@ -25,7 +27,7 @@ export async function runProgram(
     readonly signal?: AbortSignal | undefined;
     readonly onStderr?: (text: string) => void;
     readonly env?: NodeJS.ProcessEnv;
-    /** Before the input: a password, say. */
+    /** Written to stdin before `input`, such as a sudo password. */
     readonly first?: string;
   },
 ): Promise<ProgramEnd> {
@@ -33,7 +35,7 @@ export async function runProgram(
   const child = spawn(program, words, { env, stdio: ['pipe', 'pipe', 'pipe'] });
   const kill = () => {
     child.kill('SIGTERM');
-    // An ssh that carries this one's connection may hold the other ends for as long as the command runs there.
+    // An ssh control master may hold the pipes open for as long as the remote command runs.
     for (const stream of [child.stdin, child.stdout, child.stderr]) stream.destroy();
   };
   signal?.addEventListener('abort', kill, { once: true });
@@ -51,7 +53,7 @@ export async function runProgram(
   });
   const source = input instanceof Readable ? input : Readable.from(input ? [input] : []);
   if (first !== '') child.stdin.write(first);
-  // Whoever does not read it to its end tells so by its exit code.
+  // Ignore a broken pipe. The exit code reports a program that stopped reading.
   const fed = pipeline(source, child.stdin).catch(() => {});
   try {
     const code = await ended;

@@ -1,4 +1,6 @@
-/** What goes to a board, as tar: files of a release from the disk, files of a configuration from memory. */
+/**
+ * The tar archives sent to a board: release files from disk, and configuration files from memory.
+ */
 
 import { Readable } from 'node:stream';
 import { create, Header } from 'tar';
@@ -6,7 +8,7 @@ import type { EtcFile } from './named-files.ts';
 
 const BLOCK = 512;
 
-/** `onBytes` is told how many bytes have gone so far. */
+/** `onBytes` receives the number of bytes sent so far. */
 export function releaseTar(
   folder: string,
   paths: readonly string[],
@@ -25,7 +27,7 @@ export function releaseTar(
   return Readable.from(chunks());
 }
 
-/** Secrets never lie on this machine's disk on their way. */
+/** Built in memory, so that secrets are never written to the local disk. */
 export function etcTar(files: readonly EtcFile[]): Buffer {
   const parts: Buffer[] = [];
   for (const { path, content, isSecret } of files) {

@@ -1,11 +1,14 @@
-/** What a release with another wire version does to a swarm that is flashed one by one (docs/inside/wire.md, "Versions"). */
+/**
+ * The warning about flashing a swarm with a different wire version (docs/inside/wire.md,
+ * "Versions").
+ */
 
 import type { Manifest } from '../../firmware/update/release.ts';
 import { WIRE_VERSION } from '../../src/wire/frame.ts';
 
 /**
- * What to tell before boards get a release; null when it understands those that run. `running` is the wire version of
- * the swarm as it is: that of this Roost, unless more is known.
+ * Returns the warning, or null if the wire versions match. `running` is the swarm's current wire
+ * version, assumed to be this program's unless known.
  */
 export function wireNotice(
   { version, wire }: Pick<Manifest, 'version' | 'wire'>,

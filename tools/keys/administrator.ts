@@ -1,6 +1,7 @@
 /**
- * What the administrator's machine has: the swarm's key file and the master. From the two comes all that a
- * member is given, by hand (`roost join`) or over the air (`roost rotate`, `roost revoke`).
+ * The secrets on the administrator's machine: the swarm's key file and the master key. Every key
+ * that a member gets is derived from them, either as a file (`roost join`) or over the air (`roost
+ * rotate`, `roost revoke`).
  */
 
 import { randomBytes } from 'node:crypto';
@@ -26,21 +27,21 @@ import {
 import { kekOf, loadMaster, masterPathBeside } from './master.ts';
 
 export interface Administrator {
-  /** The swarm's key file, by its path. */
+  /** Path of the swarm's key file. */
   readonly path: string;
   readonly masterPath: string;
   readonly roster: Roster;
-  /** What is in it now. */
+  /** The key file's current content. */
   readonly file: KeyFile;
-  /** A member's present key-encryption key. */
+  /** A member's current key-encryption key. */
   kekOf(member: MemberIndex): Uint8Array;
-  /** Takes in what has become of the key file since. Throws ConfigError. */
+  /** Reads the key file again. Throws ConfigError. */
   reload(): void;
-  /** Puts this into the key file; durable when it resolves. Rejects with a StoreError. */
+  /** Replaces the key file, durably. Rejects with a StoreError. */
   save(file: KeyFile): Promise<void>;
 }
 
-/** Throws ConfigError when this is not the administrator's machine. */
+/** Throws ConfigError if this is not the administrator's machine. */
 export function openAdministrator(
   config: KeyScope & { readonly roster: Roster },
   givenMaster: string | null,
@@ -82,11 +83,11 @@ export function openAdministrator(
     },
     async save(next) {
       const text = formatKeyFile(next);
-      // It takes the place of keys that are nowhere else.
+      // The new text replaces the only copy of the keys, so check that it parses.
       if (typeof parseKeyFile(text) === 'string')
         throw new StoreError(`what was to be saved in ${path} cannot be read again, so it was not`);
       try {
-        // Not the link to it: the file behind would be an old copy then.
+        // Resolve symlinks: replacing the link would leave a stale copy at its target.
         const real = realpathSync(path);
         await replaceFile(dirname(real), basename(real), Buffer.from(`${text}\n`));
       } catch (error) {
@@ -97,7 +98,7 @@ export function openAdministrator(
   };
 }
 
-/** What a member is given: the swarm's keys and its own key-encryption key. */
+/** A member's key file: the swarm's keys and the member's key-encryption key. */
 export function memberFile(administrator: Administrator, member: MemberIndex): KeyFile {
   const { file, roster } = administrator;
   return {
@@ -109,14 +110,14 @@ export function memberFile(administrator: Administrator, member: MemberIndex): K
   };
 }
 
-/** Takes a revoked member in again: under another key-encryption key, and heard from the next key on. */
+/** Readmits a revoked member with a new key-encryption key, effective from the next swarm key. */
 export function withReadmitted(file: KeyFile, id: string): KeyFile {
   const times = (file.readmitted.get(id)?.times ?? 0) + 1;
   const afterKey = newestKey(file.ring).id;
   return { ...file, readmitted: new Map([...file.readmitted, [id, { times, afterKey }]]) };
 }
 
-/** Who will not be heard under the next key: who is revoked now, but for those taken in again since. */
+/** The members that the next key revokes: those revoked now and not readmitted since. */
 export function stillRevoked(file: KeyFile, roster: Roster): MemberIndex[] {
   const { id, revoked } = newestKey(file.ring);
   return revoked.filter((member) => {
@@ -125,14 +126,15 @@ export function stillRevoked(file: KeyFile, roster: Roster): MemberIndex[] {
   });
 }
 
-/** Whether a change of key was begun, and not all was done for it. */
+/** Whether a key rotation was started but not completed. */
 export function isUnfinished({ keys }: KeyRing): boolean {
   return keys.length > 1;
 }
 
 /**
- * The file with the key that comes next: the one of a change that was begun, if it revokes just these members
- * and none of them has it, or else a new one. Throws ConfigError when there is no number for another.
+ * Returns the file with the next key. Reuses the key of an unfinished rotation if it revokes
+ * exactly these members and none of them has it; otherwise generates one. Throws ConfigError when
+ * key ids are exhausted.
  */
 export function withNextKey(
   file: KeyFile,
@@ -140,7 +142,7 @@ export function withNextKey(
   overlapMs: number,
 ): KeyFile {
   const newest = newestKey(file.ring);
-  // Whoever was taken in since was given that key with its file, although the key revokes it.
+  // A member readmitted since then got this key in its file, although the key revokes it.
   const isOut = [...file.readmitted.values()].some(({ afterKey }) => afterKey === newest.id);
   const isSame = newest.revoked.join() === revoked.join();
   if (isUnfinished(file.ring) && isSame && !isOut) return file;

@@ -1,6 +1,6 @@
 /**
- * Whether the keys that this machine has are fit for use: the administrator's, a member's, or those of several
- * members that share a machine.
+ * Validates the keys on this machine: the administrator's, one member's, or those of several
+ * members that share the machine.
  */
 
 import { existsSync } from 'node:fs';
@@ -10,7 +10,10 @@ import { shownPath } from '../../firmware/config/shown-path.ts';
 import { type KeyScope, loadKeyFile, memberMismatch } from '../../firmware/member/start-keys.ts';
 import { memberIds, type Roster } from '../../src/protocol/index.ts';
 
-/** Throws ConfigError about the first key that is not. With `%id` in the path, one key at least must be there. */
+/**
+ * Throws ConfigError for the first unusable key. If the path contains `%id`, at least one key must
+ * exist.
+ */
 export function checkKeys(
   config: KeyScope & { readonly roster: Roster },
   env: NodeJS.ProcessEnv = process.env,

@@ -1,8 +1,8 @@
 /**
- * The master: the one secret that never leaves the administrator's machine.
+ * The master key, the one secret that never leaves the administrator's machine.
  *
- * Every member's key-encryption key follows from it, so the administrator can wrap a new swarm key for any
- * member, and whoever steals a robot has the key-encryption key of that robot alone.
+ * Every member's key-encryption key is derived from it. The administrator can therefore wrap a new
+ * swarm key for any member, while a stolen robot reveals only its own key-encryption key.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -20,17 +20,17 @@ const MAGIC = 'roost-master-1';
 /** Earlier versions wrote no checksum. */
 const LINE = /^(roost-master-1 ([A-Za-z0-9_-]{43}))( sum=\S*)?$/;
 
-/** A new master as its file has it. */
+/** Generates a master key in its file format. */
 export function newMasterText(): string {
   return `${withSum(MAGIC, `${MAGIC} ${randomBytes(KEY_BYTES).toString('base64url')}`)}\n`;
 }
 
-/** Where the master is unless somebody says otherwise: beside the administrator's key file. */
+/** The default path of the master key: next to the administrator's key file. */
 export function masterPathBeside(keyFile: string): string {
   return join(dirname(keyFile), 'swarm.master');
 }
 
-/** The 32 bytes of a master file. Throws ConfigError. */
+/** Reads the 32 bytes of a master key. Throws ConfigError. */
 export function loadMaster(path: string): Uint8Array {
   const where = shownPath(path);
   const bytes = readSecret(path, {
@@ -60,8 +60,8 @@ export function loadMaster(path: string): Uint8Array {
 }
 
 /**
- * The key-encryption key of a member: 32 bytes. `times` counts how often it was taken in anew after it had
- * been revoked; each time gives it another one, so that what was stolen with the former robot is worth nothing.
+ * Derives a member's 32-byte key-encryption key. `times` counts the member's readmissions. Each one
+ * yields a different key, so the key of a stolen predecessor is useless.
  */
 export function kekOf(
   master: Uint8Array,

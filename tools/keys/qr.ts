@@ -1,10 +1,10 @@
-/** A line as a QR code on a terminal, for a scanner at the robot or a phone that passes it on. */
+/** Renders a line as a QR code in a terminal, for a scanner on the robot or a phone. */
 
 import { renderUnicodeCompact } from 'uqr';
 
-/** Scanners want an empty frame of some modules around the code. */
+/** Scanners need a quiet zone around the code. Measured in modules. */
 const BORDER = 2;
-/** White modules are drawn, on black, whatever colours the terminal has. */
+/** Forces white on black regardless of the terminal's theme, since light modules are drawn. */
 const COLOURS = '\x1b[40;97m';
 const PLAIN = '\x1b[0m';
 

@@ -1,9 +1,10 @@
 /**
- * The administrator's part in a change of key: hands every member the new key, one at a time and again until
- * it answers; then says that all have it, until all say that they speak under it.
+ * The administrator's state machine for a key rotation. It offers the new key to one member at a
+ * time, retrying until each answers. It then announces the switch until every member confirms that
+ * it sends with the new key.
  *
- * No clock and no radio in here: whoever drives it asks for the next frame at every step, and tells what was
- * heard. Steps are far enough apart for a frame and its answer.
+ * It has no clock or radio: the caller asks for the next frame at each step and passes in received
+ * frames. Steps must be far enough apart for a frame and its answer.
  */
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
@@ -11,36 +12,36 @@ import { ADMINISTRATOR, type KeyAside, type Keyed } from '../../src/wire/aside.t
 import type { FrameCodec } from '../../src/wire/frame.ts';
 
 export interface RollOverOptions {
-  /** Has the new key in its ring, and everybody's key-encryption key. */
+  /** Must have the new key in its ring, and every member's key-encryption key. */
   readonly codec: FrameCodec;
   readonly keyId: number;
-  /** Who is to have the key, each with what was wrapped for it. */
+  /** The recipients, each with the new key wrapped for it. */
   readonly offers: ReadonlyMap<MemberIndex, Uint8Array>;
-  /** Those of them who are not waited for. */
+  /** Recipients whose answer is not required. */
   readonly notAwaited: ReadonlySet<MemberIndex>;
-  /** A number for this run, so that answers to another one do not count: 32 random bits. */
+  /** 32 random bits that identify this run, so that answers to another run are ignored. */
   readonly ticket: number;
 }
 
 export type RollOverPhase =
-  /** Not all have the key. Nothing has changed for anybody yet. */
+  /** The key is being distributed. No member has switched yet. */
   | 'handing-out'
-  /** Members are told to switch. */
+  /** The switch is being announced. */
   | 'rolling'
-  /** All who have the key speak under it. */
+  /** Every member that has the key sends with it. */
   | 'done';
 
-/** How often a member is asked again: after 4 steps, then twice as many each time, up to 20. */
+/** Retry backoff per member: 4 steps, doubling up to 20. */
 const FIRST_REPEAT_STEPS = 4;
 const LONGEST_REPEAT_STEPS = 20;
-/** The word to switch is said so often in a row, and then every so many steps. */
+/** The switch is announced `FIRST_ROLLS` times in a row, then every `ROLL_EVERY_STEPS` steps. */
 const FIRST_ROLLS = 3;
 const ROLL_EVERY_STEPS = 20;
 
 interface Standing {
   readonly member: MemberIndex;
   answer: Keyed | null;
-  /** The step at which it is asked next, and the wait after that. */
+  /** The step of the next offer. `waitSteps` is the backoff after that. */
   dueStep: number;
   waitSteps: number;
 }
@@ -67,22 +68,22 @@ export class RollOver {
     return this.phaseNow;
   }
 
-  /** Who has the key on its disk. */
+  /** Members that have stored the key. */
   get having(): MemberIndex[] {
     return this.those((standing) => has(standing));
   }
 
-  /** Who speaks under the key. */
+  /** Members that send with the key. */
   get switched(): MemberIndex[] {
     return this.those((standing) => this.speaks(standing));
   }
 
-  /** Who has not answered. */
+  /** Members that have not answered. */
   get silent(): MemberIndex[] {
     return this.those(({ answer }) => answer === null);
   }
 
-  /** Who does not take the key, with the key that it has: the administrator's file is not the newest. */
+  /** Members that refuse the key, with their answers. The administrator's key file is stale. */
   get refusing(): ReadonlyMap<MemberIndex, Keyed> {
     const refusals = new Map<MemberIndex, Keyed>();
     for (const { member, answer } of this.standings)
@@ -90,18 +91,18 @@ export class RollOver {
     return refusals;
   }
 
-  /** Whether all who are waited for have the key. */
+  /** Whether every awaited member has the key. */
   get isHandedOut(): boolean {
     const { notAwaited } = this.options;
     return this.standings.every((standing) => has(standing) || notAwaited.has(standing.member));
   }
 
-  /** From now on members are told to switch; this must be known to the disk before. */
+  /** Starts announcing the switch. The caller must persist the switch first. */
   roll(): void {
     if (this.phaseNow !== 'handing-out') return;
     this.phaseNow = 'rolling';
     this.rolledAtStep = this.step;
-    // Whether a member has switched is found out by asking it again.
+    // Repeat the offers: each answer shows whether the member has switched.
     for (const standing of this.standings) {
       standing.dueStep = this.step + FIRST_ROLLS;
       standing.waitSteps = FIRST_REPEAT_STEPS;
@@ -109,7 +110,7 @@ export class RollOver {
     this.judge();
   }
 
-  /** What to send at this step; null when there is nothing to say at it. */
+  /** Advances one step and returns the frame to send, or null. */
   next(): Uint8Array | null {
     if (this.phaseNow === 'done') return null;
     const step = this.step;
@@ -129,7 +130,7 @@ export class RollOver {
     return this.seal({ kind: 'key', to: due.member, ticket, wrapped: offers.get(due.member)! });
   }
 
-  /** A frame from the medium, as it came: true when it was a new answer. */
+  /** Processes a received frame. Returns true if it is a new answer. */
   hear(bytes: Uint8Array): boolean {
     const frame = this.options.codec.open(bytes);
     if (typeof frame === 'string' || frame.message.kind !== 'keyed') return false;
@@ -137,7 +138,7 @@ export class RollOver {
     const standing = this.standings.find(({ member }) => member === frame.source);
     if (!standing || answer.ticket !== this.options.ticket) return false;
     const before = standing.answer;
-    // A member never goes back, so this was said before: late, or by a recording.
+    // A member never returns to an older key, so this answer is late or replayed.
     if (before && answer.sending < before.sending) return false;
     standing.answer = answer;
     this.judge();
@@ -151,7 +152,7 @@ export class RollOver {
       this.phaseNow = 'done';
   }
 
-  /** Whether there is nothing to say to this member in this phase. */
+  /** Whether this member needs no more offers in the current phase. */
   private isThrough(standing: Standing): boolean {
     if (standing.answer?.refused) return true;
     return this.phaseNow === 'handing-out' ? has(standing) : this.speaks(standing);

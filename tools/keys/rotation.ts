@@ -1,6 +1,6 @@
 /**
- * A change of key over a radio, from the first frame to the last: drives the administrator's part (roll-over.ts)
- * with a timer, and writes to the administrator's disk before anything that members will remember.
+ * Runs a key rotation over a radio. Drives the state machine in roll-over.ts with a timer, and
+ * saves the administrator's key file before sending anything that members will persist.
  */
 
 import { randomInt } from 'node:crypto';
@@ -26,22 +26,22 @@ export interface RotationOptions {
   readonly zone: string;
   /** Opens the zone's radio. */
   readonly openRadio: (listener: RadioListener) => Radio;
-  /** Longer than a frame and its answer take. */
+  /** Must exceed the round trip of a frame and its answer. */
   readonly stepMs: number;
   /** How long to wait for the link. */
   readonly linkPatienceMs: number;
-  /** How long to wait for the answers of all. */
+  /** How long to wait for all answers. */
   readonly patienceMs: number;
-  /** After that time, go on without those that are silent. */
+  /** After the timeout, continue without the members that did not answer. */
   readonly goOn: boolean;
-  /** These are not waited for. */
+  /** Members whose answer is not required. */
   readonly notAwaited: ReadonlySet<MemberIndex>;
-  /** What a person may want to follow. */
+  /** Receives progress messages for the user. */
   readonly onProgress: (text: string) => void;
 }
 
 export type RotationEnd =
-  /** `unconfirmed` have the key and will switch when they hear anybody; `missing` do not have it. */
+  /** `unconfirmed` members have the key and will switch on hearing a peer. `missing` lack it. */
   | {
       readonly how: 'done';
       readonly keyId: number;
@@ -49,19 +49,19 @@ export type RotationEnd =
       readonly unconfirmed: readonly MemberIndex[];
       readonly missing: readonly MemberIndex[];
     }
-  /** Nothing has changed for anybody: those did not answer. */
+  /** No switch: these members did not answer. */
   | { readonly how: 'silent'; readonly silent: readonly MemberIndex[] }
-  /** Nothing has changed: to go on without those that are silent would leave too few robots for a leader. */
+  /** No switch: without the silent members, too few robots would remain to elect a leader. */
   | { readonly how: 'too-few'; readonly having: number; readonly silent: readonly MemberIndex[] }
-  /** Nothing has changed: those have another key under that id, or a later one (`newest`). */
+  /** No switch: these members have a different key with this id, or a later key (`newest`). */
   | { readonly how: 'refused'; readonly by: readonly MemberIndex[]; readonly newest: number }
   | { readonly how: 'no-radio'; readonly reason: string };
 
-/** So long at least members are asked whether they have switched. */
+/** Minimum time to wait for members to confirm the switch. */
 const SHORTEST_ROLL_MS = 10_000;
 const LONGEST_ROLL_STEPS = 100;
 
-/** Hands out the newest key of the administrator's file, and has it switched to. Rejects with a StoreError. */
+/** Distributes the newest key of the key file and switches to it. Rejects with a StoreError. */
 export async function rotate(options: RotationOptions): Promise<RotationEnd> {
   const { administrator } = options;
   const rollOver = prepare(options);
@@ -78,7 +78,7 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
     if (refusal) return refusal;
     const { file } = administrator;
     const keyId = newestKey(file.ring).id;
-    // Members remember that they switched, so the administrator must, too.
+    // Members persist the switch, so the administrator must persist it first.
     await administrator.save({ ...file, ring: switchedTo(file.ring, keyId) });
     options.onProgress(`all who are waited for have key ${keyId}; telling them to switch`);
     rollOver.roll();
@@ -99,7 +99,7 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
   }
 }
 
-/** Null when the key may be switched to. */
+/** Distributes the key. Returns null if the switch may proceed, else the rotation's result. */
 async function handOut(
   options: RotationOptions,
   rollOver: RollOver,
@@ -126,14 +126,14 @@ async function handOut(
   return enough ? null : { how: 'too-few', having: robots, silent };
 }
 
-/** All but the revoked ones. */
+/** All members that can hold a key and are not revoked. */
 export function heardMembers({ file, roster }: Administrator): MemberIndex[] {
   const { revoked } = newestKey(file.ring);
   const all = Array.from({ length: memberCount(roster) }, (_, member) => member);
   return all.filter((member) => !revoked.includes(member) && hasController(roster, member));
 }
 
-/** A pad that the robots guard is nobody who could be given a key. */
+/** A robot-guarded pad has no controller that could hold a key. */
 function hasController(roster: Roster, member: MemberIndex): boolean {
   const pad = roster.pads[member - roster.robots.length];
   return pad === undefined || pad.guard === 'controller';
@@ -158,7 +158,7 @@ function prepare(options: RotationOptions): RollOver {
   return new RollOver({ codec, keyId: key.id, offers, notAwaited, ticket: randomInt(2 ** 32) });
 }
 
-/** The radio once its link is up, or why it did not come up. */
+/** Resolves to the radio once its link is up, or to the reason why it did not come up. */
 async function openLink(
   options: RotationOptions,
   onFrame: (frame: Uint8Array) => void,
@@ -184,7 +184,7 @@ async function openLink(
   return reason;
 }
 
-/** Acts at once and at every step, until it is over or the time has passed. */
+/** Calls `act` immediately and then every `stepMs`, until `isOver` or until `forMs` has passed. */
 function every(
   stepMs: number,
   forMs: number,

@@ -1,11 +1,14 @@
-/** Robots that are all alike were given one copy of the key before they had names, so none can be given another alone. */
+/**
+ * Identical robots share one key file, copied before they had names, so no key can be sent to just
+ * one of them.
+ */
 
 import { configError } from '../../firmware/config/config-error.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { isRobot, type MemberIndex } from '../../src/protocol/index.ts';
 
-/** Throws ConfigError where the key of these members cannot be changed. */
+/** Throws ConfigError if the key of these members cannot be changed. */
 export function needOwnKeys(
   { anonymous, roster, file }: SwarmConfig,
   members: readonly MemberIndex[],

@@ -1,8 +1,8 @@
 /**
- * A key to another machine through the system's ssh.
+ * Copies a key to another machine with the system's ssh.
  *
- * The key goes through the standard input, since a command line can be read by everybody on either machine.
- * The other end says which mode and which hash the file has, so that it is known to have arrived whole.
+ * The key goes through stdin, because every user on either machine can read a command line. The
+ * remote side reports the file's mode and hash, which confirms that it arrived intact.
  */
 
 import { spawn } from 'node:child_process';
@@ -12,32 +12,35 @@ import { shellWord } from '../../firmware/platform/shell-word.ts';
 export interface SshTarget {
   /** `user@host`, `host`, or a name of ~/.ssh/config. */
   readonly host: string;
-  /** From the home folder there, unless it begins with a slash. */
+  /** Relative to the remote home folder, unless it begins with a slash. */
   readonly path: string;
 }
 
-/** Where a key goes unless another path is given. */
+/** The default remote path of a key. */
 export const DEFAULT_PATH = 'swarm.key';
 
 export type SshEnd =
   | { readonly end: 'written' }
-  /** There is a file of that name; it was left alone. */
+  /** The file already exists and was left unchanged. */
   | { readonly end: 'exists' }
-  /** No connection; ssh has said why on stderr. */
+  /** No connection. ssh has printed the reason on stderr. */
   | { readonly end: 'unreachable' }
-  /** `what` went wrong, and how to go on. */
+  /** `what` describes the failure. */
   | { readonly end: 'failed'; readonly what: string };
 
-/** `user@host[:path]`; null for what is none. */
+/** Parses `user@host[:path]`. Returns null if it is malformed. */
 export function parseSshTarget(text: string): SshTarget | null {
-  // As for scp: no shell there makes a home folder of a quoted tilde.
+  // Strip `~/` as scp does: the remote shell does not expand a quoted tilde.
   const match = /^([A-Za-z0-9_][\w.@%+-]*)(?::(?:~\/)?(.+))?$/.exec(text);
   if (match?.[2] === '~/') return null;
-  // Not an option to the programs there.
+  // Keep a leading hyphen from being read as an option by the remote commands.
   return match ? { host: match[1]!, path: match[2]?.replace(/^-/, './-') ?? DEFAULT_PATH } : null;
 }
 
-/** Without single quotes, so that any shell there can hand it to sh. $1: path, $2: `force` or nothing. */
+/**
+ * Has no single quotes, so that any login shell can pass it to sh. $1 is the path, and $2 is
+ * `force` or empty.
+ */
 const SCRIPT = [
   'umask 077',
   'if [ -e "$1" ] && [ "$2" != force ]; then echo exists; exit 0; fi',
@@ -47,7 +50,7 @@ const SCRIPT = [
   'sha256sum "$1" | cut -c1-64',
 ].join('\n');
 
-/** Writes `text` there, of mode 0600. `program`: another ssh, for tests. Never rejects. */
+/** Writes `text` to the remote file with mode 0600. Tests override `program`. Never rejects. */
 export async function writeBySsh(
   { host, path }: SshTarget,
   text: string,
@@ -87,7 +90,7 @@ function run(program: string, args: readonly string[], input: string): Promise<R
     });
     child.once('error', ({ message }) => resolve({ code: null, stdout, trouble: message }));
     child.once('close', (code) => resolve({ code, stdout, trouble: null }));
-    child.stdin.on('error', () => {}); // whoever does not read it tells so by its exit code
+    child.stdin.on('error', () => {}); // the exit code reports a failure to read the input
     child.stdin.end(input);
   });
 }

@@ -1,19 +1,19 @@
 /**
- * Has the robot that leads change who belongs to the swarm, and waits until that is done: over the broker, from what
- * members tell of themselves there. Who leads may change meanwhile; then the next one is asked.
+ * Asks the leader to change the swarm's roster, and waits until the members' telemetry shows the
+ * change. If the leader changes meanwhile, the new leader is asked.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/member-order.ts';
 import type { MemberOrder } from '../../src/roles/orders.ts';
 
 export interface Conversation {
-  /** Newest states of the zone's robots, as they were published, by id. */
+  /** The latest published state of each robot in the zone, by id. */
   readonly states: ReadonlyMap<string, ShownState>;
-  /** Sends the order to a robot; null for no answer. */
+  /** Sends the command to a robot. Resolves to null if the robot does not answer. */
   ask(id: string, change: string): Promise<{ readonly error: string | null } | null>;
 }
 
-/** What of a member's state counts here (src/roles/describe.ts). */
+/** The part of a member's published state that is needed here (src/roles/describe.ts). */
 export interface ShownState {
   readonly leader: string | null;
   readonly epoch: number;
@@ -29,7 +29,7 @@ export type Outcome =
   | { readonly done: false; readonly why: string };
 
 const LOOK_MS = 100;
-/** Answers that another leader, or a little time, makes better. */
+/** Transient errors, which another leader or a retry can resolve. */
 const FOR_NOW = /does not lead|no robot leads now|another change is under way|still starting/;
 
 export async function changeMembers(
@@ -39,7 +39,7 @@ export async function changeMembers(
 ): Promise<Outcome> {
   const endMs = performance.now() + patienceMs;
   let why = 'no robot of the zone says who leads; are they running, with telemetry?';
-  /** Who has taken the order last, and which version there was before anybody had. */
+  /** The last leader that accepted the command, and the roster version before the first did. */
   let asked = null as { readonly of: string; readonly version: number } | null;
   for (; performance.now() < endMs; await sleep(LOOK_MS)) {
     const leader = leaderOf(states);
@@ -69,7 +69,7 @@ function newest(states: Conversation['states']): ShownState['roster'] {
   return known.toSorted((a, b) => b.version - a.version)[0];
 }
 
-/** A disk shows nowhere: there a newer version must do. */
+/** A disk replacement is not visible in the roster, so a newer version is enough for it. */
 function isAsWanted({ robots }: NonNullable<ShownState['roster']>, order: MemberOrder): boolean {
   const rank = robots[order.id];
   if (order.how === 'remove') return rank === undefined;

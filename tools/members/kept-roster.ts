@@ -1,4 +1,4 @@
-/** What members on this machine have on disk of changes to their swarm: the newest roster that one of them knows. */
+/** Finds the newest changed roster in the state files of the members on this machine. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -14,15 +14,15 @@ import {
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
 
 export interface KeptRoster {
-  /** Whose state says so. */
+  /** The member whose state file holds this roster. */
   readonly by: string;
   readonly version: number;
   readonly robots: readonly RobotEntry[];
-  /** Against the swarm file, in plain words. */
+  /** Differences from the swarm file, as messages. */
   readonly differences: readonly string[];
 }
 
-/** Null where nobody knows of a change. */
+/** Null if no state file records a roster change. */
 export function keptRoster({ state, roster }: SwarmConfig): KeptRoster | null {
   let newest: { readonly by: string; readonly changes: readonly MadeChange[] } | null = null;
   for (const id of memberIds(roster)) {
@@ -44,7 +44,7 @@ export function keptRoster({ state, roster }: SwarmConfig): KeptRoster | null {
   return { by: newest.by, version: newest.changes.length, robots, differences };
 }
 
-/** None where there is no state, or none that can be read: a member says that itself when it starts. */
+/** Empty if the state file is missing or unreadable. The member reports that when it starts. */
 function changesOf(path: string): readonly MadeChange[] {
   try {
     const stored = decodeDurable(nodeCrypto, readFileSync(path));

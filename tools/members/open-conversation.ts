@@ -1,4 +1,4 @@
-/** A conversation with the robots of a zone, over the broker that their telemetry goes to. */
+/** Watches and commands the robots of a zone through their telemetry broker. */
 import { randomUUID } from 'node:crypto';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
@@ -7,7 +7,7 @@ import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
 import type { Conversation, ShownState } from './ask-leader.ts';
 
 export interface OpenConversation extends Conversation {
-  /** Why there is no connection, once that is known. */
+  /** Why the connection is down, once that is known. */
   readonly trouble: string | null;
   close(): Promise<void>;
 }
@@ -62,7 +62,7 @@ export function openConversation(config: SwarmConfig): OpenConversation {
   };
 }
 
-/** Anybody may publish there: what is no object says nothing. */
+/** Any client can publish here, so a payload that is not a JSON object is treated as empty. */
 function parsed(payload: Uint8Array): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(payload));

@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  checkFacts,
-  checkFit,
-  type Demands,
-  parseFacts,
-  sizeText,
-} from '../../../tools/flash/facts.ts';
+import { formatBytes } from '../../../src/runtime/format.ts';
+import { checkFacts, checkFit, type Demands, parseFacts } from '../../../tools/flash/facts.ts';
 
 const TEXT = `arch=arm64
 kernel=6.6
@@ -116,5 +111,5 @@ test.each([
   [1500, '1.5 kB'],
   [38_400_000, '38.4 MB'],
 ])('%d bytes are %s', (bytes, text) => {
-  expect(sizeText(bytes)).toBe(text);
+  expect(formatBytes(bytes)).toBe(text);
 });

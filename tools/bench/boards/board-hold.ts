@@ -1,6 +1,6 @@
 /**
- * A board that somebody holds in his hands: whether it is there, what its dead-man says, and the wait for it at the
- * start. There are no decisions here: whoever types makes them.
+ * The link to a board under manual control: waits for the board to come up, then tracks the link
+ * state and the dead-man's state. It makes no decisions; the operator does.
  */
 
 import type {
@@ -12,20 +12,21 @@ import type {
 } from '../../../hardware/link/board-link.ts';
 import type { Connection, LinkPorts } from '../../../hardware/link/connection.ts';
 import { openBoardLink } from '../../../hardware/link/open.ts';
+import { errorMessage } from '../../../src/runtime/format.ts';
 import type { Alarm } from '../../../src/runtime/ports.ts';
 import type { BoardReading } from './readings.ts';
 
-/** An Uno starts for two seconds, and one that says nothing is given up after six. */
+/** An Uno takes 2 s to boot, and the link gives up on a silent board after 6 s. */
 const PATIENCE_MS = 10_000;
 
 export interface Holder {
-  /** Everything is to be set up anew, outputs off; throws what does not fit. */
+  /** Sets up all devices with outputs off. Throws if the board does not match the board file. */
   up(live: LiveBoard): void;
   down(): void;
   trip(state: DeadManState): void;
 }
 
-/** The board is not there. The message can be shown as it is. */
+/** The board is not connected. The message is ready to show to the user. */
 export class BoardAway extends Error {
   override readonly name = 'BoardAway';
 }
@@ -43,13 +44,13 @@ export class BoardHold implements LinkListener {
   private constructor(plan: LinkPlan, ports: LinkPorts, holder: Holder) {
     this.plan = plan;
     this.holder = holder;
-    // It may fail before anybody waits for it.
+    // The promise may reject before `open` awaits it.
     this.first.promise.catch(() => {});
     this.patience = ports.makeAlarm(() => this.onDown('the board does not answer'));
     this.patience.set(ports.clock.nowMs() + PATIENCE_MS);
   }
 
-  /** Resolves when the board is up; rejects with BoardAway when it does not come up at once. */
+  /** Resolves when the board is up. Rejects with BoardAway if the first attempt fails. */
   static async open(
     connection: Connection,
     plan: LinkPlan,
@@ -77,7 +78,7 @@ export class BoardHold implements LinkListener {
     };
   }
 
-  /** Throws BoardAway. */
+  /** Returns the live board, or throws BoardAway. */
   need(): LiveBoard {
     if (this.live === null) throw new BoardAway(this.reason ?? 'the board is not there');
     return this.live;
@@ -97,9 +98,8 @@ export class BoardHold implements LinkListener {
     try {
       this.holder.up(live);
     } catch (error) {
-      // Another model than the board file says: it has fewer pins.
-      const text = error instanceof Error ? error.message : String(error);
-      this.onDown(`the board can't be set up as its board file says: ${text}`);
+      // For example, a model with fewer pins than the board file expects.
+      this.onDown(`the board can't be set up as its board file says: ${errorMessage(error)}`);
       return;
     }
     this.first.resolve();

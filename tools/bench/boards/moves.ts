@@ -1,7 +1,7 @@
 /**
- * A turn of the motors by hand: it ends by itself, whatever becomes of the one who typed it.
+ * A manually commanded motor move. Every move ends by itself, without further operator input.
  *
- * Pure: contact, amps and the time go in, and the end comes out as soon as there is one.
+ * Pure: the inputs are the dock contact, the current and the time.
  */
 
 import type { Wheels } from '../../../hardware/drivers/drive.ts';
@@ -11,26 +11,26 @@ export interface Move {
   readonly wheels: Wheels;
   readonly drive: 'forward' | 'backward';
   readonly speedPercent: number;
-  /** At most. */
+  /** Maximum duration. */
   readonly forMs: number;
-  /** Ends earlier with the dock contact closed, or open for so long. */
+  /** Ends the move early: when the dock contact closes, or has been open for `openForMs`. */
   readonly until?: 'contact' | { readonly openForMs: number };
-  /** The dead-man hears no more after the start, to see whether it stops the motors. */
+  /** Sends no grants after the start, to test that the dead-man stops the motors. */
   readonly isSilent?: boolean;
 }
 
 export type MoveEnd =
-  /** The time is over. */
+  /** `forMs` has elapsed. */
   | 'time'
-  /** The contact says what `until` asks for. */
+  /** The `until` condition was met. */
   | 'arrived'
-  /** More than the limit of the board file: something blocks. */
+  /** The current exceeded the board file's limit: the wheels are blocked. */
   | 'current'
-  /** By the dead-man of the board. */
+  /** The board's dead-man tripped. */
   | 'trip'
-  /** The board is not there any more. */
+  /** The link to the board was lost. */
   | 'lost'
-  /** By hand. */
+  /** The operator stopped the move. */
   | 'stopped';
 
 export class MoveWatch {
@@ -46,7 +46,7 @@ export class MoveWatch {
     this.untilMs = nowMs + move.forMs;
   }
 
-  /** Null while it goes on. */
+  /** Returns why the move ends, or null while it continues. */
   look(closed: boolean | null, amps: number | null, nowMs: number): MoveEnd | null {
     const { until } = this.move;
     if (closed === false) this.openSinceMs ??= nowMs;

@@ -1,32 +1,32 @@
 /**
- * A pad's board on the bench: its sensors can be read, and its relay can be closed by hand, for some seconds.
+ * A pad's board on the bench: reads the sensors and closes the relay for a few seconds on request.
  *
- * The board itself ends that time: nothing is granted to its dead-man beyond it. This process opens the relay a
- * moment before, so that the dead-man has nothing to do as long as all is well.
+ * The board enforces the time limit, because no dead-man grant extends beyond it. This process
+ * opens the relay slightly earlier, so the dead-man trips only on a failure.
  */
 
 import type { PadBoard } from '../../../hardware/board/board.ts';
-import type { LedPattern } from '../../../hardware/drivers/led-patterns.ts';
 import type { DeadMan, LiveBoard } from '../../../hardware/link/board-link.ts';
 import type { Connection, LinkPorts } from '../../../hardware/link/connection.ts';
 import { GRANT_EVERY_MS, relayGrantMs } from '../../../hardware/link/grants.ts';
 import { openPadDevices, type PadDevices } from '../../../hardware/pad/devices.ts';
 import { padPlan } from '../../../hardware/pad-body.ts';
 import type { Alarm } from '../../../src/runtime/ports.ts';
-import { BoardHold, type Holder } from './board-hold.ts';
+import { BoardBench } from './board-bench.ts';
+import { BoardHold } from './board-hold.ts';
 import type { PadReadings } from './readings.ts';
 import { ampsReading, contactReading, Taps } from './taps.ts';
 
-/** So long before the dead-man would. */
+/** How long before the last grant expires this process opens the relay. */
 const OPEN_BEFORE_MS = 200;
-/** A dead-man that has done nothing in twice its time and this does nothing. */
+/** The dead-man test fails after twice the dead-man's timeout plus this margin. */
 const SILENCE_PATIENCE_MS = 2000;
 
-/** What came of a silence towards the dead-man, counted from the last word to it; null: nothing. */
+/** Result of a dead-man test. Times count from the last grant; null means not observed. */
 export interface Silence {
-  /** The feedback of the relay said that it is open. */
+  /** When the relay's feedback contact opened. */
   readonly openedMs: number | null;
-  /** The firmware said that it has switched off. */
+  /** When the firmware reported the trip. */
   readonly toldMs: number | null;
 }
 
@@ -36,33 +36,22 @@ interface ClosedByHand {
   silence: { readonly sinceMs: number; openedMs: number | null; toldMs: number | null } | null;
 }
 
-export class PadBench implements Holder {
+export class PadBench extends BoardBench<PadBoard, PadDevices> {
   readonly role = 'pad';
-  private current: PadBoard;
-  private readonly ports: LinkPorts;
-  private hold: BoardHold | null = null;
-  private devices: PadDevices | null = null;
-  private taps: Taps | null = null;
   private byHand: ClosedByHand | null = null;
   private ended: ((silence: Silence) => void) | null = null;
-  private pattern: LedPattern = 'dark';
   private readonly alarm: Alarm;
 
   private constructor(board: PadBoard, ports: LinkPorts) {
-    this.current = board;
-    this.ports = ports;
+    super(board, ports);
     this.alarm = ports.makeAlarm(() => this.look());
   }
 
-  /** Rejects with BoardAway when the board does not come up. */
+  /** Rejects with BoardAway if the board does not come up. */
   static async open(connection: Connection, board: PadBoard, ports: LinkPorts): Promise<PadBench> {
     const bench = new PadBench(board, ports);
     bench.hold = await BoardHold.open(connection, padPlan(board), ports, bench);
     return bench;
-  }
-
-  get board(): PadBoard {
-    return this.current;
   }
 
   readings(): PadReadings {
@@ -88,13 +77,9 @@ export class PadBench implements Holder {
     };
   }
 
-  led(pattern: LedPattern): void {
-    this.hold!.need();
-    this.pattern = pattern;
-    this.devices?.led?.show(pattern);
-  }
-
-  /** Closes the relay for so long. Says why it does not, or null. Throws BoardAway. */
+  /**
+   * Closes the relay for `forMs`. Returns the reason if it refuses, else null. Throws BoardAway.
+   */
   closeRelay(forMs: number): string | null {
     const { deadMan } = this.hold!.need();
     const { relay } = this.devices!;
@@ -104,7 +89,7 @@ export class PadBench implements Holder {
       return 'it has not been seen open yet; try again in a moment';
     }
     this.byHand = { untilMs: nowMs + forMs, nextGrantMs: nowMs, silence: null };
-    // First the grant: what is written without one is not heard.
+    // Grant first: the board ignores outputs that are written without a grant.
     this.grant(this.byHand, deadMan, nowMs);
     relay.close();
     return null;
@@ -116,7 +101,9 @@ export class PadBench implements Holder {
     this.endByHand();
   }
 
-  /** Says nothing more to the dead-man while the relay is closed; the relay is open when it resolves. */
+  /**
+   * Stops granting while the relay is closed, to test the dead-man. Resolves with the relay open.
+   */
   fallSilent(): Promise<Silence> {
     const { deadMan } = this.hold!.need();
     if (this.byHand === null) return Promise.resolve({ openedMs: null, toldMs: null });
@@ -133,21 +120,6 @@ export class PadBench implements Holder {
     return promise;
   }
 
-  /** Goes on with other numbers in the board file. */
-  changeBoard(board: PadBoard): void {
-    this.current = board;
-    const { devices } = this;
-    if (devices === null) return;
-    this.down();
-    this.up(devices.live);
-  }
-
-  async close(): Promise<void> {
-    this.down();
-    this.pattern = 'dark';
-    await this.hold?.close();
-  }
-
   up(live: LiveBoard): void {
     const { current: board } = this;
     const taps = new Taps(live.io);
@@ -160,12 +132,9 @@ export class PadBench implements Holder {
     this.devices.led?.show(this.pattern);
   }
 
-  down(): void {
+  override down(): void {
     this.endByHand();
-    this.devices?.close();
-    this.taps?.close();
-    this.devices = null;
-    this.taps = null;
+    super.down();
   }
 
   trip(): void {
@@ -190,7 +159,7 @@ export class PadBench implements Holder {
     this.alarm.set(Math.min(byHand.untilMs - OPEN_BEFORE_MS, byHand.nextGrantMs));
   }
 
-  /** A sensor has spoken, or it is time for another grant. */
+  /** Runs when a sensor changes or the next grant is due. */
   private look(): void {
     const { byHand, devices } = this;
     if (byHand === null || devices === null) return;
@@ -215,7 +184,7 @@ export class PadBench implements Holder {
     if (relay.feedback === false) silence.openedMs ??= nowMs - silence.sinceMs;
     const hasFeedback = this.current.relay.feedback !== null;
     const isSeen = !hasFeedback || silence.openedMs !== null;
-    // Where nothing tells, a person listens for the relay until the time is over.
+    // Without feedback or a firmware report, wait the full time so the operator can listen.
     const isTold = live.deadMan.kind === 'firmware' ? silence.toldMs !== null : hasFeedback;
     if (isOver || (isSeen && isTold)) this.endByHand();
   }

@@ -1,6 +1,6 @@
 /**
- * Everything that can be read from a board on the bench at one moment, raw and as it counts: what the panel shows and
- * what `--json` prints.
+ * A snapshot of all raw and processed readings of a board on the bench. The panel shows it, and
+ * `--json` prints it.
  */
 
 import type { Level, Pin } from '../../../hardware/board/board.ts';
@@ -9,43 +9,43 @@ import type { DeadManState } from '../../../hardware/link/board-link.ts';
 
 export interface BoardReading {
   readonly up: boolean;
-  /** Such as `RoostFirmata 1.0`; null while it is not there. */
+  /** Such as `RoostFirmata 1.0`; null while the board is down. */
   readonly firmware: string | null;
-  /** Why it is not there. */
+  /** Why the board is down. */
   readonly reason: string | null;
   readonly deadMan: {
     readonly kind: 'firmware' | 'pulse' | 'none';
-    /** What the firmware said last; null where nothing tells. */
+    /** The firmware's last report; null if there is none. */
     readonly state: DeadManState | null;
   };
 }
 
 export interface ContactReading {
   readonly pin: Pin;
-  /** As it was heard last, without debouncing. */
+  /** The last level, without debouncing. */
   readonly level: Level | null;
-  /** Debounced; null until the board has told it. */
+  /** Debounced; null until the board has reported it. */
   readonly closed: boolean | null;
-  /** How often it has opened since the board is up, bounces and all; null where nobody counts. */
+  /** Openings since the board came up, including bounces; null if they are not counted. */
   readonly openings: number | null;
 }
 
 export interface AmpsReading {
   readonly amps: number | null;
-  /** The newest sample of an analog sensor, 0 to 1023; null for one that is none. */
+  /** The latest sample of an analog sensor, 0 to 1023; null for other sensors. */
   readonly raw: number | null;
   readonly fault: string | null;
 }
 
 export interface BatteryBenchReading {
   readonly volts: number | null;
-  /** The newest sample of a divider, 0 to 1023; null for a sensor that is none. */
+  /** The latest sample of a voltage divider, 0 to 1023; null for other sensors. */
   readonly raw: number | null;
-  /** Into the battery; null where nothing measures it. */
+  /** Current into the battery; null without a current sensor. */
   readonly amps: number | null;
   readonly percent: number | null;
   readonly charging: boolean | null;
-  /** What is wrong with the sensor. */
+  /** The sensor's fault, if any. */
   readonly fault: string | null;
 }
 
@@ -54,9 +54,9 @@ export interface RobotReadings {
   readonly board: BoardReading;
   readonly battery: BatteryBenchReading;
   readonly dock: ContactReading;
-  /** What was told to the motors: percent, negative for backward. */
+  /** Commanded speeds in percent, negative for backward. */
   readonly motors: { readonly left: number; readonly right: number };
-  /** What they draw; null where nothing measures it. */
+  /** Motor current; null without a current sensor. */
   readonly draw: AmpsReading | null;
   readonly led: LedPattern | null;
 }
@@ -66,13 +66,13 @@ export interface PadReadings {
   readonly board: BoardReading;
   readonly relay: {
     readonly pin: Pin;
-    /** What it was told. */
+    /** The commanded state. */
     readonly closed: boolean;
-    /** How long it still stays closed by hand. */
+    /** Time left until the relay opens. */
     readonly remainingMs: number;
     readonly trouble: 'welded' | 'silent' | null;
   };
-  /** The second contact of the relay; null where there is none. */
+  /** The relay's auxiliary contact; null if it has none. */
   readonly feedback: ContactReading | null;
   readonly contact: ContactReading | null;
   readonly current: AmpsReading | null;
@@ -81,7 +81,7 @@ export interface PadReadings {
 
 export type BenchReadings = RobotReadings | PadReadings;
 
-/** Every sensor has told something: some moments after the board is up. */
+/** True once every sensor has reported, which happens shortly after the board comes up. */
 export function isComplete(readings: BenchReadings): boolean {
   const heard = (contact: ContactReading | null): boolean => contact?.closed !== null;
   const told = (sense: AmpsReading | null): boolean =>

@@ -1,29 +1,29 @@
 /**
- * A robot's board on the bench: every sensor can be read, the motors turn when told to, for a while, and nothing
- * decides anything by itself except to switch off.
+ * A robot's board on the bench: reads the sensors and runs the motors for a limited time on
+ * request. Its only autonomous action is to switch the motors off.
  */
 
 import type { RobotBoard } from '../../../hardware/board/board.ts';
 import { BatteryGauge } from '../../../hardware/drivers/battery-gauge.ts';
-import type { LedPattern } from '../../../hardware/drivers/led-patterns.ts';
 import type { LiveBoard } from '../../../hardware/link/board-link.ts';
 import type { Connection, LinkPorts } from '../../../hardware/link/connection.ts';
 import { MOTOR_GRANT_MS, motorGrantEveryMs } from '../../../hardware/link/grants.ts';
 import { openRobotDevices, type RobotDevices } from '../../../hardware/robot/devices.ts';
 import { robotPlan } from '../../../hardware/robot-body.ts';
 import type { Alarm } from '../../../src/runtime/ports.ts';
-import { BoardHold, type Holder } from './board-hold.ts';
+import { BoardBench } from './board-bench.ts';
+import { BoardHold } from './board-hold.ts';
 import { type Move, type MoveEnd, MoveWatch } from './moves.ts';
 import type { RobotReadings } from './readings.ts';
 import { ampsReading, contactReading, Taps } from './taps.ts';
 
 const BATTERY_EVERY_MS = 200;
-/** While motors turn. */
+/** Polling interval while the motors run. */
 const LOOK_EVERY_MS = 20;
 
 export interface EndOfMove {
   readonly how: MoveEnd;
-  /** From its start; of one that is silent, from the last word to the dead-man. */
+  /** Time since the move started. For a silent move, that is also the time since the last grant. */
   readonly afterMs: number;
 }
 
@@ -35,27 +35,20 @@ interface Running {
   readonly done: (end: EndOfMove) => void;
 }
 
-export class RobotBench implements Holder {
+export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
   readonly role = 'robot';
-  private current: RobotBoard;
-  private readonly ports: LinkPorts;
-  private hold: BoardHold | null = null;
-  private devices: RobotDevices | null = null;
-  private taps: Taps | null = null;
   private gauge: BatteryGauge | null = null;
   private running: Running | null = null;
-  private pattern: LedPattern = 'dark';
   private readonly batteryAlarm: Alarm;
   private readonly moveAlarm: Alarm;
 
   private constructor(board: RobotBoard, ports: LinkPorts) {
-    this.current = board;
-    this.ports = ports;
+    super(board, ports);
     this.batteryAlarm = ports.makeAlarm(() => this.lookAtBattery());
     this.moveAlarm = ports.makeAlarm(() => this.look());
   }
 
-  /** Rejects with BoardAway when the board does not come up. */
+  /** Rejects with BoardAway if the board does not come up. */
   static async open(
     connection: Connection,
     board: RobotBoard,
@@ -64,10 +57,6 @@ export class RobotBench implements Holder {
     const bench = new RobotBench(board, ports);
     bench.hold = await BoardHold.open(connection, robotPlan(board), ports, bench);
     return bench;
-  }
-
-  get board(): RobotBoard {
-    return this.current;
   }
 
   readings(): RobotReadings {
@@ -99,13 +88,7 @@ export class RobotBench implements Holder {
     };
   }
 
-  led(pattern: LedPattern): void {
-    this.hold!.need();
-    this.pattern = pattern;
-    this.devices?.led?.show(pattern);
-  }
-
-  /** Turns the motors; resolves when they are off. Throws BoardAway. */
+  /** Runs the motors and resolves when they are off again. Throws BoardAway. */
   async move(move: Move): Promise<EndOfMove> {
     const { deadMan } = this.hold!.need();
     this.stop();
@@ -113,7 +96,7 @@ export class RobotBench implements Holder {
     const { promise, resolve } = Promise.withResolvers<EndOfMove>();
     const watch = new MoveWatch(move, this.current.drive.limitAmps, startedMs);
     this.running = { move, watch, startedMs, nextGrantMs: startedMs, done: resolve };
-    // First the grant: what is written without one is not heard.
+    // Grant first: the board ignores outputs that are written without a grant.
     if (move.isSilent) deadMan.grant(this.timeoutMs);
     this.gauge?.driving();
     this.look();
@@ -121,24 +104,9 @@ export class RobotBench implements Holder {
     return promise;
   }
 
-  /** Motors off. */
+  /** Switches the motors off. */
   stop(): void {
     this.end('stopped');
-  }
-
-  /** Goes on with other numbers in the board file. */
-  changeBoard(board: RobotBoard): void {
-    this.current = board;
-    const { devices } = this;
-    if (devices === null) return;
-    this.down();
-    this.up(devices.live);
-  }
-
-  async close(): Promise<void> {
-    this.down();
-    this.pattern = 'dark';
-    await this.hold?.close();
   }
 
   up(live: LiveBoard): void {
@@ -155,13 +123,10 @@ export class RobotBench implements Holder {
     this.lookAtBattery();
   }
 
-  down(): void {
+  override down(): void {
     this.end('lost');
     this.batteryAlarm.set(null);
-    this.devices?.close();
-    this.taps?.close();
-    this.devices = null;
-    this.taps = null;
+    super.down();
     this.gauge = null;
   }
 

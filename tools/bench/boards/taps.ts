@@ -1,8 +1,8 @@
 /**
- * What a board says of its pins before any driver has smoothed it: on the bench one wants to see the chatter, and the
- * sample of a sensor whose wire is off.
+ * Raw pin values, before any driver filters them. On the bench they reveal contact bounce and
+ * disconnected sensors.
  *
- * To be opened before the drivers, which ask for the reports: nothing is asked for here.
+ * Taps only listen. Create them before the drivers, which enable the pin reports.
  */
 
 import type { ContactBoard, CurrentBoard, Level, Pin } from '../../../hardware/board/board.ts';

@@ -1,6 +1,6 @@
 /**
- * What can happen to a robot in a swarm, played through with its program: each case tells what the program does wrong, in words that
- * say how to mend it.
+ * Conformance cases for a user's robot program. Each plays one situation that occurs in a swarm,
+ * and reports the program's mistakes with a suggested fix.
  */
 
 import { shown } from '../../../hardware/program/words.ts';
@@ -8,29 +8,29 @@ import { START_MS, type Trial } from './trial.ts';
 
 export interface Case {
   readonly title: string;
-  /** It needs a program that Roost has started. */
+  /** The case restarts the program, so it needs one that Roost launches. */
   readonly restarts?: boolean;
   play(trial: Trial, pad: string, tell: (mistake: string) => void): Promise<void>;
 }
 
-/** The robot can't be brought to where the next case begins. */
+/** The robot cannot be brought to the next case's starting position. */
 export class NoWayOn extends Error {}
 
-/** A program that listens has answered by then, however slow the machine. */
+/** A responsive program answers within this time, even on a slow machine. */
 const SOON_MS = 1000;
-/** What it says later than this after an order counts as its answer (robot-place.ts). */
+/** A report counts as the answer to a command only after this delay, as in a swarm. */
 const HEARD_MS = 350;
-/** So much longer than it may it is waited for, to tell how long it takes. */
+/** Extra wait for a slow program, so that its actual time can be reported. */
 const SLOW_MS = 5000;
-/** No way to a pad and no docking takes longer. */
+/** Upper bound for driving to a pad and docking. */
 const LONGEST_WAY_MS = 600_000;
 /** Some gauges need a moment for their first reading. */
 const MEASURED_MS = 3000;
 const REPORTS = 5;
 const REPORTED_MS = 1500;
-/** For one that has said that it gave up. */
+/** How long to wait for docking after the program has reported that it gave up. */
 const PATIENCE_MS = 60_000;
-/** Roost ends a program that goes on for longer. */
+/** Roost kills a program that takes longer than this to exit. */
 const END_MS = 1800;
 
 export const CASES: readonly Case[] = [
@@ -58,7 +58,7 @@ export const CASES: readonly Case[] = [
     async play(trial, _pad, tell) {
       trial.say({ do: 'work' });
       for (let time = 0; time < REPORTS; time += 1) trial.ask();
-      // Who says something by chance says something new, and less often.
+      // Unsolicited reports are rarer than answers, and do not repeat the previous line.
       const answers = ({ lines }: Trial) =>
         lines.length >= REPORTS || lines.some((line, index) => line === lines[index - 1]);
       if (!(await trial.until(() => answers(trial), REPORTED_MS)))
@@ -88,7 +88,7 @@ export const CASES: readonly Case[] = [
         tell(
           `it was sent to ${pad}, and reports the pad "${shown(named)}": write the id from the swarm file`,
         );
-      // A robot that has docked by itself is told to stop, and charges where it stands.
+      // A robot that docked on its own initiative gets `stop`, and charges where it is.
       trial.say({ do: 'stop', resume: true });
       if (await trial.until(() => trial.place !== 'docked', HEARD_MS))
         tell('it leaves the pad after {"do":"stop"}: stay docked until {"do":"leave"}');
@@ -138,7 +138,7 @@ export const CASES: readonly Case[] = [
 const isAway = ({ place }: Trial): boolean => place === 'away';
 const isAtPad = ({ place }: Trial): boolean => place === 'approaching' || place === 'docked';
 
-/** Until it is well on its way, or there. */
+/** Sends `approach` and waits until the robot is under way or docked. */
 async function setOut(trial: Trial, pad: string): Promise<void> {
   trial.say({ do: 'approach', pad });
   await trial.until(() => false, HEARD_MS);
@@ -161,7 +161,7 @@ async function approach(trial: Trial, pad: string, tell: (mistake: string) => vo
   throw new NoWayOn();
 }
 
-/** Sends it off the pad, or back, and says what is wrong with how it does that. */
+/** Sends `leave`, on the pad or during the approach, and reports mistakes in the reaction. */
 async function leave(trial: Trial, tell: (mistake: string) => void, when: string): Promise<void> {
   const { leaveMs } = trial;
   const wasOnPad = trial.place === 'docked';
@@ -189,7 +189,7 @@ async function leave(trial: Trial, tell: (mistake: string) => void, when: string
   throw new NoWayOn();
 }
 
-/** What it said last may be older than the last order. */
+/** Requests a new report, because the last one may predate the last command. */
 async function freshWord(trial: Trial): Promise<void> {
   const before = trial.lines.length;
   trial.ask();

@@ -1,15 +1,18 @@
-/** Plays all cases through with a robot's own program, and gathers what it does wrong. */
+/** Runs all conformance cases against a user's robot program and collects its mistakes. */
 
 import { CASES, NoWayOn } from './cases.ts';
 import { ProgramLost, Trial, type TrialOptions } from './trial.ts';
 
 export interface CheckOptions extends Omit<TrialOptions, 'onNotice'> {
-  /** The pad to which it is sent. */
+  /** The pad that the robot is sent to. */
   readonly pad: string;
   say(text: string): void;
 }
 
-/** All that is wrong, each thing once, in plain words. Rejects in plain words when no program can ever be reached. */
+/**
+ * Returns each distinct mistake as a message. Rejects with a user-readable error if the program can
+ * never be reached.
+ */
 export async function checkProgram({ pad, say, ...options }: CheckOptions): Promise<string[]> {
   const mistakes = new Set<string>();
   const trial = new Trial({ ...options, onNotice: (text) => void mistakes.add(text) });

@@ -1,4 +1,7 @@
-/** A robot's own program on the bench: it is told what a swarm would tell it, and all that it says is noted. */
+/**
+ * A test harness for a user's robot program: sends it the commands that a member would send, and
+ * records its reports.
+ */
 
 import type { ProgramConnection, ProgramLinkPorts } from '../../../hardware/program/link.ts';
 import { Program } from '../../../hardware/program/program.ts';
@@ -10,27 +13,27 @@ import type { Place } from '../../../src/roles/body.ts';
 export interface TrialOptions {
   readonly connection: ProgramConnection;
   readonly ports: Pick<ProgramLinkPorts, 'clock' | 'makeAlarm'>;
-  /** How long it may take to leave a pad, where it does not say that itself. */
+  /** Time allowed for leaving a pad, unless the program reports its own. */
   readonly leaveMs: number;
-  /** Something that a person should know, in plain words: of Roost, or a line of the program's own for the log. */
+  /** A notice for the user, from Roost or from the program's log output. */
   onNotice(text: string): void;
   onStderr(text: string): void;
-  /** Each line that says something new. */
+  /** Called for each line that differs from the previous one. */
   onLine?(line: string): void;
-  /** It has ended or hung; it is started again. */
+  /** Called when the program exits or hangs. It is then restarted. */
   onLost?(reason: string): void;
 }
 
-/** Programs need a moment to start, and an Arduino behind one two seconds more. */
+/** Start-up allowance for the program, plus 2 s for an Arduino behind it. */
 export const START_MS = 15_000;
 
-/** The program has ended, or hung. */
+/** The program exited or hung. */
 export class ProgramLost extends Error {}
 
 export class Trial {
-  /** The lines since the last order. */
+  /** Lines received since the last command. */
   lines: string[] = [];
-  /** Where it said that it was since the last order. */
+  /** Dock states reported since the last command. */
   places: Place[] = [];
   private readonly options: TrialOptions;
   private reported = new Reported<RobotWords>();
@@ -44,7 +47,7 @@ export class Trial {
     this.options = options;
   }
 
-  /** All that the running program has reported, put together. */
+  /** All reports of the running program, merged. */
   get words(): RobotWords {
     return this.reported.words;
   }
@@ -57,7 +60,7 @@ export class Trial {
     return this.words.leaveMs ?? this.options.leaveMs;
   }
 
-  /** Rejects in plain words when no program can ever be reached. */
+  /** Rejects with a user-readable error if the program can never be reached. */
   async open(): Promise<void> {
     const { connection, ports, onNotice } = this.options;
     const onStderr = (line: string): void => {
@@ -89,20 +92,20 @@ export class Trial {
     this.program!.say(order);
   }
 
-  /** By hand: whatever it answers is shown, also when nothing has changed. */
+  /** Sends a typed command. The answer is shown even if it repeats the previous line. */
   tell(order: RobotOrder): void {
     this.lastLine = '';
     this.say(order);
   }
 
-  /** Has it say everything anew. */
+  /** Requests a full report. */
   ask(): void {
     this.program!.say({ do: 'report' });
   }
 
   /**
-   * Whether something became so within this time. Rejects with ProgramLost when the program is lost meanwhile; from then on it is waited
-   * for anew.
+   * Resolves to whether the condition holds within `withinMs`. Rejects with ProgramLost if the
+   * program is lost meanwhile; the next call then waits for the restarted program.
    */
   async until(isSo: () => boolean, withinMs: number): Promise<boolean> {
     const { clock } = this.options.ports;
@@ -124,7 +127,7 @@ export class Trial {
     }
   }
 
-  /** Lets it go, as when Roost ends. Returns how long it took to end. */
+  /** Closes the program, as when Roost exits. Returns how long the program took to exit. */
   async close(): Promise<number> {
     const { clock } = this.options.ports;
     const fromMs = clock.nowMs();
@@ -136,7 +139,7 @@ export class Trial {
   }
 
   private hear(words: RobotWords, line: string, bad: readonly BadField[]): void {
-    // As in a swarm, a bad place leaves the last one standing.
+    // As in a swarm, an invalid `place` leaves the previous value in effect.
     this.reported.update(
       words,
       bad.filter(({ key }) => key !== 'place'),

@@ -1,14 +1,13 @@
 /**
- * What the doctor says of the card or disk that the state stands on: room, faults that the kernel has noted, how
- * worn it is, and whether it can be written and stays after a power cut.
+ * Checks the card or disk that holds the state: free space, file system errors, wear, and whether
+ * writes are possible and survive a power cut.
  */
 
 import { statfsSync } from 'node:fs';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
-import { isInMemory, isReadOnly, type Mount, mountOf, mountsOf } from './mounts.ts';
 
-/** A release with its runtime takes about 130 MB, and an update needs one more for a while. */
+/** A release takes about 130 MB with its runtime, and an update temporarily needs a second one. */
 const LITTLE_MB = 300;
 const NOTHING_MB = 20;
 
@@ -22,7 +21,7 @@ export function roomAt(path: string): Room {
   return { freeMb: (bavail * bsize) / 1e6, totalMb: (blocks * bsize) / 1e6 };
 }
 
-/** `path`: an existing folder, absolute, on the disk in question. */
+/** `path` is an existing absolute folder on the disk to check. */
 export function diskRow(root: string, path: string, room: (path: string) => Room = roomAt): Row {
   const { freeMb, totalMb } = room(path);
   const mount = mountOf(mountsOf(root), path);
@@ -52,7 +51,7 @@ function roomText({ freeMb, totalMb }: Room): string {
   return `${(freeMb / per).toFixed(0)} of ${(totalMb / per).toFixed(0)} ${unit} free`;
 }
 
-/** Null where the root can be written, or the machine doesn't tell. */
+/** Checks for read-only and in-memory mounts. Returns null if the root is writable or unknown. */
 export function rootRow(root: string, state: string): Row | null {
   const mounts = mountsOf(root);
   const top = mountOf(mounts, '/');
@@ -76,7 +75,7 @@ export function rootRow(root: string, state: string): Row | null {
   return null;
 }
 
-/** What ext4 has counted since it was made or checked. Others don't count. */
+/** Errors that ext4 has counted since mkfs or the last fsck. Other file systems keep no count. */
 function errorsOf(root: string, { device, type }: Mount): number {
   if (type !== 'ext4') return 0;
   const name = device === '/dev/root' ? null : device.replace(/^\/dev\//, '');
@@ -87,7 +86,10 @@ function errorsOf(root: string, { device, type }: Mount): number {
   );
 }
 
-/** Only eMMC tells; cards don't. Source: JEDEC eMMC 5.1, PRE_EOL_INFO and DEVICE_LIFE_TIME_EST. */
+/**
+ * Only eMMC reports wear; SD cards do not. Source: JEDEC eMMC 5.1, PRE_EOL_INFO and
+ * DEVICE_LIFE_TIME_EST.
+ */
 function wearOf(root: string, { device }: Mount): string | null {
   const disk = /^\/dev\/(mmcblk\d+)/.exec(device)?.[1];
   if (disk === undefined) return null;
@@ -97,4 +99,57 @@ function wearOf(root: string, { device }: Mount): string | null {
   const tenths = Math.max(0, ...lives.filter(Number.isFinite));
   if (end !== null && end >= 2) return `${device} says that its spare blocks are nearly used up`;
   return tenths >= 10 ? `${device} says that it is worn to 90 percent or more` : null;
+}
+
+interface Mount {
+  readonly device: string;
+  /** The mount point. */
+  readonly at: string;
+  readonly type: string;
+  readonly options: readonly string[];
+}
+
+/** Parses /proc/mounts. In the kernel's order, later mounts cover earlier ones. */
+function mountsOf(root: string): Mount[] {
+  const lines = textOf(root, 'proc/mounts')?.split('\n') ?? [];
+  return lines.flatMap((line) => {
+    const [device, at, type, options] = line.split(' ').map(unescaped);
+    return options === undefined
+      ? []
+      : [{ device: device!, at: at!, type: type!, options: options.split(',') }];
+  });
+}
+
+/** The mount that contains the absolute `path`, or null. */
+function mountOf(mounts: readonly Mount[], path: string): Mount | null {
+  const holds = (at: string) => at === '/' || path === at || path.startsWith(`${at}/`);
+  let best: Mount | null = null;
+  for (const mount of mounts) {
+    if (holds(mount.at) && mount.at.length >= (best?.at.length ?? 0)) best = mount;
+  }
+  return best;
+}
+
+const IN_MEMORY: ReadonlySet<string> = new Set(['tmpfs', 'ramfs']);
+
+/** Whether writes to a mount are lost in a power cut. An overlay writes to its upper folder. */
+function isInMemory(mounts: readonly Mount[], mount: Mount): boolean {
+  if (IN_MEMORY.has(mount.type)) return true;
+  if (mount.type !== 'overlay') return false;
+  const upper = mount.options
+    .find((option) => option.startsWith('upperdir='))
+    ?.slice('upperdir='.length);
+  const below = upper === undefined ? null : mountOf(mounts, upper);
+  return below !== null && below.at !== mount.at && isInMemory(mounts, below);
+}
+
+function isReadOnly({ options }: Mount): boolean {
+  return options.includes('ro');
+}
+
+/** /proc/mounts escapes spaces and similar characters in octal. */
+function unescaped(text: string): string {
+  return text.replace(/\\([0-7]{3})/g, (_, code: string) =>
+    String.fromCharCode(Number.parseInt(code, 8)),
+  );
 }

@@ -1,22 +1,22 @@
 /**
- * What the kernel tells in small files. A machine that lacks one says nothing about that thing, so a missing file is no
- * trouble. Paths count from `root`, which is another folder in tests.
+ * Reads the kernel's small files in /proc and /sys. A missing file only means that the machine does
+ * not report that value. Paths are relative to `root`, which tests override.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Text without the white space around it; null when it cannot be read. */
+/** The file's trimmed text; null if it cannot be read. */
 export function textOf(root: string, path: string): string | null {
   try {
-    // The device tree ends its texts with a zero byte.
+    // Device tree strings end with a NUL byte.
     return readFileSync(join(root, path), 'utf8').replaceAll('\0', '').trim();
   } catch {
     return null;
   }
 }
 
-/** Null when it is no number, or cannot be read. */
+/** Null if the file cannot be read or does not hold a number. */
 export function numberOf(root: string, path: string): number | null {
   const text = textOf(root, path);
   if (text === null || text === '') return null;
@@ -24,7 +24,7 @@ export function numberOf(root: string, path: string): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
-/** Names in a folder, in order; none when there is no such folder. */
+/** The sorted entries of a folder; empty if the folder does not exist. */
 export function namesIn(root: string, folder: string): string[] {
   try {
     return readdirSync(join(root, folder)).sort();
@@ -33,5 +33,5 @@ export function namesIn(root: string, folder: string): string[] {
   }
 }
 
-/** Runs a program; its output, or null when it isn't there or fails. */
+/** Runs a program and returns its output, or null if it is missing or fails. */
 export type Ask = (program: string, args: readonly string[]) => string | null;

@@ -1,6 +1,6 @@
 /**
- * What the doctor says of the firmware that is on this board (docs/run/board.md), and of the member that runs: it tells
- * its health in a file, so nobody has to take its radio away to ask.
+ * Checks the release installed on this board (docs/run/board.md) and the running member. The member
+ * writes its health to a file, so the check does not need the member's radio.
  */
 
 import { readlinkSync } from 'node:fs';
@@ -8,13 +8,13 @@ import { basename, join } from 'node:path';
 import { ok, type Row, warn } from '../row.ts';
 import { textOf } from './files.ts';
 
-/** Who this board is; null where no member was put on it. */
+/** The member installed on this board, or null. */
 export function memberHere(root: string): { readonly role: string; readonly id: string } | null {
   const { ROOST_ROLE: role, ROOST_ID: id } = pairsOf(textOf(root, 'etc/roost/member.env'));
   return role && id ? { role, id } : null;
 }
 
-/** Null where no release is installed. */
+/** Null if no release is installed. */
 export function releaseRow(root: string): Row | null {
   const current = releaseOf(root, 'current');
   if (current === null) return null;
@@ -27,7 +27,7 @@ export function releaseRow(root: string): Row | null {
   return ok('release', `${current}; ${before}`);
 }
 
-/** What the running member says of itself. Null where none runs. */
+/** The running member's own health report. Null if no member is running. */
 export function runningRow(root: string): Row | null {
   const health = pairsOf(textOf(root, 'run/roost/health'));
   const { role = 'member', id, pid, radio, store, body } = health;
@@ -64,7 +64,7 @@ function releaseOf(root: string, name: 'current' | 'previous'): string | null {
   try {
     return basename(readlinkSync(join(root, 'opt/roost', name, 'release').replace(/\/+$/, '')));
   } catch {
-    return null; // not there
+    return null; // not installed
   }
 }
 

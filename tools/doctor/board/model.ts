@@ -1,4 +1,4 @@
-/** Which board this is, as it says itself. */
+/** Reports the board's model from the device tree. */
 
 import { ok, type Row } from '../row.ts';
 import { textOf } from './files.ts';

@@ -1,4 +1,4 @@
-/** What the doctor says of the pins and the I2C bus of a Raspberry Pi: whether they are there, and this user may use them. */
+/** Checks that a Raspberry Pi's GPIO pins and I2C buses exist and that this user may open them. */
 
 import { join } from 'node:path';
 import { mayOpen as canOpen, type MayOpen } from '../may-open.ts';
@@ -6,8 +6,8 @@ import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, textOf } from './files.ts';
 
 /**
- * The chip of the header. `needed`: a member of this machine has its board on the pins. Null where there are none and
- * nobody needs them.
+ * Checks the GPIO chips. `needed` is true if a member on this machine uses the pins. Returns null
+ * if there are no chips and none are needed.
  */
 export function gpioRow(root: string, needed: boolean, mayOpen: MayOpen = canOpen): Row | null {
   const chips = namesIn(root, 'dev').filter((name) => /^gpiochip\d+$/.test(name));
@@ -23,7 +23,7 @@ export function gpioRow(root: string, needed: boolean, mayOpen: MayOpen = canOpe
   return ok('gpio', `/dev/${chips.join(', /dev/')}`);
 }
 
-/** The buses, and what the kernel measures on them. Null where there is none. */
+/** Lists the I2C buses and the sensors that the kernel reads on them. Null without a bus. */
 export function i2cRow(root: string, mayOpen: MayOpen = canOpen): Row | null {
   const buses = namesIn(root, 'dev').filter((name) => /^i2c-\d+$/.test(name));
   if (buses.length === 0) return null;
@@ -32,7 +32,7 @@ export function i2cRow(root: string, mayOpen: MayOpen = canOpen): Row | null {
     .filter((name) => name !== null && /^ina\d+$/.test(name));
   const seen = sensors.length === 0 ? '' : `; the kernel reads ${sensors.join(', ')}`;
   const shown = `/dev/${buses.join(', /dev/')}`;
-  // What the kernel reads, everybody may read: no group is needed for that.
+  // hwmon values are world-readable, so they need no group membership.
   if (seen !== '' || buses.some((name) => mayOpen(join(root, 'dev', name))))
     return ok('i2c', `${shown}${seen}`);
   const mend = 'type: sudo usermod -aG i2c $USER, and log in again';

@@ -1,14 +1,15 @@
 /**
- * What the doctor says of the power that a Raspberry Pi gets. A supply or a cable that is too weak is the usual
- * reason for cards that break and radios that vanish, and the board knows of it.
+ * Checks a Raspberry Pi's supply voltage. A weak supply or cable is the usual cause of corrupted
+ * cards and disappearing radios, and the board detects it.
  *
- * Source: Raspberry Pi documentation, `vcgencmd get_throttled`; drivers/hwmon/raspberrypi-hwmon.c of Linux.
+ * Source: Raspberry Pi documentation, `vcgencmd get_throttled`; drivers/hwmon/raspberrypi-hwmon.c
+ * in Linux.
  */
 
 import { ok, type Row, warn } from '../row.ts';
 import { type Ask, namesIn, numberOf, textOf } from './files.ts';
 
-/** Bits of get_throttled: now, and sixteen further up at any time since the start. */
+/** Flags of get_throttled for the present. Shifted left by 16, they mean "since boot". */
 const UNDERVOLTAGE = 1 << 0;
 const THROTTLED = (1 << 1) | (1 << 2);
 const SINCE_START = 16;
@@ -16,7 +17,7 @@ const SINCE_START = 16;
 const MEND =
   'take a stronger supply (5.1 V at the board) and a short, thick cable; power motors apart from the board';
 
-/** Null where the machine can't tell. */
+/** Null if the machine does not report its supply. */
 export function powerRow(root: string, ask: Ask): Row | null {
   const flags = throttledFlags(ask);
   if (flags !== null) return ofFlags(flags);
@@ -39,7 +40,7 @@ function ofFlags(flags: number): Row {
   return ok('power', 'enough volts since the start');
 }
 
-/** `throttled=0x50000`; null when this user may not ask, or there is nobody to ask. */
+/** Parses `throttled=0x50000`. Null if vcgencmd is missing or this user may not run it. */
 function throttledFlags(ask: Ask): number | null {
   const match = /^throttled=(0x[0-9a-f]+)/i.exec(ask('vcgencmd', ['get_throttled']) ?? '');
   return match ? Number(match[1]) : null;

@@ -1,4 +1,4 @@
-/** What the doctor says of the board that it runs on. What a machine cannot tell, it leaves out. */
+/** Runs all checks of the local board. Checks that the machine has no data for are omitted. */
 
 import { execFileSync } from 'node:child_process';
 import type { Row } from '../row.ts';
@@ -16,9 +16,9 @@ export interface BoardGround {
   readonly root: string;
   readonly ask: Ask;
   readonly nowMs: number;
-  /** An existing folder, absolute: where the state is, or will be. */
+  /** The absolute path of the state folder, or of its nearest existing ancestor. */
   readonly state: string;
-  /** The member of this machine has its board on the pins of it. */
+  /** True if this machine's member uses the GPIO pins. */
   readonly needsGpio: boolean;
 }
 
@@ -40,7 +40,6 @@ export function boardRows({ root, ask, nowMs, state, needsGpio }: BoardGround): 
 
 const PATIENCE_MS = 2000;
 
-/** Asks a program of this machine. */
 export const askProgram: Ask = (program, args) => {
   try {
     const stdio = ['ignore', 'pipe', 'ignore'] as const;
@@ -50,6 +49,6 @@ export const askProgram: Ask = (program, args) => {
       stdio: [...stdio],
     });
   } catch {
-    return null; // not there, or not for this user
+    return null; // not installed, or not permitted
   }
 };

@@ -1,13 +1,13 @@
-/** What the doctor says of the temperature of the processor. */
+/** Checks the CPU temperature. */
 
 import { ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 
-/** Where a Raspberry Pi begins to slow itself down. */
+/** A Raspberry Pi starts to throttle at this temperature. */
 const HOT_CELSIUS = 80;
 const WARM_CELSIUS = 70;
 
-/** The hottest zone of the processor counts. Null where the machine has none. */
+/** Reports the hottest CPU thermal zone. Null if the machine has none. */
 export function temperatureRow(root: string): Row | null {
   const zones = namesIn(root, 'sys/class/thermal').filter((name) => /^thermal_zone\d+$/.test(name));
   const degrees = zones

@@ -1,12 +1,12 @@
 /**
- * What the doctor says of the time of day. The protocol doesn't need it, but certificates, signed updates and everybody
- * who reads a log do; and a Raspberry Pi without a network wakes up in the past.
+ * Checks the wall clock. The protocol does not need it, but certificates, signed updates and logs
+ * do, and a Raspberry Pi without a network boots with a date in the past.
  */
 
 import { ok, type Row, warn } from '../row.ts';
 import type { Ask } from './files.ts';
 
-/** Nothing that runs this was made before. */
+/** This code is newer than this date, so an earlier clock is wrong. */
 const EARLIEST = Date.parse('2026-01-01');
 const MEND =
   'give it a network with a time server (timedatectl set-ntp true), or a clock module (RTC)';

@@ -1,9 +1,9 @@
 /**
- * Reaches the boot loader of a board: it listens for about a second after a reset, so that the board is reset, and it
- * is called until it answers. The Uno's speaks at 115200 baud; those of old Nanos and their kin at 57600.
+ * Connects to a board's boot loader, which listens for about a second after a reset: resets the
+ * board and sends sync requests until one is answered. The Uno's boot loader uses 115200 baud;
+ * those of old Nanos and their clones use 57600.
  */
 
-import { chipOf } from './chips.ts';
 import { type BoardPort, closePort, type OpenBoardPort } from './port.ts';
 import { ProgrammerError } from './programmer-error.ts';
 import { Talk } from './talk.ts';
@@ -13,7 +13,7 @@ export interface BootLoader {
   readonly baud: number;
   /** Name of the chip, such as `ATmega328P`. */
   readonly chip: string;
-  /** Bytes of flash that it leaves to the firmware. */
+  /** Bytes of flash available to the firmware. */
   readonly room: number;
 }
 
@@ -23,25 +23,28 @@ const KINDS = [
 ] as const;
 const ROUNDS = 2;
 
-/** One that flashes its light first takes 300 ms until it listens, and it may be gone after a second. */
+/** A boot loader that blinks first starts listening after 300 ms, and may exit after 1 s. */
 const CALL_MS = 150;
-/** How many times longer each call is waited for than the first: the last ones are for boards that are slow. */
+/** Timeout multipliers for successive sync requests. The last ones are for slow boards. */
 const CALLS = [1, 1, 1, 1, 1, 1, 1, 2, 4, 8];
-/** An answer that came late to another question is no answer; then all is asked again. */
+/** A late answer to an earlier request spoils an exchange, so identification is retried. */
 const TRIES = 3;
 
 export interface Patience {
-  /** For the first calls of a boot loader. */
+  /** Timeout of the first sync requests. */
   readonly callMs: number;
-  /** For each answer, once it has been reached. */
+  /** Timeout of each command once connected. */
   readonly answerMs: number;
 }
 
-/** Rejects with ProgrammerError when none answers, or the chip is another one; with plain words when the port fails. */
+/**
+ * Rejects with ProgrammerError if no boot loader answers or the chip is unsupported, and with a
+ * user-readable error if the port fails.
+ */
 export async function reachBootLoader(
   path: string,
   openPort: OpenBoardPort,
-  /** What to say of the board when it keeps silent. */
+  /** The error message for a board that does not answer. */
   silence: string,
   patience?: Patience,
 ): Promise<BootLoader> {
@@ -56,7 +59,7 @@ export async function reachBootLoader(
   throw new ProgrammerError('unreachable', silence);
 }
 
-/** Null when nobody answers. */
+/** Resets the board and tries to sync. Returns null if no boot loader answers. */
 async function call(port: BoardPort, patience?: Patience): Promise<Talk | null> {
   const talk = new Talk(port, patience?.answerMs);
   const callMs = patience?.callMs ?? CALL_MS;
@@ -100,4 +103,30 @@ async function identify(talk: Talk, path: string): Promise<string> {
     `the boot loader of the board at ${path} answered, and then no more (${why}); nothing was written: try again, with ` +
       'another cable if it happens again',
   );
+}
+
+/** Signatures of the chips on boards that use STK500 (data sheets, "Signature Bytes"). */
+const CHIPS: Readonly<Record<string, { readonly name: string; readonly fits: boolean }>> = {
+  '1e950f': { name: 'ATmega328P', fits: true },
+  '1e9514': { name: 'ATmega328', fits: true },
+  '1e9516': { name: 'ATmega328PB', fits: true },
+  '1e9307': { name: 'an ATmega8', fits: false },
+  '1e930a': { name: 'an ATmega88', fits: false },
+  '1e930f': { name: 'an ATmega88P', fits: false },
+  '1e9406': { name: 'an ATmega168', fits: false },
+  '1e940b': { name: 'an ATmega168P', fits: false },
+  '1e9587': { name: 'an ATmega32U4', fits: false },
+  '1e9609': { name: 'an ATmega644', fits: false },
+  '1e9703': { name: 'an ATmega1280', fits: false },
+  '1e9705': { name: 'an ATmega1284P', fits: false },
+  '1e9801': { name: 'an ATmega2560', fits: false },
+};
+
+/** `name` is worded for use in a sentence. `fits` is true if the chip runs ATmega328P firmware. */
+function chipOf(signature: Uint8Array): { readonly name: string; readonly fits: boolean } {
+  const hex = Buffer.from(signature).toString('hex');
+  const known = CHIPS[hex];
+  const spaced = hex.replace(/..(?=.)/g, '$& ');
+  if (known === undefined) return { name: `a chip with the signature ${spaced}`, fits: false };
+  return known.fits ? known : { ...known, name: `${known.name} (signature ${spaced})` };
 }

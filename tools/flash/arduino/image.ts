@@ -1,14 +1,14 @@
-/** A firmware in the pages in which a boot loader takes it. */
+/** A firmware image, padded to whole flash pages for the boot loader. */
 
 import { FLASH_BYTES, flashOf } from '../../../hardware/board/intel-hex.ts';
 
-/** Of an ATmega328P. */
+/** Flash page size of an ATmega328P. */
 export const PAGE_BYTES = 128;
 
-/** The whole pages of a firmware from address 0 on: what no line of the file says is 0xFF, as after erasing. */
+/** Whole pages from address 0. Bytes that the HEX file omits are 0xFF, as in erased flash. */
 export type Image = Uint8Array;
 
-/** Of the text of an Intel HEX file. Throws what is wrong with it in plain words. */
+/** Parses an Intel HEX file. Throws a user-readable error if it is invalid. */
 export function imageOf(hex: string): Image {
   const flash = flashOf(hex);
   const used = flash.findLastIndex((byte) => byte !== 0xff) + 1;

@@ -1,27 +1,28 @@
-/** Asks the firmware of a board who it is, as Firmata does: its name, its version, and that of the protocol. */
+/** Probes a board over Firmata for its firmware's name and version, and the protocol version. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FIRMATA, Frames } from '../../../hardware/link/frames.ts';
 import { type Identity, readFirmware } from '../../../hardware/link/identity.ts';
 import { type BoardPort, closePort, type OpenBoardPort, reopening } from './port.ts';
 
-/** What StandardFirmata and Roost's firmware speak. */
+/** The baud rate of StandardFirmata and of Roost's firmware. */
 const BAUD = 57_600;
 const ASK_EVERY_MS = 250;
-/** A board takes 2 s to start, and behind an old boot loader some more. */
+/** A board takes 2 s to boot, or longer with an old boot loader. */
 const WITHIN_MS = 6000;
 
 export interface Looked {
-  /** Null: nothing there speaks Firmata. */
+  /** Null if the board does not speak Firmata. */
   readonly identity: Identity | null;
-  /** Something was said that is no Firmata. */
+  /** True if the board sent bytes that are not Firmata. */
   readonly noise: boolean;
 }
 
 /**
- * Rejects in plain words when the port cannot be opened. The board is reset by it.
+ * Opens the port, which resets the board. Rejects with a user-readable error if that fails.
  *
- * A port that hangs up while it is asked is opened again: an adapter that starts anew had not gone yet.
+ * A port that hangs up during the probe is reopened: it was opened just before its USB adapter
+ * re-enumerated.
  */
 export async function lookAt(
   path: string,

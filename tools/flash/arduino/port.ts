@@ -1,4 +1,4 @@
-/** A serial port with a board behind it that is reset when the port is opened, as those of Arduinos are. */
+/** The serial port of an Arduino-style board, which resets when the port is opened. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SerialPort } from 'serialport';
@@ -6,14 +6,14 @@ import type { SerialStream } from '../../../hardware/link/serial-stream.ts';
 import { openPort } from '../../../hardware/serial/open-port.ts';
 
 export interface BoardPort extends SerialStream {
-  /** Pulls the reset line once more, where there is one: an opened port may have been open just before. */
+  /** Pulses the reset line, if there is one. Reopening a port quickly may not reset the board. */
   reset(): Promise<void>;
 }
 
-/** Rejects in plain words. */
+/** Rejects with a user-readable error. */
 export type OpenBoardPort = (path: string, baud: number) => Promise<BoardPort>;
 
-/** So long the capacitor in the reset line needs. */
+/** Settling time of the capacitor in the reset line. */
 const LINE_MS = 100;
 
 export const openBoardPort: OpenBoardPort = async (path, baudRate) => {
@@ -21,7 +21,7 @@ export const openBoardPort: OpenBoardPort = async (path, baudRate) => {
   return Object.assign(stream, { reset: () => pullReset(stream) });
 };
 
-/** A port that is only software has no such lines; opening it has done the same. */
+/** A virtual port has no DTR or RTS lines. Opening it has already reset the board. */
 async function pullReset(stream: SerialPort): Promise<void> {
   if (!(await setLines(stream, false))) return;
   await sleep(LINE_MS);
@@ -35,8 +35,8 @@ function setLines(stream: SerialPort, asserted: boolean): Promise<boolean> {
 }
 
 /**
- * Resolves when it may be opened again. What is behind a port that is only software would not notice that it was closed for less
- * than that, and its board would not be reset.
+ * Closes the port and waits until it may be reopened. A virtual board would miss a shorter closure
+ * and would not reset.
  */
 export async function closePort(port: BoardPort): Promise<void> {
   if (port.isOpen === false) return;
@@ -44,11 +44,11 @@ export async function closePort(port: BoardPort): Promise<void> {
   await sleep(LINE_MS);
 }
 
-/** A port that has just been closed may be gone for a moment (USB adapters that start anew, virtual boards). */
+/** A port may disappear briefly after closing (re-enumerating USB adapters, virtual boards). */
 const AWAY_MS = 2000;
 const TRY_EVERY_MS = 50;
 
-/** As `openPort`, for a port that was there before: it is waited for a little. */
+/** Wraps `openPort` to retry briefly, for a port that existed a moment ago. */
 export function reopening(openPort: OpenBoardPort): OpenBoardPort {
   return async (path, baud) => {
     const untilMs = performance.now() + AWAY_MS;

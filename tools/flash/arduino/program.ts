@@ -1,8 +1,8 @@
 /**
- * Puts a firmware on an Arduino: asks what is there, reaches the boot loader, compares, writes, reads back, and asks
- * the new firmware who it is.
+ * Flashes an Arduino: probes the current firmware, connects to the boot loader, compares, writes,
+ * verifies, and probes the new firmware.
  *
- * The boot loader itself is never written, so that whatever goes wrong can be done again.
+ * The boot loader is never overwritten, so a failed attempt can always be repeated.
  */
 
 import { describe, type Identity } from '../../../hardware/link/identity.ts';
@@ -17,42 +17,42 @@ export type Step = 'look' | 'reach' | 'compare' | 'write' | 'verify' | 'ask';
 export interface ProgramOptions {
   readonly path: string;
   readonly image: Image;
-  /** What the new firmware says it is, such as `RoostFirmata`; null: it need not speak Firmata at all. */
+  /** The name that the new firmware must report, such as `RoostFirmata`. Null skips the check. */
   readonly expected: string | null;
-  /** Nothing is written, though the board is reset. */
+  /** Writes nothing, but still resets the board. */
   readonly dryRun: boolean;
-  /** Whatever is on the board may go; and what is there already is written again. */
+  /** Overwrites any firmware without asking, even an identical one. */
   readonly force: boolean;
-  /** Asked when what is on the board speaks no Firmata: may it go? */
+  /** Asks whether a firmware that does not speak Firmata may be overwritten. */
   readonly confirm: () => Promise<boolean>;
   readonly openPort: OpenBoardPort;
-  /** So long a board may take to answer in Firmata, and a boot loader each time that it is called; tests wait less. */
+  /** Timeouts for the Firmata probe and the boot loader. Tests shorten them. */
   readonly patience?: Patience & { readonly lookMs: number };
-  /** At the beginning of each step, and while bytes move. */
+  /** Called at the start of each step, and as bytes are transferred. */
   readonly onProgress: (step: Step, doneBytes: number, ofBytes: number) => void;
-  /** What was on it, as soon as it is known. */
+  /** Called as soon as the existing firmware is known. */
   readonly onFound: (found: Found) => void;
 }
 
 export interface Found extends Looked {
-  /** Nothing was ever written to its flash, or it was erased. Null: not known yet. */
+  /** True if the flash is blank; null if that is not known yet. */
   readonly empty: boolean | null;
 }
 
 export interface Programmed {
-  /** What was on it before. */
+  /** The previous firmware. */
   readonly found: Found;
   readonly bootLoader: { readonly baud: number; readonly chip: string };
-  /** `same`: it was there already. */
+  /** `same` means that the board already had this firmware. */
   readonly did: 'written' | 'same' | 'nothing';
-  /** What it says it is by now. */
+  /** The identity that the firmware reports afterwards. */
   readonly now: Identity | null;
 }
 
-/** So long the new firmware may take to answer: a boot loader may wait before it starts it. */
+/** Probe timeout for the new firmware. A boot loader may wait before starting it. */
 const NEW_FIRMWARE_MS = 15_000;
 
-/** Rejects with ProgrammerError, or in plain words when the port fails. */
+/** Rejects with ProgrammerError, or with a user-readable error if the port fails. */
 export async function program(options: ProgramOptions): Promise<Programmed> {
   const { path, image, openPort, dryRun, force, onProgress, onFound } = options;
   onProgress('look', 0, 0);
@@ -75,10 +75,10 @@ export async function program(options: ProgramOptions): Promise<Programmed> {
       found = { ...looked, empty: await isEmpty(bootLoader) };
       onFound(found);
     }
-    // A flashing that was broken off has left its beginning.
+    // Matching first pages (`there > 0`) are left from an interrupted attempt.
     const known = looked.identity !== null || found.empty || there > 0 || force;
     if (!known && !dryRun) {
-      // A boot loader does not wait while a person thinks.
+      // The boot loader would time out during the prompt, so reconnect afterwards.
       await leave(bootLoader);
       if (!(await options.confirm())) throw new ProgrammerError('refused', unknown(path));
       bootLoader = await reach(options, looked);
@@ -132,7 +132,7 @@ async function leave({ talk }: BootLoader): Promise<void> {
   await talk.close();
 }
 
-/** How many bytes of it are there already, up to the first page that differs. */
+/** The number of image bytes already in flash, up to the first page that differs. */
 async function bytesThere(
   bootLoader: BootLoader,
   image: Image,
@@ -201,7 +201,7 @@ async function pageAt(
   });
 }
 
-/** The first byte that is another one; null for none. */
+/** The address of the first differing byte, or null. */
 function differsAt(page: Uint8Array, image: Image, at: number): number | null {
   for (let i = 0; i < PAGE_BYTES; i += 1) if (page[i] !== image[at + i]) return at + i;
   return null;

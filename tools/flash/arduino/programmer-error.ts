@@ -1,6 +1,8 @@
 /**
- * An Arduino can't be flashed. The message says what is wrong, where, and the mend. `refused`: the board or the
- * firmware is not one for the other, and nothing was written; `unreachable`: the board, or no longer.
+ * An Arduino could not be flashed. The message gives the problem, its location and the fix.
+ *
+ * - `refused`: the board and the firmware do not match, and nothing was written.
+ * - `unreachable`: the board did not answer, or stopped answering.
  */
 export class ProgrammerError extends Error {
   override readonly name = 'ProgrammerError';

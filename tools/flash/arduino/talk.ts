@@ -1,23 +1,27 @@
 /**
- * A talk with a boot loader in the protocol of Atmel's STK500 programmer, version 1: a command, and its answer.
+ * A client for boot loaders that use version 1 of Atmel's STK500 protocol.
  *
- * The package stk500 says the command and waits. Its own way through a whole flashing is not taken: it compares
- * nothing with what it reads back (version 2.0.3), and cuts the last byte off a firmware of one page.
+ * The stk500 package only sends single commands here. Its complete flashing routine is not used
+ * because, in version 2.0.3, it does not compare what it reads back and drops the last byte of a
+ * one-page firmware.
  */
 
 import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import sendCommand from 'stk500/lib/sendCommand.js';
-import words from 'stk500/lib/statics.js';
+import statics from 'stk500/lib/statics.js';
 import { PAGE_BYTES } from './image.ts';
 import { type BoardPort, closePort } from './port.ts';
 
-/** A page is written in 10 ms, and comes at 57600 baud in 23; virtual boards on a busy machine are slower. */
+/**
+ * A page takes 10 ms to write and 23 ms to transfer at 57600 baud. Virtual boards on a busy machine
+ * are much slower.
+ */
 const ANSWER_MS = 5000;
-/** So long nothing comes when all has come; and so long it is waited for at most. */
+/** The line counts as drained after `QUIET_MS` of silence. Draining gives up after `NOISY_MS`. */
 const QUIET_MS = 60;
 const NOISY_MS = 2000;
-/** Of the flash, and not of the EEPROM. */
+/** Memory type `F`: flash rather than EEPROM. */
 const FLASH = 0x46;
 const SIGNATURE_BYTES = 3;
 
@@ -32,43 +36,43 @@ export class Talk {
     this.line = new Line(port);
   }
 
-  /** Whether a boot loader listens. Rejects when it doesn't within the time. */
+  /** Resolves if a boot loader answers within `withinMs`, and rejects otherwise. */
   async sync(withinMs: number): Promise<void> {
-    await this.say([words.Cmnd_STK_GET_SYNC], { done: true, withinMs });
+    await this.say([statics.Cmnd_STK_GET_SYNC], { done: true, withinMs });
   }
 
-  /** Three bytes that say which chip it is. */
+  /** The three bytes that identify the chip. */
   async signature(): Promise<Uint8Array> {
-    return this.say([words.Cmnd_STK_READ_SIGN], { bytes: SIGNATURE_BYTES });
+    return this.say([statics.Cmnd_STK_READ_SIGN], { bytes: SIGNATURE_BYTES });
   }
 
   async enter(): Promise<void> {
-    await this.say([words.Cmnd_STK_ENTER_PROGMODE], { done: true });
+    await this.say([statics.Cmnd_STK_ENTER_PROGMODE], { done: true });
   }
 
   async readPage(address: number): Promise<Uint8Array> {
     await this.goTo(address);
-    const command = [words.Cmnd_STK_READ_PAGE, PAGE_BYTES >> 8, PAGE_BYTES & 0xff, FLASH];
+    const command = [statics.Cmnd_STK_READ_PAGE, PAGE_BYTES >> 8, PAGE_BYTES & 0xff, FLASH];
     return this.say(command, { bytes: PAGE_BYTES });
   }
 
   async writePage(address: number, page: Uint8Array): Promise<void> {
     await this.goTo(address);
-    const head = [words.Cmnd_STK_PROG_PAGE, page.length >> 8, page.length & 0xff, FLASH];
+    const head = [statics.Cmnd_STK_PROG_PAGE, page.length >> 8, page.length & 0xff, FLASH];
     await this.say([...head, ...page], { done: true });
   }
 
-  /** The firmware starts. Old boot loaders take their time, and the oldest do not answer. */
+  /** Starts the firmware. Old boot loaders answer slowly, and the oldest not at all. */
   async leave(): Promise<void> {
-    await this.say([words.Cmnd_STK_LEAVE_PROGMODE], { done: true }).catch(() => {});
+    await this.say([statics.Cmnd_STK_LEAVE_PROGMODE], { done: true }).catch(() => {});
   }
 
-  /** Why the line is gone; null while it stands. */
+  /** Why the port was lost; null while it is open. */
   get lost(): string | null {
     return this.line.lost;
   }
 
-  /** Waits for answers that come late to questions that were asked again, so that they are not taken for others. */
+  /** Discards late answers to repeated requests, so they are not mistaken for later answers. */
   async quiet(): Promise<void> {
     const untilMs = performance.now() + NOISY_MS;
     while (performance.now() < untilMs) {
@@ -84,7 +88,7 @@ export class Talk {
 
   private async goTo(address: number): Promise<void> {
     const word = address >> 1;
-    await this.say([words.Cmnd_STK_LOAD_ADDRESS, word & 0xff, word >> 8], { done: true });
+    await this.say([statics.Cmnd_STK_LOAD_ADDRESS, word & 0xff, word >> 8], { done: true });
   }
 
   private say(
@@ -93,13 +97,13 @@ export class Talk {
   ): Promise<Uint8Array> {
     this.line.forget();
     const expected = answer.done
-      ? { responseData: words.OK_RESPONSE }
-      : { responseLength: answer.bytes! + words.OK_RESPONSE.length };
-    const cmd = Buffer.from([...command, words.Sync_CRC_EOP]);
+      ? { responseData: statics.OK_RESPONSE }
+      : { responseLength: answer.bytes! + statics.OK_RESPONSE.length };
+    const cmd = Buffer.from([...command, statics.Sync_CRC_EOP]);
     return new Promise((resolve, reject) => {
       const timeout = answer.withinMs ?? this.answerMs;
       sendCommand(this.line, { cmd, ...expected, timeout }, (error, bytes) => {
-        // The first byte and the last say that it is an answer.
+        // The first and last byte are framing.
         if (error === null) resolve(Uint8Array.from(bytes!.subarray(1, -1)));
         else reject(error);
       });
@@ -107,7 +111,10 @@ export class Talk {
   }
 }
 
-/** The port as the package wants it: it listens only after it has spoken, when the answer may be there already. */
+/**
+ * Adapts the port for the stk500 package, which attaches its listener only after writing. An answer
+ * that arrives earlier is buffered.
+ */
 class Line extends EventEmitter {
   lost: string | null = null;
   private readonly port: BoardPort;
@@ -131,7 +138,7 @@ class Line extends EventEmitter {
     else done(new Error(this.lost));
   }
 
-  /** Something came that nobody has listened to. */
+  /** True if data arrived while no listener was attached. */
   get hasHeard(): boolean {
     return this.waiting.length > 0;
   }

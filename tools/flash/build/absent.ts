@@ -1,10 +1,12 @@
-/** What a bundle says in place of what only a checkout can do: it has neither the sources nor the tools for that. */
+/**
+ * Stubs that replace checkout-only modules in a bundle, which has neither sources nor build tools.
+ */
 
 import { configError } from '../../../firmware/config/config-error.ts';
 
 const CHECKOUT = 'it needs the sources of Roost: use a checkout of them (git clone, npm ci)';
 
-/** Of the commands that are left out. */
+/** Replaces the action of an omitted command. */
 export function run(): never {
   throw configError('this command', 'it is not part of what is installed here', CHECKOUT);
 }

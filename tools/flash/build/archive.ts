@@ -1,4 +1,4 @@
-/** Archives that come out the same each time: no times, owners or modes of this machine, and one order. */
+/** Reproducible tar archives: sorted entries with fixed times, owners and modes. */
 
 import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
@@ -9,20 +9,20 @@ import { byPath } from '../release/sums.ts';
 export interface ArchiveEntry {
   /** Folders end with a slash. */
   readonly path: string;
-  /** A path on this machine, or the bytes themselves; null for a folder. */
+  /** A local path or the bytes themselves; null for a folder. */
   readonly content: string | Uint8Array | null;
   readonly isProgram: boolean;
 }
 
 const BLOCK = 512;
 const PIECE = 1 << 20;
-/** 1980: what came before, some tools take for a mistake. */
+/** 1980, because some tools reject earlier timestamps. */
 const TIME = new Date(315_532_800_000);
-/** As small as level 15, in a tenth of its time. */
+/** Compresses as well as level 15 in a tenth of the time. */
 const ZSTD_LEVEL = 9;
 const GZIP_LEVEL = 6;
 
-/** The bytes of a tar with these entries, in order of their paths. */
+/** Yields a tar archive of the entries, sorted by path. */
 async function* tarOf(entries: readonly ArchiveEntry[]): AsyncGenerator<Uint8Array> {
   for (const { path, content, isProgram } of [...entries].sort((a, b) => byPath(a.path, b.path))) {
     const bytes = typeof content === 'string' ? await readFile(content) : content;
@@ -66,7 +66,7 @@ async function collect(stream: AsyncIterable<Buffer>): Promise<Buffer> {
   return Buffer.concat(pieces);
 }
 
-/** Entries for the folders above the files, each once. */
+/** Adds one entry for each ancestor folder of the files. */
 export function withFolders(files: readonly ArchiveEntry[]): ArchiveEntry[] {
   const folders = new Set<string>();
   for (const { path } of files) {

@@ -1,8 +1,8 @@
 /**
- * Makes a release out of the checkout: bundle, runtime, native parts, page, units and guard in one folder, with a list.
+ * Builds a release from the checkout: the bundle, runtime, native addons, monitor page, systemd
+ * units and guard in one folder, with a checksum list.
  *
- * A release is known by what it is made of, so it is built once for the same sources: whoever flashes ten boards waits
- * for the first one.
+ * Builds are cached by a fingerprint of the sources, so flashing ten boards builds only once.
  */
 
 import { createHash } from 'node:crypto';
@@ -45,13 +45,13 @@ import { SBOM_FILE, sbomText } from './sbom.ts';
 
 export interface BuildRequest {
   readonly arch: Manifest['arch'];
-  /** What is done now, one line each. */
+  /** Receives progress lines. */
   readonly tell: (line: string) => void;
 }
 
-/** What was built is kept for that long after its last use. */
+/** A cached build is kept this long after its last use. */
 const KEPT_MS = 7 * 24 * 60 * 60 * 1000;
-/** Of board/, by its folder and the folder of the release that it goes to. */
+/** Maps folders of firmware/system to folders of the release. */
 const BOARD_FOLDERS: Readonly<Record<string, string>> = {
   bin: 'bin',
   systemd: 'systemd',
@@ -59,8 +59,8 @@ const BOARD_FOLDERS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The release of this checkout for a kind of machine, in a folder of the user's cache that is not to be changed. Rejects
- * with ConfigError, or with FlashError where a part cannot be fetched.
+ * Returns this checkout's release for an architecture, in a cache folder that callers must not
+ * modify. Rejects with ConfigError, or with FlashError if a package cannot be fetched.
  */
 export async function buildRelease({ arch, tell }: BuildRequest): Promise<ReleaseTree> {
   const folder = await buildFolder(arch);
@@ -76,7 +76,7 @@ export async function buildRelease({ arch, tell }: BuildRequest): Promise<Releas
     await buildInto(join(unfinished, 'release'), { arch, tell });
     await rm(folder, { recursive: true, force: true });
     await rename(unfinished, folder).catch((error: NodeJS.ErrnoException) => {
-      // Another build was quicker; both have the same.
+      // A concurrent build finished first, with identical content.
       if (error.code !== 'ENOTEMPTY' && error.code !== 'EEXIST') throw error;
     });
   } finally {
@@ -85,7 +85,7 @@ export async function buildRelease({ arch, tell }: BuildRequest): Promise<Releas
   return readTree(join(folder, 'release'));
 }
 
-/** A package of a release that buildRelease gave: its path beside it, written once. */
+/** Writes a package next to a release from `buildRelease`, unless it exists. Returns its path. */
 export async function packageFile(tree: ReleaseTree, kind: PackageKind): Promise<string> {
   const file = join(dirname(tree.folder), packageName(tree, kind));
   if ((await stat(file).catch(() => null)) !== null) return file;

@@ -1,6 +1,6 @@
 /**
- * The program as a few files: sources and packages in one, each command's part by itself, so that a member loads what
- * a member needs.
+ * Bundles the sources and their dependencies. Each command is split into its own chunks, so a
+ * member loads only the code that it needs.
  */
 
 import { join } from 'node:path';
@@ -12,18 +12,18 @@ import { leanPlugin } from './lean.ts';
 import { namedPlugin } from './named.ts';
 
 export interface Bundle {
-  /** By their paths, below lib/. */
+  /** Contents by path. All paths are under lib/. */
   readonly files: ReadonlyMap<string, Uint8Array>;
-  /** Which source files and packages are in it. */
+  /** Lists the source files and packages in the bundle. */
   readonly metafile: Metafile;
 }
 
-/** What Node.js gives to packages in CommonJS, and not to modules. */
+/** Defines the globals that CommonJS packages expect and ES modules lack. */
 const BANNER =
   "import{createRequire as $require}from'node:module';" +
   'const require=$require(import.meta.url),__filename=import.meta.filename,__dirname=import.meta.dirname;';
 
-/** Throws when a source file cannot be bundled. The same sources make the same bytes. */
+/** Throws if a source file cannot be bundled. The output is reproducible. */
 export async function bundle(kind: BundleKind): Promise<Bundle> {
   const { build } = await import('esbuild');
   const { outputFiles, metafile } = await build({
@@ -39,7 +39,7 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
     legalComments: 'none',
     outdir: 'lib',
     outExtension: { '.js': '.mjs' },
-    // Only ever loaded to build the page, which stands beside the bundle.
+    // Needed only to build the monitor page, which ships prebuilt.
     external: ['vite'],
     plugins: [
       absentPlugin(kind.absent),

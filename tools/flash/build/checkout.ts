@@ -1,4 +1,4 @@
-/** The checkout that a release is built from, and where what is built or fetched is kept for the next time. */
+/** The checkout that a release is built from, and the cache for builds and downloads. */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { byPath } from '../release/sums.ts';
 
 export const CHECKOUT = join(import.meta.dirname, '../../..');
 
-/** What a release can be made of. */
+/** The inputs of a release. */
 const SOURCES = [
   'bin',
   'firmware',
@@ -24,12 +24,12 @@ const SOURCES = [
   'package-lock.json',
   'tsconfig.base.json',
 ];
-/** What is built of them. */
+/** Build output inside `SOURCES`, excluded from the fingerprint. */
 const BUILT = 'monitor/page/dist';
 
 export interface LockedPackage {
   readonly version: string;
-  /** As npm writes it: `sha512-` and base64. */
+  /** In npm's format: `sha512-` and base64. */
   readonly integrity: string;
 }
 
@@ -39,12 +39,12 @@ interface Lock {
 
 let lock: Lock | null = null;
 
-/** Folder of the user's cache for Roost; not made here. */
+/** The path of Roost's user cache folder, which may not exist yet. */
 export function cacheFolder(): string {
   return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'roost');
 }
 
-/** What package-lock.json says of a package, by its path in it: `node_modules/NAME`. */
+/** A package's entry in package-lock.json. `path` is its key there: `node_modules/NAME`. */
 export function lockedPackage(path: string): LockedPackage | null {
   lock ??= JSON.parse(readFileSync(join(CHECKOUT, 'package-lock.json'), 'utf8')) as Lock;
   const entry = lock.packages[path];
@@ -57,7 +57,7 @@ export function checkoutVersion(): string {
   return JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')).version;
 }
 
-/** Of all that goes into a release, hexadecimal: the same for the same sources, wherever they lie. */
+/** A hexadecimal hash of all inputs of a release, independent of the checkout's location. */
 export async function fingerprint(): Promise<string> {
   const hash = createHash('sha256');
   for (const path of await sourcePaths()) {

@@ -1,4 +1,4 @@
-/** What takes the room in a release: its files by what they are for. */
+/** A size breakdown of a release, with its files grouped by purpose. */
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ export interface ContentFile {
   readonly sha256: string;
 }
 
-/** The first that a path fits counts. */
+/** The first matching pattern wins. */
 const GROUPS: readonly (readonly [string, RegExp])[] = [
   ['runtime', /^bin\/node$/],
   ['native parts', /\.node$|^lib\/node_modules\//],
@@ -28,7 +28,7 @@ const GROUPS: readonly (readonly [string, RegExp])[] = [
   ['licenses and bill of materials', /./],
 ];
 
-/** All but the list itself, in its order. */
+/** All files except SHA256SUMS, in list order. */
 export function contentFiles({ folder, files }: ReleaseTree): Promise<ContentFile[]> {
   return Promise.all(
     files.map(async ({ path, sha256 }) => ({
@@ -49,7 +49,7 @@ export function contentGroups(files: readonly ContentFile[]): ContentGroup[] {
   return groups.filter((group) => group.files > 0);
 }
 
-/** A line for each file: bytes, SHA-256 and path; comes as a file beside the packages. */
+/** The contents file written next to the packages: size, SHA-256 and path of each file. */
 export function contentsText({ id }: ReleaseTree, files: readonly ContentFile[]): string {
   const lines = files.map(
     ({ path, bytes, sha256 }) => `${String(bytes).padStart(10)}  ${sha256}  ${path}\n`,

@@ -1,28 +1,28 @@
 /**
- * What packages carry along for browsers, for other runtimes and for people who debug them, and what a board never runs:
- * left out of the bundle. Each line stands for memory that a member would hold for months.
+ * Replaces dependencies that a board never runs (browser shims, debug output) with stubs in the
+ * bundle. Each stub saves memory for the whole lifetime of a member.
  */
 
 import type { OnLoadResult, Plugin } from 'esbuild';
 
 interface Spared {
-  /** Name of the package that is asked for. */
+  /** The imported package. */
   readonly name: string;
-  /** Only where these packages ask for it; without it, wherever it is asked for. */
+  /** Replace it only for these importing packages. By default, for all. */
   readonly by?: readonly string[];
-  /** What they get in its place, as CommonJS. */
+  /** The stub's source, as CommonJS. */
   readonly instead: string;
 }
 
 const SPARED: readonly Spared[] = [
   {
-    // The same code as Node.js's own streams, as a package for browsers and old runtimes.
+    // A copy of Node.js's own streams, for browsers and old runtimes.
     name: 'readable-stream',
     by: ['mqtt', 'mqtt-packet', 'bl'],
     instead: "module.exports = require('node:stream');",
   },
   {
-    // Silent unless somebody sets DEBUG; what a member has to say is in its log.
+    // Silent unless DEBUG is set. A member has its own log.
     name: 'debug',
     instead: `const silent = () => {};
       silent.enabled = false;
@@ -31,13 +31,13 @@ const SPARED: readonly Spared[] = [
       module.exports.default = module.exports;`,
   },
   {
-    // Timers of browsers whose tab is in the background; never called in Node.js.
+    // Timers for background browser tabs. Never called in Node.js.
     name: 'worker-timers',
     by: ['mqtt'],
     instead: 'module.exports = {};',
   },
   {
-    // Aliases of topics are of MQTT 5, and Roost speaks 3.1.1.
+    // Used for topic aliases, an MQTT 5 feature. Roost uses 3.1.1.
     name: 'lru-cache',
     by: ['mqtt'],
     instead: `exports.LRUCache = class {
@@ -45,7 +45,7 @@ const SPARED: readonly Spared[] = [
       };`,
   },
   {
-    // The native part of cbor-x reads long texts faster. Frames have none.
+    // The native addon of cbor-x speeds up long strings, which frames do not contain.
     name: 'cbor-extract',
     instead: "throw new Error('left out of the bundle');",
   },
@@ -53,7 +53,7 @@ const SPARED: readonly Spared[] = [
 
 const NAMESPACE = 'spared';
 
-/** For esbuild. Has to stand before plugins that resolve packages. */
+/** An esbuild plugin. It must precede the plugins that resolve packages. */
 export function leanPlugin(): Plugin {
   return {
     name: 'lean',
@@ -68,7 +68,7 @@ export function leanPlugin(): Plugin {
         const { instead } = SPARED.find(({ name }) => name === path)!;
         return { contents: instead, loader: 'js' };
       });
-      // The file of the package for Node.js looks for the native part by itself, past the bundler.
+      // Avoid the Node.js entry point of cbor-x, which loads the addon and bypasses the bundler.
       build.onResolve({ filter: /^cbor-x$/ }, ({ path, ...from }) =>
         from.pluginData === NAMESPACE
           ? null
@@ -87,7 +87,7 @@ export function leanPlugin(): Plugin {
   };
 }
 
-/** The package that a file belongs to: `mqtt`, `@scope/name`; null for one of Roost's own. */
+/** The package that contains a file, such as `mqtt` or `@scope/name`; null for Roost's sources. */
 function packageOf(file: string): string | null {
   return /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)?.[1] ?? null;
 }

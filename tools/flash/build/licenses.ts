@@ -1,4 +1,4 @@
-/** The licenses under which the parts of a release are, in one file: most of them ask to be handed on. */
+/** Collects the licenses of a release's components in one file. Most require redistribution. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

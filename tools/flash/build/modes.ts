@@ -1,4 +1,4 @@
-/** Which files of a release are programs: the same rule as that of the guard, which sets the modes on a board. */
+/** Whether a release file is executable. The guard applies the same rule on the board. */
 export function isProgram(path: string): boolean {
   return path.startsWith('bin/') || path === 'guard/slots';
 }

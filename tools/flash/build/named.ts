@@ -1,6 +1,7 @@
 /**
- * `await import('package')` of a package in CommonJS: the bundler gives it the whole under `default`, and none of the names
- * that Node.js finds in it. Here the names that Node.js finds are written down for the bundler.
+ * Restores named exports for `await import()` of a CommonJS package. esbuild exposes only
+ * `default`, whereas Node.js also detects the names, so this plugin generates a facade that exports
+ * them.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -12,7 +13,7 @@ const NAMESPACE = 'named';
 const PACKAGE = /^[@a-z]/;
 const NOT_NAMES = ['default', '__esModule'];
 
-/** For esbuild. The packages have to be installed here. */
+/** An esbuild plugin. It loads the packages, so they must be installed. */
 export function namedPlugin(): Plugin {
   return {
     name: 'named',
@@ -40,7 +41,10 @@ export function namedPlugin(): Plugin {
   };
 }
 
-/** Null for what is a module already. By `require`: what `import` gives depends on who runs this, a test or Node.js. */
+/**
+ * A CommonJS file's export names; null for an ES module. Uses `require`, because the result of
+ * `import` differs between the test runner and Node.js.
+ */
 function namesOf(file: string): string[] | null {
   if (isModule(file)) return null;
   const whole: unknown = createRequire(import.meta.url)(file);

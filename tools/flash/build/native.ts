@@ -1,6 +1,6 @@
 /**
- * Parts of packages that are machine code. Packages look for theirs on the disk when they are loaded; in a release each
- * stands at one known place, beside the bundle.
+ * Native addons. Packages normally search the disk for their addon at load time; a release has each
+ * one at a fixed path next to the bundle.
  */
 
 import { join } from 'node:path';
@@ -10,10 +10,10 @@ import { npmPackage } from './npm-package.ts';
 
 type Arch = Manifest['arch'];
 
-/** As Node.js calls the kinds of machine. */
+/** Maps Debian architecture names to those of Node.js. */
 export const NODE_ARCH: Readonly<Record<Arch, string>> = { amd64: 'x64', arm64: 'arm64' };
 
-/** A file of a release by its path, and the file on this machine that it is a copy of. */
+/** A path in the release, and the local file to copy there. */
 export interface Copy {
   readonly path: string;
   readonly from: string;
@@ -21,7 +21,7 @@ export interface Copy {
 
 export interface NativeParts {
   readonly copies: readonly Copy[];
-  /** Folders of the packages that are copied as they are, for the bill of materials. */
+  /** Folders of the packages that are copied unbundled, for the bill of materials. */
   readonly packages: readonly string[];
 }
 
@@ -30,11 +30,11 @@ const SERIAL_PREBUILDS: Readonly<Record<Arch, string>> = {
   amd64: 'linux-x64/@serialport+bindings-cpp.glibc.node',
   arm64: 'linux-arm64/@serialport+bindings-cpp.armv8.glibc.node',
 };
-/** Drives the pins of a Raspberry Pi; there is none for other machines. */
+/** The GPIO driver for the Raspberry Pi. It exists only for arm64. */
 const GPIO = '@iiot2k/gpiox';
 const GPIO_FILES = ['LICENSE', 'package.json', 'gpiox.js', 'gpiox_arm64.node'];
 
-/** Fetches what is not installed here. Throws ConfigError or FlashError. */
+/** Fetches packages that are not installed. Throws ConfigError or FlashError. */
 export async function nativeParts(arch: Arch, tell: (line: string) => void): Promise<NativeParts> {
   const serial = await npmPackage('@serialport/bindings-cpp', tell);
   const copies: Copy[] = [
@@ -42,13 +42,13 @@ export async function nativeParts(arch: Arch, tell: (line: string) => void): Pro
   ];
   if (arch !== 'arm64') return { copies, packages: [] };
   const gpio = await npmPackage(GPIO, tell);
-  // The bundle asks for it by its name, as a checkout does.
+  // The bundle imports this package by name, as a checkout does.
   for (const name of GPIO_FILES)
     copies.push({ path: `lib/node_modules/${GPIO}/${name}`, from: join(gpio, name) });
   return { copies, packages: [gpio] };
 }
 
-/** For esbuild: who looks for a prebuilt part gets the one that stands beside the bundle. */
+/** An esbuild plugin that redirects node-gyp-build to the addon next to the bundle. */
 export function nativePlugin(): Plugin {
   return {
     name: 'native',

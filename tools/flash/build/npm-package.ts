@@ -1,6 +1,6 @@
 /**
- * Packages of npm for another kind of machine: `npm ci` leaves them out, so npm fetches the archive of just that
- * package. It counts only when it is the one that package-lock.json names, by its hash.
+ * Fetches npm packages for other architectures, which `npm ci` skips. An archive is accepted only
+ * if it matches the integrity hash in package-lock.json.
  */
 
 import { execFile } from 'node:child_process';
@@ -14,10 +14,13 @@ import { FlashError } from '../flash-error.ts';
 import { CHECKOUT, cacheFolder, type LockedPackage, lockedPackage } from './checkout.ts';
 
 const PATIENCE_MS = 300_000;
-/** Headers and manuals of the runtime: thousands of files that nobody runs. */
+/** The runtime's headers and manuals: thousands of files that a release does not need. */
 const LEFT_OUT = /^[^/]+\/(?:include|share|examples|cpp)\//;
 
-/** The folder of a package: as it is installed, or fetched once and kept. Throws ConfigError or FlashError. */
+/**
+ * Returns a package's folder: the installed one, or a cached download. Throws ConfigError or
+ * FlashError.
+ */
 export async function npmPackage(name: string, tell: (line: string) => void): Promise<string> {
   const locked = lockedPackage(`node_modules/${name}`);
   if (locked === null)
@@ -65,7 +68,7 @@ async function fetchInto(
       strip: 1,
       filter: (path) => !LEFT_OUT.test(path),
     });
-    // Another build may have been quicker; both have the same.
+    // A concurrent build may have finished first, with identical content.
     await rename(unpacked, kept).catch((error: unknown) => {
       if (!isVersion(kept, version)) throw error;
     });
@@ -74,7 +77,7 @@ async function fetchInto(
   }
 }
 
-/** Through npm itself: it knows the registry, the proxy and the login of whoever builds. */
+/** Downloads with npm itself, which knows the user's registry, proxy and credentials. */
 async function pack(spec: string, folder: string): Promise<string> {
   const args = ['pack', spec, '--pack-destination', folder, '--ignore-scripts', '--silent'];
   await promisify(execFile)('npm', args, { cwd: CHECKOUT, timeout: PATIENCE_MS }).catch(

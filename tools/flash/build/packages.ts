@@ -1,4 +1,4 @@
-/** The packages that a release is handed on as: a tarball, and a Debian package whose scripts give it to the guard. */
+/** Packages a release as a tarball, or as a Debian package whose scripts pass it to the guard. */
 
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -14,7 +14,9 @@ import { isProgram } from './modes.ts';
 export const PACKAGE_KINDS = ['deb', 'tar.gz'] as const;
 export type PackageKind = (typeof PACKAGE_KINDS)[number];
 
-/** Where the package puts the release; the guard links it from there to where it runs. */
+/**
+ * Where the Debian package installs the release. The guard links it from there to where it runs.
+ */
 export const DEB_FOLDER = 'usr/lib/roost/release';
 const DOC_FOLDER = 'usr/share/doc/roost';
 const SCRIPTS = ['postinst', 'postrm', 'prerm'];
@@ -28,7 +30,7 @@ export function packageName(
     : `roost-${version}-${arch}.tar.gz`;
 }
 
-/** The bytes of a package: the same for the same release. */
+/** The bytes of a package. The output is reproducible. */
 export function packageBytes(tree: ReleaseTree, kind: PackageKind): Promise<Buffer> {
   const { version, arch } = tree.manifest;
   return kind === 'deb'
@@ -102,7 +104,7 @@ Description: firmware with which a swarm of robots shares charging pads
 `;
 }
 
-/** A pre-release comes before the release, which Debian writes with a tilde. */
+/** Debian uses a tilde to sort a pre-release before the release. */
 function debVersion(version: string): string {
   return version.replace('-', '~');
 }

@@ -1,4 +1,4 @@
-/** The page of the monitor, built beforehand: what has no sources cannot do it. */
+/** Prebuilds the monitor's page, since an installation without sources cannot build it. */
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { CHECKOUT } from './checkout.ts';
 
 const PATIENCE_MS = 300_000;
 
-/** In a process of its own, as the monitor does; returns the folders of the packages in it. */
+/** Builds in a child process, as the monitor does. Returns the bundled packages' folders. */
 export async function buildPage(folder: string): Promise<string[]> {
   const env = { ...process.env, NODE_ENV: 'production' };
   const { stdout } = await promisify(execFile)(

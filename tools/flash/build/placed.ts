@@ -1,13 +1,13 @@
 /**
- * Where a source file of Roost thinks that it stands, in a release: below share/, as in the checkout. What it reads by
- * a path from itself stands there as well (assets.ts). This runs in the release, and only there.
+ * Emulates `import.meta` for bundled source files. Each file appears to be under share/ at its
+ * checkout path, where its assets are copied too (assets.ts). Runs only inside a bundle.
  */
 
 import { fileURLToPath } from 'node:url';
 
 const SHARE = new URL('../share/', import.meta.url);
 
-/** In place of import.meta, for the file with this path from the root of the checkout. */
+/** The replacement for `import.meta`. `path` is relative to the checkout's root. */
 export function placed(path: string): { url: string; filename: string; dirname: string } {
   const url = new URL(path, SHARE);
   return {

@@ -1,6 +1,6 @@
 /**
- * The bill of materials of a release, in CycloneDX: what of others is in it, in which version, under which license, with
- * the hash of where it came from. The same release has the same one: it names no time and no chance number.
+ * A release's bill of materials in CycloneDX: the version, license and source hash of each
+ * third-party component. It is reproducible, with no timestamp or random serial number.
  */
 
 import type { Manifest } from '../../../firmware/update/release.ts';
@@ -13,7 +13,7 @@ type CycloneDx = typeof import('@cyclonedx/cyclonedx-library');
 
 const EXPRESSION = /^\(?[\w.+-]+(?: (?:AND|OR|WITH) \(?[\w.+-]+\)?)+\)?$/;
 
-/** JSON, with a line for each value. */
+/** Returns indented JSON. */
 export async function sbomText(arch: Manifest['arch'], parts: readonly Part[]): Promise<string> {
   const cdx = await import('@cyclonedx/cyclonedx-library');
   const bom = new cdx.Models.Bom();

@@ -1,4 +1,7 @@
-/** `roost flash --ota` without its terminal: one update from the first look at the member to the verdict of its board. */
+/**
+ * The logic of `roost flash --ota`, without terminal output: runs one update over MQTT, from
+ * finding the member to its board's verdict.
+ */
 
 import type { KeyObject } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -17,30 +20,33 @@ import { openStation, type Station } from './station.ts';
 
 export interface SendUpdateOptions {
   readonly url: string;
-  /** The administrator's. */
+  /** The administrator's broker credentials. */
   readonly credentials: BrokerCredentials;
   readonly owner: TopicOwner;
   readonly key: KeyObject;
-  /** How long the new release has to get well: it is the guard's, and only waited for here. */
+  /**
+   * How long the new release has to become healthy. The guard enforces this; here it only extends
+   * the wait.
+   */
   readonly waitMs: number;
   readonly signal: AbortSignal;
   tell(line: string): void;
   onBytes(bytes: number, totalBytes: number): void;
-  /** For tests. */
+  /** Overrides for tests. */
   readonly timing?: Partial<typeof USUAL> & { readonly link?: LinkTiming };
 }
 
 const USUAL = {
-  /** For the broker to take the connection. */
+  /** For connecting to the broker. */
   connectMs: 10_000,
-  /** For the broker to tell what it knows of the member. */
+  /** For the member's retained messages to arrive. */
   presentMs: 3000,
-  /** For a member to answer an order, which is repeated meanwhile. */
+  /** For the member to answer an order, which is repeated every `repeatMs`. */
   answerMs: 20_000,
   repeatMs: 2000,
-  /** Without a word of the member, or of the broker. */
+  /** The longest silence from the member or the broker during the transfer. */
   silenceMs: 90_000,
-  /** For the guard to check and unpack, and for the member to stop and start. */
+  /** For the guard to verify and unpack the release, and for the member to restart. */
   guardMs: 300_000,
 };
 const LOOK_MS = 50;
@@ -48,22 +54,22 @@ const LOOK_MS = 50;
 export interface Sent {
   readonly phase: Phase;
   readonly release: string;
-  /** It ran that already, or was only looked at. */
+  /** True if the member already ran this release, or in a dry run. */
   readonly isUnchanged: boolean;
-  /** Of the files that the board did not have. */
+  /** Total size of the files that the board lacked. */
   readonly bytes: number;
   readonly message: string | null;
 }
 
-/** What is to be sent, once it is known for what kind of board. */
+/** What to send. The release is chosen once the board's architecture is known. */
 export interface UpdateWish {
   readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
   readonly downgrade: boolean;
-  /** Only looks. */
+  /** Runs the checks but sends nothing. */
   readonly dryRun: boolean;
 }
 
-/** Rejects with a FlashError unless the new release runs in the end. */
+/** Rejects with a FlashError unless the new release ends up running, or this is a dry run. */
 export async function sendUpdate(options: SendUpdateOptions & UpdateWish): Promise<Sent> {
   const { owner, key, downgrade, dryRun } = options;
   await using station = await connected(options);
@@ -73,7 +79,7 @@ export async function sendUpdate(options: SendUpdateOptions & UpdateWish): Promi
   const sent = { release: release.id, bytes: 0, message: null };
   if (board.release === release.id) return { ...sent, phase: 'good', isUnchanged: true };
   if (dryRun) return { ...sent, phase: 'receiving', isUnchanged: true };
-  // A signature is of now: what is older than the last order is refused.
+  // The signing time is the order's serial, which must exceed that of the previous order.
   const what = { swarm: owner.swarm, member: owner.id, downgrade, nowMs: Date.now() };
   const order = await orderOf(release, what, key);
   const sender = new Sender({
@@ -94,7 +100,7 @@ export async function sendUpdate(options: SendUpdateOptions & UpdateWish): Promi
   }
 }
 
-/** Gives up the update that is under way. Rejects with a FlashError when there is none, or when it is too late. */
+/** Aborts the update in progress. Rejects with a FlashError if there is none or it is too late. */
 export async function abortUpdate(options: SendUpdateOptions): Promise<Sent> {
   const { owner, key } = options;
   await using station = await connected(options);
@@ -129,7 +135,7 @@ async function connected(options: SendUpdateOptions): Promise<Station> {
   throw new FlashError('unreachable', station.trouble ?? 'the broker does not answer');
 }
 
-/** The broker tells at once what members have left with it. */
+/** Reads the member's retained messages. Throws unless it is online and accepts updates. */
 async function present(station: Station, options: SendUpdateOptions): Promise<UpdateBoard> {
   const { id } = options.owner;
   const { presentMs } = { ...USUAL, ...options.timing };
@@ -161,7 +167,7 @@ function knownArch({ arch }: UpdateBoard, id: string): Manifest['arch'] {
   throw new FlashError('refused', `${id} runs on ${arch}, for which there is no release`);
 }
 
-/** What the member would refuse as well, but later and more slowly. */
+/** Fails fast on what the member would also refuse. */
 function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpdateOptions): void {
   const { id } = options.owner;
   const { arch } = release.manifest;
@@ -179,7 +185,7 @@ function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpd
   );
 }
 
-/** Says it again and again until the member answers. */
+/** Publishes `text` repeatedly until the member answers. */
 async function answered(
   station: Station,
   options: SendUpdateOptions,
@@ -219,7 +225,7 @@ async function followed(
   let other: string | null = null;
   let handedMs: number | null = null;
   let phase: Phase | null = null;
-  // The member that tells the end has started meanwhile, and counts from nothing.
+  // Keep the maximum: the member restarts before its final report, which resets its count.
   let bytes = 0;
   station.onProgress = (heard) => {
     if (heard.order === order) progress = heard;
@@ -275,13 +281,13 @@ function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: st
   }
 }
 
-/** Of those in the middle; the last word is the command's. */
+/** Messages for the intermediate phases. The command reports the final one. */
 const PHASE_WORDS: ReadonlyMap<Phase, string> = new Map([
   ['checking', 'all has arrived; its board checks it'],
   ['trial', 'the new release starts, and has to get well'],
 ]);
 
-/** Whether it came true in time. Rejects when somebody pressed Ctrl-C. */
+/** Resolves to whether `condition` became true in time. Rejects on Ctrl-C. */
 async function eventually(
   options: SendUpdateOptions,
   withinMs: number,

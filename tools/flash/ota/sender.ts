@@ -1,6 +1,6 @@
 /**
- * The administrator's part in an update over MQTT: gives the order, and sends what its member asks for. It remembers
- * nothing, so it can be started anew at any time: the member knows what it lacks.
+ * The administrator's side of an update over MQTT: signs the order and serves the ranges that the
+ * member requests. The member tracks what is missing, so the sender can restart at any time.
  */
 
 import { createHash, type KeyObject } from 'node:crypto';
@@ -13,9 +13,9 @@ import { SUMS_FILE } from '../../../firmware/update/release.ts';
 import { type Range, readWant } from '../../../firmware/update/want.ts';
 import type { LocalRelease } from '../flash-board.ts';
 
-/** A day: longer than any radio takes, and short enough for what lies about. */
+/** One day: long enough for the slowest link, and short enough to limit a leaked order. */
 const GOOD_FOR_MS = 24 * 3600 * 1000;
-/** Of an honest member's windows: all after that is asked for again. */
+/** Queue limit, above what a well-behaved member requests. Dropped ranges are requested again. */
 const MOST_RANGES = 512;
 const FULL_MS = 20;
 
@@ -26,7 +26,7 @@ export interface OrderFor {
   readonly nowMs: number;
 }
 
-/** Looks at the sizes of the files of a release, and signs what is to become of it. */
+/** Builds and signs the order for a release, reading the file sizes from disk. */
 export async function orderOf(
   release: LocalRelease,
   { swarm, member, downgrade, nowMs }: OrderFor,
@@ -53,7 +53,7 @@ export interface SenderOptions {
   readonly release: LocalRelease;
   readonly order: SignedText<Order>;
   readonly key: KeyObject;
-  /** Publishes now, or not: false when there is no room, or no link. */
+  /** Publishes without queueing. Returns false if the link is down or its backlog is full. */
   publish(chunk: Uint8Array): boolean;
 }
 
@@ -72,7 +72,7 @@ export class Sender {
     this.paths.set(order.value.sums, join(release.folder, SUMS_FILE));
   }
 
-  /** A payload of the topic `want`, whoever wrote it. Whether it was meant for this sender. */
+  /** Handles an untrusted `want` payload. Returns whether it refers to this sender's order. */
   hear(payload: Uint8Array): boolean {
     const want = readWant(payload);
     if (want === null || want.order !== this.options.order.id) return false;
@@ -92,7 +92,7 @@ export class Sender {
     this.isSending = true;
     try {
       for (let range = this.queue.shift(); range && !this.closed; range = this.queue.shift()) {
-        // A file that can't be read is asked for again, and told as a member that gets nothing.
+        // Ignore read errors. The member asks again, and the stall is reported as a timeout.
         await this.sendRange(range).catch(() => {});
       }
     } finally {

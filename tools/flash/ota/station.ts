@@ -1,4 +1,7 @@
-/** The administrator's connection to the broker during an update: what the member says of itself, and a way to it. */
+/**
+ * The administrator's broker connection during an update: tracks the member's messages and
+ * publishes to its update topics.
+ */
 
 import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
 import { type LinkTiming, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
@@ -10,19 +13,19 @@ import { WINDOW_BYTES } from '../../../firmware/update/want.ts';
 
 export interface Station extends AsyncDisposable {
   readonly isUp: boolean;
-  /** Why it is not, in plain words. */
+  /** Why the connection is down. */
   readonly trouble: string | null;
-  /** Null: nothing was heard of it. */
+  /** The member's availability; null until the broker has delivered it. */
   readonly availability: string | null;
-  /** What it takes updates for; null for one that takes none. */
+  /** The member's `board` message; null if it does not accept updates. */
   readonly board: UpdateBoard | null;
-  /** What was told last, perhaps long ago. */
+  /** The latest progress message, which may be an old retained one. */
   readonly progress: Progress | null;
-  /** When the member was heard last, by `performance.now()`. */
+  /** When the member was last heard, on the `performance.now()` clock. */
   readonly heardMs: number;
   onProgress: (progress: Progress) => void;
   onWant: (payload: Uint8Array) => void;
-  /** False when there is no link, or no room in it. */
+  /** Returns false if the link is down or its backlog is full. */
   say(topic: 'order' | 'chunk' | 'abort', payload: Uint8Array): boolean;
   close(): Promise<void>;
 }
@@ -36,7 +39,7 @@ export interface StationOptions {
 
 const utf8 = new TextEncoder();
 
-/** Never throws; comes back by itself. */
+/** Never throws. Reconnects automatically. */
 export function openStation({ url, credentials, owner, timing }: StationOptions): Station {
   const topics = {
     availability: availabilityTopic(owner),

@@ -1,4 +1,4 @@
-/** The archive around a Debian package: a handful of files one after the other, each behind sixty bytes of text. */
+/** The ar format, the container of a Debian package: a few files, each after a 60-byte header. */
 
 const MAGIC = '!<arch>\n';
 const HEADER = 60;
@@ -11,7 +11,7 @@ export interface ArFile {
   readonly bytes: Uint8Array;
 }
 
-/** All with the same time, owner and mode. */
+/** All files get the same fixed time, owner and mode. */
 export function writeAr(files: readonly ArFile[]): Buffer {
   const pieces: Uint8Array[] = [Buffer.from(MAGIC)];
   for (const { name, bytes } of files) {
@@ -28,7 +28,7 @@ export function writeAr(files: readonly ArFile[]): Buffer {
   return Buffer.concat(pieces);
 }
 
-/** Null when it is none, or only half of one. The bytes are those of the archive, not copies. */
+/** Returns null for an invalid or truncated archive. The files' bytes are views into `archive`. */
 export function readAr(archive: Buffer): ArFile[] | null {
   if (archive.toString('latin1', 0, MAGIC.length) !== MAGIC) return null;
   const files: ArFile[] = [];

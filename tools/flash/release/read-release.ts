@@ -1,4 +1,4 @@
-/** A release out of what it was handed on as: a Debian package, a tarball, or its folder. Whole, or an error that says why not. */
+/** Opens and verifies a release from a Debian package, a tarball or a folder. */
 
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -12,16 +12,19 @@ import { readAr } from './ar.ts';
 import { isReleasePath } from './sums.ts';
 import { type ReleaseTree, readTree } from './tree.ts';
 
-/** Disposed, it removes what was unpacked for it. */
+/** Disposal removes the unpacked files. */
 export interface OpenRelease extends ReleaseTree, AsyncDisposable {}
 
-/** Where the Debian package keeps the release. */
+/** The release's folder inside the Debian package. */
 const DEB_FOLDER = 'usr/lib/roost/release/';
 const AGAIN = 'bring it here once more, or make it with: roost build';
-/** The runtime is 130 MB of it. */
+/** Limit on the unpacked size. The runtime alone takes 130 MB. */
 const MAX_BYTES = 1 << 30;
 
-/** `path`: .deb, .tar.gz or a folder. Throws ConfigError: there is none, it is none, it was changed, or it is only half there. */
+/**
+ * `path` is a .deb, a .tar.gz or a folder. Throws ConfigError if it is missing, not a release,
+ * modified or truncated.
+ */
 export async function readRelease(path: string): Promise<OpenRelease> {
   const shown = shownPath(path);
   const found = await stat(path).catch(() => null);
@@ -72,8 +75,8 @@ async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<
 }
 
 /**
- * Takes what lies below the folder that `prefix` matches. Nothing of it is believed: neither paths nor kinds nor sizes.
- * Each file is written before the next is read, so that after an error nobody writes any more.
+ * Extracts the entries under the folder that `prefix` matches. Paths, types and sizes are
+ * untrusted. Extraction is synchronous, so no write is pending after an error.
  */
 async function unpackTar(
   archive: NodeJS.ReadableStream,

@@ -1,13 +1,16 @@
-/** The list of a release: a line for each file, in order, as `sha256sum -c` reads it; and the id that comes of it. */
+/**
+ * A release's checksum list, one sorted line per file as `sha256sum -c` reads it, and the release
+ * id derived from that list.
+ */
 
 import type { ReleaseFile } from '../../../firmware/update/release.ts';
 import { sha256 } from '../../../firmware/update/sha256.ts';
 
 const LINE = /^([0-9a-f]{64}) {2}(.+)$/;
-/** What the guard takes too: nothing that a shell, a tar or a terminal could read otherwise. */
+/** The same rule as in the guard: no character that is special to a shell, tar or a terminal. */
 const PATH = /^[A-Za-z0-9._+@-]+(?:\/[A-Za-z0-9._+@-]+)*$/;
 
-/** Whether a path leads to a file below the root of a release, and to nowhere else. */
+/** Whether a path is safe and stays inside the release's root. */
 export function isReleasePath(path: string): boolean {
   return PATH.test(path) && !path.split('/').some((part) => part === '.' || part === '..');
 }
@@ -19,7 +22,7 @@ export function sumsText(files: readonly ReleaseFile[]): string {
     .join('');
 }
 
-/** Reads a list; null when it is none, or names a file twice or one that leads elsewhere. */
+/** Returns null if the list is malformed or unsorted, or has a duplicate or unsafe path. */
 export function parseSums(text: string): ReleaseFile[] | null {
   const lines = text.split('\n');
   if (lines.pop() !== '' || lines.length === 0) return null;
@@ -34,12 +37,12 @@ export function parseSums(text: string): ReleaseFile[] | null {
   return files;
 }
 
-/** Version, and twelve digits of the SHA-256 of the list. */
+/** The version, and the first twelve digits of the checksum list's SHA-256. */
 export function releaseId(version: string, sums: Uint8Array): string {
   return `${version}-${sha256(sums).slice(0, 12)}`;
 }
 
-/** The order of bytes, and not of a language. */
+/** Compares by code unit, independent of the locale. */
 export function byPath(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

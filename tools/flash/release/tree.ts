@@ -1,4 +1,4 @@
-/** A release as a folder on this machine: its list is read, and every file is compared with it. */
+/** Reads a release from a local folder and verifies every file against the checksum list. */
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,13 +13,13 @@ import {
 import { sha256OfFile } from '../../../firmware/update/sha256.ts';
 import { byPath, parseSums, releaseId } from './sums.ts';
 
-/** A release whose files are all there and as its list says. */
+/** A release whose files all exist and match their checksums. */
 export interface ReleaseTree {
   readonly id: string;
-  /** Where its files lie, by an absolute path. */
+  /** The absolute path of the release's root. */
   readonly folder: string;
   readonly manifest: Manifest;
-  /** All but the list itself, in order of their paths. */
+  /** All files except SHA256SUMS, sorted by path. */
   readonly files: readonly ReleaseFile[];
 }
 
@@ -27,8 +27,8 @@ const AGAIN = 'bring it here once more, or make it with: roost build';
 const NAMED_AT_MOST = 3;
 
 /**
- * Throws ConfigError when the folder holds no release, or one that is not whole. `shown` is what the message calls it:
- * the package that it came out of.
+ * Throws ConfigError if the folder is not a release, or is incomplete or modified. `shown` is its
+ * name in messages, such as the package that it was unpacked from.
  */
 export async function readTree(folder: string, shown = shownPath(folder)): Promise<ReleaseTree> {
   const sums = await readFile(join(folder, SUMS_FILE)).catch(() => null);
@@ -84,7 +84,10 @@ function complain(shown: string, what: string, paths: readonly string[]): void {
   throw configError(shown, `${what} ${paths.slice(0, NAMED_AT_MOST).join(', ')}${more}`, AGAIN);
 }
 
-/** Of all files below a folder, from it; a link or a device is listed as well, and so is in nobody's list. */
+/**
+ * The relative paths of all files under a folder. Links and devices get a suffix, so that they
+ * never match a listed path.
+ */
 async function pathsBelow(folder: string): Promise<Set<string>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   return new Set(
@@ -100,7 +103,7 @@ async function pathsBelow(folder: string): Promise<Set<string>> {
   );
 }
 
-/** Null when it is not one that this version knows. */
+/** Returns null for a manifest that this version does not understand. */
 export function parseManifest(text: string): Manifest | null {
   let value: unknown;
   try {

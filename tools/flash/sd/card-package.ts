@@ -1,4 +1,4 @@
-/** The package that goes onto a card: the .deb that was named, or one that is made of what was named or built. */
+/** The Debian package for an SD card: the given .deb, or one made from a given or built release. */
 
 import { readFileSync } from 'node:fs';
 import { configError } from '../../../firmware/config/config-error.ts';
@@ -7,10 +7,10 @@ import { sha256 } from '../../../firmware/update/sha256.ts';
 import { openPackages, type PackageChoice } from '../packages.ts';
 import type { CardPackage } from './card-request.ts';
 
-/** Raspberry Pi OS of 64 bits; a card of another is refused (card.ts). */
+/** Only 64-bit Raspberry Pi OS is supported. card.ts refuses other cards. */
 const ARCH = 'arm64';
 
-/** Throws ConfigError when the package is not whole, or for another kind of machine. */
+/** Throws ConfigError if the package is damaged or for another architecture. */
 export async function cardPackage(
   choice: PackageChoice,
   telling: { readonly tell: (line: string) => void },

@@ -1,4 +1,6 @@
-/** What a card is to become, and who writes that down for which release of Raspberry Pi OS. */
+/**
+ * What to write to an SD card, and the interface of the writers for each Raspberry Pi OS release.
+ */
 
 import type { Card } from './card.ts';
 import type { CardSettings } from './settings.ts';
@@ -7,9 +9,9 @@ import type { CardSettings } from './settings.ts';
 export interface CardPackage {
   /** The .deb. */
   readonly content: Uint8Array;
-  /** Of it, hexadecimal. */
+  /** Hexadecimal hash of `content`. */
   readonly sha256: string;
-  /** Of the release in it. */
+  /** Id of the release in the package. */
   readonly release: string;
 }
 
@@ -17,28 +19,32 @@ export interface CardRequest {
   readonly id: string;
   readonly settings: CardSettings;
   readonly package: CardPackage;
-  /** The member's configuration, keys among it, as the guard's `deploy --etc` reads it. */
+  /** The member's configuration, including keys, in the format of the guard's `deploy --etc`. */
   readonly etcTar: Uint8Array;
-  /** Another one for each flash: a board sets itself up once for each. Letters, digits, hyphens. */
+  /**
+   * Unique per flash, so that the board runs its setup once for each. Letters, digits and hyphens.
+   */
   readonly job: string;
-  /** How long the member has to get well at its first start. */
+  /** How long the member has to become healthy at its first start. */
   readonly waitMs: number;
 }
 
 export interface PlannedFile {
-  /** Below the folder of the card. */
+  /** Relative to the card's folder. */
   readonly path: string;
   readonly content: Uint8Array;
-  /** Overwritten before it is removed, here and on the board. */
+  /** A secret file is overwritten before it is removed, both here and on the board. */
   readonly isSecret: boolean;
-  /** For the reader of a dry run. */
+  /** A description for the dry run. */
   readonly what: string;
 }
 
-/** How a release of Raspberry Pi OS is told, at its first start, who it is and what to run. */
+/**
+ * Configures the first boot of one Raspberry Pi OS release: the board's identity and what to run.
+ */
 export interface Writer {
-  /** The files besides the payload; `cmdline.txt` among them only if it changes. */
+  /** The files other than the payload. Includes `cmdline.txt` only if it changes. */
   files(card: Card, request: CardRequest): PlannedFile[];
-  /** Files on the card with settings of others, that those of `files` would do away with. */
+  /** Files on the card with another tool's settings, which `files` would override. */
   foreign(card: Card, request: CardRequest): string[];
 }

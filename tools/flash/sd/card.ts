@@ -1,34 +1,35 @@
 /**
- * What lies in the folder that was named as a card: the boot partition of a Raspberry Pi OS, and of which one.
+ * Checks that a folder is a Raspberry Pi OS boot partition, and detects the OS release.
  *
- * Only the boot partition can be read everywhere (it is FAT), and nothing in it names the release in plain words:
- * issue.txt has no more than a date. So the release is told by what it brings: Trixie has the files of cloud-init, Bookworm
- * has none and makes its start-up disk by itself. Whether it is of 64 bits is told by the kernels that lie there.
+ * Only the boot partition (FAT) is readable on every host, and it does not name the release:
+ * issue.txt has only a date. So the release is inferred from the files. Trixie has cloud-init
+ * files; Bookworm has none, but uses an automatic initramfs. The kernel files show whether the
+ * system is 64-bit.
  */
 
 import { accessSync, constants, readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ConfigError, configError } from '../../../firmware/config/config-error.ts';
 
-/** A release of Raspberry Pi OS that can be set up. */
+/** A supported release of Raspberry Pi OS. */
 export type CardOs = 'trixie' | 'bookworm';
 
-/** A boot partition that can be written. */
+/** A writable boot partition. */
 export interface Card {
   readonly folder: string;
   readonly os: CardOs;
-  /** First line of issue.txt: `Raspberry Pi reference 2026-06-18`; empty without one. */
+  /** The first line of issue.txt, such as `Raspberry Pi reference 2026-06-18`; empty if missing. */
   readonly issue: string;
   readonly freeBytes: number;
-  /** What is in cmdline.txt: one line, without the end of it. */
+  /** The line in cmdline.txt, without its newline. */
   readonly cmdline: string;
 }
 
-/** The first image of Bookworm; older ones mount the partition elsewhere. */
+/** Date of the first Bookworm image. Older images mount the partition elsewhere. */
 const FIRST_BOOKWORM = '2023-10';
 const KERNELS_32 = ['kernel.img', 'kernel7.img', 'kernel7l.img'];
 
-/** `os`: what the administrator says it is, for images whose files tell nothing. Throws ConfigError. */
+/** `os` overrides detection, for custom images. Throws ConfigError. */
 export function readCard(folder: string, os: CardOs | 'auto'): Card {
   const names = namesIn(folder);
   const missing = ['config.txt', 'cmdline.txt'].filter((name) => !names.has(name));
@@ -80,7 +81,7 @@ function noBootPartition(folder: string, names: ReadonlySet<string>, missing: st
   );
 }
 
-/** Images of both kinds have a kernel of 64 bits; only those of 32 have the others as well. */
+/** All images have the 64-bit kernel. Only 32-bit images also have the others. */
 function checkBits(folder: string, names: ReadonlySet<string>): void {
   const other = KERNELS_32.find((name) => names.has(name));
   if (other === undefined && names.has('kernel8.img')) return;
@@ -101,7 +102,7 @@ function checkBits(folder: string, names: ReadonlySet<string>): void {
 function releaseOf(folder: string, names: ReadonlySet<string>, issue: string): CardOs {
   if (names.has('meta-data') || names.has('user-data')) return 'trixie';
   const config = textOf(folder, 'config.txt', names);
-  // Bookworm was the first whose config.txt asks for an initial disk by itself.
+  // Bookworm was the first release with an automatic initramfs.
   const isNew = names.has('initramfs8') || /^auto_initramfs=1/m.test(config);
   const date = /\b(\d{4}-\d{2})-\d{2}\b/.exec(issue)?.[1];
   if (isNew && date !== undefined && date >= FIRST_BOOKWORM) return 'bookworm';

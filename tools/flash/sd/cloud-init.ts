@@ -1,9 +1,11 @@
 /**
- * Trixie: cloud-init reads user-data, network-config and meta-data from the boot partition.
+ * First-boot setup for Trixie, where cloud-init reads user-data, network-config and meta-data from
+ * the boot partition.
  *
- * It keeps copies of what it reads in /var/lib/cloud and writes it into logs, so user-data has nothing that is secret:
- * the key travels in a file of its own, which the script takes away. `bootcmd` runs it at every boot, early, until it has done
- * its work and is gone: `runcmd` is run once for an instance, also when power fails in it.
+ * cloud-init copies its input to /var/lib/cloud and to logs, so user-data holds no secrets. The key
+ * is in a separate file, which the first-boot script removes. The script is started by `bootcmd`,
+ * early in every boot, until it has finished and deleted itself. `runcmd` would run only once per
+ * instance, even if power failed midway.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -25,7 +27,7 @@ export const cloudInit: Writer = {
       textFile('user-data', userData(request), 'host name, user, SSH key, and what to run'),
       ...networkFile(card, settings.wifi),
       ...cmdlineFile(card, request),
-      // Last: with another instance, cloud-init does all of it again.
+      // Written last: a new instance id makes cloud-init run all its steps again.
       textFile('meta-data', `# ${MARK}\ninstance-id: ${job}\n`, 'that this is a new board'),
     ];
     return files;
@@ -37,7 +39,7 @@ export const cloudInit: Writer = {
   },
 };
 
-/** Neither empty as in the image, nor ours. */
+/** Whether a file has settings from another tool: neither the image's empty default nor ours. */
 function isForeign(folder: string, name: string): boolean {
   const path = join(folder, name);
   if (!existsSync(path)) return false;
@@ -78,7 +80,7 @@ runcmd:
 `;
 }
 
-/** A network-config of ours from another time is emptied when no Wi-Fi is asked for. */
+/** If no Wi-Fi is requested, empties a network-config left by an earlier flash. */
 function networkFile({ folder }: Card, wifi: Wifi | null): PlannedFile[] {
   const path = join(folder, 'network-config');
   if (wifi !== null) {
@@ -113,7 +115,7 @@ network:
 `;
 }
 
-/** An instance that the kernel's command line names would win over that of meta-data. */
+/** Removes `ds=nocloud`, since an instance id on the kernel command line overrides meta-data. */
 function cmdlineFile({ cmdline }: Card, { settings }: CardRequest): PlannedFile[] {
   const base = withoutTokens(cmdline, /^ds=nocloud/);
   const next = settings.wifi === null ? base : withRegion(base, settings.wifi.country);

@@ -1,4 +1,4 @@
-/** The kernel's command line: words in one line, of which a wrong one keeps the board from starting. */
+/** Edits the kernel command line. One wrong token can keep the board from booting. */
 
 const REGION = 'cfg80211.ieee80211_regdom=';
 
@@ -9,7 +9,10 @@ export function withoutTokens(line: string, pattern: RegExp): string {
     .join(' ');
 }
 
-/** Without it, the kernel lets the Wi-Fi use no more than all countries allow; Raspberry Pi OS then keeps it off. */
+/**
+ * Sets the Wi-Fi regulatory domain. Without it, the kernel allows only what is legal worldwide, and
+ * Raspberry Pi OS keeps Wi-Fi off.
+ */
 export function withRegion(line: string, country: string): string {
   return `${withoutTokens(line, /^cfg80211\.ieee80211_regdom=/)} ${REGION}${country}`;
 }

@@ -1,12 +1,13 @@
 /**
- * What a new board does at its first boot, with either system: a script of its own on the boot partition.
+ * Generates the first-boot script on the boot partition, for both OS releases.
  *
- * `arm`, early in the boot, takes the configuration with the key to where only root reads, wipes it from the boot partition,
- * and sets up a unit. The unit, when the system is up, installs the package and hands release and configuration to the
- * guard, as every other way onto a board does. Power may fail anywhere: each step can be done again, and the unit is
- * there until all is done. Ten starts without success are the end of it: then the key is removed as well.
+ * `arm` runs early in the boot. It moves the configuration and key to a root-only folder, wipes
+ * them from the boot partition, and installs a systemd unit. Once the system is up, the unit
+ * installs the package and passes the release and configuration to the guard, like every other
+ * flashing method. Power may fail at any point, so each step is idempotent and the unit remains
+ * until all are done. After ten failed starts, the script gives up and removes the key.
  *
- * Nothing is asked of a network: the package brings all it needs.
+ * The package is self-contained, so no network is needed.
  */
 
 import { shellWord } from '../../../firmware/platform/shell-word.ts';
@@ -17,12 +18,12 @@ import { WIPE } from './wipe.ts';
 
 const STATE_FOLDER = '/var/lib/roost-first-boot';
 const UNIT = 'roost-first-boot.service';
-/** Where the package puts its release, the guard in it. */
+/** Where the Debian package installs the release, including the guard. */
 const PACKAGED = '/usr/lib/roost/release';
 const MOST_STARTS = 10;
 const RETRY_S = 30;
 
-/** Not a oneshot: the boot does not wait for it, nor the login over ssh. */
+/** Not a oneshot unit, so neither the boot nor ssh logins wait for it. */
 const UNIT_TEXT = `[Unit]
 Description=Set this board up as a member of a Roost swarm
 After=cloud-config.service NetworkManager.service network.target

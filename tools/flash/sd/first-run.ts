@@ -1,10 +1,11 @@
 /**
- * Bookworm: a script that the kernel's command line names is run at one boot, in place of the usual start, and then the
- * board boots again (systemd.run; Raspberry Pi Imager did the same with firstrun.sh).
+ * First-boot setup for Bookworm. `systemd.run` on the kernel command line runs a script instead of
+ * one normal boot, then reboots. Raspberry Pi Imager did the same with firstrun.sh.
  *
- * It sets host name, user and Wi-Fi, hands over to first-boot.sh for the next boot, and takes itself out of the command line.
- * That is done last and whatever has gone wrong before: a board that boots into it for ever would be lost. The line is overwritten
- * in its place, with blanks at the end, because a file of less than one sector is then written whole or not at all.
+ * The script sets the hostname, user and Wi-Fi, arms first-boot.sh for the next boot, and removes
+ * itself from the command line. That last step runs even after failures, because the board would
+ * otherwise be stuck in a boot loop. The line is overwritten in place and padded with spaces,
+ * because a write within one sector is atomic.
  */
 
 import { existsSync } from 'node:fs';
@@ -59,7 +60,7 @@ function keyfile(wifi: Wifi): PlannedFile {
   };
 }
 
-/** For NetworkManager, which reads it only when nobody else may. */
+/** A NetworkManager keyfile. NetworkManager ignores it unless only root can read it. */
 export function keyfileText({ ssid, key }: Wifi): string {
   const security = key === null ? '' : `\n[wifi-security]\nkey-mgmt=wpa-psk\npsk=${key}\n`;
   return `# ${MARK}

@@ -1,11 +1,11 @@
-/** Names on the boot partition, and where the board mounts it. */
+/** File names on the boot partition, and its mount point on the board. */
 
-/** On the board, both with Bookworm and with Trixie. */
+/** The same on Bookworm and Trixie. */
 export const BOARD_MOUNT = '/boot/firmware';
-/** What the first boot needs; it is gone after it. */
+/** Holds the files for the first boot, and is removed afterwards. */
 export const PAYLOAD_FOLDER = 'roost';
 export const SCRIPT_NAME = 'first-boot.sh';
-/** What the first boot did, for whoever puts the card into a laptop. */
+/** The first boot's log, readable by putting the card into a computer. */
 export const REPORT_NAME = 'roost-first-boot.txt';
-/** First words of every file that only this program writes. */
+/** Marks the files that this program wrote. */
 export const MARK = 'Written by roost flash --sd';

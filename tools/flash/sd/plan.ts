@@ -1,6 +1,6 @@
 /**
- * What is to be written on a card, worked out before anything is: a list of files for a dry run to tell, and for
- * write-card.ts to write.
+ * Plans the files for an SD card before anything is written. A dry run prints the plan, and
+ * write-card.ts executes it.
  */
 
 import { configError } from '../../../firmware/config/config-error.ts';
@@ -13,15 +13,15 @@ import { PAYLOAD_FOLDER, SCRIPT_NAME } from './places.ts';
 
 export interface CardPlan {
   readonly os: CardOs;
-  /** In the order in which they are written: what makes the board start its setting up comes last. */
+  /** In write order. The file that triggers the board's setup comes last. */
   readonly files: readonly PlannedFile[];
-  /** Files of others that are kept under another name. */
+  /** Files from other tools, which are kept under another name. */
   readonly kept: readonly { readonly path: string; readonly as: string }[];
 }
 
 const WRITERS: Readonly<Record<CardOs, Writer>> = { trixie: cloudInit, bookworm: firstRun };
 
-/** `force`: also where others have set the card up. Throws ConfigError. */
+/** `force` allows a card that another tool has customized. Throws ConfigError. */
 export function planCard(card: Card, request: CardRequest, force: boolean): CardPlan {
   const writer = WRITERS[card.os];
   const foreign = writer.foreign(card, request);
@@ -41,7 +41,7 @@ export function planCard(card: Card, request: CardRequest, force: boolean): Card
   };
 }
 
-/** Bytes that the plan takes on the card, in whole clusters. */
+/** The space that the plan needs on the card, rounded up to whole clusters. */
 export function bytesOf(plan: CardPlan): number {
   const cluster = 4096;
   return plan.files.reduce((sum, { content }) => {

@@ -1,8 +1,8 @@
-/** Texts of others' inside files that are read by YAML, by a shell, or by NetworkManager. */
+/** Quotes user-supplied text for YAML and for NetworkManager keyfiles. */
 
 /**
- * A scalar of YAML, in double quotes. JSON is YAML but for characters that YAML calls not printable: those are written by
- * their numbers.
+ * A double-quoted YAML scalar. A JSON string is valid YAML except for the characters that YAML
+ * considers non-printable, which are escaped here.
  */
 export function yamlText(text: string): string {
   return JSON.stringify(text).replace(
@@ -13,7 +13,7 @@ export function yamlText(text: string): string {
   );
 }
 
-/** Bytes as NetworkManager's key files list them. It takes plain text as well, but not all of it as it stands. */
+/** Encodes text as a keyfile byte list. Keyfiles also accept plain text, but not every string. */
 export function keyfileBytes(text: string): string {
   return [...Buffer.from(text)].map((byte) => `${byte};`).join('');
 }

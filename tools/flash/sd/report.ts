@@ -1,4 +1,4 @@
-/** What a card tells of its first boot, to whoever puts it into a laptop. */
+/** Reads the status and log of the first boot from an SD card. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,11 +8,11 @@ import { PAYLOAD_FOLDER, REPORT_NAME } from './places.ts';
 export interface CardReport {
   readonly folder: string;
   readonly os: CardOs;
-  /** The board has still to take what is on it. */
+  /** True if the board has not finished installing from the card. */
   readonly isWaiting: boolean;
   /** A member's key is on the boot partition. */
   readonly holdsKey: boolean;
-  /** In words. */
+  /** A readable summary. */
   readonly state: string;
   /** Lines that the board wrote, oldest first. */
   readonly log: readonly string[];

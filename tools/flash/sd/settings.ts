@@ -1,4 +1,4 @@
-/** What a new board is given besides the firmware: its name, who may log in, and the Wi-Fi. */
+/** Validates the system settings of a new board: hostname, login user and ssh keys. */
 
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -16,15 +16,15 @@ import type { Wifi } from './wifi.ts';
 
 export interface CardSettings {
   readonly host: string;
-  /** Who logs in over ssh: without a password, and may become root. */
+  /** The ssh login user, who has no password and may use sudo. */
   readonly user: string;
   /** Lines of authorized_keys. At least one. */
   readonly sshKeys: readonly string[];
-  /** Null: only a cable, or what the card has already. */
+  /** Null means Ethernet only, or the card's existing Wi-Fi settings. */
   readonly wifi: Wifi | null;
 }
 
-/** Users that every Raspberry Pi OS has, or the firmware itself. */
+/** User names reserved by Raspberry Pi OS or by Roost. */
 const TAKEN = new Set([
   'root',
   'roost',
@@ -74,7 +74,7 @@ const KEY_FILE = {
   folder: 'name the file of a public key with --ssh-key',
 };
 
-/** The public keys in a file; without `path`, those that ssh itself would take. Throws ConfigError. */
+/** Reads the public keys in `path`, or else the user's default ssh key. Throws ConfigError. */
 export function readSshKeys(path: string | null, home = homedir()): string[] {
   const file =
     path ?? OWN_KEYS.map((name) => join(home, '.ssh', name)).find((own) => existsSync(own));

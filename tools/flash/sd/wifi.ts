@@ -1,9 +1,9 @@
 /**
- * The Wi-Fi that a new board joins.
+ * The Wi-Fi network that a new board joins.
  *
- * What travels on the card is not the password but the key that is derived from it and the name of the network
- * (IEEE 802.11i, annex H.4): it opens that one network, and the password itself is not to be found out by it, so far as it
- * is not easily guessed.
+ * The card holds the pre-shared key derived from the password and the SSID (IEEE 802.11i, annex
+ * H.4), not the password. That key opens only this network, and reveals the password only if it is
+ * easy to guess.
  */
 
 import { pbkdf2Sync } from 'node:crypto';
@@ -15,7 +15,7 @@ export interface Wifi {
   readonly ssid: string;
   /** 64 hexadecimal digits; null for an open network. */
   readonly key: string | null;
-  /** Whose rules it obeys, ISO 3166: `DE`. */
+  /** The regulatory domain as an ISO 3166 code, such as `DE`. */
   readonly country: string;
 }
 
@@ -23,7 +23,10 @@ const SSID_BYTES = 32;
 const ROUNDS = 4096;
 const KEY_BYTES = 32;
 
-/** `password`: as it was typed, or 64 hex digits of the derived key; empty for an open network. Throws ConfigError. */
+/**
+ * `password` is a passphrase, the derived key as 64 hex digits, or empty for an open network.
+ * Throws ConfigError.
+ */
 export function wifiOf(ssid: string, password: string, country: string): Wifi {
   checkSsid(ssid);
   return { ssid, key: keyOf(ssid, password), country: countryOf(country) };
@@ -54,7 +57,7 @@ function keyOf(ssid: string, password: string): string | null {
   );
 }
 
-/** Upper case. Throws ConfigError. */
+/** Validates a country code and returns it in upper case. Throws ConfigError. */
 export function countryOf(text: string): string {
   const code = text.toUpperCase();
   const names = new Intl.DisplayNames(['en'], { type: 'region', fallback: 'none' });

@@ -1,13 +1,13 @@
 /**
- * How a secret is taken from a card: overwritten, written through, removed.
+ * Wipes a secret from an SD card: overwrite, sync, remove.
  *
- * On flash memory the controller writes the new content elsewhere, so what was there may still be read from the chip itself by
- * whoever takes the card apart. What it does keep out is everybody who puts the card into a computer.
+ * The flash controller writes the new content to other cells, so the old data may still be
+ * recoverable from the bare chip. Wiping does protect against reading the card in a computer.
  */
 
 import { closeSync, fsyncSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 
-/** For a shell: `wipe FILE`. A file that isn't there is no error. */
+/** The shell function `wipe FILE`. A missing file is not an error. */
 export const WIPE = `# On flash memory the old content may stay in the chip, but no computer can read it any more.
 wipe() {
   [ -f "$1" ] || return 0
@@ -18,7 +18,7 @@ wipe() {
 }
 `;
 
-/** Does nothing where there is no such file. Throws the system's error. */
+/** Does nothing if the file is missing. Throws the system error. */
 export function wipeFile(path: string): void {
   const size = statSync(path, { throwIfNoEntry: false })?.size;
   if (size === undefined) return;

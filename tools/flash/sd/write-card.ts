@@ -1,6 +1,6 @@
 /**
- * Writes a plan onto a card: first all of it under other names, read back, and only then each in its place. A full card, or
- * one that is pulled out early, keeps what it had.
+ * Writes a plan to an SD card. All files are written under temporary names and verified before any
+ * is renamed, so a card that fills up or is removed early keeps its previous content.
  */
 
 import {
@@ -27,12 +27,12 @@ import { PAYLOAD_FOLDER, REPORT_NAME } from './places.ts';
 import { bytesOf, type CardPlan } from './plan.ts';
 import { wipeFile } from './wipe.ts';
 
-/** Kept free for the system: its next kernel, and the report. */
+/** Space left free for a kernel upgrade and the first boot's log. */
 const SPARE_BYTES = 40 * 1024 * 1024;
 const CHUNK_BYTES = 1024 * 1024;
 const PART = '.part';
 
-/** Throws ConfigError when the plan doesn't fit beside what is there. */
+/** Throws ConfigError if the card has too little free space for the plan. */
 export function checkRoom({ folder, freeBytes }: Card, plan: CardPlan): void {
   const needed = bytesOf(plan) + SPARE_BYTES;
   if (freeBytes >= needed) return;
@@ -48,13 +48,13 @@ function mebibytes(bytes: number): string {
 }
 
 export interface Writing {
-  /** Bytes that are on the card, of all. */
+  /** Reports the bytes written so far. */
   readonly onBytes: (written: number, total: number) => void;
-  /** Breaks it off. */
+  /** Aborts the write. */
   readonly signal: AbortSignal;
 }
 
-/** Rejects with a FlashError or ConfigError; what was on the card is then as it was. */
+/** Rejects with a FlashError or ConfigError, leaving the card's previous content intact. */
 export async function writeCard(
   { folder }: Card,
   plan: CardPlan,
@@ -85,14 +85,14 @@ export async function writeCard(
   flushFolder(folder);
 }
 
-/** As far as the card is still there. */
+/** Removes the temporary files, if the card is still accessible. */
 function dropParts(folder: string, { files }: CardPlan): void {
   try {
     for (const { path } of files) wipeFile(join(folder, `${path}${PART}`));
     const payload = join(folder, PAYLOAD_FOLDER);
     if (readdirSync(payload).length === 0) rmdirSync(payload);
   } catch {
-    // The error that led here says why.
+    // The caller reports the original error.
   }
 }
 
@@ -121,14 +121,14 @@ function troubleOf(folder: string, error: unknown, isAborted: boolean): unknown 
     : configError(folder, `the card cannot be written: ${trouble[0]}`, trouble[1]);
 }
 
-/** Yields the bytes of each chunk that is on the card. */
+/** Writes a file under its temporary name. Yields the size of each synced chunk. */
 function* stage(folder: string, { path, content }: PlannedFile): Generator<number> {
   const target = openSync(join(folder, `${path}${PART}`), 'w');
   try {
     for (let at = 0; at < content.length; at += CHUNK_BYTES) {
       const chunk = content.subarray(at, at + CHUNK_BYTES);
       for (let done = 0; done < chunk.length; ) done += writeSync(target, chunk, done);
-      // Each time, and not at the end: else the progress told of the memory of this computer.
+      // Sync each chunk, so that progress reflects the card rather than the page cache.
       fsyncSync(target);
       yield chunk.length;
     }
@@ -147,7 +147,7 @@ async function readBack(folder: string, { path, content }: PlannedFile): Promise
   );
 }
 
-/** What an earlier flash left. Its key is overwritten. */
+/** Removes the payload of an earlier flash, wiping its secrets. */
 function clearPayload(payload: string): void {
   for (const name of readdirSync(payload)) {
     if (name.endsWith(PART)) continue;

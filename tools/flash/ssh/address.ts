@@ -1,11 +1,11 @@
-/** The address of a board as it was typed: what ssh takes, with `%id` for the id of the member. */
+/** Validates a board's ssh address, in which `%id` stands for the member's id. */
 
 import { FlashError } from '../flash-error.ts';
 
 const PLAIN = /^([A-Za-z0-9_][\w.-]*@)?[A-Za-z0-9_[][\w.:%\]-]*$/;
 const URL_FORM = /^ssh:\/\/([A-Za-z0-9_][\w.-]*@)?[A-Za-z0-9_[][\w.%:\]-]*?(:\d+)?\/?$/;
 
-/** Throws a FlashError for what ssh would take as an option, or not take at all. */
+/** Throws a FlashError for an address that ssh would reject or read as an option. */
 export function boardAddress(typed: string, id: string): string {
   const address = typed.replaceAll('%id', id);
   if (PLAIN.test(address) || URL_FORM.test(address)) return address;
@@ -15,7 +15,7 @@ export function boardAddress(typed: string, id: string): string {
   );
 }
 
-/** Whether addresses can be made of it for several members. */
+/** Whether the address is a template for several members. */
 export function namesMembers(typed: string): boolean {
   return typed.includes('%id');
 }

@@ -1,8 +1,9 @@
 /**
- * A board over the system's ssh, so that names, keys, agents, jump hosts and passwords work as the user has set them up.
+ * A `BoardShell` over the system's ssh, so that the user's host aliases, keys, agents, jump hosts
+ * and passwords all work.
  *
- * One connection carries all commands (ControlMaster): it is opened by the first of them, asks what there is to ask,
- * and the rest goes without a hand-shake. It ends with `close`, or a minute after this process is gone.
+ * All commands share one connection (ControlMaster), so only the first one prompts and handshakes.
+ * The connection ends on `close`, or a minute after this process exits.
  */
 
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -21,20 +22,20 @@ import { type RootAccess, rootAccess, sudoWords } from './sudo.ts';
 import { sshTrouble } from './trouble.ts';
 
 export interface SshOptions {
-  /** Of boardAddress. */
+  /** A result of `boardAddress`. */
   readonly address: string;
-  /** Another ssh; also from ROOST_SSH. */
+  /** Overrides the ssh program, as ROOST_SSH does. */
   readonly program?: string | undefined;
-  /** Somebody is there to answer questions of ssh and sudo. */
+  /** Whether a user can answer prompts from ssh and sudo. */
   readonly isInteractive: boolean;
-  /** Asks for a word that is not shown. */
+  /** Prompts for input without echoing it. */
   readonly askSecret: (question: string) => Promise<string>;
-  /** What ssh itself says while it connects. */
+  /** Receives ssh's own output while it connects. */
   readonly onStderr: (text: string) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Of ssh, when it is ssh itself that failed. */
+/** The exit code of ssh when ssh itself fails. */
 const SSH_FAILED = 255;
 
 const SETTINGS = [
@@ -43,12 +44,12 @@ const SETTINGS = [
   'ServerAliveCountMax=4',
   'ControlMaster=auto',
   'ControlPersist=60',
-  // A release has 100 MB and is a third of that on the air.
+  // Compression shrinks a 100 MB release to a third.
   'Compression=yes',
   'LogLevel=ERROR',
 ];
 
-/** Connects, and finds out how to become root there. Rejects with a FlashError. */
+/** Connects and determines how to become root on the board. Rejects with a FlashError. */
 export async function openSshShell(options: SshOptions): Promise<BoardShell> {
   const connection = new Connection(options);
   try {
@@ -75,7 +76,7 @@ class Connection implements BoardShell {
   readonly shown: string;
   root: RootAccess | null = null;
   private readonly options: SshOptions;
-  /** In a folder of its own: its name must be short, and nobody else may get at it. */
+  /** A private folder for the control socket, whose path must be short. */
   private readonly folder = mkdtempSync(join(tmpdir(), 'roost-ssh-'));
   private isOpen = false;
 
@@ -114,7 +115,7 @@ class Connection implements BoardShell {
       ...more,
       env: { ...process.env, LC_ALL: 'C' },
       signal,
-      // What ssh says while it connects is for the user; later it is for us.
+      // Show stderr to the user only while connecting. Later it belongs to the command.
       ...(wasOpen ? {} : { onStderr }),
     });
     if (signal?.aborted) throw new FlashError('interrupted', `${address}: broken off`);
@@ -142,7 +143,7 @@ class Connection implements BoardShell {
 
   private settings(): string[] {
     const { isInteractive } = this.options;
-    // Without a terminal a question would wait for ever.
+    // Without a terminal, a prompt would block forever.
     const all = [
       ...SETTINGS,
       `ControlPath=${join(this.folder, 'c')}`,

@@ -1,4 +1,7 @@
-/** How a user who logs in becomes root there: is root, may without a password, or has one that is asked for once, here. */
+/**
+ * Determines how the login user becomes root on a board: already root, passwordless sudo, or sudo
+ * with a password that is prompted for once.
+ */
 
 import type { Ran } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
@@ -6,7 +9,7 @@ import { FlashError } from '../flash-error.ts';
 export type RootAccess =
   | { readonly by: 'being-root' }
   | { readonly by: 'sudo' }
-  /** Goes through the standard input, never a command line. */
+  /** The password goes through stdin, never on a command line. */
   | { readonly by: 'password'; readonly password: string };
 
 interface Asking {
@@ -16,8 +19,8 @@ interface Asking {
 }
 
 /**
- * What to put before a command, and before its input. `-k` makes sudo ask although it may have asked a moment ago:
- * a password that it does not read would be taken for the input of the command.
+ * The prefixes for a command and for its stdin. `-k` makes sudo ignore cached credentials: a
+ * password that sudo did not read would become the command's input.
  */
 export function sudoWords(access: RootAccess | null): { words: readonly string[]; first: string } {
   switch (access?.by) {
@@ -30,7 +33,10 @@ export function sudoWords(access: RootAccess | null): { words: readonly string[]
   }
 }
 
-/** `seen`: the user's number, and what sudo says. Rejects with a FlashError when there is no way. */
+/**
+ * `seen` is the probe's output: the uid and the sudo mode. Rejects with a FlashError if the user
+ * cannot become root.
+ */
 export async function rootAccess(
   seen: string,
   { address, isInteractive, askSecret }: Asking,

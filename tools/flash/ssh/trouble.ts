@@ -1,4 +1,4 @@
-/** What ssh says when it doesn't come through, with what to do about it. */
+/** Translates ssh's connection errors into messages with a suggested fix. */
 
 import { FlashError } from '../flash-error.ts';
 
@@ -7,7 +7,7 @@ interface Known {
   readonly say: (address: string) => string;
 }
 
-/** Without user and port, as known_hosts has it. */
+/** The host as known_hosts lists it: without the user, and as `[host]:port` if it has a port. */
 function hostOf(address: string): string {
   const host = address
     .replace(/^ssh:\/\//, '')
@@ -49,7 +49,7 @@ const KNOWN: readonly Known[] = [
   },
 ];
 
-/** The error for an ssh that ended with 255 after it had said `stderr`. */
+/** The error for an ssh that printed `stderr` and exited with 255. */
 export function sshTrouble(address: string, stderr: string): FlashError {
   const known = KNOWN.find(({ pattern }) => pattern.test(stderr));
   const last = stderr.trim().split('\n').at(-1) ?? '';
