@@ -1,4 +1,6 @@
-/** Readers of arguments: each returns the value, or says what may stand there. */
+/**
+ * Parsers for argument values. Each returns the value, or throws an error that says what is valid.
+ */
 
 import { InvalidArgumentError } from 'commander';
 import { FASTEST_BODY } from '../firmware/config/defaults.ts';
@@ -7,7 +9,7 @@ import type { Shard } from '../sim/campaign/shard.ts';
 import { durationAmbiguity, parseDuration, parseTime } from '../src/runtime/duration.ts';
 import { EXIT, ExitError } from './errors.ts';
 
-/** Of an option that may be given several times. */
+/** Collects the values of a repeatable option. */
 export function collect(text: string, earlier: readonly string[] = []): string[] {
   return [...earlier, text];
 }
@@ -26,14 +28,14 @@ export function positiveNumber(text: string): number {
   throw new InvalidArgumentError('Write a number above 0.');
 }
 
-/** As swarm files take it for virtual bodies. */
+/** Accepts the range that swarm files allow for virtual bodies. */
 export function bodySpeed(text: string): number {
   const speed = positiveNumber(text);
   if (speed <= FASTEST_BODY) return speed;
   throw new InvalidArgumentError(`Write a number up to ${FASTEST_BODY}.`);
 }
 
-/** A part of many runs, as 2/5. */
+/** One part of a campaign, such as 2/5. */
 export function shard(text: string): Shard {
   const match = /^(\d{1,6})\/(\d{1,6})$/.exec(text);
   const [index, count] = [Number(match?.[1]), Number(match?.[2])];
@@ -83,18 +85,21 @@ export function distance(text: string): Distance {
 export function brokerUrl(text: string): string {
   const address = parseBrokerUrl(text);
   if (typeof address !== 'string') return text;
-  // The error of an argument repeats it, with its password.
+  // Commander would repeat the argument in its message, including the password.
   if (text.includes('@')) throw new ExitError(`the URL of --broker: ${address}`, EXIT.usage);
   throw new InvalidArgumentError(`${address}.`);
 }
 
-/** Ids, in one word or in several. */
+/** Collects ids from a comma-separated list. The option may be repeated. */
 export function commaSeparated(text: string, earlier: readonly string[] = []): string[] {
   const ids = text.split(',').map((id) => id.trim());
   return [...earlier, ...ids.filter((id) => id !== '')];
 }
 
-/** Word processors make one dash of the two before an option; what is pasted from there is told, and not taken for a file. */
+/**
+ * Word processors turn `--` into a single long dash. Reports such a pasted option, which would
+ * otherwise be taken for a file name.
+ */
 export function refuseTypesetOptions(words: readonly string[]): void {
   const option = words.find((word) => /^[\u2012-\u2015\u2212][a-z-]/i.test(word));
   if (option === undefined) return;

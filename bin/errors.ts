@@ -1,7 +1,4 @@
-/**
- * How a command ends when it can't do what it was asked to: one place that gives each kind of error its
- * exit code and prints it.
- */
+/** Maps each kind of error to its exit code and message, for all commands. */
 
 import { getSystemErrorMessage } from 'node:util';
 import { ConfigError } from '../firmware/config/config-error.ts';
@@ -15,22 +12,22 @@ import { asCalled } from './terminal/shell.ts';
 /** The exit codes that scripts rely on. */
 export const EXIT = {
   done: 0,
-  /** A fault of roost itself. */
+  /** An internal error in Roost. */
   fault: 1,
   usage: 2,
   config: 3,
-  /** A broker, port or board. */
+  /** A broker, port or board cannot be reached. */
   unreachable: 4,
   timeout: 5,
-  /** A promise of the protocol was broken. */
+  /** An invariant of the protocol was violated. */
   promise: 6,
-  /** Of a member under systemd: the swarm was shut down, and it is not to be started again by itself. */
+  /** The swarm was shut down, so systemd must not restart the member. */
   shutDown: 80,
 } as const;
 
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
-/** Ends the command with a code of one's choice. The message is shown as it is. */
+/** Ends the command with the given exit code. The message is shown unchanged. */
 export class ExitError extends Error {
   override readonly name = 'ExitError';
   readonly exitCode: ExitCode;
@@ -41,7 +38,7 @@ export class ExitError extends Error {
   }
 }
 
-/** Of the system, about a network. */
+/** System error codes for network failures. */
 const UNREACHABLE: ReadonlySet<string> = new Set([
   'ECONNREFUSED',
   'ECONNRESET',
@@ -63,7 +60,7 @@ export function exitCodeOf(error: unknown): ExitCode {
   return path === undefined ? EXIT.fault : EXIT.config;
 }
 
-/** Prints an error for the person at the terminal, and ends the process with its code. */
+/** Prints an error and exits with its code. */
 export function fail(error: unknown): never {
   const text = messageOf(error);
   if (text !== null) {
@@ -76,10 +73,10 @@ export function fail(error: unknown): never {
   process.exit(exitCodeOf(error));
 }
 
-/** Their messages can be shown as they are. */
+/** Errors whose messages are written for the user. */
 const OWN_ERRORS = [ExitError, ConfigError, StoreError, BoardError, Trouble];
 
-/** Null when it was printed already. */
+/** Returns null if the error was already printed. */
 function messageOf(error: unknown): string | null {
   if (isCommanderError(error)) return null;
   if (OWN_ERRORS.some((own) => error instanceof own)) return (error as Error).message;
@@ -91,7 +88,7 @@ function messageOf(error: unknown): string | null {
   return `a fault of its own: ${message ?? String(error)} (ROOST_DEBUG=1 shows where)`;
 }
 
-/** By its code: a member on a board starts without loading the package. */
+/** Tests the code, not the class, because a member starts without loading commander. */
 function isCommanderError(error: unknown): error is Error & { readonly exitCode: number } {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   return code.startsWith('commander.');
@@ -102,8 +99,8 @@ function systemError(error: unknown): Partial<NodeJS.ErrnoException> {
 }
 
 /**
- * A reader that went away (`roost schema | head`) is no error. An output that can't be written
- * is one: whoever reads the half of a file must not take it for the whole.
+ * Ignores a closed pipe (`roost schema | head`), but fails on any other write error, so that
+ * truncated output is not mistaken for complete output.
  */
 export function guardOutput(): void {
   const onError = (error: NodeJS.ErrnoException) => {

@@ -1,40 +1,55 @@
 /**
- * What programs can import from the package: how a robot or a pad of one's own joins a swarm (docs/start/own-robot.md), the version, and
- * the types of the documents that Roost publishes and prints (docs/start/install.md). They are as stable as the documents themselves.
+ * The public API of the package: functions that join a robot or pad to a swarm
+ * (docs/start/own-robot.md), the version, and the types of the documents that Roost publishes and
+ * prints (docs/start/install.md). The types are as stable as the documents.
  */
 
+import { join } from 'node:path';
 import type { JoinRobotOptions } from '../firmware/library/join-swarm.ts';
 import type { SwarmPad } from '../firmware/library/join-swarm-as-pad.ts';
 import type { JoinOptions } from '../firmware/library/member.ts';
 import type { SwarmRobot } from '../firmware/library/robot.ts';
-import { needNode } from './need-node.ts';
+import { pinnedRuntime, tooOld } from './runtime.js';
 
 export type { JoinRobotOptions } from '../firmware/library/join-swarm.ts';
 export type { Power, SwarmPad } from '../firmware/library/join-swarm-as-pad.ts';
 export type { JoinEnd, JoinOptions } from '../firmware/library/member.ts';
 export type { RobotStop, RobotTask, SwarmRobot, Turn } from '../firmware/library/robot.ts';
 export { version } from '../firmware/platform/manifest.ts';
-/** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and the same of pads. */
+/** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
 export type { CommandReply } from '../firmware/telemetry/command.ts';
-/** Published at `roost/SWARM/robots/ID/state`, and the same of pads. Not every member says everything. */
+/** Published at `roost/SWARM/robots/ID/state`, and likewise for pads. Fields may be missing. */
 export type { MemberState } from '../monitor/view/told.ts';
-/** Printed by `roost top --json`; answer of `GET /api/state` of a monitor. */
+/** Printed by `roost top --json`, and returned by a monitor for `GET /api/state`. */
 export type { SwarmView } from '../monitor/view/view.ts';
 /** Printed by `roost sim --json`. */
 export type { Summary as SimulationSummary } from '../sim/campaign/summary.ts';
 /** The VERB of a command. */
 export type { OrderName as CommandVerb } from '../src/roles/orders.ts';
-/** Published at `roost/SWARM/robots/ID/event`, and the same of pads; a line of a trace. */
+/** Published at `roost/SWARM/robots/ID/event`, and likewise for pads. Also a line of a trace. */
 export type { TraceRecord as MemberEvent } from '../src/runtime/trace.ts';
 
-/** This process becomes the robot `id` of the swarm file, as `roost robot ID` would be. */
+/** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
   needNode();
   return (await import('../firmware/library/join-swarm.ts')).joinSwarm(options);
 }
 
-/** This process becomes the controller of the pad `id` of the swarm file, as `roost pad ID` would be. */
+/** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
 export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
   needNode();
   return (await import('../firmware/library/join-swarm-as-pad.ts')).joinSwarmAsPad(options);
+}
+
+/**
+ * A program that joins a swarm runs on its own Node.js. If that is too old, throws an error that
+ * says where to find a newer one.
+ */
+function needNode(): void {
+  const { node } = process.versions;
+  const trouble = tooOld(node, process);
+  if (trouble === null) return;
+  const brought = pinnedRuntime(join(process.cwd(), 'package.json'), process);
+  if (brought === null) throw new Error(trouble);
+  throw new Error(`this is Node.js ${node}, which is too old: start your program with ${brought}`);
 }

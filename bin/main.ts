@@ -1,4 +1,4 @@
-/** What starts the roost command (cli.ts): Node.js keeps what it compiles from here on, so the next start takes half the time. */
+/** Starts the roost command (cli.ts) with the compile cache on, which halves later start times. */
 
 import { enableCompileCache } from 'node:module';
 

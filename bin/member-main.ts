@@ -1,6 +1,6 @@
 /**
- * The roost command of a release. A member that is to run for months starts without what other commands need: a parser
- * of options, of YAML, and the check of configurations. For anything else the whole program is loaded.
+ * The entry point of a release. A member runs for months, so it starts without the option parser,
+ * the YAML parser and configuration validation. Any other command loads the whole program.
  */
 
 import { enableCompileCache } from 'node:module';
@@ -15,7 +15,7 @@ try {
     guardOutput();
     process.on('uncaughtException', fail);
     restCompilers();
-    // As in main.ts. On a board its unit has told Node.js already where to find it.
+    // As in main.ts. On a board, the systemd unit has already set the cache folder.
     enableCompileCache();
     const member = await import('./commands/robot/action.ts');
     await member.run(command);

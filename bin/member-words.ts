@@ -1,12 +1,12 @@
 /**
- * The words of a command line that asks for a member as the units start it. What is unusual or wrong in them, the whole
- * program says (bin/program.ts): it knows all options.
+ * Parses the simple command lines with which the systemd units start a member, without loading
+ * commander. Anything unusual or invalid is left to the full parser (bin/program.ts).
  */
 
 import { LOG_LEVELS, type LogLevel } from '../firmware/platform/log.ts';
 import type { MemberCommand } from './commands/robot/action.ts';
 
-/** The member that the words of a command line ask for; null where they ask for more than this knows. */
+/** Returns null if the arguments need the full parser. */
 export function memberOf(words: readonly string[]): MemberCommand | null {
   const [role, ...others] = words;
   const { id, rest } = splitId(others);
@@ -26,7 +26,7 @@ export function memberOf(words: readonly string[]): MemberCommand | null {
   return { role, id, config, set, logLevel };
 }
 
-/** The id comes first, or last after `--`. Robots that are all alike have none. */
+/** The id comes first, or last after `--`. Identical robots have none. */
 function splitId(words: readonly string[]): { id: string | undefined; rest: readonly string[] } {
   if (words.at(-2) === '--') return { id: words.at(-1), rest: words.slice(0, -2) };
   const [first] = words;

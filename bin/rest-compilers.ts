@@ -1,9 +1,10 @@
 /**
- * A member waits nearly all of its life: the compilers that make long computations fast would take memory and gain nothing
- * (docs/inside/firmware.md). Not as options of the command line: with any of V8's, Node.js compiles its own modules at each start.
+ * Turns off V8's optimizing compilers. A member is idle nearly all the time, so they would only
+ * cost memory (docs/inside/firmware.md). The flags are set at run time because any V8 flag on the
+ * command line makes Node.js recompile its own modules at every start.
  *
- * Before a member's code is loaded, for the loader alone works long enough to wake them. What Node.js keeps of that code is
- * only taken again under the same settings, so whoever has it made calls this as well.
+ * Call this before loading a member's code, since loading alone triggers the optimizers. The
+ * compile cache is valid only under the same flags, so the code that fills it calls this too.
  */
 
 import { setFlagsFromString } from 'node:v8';

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * The roost command as npm installs it, on any machine. A checkout on Linux has a quicker way: bin/roost.
+ * The portable roost command that npm installs. In a checkout on Linux, bin/roost starts faster.
  */
 
 import { existsSync } from 'node:fs';
@@ -12,12 +12,12 @@ const SOURCES = fileURLToPath(new URL('./main.ts', import.meta.url));
 const BUILT = fileURLToPath(new URL('../dist/lib/roost.mjs', import.meta.url));
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-/** How to call it again, for commands that tell what to type next. */
+/** How the user invoked roost, for messages that suggest a command. */
 function typed() {
   const [, file = ''] = process.argv;
   const name = basename(file);
   const path = process.env.PATH?.split(delimiter) ?? [];
-  // npx puts the folder into the PATH for this once.
+  // npx adds the folder to PATH for this invocation only.
   const isFound = process.env.npm_command !== 'exec' && path.includes(dirname(file));
   if (isFound || name.endsWith('.js')) return 'roost';
   const short = relative(process.cwd(), file);

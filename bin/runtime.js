@@ -1,7 +1,8 @@
 /**
- * Which Node.js runs Roost: the one that it was tested with, where npm has installed it, or else the one that is there.
+ * Selects the Node.js that runs Roost: the pinned version if npm installed it, otherwise the
+ * current one.
  *
- * JavaScript, since an older Node.js has to be able to read this, too: it only hands over.
+ * This file is JavaScript because an older Node.js must be able to run it and hand over.
  */
 
 import { spawn } from 'node:child_process';
@@ -10,16 +11,16 @@ import { createRequire } from 'node:module';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 
-/** The oldest that runs Roost by itself. Any that npm runs on can hand over to the pinned one. */
+/** The oldest major version that can run Roost. Older ones can still start the pinned runtime. */
 export const OLDEST_NODE = 24;
 
-/** The program that loads others, by the kind of machine: where it is missing (Alpine, NixOS), the pinned one cannot start. */
+/** The glibc loader by architecture. The pinned runtime needs it, and Alpine and NixOS lack it. */
 const LOADERS = { x64: '/lib64/ld-linux-x86-64.so.2', arm64: '/lib/ld-linux-aarch64.so.1' };
-/** What a terminal or a service manager sends to the process that it knows. */
+/** Signals to forward to the child, because a service manager knows only this process. */
 const PASSED_ON = /** @type {const} */ (['SIGTERM', 'SIGHUP', 'SIGINT', 'SIGUSR2']);
 
 /**
- * The pinned runtime that whoever has this file has installed, hoisted or not; null where there is none.
+ * The path of the pinned runtime as resolved from the file `from`, hoisted or not, or null.
  *
  * @param {string} from
  * @param {{ platform: string, arch: string, exists?: (path: string) => boolean }} machine
@@ -38,7 +39,7 @@ export function pinnedRuntime(from, { platform, arch, exists = existsSync }) {
 }
 
 /**
- * What stands in the way of running Roost with this Node.js; null when nothing does.
+ * Why this Node.js version cannot run Roost, or null if it can.
  *
  * @param {string} version
  * @param {{ platform: string, arch: string }} machine
@@ -54,8 +55,8 @@ export function tooOld(version, { platform, arch }) {
 }
 
 /**
- * Sees to it that a file runs under a Node.js that can run Roost. Returns when this process is one; otherwise another
- * takes its place, and the promise never resolves.
+ * Ensures that a file runs under a suitable Node.js. Returns if this process is suitable. Otherwise
+ * another process takes over, and the promise never resolves.
  *
  * @param {string} file
  * @param {readonly string[]} args
@@ -77,7 +78,7 @@ export async function needRuntime(file, args, env = process.env) {
 }
 
 /**
- * Whoever has started this process knows its id, so it stays the same where that is possible.
+ * Keeps the process id where possible, because the parent process knows it.
  *
  * @param {string} runtime
  * @param {readonly string[]} words
@@ -86,11 +87,11 @@ export async function needRuntime(file, args, env = process.env) {
 function handOver(runtime, words, env) {
   if (process.execve !== undefined && !process.connected)
     process.execve(runtime, [runtime, ...words], env);
-  // The channel tells the other one when this one is killed.
+  // The IPC channel lets the child notice when this process is killed.
   const child = spawn(runtime, words, { env, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] });
   for (const signal of PASSED_ON) {
     process.on(signal, () => {
-      // A terminal sends Ctrl-C to both.
+      // A terminal already sends Ctrl-C to both processes.
       if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal);
     });
   }
@@ -104,9 +105,9 @@ function handOver(runtime, words, env) {
   });
 }
 
-/** For commands that do not look after it themselves. */
+/** Stops this process when its parent exits, for commands that do not handle that themselves. */
 function endWithParent() {
   process.on('disconnect', () => process.kill(process.pid, 'SIGTERM'));
-  // Listening for it alone is no reason to stay.
+  // The channel alone must not keep the process alive.
   process.channel?.unref();
 }

@@ -1,27 +1,33 @@
 /**
- * The whole terminal for one program: on the screen that programs get for themselves, so that what was there before is
- * there again afterwards, however it ends. It writes only what has changed, for slow lines.
+ * A full-screen terminal on the alternate screen, which restores the previous contents on every
+ * exit. Only changed lines are written, for the sake of slow connections.
  */
 
 import { emitKeypressEvents } from 'node:readline';
 import type { ReadStream, WriteStream } from 'node:tty';
 import { styleText } from 'node:util';
-import type { Key } from './key.ts';
+
+/** A key press, as node:readline reports it. */
+export interface Key {
+  readonly name?: string | undefined;
+  readonly ctrl?: boolean | undefined;
+  readonly meta?: boolean | undefined;
+}
 
 export interface FullScreenOptions {
   readonly stdin: ReadStream;
   readonly stdout: WriteStream;
   onKey(text: string | undefined, key: Key): void;
-  /** The terminal has another size: everything is to be drawn. */
+  /** The terminal was resized, and everything must be redrawn. */
   onResize(): void;
-  /** The input is over. */
+  /** The input has ended. */
   onEnd(): void;
-  /** What is left behind on the screen that was there before. */
+  /** Returns the text to leave on the normal screen. */
   farewell(): string;
 }
 
 export interface Cursor {
-  /** Both from 1. */
+  /** Line and column start at 1. */
   readonly line: number;
   readonly column: number;
 }
@@ -62,7 +68,7 @@ export class FullScreen {
     return this.options.stdout.rows || 24;
   }
 
-  /** One string a line, none longer than the width; null hides the cursor. */
+  /** No line may be wider than the terminal. A null cursor is hidden. */
   draw(lines: readonly string[], cursor: Cursor | null): void {
     if (!this.isOpen) return;
     const changed = lines.flatMap((line, index) =>
@@ -87,7 +93,7 @@ export class FullScreen {
     try {
       stdin.setRawMode(false);
     } catch {
-      // The terminal itself is gone.
+      // The terminal has already closed.
     }
     stdin.pause();
     stdout.write(`${SHOW_CURSOR}${LEAVE}${farewell()}`);
@@ -101,13 +107,13 @@ export class FullScreen {
   }
 }
 
-/** Whether somebody sits at a terminal that can be drawn on. */
+/** Whether stdin and stdout are an interactive terminal that supports drawing. */
 export function isTerminal(): boolean {
   const { stdin, stdout, env } = process;
   return stdin.isTTY === true && stdout.isTTY === true && env.TERM !== 'dumb';
 }
 
-/** Colours where the terminal has them and nobody said NO_COLOR. */
+/** Colours text if the terminal supports it and NO_COLOR is not set. */
 export function painter<Tone extends string>(
   stream: WriteStream,
   colours: Readonly<Record<Tone, Parameters<typeof styleText>[0] | null>>,

@@ -1,4 +1,4 @@
-/** What a command tells the person who typed it, besides its data. */
+/** Prints a command's messages for the user on stderr, apart from its data. */
 
 import { plainLines } from '../../src/runtime/plain-text.ts';
 import { asCalled } from './shell.ts';

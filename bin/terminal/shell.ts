@@ -1,15 +1,15 @@
-/** Texts for a person to paste into a shell. */
+/** Formats commands that the user can paste into a shell. */
 
 import { onFile, quoted } from '../../firmware/platform/shell-word.ts';
 
 export { onFile, quoted };
 
-/** Of a command line, not of a path, a heading of the help, or what begins each message. */
+/** Matches `roost` as a command, but not in a path, a usage heading or a message prefix. */
 const COMMAND = /(?<![\w/.-]|Usage: )roost (?=[a-z])/g;
 
 /**
- * A text with its commands as they can be typed here: whoever called bin/roost in a checkout has no other. It is for all
- * that is printed, since whoever finds something wrong does not know how the program was called.
+ * Replaces `roost` in suggested commands with the way it was invoked, such as `bin/roost` in a
+ * checkout. Applied on output, because the code that reports an error does not know the invocation.
  */
 export function asCalled(text: string): string {
   return text.replace(COMMAND, () => `${quoted(process.env.ROOST_COMMAND || 'roost')} `);

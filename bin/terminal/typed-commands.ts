@@ -1,9 +1,9 @@
-/** Commands that are typed while something runs. */
+/** Reads commands from stdin while a long-running command is active. */
 import { createInterface } from 'node:readline';
 
 /**
- * Lines of standard input are commands; its end ends nothing. They are obeyed one after the other, so that answers come
- * in the order of the commands, until `obey` says that it goes no further; then `onQuit` is called.
+ * Runs each line of stdin as a command, in sequence, so that answers keep their order. Calls
+ * `onQuit` when `execute` returns false. The end of stdin does not quit.
  */
 export function takeCommands(obey: (line: string) => Promise<boolean>, onQuit: () => void): void {
   const lines = createInterface({ input: process.stdin, terminal: false });

@@ -1,4 +1,4 @@
-/** `joinSwarmAsPad`: a program that switches a charger takes part in the swarm by itself. */
+/** `joinSwarmAsPad`: runs a pad controller inside the program that switches the charger. */
 
 import { OwnPad } from '../../hardware/program/own-pad.ts';
 import { padWordsOf } from '../../hardware/program/read-report.ts';
@@ -8,21 +8,24 @@ import { portsOf } from '../body/open-body.ts';
 import { type JoinEnd, type JoinOptions, joinAs, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch } from './silence-watch.ts';
 
-/** Whether power may flow; for how long at most, until it is said anew. */
+/** Whether power may flow, and for how long unless the command is renewed. */
 export type Power = { readonly on: true; readonly forMs: number } | { readonly on: false };
 
 export interface SwarmPad {
   /** Reports what has changed. Valid fields count even if a TypeError is thrown for another. */
   report(words: PadWords): void;
-  /** `turn` switches the power. Hardware that switches off by itself after `forMs` is safe when this process dies, too. */
+  /**
+   * `turn` switches the power. Hardware that switches off automatically after `forMs` stays safe if
+   * this process dies.
+   */
   onPower(turn: (power: Power) => void): void;
-  /** Resolves when the pad takes part no more, also when nobody has closed it. */
+  /** Resolves when the pad has left the swarm, whether or not `close` was called. */
   readonly ended: Promise<JoinEnd>;
   /** Switches the power off first. */
   close(): Promise<void>;
 }
 
-/** This process becomes the controller of the pad `id` of the swarm file, as `roost pad ID` would be. */
+/** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
 export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
   let turn: (power: Power) => void = () => {};
   let power: Power = { on: false };
@@ -38,7 +41,7 @@ export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
     power = order.on ? { on: true, forMs: order.forMs } : { on: false };
     watch?.commanded(order.on ? 'on' : 'off');
     const told = power;
-    // Not from within a step of the member: it may throw.
+    // The handler runs in a microtask, outside the member's step, because it may throw.
     queueMicrotask(() => turn(told));
   };
   const { ended, close } = await joinAs('pad', options, (ground, feed) => {

@@ -1,4 +1,4 @@
-/** `joinSwarm`: a program that drives a robot takes part in the swarm by itself. */
+/** `joinSwarm`: runs a member inside the program that drives the robot. */
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ownRobotPorts } from '../body/open-body.ts';
@@ -8,14 +8,14 @@ import type { SilenceWatch } from './silence-watch.ts';
 
 export interface JoinRobotOptions extends JoinOptions {
   /**
-   * Drives clear of any pad, from wherever the robot is. Called when the robot must leave and no turn is
-   * running: the function of a turn has thrown, the robot has docked by itself, or the program has
-   * restarted at a pad. If it throws, it is called again with the next command to leave.
+   * Drives clear of any pad, from wherever the robot is. Called when the robot must leave and no
+   * turn is running: the turn's handler has thrown, the robot has docked by itself, or the program
+   * has restarted at a pad. If it throws, it is called again with the next command to leave.
    */
   readonly getClear?: () => unknown;
 }
 
-/** This process becomes the robot `id` of the swarm file, as `roost robot ID` would be. */
+/** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
   const robot = new Robot(options.getClear);
   let watch: SilenceWatch | undefined;

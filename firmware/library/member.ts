@@ -1,4 +1,4 @@
-/** A member that runs within the program that drives its robot or switches its pad. */
+/** Starts and stops a member inside the program that drives its robot or switches its pad. */
 
 import type { BadField, Reading } from '../../hardware/program/words.ts';
 import type { MakeBody } from '../body/open-body.ts';
@@ -12,27 +12,27 @@ import { version } from '../platform/manifest.ts';
 export interface JoinOptions {
   /** Path of the swarm file. */
   readonly config: string;
-  /** Id of the robot or pad in it. */
+  /** Id of the robot or pad in the swarm file. */
   readonly id: string;
-  /** Settings in place of those in the file, as `--set` takes them. */
+  /** Overrides for settings of the file, in the form that `--set` takes. */
   readonly set?: readonly string[];
   /** Path of a trace, as `--trace` writes it. */
   readonly trace?: string | null;
-  /** What is written to stderr; `info` without it. */
+  /** The minimum level to log on stderr. Defaults to `info`. */
   readonly logLevel?: LogLevel;
 }
 
-/** How a member took part no more. */
+/** Why a member left the swarm. `twin` means that another process has the same identity. */
 export type JoinEnd = 'closed' | 'shut-down' | 'twin';
 
 export interface JoinedMember {
-  /** Resolves when it takes part no more, by itself too. */
+  /** Resolves when the member has stopped, whether or not `close` was called. */
   readonly ended: Promise<JoinEnd>;
-  /** Ends in order: a robot leaves its pad first. */
+  /** Stops gracefully: a robot leaves its pad first. */
   close(): Promise<void>;
 }
 
-/** Rejects with an Error whose message can be shown: about the swarm file, or another process that is this member. */
+/** Rejects with a user-facing error if the swarm file is invalid or the member already runs. */
 export async function joinAs(
   role: 'robot' | 'pad',
   { config: file, id, set = [], trace = null, logLevel = 'info' }: JoinOptions,

@@ -1,4 +1,7 @@
-/** A robot that this program drives: its turns on pads, one at a time, and what it does between them. */
+/**
+ * The robot behind `joinSwarm`: turns the member's commands into calls of the program's handlers,
+ * and runs one turn on a pad at a time.
+ */
 
 import type { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { robotWordsOf } from '../../hardware/program/read-report.ts';
@@ -9,22 +12,26 @@ import {
   type RobotWords,
   shortened,
 } from '../../hardware/program/words.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { type JoinEnd, type JoinedMember, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
 
-/** A turn on a pad: from the call there until the robot is clear of it. */
+/** A turn on a pad: from the call to approach until the robot is clear of the pad. */
 export interface Turn {
   /** Id of the pad. */
   readonly pad: string;
-  /** Aborted when the turn is lost on the way. */
+  /** Aborted if the turn is lost before the robot has docked. */
   readonly signal: AbortSignal;
-  /** Resolves when the robot has to leave: it is charged, another one needs the pad more, or a person wants it. */
+  /**
+   * Resolves when the robot must leave: it is charged, another robot needs the pad more, or an
+   * operator requests it.
+   */
   readonly over: Promise<void>;
-  /** Says that the robot stands on the pad. */
+  /** Reports that the robot is on the pad. */
   docked(): void;
 }
 
-/** What a robot does away from the pads: its job, or waiting until it is called to a pad, after so many others. */
+/** What a robot does away from the pads: work, or wait in the queue for a pad. */
 export type RobotTask = RobotOrder & { readonly do: 'work' | 'wait' };
 
 /** Motors off, until the next task, turn or departure. */
@@ -41,20 +48,20 @@ export interface SwarmRobot {
   report(words: RobotWords): void;
   /** `take` drives to the pad and off it again. When it returns, the robot is clear of the pad. */
   onTurn(take: (turn: Turn) => unknown): void;
-  /** Hears what the robot is to do between its turns. */
+  /** `begin` is called with what the robot should do between turns. */
   onTask(begin: (task: RobotTask) => void): void;
   /** Called when the robot must stand still: in a fault, when it parks, or to charge where it has docked by itself. */
   onStop(halt: (stop: RobotStop) => void): void;
-  /** Resolves when the robot takes part no more, also when nobody has closed it. */
+  /** Resolves when the robot has left the swarm, whether or not `close` was called. */
   readonly ended: Promise<JoinEnd>;
   /** Leaves the pad first. */
   close(): Promise<void>;
 }
 
 interface Running {
-  /** Breaks the way to the pad off. */
+  /** Aborts the approach. */
   stop(): void;
-  /** The robot has to leave. */
+  /** Signals that the robot must leave. */
   end(): void;
 }
 
@@ -70,7 +77,7 @@ export class Robot {
   private watch: SilenceWatch | null = null;
   private running: Running | null = null;
   private isClearing = false;
-  /** The pad of a turn that has come before the robot can take it: nobody drives it twice at a time. */
+  /** The pad of a turn that arrived before the robot could take it. Turns never overlap. */
   private called: string | null = null;
   private take: ((turn: Turn) => unknown) | null = null;
   private begin: (task: RobotTask) => void = () => {};
@@ -80,14 +87,14 @@ export class Robot {
   private isStopped = false;
   /** Where the program has reported the robot outside a turn, unless that is `away`. */
   private ownPlace: Pick<RobotWords, 'place' | 'pad'> | null = null;
-  /** Why the last departure failed. An alarm, since a robot with a fault is not told to try again. */
+  /** Why the last departure failed. It is an alarm, because a fault would prevent a retry. */
   private leaveError: string | null = null;
 
   constructor(getClear: (() => unknown) | undefined) {
     this.getClear = getClear;
   }
 
-  /** A member that starts anew has a body of its own, and the robot is the same. */
+  /** Creates the body of a starting member. The robot's state survives restarts of the member. */
   embody<Body extends Pick<OwnRobot, 'hear'>>(
     make: (say: (order: RobotOrder) => void) => Body,
   ): Body {
@@ -181,7 +188,7 @@ export class Robot {
     }
   }
 
-  /** Returns whether it drives now. */
+  /** Returns whether a turn was started. */
   private driveIfCalled(): boolean {
     const { called, take, running, isClearing } = this;
     if (called === null || take === null || running !== null || isClearing) return false;
@@ -216,14 +223,14 @@ export class Robot {
     taken.then(
       () => this.isClear(),
       (error: unknown) => {
-        // Whoever drives by the signal throws when it is aborted, and has let go of the pad by then.
+        // A handler that honours the abort signal throws, and is clear of the pad by then.
         if (abort.signal.aborted && !isDocked && this.getClear === undefined) this.isClear();
         else void this.clear(error);
       },
     );
   }
 
-  /** The robot may be anywhere at a pad, and nobody drives it. */
+  /** Gets the robot clear when it may be at a pad and no turn is driving it. */
   private async clear(why: unknown): Promise<void> {
     this.running = null;
     if (this.getClear === undefined) {
@@ -231,7 +238,7 @@ export class Robot {
       if (this.ownPlace !== null) this.failToLeave(NO_GET_CLEAR);
       else
         this.say({
-          fault: shortened(`it may stand at a pad: ${messageOf(why)}; ${CLEAR_BY_HAND}`),
+          fault: shortened(`it may stand at a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`),
         });
       return;
     }
@@ -244,7 +251,7 @@ export class Robot {
     } catch (error) {
       this.isClearing = false;
       this.called = null;
-      this.failToLeave(`getClear has failed, and will be called again: ${messageOf(error)}`);
+      this.failToLeave(`getClear has failed, and will be called again: ${errorMessage(error)}`);
     }
   }
 
@@ -258,8 +265,4 @@ export class Robot {
     this.isClearing = false;
     if (!this.driveIfCalled()) this.say({ place: 'away' });
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,9 +1,9 @@
 /**
- * What a member starts with: the state on its disk, or a fresh one.
+ * Loads the durable state that a member starts with, or creates a fresh one.
  *
- * A damaged file is a lost disk (S5): the member goes on as one that forgot its promises. The file is
- * put aside and not overwritten, so that somebody can look at what happened to it. One of a later version is
- * not damaged: the member does not start without it.
+ * A damaged file counts as a lost disk (S5): the member continues as one that has forgotten its
+ * votes and leases. The file is renamed, not overwritten, so that it can be inspected. A file from
+ * a later version is not damaged, and the member refuses to start.
  */
 
 import { join } from 'node:path';
@@ -17,11 +17,11 @@ import { laterVersion } from '../store/unreadable.ts';
 
 export interface StartState {
   readonly durable: Durable;
-  /** What the owner should know, or null. */
+  /** A warning for the operator, or null. */
   readonly warning: string | null;
 }
 
-/** Throws a StoreError for a file that cannot be read, or is of a later version. */
+/** Throws a StoreError if the file cannot be read or is from a later version. */
 export function loadDurable(
   store: FileStore,
   folder: string,
@@ -51,7 +51,7 @@ export function loadDurable(
   };
 }
 
-/** Frames have 16 bits for it. */
+/** Frames carry the boot number in 16 bits. */
 const MAX_BOOT = 0xffff;
 
 /** 32 random bits, not 0. */

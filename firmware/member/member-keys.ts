@@ -1,6 +1,6 @@
 /**
- * A running member's keys: what the administrator says goes into the pure step (rekey.ts), and what comes out of
- * it goes to the disk, the codec, the air and the log.
+ * Key rotation in a running member. Feeds the administrator's messages into the pure `Rekey` step,
+ * and applies its outputs to the disk, the codec, the radio and the log.
  */
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
@@ -25,31 +25,34 @@ export interface MemberKeysOptions {
   readonly zone: string;
   /** Folder for durable state. */
   readonly folder: string;
-  /** What the member starts with, and its key-encryption key if it was given one. */
+  /** The initial key ring, and the key-encryption key if the member has one. */
   readonly ring: KeyRing;
   readonly kek: Uint8Array | null;
   readonly wrap: KeyWrap;
-  /** Told to use another ring; the codec of this member. */
+  /** The member's frame codec, which adopts each new ring. */
   readonly codec: { adopt(ring: KeyRing): void };
   readonly clock: Clock;
   readonly makeAlarm: (ring: () => void) => Alarm;
-  /** Offers of a key that it has are answered once in so long: less than the administrator's pause between two. */
+  /**
+   * Minimum time between answers to offers of a known key. It must be shorter than the
+   * administrator's pause between offers.
+   */
   readonly answerEveryMs: number;
   readonly log: Pick<Log, 'info' | 'warn' | 'error'>;
-  /** Says it on the air. */
+  /** Sends an answer over the radio. */
   readonly answer: (keyed: Keyed) => void;
-  /** Says on the air, as the administrator has, that this key is sent under from now on. */
+  /** Repeats the administrator's announcement that this key is now used for sending. */
   readonly roll: (keyId: number) => void;
-  /** Replaces file operations of the system. */
+  /** Overrides for the system's file operations. */
   readonly files?: Partial<Disk>;
 }
 
 export interface MemberKeys {
-  /** For the member's link. */
+  /** The member's link reports the key id of each frame here. */
   readonly watch: KeyWatch;
-  /** What was heard beside the protocol; all that is not about keys is let pass. */
+  /** Handles a service frame. Frames that are not about keys are ignored. */
   take(aside: Aside): void;
-  /** Waits for the save on its way. */
+  /** Waits for a save in progress. */
   close(): Promise<void>;
 }
 
@@ -94,7 +97,7 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
   return {
     watch: {
       onKey: (keyId) => {
-        // Every frame comes here; only a change is news.
+        // This runs for every frame, and only a change of key matters.
         if (keyId === heardLast) return;
         heardLast = keyId;
         step({ type: 'heard', keyId });
@@ -114,7 +117,7 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
   };
 }
 
-/** False when the ring could not be made durable. */
+/** Returns false if the ring could not be saved. */
 async function save(options: MemberKeysOptions, disk: Disk, ring: KeyRing): Promise<boolean> {
   const { id, swarm, zone, folder, log } = options;
   const nobodys = { member: id, kek: null, readmitted: new Map() };

@@ -1,6 +1,6 @@
 /**
- * What a member shows of itself, and the commands that it takes: over a link of its own to the broker, over the
- * radio to a gateway, as the gateway of others, or not at all.
+ * Selects how a member publishes telemetry and receives commands: over its own broker connection,
+ * over the radio through a gateway, as the gateway for others, or not at all.
  */
 
 import { isRobot, type MemberIndex, memberId, memberIds } from '../../src/protocol/index.ts';
@@ -24,29 +24,29 @@ import { updateListener } from '../update/companion.ts';
 export interface MemberTelemetryOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
-  /** Of Roost. */
+  /** The version of Roost. */
   readonly version: string;
-  /** Who the member is to a broker. */
+  /** The member's login at the broker. */
   readonly credentials: BrokerCredentials;
   readonly log: Log;
   readonly timeline: Timeline;
   /** Defaults to the system's. */
   readonly platform?: TelemetryPlatform;
   readonly clock: { wallMs(): number; monoMs(): number };
-  /** Null where the radio is no serial one. */
+  /** Null unless the radio is serial. */
   readonly serial: SerialRadio | null;
   readonly commands: Commands;
-  /** The frame of an aside, or null while nothing may be sent (Driver.sealAside). */
+  /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (aside: Aside) => Uint8Array | null;
-  /** The state as it is now (Role.describe). */
+  /** Returns the current state (`Role.describe`). */
   readonly describe: () => Readonly<Record<string, unknown>>;
   readonly counts: () => FrameCounts;
-  /** How it gets through to the others, as it is now. */
+  /** Returns the current communication health. */
   readonly health: () => MemberHealth;
   readonly onDrop: (reason: string, bytes: number) => void;
 }
 
-/** Several changes of one moment are shown once. */
+/** Changes within this time are published together. */
 const STATE_DELAY_MS = 50;
 
 export class MemberTelemetry {
@@ -65,7 +65,7 @@ export class MemberTelemetry {
     this.overRadio = serial && gateway !== null ? radioTelemetry(options, serial, gateway) : null;
   }
 
-  /** The state may be another one. */
+  /** Call when the state may have changed. */
   changed(): void {
     this.overRadio?.changed();
     if (!this.own || this.isPlanned) return;
@@ -84,7 +84,7 @@ export class MemberTelemetry {
     });
   }
 
-  /** Something happened that the event topic is to carry. */
+  /** Publishes an event. */
   note(record: TraceRecord): void {
     this.own?.event(record);
     this.overRadio?.note(record);
@@ -96,7 +96,7 @@ export class MemberTelemetry {
     this.overRadio?.setLink(up);
   }
 
-  /** A frame of a member was heard, which is alive then. */
+  /** A frame from this member was received, so the member is alive. */
   heard(from: MemberIndex): void {
     this.overRadio?.heard(from);
   }

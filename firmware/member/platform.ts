@@ -17,7 +17,7 @@ export interface Platform {
   readonly wallMs: () => number;
   readonly timers: Timers;
   readonly random: Random;
-  /** Holds the state folder: protocol state, pad memory, drawn places and received keys. */
+  /** Holds the state folder: protocol state, pad memory, slots and received keys. */
   readonly disk: Disk;
   readonly acquireIdentity: (stateFolder: string, id: string) => Promise<Identity>;
   readonly openTrace: typeof openTrace;

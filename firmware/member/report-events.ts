@@ -1,4 +1,4 @@
-/** Which events a person who reads the log wants to see, and in which words. */
+/** Logs the member events that matter to an operator. */
 
 import type { Roster } from '../../src/protocol/index.ts';
 import { exitText, readWait, waitSentence, waitText } from '../../src/runtime/reason-text.ts';

@@ -1,4 +1,4 @@
-/** What a member's machine gives it: its identity, what its disk remembers, a trace, and its body. */
+/** Opens and closes a member's resources: identity lock, durable state, trace and body. */
 
 import {
   atNewPlace,
@@ -25,24 +25,24 @@ import type { Trace } from './trace.ts';
 export interface GroundOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
-  /** The robot has just drawn this place. */
+  /** The robot has just acquired this slot. */
   readonly isNewPlace?: boolean;
   readonly log: Log;
   /** The version of Roost, for the trace. */
   readonly version: string;
   /** Path of the trace, or null. */
   readonly trace: string | null;
-  /** Another body in place of the configured one: that of the program which has started the member. */
+  /** Replaces the configured body, for a program that embeds the member. */
   readonly makeBody?: MakeBody;
   /** Defaults to the system's. */
   readonly platform?: Platform;
 }
 
-/** Whose ground it is. */
+/** The member that uses the resources. */
 export interface Inhabitant {
-  /** Takes what the body reports. */
+  /** Receives the body's reports. */
   feed(input: RoleInput): void;
-  /** The robot is at another place (spot.ts). */
+  /** The robot's position has changed. */
   moved(): void;
   describe(): Readonly<Record<string, unknown>>;
 }
@@ -55,21 +55,21 @@ export interface MemberGround {
   readonly platform: Platform;
   readonly service: MemberService;
   readonly store: Store;
-  /** What the disk had. */
+  /** The state loaded at the start. */
   readonly durable: Durable;
   readonly trace: Trace | null;
   readonly body: Body | PadBody;
   readonly spot: SpotShown;
-  /** What the body says now. */
+  /** Returns the body's current report. */
   report(): BodyInput;
-  /** From now on this member hears of it. What was reported before is in `report`. */
+  /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
   settle(inhabitant: Inhabitant): void;
   close(): Promise<void>;
 }
 
 /**
- * Rejects with IdentityTaken when another process is this member, with StoreError when its state cannot be read, with BoardError
- * when its board cannot be driven from here.
+ * Rejects with IdentityTaken if another process is this member, with StoreError if its state cannot
+ * be read, and with BoardError if its board cannot be driven from this machine.
  */
 export async function openGround(options: GroundOptions): Promise<MemberGround> {
   const { config, self, log, version, platform = systemPlatform() } = options;
@@ -77,7 +77,7 @@ export async function openGround(options: GroundOptions): Promise<MemberGround> 
   const robot = isRobot(config.roster, self);
   const { clock, timers, random, disk, acquireIdentity, openTrace } = platform;
   let inhabitant: Inhabitant | null = null;
-  // Each is closed before all that was opened before it.
+  // Resources are closed in reverse order of opening.
   const closers: (() => unknown)[] = [];
   const close = async (): Promise<void> => {
     for (let closer = closers.pop(); closer; closer = closers.pop()) await closer();

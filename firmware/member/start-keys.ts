@@ -1,6 +1,6 @@
 /**
- * The keys that a member starts with: those of its key file, which a person gave it, and those of its state
- * folder, which the administrator has sent since. The higher id that was sent under counts.
+ * Loads the keys that a member starts with: those in its key file, and those that the administrator
+ * has sent since, which are in the state folder. The highest key id that was used for sending wins.
  */
 
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ import { type Disk, systemDisk } from '../store/disk.ts';
 import { describeTrouble, StoreError } from '../store/store-error.ts';
 import { laterVersion } from '../store/unreadable.ts';
 
-/** What of the configuration decides about keys. */
+/** The part of the configuration that determines the keys. */
 export interface KeyScope {
   readonly key: KeyConfig;
   readonly swarm: string;
@@ -31,13 +31,13 @@ export interface KeyScope {
 
 export interface StartKeys {
   readonly ring: KeyRing;
-  /** The member's key-encryption key; null where it was given a swarm key alone. */
+  /** The member's key-encryption key. Null if the member has only a swarm key. */
   readonly kek: Uint8Array | null;
-  /** What the owner should know, or null. */
+  /** A warning for the operator, or null. */
   readonly warning: string | null;
 }
 
-/** The key file of `id`, whichever form it has. Throws ConfigError when it is for somebody else. */
+/** Loads the key file of `id`, in either form. Throws a ConfigError for another swarm or zone. */
 export function loadKeyFile(
   config: KeyScope,
   id: string = ADMINISTRATOR_ID,
@@ -72,7 +72,7 @@ export function checkScope(
   );
 }
 
-/** Where a member keeps the keys that it was sent. */
+/** The name of the file in which a member keeps received keys. */
 export function keptKeysName(id: string): string {
   return `${id}.keys`;
 }
@@ -87,7 +87,7 @@ export function loadStartKeys(
   const file = loadKeyFile(config, id, env);
   const mismatch = memberMismatch(file, config, id);
   if (mismatch) throw mismatch;
-  // One that was made during a switch has the key before as well, and nothing would end its overlap.
+  // A key file made during a rotation also has the previous key, whose overlap would never end.
   const given = { ring: withoutOlder(file.ring), kek: file.kek };
   const path = join(config.state, keptKeysName(id));
   const kept = readKept(disk, path);
@@ -105,7 +105,7 @@ export function loadStartKeys(
   );
 }
 
-/** The error when a key file is another member's than `id`'s; null when it may use it. */
+/** Returns an error if the key file belongs to a member other than `id`, otherwise null. */
 export function memberMismatch(
   file: KeyFile,
   { key }: { readonly key: KeyConfig },

@@ -1,22 +1,23 @@
 /**
- * A trace: what a member did, one JSON object a line (docs: events and traces).
+ * Writes a member's trace, one JSON object per line.
  *
- * Each event is handed to the system before write() returns, because a trace is read after
- * accidents: a process that is killed must not take its last `exit` with it. That costs some
- * microseconds an event. It need not survive a power cut, so it is not flushed to the disk.
+ * Each event reaches the operating system before write() returns, because traces are read after
+ * accidents: a killed process must not lose its last `exit`. That costs a few microseconds per
+ * event. A trace need not survive a power cut, so it is not flushed to disk.
  */
 
 import { closeSync, openSync, writeSync } from 'node:fs';
+import { errorMessage } from '../../src/runtime/format.ts';
 
 export interface Trace {
-  /** Never throws: a trace that cannot be written is told once, and tried again. */
+  /** Never throws. A write error is reported once, and later writes are still attempted. */
   write(event: object): void;
   close(): void;
 }
 
 /**
- * Appends to the file, or makes it. Throws when it cannot be opened. Several processes may
- * append to one file: a line is one write.
+ * Appends to the file, or creates it. Throws if it cannot be opened. Each line is a single write,
+ * so several processes can share one file.
  */
 export function openTrace(
   path: string,
@@ -24,7 +25,7 @@ export function openTrace(
 ): Trace {
   let descriptor: number | null = openSync(path, 'a');
   let trouble = false;
-  /** A line was cut short, so the next one has to begin on its own. */
+  /** The last line was truncated, so the next one must start with a line break. */
   let cut = false;
 
   return {
@@ -38,7 +39,7 @@ export function openTrace(
         if (trouble) onTrouble(null);
         trouble = false;
       } catch (error) {
-        const why = error instanceof Error ? error.message : String(error);
+        const why = errorMessage(error);
         if (!trouble) onTrouble(`cannot write the trace ${path}: ${why}; free some space`);
         trouble = true;
       }

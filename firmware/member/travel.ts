@@ -1,29 +1,30 @@
 /**
- * A robot that travels between the zones of one swarm file (docs/run/zones.md). Where it is now stands on its disk: after a
- * power cut it goes on there, and not where it began.
+ * Moves a robot between the zones of one swarm file (docs/run/zones.md). The current zone is saved
+ * on disk, so that the robot resumes there after a power cut.
  */
 
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { findMember } from '../config/find-member.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import { describeTrouble } from '../store/store-error.ts';
 
-/** A robot in a zone. */
+/** A robot's configuration and index in one zone. */
 export interface Stay {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
 }
 
 export class Travel {
-  /** Where it is. */
+  /** The current zone. */
   stay: Stay;
   private next: Stay | null = null;
   private readonly id: string;
   private readonly load: (zone: string) => Promise<SwarmConfig>;
-  /** What the disk knows of it. */
+  /** Folder and name of the file that stores the current zone. */
   private readonly folder: string;
   private readonly name: string;
 
@@ -36,7 +37,7 @@ export class Travel {
     this.name = `${this.id}.zone`;
   }
 
-  /** Goes on where it was when the power failed; returns why it cannot, in plain words, or null. */
+  /** Switches to the saved zone, if any. Returns an error message, or null on success. */
   async resume(): Promise<string | null> {
     const zone = this.remembered();
     if (zone === null || zone === this.stay.config.zone) return null;
@@ -44,22 +45,25 @@ export class Travel {
       this.stay = await this.stayIn(zone);
       return null;
     } catch (error) {
-      return `was in zone ${zone} last, and starts in ${this.stay.config.zone}: ${wordsOf(error)}`;
+      return `was in zone ${zone} last, and starts in ${this.stay.config.zone}: ${errorMessage(error)}`;
     }
   }
 
-  /** It was started in a zone of somebody's choice. */
+  /** Deletes the saved zone, because the operator chose a zone explicitly. */
   forget(): void {
     rmSync(join(this.folder, this.name), { force: true });
   }
 
-  /** Null when it may end here, to go on in that zone: the disk knows it by then. Else why not, in plain words. */
+  /**
+   * Saves `zone` as the destination. Returns null if the member may now stop here, or an error
+   * message.
+   */
   async prepare(zone: string): Promise<string | null> {
     if (zone === this.stay.config.zone) return `${this.id} is in zone ${zone}`;
     try {
       this.next = await this.stayIn(zone);
     } catch (error) {
-      return wordsOf(error);
+      return errorMessage(error);
     }
     try {
       await replaceFile(this.folder, this.name, Buffer.from(`${zone}\n`));
@@ -69,7 +73,7 @@ export class Travel {
     }
   }
 
-  /** It has ended where it was. */
+  /** Switches to the prepared zone, after the member has stopped in the old one. */
   go(): void {
     this.stay = this.next ?? this.stay;
     this.next = null;
@@ -87,9 +91,4 @@ export class Travel {
       return null;
     }
   }
-}
-
-/** Whatever it is, it is an answer to a command, and no reason to end. */
-function wordsOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,29 +1,29 @@
 /**
- * Frames of another wire version: they are dropped unread, so whoever sends them and this member are deaf to each
- * other, and a person has to know. That happens while a swarm is flashed one by one with a release that speaks another
- * version, and when a member was forgotten.
+ * Raises an alarm about frames of another wire version. They are dropped unread, so their sender
+ * and this member cannot hear each other. That happens during a rolling update to a release with
+ * another wire version, and when a member was missed.
  *
- * Nobody can tell whether such a frame is authentic: all that is known of it is its version and its namespace, which
- * stand at the same place in every version (docs/inside/wire.md). So one frame says nothing, since noise may look like it,
- * and the words blame nobody.
+ * Such a frame cannot be authenticated. Only its version and namespace are readable, because they
+ * are at the same offset in every version (docs/inside/wire.md). Noise can look the same, so one
+ * frame is not enough, and the alarm names no member.
  */
 import { HEADER_BYTES, TAG_BYTES, WIRE_VERSION } from '../../src/wire/frame.ts';
 
 export interface WireVersionsOptions {
-  /** Two bytes that frames of this swarm and zone begin with, after version and key id. */
+  /** The two bytes after version and key id in every frame of this swarm and zone. */
   readonly namespace: Uint8Array;
   readonly clock: { nowMs(): number };
-  /** Something began that a person should know. */
+  /** Called when the alarm starts, and periodically while it lasts. */
   readonly onAlarm: (reason: string, version: number) => void;
-  /** What this member speaks; tests say another. */
+  /** The wire version of this member. Tests override it. */
   readonly own?: number;
 }
 
-/** So many frames within `FORGET_MS` are no noise. */
+/** This many frames, each within `FORGET_MS` of the last, are not noise. */
 const ENOUGH = 3;
-/** Without another frame for so long, it is over. */
+/** The alarm clears after this long without another frame. */
 const FORGET_MS = 600_000;
-/** While it goes on, it is told again so often. */
+/** A lasting alarm is reported again at this interval. */
 const TELL_EVERY_MS = 3_600_000;
 
 interface Heard {
@@ -35,7 +35,7 @@ interface Heard {
 export class WireVersions {
   private readonly options: WireVersionsOptions;
   private readonly own: number;
-  /** By version: there are four. */
+  /** By version, so there are at most four entries. */
   private readonly heard = new Map<number, Heard>();
 
   constructor(options: WireVersionsOptions) {
@@ -43,7 +43,7 @@ export class WireVersions {
     this.own = options.own ?? WIRE_VERSION;
   }
 
-  /** A frame from the medium, as it came. */
+  /** Inspects a raw frame from the radio. */
   hear(bytes: Uint8Array): void {
     const version = versionOf(bytes);
     if (version === this.own || !this.isOurs(bytes)) return;
@@ -58,7 +58,7 @@ export class WireVersions {
     this.options.onAlarm(this.reason(version), version);
   }
 
-  /** What a person should know while it lasts; the newest version first. Null for nothing. */
+  /** The current alarm for the newest version heard, or null. */
   get alarm(): string | null {
     const nowMs = this.options.clock.nowMs();
     const told = [...this.heard.keys()]
@@ -67,7 +67,7 @@ export class WireVersions {
     return told.length === 0 ? null : this.reason(told[0]!);
   }
 
-  /** A state with it as its alarm, where the member has none of its own. */
+  /** Adds the alarm to a state that has no other alarm. */
   over<State extends Readonly<Record<string, unknown>>>(state: State): State {
     return { ...state, alarm: state.alarm ?? this.alarm };
   }
@@ -83,7 +83,7 @@ export class WireVersions {
     return heard !== undefined && nowMs - heard.lastMs < FORGET_MS ? heard : null;
   }
 
-  /** Short enough for a radio that carries no more than 120 characters. */
+  /** The text must fit the limit of 120 characters for reports over the radio. */
   private reason(version: number): string {
     const who = version > this.own ? 'this member' : 'whoever sends them';
     return (

@@ -1,17 +1,17 @@
 /**
- * The one alarm of a member, over setTimeout.
+ * A deadline timer on top of setTimeout.
  *
- * setTimeout counts whole milliseconds, may fire a little early, takes no more than 2^31 of
- * them, and stands still while the machine sleeps. The clock does not. So whenever the timer
- * fires, the clock decides whether the time has come, and the timer runs a second at most.
+ * setTimeout counts whole milliseconds, may fire slightly early, accepts at most 2^31 ms, and
+ * pauses while the machine is suspended. So each timeout lasts at most a second, and the clock then
+ * decides whether the deadline has been reached.
  */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
 
-/** After a sleep of the machine, an alarm that is due rings this late at most. */
+/** After a suspend, a timer that is due fires at most this late. */
 const LONGEST_WAIT_MS = 1000;
 
-/** Timers by argument, so that tests need not wait. */
+/** The system's timeout functions as a port, so that tests need not wait. */
 export interface Timers {
   /** With `unref`, the timer does not keep the process alive. */
   setTimeout(callback: () => void, delayMs: number, options?: { readonly unref: boolean }): unknown;
@@ -37,13 +37,13 @@ export function startInterval(timers: Timers, callback: () => void, everyMs: num
 }
 
 export interface ClockAlarm extends Alarm {
-  /** Rings no more. */
+  /** Cancels the timer. */
   close(): void;
 }
 
 /**
- * `ring` is called once when the clock has reached the time that was set, never before it,
- * and never from within set(). It keeps the process alive while a time is set.
+ * Calls `fire` once when the clock has reached the deadline: never earlier, and never from within
+ * set(). A pending deadline keeps the process alive.
  */
 export function clockAlarm(
   clock: Clock,
@@ -71,7 +71,7 @@ export function clockAlarm(
   };
   const set = (atMs: number | null) => {
     dueMs = atMs;
-    // A timer takes a millisecond at least: who sets the alarm to now more often would put it off for ever.
+    // A timeout takes at least 1 ms, so restarting a due one more often would starve it.
     if (timer !== null && isDue && atMs !== null) return;
     if (timer !== null) timers.clearTimeout(timer);
     timer = null;

@@ -1,4 +1,4 @@
-/** A board that cannot be reached from this machine, whatever is plugged. The message can be shown as it is. */
+/** This machine cannot drive the board, whatever is plugged in. The message is for the user. */
 export class BoardError extends Error {
   override readonly name = 'BoardError';
 }

@@ -1,34 +1,33 @@
 /**
- * A monotonic clock that goes on while the machine sleeps.
+ * A monotonic clock that keeps counting while the machine is suspended.
  *
- * Node's clock is CLOCK_MONOTONIC, which stands still while a board is suspended: a robot
- * that slept on the pad would wake up and believe in a lease that has long ended. The uptime
- * of the system (CLOCK_BOOTTIME) goes on, but comes in steps of 10 ms. So time is
- * CLOCK_MONOTONIC plus the time slept, and the time slept is measured exactly, at a step of
- * the uptime, whenever the two clocks have come apart.
+ * Node's clock is CLOCK_MONOTONIC, which pauses during a suspend: a robot that slept on the pad
+ * would wake up and trust a lease that expired long ago. The system uptime (CLOCK_BOOTTIME) keeps
+ * counting, but in steps of 10 ms. So this clock is CLOCK_MONOTONIC plus the time slept. Whenever
+ * the two diverge, the time slept is measured exactly at a step of the uptime.
  */
 
 import { uptime } from 'node:os';
 import type { Clock } from '../../src/runtime/ports.ts';
 
-/** Where the clock looks; tests give their own. */
+/** The underlying clocks. Tests supply their own. */
 export interface ClockSources {
   /** CLOCK_MONOTONIC in milliseconds with fractions. */
   monoMs(): number;
-  /** Time since the start of the system in milliseconds, with the time slept. Truncated. */
+  /** Milliseconds since boot, including the time slept. Truncated. */
   uptimeMs(): number;
 }
 
 export interface MonotonicClock extends Clock {
-  /** CLOCK_MONOTONIC as the host has it: the same for all processes, still while it sleeps. */
+  /** The host's CLOCK_MONOTONIC: the same in all processes, and paused during a suspend. */
   monoMs(): number;
 }
 
-/** Reading the uptime takes 10 us, so not at each look at the clock. */
+/** Reading the uptime takes 10 us, so it is not read on every call. */
 const LOOK_EVERY_MS = 20;
-/** Above the step of the uptime, so that a look can't mistake a step for sleep. */
+/** Larger than a step of the uptime, so that a step is not mistaken for a suspend. */
 const NOTICED_MS = 15;
-/** Longer than a step of the uptime. Without a step in this time it counts whole seconds. */
+/** Longer than a step of the uptime. If no step occurs, the uptime counts whole seconds. */
 const STEP_WAIT_MS = 25;
 const COARSE_STEP_MS = 1000;
 
@@ -41,8 +40,8 @@ const systemSources: ClockSources = {
 };
 
 /**
- * Takes up to 10 ms to set up, and as long for each sleep that it finds. A sleep shorter than
- * 15 to 25 ms stays unseen; of a longer one it misses well below a millisecond.
+ * Blocks for up to 10 ms at set-up and after each detected suspend. A suspend shorter than 15 to 25
+ * ms goes unnoticed. A longer one is measured to well below a millisecond.
  */
 export function monotonicClock(sources: ClockSources = systemSources): MonotonicClock {
   let lead = exactLeadMs(sources);
@@ -55,12 +54,12 @@ export function monotonicClock(sources: ClockSources = systemSources): Monotonic
       const monoMs = sources.monoMs();
       if (monoMs - lookedAtMs < LOOK_EVERY_MS) return monoMs + sleptMs;
       lookedAtMs = monoMs;
-      // The uptime is truncated, and read before the other clock: never more than the truth.
+      // The uptime is truncated and read first, so the difference is never overestimated.
       const uptimeMs = sources.uptimeMs();
       if (uptimeMs - sources.monoMs() - lead > NOTICED_MS) {
         const before = lead;
         lead = exactLeadMs(sources);
-        // Never backwards, whatever a clock does.
+        // The clock never runs backwards, whatever its sources do.
         sleptMs += Math.max(0, lead - before);
       }
       return sources.monoMs() + sleptMs;
@@ -69,8 +68,9 @@ export function monotonicClock(sources: ClockSources = systemSources): Monotonic
 }
 
 /**
- * How far the uptime is ahead of the other clock: exact at the moment in which it steps. Where
- * it does not step, the most that it can be, so that no later look finds sleep in the rest.
+ * How far the uptime is ahead of CLOCK_MONOTONIC, measured at the moment when the uptime steps. If
+ * it does not step, returns the upper bound, so that no later check mistakes the rest for a
+ * suspend.
  */
 function exactLeadMs(sources: ClockSources): number {
   const first = sources.uptimeMs();

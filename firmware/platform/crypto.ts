@@ -1,9 +1,9 @@
 /**
- * HMAC, HKDF and AES Key Wrap by Node's OpenSSL.
+ * HMAC, HKDF and AES Key Wrap, using Node's OpenSSL.
  *
- * A frame has some forty bytes, so the cost of its tag is not the hashing but the calls
- * and objects around it: two one-shot hashes over prepared blocks, as RFC 2104 defines HMAC,
- * take half the time of createHmac. Longer inputs take the plain way.
+ * A frame has about forty bytes, so the cost of its tag is dominated by calls and allocations, not
+ * by hashing. Two one-shot hashes over precomputed blocks (RFC 2104) take half the time of
+ * createHmac. Long inputs use createHmac.
  */
 
 import { createCipheriv, createDecipheriv, createHmac, hash, hkdfSync } from 'node:crypto';
@@ -11,7 +11,7 @@ import type { Crypto, KeyWrap } from '../../src/wire/crypto.ts';
 
 const BLOCK_BYTES = 64;
 const DIGEST_BYTES = 32;
-/** As long as the state of a member of the largest zone, which is saved for each other member that it gets to know. */
+/** Fits the durable state in the largest zone, which is saved once per newly known member. */
 const SHORT_BYTES = 8192;
 
 interface Pads {
@@ -23,12 +23,12 @@ interface Pads {
 
 const padsByKey = new WeakMap<Uint8Array, Pads>();
 const scratch = Buffer.alloc(BLOCK_BYTES + SHORT_BYTES);
-/** The beginnings of it that are as long as a frame, by length: each is made once. */
+/** Cached views of the scratch buffer, by length, for frame-sized inputs. */
 const beginnings: Buffer[] = [];
 const MOST_BEGINNINGS = 512;
 const NO_SALT = new Uint8Array(0);
 
-/** What is prepared for a key is kept with the array, so a key's bytes must not change. */
+/** Precomputed blocks are cached per key array, so a key's bytes must not change. */
 export const nodeCrypto: Crypto = { hmacSha256, hkdfSha256 };
 
 function hmacSha256(key: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Array {
@@ -62,7 +62,7 @@ function beginning(end: number): Buffer {
   return beginnings[end];
 }
 
-/** A digest as text is one character a byte, and cheaper than a new buffer. */
+/** A binary string has one character per byte, and is cheaper than a new buffer. */
 function writeDigest(digest: string, to: Uint8Array, at: number): void {
   for (let byte = 0; byte < DIGEST_BYTES; byte += 1) to[at + byte] = digest.charCodeAt(byte);
 }
@@ -80,10 +80,10 @@ function hkdfSha256(key: Uint8Array, info: Uint8Array, lengthBytes: number): Uin
 }
 
 const WRAPPING = 'id-aes256-wrap';
-/** The initial value of RFC 3394, section 2.2.3.1, by which a wrong key or a change shows. */
+/** The initial value of RFC 3394, section 2.2.3.1, which reveals a wrong key or tampering. */
 const INITIAL = Buffer.from('a6a6a6a6a6a6a6a6', 'hex');
 
-/** Two blocks of 8 bytes, and one that they grow by. */
+/** The minimum of two 8-byte blocks, plus the block that wrapping adds. */
 const SHORTEST_WRAPPED_BYTES = 24;
 
 export const nodeKeyWrap: KeyWrap = {
@@ -92,13 +92,13 @@ export const nodeKeyWrap: KeyWrap = {
     return Uint8Array.from(Buffer.concat([cipher.update(plain), cipher.final()]));
   },
   unwrap(keyEncryptionKey, wrapped) {
-    // OpenSSL makes nothing of nothing, and no error.
+    // OpenSSL returns empty output for empty input instead of failing.
     if (wrapped.length < SHORTEST_WRAPPED_BYTES) return null;
     try {
       const decipher = createDecipheriv(WRAPPING, keyEncryptionKey, INITIAL);
       return Uint8Array.from(Buffer.concat([decipher.update(wrapped), decipher.final()]));
     } catch {
-      return null; // OpenSSL throws for a wrong key, a change, and a length that cannot be
+      return null; // OpenSSL throws for a wrong key, tampering, or an invalid length.
     }
   },
 };

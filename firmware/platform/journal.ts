@@ -1,11 +1,11 @@
 /**
- * Lines for the journal of systemd, which knows by itself when a line came and from which unit. What it can't know is
- * how grave it is: that stands in front, as `<3>`, and `journalctl -p err` shows errors alone.
+ * Formats lines for the systemd journal. The journal adds time and unit itself, but needs the
+ * priority as a prefix such as `<3>`, so that `journalctl -p err` shows only errors.
  */
 
 import { fstatSync } from 'node:fs';
 
-/** What syslog calls them. */
+/** The syslog priority of each log level. */
 const PRIORITIES: Readonly<Record<string, number>> = {
   error: 3,
   warn: 4,
@@ -15,8 +15,8 @@ const PRIORITIES: Readonly<Record<string, number>> = {
 };
 
 /**
- * Does stderr go to the journal? systemd says which stream it gave (`DEVICE:INODE`); a child of the process whose
- * stderr was led elsewhere inherits the variable and not the stream.
+ * Whether stderr goes to the journal. systemd names its stream as `DEVICE:INODE`. The stream is
+ * compared because a child with a redirected stderr still inherits the variable.
  */
 export function writesToJournal(
   stream: string | undefined = process.env.JOURNAL_STREAM,
@@ -31,7 +31,7 @@ export function writesToJournal(
   }
 }
 
-/** Every line of the text with the priority of `level`, one of the log's; ends with a line feed. */
+/** Prefixes every line with the priority of the log level. The result ends with a line feed. */
 export function journalText(level: string, text: string): string {
   const mark = `<${PRIORITIES[level] ?? PRIORITIES.info}>`;
   return `${text

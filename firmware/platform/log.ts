@@ -1,16 +1,15 @@
 /**
- * Messages for people, on stderr: short lines on a terminal, words with their level in the journal of systemd, JSON
- * everywhere else.
+ * The log on stderr: short lines on a terminal, lines with a priority in the systemd journal, and
+ * JSON everywhere else.
  *
- * Lines are written before the call returns, and without worker threads: the last words
- * before a crash are the ones that matter, and a board has little memory.
+ * Lines are written synchronously and without worker threads, because the last lines before a crash
+ * matter most and a board has little memory.
  */
 
 import { writeSync } from 'node:fs';
 import { plainLines } from '../../src/runtime/plain-text.ts';
 import { journalText, writesToJournal } from './journal.ts';
 
-/** What the rest of the firmware asks of a log. */
 export interface Log {
   debug(message: string): void;
   info(message: string): void;
@@ -18,20 +17,20 @@ export interface Log {
   error(message: string): void;
 }
 
-/** From the least to the gravest; no message is of the first or of the last. */
+/** In order of severity. `trace` and `silent` are only thresholds: no message has these levels. */
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'silent'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
 export interface LogOptions {
-  /** Stands on every line. */
+  /** The member id to include in every line. */
   readonly member?: string;
-  /** What is less grave is not written; 'info' unless given. */
+  /** The minimum level to write. Defaults to `info`. */
   readonly level?: LogLevel;
-  /** Short lines for people, or JSON; by default what suits stderr. */
+  /** Short lines instead of JSON. The default depends on whether stderr is a terminal. */
   readonly pretty?: boolean;
-  /** Lines for the journal of systemd; by default when stderr goes there. */
+  /** The journal format. The default depends on whether stderr goes to the journal. */
   readonly journal?: boolean;
-  /** stderr unless given. */
+  /** Defaults to stderr. */
   readonly write?: (line: string) => void;
 }
 
@@ -62,10 +61,10 @@ const prettyLine: Form = (level, member, message) => {
   return `${[time, ...who, level.padEnd(5), oneMessage(message)].join(' ')}\n`;
 };
 
-/** `<4>the disk is full`: time and unit are the journal's. */
+/** `<4>the disk is full`: the journal adds time and unit. */
 const journalLine: Form = (level, _member, message) => journalText(level, oneMessage(message));
 
-/** What others said may be in it: no line of it looks like another message, and none does things to a terminal. */
+/** A message may contain remote input, which must not forge log lines or control the terminal. */
 function oneMessage(message: string): string {
   return plainLines(message.trimEnd()).replaceAll('\n', '\n    ');
 }
@@ -74,6 +73,6 @@ function writeToStderr(line: string): void {
   try {
     writeSync(2, line);
   } catch {
-    // Nobody reads it, or a pipe is full: no reason for a robot to stop.
+    // A closed or full pipe must not stop a robot.
   }
 }

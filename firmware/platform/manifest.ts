@@ -1,4 +1,4 @@
-/** What package.json says of this version of roost. */
+/** The versions of Roost and of its pinned Node.js, from package.json. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,6 +14,6 @@ const manifest: Manifest = JSON.parse(
 
 export const { version } = manifest;
 
-/** The version of Node.js that roost is tested with, for this kind of machine; null for others. */
+/** The Node.js version that Roost is tested with on this platform, or null if there is none. */
 export const pinnedNode: string | null =
   manifest.optionalDependencies[`node-${process.platform}-${process.arch}`] ?? null;

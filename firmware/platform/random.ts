@@ -1,11 +1,11 @@
-/** Chance from the operating system, a block at a time: one call for each number is slow. */
+/** Random numbers from the operating system, fetched in blocks because single calls are slow. */
 
 import { randomFillSync } from 'node:crypto';
 import type { Random } from '../../src/runtime/ports.ts';
 
 const BLOCK_WORDS = 64;
 
-/** Two members, or two lives of one, never share their numbers. */
+/** Every member, and every incarnation of a member, gets an independent sequence. */
 export function systemRandom(): Random {
   const words = new Uint32Array(BLOCK_WORDS);
   let next = BLOCK_WORDS;

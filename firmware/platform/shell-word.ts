@@ -1,14 +1,14 @@
-/** A text as one word of any POSIX shell, whatever is in it. */
+/** Quotes any text as a single word for a POSIX shell. */
 export function shellWord(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-/** As `shellWord`, for a person to read and paste: in quotes only where it needs them. */
+/** Like `shellWord`, but quotes only if necessary, for commands shown to the user. */
 export function quoted(text: string): string {
   return /^[\w./@:+-]+$/.test(text) ? text : shellWord(text);
 }
 
-/** What follows a command that is about this swarm file: nothing where it is the usual one. */
+/** The `-c FILE` option for a suggested command. Empty for the default swarm file. */
 export function onFile(file: string): string {
   return file === 'swarm.yaml' ? '' : ` -c ${quoted(file)}`;
 }

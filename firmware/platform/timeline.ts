@@ -1,9 +1,8 @@
 /**
- * A Timeline on the clock of the machine: what is to happen, kept in order, and one alarm for the
- * first of it.
+ * A Timeline in real time: a sorted list of callbacks, and one timer for the earliest.
  *
- * The alarm rings within some milliseconds; whatever is due by then happens at once, in the order of
- * its times and then of being asked for.
+ * The timer is accurate to a few milliseconds. All callbacks that are due by then run together,
+ * ordered by time and then by insertion.
  */
 
 import { performance } from 'node:perf_hooks';
@@ -12,7 +11,7 @@ import type { Clock } from '../../src/runtime/ports.ts';
 import { clockAlarm, type Timers } from './alarm.ts';
 
 export interface RealTimeline extends Timeline {
-  /** Nothing happens any more, whatever was asked for. */
+  /** Cancels all pending and future callbacks. */
   close(): void;
 }
 
@@ -24,24 +23,24 @@ interface Entry {
 const machineClock: Clock = { nowMs: () => performance.now() };
 
 /**
- * Milliseconds since the start of the process, unless another clock is given. `at` never acts
- * from within itself, and what it is given keeps the process alive until it has happened.
+ * The default clock counts milliseconds since the process started. `at` never runs its callback
+ * synchronously, and a pending callback keeps the process alive.
  */
 export function realTimeline(clock: Clock = machineClock, timers?: Timers): RealTimeline {
-  /** What happens first stands last, where it is taken off without moving the others. */
+  /** The earliest entry is last, where removing it moves no others. */
   const entries: Entry[] = [];
   let closed = false;
 
   const arm = () => alarm.set(closed ? null : (entries.at(-1)?.atMs ?? null));
   const ring = () => {
     const nowMs = clock.nowMs();
-    // What asks for a time that has passed waits for the next ring: it can't hold up the process.
+    // A callback scheduled in the past waits for the next round, so it cannot block the loop.
     const due: Entry[] = [];
     while (entries.length > 0 && entries.at(-1)!.atMs <= nowMs) due.push(entries.pop()!);
     try {
       while (due.length > 0 && !closed) due.shift()!.act();
     } finally {
-      // One that threw doesn't take the rest with it.
+      // If a callback throws, the remaining ones stay scheduled.
       entries.push(...due.reverse());
       arm();
     }
@@ -65,7 +64,7 @@ export function realTimeline(clock: Clock = machineClock, timers?: Timers): Real
   };
 }
 
-/** Before all that happens earlier or at the same time: they stand in falling order of time. */
+/** Entries are in descending time order. A new one goes before all earlier or simultaneous ones. */
 function placeOf(entries: readonly Entry[], atMs: number): number {
   let low = 0;
   let high = entries.length;

@@ -1,7 +1,7 @@
-/** What keeps a command from its work, in words that can be shown as they are: what, where, how to mend it. */
+/** An error whose message is written for the user: what failed, where, and how to fix it. */
 export class Trouble extends Error {
   override readonly name = 'Trouble';
-  /** With something on this machine; or a broker, a port or a board is out of reach. */
+  /** `config` is a local problem. `unreachable` refers to a broker, a port or a board. */
   readonly about: 'config' | 'unreachable';
 
   constructor(message: string, about: Trouble['about']) {

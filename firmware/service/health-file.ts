@@ -1,40 +1,40 @@
 /**
- * How the member is, as a small file: for whoever has just given it new firmware, and has no broker to ask. The guard
- * takes firmware back that does not become well (docs/run/board.md).
+ * Writes the member's health to a small file, so that a new firmware can be checked without a
+ * broker. The guard rolls back firmware that does not become healthy (docs/run/board.md).
  *
- * One `KEY=VALUE` a line, so that a shell script can read it. It is replaced as a whole, and not flushed: it lies in /run,
- * and speaks of this process alone.
+ * Each line is `KEY=VALUE`, for shell scripts. The file is replaced atomically but not flushed,
+ * because it is in /run and describes only this process.
  */
 
 import { chmodSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 
 export interface ServiceHealth {
   readonly pid: number;
-  /** The release as `/opt/roost/releases` calls it; from a checkout the version. */
+  /** The name of the release in `/opt/roost/releases`, or the version in a checkout. */
   readonly release: string;
   readonly role: 'robot' | 'pad';
   readonly id: string;
-  /** When the member started: seconds since 1970. */
+  /** When the member started, in seconds since 1970. */
   readonly since: number;
-  /** `down`: no link; `up`: a link, and nobody heard over it; `joined`: another member was heard. */
+  /** `down`: no link. `up`: a link, but no other member heard. `joined`: a member was heard. */
   readonly radio: 'down' | 'up' | 'joined';
-  /** `trouble`: nothing could be saved yet, or the last try failed. */
+  /** `trouble`: nothing has been saved yet, or the last save failed. */
   readonly store: 'ok' | 'trouble';
   /** `lost`: the board does not answer. */
   readonly body: 'ok' | 'lost';
 }
 
 export interface HealthFile {
-  /** Writes when something has changed. */
+  /** Writes the file if its content has changed. */
   tell(health: ServiceHealth): void;
-  /** Takes the file away: the member has ended. */
+  /** Removes the file, because the member has stopped. */
   close(): void;
 }
 
-/** `onTrouble` hears once, in plain words, that the file can't be written. */
+/** `onError` is called once if the file cannot be written. */
 export function openHealthFile(path: string, onTrouble: (message: string) => void): HealthFile {
   const draft = `${path}.new`;
-  remove(path); // what one that crashed has left
+  remove(path); // Left over from a crash.
   let written = '';
   let isTold = false;
   return {
@@ -43,7 +43,7 @@ export function openHealthFile(path: string, onTrouble: (message: string) => voi
       if (text === written) return;
       try {
         writeFileSync(draft, text);
-        // Whoever asks how the member is need not be its user; the umask of the unit would say so.
+        // Other users must be able to read the file, which the unit's umask would prevent.
         chmodSync(draft, 0o644);
         renameSync(draft, path);
         written = text;
@@ -61,7 +61,7 @@ function remove(path: string): void {
   try {
     rmSync(path, { force: true });
   } catch {
-    // Whoever reads it sees by the process id that it speaks of nobody who lives.
+    // A reader can tell from the process id that the file is stale.
   }
 }
 

@@ -1,15 +1,15 @@
 /**
- * A member as a service of its board: tells systemd and the health file how it is. Both only when asked for
- * (`ROOST_NOTIFY`, `ROOST_HEALTH`); a member that is started by hand tells nobody.
+ * Reports a member's health to systemd (`ROOST_NOTIFY`) and to the health file (`ROOST_HEALTH`).
+ * Without these variables, as for a member started by hand, nothing is reported.
  *
- * Ready means: state loaded, body there or looked for, loop begun. It never means that the broker is there: an outage
- * would look like bad firmware, and a robot without a radio must still be able to leave the pad.
+ * Ready means that the state is loaded, the body is connected or being searched for, and the loop
+ * is running. It never depends on the broker: an outage would look like bad firmware, and a robot
+ * without a radio must still be able to leave the pad.
  */
 
 import type { Alarm, Clock, Store } from '../../src/runtime/ports.ts';
 import type { Log } from '../platform/log.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
-import { type WatchedAlarm, watchAlarm } from './loop-watch.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';
 import { statusLine } from './status.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
@@ -17,16 +17,16 @@ import { feedWatchdog, watchdogMs } from './watchdog.ts';
 export interface MemberServiceOptions {
   readonly role: 'robot' | 'pad';
   readonly id: string;
-  /** Of Roost. */
+  /** The version of Roost. */
   readonly version: string;
   readonly log: Log;
   readonly clock: Clock;
-  /** The state as it is now (Role.describe); asked only after `running`. */
+  /** Returns the current state (`Role.describe`). Called only after `running`. */
   readonly describe: () => Readonly<Record<string, unknown>>;
   readonly env?: Environment;
 }
 
-/** Several changes within this time are shown once. */
+/** Changes within this time cause a single status update. */
 const STATUS_EVERY_MS = 1000;
 
 export class MemberService {
@@ -54,13 +54,13 @@ export class MemberService {
     };
   }
 
-  /** The alarm of the loop, watched: the watchdog is fed as long as it rings. */
+  /** Wraps the loop's timer. The watchdog is fed only while that timer keeps firing. */
   watchAlarm(alarm: Alarm): Alarm {
     this.loop = watchAlarm(alarm, this.options.clock);
     return this.loop;
   }
 
-  /** The store, watched: it is well from the first save that succeeds. */
+  /** Wraps the store. It counts as healthy from the first successful save. */
   watchStore(store: Store): Store {
     return {
       save: async (bytes) => {
@@ -70,7 +70,7 @@ export class MemberService {
     };
   }
 
-  /** Saving fails, until a save succeeds. */
+  /** Marks the store as failing until the next successful save. */
   storeFails(): void {
     this.note({ store: 'trouble' });
   }
@@ -85,12 +85,12 @@ export class MemberService {
     if (this.health.radio !== 'joined') this.note({ radio: 'joined' });
   }
 
-  /** The board answers, or does not. */
+  /** Records whether the board responds. */
   setBoard(answers: boolean): void {
     this.note({ body: answers ? 'ok' : 'lost' });
   }
 
-  /** What the member is doing may have changed. */
+  /** Call when the member's state may have changed. */
   changed(): void {
     if (!this.notifier || !this.isRunning || this.statusTimer) return;
     this.statusTimer = setTimeout(() => {
@@ -99,7 +99,7 @@ export class MemberService {
     }, STATUS_EVERY_MS).unref();
   }
 
-  /** The loop has begun. A second call does nothing. */
+  /** Reports that the loop has started. A second call does nothing. */
   running(): void {
     if (this.isRunning) return;
     this.isRunning = true;
@@ -118,7 +118,7 @@ export class MemberService {
     });
   }
 
-  /** Told to end in order, which takes `withinMs` at most. */
+  /** Reports a graceful stop that takes at most `withinMs`. */
   stopping(withinMs: number): void {
     this.notifier?.stopping(withinMs);
   }
@@ -143,4 +143,28 @@ export class MemberService {
     this.shown = text;
     this.notifier?.status(text);
   }
+}
+
+/** A timer may fire a second late after a suspend, and later still on a loaded board. */
+const LATE_MS = 5000;
+
+interface WatchedAlarm extends Alarm {
+  /** Why the loop appears to be stalled, or null. */
+  stalled(): string | null;
+}
+
+/** Detects a stalled loop: its timer is long overdue if it was lost, or if no step completes. */
+export function watchAlarm(alarm: Alarm, clock: Clock): WatchedAlarm {
+  let dueMs: number | null = null;
+  return {
+    set(atMs) {
+      dueMs = atMs;
+      alarm.set(atMs);
+    },
+    stalled() {
+      const lateMs = dueMs === null ? 0 : clock.nowMs() - dueMs;
+      if (lateMs <= LATE_MS) return null;
+      return `the member's next step is ${Math.round(lateMs / 1000)} s overdue`;
+    },
+  };
 }

@@ -1,31 +1,31 @@
 /**
- * The monitor as a service of its board, as member-service.ts is for a member. Ready means that the page is served; the
- * watchdog is fed as long as the hub gets its turns.
+ * Reports the monitor's health to systemd, as member-service.ts does for a member. Ready means that
+ * the page is served. The watchdog is fed while the hub's loop keeps running.
  */
 
 import { type Environment, openNotifier } from './notify.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
 export interface MonitorServiceOptions {
-  /** What `systemctl status` is to show, as it is now. */
+  /** Returns the current line for `systemctl status`. */
   readonly status: () => string;
-  /** Milliseconds since the hub last came round. */
+  /** Milliseconds since the hub's last tick. */
   readonly idleMs: () => number;
   readonly log: { warn(text: string): void };
   readonly env?: Environment;
 }
 
 export interface MonitorService {
-  /** The end has begun. */
+  /** Reports that shutdown has begun. */
   stopping(): void;
 }
 
-/** The hub has something to do ten times a second. */
+/** The hub ticks ten times a second. */
 const LATE_MS = 5000;
 const STATUS_EVERY_MS = 10_000;
 const END_MS = 10_000;
 
-/** Tells that it is ready. Does nothing where no systemd waits for that. */
+/** Reports readiness. Does nothing unless systemd is waiting for notifications. */
 export function startMonitorService(options: MonitorServiceOptions): MonitorService {
   const { status, idleMs, log, env = process.env } = options;
   const notifier = openNotifier(env);

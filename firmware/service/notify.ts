@@ -1,40 +1,41 @@
 /**
- * What a service tells systemd: that it is ready, that it still lives, what it is doing, that it is about to end.
+ * Sends sd_notify messages to systemd: ready, watchdog, status and stopping.
  *
- * systemd listens at a Unix datagram socket. Node.js can't open one, but it can write to one: `notify.pl`, through which
- * the units start a member, has connected it and hands over its descriptor. A message costs 20 us; a child
- * (systemd-notify) would cost 10 ms of processor time each, which is as much in a minute as the member itself.
+ * systemd listens on a Unix datagram socket, which Node.js can write to but cannot open. So the
+ * units start a member through `notify.pl`, which connects the socket and passes its descriptor. A
+ * message costs 20 us. Spawning systemd-notify would cost 10 ms of CPU time per message, which adds
+ * up to as much as the member itself uses.
  */
 
 import { writeSync } from 'node:fs';
 
-/** Of sd_notify(3); each call is one message. */
+/** Each call sends one sd_notify(3) message. */
 export interface Notifier {
   ready(): void;
-  /** Still well: within WatchdogSec of the last one. */
+  /** Must be called at least once per WatchdogSec. */
   watchdog(): void;
   /** What `systemctl status` shows, in one line. */
   status(text: string): void;
-  /** The end has begun, and takes `withinMs` at most. */
+  /** Shutdown has begun, and takes at most `withinMs`. */
   stopping(withinMs: number): void;
 }
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Null where no systemd waits to be told: `ROOST_NOTIFY` is not there, or meant for another process. */
+/** Returns null if `ROOST_NOTIFY` is missing or meant for another process. */
 export function openNotifier(
   env: Environment,
   pid: number = process.pid,
   write: (descriptor: number, text: string) => void = writeSync,
 ): Notifier | null {
   const [, descriptor, meant] = /^(\d+):(\d+)$/.exec(env.ROOST_NOTIFY ?? '') ?? [];
-  // A child inherits the variable, and something else under that number.
+  // A child inherits the variable, but has something else under that descriptor number.
   if (descriptor === undefined || Number(meant) !== pid) return null;
   const tell = (text: string): void => {
     try {
       write(Number(descriptor), text);
     } catch {
-      // systemd is busy (EAGAIN) or is being replaced: the next message is soon enough.
+      // systemd is busy (EAGAIN) or restarting. The next message is soon enough.
     }
   };
   return {

@@ -1,4 +1,4 @@
-/** What a member is doing, in one line for `systemctl status`. Nothing that changes all the time: no battery, no countdown. */
+/** Formats a member's state as one line for `systemctl status`. */
 
 import { readWait, waitText } from '../../src/runtime/reason-text.ts';
 import type { ServiceHealth } from './health-file.ts';
@@ -9,7 +9,10 @@ const RADIO: Readonly<Record<ServiceHealth['radio'], string>> = {
   joined: 'radio joined',
 };
 
-/** `waiting; radio joined; leader r2`, and what is wrong, if anything. `shown` is Role.describe. */
+/**
+ * For example `waiting; radio joined; leader r2`, followed by any problems. Values that change
+ * constantly, such as the battery and countdowns, are left out.
+ */
 export function statusLine(
   health: Pick<ServiceHealth, 'radio' | 'store' | 'body'>,
   shown: Readonly<Record<string, unknown>>,

@@ -1,35 +1,35 @@
 /**
- * Feeds the watchdog of systemd as long as the service really runs, so that one that hangs is started again.
+ * Feeds the systemd watchdog while the service makes progress, so that a hung one is restarted.
  *
- * The timer alone shows that the event loop turns. Whether the member still gets its turns is asked before each feed: a
- * loop whose alarm was lost turns and does nothing. After a freeze everything is late for a moment, so somebody who is late
- * is asked again soon, and not given up.
+ * A firing timeout proves only that the event loop runs. A member that lost its own timer would
+ * still do nothing, so `stalled` is checked before each feed. After a freeze everything is briefly
+ * late, so a stalled service is checked again soon.
  */
 
 import type { Environment } from './notify.ts';
 
 export interface WatchdogOptions {
-  /** As systemd gives it; null where it does not watch (watchdogMs). */
+  /** The watchdog timeout from `watchdogMs`. */
   readonly timeoutMs: number;
-  /** Why it must not be fed, in plain words, or null. */
+  /** Returns why the watchdog must not be fed, or null. */
   readonly stalled: () => string | null;
   readonly feed: () => void;
-  /** Once for each time that it stalls. */
+  /** Called once per stall. */
   readonly onStall: (reason: string) => void;
 }
 
-/** Two feeds may be lost. */
+/** Feeds per timeout, so that two may be lost. */
 const FEEDS = 3;
 const LOOK_AGAIN_MS = 1000;
 
-/** WatchdogSec of the unit, or null: nobody watches, or it is another process that is watched. */
+/** The unit's WatchdogSec, or null if there is no watchdog for this process. */
 export function watchdogMs(env: Environment, pid: number = process.pid): number | null {
   if (env.WATCHDOG_PID !== undefined && Number(env.WATCHDOG_PID) !== pid) return null;
   const ms = Number(env.WATCHDOG_USEC) / 1000;
   return Number.isFinite(ms) && ms > 0 ? ms : null;
 }
 
-/** Feeds at once and from then on; the result ends it. It does not keep the process alive. */
+/** Feeds now and periodically, without keeping the process alive. Returns a stop function. */
 export function feedWatchdog({ timeoutMs, stalled, feed, onStall }: WatchdogOptions): () => void {
   const everyMs = timeoutMs / FEEDS;
   let timer: NodeJS.Timeout | null = null;

@@ -1,10 +1,10 @@
 /**
- * A member's durable state: one small file, replaced as a whole.
+ * A member's durable state: one small file, replaced atomically.
  *
- * The bytes are written beside the file, flushed, renamed over it, and the folder is flushed:
- * without that last step a power cut can bring back the old file, and with it a vote that was
- * already given (docs: durable state). One save is on its way at a time, and only the newest
- * of those that wait behind it is written.
+ * The bytes are written to a temporary file, flushed and renamed, and then the folder is flushed.
+ * Without that last step a power cut could restore the old file, and the member would forget a vote
+ * that it has already cast. Only one save runs at a time, and of the queued saves only the newest
+ * is written.
  */
 
 import { join } from 'node:path';
@@ -18,30 +18,30 @@ const FIRST_RETRY_MS = 1000;
 const LONGEST_RETRY_MS = 10_000;
 
 export interface FileStoreOptions {
-  /** The folder for durable state. It is made if it is missing. */
+  /** The folder for durable state, created if missing. */
   readonly folder: string;
   /** The member's id, which names the file. */
   readonly id: string;
-  /** What is in it, the end of its name; `state` without it. */
+  /** The file extension. Defaults to `state`. */
   readonly kind?: string;
-  /** Told in plain words when saving fails, and with null when it works again. */
+  /** Called with a message when saving fails, and with null when it works again. */
   onTrouble(message: string | null): void;
-  /** Replaces file operations of the system. */
+  /** Overrides for the system's file operations. */
   readonly files?: Partial<Disk> | undefined;
   readonly timers?: Timers | undefined;
-  /** For tests: the wait before the first retry; it doubles up to ten times this. */
+  /** For tests: the delay before the first retry. It doubles up to ten times this value. */
   readonly firstRetryMs?: number;
 }
 
 export interface FileStore extends Store {
   readonly path: string;
-  /** What was saved last, or null when nothing ever was. Throws a StoreError. */
+  /** The bytes saved last, or null if there is no file. Throws a StoreError. */
   load(): Uint8Array | null;
   /** Renames the file because it is damaged, and returns its new path. Throws a StoreError. */
   keepDamaged(): string;
   /**
-   * Waits for the save on its way, and tries what waits once more. Saves that could not be
-   * made durable by then, and all later ones, reject with a StoreError.
+   * Waits for the running save, and tries a queued one once more. Saves that are not durable by
+   * then, and all later ones, reject with a StoreError.
    */
   close(): Promise<void>;
 }
@@ -52,7 +52,7 @@ interface Waiting {
   readonly savers: { resolve(): void; reject(error: StoreError): void }[];
 }
 
-/** Makes the folder. Throws a StoreError when that fails. */
+/** Creates the folder. Throws a StoreError if that fails. */
 export function openFileStore(options: FileStoreOptions): FileStore {
   const { folder, id, kind = 'state', onTrouble } = options;
   const { timers = systemTimers, firstRetryMs = FIRST_RETRY_MS } = options;
@@ -100,7 +100,7 @@ export function openFileStore(options: FileStoreOptions): FileStore {
           for (const saver of savers) saver.reject(new StoreError(message));
           continue;
         }
-        // Newer bytes that came meanwhile fulfil these saves as well.
+        // Newer bytes that arrived meanwhile fulfil these saves as well.
         const newer = waiting as Waiting | null;
         waiting = { bytes: newer?.bytes ?? bytes, savers: [...savers, ...(newer?.savers ?? [])] };
         tell(message);
@@ -109,7 +109,7 @@ export function openFileStore(options: FileStoreOptions): FileStore {
         retryMs = Math.min(retryMs * 2, (firstRetryMs * LONGEST_RETRY_MS) / FIRST_RETRY_MS);
       }
     }
-    // In the same breath as the last look at what waits, so that no save falls in between.
+    // Cleared synchronously after the last check of the queue, so that no save is missed.
     writer = null;
   };
 

@@ -19,8 +19,8 @@ export interface FileLayer {
 export const systemFiles: FileLayer = { open, rename };
 
 /**
- * Makes the folder for durable state, readable by its owner alone, and flushes the entries of
- * those that it made: a folder that a power cut takes away takes the state with it.
+ * Creates the folder for durable state, readable only by its owner. The new directory entries are
+ * flushed, because a folder lost in a power cut would take the state with it.
  */
 export function prepareFolder(folder: string): void {
   try {
@@ -36,9 +36,9 @@ export function prepareFolder(folder: string): void {
   }
 }
 
-/** What stands in a folder survives a power cut from here on. */
+/** Makes the folder's entries survive a power cut. */
 export function flushFolder(path: string): void {
-  // There a folder cannot be opened.
+  // Windows cannot open a folder.
   if (process.platform === 'win32') return;
   const descriptor = openSync(path, 'r');
   try {

@@ -1,15 +1,15 @@
 /**
- * One process for each member: two that act under one id would break every promise, since
- * each would give votes and leases that the other knows nothing of.
+ * Ensures one process per member. Two processes with one id would break every guarantee, because
+ * each would grant votes and leases that the other does not know about.
  *
- * The lock is a socket in Linux's abstract name space, named by a hash of folder and id.
- * Listening on it is atomic; it stays taken while its process is frozen, since nobody has to
- * answer; and the kernel frees it with the process, however that ends. A lock file has to
- * choose between the last two. It does not reach beyond one network name space: two
+ * The lock is a socket in Linux's abstract namespace, named by a hash of folder and id. Listening
+ * on it is atomic. It stays held while its process is frozen, and the kernel frees it however the
+ * process exits. A lock file cannot do both. The lock is limited to one network namespace: two
  * containers that share a state folder do not see each other's locks.
  *
- * macOS has no such names: there the socket is a file, and one that nobody answers at is taken over. Of two processes that
- * do so at the same moment both may go on, so it is for trying things out.
+ * macOS has no abstract sockets, so there the socket is a file, which is taken over if it refuses
+ * connections. Two processes that do so simultaneously may both succeed, so macOS is only for
+ * trying Roost out.
  */
 
 import { createHash } from 'node:crypto';
@@ -20,12 +20,12 @@ import { join } from 'node:path';
 import { prepareFolder } from './files.ts';
 import { StoreError } from './store-error.ts';
 
-/** Another process already runs as this member. The message can be shown as it is. */
+/** Another process already runs as this member. The message is for the user. */
 export class IdentityTaken extends Error {
   override readonly name = 'IdentityTaken';
   readonly id: string;
   readonly folder: string;
-  /** The other process, when it left its number. */
+  /** The id of the other process, if it was recorded. */
   readonly pid: number | null;
 
   constructor(id: string, folder: string, pid: number | null) {
@@ -42,11 +42,11 @@ export class IdentityTaken extends Error {
 }
 
 export interface Identity {
-  /** Gives the identity up; it is free when this resolves. */
+  /** Releases the lock. The identity is free when this resolves. */
   release(): Promise<void>;
 }
 
-/** Rejects with IdentityTaken at once when another process is this member. */
+/** Rejects immediately with IdentityTaken if another process is this member. */
 export async function acquireIdentity(
   stateFolder: string,
   id: string,
@@ -57,7 +57,7 @@ export async function acquireIdentity(
       'robots and pads do not run on Windows: use WSL, which is Linux (https://learn.microsoft.com/windows/wsl/install)',
     );
   prepareFolder(stateFolder);
-  // By its real path, so that a link to the folder is no way around the lock.
+  // Uses the real path, so that a link to the folder cannot bypass the lock.
   const folder = realpathSync(stateFolder);
   const pidPath = join(folder, `${id}.pid`);
   const name = createHash('sha256').update(`${folder}\0${id}`).digest('hex').slice(0, 32);
@@ -71,7 +71,7 @@ export async function acquireIdentity(
     });
     server.listen(place, resolve);
   });
-  server.on('error', () => {}); // too many open files: the lock holds all the same
+  server.on('error', () => {}); // For example too many open files: the lock still holds.
   server.unref();
   notePid(pidPath);
 
@@ -89,7 +89,7 @@ export async function acquireIdentity(
   };
 }
 
-/** A short path, since that of a socket has some hundred characters at most. */
+/** Uses the temporary folder, because socket paths are limited to about 100 characters. */
 async function placeInFiles(name: string): Promise<string> {
   const path = join(tmpdir(), `roost-${name}`);
   const isHeld = await new Promise<boolean>((resolve) => {
@@ -101,12 +101,12 @@ async function placeInFiles(name: string): Promise<string> {
   return path;
 }
 
-/** Only to tell people whom to stop; the lock does not depend on it. */
+/** The pid file only tells the user which process to stop. The lock does not depend on it. */
 function notePid(pidPath: string): void {
   try {
     writeFileSync(pidPath, `${process.pid}\n`);
   } catch {
-    // A full disk is the store's to report.
+    // The store reports a full disk.
   }
 }
 
@@ -114,7 +114,7 @@ function forgetPid(pidPath: string): void {
   try {
     rmSync(pidPath, { force: true });
   } catch {
-    // It names a process that is gone, and is then not believed.
+    // A stale pid file is ignored, because its process no longer exists.
   }
 }
 
@@ -133,6 +133,6 @@ function isAlive(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM'; // somebody else's
+    return (error as NodeJS.ErrnoException).code === 'EPERM'; // Owned by another user.
   }
 }

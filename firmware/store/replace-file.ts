@@ -1,12 +1,12 @@
 /**
- * Puts a small file in the place of another, so that a power cut leaves one of the two and never half of one:
- * written beside it, flushed, renamed over it, and the folder flushed.
+ * Replaces a small file so that a power cut leaves either the old or the new version: write a
+ * temporary file, flush it, rename it, and flush the folder.
  */
 
 import { join } from 'node:path';
 import { type FileLayer, systemFiles } from './files.ts';
 
-/** Of mode 0600 unless another is given. Rejects with the system's error. */
+/** Rejects with the system's error. */
 export async function replaceFile(
   folder: string,
   name: string,
@@ -15,7 +15,7 @@ export async function replaceFile(
   mode = 0o600,
 ): Promise<void> {
   const path = join(folder, name);
-  // 'w' makes a half-written file of an earlier life harmless.
+  // 'w' truncates a temporary file that a crash left behind.
   const file = await files.open(`${path}.tmp`, 'w', mode);
   try {
     await file.writeFile(bytes);

@@ -1,6 +1,8 @@
-/** What goes wrong with durable state, in words that say what, where and how to mend it. */
+/** Errors of durable state, with messages that give the cause, the path and the fix. */
 
-/** Durable state could not be read or kept. The message can be shown as it is. */
+import { errorMessage } from '../../src/runtime/format.ts';
+
+/** Durable state could not be read or saved. The message is for the user. */
 export class StoreError extends Error {
   override readonly name = 'StoreError';
 }
@@ -24,9 +26,6 @@ const MENDS: Readonly<Record<string, readonly [what: string, mend: string]>> = {
 export function describeTrouble(verb: string, path: string, error: unknown): string {
   const code = (error as NodeJS.ErrnoException | null)?.code;
   const known = code === undefined ? undefined : MENDS[code];
-  if (known === undefined) {
-    const text = error instanceof Error ? error.message : String(error);
-    return `cannot ${verb} ${path}: ${text}`;
-  }
+  if (known === undefined) return `cannot ${verb} ${path}: ${errorMessage(error)}`;
   return `cannot ${verb} ${path}: ${known[0]} (${code}); ${known[1]}`;
 }

@@ -1,9 +1,9 @@
-/** What becomes of a file of the state folder that cannot be used as it is: nobody ever writes over it. */
+/** Handles unusable files in the state folder, which are never overwritten. */
 
 import { renameSync } from 'node:fs';
 import { describeTrouble, StoreError } from './store-error.ts';
 
-/** Keeps a damaged file under another name, for somebody to look at; returns that. Throws a StoreError. */
+/** Renames a damaged file for later inspection, and returns the new path. Throws a StoreError. */
 export function keepDamaged(path: string): string {
   const aside = `${path}.damaged-${Date.now()}`;
   try {
@@ -15,8 +15,8 @@ export function keepDamaged(path: string): string {
 }
 
 /**
- * A later version has written it, and nothing in it is lost: as long as nobody starts without it, all goes on where it
- * was once that version is back.
+ * The error for a file from a later version. The member refuses to start, so the file stays intact
+ * and that version can resume from it.
  */
 export function laterVersion(path: string, reason: string): StoreError {
   return new StoreError(

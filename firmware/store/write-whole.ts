@@ -1,4 +1,4 @@
-/** A file that others find whole, in its old form or in its new one. */
+/** Writes a file atomically: readers see either the old or the new content. */
 
 import { randomUUID } from 'node:crypto';
 import { realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';

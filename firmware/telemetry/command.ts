@@ -1,6 +1,6 @@
 /**
- * Commands that come over MQTT, from dashboards and from people: who sends them is not known,
- * so what they carry is checked to the last key before anything is done.
+ * Parses commands that arrive over MQTT from dashboards and operators. The sender is unknown, so
+ * every field is validated before anything is done.
  */
 
 import { ORDER_NAMES, ORDERS, type OrderName, PAD_ORDERS } from '../../src/roles/orders.ts';
@@ -10,21 +10,20 @@ import { MEMBER_FORM } from './member-order.ts';
 
 export interface Command {
   readonly verb: OrderName;
-  /** Of a robot that leads and is asked about a pad that robots guard: which pad. */
+  /** For a leader: the robot-guarded pad that the command is about. */
   readonly pad: string | null;
-  /** Of a robot that leads and is told to change who belongs to the swarm: how, as `remove r3` (member-order.ts). */
+  /** For a leader: a membership change such as `remove r3` (member-order.ts). */
   readonly change?: string;
-  /** Of a robot that is to go on in another zone: which one. */
+  /** The zone that a robot should travel to. */
   readonly zone?: string;
-  /** Why somebody wants it, in their own words. */
+  /** The sender's reason, as free text. */
   readonly reason: string | null;
-  /** Who asks, as the sender says: nobody has proved it. */
+  /** The sender's name, unverified. */
   readonly by: string | null;
-  /** As the sender gave it, so that it can tell its replies apart. */
+  /** Repeated in the reply, so that the sender can match it. */
   readonly transaction: string | null;
 }
 
-/** What came of a command. */
 export type CommandOutcome =
   | { readonly status: 'ok'; readonly data?: object }
   | { readonly status: 'error'; readonly error: string };
@@ -42,7 +41,7 @@ export type ParsedCommand =
   | { readonly error: string; readonly transaction: string | null };
 
 export const MAX_COMMAND_BYTES = 4096;
-/** What a payload may hold; each is a text. */
+/** The allowed keys of a payload, with the maximum length of each string. */
 const MAX_CHARACTERS = {
   transaction: 64,
   reason: 200,
@@ -54,7 +53,7 @@ const MAX_CHARACTERS = {
 type Key = keyof typeof MAX_CHARACTERS;
 const KEYS = Object.keys(MAX_CHARACTERS) as Key[];
 const NAMES: ReadonlySet<Key> = new Set<Key>(['pad', 'change', 'zone']);
-/** What some orders need. */
+/** The expected format of the keys that some commands require. */
 const FORMS = { change: MEMBER_FORM, zone: '{"zone":"hall-2"}' } as const;
 const FORM =
   'send {} or an object of texts: {"transaction":"any text","reason":"why","by":"who asks"}';
@@ -84,12 +83,12 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
     change: null,
     zone: null,
   };
-  // The transaction first: a refusal of anything else repeats it.
+  // The transaction is checked first, so that any later refusal can repeat it.
   for (const key of KEYS) {
     const text = Object.hasOwn(value, key) ? (value as Record<Key, unknown>)[key] : null;
     const wrong = whatIsWrong(key, text);
     if (wrong !== null) return refuse(`${wrong}; ${FORM}`, texts.transaction);
-    // What stands around names, and twice within an order, was not meant.
+    // Leading, trailing and repeated spaces in names are unintended.
     const isName = NAMES.has(key) && typeof text === 'string';
     texts[key] = isName ? text.trim().replace(/\s+/g, ' ') : (text as string | null);
   }
@@ -124,7 +123,7 @@ function whatIsWrong(key: Key, text: unknown): string | null {
   if (typeof text !== 'string') return `${key} is not a string`;
   const most = MAX_CHARACTERS[key];
   if (text.length > most) return `${key} has ${text.length} characters; ${most} are the most`;
-  // A transaction is repeated as it came and stands in no log.
+  // A transaction is repeated verbatim and is never logged.
   if (key !== 'transaction' && !isPrintable(text))
     return `${key} has characters that cannot be printed; leave out line ends and the like`;
   return null;
@@ -134,7 +133,7 @@ function isOrder(text: string): text is OrderName {
   return (ORDER_NAMES as readonly string[]).includes(text);
 }
 
-/** Who asks for what and why, for the log: `asked to release p1 by alice: "it is stuck"`. */
+/** Describes a command for the log: `asked to release p1 by alice: "it is stuck"`. */
 export function askedFor({ verb, pad, change, zone, by, reason }: Command): string {
   const what = [verb, pad ?? change ?? zone ?? ''].join(' ').trim();
   const who = by === null ? '' : ` by ${by}`;

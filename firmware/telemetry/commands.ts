@@ -1,4 +1,4 @@
-/** Commands to the role of a member, from wherever they come: each is answered once. */
+/** Dispatches commands from any source to a member's role. Each is answered exactly once. */
 
 import type { PadIndex, Roster } from '../../src/protocol/index.ts';
 import { ORDER_NAMES, ORDERS, PAD_ORDERS } from '../../src/roles/orders.ts';
@@ -6,16 +6,16 @@ import type { RoleInput } from '../../src/roles/role.ts';
 import type { Command } from './command.ts';
 import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 
-/** What of a command the member itself needs. */
+/** The part of a command that the member needs to execute it. */
 export type Order = Pick<Command, 'verb' | 'pad' | 'change' | 'zone'>;
 
-/** An order as the air has it: `charge`, `release p1`, `member remove r3`, `travel hall-2`. */
+/** The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. */
 export function orderText({ verb, pad, change, zone }: Order): string {
   const about = pad ?? change ?? zone ?? null;
   return about === null ? verb : `${verb} ${about}`;
 }
 
-/** Null for what is none. */
+/** Returns null if the text is not a valid order. */
 export function orderOf(text: string): Order | null {
   const verb = ORDER_NAMES.find((one) => text === one || text.startsWith(`${one} `));
   if (verb === undefined) return null;
@@ -26,7 +26,7 @@ export function orderOf(text: string): Order | null {
   return PAD_ORDERS.includes(verb) ? { verb, pad: about } : null;
 }
 
-/** A member ends here on command: for good, or to go on in another zone. */
+/** Why a command stops the member: permanently, or to continue in another zone. */
 export type CommandedEnd =
   | { readonly how: 'for-good' }
   | { readonly how: 'travel'; readonly zone: string };
@@ -34,16 +34,16 @@ export type CommandedEnd =
 export interface CommandPorts {
   /** Gives the role an input. */
   feed(input: RoleInput): void;
-  /** Ends the member in order. */
+  /** Stops the member gracefully. */
   end(end: CommandedEnd): void;
-  /** Null when the member may end here, to go on in that zone; else why not, in plain words. */
+  /** Returns null if the member may stop here to continue in that zone, or an error message. */
   prepareTravel(zone: string): Promise<string | null>;
 }
 
 export class Commands {
   private readonly roster: Roster;
   private readonly ports: CommandPorts;
-  /** Who waits for an answer, by ticket. */
+  /** Callbacks that await an answer, by ticket. */
   private readonly waiting = new Map<number, (error: string | null) => void>();
   private lastTicket = 0;
 
@@ -52,7 +52,7 @@ export class Commands {
     this.ports = ports;
   }
 
-  /** Has it carried out; `done` is called once, with null or with why not. */
+  /** Executes an order. `done` is called once, with null or an error message. */
   run({ verb, pad, change, zone }: Order, done: (error: string | null) => void): void {
     const index = pad === null ? null : this.padOf(pad);
     if (index === -1) {
@@ -66,7 +66,7 @@ export class Commands {
       return;
     }
     if (verb === 'stop') {
-      // The answer leaves while there is somebody to say it.
+      // Answer first, while the member can still send.
       done(null);
       this.ports.end({ how: 'for-good' });
       return;

@@ -1,16 +1,16 @@
-/** A member's health as its state shows it: what the loop has watched, with what waits in the protocol and at the radio. */
+/** The health fields of a member's state: retries, latency, token ages and queue lengths. */
 import type { Health } from '../../src/runtime/health.ts';
 
 export interface MemberHealth {
-  /** Frames that were sent again because no answer came, since the start. */
+  /** Frames retransmitted for lack of an answer, since the start. */
   readonly retries: number;
-  /** From ENTER to ADMIT, median of the last sixteen; null before the first. */
+  /** Median time from ENTER to ADMIT over the last sixteen. Null before the first. */
   readonly roundTripMs: number | null;
-  /** By pad: since this member last saw the fence grow. */
+  /** By pad: the time since this member last saw the fence grow. */
   readonly tokenAgeMs: Readonly<Record<string, number>>;
-  /** By pad: how many wait. */
+  /** By pad: the number of waiting robots. */
   readonly queueLengths: Readonly<Record<string, number>>;
-  /** Frames that wait for the radio; 0 where it takes them at once. */
+  /** Frames queued for the radio. Always 0 for a radio without a queue. */
   readonly unsent: number;
 }
 

@@ -1,8 +1,11 @@
-/** Changes of the membership as people and the air have them: `add r13 15 13`, `remove r3`, `replace r3`, `rank r3 9`. */
+/**
+ * The text form of membership changes, for operators and the radio: `add r13 15 13`, `remove r3`,
+ * `replace r3`, `rank r3 9`.
+ */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/orders.ts';
 
-/** What an order has after the id; it is written as one text, since commands are texts. */
+/** The syntax, for error messages. A change is one string because all command fields are. */
 export const MEMBER_FORM = 'add ID PLACE RANK, remove ID, replace ID or rank ID RANK';
 
 export function memberOrderText(order: MemberOrder): string {
@@ -13,7 +16,7 @@ export function memberOrderText(order: MemberOrder): string {
   return [order.how, order.id, ...numbers].join(' ');
 }
 
-/** Null for what is none. */
+/** Returns null if the text is not a valid change. */
 export function memberOrderOf(text: string): MemberOrder | null {
   const [how, id = '', ...rest] = text.split(' ');
   if (!NAME_PATTERN.test(id) || !rest.every((word) => /^\d{1,15}$/.test(word))) return null;

@@ -1,18 +1,15 @@
 /**
- * What a member tells Prometheus, where somebody asks for it (`--metrics`): the figures of its own loop, read when
- * they are asked for. Off by default: a board has better things to do than to serve HTTP.
- *
- * Whatever goes wrong here, the member runs on.
+ * Serves a member's Prometheus metrics (`--metrics`). Values are read at scrape time. The server is
+ * off by default to save a board's resources, and no error here stops the member.
  */
 import type { Server } from 'node:http';
 import type { MemberShown } from '../../src/roles/describe.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { MemberHealth } from './health.ts';
 
-/** Where to listen. */
 export interface ListenAddress {
   readonly host: string;
-  /** 0 takes any that is free. */
+  /** 0 selects any free port. */
   readonly port: number;
 }
 
@@ -24,22 +21,24 @@ export interface MetricsOptions {
   readonly version: string;
   readonly counts: () => FrameCounts;
   readonly health: () => MemberHealth;
-  /** The state as it is now (Role.describe). */
+  /** Returns the current state (`Role.describe`). */
   readonly describe: () => MemberShown;
   readonly log: { info(message: string): void; error(message: string): void };
 }
 
 export interface Metrics {
-  /** An ENTER was admitted after so long. */
+  /** Records the time from an ENTER to its ADMIT. */
   roundTrip(ms: number): void;
   close(): Promise<void>;
 }
 
-/** From a network on the same host to a slow radio in a crowd. */
+/** Covers everything from loopback to a congested slow radio. */
 const ROUND_TRIP_BUCKETS_S = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
 const MAX_CONNECTIONS = 8;
 
-/** Loads what it needs only now: a member that nobody measures saves the memory. Never rejects. */
+/**
+ * Loads its dependencies lazily, so that members without metrics save the memory. Never rejects.
+ */
 export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
   const { at, log } = options;
   const { createServer } = await import('node:http');
@@ -59,7 +58,7 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
   });
   server.maxConnections = MAX_CONNECTIONS;
   const problem = await listening(server, at);
-  // An IPv6 address stands in brackets beside a port.
+  // An IPv6 address needs brackets before a port.
   const shown = at.host.includes(':') ? `[${at.host}]` : at.host;
   if (problem !== null)
     log.error(
@@ -80,7 +79,7 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
   };
 }
 
-/** Null when the server listens, else why not. */
+/** Resolves with null once the server listens, or with the reason why it cannot. */
 function listening(server: Server, { host, port }: ListenAddress): Promise<string | null> {
   return new Promise((resolve) => {
     server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
@@ -95,7 +94,7 @@ async function figuresOf({ counts, health, describe, ...named }: MetricsOptions)
   registry.setDefaultLabels({ swarm, zone, member });
   const registers = [registry];
 
-  /** One number for each value of a label; `read` gives what it is now. */
+  /** Registers a metric with one label. `read` returns the current number per label value. */
   const byLabel = (
     Figure: typeof Counter<string> | typeof Gauge<string>,
     name: string,
@@ -114,7 +113,7 @@ async function figuresOf({ counts, health, describe, ...named }: MetricsOptions)
       },
     });
   };
-  /** Null: it is not known, and not told. */
+  /** Registers a gauge without labels. It is omitted while `read` returns null. */
   const single = (name: string, help: string, read: () => number | null): void => {
     new Gauge({
       name,

@@ -1,6 +1,6 @@
 /**
- * A member's telemetry with everything that the swarm file asks for: the topics, and what other tools than Roost's own
- * want to be told. For the member itself, and for those that a gateway speaks for.
+ * Opens all telemetry that the swarm file configures: Roost's own topics, Home Assistant discovery
+ * and the VDA 5050 feed. Used by a member for itself, and by a gateway for each proxied member.
  */
 
 import type { SwarmConfig } from '../config/swarm-config.ts';
@@ -16,9 +16,9 @@ import {
 import { createVdaFeed } from './vda5050/feed.ts';
 
 export interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
-  /** Of Roost, where it is known. */
+  /** The version of Roost, if known. */
   readonly version?: string;
-  /** Hears of updates (flash/ota/companion.ts). */
+  /** Listens for firmware updates (firmware/update). */
   readonly updates?: Companion | undefined;
 }
 
@@ -27,7 +27,7 @@ export function openTelemetry(config: SwarmConfig, options: OpenTelemetryOptions
   const companions = [...companionsOf(config, options), ...(updates ? [updates] : [])];
   const own = createTelemetry({ ...options, companions });
   const version = config.telemetry?.vda5050 ?? null;
-  // Pads are no vehicles.
+  // VDA 5050 covers only vehicles, so pads have no feed.
   if (version === null || options.kind !== 'robots') return own;
   const nobody = { pad: null, reason: null, by: null, transaction: null };
   const feed = createVdaFeed({

@@ -1,11 +1,11 @@
-/** Where a robot is, as its state tells it: a map needs no centimetres, and nobody each step. */
+/** The position in a robot's state. Small moves are ignored, because a map does not need them. */
 
 import type { Spot } from '../../hardware/program/words.ts';
 
 const MOVED_METRES = 0.5;
 
 export class SpotShown {
-  /** Null while the robot has not said where it is. */
+  /** Null until the robot has reported a position. */
   at: Spot | null = null;
   private readonly onMoved: () => void;
 

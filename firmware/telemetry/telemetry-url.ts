@@ -1,9 +1,9 @@
-/** Where a swarm of one or many zones can be heard. */
+/** Finds the telemetry broker of a swarm with one or more zones. */
 
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { Trouble } from '../platform/trouble.ts';
 
-/** URL of the one broker that tells of all zones. Throws Trouble where there is none. */
+/** Throws a UserError unless all zones publish to the same broker. */
 export function telemetryUrl(zones: readonly SwarmConfig[]): string {
   const { file } = zones[0]!;
   const urls = [...new Set(zones.map(({ telemetry }) => telemetry?.mqtt ?? null))];

@@ -1,11 +1,12 @@
 /**
- * What a member shows of itself over MQTT, and the commands that it takes from there.
+ * Publishes a member's state and events over MQTT, and receives its commands.
  *
- * It has a connection of its own, so that no frame waits behind it. Nothing here may hold
- * the member up or bring it down: what cannot be sent now is dropped, but for the
- * newest state, which is sent when the link is back.
+ * Telemetry has its own connection, so that it never delays protocol frames. Nothing here may block
+ * or crash the member: whatever cannot be sent now is dropped, except the latest state, which is
+ * sent when the link is back.
  */
 
+import { errorMessage } from '../../src/runtime/format.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { type BrokerLink, type LinkTiming, openBrokerLink } from '../mqtt/broker-link.ts';
@@ -18,16 +19,16 @@ export type TelemetryPlatform = Pick<Platform, 'wallMs' | 'timers' | 'random' | 
 export interface TelemetryOptions {
   /** mqtt:, mqtts:, ws: or wss:, with a user and a password if the broker wants them. */
   readonly url: string;
-  /** In place of the user and the password in the URL. */
+  /** Overrides the user and password in the URL. */
   readonly credentials?: BrokerCredentials | undefined;
   readonly swarm: string;
   readonly kind: 'robots' | 'pads';
   readonly id: string;
   /** A throw or a rejection is answered as an error. */
   onCommand(command: Command): CommandOutcome | Promise<CommandOutcome>;
-  /** What the state is shown with as it leaves: clocks, ages. It is no change by itself. */
+  /** Clocks and ages to add to a state when it is sent. They do not count as a change. */
   moment?(): object;
-  /** What else is said over this connection. */
+  /** Other publishers that share this connection. */
   readonly companions?: readonly Companion[];
   readonly log: { info(message: string): void; warn(message: string): void };
   /** Defaults to the system's. */
@@ -36,13 +37,13 @@ export interface TelemetryOptions {
   readonly timing?: LinkTiming & { readonly stateEveryMs?: number };
 }
 
-/** Says something of its own over the member's connection, for tools of others. */
+/** An integration that publishes and subscribes over the member's connection. */
 export interface Companion {
-  /** Topics that it listens to. */
+  /** The topics to subscribe to. */
   readonly topics: readonly string[];
   /**
-   * The link is up, perhaps not for the first time. What is published while it is down is lost, which false says; it is
-   * retained unless told otherwise.
+   * Called on every connect. `publish` retains by default, and returns false if the message was
+   * dropped because the link is down.
    */
   onUp(publish: (topic: string, payload: string, retain?: boolean) => boolean): void;
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
@@ -50,23 +51,23 @@ export interface Companion {
 }
 
 export interface Telemetry {
-  /** Shows a new state, retained; calls in quick succession show only the last. */
+  /** Publishes a retained state. Of several calls in quick succession only the last is sent. */
   state(state: object): void;
-  /** Shows an event, unless the link is down or backed up. */
+  /** Publishes an event, unless the link is down or congested. */
   event(event: object): void;
-  /** Says `offline` and takes leave; half a second at most. */
+  /** Publishes `offline` and disconnects, within half a second. */
   close(): Promise<void>;
 }
 
 const STATE_EVERY_MS = 30_000;
-/** Between two states. A tenth of a second looks live, and is no flood. */
+/** The minimum time between two states: fast enough to look live, without flooding. */
 const STATE_GAP_MS = 100;
 const BACKLOG_BYTES = 64 * 1024;
 const MAX_COMMANDS_AT_ONCE = 16;
 
 const utf8 = new TextEncoder();
 
-/** Connects, and connects again for as long as it is open; never throws. */
+/** Connects, and reconnects until closed. Never throws. */
 export function createTelemetry(options: TelemetryOptions): Telemetry {
   const { url, credentials, id, log, companions = [], timing = {} } = options;
   const { timers = systemTimers, openLink = openBrokerLink } = options.platform ?? {};
@@ -76,7 +77,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
   const eventTopic = utf8.encode(`${base}/event`);
   const availabilityTopic = utf8.encode(`${base}/availability`);
 
-  // As text, so that one which says the same again is known; without its moment.
+  // States are kept as JSON without their clocks, so that an unchanged one is recognized.
   let newest: string | null = null;
   let shown: string | null = null;
   let gap: unknown = null;
@@ -97,7 +98,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     gap ??= timers.setTimeout(() => {
       gap = null;
       showState();
-      // Backed up: later. Down: when the link is up again.
+      // Retry if the link is congested. If it is down, `onUp` sends the state.
       if (shown !== newest && up) showStateSoon();
     }, STATE_GAP_MS);
   };
@@ -111,14 +112,14 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     const { transaction } = parsed;
     const refuse = (error: string) => reply(verb, { status: 'error', error }, transaction);
     if ('error' in parsed) return refuse(parsed.error);
-    // It would be obeyed anew after each break of the link.
+    // A retained command would run again after every reconnect.
     if (retained) return refuse('a retained command is not obeyed; send it without retain');
     if (commandsUnderWay >= MAX_COMMANDS_AT_ONCE) return refuse('too many commands at once');
     commandsUnderWay += 1;
     try {
       reply(verb, await options.onCommand(parsed), transaction);
     } catch (error) {
-      refuse(error instanceof Error ? error.message : String(error));
+      refuse(errorMessage(error));
     } finally {
       commandsUnderWay -= 1;
     }
@@ -158,7 +159,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
 
   const sayOnline = () => link.publish(availabilityTopic, utf8.encode('online'), true);
   const refresh = () => {
-    // Somebody else may have said `offline`: a second process of this member, a will that came late.
+    // A duplicate process or a late last will may have published `offline`.
     if (up) sayOnline();
     shown = null;
     showState();

@@ -6,7 +6,7 @@ export interface TopicOwner {
   readonly id: string;
 }
 
-/** Of which all its topics are below. */
+/** The common prefix of the member's topics. */
 export function memberTopic({ swarm, kind, id }: TopicOwner): string {
   return `roost/${swarm}/${kind}/${id}`;
 }

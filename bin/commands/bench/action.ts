@@ -1,8 +1,9 @@
 /**
- * `roost bench ID`: a person and one board, without protocol and without radio. On a terminal it is a panel; over a
- * pipe the same commands come as lines; with a command behind the id it does that one.
+ * `roost bench ID`: manual control of one board, without the protocol or a radio. It shows a panel
+ * on a terminal, reads the same commands from a pipe, or runs the single command given after the
+ * id.
  *
- * However it ends, everything that it has switched on is off again.
+ * Every output that the bench switched on is switched off again, however the process exits.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -28,24 +29,23 @@ import { RobotBench } from '../../../tools/bench/boards/robot-bench.ts';
 import { parseBench, type Role } from '../../../tools/bench/parse.ts';
 import { EXIT, type ExitCode, ExitError, fail } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
-import { quoted } from '../../terminal/shell.ts';
-import { watchEnding } from './ending.ts';
+import { onFile } from '../../terminal/shell.ts';
 import { type Bench, jsonStream, lines, oneCommand, panel } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
 
 export interface BenchOptions {
   readonly id: string;
-  /** One command; none for the panel. */
-  readonly words: readonly string[];
+  /** A single command. Empty for the panel. */
+  readonly args: readonly string[];
   readonly config: string;
   readonly set: readonly string[];
   readonly yes?: boolean | undefined;
   readonly json?: boolean | undefined;
-  /** Of a robot with a program of its own: all cases that a swarm can bring. */
+  /** Tests a robot's own program with every case that a swarm can produce. */
   readonly check?: boolean | undefined;
 }
 
-/** A board that does not listen any more is not waited for. */
+/** Limits each cleanup step, so that an unresponsive board cannot block the exit. */
 const CLOSE_WITHIN_MS = 2000;
 
 export async function run(options: BenchOptions): Promise<void> {
@@ -54,7 +54,7 @@ export async function run(options: BenchOptions): Promise<void> {
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
   const board = config.boards.get(id)!;
   const isProgram = role === 'robot' && (board.kind === 'program' || board.kind === 'socket');
-  const line = options.words.join(' ');
+  const line = options.args.join(' ');
   if (isProgram && line !== '')
     throw new ExitError(
       `${id} has a program of its own: start ${commandFor('bench', id)}, and type ${line} there`,
@@ -71,7 +71,7 @@ export async function run(options: BenchOptions): Promise<void> {
     throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
   });
 
-  const ending = watchEnding(line === '' ? EXIT.done : EXIT.timeout);
+  const interrupted = watchForExit(line === '' ? EXIT.done : EXIT.timeout);
   const closers: (() => unknown)[] = [() => identity.release()];
   const work = async (): Promise<ExitCode> => {
     if (wired === null) {
@@ -87,14 +87,33 @@ export async function run(options: BenchOptions): Promise<void> {
     if (options.json) return await jsonStream(bench);
     return isTerminal() ? await panel(bench) : await lines(bench);
   };
-  const end = await Promise.race([work(), ending.ended]).catch(
+  const end = await Promise.race([work(), interrupted]).catch(
     (error: unknown) => ({ error }) as const,
   );
-  // The last that was opened first: the panel, the board, the identity.
+  // Close in reverse order of opening: panel, board, identity lock.
   for (const close of closers.reverse()) await Promise.race([close(), sleep(CLOSE_WITHIN_MS)]);
   if (typeof end === 'number') process.exit(end);
   const { error } = end;
   fail(error instanceof BoardAway ? new ExitError(error.message, EXIT.unreachable) : error);
+}
+
+/**
+ * Catches signals, a closed stdout and crashes, so that the caller can switch outputs off before
+ * the process exits. Resolves with `interrupted`, or rejects with the error of a crash.
+ */
+function watchForExit(interrupted: ExitCode): Promise<ExitCode> {
+  const { promise, resolve, reject } = Promise.withResolvers<ExitCode>();
+  // The promise may reject before the caller awaits it.
+  promise.catch(() => {});
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(signal, () => resolve(interrupted));
+  }
+  // The reader of stdout has exited.
+  process.stdout.on('error', () => resolve(interrupted));
+  // The default handler would exit immediately and leave the motors on.
+  process.removeListener('uncaughtException', fail);
+  process.on('uncaughtException', reject);
+  return promise;
 }
 
 interface Place {
@@ -105,7 +124,7 @@ interface Place {
   readonly isSure: boolean;
 }
 
-/** Rejects with BoardAway or BoardError when the board does not come up. */
+/** Rejects if the board is unreachable or cannot be driven from this machine. */
 async function openBench(
   { id, role, board, config, isSure }: Place,
   onEnd: (close: () => unknown) => void,
@@ -149,15 +168,14 @@ function realBoard(config: SwarmConfig, id: string): WiredBoardConfig {
     const what = `${id} is a board with ${board.kind} in ${file}; the bench is for boards whose pins Roost drives itself`;
     throw new ExitError(what, EXIT.config);
   }
-  const option = file === 'swarm.yaml' ? '' : ` -c ${quoted(file)}`;
   throw new ExitError(
     `${id} is board: virtual: a body that is only computed, with nothing to put on a bench. To try one without ` +
-      `hardware, write board: { johnny-five: firmata, port: /tmp/roost-%id } in ${file}, and start: roost board${option}`,
+      `hardware, write board: { johnny-five: firmata, port: /tmp/roost-%id } in ${file}, and start: roost board${onFile(file)}`,
     EXIT.config,
   );
 }
 
-/** What is mistyped is told before a board is looked for. */
+/** Reports a mistyped command before the board is opened. */
 function needCommand(line: string, role: Role): void {
   const command = parseBench(line, role);
   if (command.do === 'none') throw new ExitError(command.wrong, EXIT.usage);

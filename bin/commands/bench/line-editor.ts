@@ -1,6 +1,6 @@
-/** One line that is typed at a terminal, key by key, with the lines before it at the arrow keys. */
+/** A minimal line editor for the bench panel, with history on the arrow keys. */
 
-import type { Key } from '../../terminal/key.ts';
+import type { Key } from '../../terminal/full-screen.ts';
 
 export type Typed =
   | { readonly did: 'edit' }
@@ -16,14 +16,14 @@ const MOST_CHARACTERS = 200;
 export class LineEditor {
   private line = '';
   private readonly history: string[] = [];
-  /** How far back; 0 for the line that is new. */
+  /** Steps back into the history. 0 is the new line. */
   private back = 0;
 
   get text(): string {
     return this.line;
   }
 
-  /** `text`: what the key prints, where it does. */
+  /** `text` is the character that the key prints, if any. */
   press(text: string | undefined, { name, ctrl, meta }: Key): Typed {
     if (ctrl) return this.control(name);
     switch (name) {

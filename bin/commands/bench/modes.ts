@@ -1,4 +1,4 @@
-/** The ways to use a bench: one command, lines over a pipe, readings as JSON, or a panel on a terminal. */
+/** The modes of the bench: a single command, piped commands, a JSON stream, or a panel. */
 
 import { createInterface } from 'node:readline';
 import type { PadBench } from '../../../tools/bench/boards/pad-bench.ts';
@@ -14,17 +14,17 @@ import { Terminal } from './terminal.ts';
 
 export interface Bench {
   readonly id: string;
-  /** What stands above the panel. */
+  /** The heading of the panel. */
   readonly title: string;
   readonly ground: Omit<Ground, 'talk' | 'isStopped'>;
-  /** From now on, what is to be told beside answers is told there. */
+  /** Sends all later board notices to this handler. */
   tellNotices(to: (text: string) => void): void;
-  /** To be closed at the end, whatever it is. */
+  /** Registers a cleanup step that runs on every exit. */
   onEnd(close: () => void): void;
 }
 
 const JSON_EVERY_MS = 1000;
-/** Every sensor has told something by then. */
+/** Every sensor has reported within this time. */
 const FIRST_READINGS_MS = 1500;
 
 const streams: Streams = {
@@ -32,20 +32,20 @@ const streams: Streams = {
   err: (text) => void process.stderr.write(text),
 };
 
-/** Throws ExitError when it did not do what it should. */
+/** Throws an ExitError if the command fails. */
 export async function oneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
   const session = new Session(bench.ground, plainTalk(bench, json));
   takeLines(session, bench);
   await settled(bench);
   const outcome = await session.one(line);
   if (!outcome.ok) throw new ExitError(outcome.text, EXIT[outcome.why]);
-  // A relay that was closed for some seconds has them.
+  // A relay that was closed for a number of seconds stays closed for that long.
   const isOver = () => !isPowered(bench.ground.bench.readings());
   await waitFor({ ...bench.ground, isStopped: () => false }, isOver, LONGEST_SECONDS * 1000);
   return EXIT.done;
 }
 
-/** Until the lines end; the code of the first command that failed. */
+/** Runs commands until stdin ends. Returns the exit code of the first failed command. */
 export async function lines(bench: Bench): Promise<ExitCode> {
   const session = new Session(bench.ground, plainTalk(bench, false));
   takeLines(session, bench);
@@ -54,7 +54,7 @@ export async function lines(bench: Bench): Promise<ExitCode> {
   return failure === null ? EXIT.done : EXIT[failure];
 }
 
-/** Until somebody ends it. */
+/** Prints readings until the process is interrupted. */
 export async function jsonStream({ id, ground, onEnd }: Bench): Promise<never> {
   await settled({ ground });
   const tell = (): void => streams.out(readingsLine(id, ground.bench.readings(), Date.now()));
@@ -64,7 +64,7 @@ export async function jsonStream({ id, ground, onEnd }: Bench): Promise<never> {
   return await new Promise<never>(() => {});
 }
 
-/** Until `quit`, or Ctrl-C. */
+/** Shows the panel until `quit` or Ctrl-C. */
 export async function panel(bench: Bench): Promise<ExitCode> {
   const { ground, title } = bench;
   return await new Promise((resolve, reject) => {

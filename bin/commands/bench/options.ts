@@ -26,7 +26,7 @@ export function addBenchCommand(program: Command): void {
       'test the program that drives the robot with everything that can happen, and say what is wrong',
     )
     .addHelpText('after', HELP)
-    .action(async (id, words, options) => {
-      await (await import('./action.ts')).run({ id, words, set: [], ...options });
+    .action(async (id, args, options) => {
+      await (await import('./action.ts')).run({ id, args, set: [], ...options });
     });
 }

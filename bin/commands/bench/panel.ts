@@ -1,6 +1,6 @@
 /**
- * The panel as text: readings above, what was typed and answered below them, the prompt in the last line. It fits
- * whatever size the terminal has: the oldest answers go first, then the readings from below.
+ * Lays out the bench panel as text: readings, then the command log, then the prompt. On a small
+ * terminal the oldest log lines are dropped first, then the last readings.
  */
 
 import type { Row, Tone } from '../../../tools/bench/rows.ts';
@@ -8,7 +8,7 @@ import type { Row, Tone } from '../../../tools/bench/rows.ts';
 export interface PanelView {
   readonly title: string;
   readonly rows: readonly Row[];
-  /** Typed lines, answers and notices, the newest last. */
+  /** Typed lines, answers and notices, newest last. */
   readonly log: readonly string[];
   readonly prompt: string;
   readonly input: string;
@@ -19,12 +19,12 @@ export interface PanelView {
 export type Paint = (tone: Tone | 'title' | 'faint', text: string) => string;
 
 const LABEL_CELLS = 13;
-/** An answer can always be read. */
+/** Keeps room for an answer on a small terminal. */
 const LEAST_LOG_LINES = 3;
-/** Below, two cells are too many. */
+/** Narrower terminals have no room for a two-column indent. */
 const INDENTED_FROM = 10;
 
-/** As many lines as the terminal has, none longer than its width. */
+/** Returns one line per terminal row, none wider than the terminal. */
 export function panelLines(view: PanelView, paint: Paint): string[] {
   const { rows } = view;
   const width = Math.max(1, view.width);
@@ -44,7 +44,7 @@ export function panelLines(view: PanelView, paint: Paint): string[] {
   return [title, ...readings, rule, ...log, ...blank, promptLine(view)].slice(-height);
 }
 
-/** The end of a long line is what is being typed. */
+/** Shows the end of an overlong line, because that is where the cursor is. */
 export function promptLine({ prompt, input, width }: PanelView): string {
   const text = `${prompt}${input}`;
   return text.length < width ? text : text.slice(text.length - width + 1);
@@ -55,7 +55,7 @@ function cut(text: string, width: number): string {
   return width < 4 ? text.slice(0, Math.max(0, width)) : `${text.slice(0, width - 3)}...`;
 }
 
-/** Broken at spaces, what follows indented where there is room for that. */
+/** Wraps at spaces, and indents continuation lines if there is room. */
 export function wrapped(text: string, width: number): string[] {
   const indent = width > INDENTED_FROM ? '  ' : '';
   const lines: string[] = [];

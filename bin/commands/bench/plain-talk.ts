@@ -1,4 +1,4 @@
-/** Talk in lines of text, for pipes and single commands, or in documents of JSON. */
+/** Bench output for pipes and single commands, as plain text or JSON lines. */
 
 import type { BenchReadings } from '../../../tools/bench/boards/readings.ts';
 import type { Row } from '../../../tools/bench/rows.ts';
@@ -9,7 +9,7 @@ export interface Streams {
   err(text: string): void;
 }
 
-/** Data to `out`, questions and failures to `err`. */
+/** Writes data to `out`, and questions and failures to `err`. */
 export function textTalk(
   { out, err }: Streams,
   rowsOf: (readings: BenchReadings) => readonly Row[],
@@ -30,7 +30,7 @@ export function rowsText(rows: readonly Row[]): string {
   return rows.map(({ label, text }) => `${label.padEnd(width)}  ${text}\n`).join('');
 }
 
-/** One document a line; nobody answers questions. */
+/** Writes one JSON document per line to `out`, and questions and failures to `err`. */
 export function jsonTalk({ out, err }: Streams, id: string, wallMs: () => number): SessionTalk {
   return {
     say: (text) => out(jsonLine({ event: 'said', id, text })),

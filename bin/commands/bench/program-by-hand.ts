@@ -1,4 +1,4 @@
-/** A robot's own program by hand: what is typed is told to it, and what it says is shown. */
+/** Manual test of a robot's own program: sends it typed commands and shows its reports. */
 
 import { createInterface } from 'node:readline';
 import type { RobotOrder } from '../../../hardware/program/words.ts';
@@ -7,7 +7,7 @@ import { EXIT, type ExitCode } from '../../errors.ts';
 
 export interface ByHandOptions
   extends Omit<TrialOptions, 'onNotice' | 'onStderr' | 'onLine' | 'onLost'> {
-  /** Ids; the first is meant where none is typed. */
+  /** Pad ids. The first is the default. */
   readonly pads: readonly string[];
   readonly input: NodeJS.ReadableStream;
   say(text: string): void;
@@ -23,7 +23,7 @@ const HELP = [
   'quit         the end; Ctrl-C',
 ];
 
-/** Until `quit`, or the end of the lines. Rejects in plain words when no program can ever be reached. */
+/** Runs until `quit` or the end of input. Rejects if the program can never be reached. */
 export async function byHand(
   { pads, input, say, ...options }: ByHandOptions,
   onOpen: (close: () => Promise<unknown>) => void,
@@ -37,7 +37,7 @@ export async function byHand(
   });
   onOpen(() => trial.close());
   await trial.open();
-  // What is typed before that would be lost; when it does not start, that was told.
+  // Commands sent before the first report would be lost. A failed start is already shown.
   await trial.until(() => trial.place !== null, START_MS).catch(() => {});
   say('approach, leave, stop, wait, work and report are told to the program; help, quit');
   let code: ExitCode = EXIT.done;
@@ -58,7 +58,7 @@ export async function byHand(
   return code;
 }
 
-/** The order, or what is wrong with it. */
+/** Returns the command for the program, or an error message. */
 function orderOf([verb, pad, ...rest]: readonly string[], pads: readonly string[]) {
   const [first] = pads;
   switch (verb) {

@@ -1,4 +1,4 @@
-/** `roost bench` for a robot with a program of its own: by hand, or all cases that a swarm can bring. */
+/** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
 import { withKeysHidden } from '../../../firmware/body/key-variables.ts';
 import type {
@@ -22,7 +22,7 @@ interface Options {
   readonly board: ProgramBoard;
   readonly check: boolean;
   readonly json: boolean;
-  /** To be closed at the end, whatever it is. */
+  /** Registers a cleanup step that runs on every exit. */
   onEnd(close: () => unknown): void;
 }
 

@@ -1,15 +1,15 @@
-/** The panel on a terminal: readings, what was said, and the line that is being typed. */
+/** Runs the bench panel on a terminal: handles keys, keeps the log and redraws. */
 
 import type { ReadStream, WriteStream } from 'node:tty';
 import type { Row } from '../../../tools/bench/rows.ts';
+import type { Key } from '../../terminal/full-screen.ts';
 import { FullScreen, painter } from '../../terminal/full-screen.ts';
-import type { Key } from '../../terminal/key.ts';
 import { LineEditor } from './line-editor.ts';
 import { type Paint, type PanelView, panelLines, promptLine } from './panel.ts';
 
 const REDRAW_MS = 250;
 const MOST_LOG = 500;
-/** Of what was said, left behind at the end. */
+/** Log lines that stay on the normal screen after the panel closes. */
 const LEFT_BEHIND = 40;
 const PROMPT = '> ';
 
@@ -20,7 +20,7 @@ export interface TerminalOptions {
   rows(): readonly Row[];
   onLine(line: string): void;
   onStop(): void;
-  /** Ctrl-C. */
+  /** Called on Ctrl-C and at the end of input. */
   onEnd(): void;
 }
 
@@ -55,7 +55,7 @@ export class Terminal {
     this.draw();
   }
 
-  /** Shown in place of the prompt; null for the prompt again. */
+  /** Shows a question instead of the prompt. Null restores the prompt. */
   ask(question: string | null): void {
     this.question = question;
     this.draw();

@@ -1,7 +1,8 @@
 /**
- * `roost board`: virtual Arduinos at ptys, on which real firmware runs, wired to robots and pads that are only
- * physics. Members drive them as they drive real boards, and cannot tell the difference.
+ * `roost board`: virtual Arduinos on ptys that run real firmware, wired to simulated robots and
+ * pads. Members drive them exactly as they drive real boards.
  */
+
 import { readBoardFile } from '../../../firmware/config/board-file.ts';
 import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
@@ -13,6 +14,7 @@ import { Flash } from '../../../sim/devices/board/mcu/flash.ts';
 import { jsonLine, textLine } from '../../../sim/devices/board/tell.ts';
 import { PortError } from '../../../sim/devices/pty/port-path.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
+import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { takeCommands } from '../../terminal/typed-commands.ts';
 import { firmwareText, hexFile } from '../flash/firmware-text.ts';
@@ -20,19 +22,19 @@ import { firmwareText, hexFile } from '../flash/firmware-text.ts';
 export interface BoardCommand {
   readonly config: string;
   readonly set: readonly string[];
-  /** Path of the port of one board alone; without it, all boards of the swarm. */
+  /** Port path for a single board. By default all boards of the swarm are simulated. */
   readonly pty?: string | undefined;
-  /** Of one board alone: a board file, or the name of one that is shipped. */
+  /** With `pty`: a board file, or the name of a shipped one. */
   readonly board?: string | undefined;
-  /** `standard`, `roost`, a HEX file or `none`; without it, what each board file asks for. */
+  /** `standard`, `roost`, a HEX file or `none`. Defaults to what each board file requires. */
   readonly firmware?: string | undefined;
-  /** A HEX file: what can be flashed at the port needs one. */
+  /** A HEX file. Without a boot loader the boards cannot be flashed. */
   readonly bootLoader?: string | undefined;
-  /** How many times faster than real batteries live. */
+  /** Speed-up of battery drain and charge. */
   readonly speed: number;
-  /** Percent, at the start. */
+  /** Initial charge in percent. */
   readonly battery: number;
-  /** From a robot's work to the contacts. */
+  /** Driving time from a robot's work area to the contacts. */
   readonly driveMs: number;
   readonly seed: number;
   readonly json?: boolean | undefined;
@@ -70,7 +72,7 @@ export async function run(command: BoardCommand): Promise<void> {
   });
   process.on('exit', () => bench.destroy());
   takeCommands((line) => bench.command(line), ended.resolve);
-  process.stderr.write(`board: ${members.length} board${members.length === 1 ? '' : 's'} ready\n`);
+  process.stderr.write(`board: ${plural(members.length, 'board')} ready\n`);
 
   await ended.promise;
   bench.end();
@@ -78,7 +80,7 @@ export async function run(command: BoardCommand): Promise<void> {
   process.exit(EXIT.done);
 }
 
-/** Who has a board, and who is there without one. */
+/** Decides which members get a virtual board, and which are only simulated bodies. */
 export function castOf(command: BoardCommand): Cast {
   return command.pty === undefined ? swarmCast(command) : loneCast(command, command.pty);
 }
@@ -124,7 +126,7 @@ function memberOf(
   return [{ ...equipped(role, found.board, command), id, path: found.port, setting }];
 }
 
-/** A board alone, and something that it can be tried with: a robot has a pad, and a pad a robot. */
+/** A single board with a counterpart to test against: a pad for a robot, a robot for a pad. */
 function loneCast(command: BoardCommand, path: string): Cast {
   const { role, board } = readBoardFile(fileOf(command.board ?? 'robot-uno'), 'robot');
   const member = { ...equipped(role, board, command), id: role, path, setting: '--pty' };
@@ -132,7 +134,7 @@ function loneCast(command: BoardCommand, path: string): Cast {
   return { members: [member], bodies: other };
 }
 
-/** A plain word is the name of a board that is shipped. */
+/** A bare name refers to a shipped board file. */
 function fileOf(name: string): string {
   return /^[a-z0-9-]+$/.test(name) ? shippedBoardFile(`${name}.yaml`) : name;
 }
@@ -162,10 +164,10 @@ function checked(read: () => string): string {
   }
 }
 
-/** A boot loader of Debian's package arduino-core-avr, for one. */
+/** Debian's arduino-core-avr package has boot loaders, for example. */
 const NO_LOADER = 'name the HEX file of a boot loader';
 
-/** The same text, once it is known to begin where a chip starts. */
+/** Checks that the boot loader begins at an address where the chip starts, and returns it. */
 function withStart(bootLoader: string | null): string | null {
   checked(() => {
     new Flash({ hex: null, bootLoader });

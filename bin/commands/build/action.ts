@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import { buildRelease, packageFile } from '../../../tools/flash/build/build-release.ts';
 import {
   type ContentGroup,
@@ -18,9 +19,9 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { ARCHITECTURES, type Architecture } from '../flash/command.ts';
 
 export interface BuildCommand {
-  /** Without one, all. */
+  /** Defaults to all architectures. */
   readonly arch?: Architecture | undefined;
-  /** A folder, made if need be. */
+  /** The output folder, created if missing. */
   readonly out: string;
   readonly json?: boolean | undefined;
 }
@@ -34,16 +35,11 @@ interface WrittenFile {
 interface BuiltRelease {
   readonly id: string;
   readonly arch: Architecture;
-  /** Of the unpacked release. */
+  /** Size of the unpacked release. */
   readonly bytes: number;
   readonly contents: readonly ContentGroup[];
   readonly files: readonly WrittenFile[];
 }
-
-const UNITS = [
-  ['MB', 1e6],
-  ['kB', 1e3],
-] as const;
 
 export async function run({ arch, out, json }: BuildCommand): Promise<void> {
   makeFolder(out);
@@ -91,7 +87,7 @@ async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> 
   return { id: tree.id, arch, bytes, contents: groups, files };
 }
 
-/** Whole or not at all: a package that is half there looks like one. */
+/** Writes atomically, because a truncated package would pass for a complete one. */
 function write(out: string, name: string, bytes: Buffer): WrittenFile {
   const path = join(out, name);
   const next = `${path}.next`;
@@ -103,7 +99,7 @@ function write(out: string, name: string, bytes: Buffer): WrittenFile {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOSPC')
       throw new ExitError(
-        `${shownPath(path)}: the disk is full, and ${sizeText(bytes.length)} are needed for this file alone; make room, ` +
+        `${shownPath(path)}: the disk is full, and ${formatBytes(bytes.length)} are needed for this file alone; make room, ` +
           'or name another folder with --out',
         EXIT.config,
       );
@@ -127,16 +123,11 @@ function tell(line: string): void {
 
 function releaseText({ id, arch, bytes, contents, files }: BuiltRelease): string {
   const rows = contents.map((group) => {
-    const count = `${group.files} file${group.files === 1 ? '' : 's'}`;
-    return `  ${group.name.padEnd(32)} ${sizeText(group.bytes).padStart(10)}  ${count}`;
+    const count = plural(group.files, 'file');
+    return `  ${group.name.padEnd(32)} ${formatBytes(group.bytes).padStart(10)}  ${count}`;
   });
   const paths = files.map(
-    (file) => `  ${sizeText(file.bytes).padStart(10)}  ${file.sha256}  ${file.path}`,
+    (file) => `  ${formatBytes(file.bytes).padStart(10)}  ${file.sha256}  ${file.path}`,
   );
-  return `${[`release ${id} for ${arch}: ${sizeText(bytes)} on the board`, ...rows, 'written, with their SHA-256:', ...paths].join('\n')}\n`;
-}
-
-function sizeText(bytes: number): string {
-  const [unit, size] = UNITS.find(([, least]) => bytes >= least) ?? ['B', 1];
-  return `${size === 1 ? bytes : (bytes / size).toFixed(1)} ${unit}`;
+  return `${[`release ${id} for ${arch}: ${formatBytes(bytes)} on the board`, ...rows, 'written, with their SHA-256:', ...paths].join('\n')}\n`;
 }

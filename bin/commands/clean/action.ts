@@ -1,4 +1,4 @@
-/** `roost clean`: clears what members that are no more have left on the broker. */
+/** `roost clean`: clears the retained messages that former members left on the broker. */
 
 import { loadZones } from '../../../firmware/config/load.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
@@ -21,11 +21,11 @@ import { say } from '../../terminal/say.ts';
 export interface CleanOptions {
   readonly config: string;
   readonly set: readonly string[];
-  /** Only tells what it would clear. */
+  /** Only lists what would be cleared. */
   readonly dryRun?: boolean;
-  /** Also what belongs to members of the swarm file. */
+  /** Also clears the topics of members in the swarm file. */
   readonly all?: boolean;
-  /** Also of members that say that they are online. */
+  /** Also clears the topics of members that are online. */
   readonly force?: boolean;
   readonly json?: boolean;
 }
@@ -51,7 +51,7 @@ export async function run(options: CleanOptions): Promise<void> {
   }
 }
 
-/** What members leave behind bears their names, and not that of their zone. */
+/** Merges the rosters of all zones, because topics name the member but not its zone. */
 function wholeSwarm(zones: readonly SwarmConfig[]): SwarmConfig {
   const robots = zones.flatMap(({ roster }) => allRobots(roster));
   const pads = zones.flatMap(({ roster }) => roster.pads);
@@ -75,7 +75,7 @@ async function clean(
   tell(topics, online, { dryRun, json, config, broker });
 }
 
-/** First who has left something; then all that these have left, by name. */
+/** Finds members with retained messages by wildcard, then reads their other topics by name. */
 async function look(broker: CleanBroker, config: SwarmConfig, all: boolean): Promise<Leftovers> {
   const kept = await broker.kept(leftoverFilters(config));
   const usual = usualTopics(config, leftoversOf(config, kept, all));
@@ -104,7 +104,7 @@ function tell(
   say(`${broker.shown} has nothing of ${config.swarm} that is to be cleared`);
 }
 
-/** Its availability would be missing until it connects anew: it would be there, and seem not to be. */
+/** A running member would appear offline until it next publishes its availability. */
 function refusal(online: readonly string[], all: boolean, config: SwarmConfig): ExitError {
   const ids = online.map(plainLine).join(', ');
   const whose = all ? 'members' : `members that are not in ${shownPath(config.file)}`;

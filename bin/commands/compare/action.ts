@@ -1,4 +1,7 @@
-/** `roost compare`: the classic algorithms beside Roost, measured in the simulator, and single ideas as small experiments. */
+/**
+ * `roost compare`: measures Roost against classic algorithms in the simulator, or runs a small
+ * experiment on one idea.
+ */
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
@@ -53,7 +56,7 @@ export async function run(command: CompareCommand): Promise<void> {
     await drawPictures(pictures);
     return;
   }
-  // Said before the minutes of measuring, and not after.
+  // Fail now, not after minutes of measuring.
   if (report !== undefined) accessSync(dirname(report), constants.W_OK);
   const exclusion: ExclusionRow[] = [];
   const elections: ElectionRow[] = [];
@@ -105,7 +108,7 @@ function printJson(rows: readonly (ExclusionRow | ElectionRow)[]): void {
   process.stdout.write(`${JSON.stringify({ schemaVersion: 1, rows: shown })}\n`);
 }
 
-/** What repeats it. */
+/** The command that repeats this comparison. */
 function commandText({ topic, profile, medium, robots, seed }: CompareCommand): string {
   const options = Object.entries({ profile, medium, robots, seed });
   const given = options.flatMap(([name, value]) =>
@@ -127,7 +130,7 @@ function comparisonOf(
   };
 }
 
-/** An experiment is as it is: options that it would not heed are refused. */
+/** An experiment has fixed parameters, so options that it would ignore are rejected. */
 function printLesson(topic: Topic, { json, topic: _, ...options }: CompareCommand): void {
   const [first] = Object.keys(options);
   if (first !== undefined)

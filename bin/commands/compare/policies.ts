@@ -19,7 +19,7 @@ const DAYS = 7;
 const ROBOTS = 50;
 const ROBOTS_PER_PAD = 17;
 
-/** Ends with code 6 when a promise was broken. */
+/** Sets exit code 6 if an invariant was violated. */
 export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: PolicyOptions): void {
   const [other] = Object.keys(others);
   if (other !== undefined)

@@ -1,4 +1,4 @@
-/** `roost completion`: what makes a shell complete the words of roost. */
+/** `roost completion`: prints the tab completion script for a shell. */
 
 import type { Command } from 'commander';
 import { completionScript, type Shell } from './scripts.ts';

@@ -1,5 +1,6 @@
-/** Completion scripts for the three shells, from the same words. */
+/** Generates the completion scripts for bash, zsh and fish from one description. */
 
+import { shellWord } from '../../../firmware/platform/shell-word.ts';
 import type { CommandWords, OptionWords } from './words.ts';
 
 export type Shell = 'bash' | 'zsh' | 'fish';
@@ -15,28 +16,23 @@ export function completionScript(shell: Shell, commands: readonly CommandWords[]
   }
 }
 
-/** In single quotes, for any of the shells' POSIX kin. */
-function quoted(text: string): string {
-  return `'${text.replaceAll("'", `'\\''`)}'`;
-}
-
 function namesOf({ long, short }: OptionWords): string[] {
   return short === null ? [long] : [short, long];
 }
 
-/** What isn't known here is left to readline, which completes the names of files. */
+/** Anything not listed falls back to readline, which completes file names. */
 function bash(commands: readonly CommandWords[]): string {
   const values = commands.flatMap(({ name, options }) =>
     options
       .filter(({ value }) => value !== null)
       .map((option) => {
-        const cases = namesOf(option).map((flag) => quoted(`${name} ${flag}`));
-        return `    ${cases.join(' | ')}) words=${quoted(option.choices.join(' '))} ;;`;
+        const cases = namesOf(option).map((flag) => shellWord(`${name} ${flag}`));
+        return `    ${cases.join(' | ')}) words=${shellWord(option.choices.join(' '))} ;;`;
       }),
   );
   const rest = commands.map(({ name, options, choices }) => {
     const flags = options.flatMap(namesOf);
-    return `        ${name}) words=${quoted([...choices, ...flags].join(' '))} ;;`;
+    return `        ${name}) words=${shellWord([...choices, ...flags].join(' '))} ;;`;
   });
   return `# Completion of roost for bash.
 _roost() {
@@ -52,7 +48,7 @@ _roost() {
 ${values.join('\n')}
     *)
       case $command in
-        '') words=${quoted([...commands.map(({ name }) => name), '--help', '--version'].join(' '))} ;;
+        '') words=${shellWord([...commands.map(({ name }) => name), '--help', '--version'].join(' '))} ;;
 ${rest.join('\n')}
       esac
       ;;
@@ -65,12 +61,13 @@ complete -o default -F _roost roost
 
 function zsh(commands: readonly CommandWords[]): string {
   const described = commands.map(
-    ({ name, description }) => `      ${quoted(`${name}:${description.replaceAll(':', '\\:')}`)}`,
+    ({ name, description }) =>
+      `      ${shellWord(`${name}:${description.replaceAll(':', '\\:')}`)}`,
   );
   const cases = commands.map(({ name, options, choices, takesArgument }) => {
     const specs = options.flatMap((option) => namesOf(option).map((flag) => spec(flag, option)));
     if (takesArgument) specs.push(`1:argument:${actionOf(choices)}`);
-    const lines = ['_arguments', ...specs.map(quoted)];
+    const lines = ['_arguments', ...specs.map(shellWord)];
     return `    ${name}) ${lines.join(' \\\n        ')} ;;`;
   });
   return `#compdef roost

@@ -1,4 +1,4 @@
-/** What a shell has to know of the commands, taken from the tree that also reads them. */
+/** Describes the commands for completion scripts, based on the tree that also parses them. */
 
 import type { Command } from 'commander';
 
@@ -8,9 +8,9 @@ export interface OptionWords {
   /** `-c`, or null. */
   readonly short: string | null;
   readonly description: string;
-  /** What its value is, for instance `file`; null when it takes none. */
+  /** The name of the value, such as `file`. Null for a flag. */
   readonly value: string | null;
-  /** All that the value may be; empty when it is free. */
+  /** The allowed values. Empty if any value is allowed. */
   readonly choices: readonly string[];
 }
 
@@ -18,14 +18,13 @@ export interface CommandWords {
   readonly name: string;
   readonly description: string;
   readonly options: readonly OptionWords[];
-  /** All that its first argument may be; empty when it is free. */
+  /** The allowed values of the first argument. Empty if any value is allowed. */
   readonly choices: readonly string[];
-  /** Whether it takes an argument. */
   readonly takesArgument: boolean;
 }
 
 export function wordsOf(program: Command): CommandWords[] {
-  // Without those that are hidden from the help; its own `help` is told below.
+  // Leaves out hidden commands, and the built-in `help`, which is added below.
   const visible = program
     .createHelp()
     .visibleCommands(program)

@@ -1,29 +1,37 @@
-/** `roost demo`: a whole swarm of virtual bodies on this machine, of which nothing stays. */
+/** `roost demo`: runs a temporary swarm of simulated robots on this machine. */
 
+import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { scaledTimingText } from '../../../firmware/config/defaults.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { clockAlarm } from '../../../firmware/platform/alarm.ts';
+import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { pathArgument } from '../../../firmware/platform/command-line.ts';
+import { IN_MEMORY } from '../../../monitor/history/open.ts';
+import { openHub } from '../../../monitor/host/open-hub.ts';
+import { Tokens } from '../../../monitor/web/tokens.ts';
+import { ProgramLost, START_MS, Trial } from '../../../tools/bench/trial/trial.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import type { Launched } from '../../../tools/up/launch.ts';
+import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
+import { quoted } from '../../terminal/shell.ts';
+import { openPageFiles } from '../monitor/page-files.ts';
 import { needTrace } from '../robot/trace-options.ts';
 import { endWith, runSwarm } from '../up/run-swarm.ts';
-import { type OwnProgram, programBoard } from './own-program.ts';
-import { openPage } from './page.ts';
 
 export interface DemoCommand {
   readonly robots: number;
-  /** End after this time; null for at Ctrl-C. */
+  /** Exit after this time. By default the demo runs until Ctrl-C. */
   readonly forMs?: number | undefined;
   readonly guard: 'controller' | 'robots';
   readonly speed: number;
-  /** A command line: what drives one more robot, started where the demo was. */
+  /** A shell command that drives one extra robot. It runs in the current directory. */
   readonly program?: string | undefined;
-  /** Port of the page; without it there is none. */
+  /** Port of the monitor page. No page is served by default. */
   readonly http?: number | undefined;
   readonly trace?: string | undefined;
   readonly traceFrames?: boolean | undefined;
@@ -32,8 +40,14 @@ export interface DemoCommand {
 
 const SWARM = 'demo';
 const PAD = 'p1';
-/** The robot of the user's own program. */
+/** Id of the robot that the user's program drives. */
 const OWN = 'own';
+/** Default for a program that does not report how long its robot takes to leave a pad. */
+const USUAL_LEAVE_MS = 900;
+const KEEP_MS = 86_400_000;
+/** The history is kept in memory, because a demo leaves no files. */
+const MAX_BYTES = 64 * 1024 * 1024;
+const TOKEN_BYTES = 24;
 
 export async function run(command: DemoCommand): Promise<void> {
   needTrace(command);
@@ -43,7 +57,7 @@ export async function run(command: DemoCommand): Promise<void> {
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   if (trace) mkdirSync(trace, { recursive: true });
   const robots = Array.from({ length: count }, (_, index) => `r${index + 1}`);
-  // Of the lowest rank: it starts last, and would take the lead from the others.
+  // This robot starts last. It gets the lowest rank so that it does not take over as leader.
   if (own !== null) robots.unshift(OWN);
   const broker = await startBroker('127.0.0.1', 0);
   const config = join(folder, 'swarm.yaml');
@@ -76,7 +90,7 @@ export async function run(command: DemoCommand): Promise<void> {
   endWith(end, json);
 }
 
-/** `own`: the user's own program, where there is one. */
+/** The text of the demo's swarm file. `own` is the user's program, if any. */
 function swarmFile(
   command: DemoCommand,
   robots: readonly string[],
@@ -106,4 +120,70 @@ function swarmFile(
     'state: ./state',
     '',
   ].join('\n');
+}
+
+interface OwnProgram {
+  /** The value of `board` in the swarm file. */
+  readonly board: string;
+  readonly leaveMs: number;
+}
+
+/**
+ * Builds the `board` setting for the user's command. The program is started once beforehand,
+ * because leases depend on how long its robot takes to leave a pad. Throws an ExitError if the
+ * program does not answer.
+ */
+async function programBoard(command: string): Promise<OwnProgram> {
+  // Paths in the command are relative to the user's directory, not the demo's folder.
+  const program = ['sh', '-c', `cd ${quoted(process.cwd())} && exec ${command}`];
+  const clock = monotonicClock();
+  const notices: string[] = [];
+  const trial = new Trial({
+    connection: { kind: 'program', program, folder: process.cwd() },
+    ports: { clock, makeAlarm: (ring) => clockAlarm(clock, ring) },
+    leaveMs: USUAL_LEAVE_MS,
+    onNotice: (text) => void notices.push(text),
+    onStderr: () => {},
+  });
+  await trial.open();
+  try {
+    if (await trial.until(() => trial.place !== null, START_MS)) {
+      const leaveMs = Math.ceil(trial.leaveMs);
+      return { board: `{ program: ${JSON.stringify(program)}, leaveMs: ${leaveMs} }`, leaveMs };
+    }
+    notices.push(
+      'it does not say where its robot is: answer {"do":"report"} with {"place":"away"}',
+    );
+  } catch (error) {
+    if (!(error instanceof ProgramLost)) throw error;
+    notices.push(error.message);
+  } finally {
+    await trial.close();
+  }
+  throw new ExitError(`${command} cannot take part: ${notices.join('; ')}`, EXIT.unreachable);
+}
+
+interface DemoPage {
+  /** The URL to open, including the token. */
+  readonly address: string;
+  close(): Promise<void>;
+}
+
+/**
+ * Starts a monitor hub in this process for the swarm file at `config`. The token that allows
+ * commands appears only in the returned URL. Throws if the port is taken.
+ */
+async function openPage(config: string, port: number): Promise<DemoPage> {
+  const token = randomBytes(TOKEN_BYTES).toString('base64url');
+  const opened = await openHub({
+    zones: [loadSwarm(config)],
+    ...{ host: '127.0.0.1', port, names: [] },
+    ...{ history: IN_MEMORY, keepMs: KEEP_MS, maxBytes: MAX_BYTES },
+    tokens: new Tokens([{ name: 'demo', token }]),
+    metrics: true,
+    files: await openPageFiles(),
+    // The demo owns the terminal, and the page shows problems anyway.
+    log: { info() {}, warn() {} },
+  });
+  return { address: `${opened.url}#token=${token}`, close: () => opened.close() };
 }

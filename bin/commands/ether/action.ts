@@ -1,6 +1,6 @@
 /**
- * `roost ether`: a virtual radio channel of ptys. Members run the firmware that a robot runs, each on a serial
- * port that is only software, and hear each other as the radio of the swarm's timing profile would let them.
+ * `roost ether`: a virtual radio channel made of ptys. Members run their real firmware, each on its
+ * own virtual serial port, and frames behave as on the radio of the swarm's timing profile.
  */
 
 import { loadSwarm } from '../../../firmware/config/load.ts';
@@ -21,15 +21,15 @@ import { takeCommands } from '../../terminal/typed-commands.ts';
 export interface EtherCommand {
   readonly config: string;
   readonly set: readonly string[];
-  /** One of SHARED_RADIOS; without it, that of the swarm's timing. */
+  /** One of SHARED_RADIOS. Defaults to the radio of the swarm's timing profile. */
   readonly radio?: string | undefined;
   readonly seed: number;
-  /** Share of copies that get lost by chance, percent. */
+  /** Percentage of deliveries that are lost at random. */
   readonly loss: number;
   readonly json?: boolean | undefined;
 }
 
-/** Radios that share one channel: a wire for each link needs no ether. */
+/** Radios that share one channel. Point-to-point links need no ether. */
 export const SHARED_RADIOS: readonly string[] = Object.entries(RADIO_PROFILES).flatMap(
   ([name, { medium }]) => (medium === 'shared' ? [name] : []),
 );
@@ -71,7 +71,7 @@ export async function run(command: EtherCommand): Promise<void> {
   process.exit(EXIT.done);
 }
 
-/** One port for each member; %id in the path stands for its id. */
+/** One port per member. `%id` in the path is replaced by the member's id. */
 export function portsOf(members: readonly string[], path: string): Port[] {
   const ports = members.map((id) => ({ id, path: path.replaceAll('%id', id) }));
   if (ports.length > 1 && ports[0]!.path === ports[1]!.path) {
@@ -94,7 +94,7 @@ function serialOf(config: SwarmConfig): SerialConfig {
   );
 }
 
-/** Every robot, and every pad that has a controller; and the administrator, who sends keys. */
+/** All robots, all pads with a controller, and the administrator, who sends keys. */
 function stationsOf({ roster }: SwarmConfig): string[] {
   const pads = roster.pads.filter(({ guard }) => guard === 'controller');
   return [...[...allRobots(roster), ...pads].map(({ id }) => id), ADMINISTRATOR_PORT];
@@ -118,7 +118,7 @@ function profileOf(asked: string | undefined, timing: string): SharedProfile {
   );
 }
 
-/** The modems whose commands come over the UART; an HC-12's need its SET pin, which no pty has. */
+/** Only SiK modems take commands over the UART. An HC-12 needs its SET pin, which a pty lacks. */
 function commandsOf(serial: SerialConfig): Commands {
   return serial.driver === 'transparent' && serial.module.kind === 'sik' ? 'sik' : 'none';
 }

@@ -1,11 +1,13 @@
 /**
- * `roost explore`: every interleaving of a small swarm up to a bound, with the shortest path to
- * whatever breaks a promise.
+ * `roost explore`: searches every interleaving of a small swarm up to a bound, and prints the
+ * shortest path to each violated invariant.
  */
+
 import { type Bounds, DEFAULT_BOUNDS } from '../../../sim/explore/bounds.ts';
 import { type Searched, searchRound } from '../../../sim/explore/explore.ts';
 import { ROUNDS, type Round } from '../../../sim/explore/rounds.ts';
 import type { Progress } from '../../../sim/explore/search.ts';
+import { formatCount } from '../../../src/runtime/format.ts';
 import { EXIT } from '../../errors.ts';
 
 export interface ExploreCommand extends Partial<Bounds> {
@@ -34,7 +36,7 @@ export function run(command: ExploreCommand): void {
   process.exitCode = searched.some(isBroken) ? EXIT.promise : EXIT.done;
 }
 
-/** The rounds of the house; with any bound given, that bound alone. */
+/** The standard rounds, or a single custom round if any bound is given. */
 function roundsOf({ depth, maxStates: _, json: __, ...given }: ExploreCommand): readonly Round[] {
   const bounds = Object.entries(given).filter(([, value]) => value !== undefined);
   if (bounds.length === 0 && depth === undefined) return ROUNDS;
@@ -52,11 +54,11 @@ function isBroken({ violations }: Searched): boolean {
 }
 
 function showProgress({ name }: Round, { states, depth }: Progress): void {
-  process.stderr.write(`\r${name}: ${states.toLocaleString('en')} states, depth ${depth}\x1b[K`);
+  process.stderr.write(`\r${name}: ${formatCount(states)} states, depth ${depth}\x1b[K`);
 }
 
 function roundText({ round, states, transitions, depth, complete, violations }: Searched): string {
-  const counts = `${count(states)} states, ${count(transitions)} transitions, depth ${depth}`;
+  const counts = `${formatCount(states)} states, ${formatCount(transitions)} transitions, depth ${depth}`;
   const end = complete ? '' : '; not complete: --max-states was reached';
   const lines = violations.flatMap(({ promise, path }) => [
     `  broken: ${promise}`,
@@ -77,10 +79,10 @@ function summary(searched: readonly Searched[], seconds: number): string {
       : complete
         ? 'no promise was broken'
         : 'no promise was broken in the part that was searched';
-  return `${verdict}: ${count(states)} states, ${count(transitions)} transitions, ${count(statesPerSecond)} states a second\n`;
+  return `${verdict}: ${formatCount(states)} states, ${formatCount(transitions)} transitions, ${formatCount(statesPerSecond)} states a second\n`;
 }
 
-/** contract.md, `explore --json`. */
+/** The document that `--json` prints. */
 function document(searched: readonly Searched[], seconds: number) {
   const total = (of: (result: Searched) => number) =>
     searched.reduce((sum, result) => sum + of(result), 0);
@@ -102,8 +104,4 @@ function document(searched: readonly Searched[], seconds: number) {
       bounds: round.bounds,
     })),
   };
-}
-
-function count(number: number): string {
-  return number.toLocaleString('en');
 }

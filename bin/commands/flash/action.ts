@@ -1,11 +1,11 @@
-/** `roost flash`: puts the firmware on a board, by the way that was asked for. */
+/** `roost flash`: selects the flashing method from the options and runs it. */
 
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 
 type Way = (command: FlashCommand) => Promise<void>;
 
-/** Each is loaded when it is gone. */
+/** Each method is loaded only when it is used. */
 const WAYS: readonly [
   option: string,
   isAsked: (command: FlashCommand) => boolean,

@@ -1,4 +1,4 @@
-/** `roost flash --all --ssh user@%id.local`: the swarm, one board after the other. */
+/** `roost flash --all --ssh user@%id.local`: flashes the whole swarm, one board at a time. */
 
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';

@@ -1,15 +1,15 @@
-/** What the flashing of an Arduino says on stderr: a line for each step, and on a terminal the bytes that have gone. */
+/** Progress of flashing an Arduino, on stderr: a line per step, and a byte count on a terminal. */
 
 import type { Step } from '../../../tools/flash/arduino/program.ts';
 
 export interface ArduinoTelling {
   tell(line: string): void;
   progress(step: Step, doneBytes: number, ofBytes: number, title: string): void;
-  /** Nothing is left on the line. */
+  /** Clears the byte count. */
   end(): void;
 }
 
-/** On a terminal the last line is drawn anew so often. */
+/** Minimum time between redraws of the byte count. */
 const REDRAW_MS = 50;
 
 export function arduinoTelling(stream: NodeJS.WriteStream = process.stderr): ArduinoTelling {

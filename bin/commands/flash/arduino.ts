@@ -1,6 +1,6 @@
 /**
- * `roost flash --arduino PORT`: puts a firmware on an Arduino Uno or a board that works as one, and says what was on it
- * and what is on it now.
+ * `roost flash --arduino PORT`: flashes an Arduino Uno or a compatible board, and reports the
+ * firmware before and after.
  */
 
 import { createInterface } from 'node:readline/promises';
@@ -33,7 +33,7 @@ export async function run(command: FlashCommand): Promise<void> {
         : await flash(plan, command, interruption.signal);
     } catch (error) {
       if (error instanceof FlashError) throw error;
-      // What a port says when it can't be opened is plain as well.
+      // The error from opening a port is also fit to show as it is.
       const trouble = error instanceof ProgrammerError ? error.trouble : 'unreachable';
       throw new FlashError(trouble, (error as Error).message, { cause: error });
     }
@@ -123,7 +123,7 @@ function documentOf(
   };
 }
 
-/** Name and versions as JSON; null for what does not tell them. */
+/** Name and versions for the JSON output. Null if the firmware does not report them. */
 function shown(identity: Identity | null): object | null {
   if (identity === null) return null;
   const { name, major, minor, protocol } = identity;
@@ -157,11 +157,11 @@ function stateAfter(step: Step): string {
   }
 }
 
-/** No, where nobody can be asked. */
+/** Returns false if there is no terminal to ask on. */
 async function confirm(question: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
   const talk = createInterface({ input: process.stdin, output: process.stderr });
-  // Ctrl-C is an answer, too.
+  // Ctrl-C counts as no.
   const words = await talk.question(`${question} [y/N] `).catch(() => 'no');
   talk.close();
   return /^y(es)?$/i.test(words.trim());

@@ -1,9 +1,9 @@
-/** Asks for a secret on the terminal, and shows nothing of it. */
+/** Prompts for a secret on the terminal without echoing it. */
 
 import type { ReadStream, WriteStream } from 'node:tty';
 import { EXIT, ExitError } from '../../errors.ts';
 
-/** Rejects with an ExitError at Ctrl-C. The question goes to `output`, which is no place for data: stderr. */
+/** Rejects with an ExitError on Ctrl-C. The prompt goes to stderr, since stdout is for data. */
 export function askSecret(
   question: string,
   input: Pick<

@@ -1,24 +1,24 @@
-/** What `roost flash` was asked for, and for which machines there are releases. */
+/** The parsed options of `roost flash`, and the architectures that releases are built for. */
 
 export const ARCHITECTURES = ['arm64', 'amd64'] as const;
 export type Architecture = (typeof ARCHITECTURES)[number];
 
-/** What `roost flash` was asked for. Which of the ways was meant, bin/commands/flash/action.ts finds out. */
+/** action.ts selects the flashing method from these options. */
 export interface FlashCommand {
-  /** Without one, with --all or --arduino. */
+  /** May be missing with --all or --arduino. */
   readonly id?: string | undefined;
   readonly config: string;
   readonly set: readonly string[];
-  /** Each is one way onto a board. `%id` in an ssh address stands for the member's id. */
+  /** This option and the next four each select a method. `%id` stands for the member's id. */
   readonly ssh?: string | undefined;
   readonly sd?: string | undefined;
   readonly ota?: boolean | undefined;
   readonly arduino?: string | undefined;
   readonly here?: boolean | undefined;
-  /** A package of `roost build` (.deb or .tar.gz); without it, one is built. */
+  /** A package from `roost build` (.deb or .tar.gz). By default one is built. */
   readonly image?: string | undefined;
   readonly all?: boolean | undefined;
-  /** With --all: ids of those that are left out. */
+  /** With --all: ids to skip. */
   readonly without?: readonly string[] | undefined;
   readonly dryRun?: boolean | undefined;
   readonly rollback?: boolean | undefined;
@@ -26,7 +26,7 @@ export interface FlashCommand {
   readonly waitMs: number;
   readonly monitor?: boolean | undefined;
   readonly json?: boolean | undefined;
-  /** Of --sd. */
+  /** Options for --sd. */
   readonly host?: string | undefined;
   readonly user?: string | undefined;
   readonly sshKey?: string | undefined;
@@ -34,12 +34,12 @@ export interface FlashCommand {
   readonly wifiPasswordFile?: string | undefined;
   readonly country?: string | undefined;
   readonly os: 'auto' | 'trixie' | 'bookworm';
-  /** Of --ota. */
+  /** Options for --ota. */
   readonly releaseKey?: string | undefined;
   readonly downgrade?: boolean | undefined;
   readonly abort?: boolean | undefined;
-  /** Of --arduino. */
+  /** Option for --arduino. */
   readonly firmware?: string | undefined;
-  /** Over a firmware that is not known; over a board or a card that is another member's. */
+  /** Overwrites unknown firmware, or a board or card that belongs to another member. */
   readonly force?: boolean | undefined;
 }

@@ -1,5 +1,6 @@
-/** The end of `roost flash`: a document or some lines on stdout, or an error with its exit code. */
+/** Prints the result of `roost flash` as JSON or text, and maps its errors to exit codes. */
 
+import { errorMessage } from '../../../src/runtime/format.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { asCalled } from '../../terminal/shell.ts';
@@ -14,10 +15,10 @@ const CODES: Readonly<Record<FlashError['trouble'], ExitCode>> = {
   interrupted: EXIT.fault,
 };
 
-/** What is printed with --json; it always has `schemaVersion`, `id`, `board` and `verdict`. */
+/** The document that `--json` prints. It always has a `schemaVersion`. */
 export type Document = Readonly<Record<string, unknown>>;
 
-/** Runs `act`, prints what it came to, and turns its errors into those of the command. */
+/** Runs `act`, prints its result, and converts a FlashError into an ExitError. */
 export async function concluding(
   { json, id }: Pick<FlashCommand, 'json' | 'id'>,
   interruption: Interruption,
@@ -40,9 +41,8 @@ export async function concluding(
 
 function failure(id: string | undefined, error: unknown): Document {
   const verdict = error instanceof FlashError ? error.trouble : 'refused';
-  const { message } = error instanceof Error ? error : new Error(String(error));
   const details = error instanceof FlashError ? error.details : {};
-  return { schemaVersion: 1, id: id ?? null, verdict, error: message, ...details };
+  return { schemaVersion: 1, id: id ?? null, verdict, error: errorMessage(error), ...details };
 }
 
 function print(document: Document): void {

@@ -1,11 +1,11 @@
-/** The text of a firmware for an Arduino, by what a person calls it. */
+/** Loads Arduino firmware as Intel HEX text, by name or by path. */
 
 import { readFileSync } from 'node:fs';
 import { cleanText, type TextFault } from '../../../firmware/config/text/clean-text.ts';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
 import { FIRMWARES, firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 
-/** Of `roost`, `standard` or an Intel HEX file. Throws what is wrong in plain words. */
+/** `name` is `roost`, `standard` or a file. Throws an error that can be shown to the user. */
 export function firmwareText(name: string): string {
   const known = FIRMWARES.find((firmware) => firmware === name);
   return known === undefined
@@ -13,7 +13,7 @@ export function firmwareText(name: string): string {
     : firmwareHex(known);
 }
 
-/** Of an Intel HEX file for an Uno. `mend` says what to write in its place. Throws what is wrong in plain words. */
+/** Reads and validates an Intel HEX file for an Uno. `hint` is appended to a read error. */
 export function hexFile(path: string, mend: string): string {
   let text: string | TextFault;
   try {

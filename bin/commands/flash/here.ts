@@ -1,4 +1,4 @@
-/** `roost flash ID --here`: onto the machine that this runs on. */
+/** `roost flash ID --here`: installs the firmware on this machine. */
 
 import { openHereShell } from '../../../tools/flash/here-shell.ts';
 import type { FlashCommand } from './command.ts';

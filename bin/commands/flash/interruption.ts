@@ -1,8 +1,11 @@
-/** Ctrl-C while a board is being flashed: what runs is ended, and the last word is in what state the board is. */
+/**
+ * Handles Ctrl-C during flashing: aborts the work first, so that the command can still report the
+ * state of the board.
+ */
 
 export interface Interruption {
   readonly signal: AbortSignal;
-  /** Ends this process as the signal would have, when there was one. */
+  /** If a signal was caught, raises it again to terminate the process. */
   obey(): void;
 }
 
@@ -13,7 +16,7 @@ export function listenForInterruption(): Interruption {
   let caught: NodeJS.Signals | null = null;
   for (const signal of SIGNALS)
     process.on(signal, () => {
-      // A second one does not wait for anything.
+      // A second signal terminates immediately.
       if (caught !== null) end(signal);
       caught = signal;
       controller.abort();

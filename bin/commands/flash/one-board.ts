@@ -1,4 +1,4 @@
-/** One board, by any way that is a shell on it: flash it, look at it, or take it back. */
+/** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
@@ -14,7 +14,7 @@ import { concluding, type Document } from './ending.ts';
 import { listenForInterruption } from './interruption.ts';
 import { newTelling, type Telling } from './telling.ts';
 
-/** `open` makes the way to the board, once all that this machine can say has been said. */
+/** `open` connects to the board. It is called only after all local checks have passed. */
 export async function flashOne(
   command: FlashCommand,
   open: (id: string, signal: AbortSignal) => Promise<BoardShell>,
@@ -35,7 +35,7 @@ export async function flashOne(
   });
 }
 
-/** Rejects with a FlashError or a ConfigError. `etc`: of etcOf, made before anything is reached. */
+/** Rejects with a FlashError or a ConfigError. `etc` was built before connecting. */
 async function carryOut(
   command: FlashCommand,
   etc: Etc,
@@ -68,13 +68,13 @@ async function carryOut(
   return { schemaVersion: 1, ...report };
 }
 
-/** Looks at nothing but this machine. Throws ConfigError. */
+/** Builds the board's configuration from local files only. Throws a ConfigError. */
 export function etcOf(command: FlashCommand, id: string, kept?: Kept): Etc {
   const { config, set, monitor = kept?.monitor } = command;
   return etcFilesOf({ config, set, id, monitor, settings: kept?.settings });
 }
 
-/** The member that was named. */
+/** Checks the options for a single board, and returns the member's id. */
 export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): string {
   const modes = [status && '--status', rollback && '--rollback', dryRun && '--dry-run'].filter(
     Boolean,

@@ -1,4 +1,4 @@
-/** The shell of a board at the other end of the system's ssh. */
+/** Opens a shell on a board with the system's ssh client. */
 
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { boardAddress } from '../../../tools/flash/ssh/address.ts';

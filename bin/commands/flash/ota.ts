@@ -1,4 +1,7 @@
-/** `roost flash ID --ota`: a signed update over MQTT, and with --all one member after the other. */
+/**
+ * `roost flash ID --ota`: sends a signed update over MQTT. With --all, members are updated one at a
+ * time.
+ */
 
 import type { KeyObject } from 'node:crypto';
 import { dirname, join } from 'node:path';
@@ -105,14 +108,14 @@ function ownerOf(config: SwarmConfig, id: string) {
   return { swarm, kind, id } as const;
 }
 
-/** Throws ConfigError or FlashError. */
+/** Throws a ConfigError or a FlashError unless the member can be updated over MQTT. */
 function needWay(config: SwarmConfig, id: string): void {
   findMember(config, id);
   const why = wayTo(config, id);
   if (why !== null) throw new FlashError('refused', `${why}; flash it over ssh, or with a card`);
 }
 
-/** Why no update can come to a member over MQTT; null when one can. */
+/** Why the member cannot be updated over MQTT, or null if it can. */
 function wayTo({ telemetry, roster }: SwarmConfig, id: string): string | null {
   if (telemetry === null) return 'the swarm file names no broker for telemetry';
   if (telemetry.gateway !== null && telemetry.gateway !== id)
@@ -121,7 +124,7 @@ function wayTo({ telemetry, roster }: SwarmConfig, id: string): string | null {
   return isPassive ? `pad ${id} is guarded by the robots, and has no board` : null;
 }
 
-/** The key that signs. Throws ConfigError when it is not the one that the swarm file tells members to trust. */
+/** The signing key. Throws unless it matches the public key in the swarm file. */
 function trustedKey({ releaseKey }: FlashCommand, config: SwarmConfig): KeyObject {
   const path = releaseKey ?? join(dirname(config.file), RELEASE_KEY_FILE);
   const file = shownPath(config.file);

@@ -1,7 +1,8 @@
 /**
- * `roost flash ID --sd FOLDER`: sets up a card with Raspberry Pi OS, so that the board comes up as a member at its first boot.
+ * `roost flash ID --sd FOLDER`: prepares a Raspberry Pi OS card, so that the board becomes a member
+ * on its first boot.
  *
- * All that can be wrong is found before the package is built and before anything is written.
+ * All input is validated before the package is built and before anything is written.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -37,7 +38,7 @@ import { listenForInterruption } from './interruption.ts';
 import { etcOf, idOf } from './one-board.ts';
 import { newTelling } from './telling.ts';
 
-/** A board of which nothing is known yet boots, and joins a Wi-Fi, more slowly than one that runs. */
+/** A first boot, including joining the Wi-Fi, takes longer than a restart. */
 const FIRST_WAIT_MS = 120_000;
 
 export async function run(command: FlashCommand): Promise<void> {
@@ -111,7 +112,7 @@ async function settingsOf(command: FlashCommand, id: string): Promise<CardSettin
 async function wifiFrom(command: FlashCommand): Promise<Wifi | null> {
   const { wifi: ssid, country, wifiPasswordFile } = command;
   if (ssid === undefined || country === undefined) return null;
-  // Before somebody types a password for nothing.
+  // Validate first, so that the user does not type a password in vain.
   checkSsid(ssid);
   countryOf(country);
   return wifiOf(ssid, await passwordFrom(ssid, wifiPasswordFile), country);
@@ -188,7 +189,7 @@ function documentOf(
   };
 }
 
-/** What is on a card now: before its first boot, or after it. */
+/** The state of a card, before or after its first boot. */
 function statusOf(card: Card, id: string | undefined): Document {
   const { state, log, isWaiting, holdsKey } = reportOf(card);
   const lines = log.map((line) => `\n  ${line}`).join('');

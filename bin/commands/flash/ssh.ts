@@ -1,4 +1,4 @@
-/** `roost flash ID --ssh user@host`, and with --all the whole swarm. */
+/** `roost flash ID --ssh user@host`: flashes one board, or the whole swarm with --all. */
 
 import type { FlashCommand } from './command.ts';
 import { flashOne } from './one-board.ts';

@@ -1,4 +1,4 @@
-/** What `roost flash` says while it works: lines on stderr, and on a terminal one that counts the bytes. */
+/** Progress of `roost flash`, on stderr: log lines, and a progress bar on a terminal. */
 
 export interface Telling {
   tell(line: string): void;

@@ -1,6 +1,6 @@
 /**
- * `roost join ID`: gives one member its keys, as a file, over ssh, or as a QR code; and at the other end
- * `roost join --accept`: takes them in.
+ * `roost join ID` exports a member's keys as a file, over ssh, or as a QR code. On the member,
+ * `roost join --accept` imports them.
  */
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
@@ -46,9 +46,9 @@ export interface JoinOptions {
   readonly ssh?: string;
   readonly master?: string;
   readonly force?: boolean;
-  /** Takes a revoked member in again. */
+  /** Readmits a revoked member. */
   readonly readmit?: boolean;
-  /** A path, `-` for stdin, or true for stdin as well. */
+  /** A path. Both `-` and true mean stdin. */
   readonly accept?: string | true;
 }
 
@@ -102,7 +102,7 @@ async function readmit(administrator: Administrator, id: string): Promise<void> 
   say(`the others hear ${id} again after the next change of key: type roost rotate when it runs`);
 }
 
-/** Not even --force puts a member's key in the place of what nobody else has. */
+/** Even --force must not overwrite the swarm key or the master key, which have no other copy. */
 function refuseOverSecrets(path: string, { path: own, masterPath }: Administrator): void {
   const isThat = (other: string) => existsSync(path) && placeOf(path) === placeOf(other);
   const what = isThat(own) ? "the swarm's own key" : isThat(masterPath) ? 'the master' : null;
@@ -113,7 +113,7 @@ function refuseOverSecrets(path: string, { path: own, masterPath }: Administrato
   );
 }
 
-/** The file itself, whichever way it was written; a link stays a link. */
+/** Resolves the folder but not the last component, so a link stays a link. */
 function placeOf(path: string): string {
   return join(realpathSync(dirname(path)), basename(path));
 }
@@ -199,7 +199,7 @@ const KEY_FILE = {
   folder: 'name the file with --accept',
 };
 
-/** The other end: from a text to the key file that the swarm file names. */
+/** The member's side: validates the key text and writes the key file that the swarm file names. */
 async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> {
   if (options.out !== undefined || options.ssh !== undefined)
     throw usage('--accept takes a key in, so it goes with neither --out nor --ssh');
@@ -232,7 +232,7 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   );
 }
 
-/** Not even --force puts a member's key in the place of the swarm's own, which nobody else has. */
+/** Even --force must not overwrite the swarm key, which has no other copy. */
 function refuseOverSwarmKey(path: string, configured: string): void {
   if (path !== keyPath(configured, ADMINISTRATOR_ID)) return;
   const master = masterPathBeside(path);
@@ -245,7 +245,7 @@ function refuseOverSwarmKey(path: string, configured: string): void {
   );
 }
 
-/** Whether only the administrator's key file can be this one. */
+/** Whether the file is an administrator's key file. */
 function isAdministrators(path: string): boolean {
   if (!existsSync(path)) return false;
   const file = parseKeyFile(secretText(readFileSync(path)));
@@ -262,7 +262,7 @@ function soundText(text: string, where: string): ReturnType<typeof soundKeyFile>
 
 const LONGEST_LINE = 4096;
 
-/** Of stdin: a scanner ends with Enter, a pipe with its end. */
+/** Reads one line from stdin. A scanner ends it with Enter, and a pipe by closing. */
 async function firstLine(): Promise<Uint8Array> {
   let text = '';
   for await (const chunk of process.stdin.setEncoding('latin1')) {

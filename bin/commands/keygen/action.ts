@@ -1,4 +1,4 @@
-/** `roost keygen`: a new key for a swarm, its master, or the key that signs releases. Never over an old one. */
+/** `roost keygen`: creates a swarm key, a master key or a release key. It never overwrites one. */
 
 import { newKeyText } from '../../../firmware/config/key.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
@@ -6,15 +6,15 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { writeNew } from './write-new.ts';
 
 interface Options {
-  /** Makes a master in place of a key. */
+  /** Creates a master key instead of a swarm key. */
   readonly master?: boolean;
-  /** Makes the key that signs releases for --ota. */
+  /** Creates the key that signs releases for --ota. */
   readonly release?: boolean;
-  /** With `release`: makes nothing, and prints the public half of the key that is there. */
+  /** With `release`: only prints the public half of the existing key. */
   readonly public?: boolean;
 }
 
-/** `file`: where to write it; `-` prints it; without one, swarm.key, swarm.master or release.key. */
+/** `file` defaults to swarm.key, swarm.master or release.key. `-` prints the key. */
 export async function run(file: string | undefined, options: Options = {}): Promise<void> {
   const { master = false, release = false } = options;
   if (master && release) throw new ExitError('make one key at a time', EXIT.usage);

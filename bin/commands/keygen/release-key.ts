@@ -13,8 +13,8 @@ import { quoted } from '../../terminal/shell.ts';
 import { writeNew } from './write-new.ts';
 
 /**
- * Writes a new key, and prints the line of the swarm file with its public half. `publicOnly`: only prints that line, of
- * the key that is there.
+ * Writes a new key and prints the swarm file line with its public half. With `publicOnly`, prints
+ * that line for the existing key.
  */
 export function run(file: string | undefined, publicOnly: boolean): void {
   const path = file ?? RELEASE_KEY_FILE;

@@ -1,9 +1,9 @@
-/** A secret in a file of its own: never over one that is there. */
+/** Writes a secret to a new file, and refuses to overwrite an existing one. */
 
 import { writeNewSecret } from '../../../firmware/config/key.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-/** `mend`: what else can be done about a file that is there. */
+/** `hint` tells the user what else to do if the file exists. */
 export function writeNew(path: string, text: string, mend: string): void {
   try {
     writeNewSecret(path, text);

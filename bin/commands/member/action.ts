@@ -1,4 +1,4 @@
-/** `roost member`: adds and removes robots, takes in new disks and changes ranks while the swarm runs. */
+/** `roost member`: adds and removes robots, accepts new disks and changes ranks at run time. */
 
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
@@ -17,7 +17,7 @@ export interface ChangeMemberCommand {
   readonly how: MemberOrder['how'];
   readonly id: string;
   readonly rank?: number | undefined;
-  /** Milliseconds. */
+  /** Timeout in milliseconds. */
   readonly patience: number;
   readonly json?: boolean | undefined;
 }
@@ -49,7 +49,7 @@ const DONE: Readonly<Record<MemberOrder['how'], (id: string) => string>> = {
   rank: (id) => `${id} has another rank now`,
 };
 
-/** A robot that is added must stand in the swarm file: its line says where its place is. */
+/** A robot to be added must be in the swarm file, which determines its member index. */
 function orderOf(config: SwarmConfig, { how, id, rank }: ChangeMemberCommand): MemberOrder {
   if (how === 'remove' || how === 'replace') return { how, id };
   if (how === 'rank') {

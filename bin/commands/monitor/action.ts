@@ -1,4 +1,4 @@
-/** `roost monitor`: the hub with its page, until it is told to stop. */
+/** `roost monitor`: runs the hub and serves its page until the process is stopped. */
 
 import { setFlagsFromString } from 'node:v8';
 import { readSecret } from '../../../firmware/config/key.ts';
@@ -29,9 +29,9 @@ export interface MonitorCommand {
 }
 
 /**
- * Messages live for milliseconds, so that a small nursery serves as well as a large one: the hub of 2,000 robots
- * has some 170 MB instead of 250, for the same processor time. Of the runtime that has started already, it is kept from
- * growing.
+ * Messages live for milliseconds, so a small young generation is enough: with 2,000 robots the hub
+ * uses about 170 MB instead of 250, at the same CPU time. V8 has already started when these flags
+ * are set, so they only keep the young generation from growing.
  */
 const SMALL_NURSERY = ['--max-semi-space-size=4', '--semi-space-growth-factor=1'];
 
@@ -41,7 +41,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const ended = Promise.withResolvers<void>();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => ended.resolve());
-  // Started by another program that has ended since.
+  // The parent process has exited.
   process.on('disconnect', () => ended.resolve());
   const tokens = command.tokens === undefined ? null : tokensOf(command.tokens);
   const log = createLog({ level: command.logLevel });
@@ -81,7 +81,7 @@ function brokerState({
   return up ? 'connected to the broker' : `no broker: ${reason ?? 'not reached yet'}`;
 }
 
-/** Null for none. */
+/** The path of the history file, or null for `none`. */
 function historyOf(asked: string | undefined, usual: string): string | null {
   if (asked === IN_MEMORY || asked === '') {
     throw new ExitError('--history is the path of a file, or none', EXIT.usage);

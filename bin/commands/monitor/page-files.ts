@@ -1,10 +1,10 @@
-/** The files of the page, built before if need be. */
+/** Opens the static files of the monitor page, and builds them first if necessary. */
 
 import { pageFolder } from '../../../monitor/page/build.ts';
 import { PageFiles } from '../../../monitor/web/page-files.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-/** Throws ExitError. */
+/** Throws an ExitError if the build fails. */
 export async function openPageFiles(): Promise<PageFiles> {
   const folder = await pageFolder().catch((error: Error) => {
     throw new ExitError(error.message, EXIT.fault);

@@ -1,4 +1,4 @@
-/** `roost plan`: whether the pads will do for the robots, reckoned in a moment; `roost sim` plays it through. */
+/** `roost plan`: estimates whether there are enough pads. `roost sim` gives a full simulation. */
 
 import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../firmware/config/config-error.ts';
@@ -40,7 +40,7 @@ interface Zone {
 const DEFAULT_FILE = 'swarm.yaml';
 const COMMAND_LINE = 'the command line';
 const DEFAULT_DRIVE_MS = 60_000;
-/** Of small robots among people; who drives otherwise says how long it takes. */
+/** Typical of small robots that work among people. Use --drive for other speeds. */
 const METRES_PER_SECOND = 0.5;
 
 export function run(command: PlanCommand): void {
@@ -70,7 +70,7 @@ function jsonOf({ zone, life, plan }: { zone: string | null; life: RobotLife; pl
   return { zone, ...plan, reckonedWith: life };
 }
 
-/** What is typed goes over the file, which is only read where it is needed. */
+/** Options override the swarm file, which is read only if it is needed. */
 function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
   const hasFile = config !== undefined || existsSync(DEFAULT_FILE);
   const wantsFile = config !== undefined || (hasFile && set.length > 0);

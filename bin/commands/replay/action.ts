@@ -1,4 +1,4 @@
-/** `roost replay TRACE`: whether this code does what a trace says that it did. */
+/** `roost replay TRACE`: checks that the current code reproduces a recorded trace. */
 
 import { statSync } from 'node:fs';
 import { version } from '../../../firmware/platform/manifest.ts';
@@ -7,6 +7,7 @@ import { linesOf } from '../../../sim/replay/lines.ts';
 import { changesOf } from '../../../sim/replay/same.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
 import { type ReplayResult, TraceReplay } from '../../../sim/replay/trace-replay.ts';
+import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 interface Options {
@@ -15,7 +16,7 @@ interface Options {
   readonly json?: boolean;
 }
 
-/** Ends with code 6 when the code does something else. Throws ExitError for a trace that is no good. */
+/** Sets exit code 6 on a difference. Throws an ExitError for an unusable trace. */
 export async function run({ trace, member, json }: Options): Promise<void> {
   if (statSync(trace).isDirectory())
     throw new ExitError(
@@ -56,18 +57,14 @@ async function replay(trace: string, member: string | null): Promise<ReplayResul
 function report(trace: string, result: ReplayResult): string {
   const { lives, members, steps, outputs, differences } = result;
   const replayed =
-    `${count(lives, 'life', 'lives')} of ${members.join(', ')}, ` +
-    `${count(steps, 'step', 'steps')}, ${count(outputs, 'output', 'outputs')}`;
+    `${plural(lives, 'life', 'lives')} of ${members.join(', ')}, ` +
+    `${plural(steps, 'step')}, ${plural(outputs, 'output')}`;
   if (differences.length === 0) return `${trace}: ${replayed}: all as it was recorded\n`;
   const found = differences.map((difference) => describe(trace, difference)).join('');
   return `${found}${trace}: ${replayed} as recorded before ${differences.length === 1 ? 'that' : 'those'}\n`;
 }
 
-function count(number: number, one: string, many: string): string {
-  return `${number} ${number === 1 ? one : many}`;
-}
-
-/** So many fields that differ are named. */
+/** The maximum number of differing fields to list. */
 const CHANGES_SHOWN = 8;
 
 function describe(trace: string, { line, member, expected, got }: Difference): string {

@@ -1,4 +1,4 @@
-/** `roost revoke ID`: a new key for all but these, and nobody hears them any more. */
+/** `roost revoke ID`: rotates the key and excludes the given members from the new one. */
 
 import { changeKey, type RotateOptions } from '../rotate/action.ts';
 

@@ -1,4 +1,4 @@
-/** `roost robot ID` and `roost pad ID`: the firmware of one member, until it is told to stop. */
+/** `roost robot ID` and `roost pad ID`: runs one member until the process is stopped. */
 
 import { configError } from '../../../firmware/config/config-error.ts';
 import { findMember } from '../../../firmware/config/find-member.ts';
@@ -23,7 +23,7 @@ import { needTrace } from './trace-options.ts';
 
 export interface MemberCommand {
   readonly role: 'robot' | 'pad';
-  /** Of a robot that draws its place: none, or `robot`. */
+  /** Missing, or `robot`, for an identical robot, which acquires its slot at run time. */
   readonly id?: string | undefined;
   readonly config: string;
   readonly set: readonly string[];
@@ -65,7 +65,7 @@ export async function run(command: MemberCommand): Promise<void> {
   };
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
     process.on(signal, () => stop(signal));
-  // Started by another process: ends with it, whatever its end, be it before this line.
+  // A child process stops when its parent exits, even if that happened before this line.
   const onOrphaned = (): void => stop('the parent process ended');
   process.on('disconnect', onOrphaned);
   if (process.connected === false) onOrphaned();
@@ -114,7 +114,7 @@ export async function run(command: MemberCommand): Promise<void> {
   process.exit(EXIT.done);
 }
 
-/** A robot of a file with many zones may go from one to another. */
+/** Prepares travel between the zones of the swarm file, and resumes in the last zone. */
 async function travelling(
   start: Stay,
   { set, logLevel }: MemberCommand,
@@ -128,7 +128,7 @@ async function travelling(
   return travel;
 }
 
-/** Looks for the robot's place; `stop` ends that. */
+/** Starts to acquire a slot for an identical robot. */
 async function seek(config: SwarmConfig, { logLevel }: MemberCommand): Promise<Seeking> {
   const { seekPlace } = await import('../../../firmware/member/slots/seek-place.ts');
   return seekPlace({ config, log: createLog({ member: ALIKE_ID, level: logLevel }), version });

@@ -1,8 +1,8 @@
-/** What `--trace` and `--trace-frames` have to do with each other, for all commands that have both. */
+/** Validates `--trace` and `--trace-frames` for the commands that take both. */
 
 import { EXIT, ExitError } from '../../errors.ts';
 
-/** Frames without a trace to put them into are a slip of whoever typed the command. */
+/** `--trace-frames` without `--trace` is a usage error. */
 export function needTrace(options: {
   readonly trace?: string | undefined;
   readonly traceFrames?: boolean | undefined;

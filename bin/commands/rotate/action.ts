@@ -1,4 +1,4 @@
-/** `roost rotate`: a new key for a running swarm, over its radio. */
+/** `roost rotate`: distributes a new key to a running swarm over its radio. */
 
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
@@ -24,13 +24,13 @@ export interface RotateOptions {
   readonly config: string;
   readonly set: readonly string[];
   readonly master?: string;
-  /** Members that are not waited for. */
+  /** Members not to wait for. */
   readonly without?: readonly string[];
-  /** How long to wait for answers, in milliseconds, before going on without the silent ones. */
+  /** Milliseconds to wait for answers before continuing without the missing members. */
   readonly patience?: number;
-  /** How long the old key is heard after the switch, in milliseconds. */
+  /** Milliseconds for which the old key is still accepted after the switch. */
   readonly overlap?: number;
-  /** Hands out the present key once more. */
+  /** Distributes the current key again. */
   readonly again?: boolean;
   readonly json?: boolean;
 }
@@ -38,14 +38,14 @@ export interface RotateOptions {
 const OVERLAP_BEATS = 10;
 const LINK_PATIENCE_MS = 10_000;
 const SHORTEST_PATIENCE_MS = 120_000;
-/** So often at least every member is asked before it counts as silent. */
+/** Every member is asked at least this often before it counts as unreachable. */
 const PATIENCE_ROUNDS = 4;
 
 export async function run(options: RotateOptions): Promise<void> {
   await changeKey(options, []);
 }
 
-/** A change of key after which nobody hears those `revoke`. */
+/** Rotates the key. The members in `revoke` do not get the new one. */
 export async function changeKey(options: RotateOptions, revoke: readonly string[]): Promise<void> {
   const config = loadSwarm(options.config, { set: options.set, member: revoke[0] });
   needOwnKeys(config, [0]);
@@ -73,7 +73,7 @@ export async function changeKey(options: RotateOptions, revoke: readonly string[
   });
 }
 
-/** Puts the next key into the administrator's file, before anybody is given it. */
+/** Saves the next key in the administrator's file before any member receives it. */
 async function planNextKey(
   administrator: Administrator,
   config: SwarmConfig,
@@ -106,7 +106,7 @@ async function planNextKey(
   tellOfRevoked(administrator);
 }
 
-/** A revocation stays, also one that was broken off: whoever mistook the robot should see it. */
+/** A revocation persists even if its rotation was interrupted, so show it in case of a mistake. */
 function tellOfRevoked({ file, roster }: Administrator): void {
   const ids = newestKey(file.ring).revoked.map((member) => memberId(roster, member));
   if (ids.length > 0)
@@ -115,7 +115,7 @@ function tellOfRevoked({ file, roster }: Administrator): void {
     );
 }
 
-/** A change that was begun may be gone on with; one that is done need not be repeated. */
+/** An unfinished revocation may be resumed, but a finished one is not repeated. */
 function refuseRepeated(
   revoke: readonly MemberIndex[],
   still: readonly MemberIndex[],

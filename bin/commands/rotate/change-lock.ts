@@ -1,11 +1,11 @@
-/** One change of the administrator's key file at a time, each from what the one before has left. */
+/** Serializes changes to the administrator's key file, so each builds on the previous one. */
 
 import { dirname } from 'node:path';
 import { acquireIdentity, IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import type { Administrator } from '../../../tools/keys/administrator.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-/** Throws ExitError at once while another process changes it. */
+/** Throws an ExitError immediately if another process holds the lock. */
 export async function alone<T>(administrator: Administrator, act: () => Promise<T>): Promise<T> {
   const lock = await acquireIdentity(dirname(administrator.path), 'change-of-key').catch(
     (error: unknown) => {
@@ -15,7 +15,7 @@ export async function alone<T>(administrator: Administrator, act: () => Promise<
     },
   );
   try {
-    // It was read before it was our turn: another key may have been made since, and members may have it.
+    // The file was read before locking. Another process may have distributed a key since then.
     administrator.reload();
     return await act();
   } finally {

@@ -1,4 +1,4 @@
-/** `roost schema`: the JSON Schema of swarm.yaml, of a scenario file or of a board file, for editors. */
+/** `roost schema`: prints the JSON Schema of a swarm, scenario or board file, for editors. */
 
 import { boardSchemaJson } from '../../../firmware/config/board-schema.ts';
 import { schemaJson } from '../../../firmware/config/file-schema.ts';

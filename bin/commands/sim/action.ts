@@ -1,4 +1,4 @@
-/** `roost sim`: the same code over virtual radios, with every fault, and whether it kept its promises. */
+/** `roost sim`: runs the real protocol code over simulated radios and checks its invariants. */
 import { availableParallelism } from 'node:os';
 import type { MixedPart } from '../../../sim/campaign/mix.ts';
 import { type Shard, seedsOf } from '../../../sim/campaign/shard.ts';
@@ -20,13 +20,13 @@ export interface SimCommand extends ScenarioFlags, Outputs {
   readonly scenario?: string;
   readonly shard?: Shard;
   readonly threads?: number;
-  /** Milliseconds of the wall clock. */
+  /** Wall-clock milliseconds. */
   readonly within?: number;
   readonly merge?: readonly string[];
   readonly json?: boolean;
 }
 
-/** Ends with code 6 when a promise was broken. */
+/** Sets exit code 6 if an invariant was violated. */
 export async function run(command: SimCommand): Promise<void> {
   if (command.merge) {
     tell(mergeFiles(command.merge), { allFaults: true }, command.json ?? false);
@@ -69,7 +69,7 @@ export async function run(command: SimCommand): Promise<void> {
   tell(summary, { allFaults, speed }, command.json ?? false);
 }
 
-/** Of several runs the first that failed is worth a closer look. */
+/** Writes the trace, report or shrunk scenario of the first failed run, or of the only run. */
 async function show(
   command: SimCommand,
   task: SeedTask,
@@ -95,7 +95,10 @@ function tell(summary: Summary, about: About, json: boolean): void {
   process.exitCode = summary.failures.length > 0 ? EXIT.promise : EXIT.done;
 }
 
-/** A run of a campaign is repeated as a campaign of one: its seed chooses what was not given. */
+/**
+ * The command that repeats a run. A campaign's run is repeated with `--seeds`, because there the
+ * seed also chooses the settings that were not given.
+ */
 function commandOf(path: string | null, command: SimCommand): string {
   const template = repeatCommand(path, command, 0);
   const seed =

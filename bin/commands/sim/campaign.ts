@@ -1,4 +1,7 @@
-/** A campaign over worker threads: each takes the next seed when it has done its last, or the next zone of a single run. */
+/**
+ * Runs a campaign on worker threads. An idle thread takes the next seed, or the next zone of a
+ * single run.
+ */
 import { Worker } from 'node:worker_threads';
 import { merged, noRuns, type Summary } from '../../../sim/campaign/summary.ts';
 import { type Done, runSeed, type SeedTask, scenarioOf, summed } from './run-seed.ts';
@@ -7,14 +10,14 @@ import type { Job } from './worker.ts';
 export interface CampaignOptions {
   readonly task: SeedTask;
   readonly seeds: readonly number[];
-  /** Threads; 1 runs in this one. */
+  /** With 1, everything runs in the calling thread. */
   readonly threads: number;
-  /** No new seed is begun after this much time. */
+  /** No new seed is started after this time. */
   readonly withinMs: number | null;
   readonly onSeed: (summary: Summary, done: number) => void;
 }
 
-/** All runs together. Rejects when a thread dies; a run that throws is a failure of its seed instead. */
+/** Returns the merged summary. Rejects if a thread dies. A run that throws only fails its seed. */
 export async function runCampaign(options: CampaignOptions): Promise<Summary> {
   const { task, seeds, threads, withinMs, onSeed } = options;
   const endsAtMs = withinMs === null ? Number.POSITIVE_INFINITY : performance.now() + withinMs;
@@ -45,7 +48,10 @@ export async function runCampaign(options: CampaignOptions): Promise<Summary> {
   return total;
 }
 
-/** No zone hears another. But a failure ends them all at one time: then they run once more, one after the other. */
+/**
+ * Zones are independent, so they run in parallel. A failure must stop all zones at the same
+ * simulated time, so a failed run is repeated in one thread.
+ */
 async function runZones(task: SeedTask, seed: number, threads: number): Promise<Summary> {
   const { zones } = scenarioOf(task, seed);
   const parts: Done[] = [];

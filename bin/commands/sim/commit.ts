@@ -1,7 +1,7 @@
-/** The commit of this checkout, so that a failure can be repeated on the very same code. */
+/** Identifies the commit of this checkout, so that a failure can be repeated on the same code. */
 import { execFileSync } from 'node:child_process';
 
-/** A short hash, with `-dirty` for uncommitted changes; null outside a checkout. */
+/** A short hash, with `-dirty` for uncommitted changes. Null outside a checkout. */
 export function commitOf(folder: string): string | null {
   try {
     const text = execFileSync('git', ['-C', folder, 'describe', '--always', '--dirty'], {

@@ -1,16 +1,16 @@
-/** How robots and pads fared, as people read it: each robot of a small swarm, of a large one those that came off worst. */
+/** Formats the results per robot and pad: all of a small swarm, and the worst of a large one. */
 import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/fleet.ts';
 import { columns } from '../../../sim/compare/columns.ts';
 import { quantile } from '../../../sim/compare/statistics.ts';
 import { roughTime } from '../../../sim/scenario/duration.ts';
 
-/** More are not all shown. */
+/** With more robots or pads than this, only the worst are listed. */
 const SHOWN = 12;
 const WORST = 5;
 
 const HEAD = ['robot', 'longest wait', 'lowest battery', 'at work'];
 
-/** `speed`: so many times faster than real ones bodies lived. */
+/** `speed` is the speed-up of the simulated bodies. */
 export function fleetLines({ robots, pads }: FleetFigures, speed: number): string[] {
   if (robots.length === 0) return [];
   const isZoned = new Set(robots.map(({ zone }) => zone)).size > 1;

@@ -1,4 +1,4 @@
-/** Reads the summaries that the shards of a campaign have printed, and adds them up. */
+/** `roost sim --merge`: reads the summaries of a campaign's shards and adds them up. */
 import { isMapping } from '../../../firmware/config/path.ts';
 import { PLAIN, readBytes, textOf } from '../../../firmware/config/text/read-file.ts';
 import { fleetWorkShare } from '../../../sim/campaign/fleet.ts';
@@ -6,7 +6,7 @@ import { NO_OUTCOMES } from '../../../sim/campaign/outcomes.ts';
 import { merged, noRuns, type Summary } from '../../../sim/campaign/summary.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-/** All together. Throws ExitError (3) for a file that is no summary, or of another commit. */
+/** Throws an ExitError (3) for a file that is not a summary, or is from another commit. */
 export function mergeFiles(paths: readonly string[]): Summary {
   let total = noRuns(null);
   const texts = new Map<string, string>();
@@ -57,7 +57,7 @@ function parseSummary(text: string, path: string): Summary {
   if (wrong !== undefined) return bad(`has no number of ${wrong}`);
   if (!Array.isArray(summary.failures) || typeof summary.frames !== 'object' || !summary.sometimes)
     return bad('is no summary of runs');
-  // An older release has reported less.
+  // Summaries from older releases lack some fields.
   const none = noRuns(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
   if (!Array.isArray(whole.robots)) return bad('has no list of robots');

@@ -1,4 +1,4 @@
-/** One run with everything that a person may want to see of it: its trace, its report, and a small script. */
+/** Repeats one run to write its trace, its report or a shrunk scenario. */
 
 import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
 import { pathArgument } from '../../../firmware/platform/command-line.ts';
@@ -14,9 +14,9 @@ import { Recording } from '../../../sim/run/recording.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { memberIds, placeIds, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { failureComment, scenarioText } from '../../../sim/scenario/write.ts';
+import { formatSeconds } from '../../../src/runtime/format.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { quoted } from '../../terminal/shell.ts';
-import { seconds } from './tell.ts';
 
 export interface Outputs {
   readonly trace?: string;
@@ -26,18 +26,18 @@ export interface Outputs {
 
 export interface About {
   readonly commit: string | null;
-  /** Repeats the run. */
+  /** The command that repeats the run. */
   readonly command: string;
 }
 
-/** Runs it again, and writes what is asked for. Returns lines for the user. */
+/** Writes the requested outputs, and returns messages for the user. */
 export function showRun(scenario: Scenario, outputs: Outputs, about: About): string[] {
   const told: string[] = [];
   const { failure, ...recorded } = record(scenario, outputs);
   if (outputs.trace !== undefined) told.push(`the trace is in ${outputs.trace}`);
   if (outputs.report !== undefined) {
     const verdict = failure
-      ? `${failure.promise} broken at ${seconds(failure.atMs)}`
+      ? `${failure.promise} broken at ${formatSeconds(failure.atMs, 3)}`
       : (outcomeWarning(recorded.outcomes) ?? 'all promises kept');
     const html = renderReport({
       title: `seed ${scenario.seed}: ${verdict}`,
@@ -85,7 +85,7 @@ function record(scenario: Scenario, outputs: Outputs) {
     observe: (swarm) => {
       const ledger = new FleetLedger(swarm);
       ledgers.push(ledger);
-      // Of several zones the first is shown: their members bear the same names.
+      // Only the first zone is recorded, because all zones use the same member ids.
       if (recording) return [ledger];
       recording = new Recording(swarm, sink);
       return [ledger, recording];
@@ -100,7 +100,7 @@ function record(scenario: Scenario, outputs: Outputs) {
   return { failure, outcomes: outcomeFigures(outcomes), workShare, ...kept.end(), summary };
 }
 
-/** Lines are gathered, since a run makes many thousands of them in a second. */
+/** Buffers lines, because a run produces thousands per second. */
 function openLines(path: string): { write(record: TraceRecord): void; end(): void } {
   const file = openSync(path, 'w');
   let text = '';

@@ -1,6 +1,6 @@
 /**
- * From a scenario file and the options of the command line to the runs that they ask for. Both are judged
- * together, so a robot that the script names and `--robots` takes away is found.
+ * Combines a scenario file and command-line options into the runs to perform. Both are validated
+ * together, which catches a script that names a robot removed by `--robots`.
  */
 
 import { ConfigError } from '../../../firmware/config/config-error.ts';
@@ -15,14 +15,14 @@ import { quoted } from '../../terminal/shell.ts';
 import type { ScenarioFlags, SeedRange } from './scenario-options.ts';
 
 export interface Plan {
-  /** With the first of the seeds. */
+  /** The scenario with the first seed. */
   readonly scenario: Scenario;
   readonly seeds: SeedRange;
 }
 
 /**
- * The scenario of a file, or the default one when `path` is null, with the options over it. Throws
- * ConfigError for the file (exit code 3), and ExitError (2) when only options are wrong.
+ * Applies the options to the scenario at `path`, or to the default scenario if `path` is null.
+ * Throws a ConfigError (exit code 3) for the file, and an ExitError (2) if only options are wrong.
  */
 export function planOf(path: string | null, flags: ScenarioFlags): Plan {
   const settings = settingsOf(flags);
@@ -30,7 +30,7 @@ export function planOf(path: string | null, flags: ScenarioFlags): Plan {
   return { scenario, seeds: flags.seeds ?? { from: scenario.seed, to: scenario.seed } };
 }
 
-/** What to type to repeat the run of one seed. */
+/** The command that repeats the run of one seed. */
 export function repeatCommand(path: string | null, flags: ScenarioFlags, seed: number): string {
   const { seeds: _, ...others } = flags;
   const options = settingsOf({ ...others, seed }).map(({ option }) => option);
@@ -41,7 +41,7 @@ export function repeatCommand(path: string | null, flags: ScenarioFlags, seed: n
 
 function readWith(path: string | null, settings: readonly OptionSetting[]): Scenario {
   try {
-    // What the command line alone says is a scenario in which no file has a part.
+    // Without a file, the options apply to an empty scenario.
     return path === null
       ? parseScenario('{}', '', settings)
       : readScenario(path, settings, (text) => say(`warning: ${text}`));
@@ -57,7 +57,7 @@ function readWith(path: string | null, settings: readonly OptionSetting[]): Scen
 
 const SUBJECT = 'the command line';
 
-/** Options whose value is what the file would have. */
+/** Options whose value is used unchanged as the setting of the same name. */
 const PLAIN = [
   'robots',
   'pads',
@@ -77,7 +77,7 @@ const NO_STALLS: OptionSetting = {
   option: '--no-stalls',
 };
 
-/** Only of options that make a scenario; a command may have others. */
+/** Converts the scenario options to settings, and ignores all other options. */
 function settingsOf(flags: ScenarioFlags): OptionSetting[] {
   const { seed = flags.seeds?.from, for: forMs, faults } = flags;
   const given: readonly (readonly [key: OptionSetting['path'][0], value: unknown])[] = [
@@ -120,7 +120,7 @@ function settingOf(
   return { path, value, typed: text, option: value === true ? `--${name}` : `--${name} ${text}` };
 }
 
-/** A value as it is typed after its option. */
+/** Formats a value as it is typed after its option. */
 function typed(value: unknown): string {
   if (Array.isArray(value)) return value.length === 0 ? 'none' : value.join(',');
   return String(value);

@@ -1,4 +1,4 @@
-/** A progress bar on a terminal, with the time that is left; nothing anywhere else. */
+/** A progress bar with the remaining time. It prints nothing unless the stream is a terminal. */
 const WIDTH = 24;
 const MINUTE_MS = 60_000;
 
@@ -25,7 +25,7 @@ export function progressOn(stream: NodeJS.WriteStream): Progress {
   };
 }
 
-/** Nothing before the first run has ended. */
+/** Empty until the first run has finished. */
 function leftText(ms: number): string {
   if (!Number.isFinite(ms)) return '';
   return ms < MINUTE_MS

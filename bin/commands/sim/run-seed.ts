@@ -1,4 +1,4 @@
-/** One run of a campaign, and its summary. */
+/** Runs one seed of a campaign and summarizes the result. */
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { type FleetFigures, fleetFigures } from '../../../sim/campaign/fleet.ts';
 import { FleetLedger } from '../../../sim/campaign/ledger.ts';
@@ -9,13 +9,13 @@ import { Run, type RunResult, together } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';
 
-/** What all runs of a campaign share. Plain data: it goes to other threads. */
+/** What all runs of a campaign share. It must be plain data, because it is sent to workers. */
 export interface SeedTask {
   readonly scenario: Scenario;
-  /** What the seed must not choose; null when it chooses nothing but chance. */
+  /** Settings that the seed must not vary. Null if the seed only drives the random source. */
   readonly given: readonly MixedPart[] | null;
   readonly commit: string | null;
-  /** Repeats a run, with `{seed}` where the seed belongs. */
+  /** The command that repeats a run, with `{seed}` as a placeholder. */
   readonly command: string;
 }
 
@@ -23,7 +23,7 @@ export function scenarioOf({ scenario, given }: SeedTask, seed: number): Scenari
   return given === null ? { ...scenario, seed } : mixed(scenario, seed, new Set(given));
 }
 
-/** What one thread has done: a run, or one zone of it. Plain data, too. */
+/** The result of a run or of one zone. It must be plain data, because workers return it. */
 export interface Done {
   readonly result: RunResult;
   readonly cpuSeconds: number;
@@ -35,7 +35,7 @@ export function runSeed(task: SeedTask, seed: number): Summary {
   return summed(task, seed, [runPart(task, seed, null)]);
 }
 
-/** `zone` alone; null for all of them. */
+/** Runs one zone, or all zones if `zone` is null. */
 export function runPart(task: SeedTask, seed: number, zone: number | null): Done {
   const before = process.threadCpuUsage();
   const ledgers: FleetLedger[] = [];
@@ -60,7 +60,7 @@ export function runPart(task: SeedTask, seed: number, zone: number | null): Done
   };
 }
 
-/** The summary of a run from its parts, in the order of the zones. */
+/** Summarizes a run from its parts, which must be in zone order. */
 export function summed(task: SeedTask, seed: number, parts: readonly Done[]): Summary {
   const notChecked = new Map<string, Unchecked>();
   for (const unchecked of parts.flatMap((part) => part.notChecked))

@@ -1,6 +1,6 @@
 /**
- * The options that make a scenario on the command line, or change that of a file. `plan.ts` makes the
- * scenario of them; it stands apart because it loads much that other commands don't need.
+ * The options that define a scenario or override a scenario file. plan.ts builds the scenario from
+ * them, and is separate because it loads much that other commands do not need.
  */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
@@ -11,13 +11,13 @@ import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.t
 import { durationAmbiguity, parseDuration } from '../../../src/runtime/duration.ts';
 import { duration, positiveNumber, wholeNumber } from '../../arguments.ts';
 
-/** Seeds from the first to the last, both included. */
+/** An inclusive range of seeds. */
 export interface SeedRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** As commander gives them; what wasn't typed is missing. */
+/** The options as commander passes them. Options that were not given are missing. */
 export interface ScenarioFlags {
   readonly seed?: number;
   readonly seeds?: SeedRange;
@@ -43,7 +43,7 @@ export interface ScenarioFlags {
   readonly faults?: readonly FaultName[];
 }
 
-/** Adds the options to a command. Its action finds them in `ScenarioFlags`. */
+/** Adds the options that produce `ScenarioFlags`. */
 export function addScenarioOptions(command: Command): Command {
   return command
     .option(

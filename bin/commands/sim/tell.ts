@@ -1,4 +1,4 @@
-/** What came out of runs, in plain words. */
+/** Formats the failures and the summary of simulated runs as text. */
 
 import { describeCauses, formatShare, outcomeWarning } from '../../../sim/campaign/outcomes.ts';
 import { missedStates, type SeedFailure, type Summary } from '../../../sim/campaign/summary.ts';
@@ -6,9 +6,10 @@ import type { Unchecked } from '../../../sim/campaign/unchecked.ts';
 import { verdictOf } from '../../../sim/checks/checks.ts';
 import { SOMETIMES } from '../../../sim/checks/sometimes.ts';
 import { timeText } from '../../../sim/scenario/duration.ts';
+import { formatCount, formatSeconds } from '../../../src/runtime/format.ts';
 import { fleetLines } from './fleet-text.ts';
 
-/** So many runs and more are a campaign, which must have seen the rare states. */
+/** From this many runs on, a campaign is expected to have visited the rare states. */
 const CAMPAIGN_RUNS = 100;
 
 const LABEL_WIDTH = 20;
@@ -32,27 +33,26 @@ export function failureText(failure: SeedFailure, commit: string | null): string
 }
 
 export interface About {
-  /** The rare states could have been visited. */
+  /** All faults were enabled, so every rare state was reachable. */
   readonly allFaults: boolean;
-  /** So many times faster than real ones bodies lived; missing where each run had a pace of its own. */
+  /** Speed-up of the simulated bodies. Missing if each run chose its own. */
   readonly speed?: number | undefined;
 }
 
-/** Of all runs together. */
 export function summaryText(summary: Summary, { allFaults, speed = 1 }: About): string {
   const { seeds, entries, framesPerEntry, deliveries } = summary;
   const { cpuSeconds, simulatedSeconds, traceHash, worstResumptionMs } = summary;
   const lines = [
     ...outcomeLines(summary),
     '',
-    `${plural(seeds, 'run')} of ${timeText(Math.round((1000 * simulatedSeconds) / seeds))}` +
+    `${countOf(seeds, 'run')} of ${timeText(Math.round((1000 * simulatedSeconds) / seeds))}` +
       `${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
-    `${plural(entries, 'entry', 'entries')}, ${framesPerEntry?.toFixed(2) ?? 'no'} frames for each; ` +
-      `${deliveries.toLocaleString('en')} frames heard; ${cpuSeconds.toFixed(1)} s of CPU time`,
+    `${countOf(entries, 'entry', 'entries')}, ${framesPerEntry?.toFixed(2) ?? 'no'} frames for each; ` +
+      `${formatCount(deliveries)} frames heard; ${cpuSeconds.toFixed(1)} s of CPU time`,
   ];
   if (worstResumptionMs > 0)
     lines.push(
-      `after faults stopped, the next robot was admitted within ${seconds(worstResumptionMs)}`,
+      `after faults stopped, the next robot was admitted within ${formatSeconds(worstResumptionMs, 3)}`,
     );
   if (traceHash !== null) lines.push(`trace hash ${traceHash}`);
   if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed));
@@ -112,11 +112,7 @@ function rareStates(summary: Summary): string[] {
   ];
 }
 
-/** Of virtual time, to the millisecond. */
-export function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(3)} s`;
-}
-
-function plural(count: number, one: string, many: string = `${one}s`): string {
-  return `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+/** Like `plural`, with thousands separators. */
+function countOf(count: number, one: string, many: string = `${one}s`): string {
+  return `${formatCount(count)} ${count === 1 ? one : many}`;
 }

@@ -1,4 +1,4 @@
-/** A thread of a campaign: does what it is given, one message for each. */
+/** A worker thread of a campaign. It answers each job with one message. */
 import { enableCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { SeedTask } from './run-seed.ts';
@@ -9,7 +9,7 @@ export interface Job {
   readonly zone: number | null;
 }
 
-// As in main.ts; a thread has to ask for it itself.
+// Each thread must enable the compile cache itself (see bin/main.ts).
 enableCompileCache();
 const { runPart, runSeed } = await import('./run-seed.ts');
 const task = workerData as SeedTask;

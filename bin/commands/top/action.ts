@@ -1,4 +1,4 @@
-/** `roost top`: the swarm on a terminal, from the topics of the broker alone; no hub is needed. */
+/** `roost top`: shows the swarm on a terminal, directly from the broker and without a hub. */
 
 import { loadZones } from '../../../firmware/config/load.ts';
 import { telemetryUrl } from '../../../firmware/telemetry/telemetry-url.ts';
@@ -17,7 +17,7 @@ const REDRAW_MS = 250;
 
 export async function run(command: TopCommand): Promise<void> {
   const zones = loadZones(command.config, { set: command.set });
-  // A swarm that tells nothing has nothing to draw either: that comes first.
+  // Missing telemetry is reported before a missing terminal.
   telemetryUrl(zones);
   if (!command.json && !isTerminal())
     throw new ExitError(

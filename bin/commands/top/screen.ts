@@ -1,19 +1,19 @@
-/** `roost top` on a terminal: keys go in, the screen of the newest view comes out. */
+/** The terminal screen of `roost top`: handles keys and draws the latest view. */
 
 import type { ReadStream, WriteStream } from 'node:tty';
 import { FIRST_LOOK, type Look, press } from '../../../monitor/top/look.ts';
 import { type Screen, screen } from '../../../monitor/top/screen.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import type { Key } from '../../terminal/full-screen.ts';
 import { FullScreen, painter } from '../../terminal/full-screen.ts';
-import type { Key } from '../../terminal/key.ts';
 
 export interface TopScreenOptions {
   readonly stdin: ReadStream;
   readonly stdout: WriteStream;
-  /** As it is now. */
+  /** Returns the current view. */
   view(): SwarmView;
   onEnd(): void;
-  /** What stands below the title now. */
+  /** Returns the line to show below the title. */
   note?(): string | undefined;
 }
 

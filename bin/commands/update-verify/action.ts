@@ -1,8 +1,9 @@
 /**
- * `roost update-verify`: for the guard of a board alone (`slots take-update`). Says whether an update that came over MQTT
- * is meant for this board and whole.
+ * `roost update-verify`: checks that an update received over MQTT is intact and meant for this
+ * board. Only the board's guard calls it (`slots take-update`).
  *
- * Prints `order=`, `release=` and `serial=`; of a refused one the order where it is known, and why on stderr.
+ * Prints `order=`, `release=` and `serial=`. For a refused update it prints the order, if known,
+ * and the reason on stderr.
  */
 
 import { readFileSync, statSync } from 'node:fs';
@@ -17,7 +18,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 
 export interface UpdateVerifyOptions {
   readonly config: string;
-  /** File with the serial of the order that was taken last; it need not be there. */
+  /** File with the serial of the last accepted order. It may be missing. */
   readonly last: string;
 }
 
@@ -45,7 +46,7 @@ export async function run(folder: string, { config: path, last }: UpdateVerifyOp
   }
 }
 
-/** Whoever can change the swarm file can name a release key of his own. */
+/** Any user who can change the swarm file could substitute another release key. */
 function needRootsOwn(path: string): void {
   if (process.getuid?.() !== 0) return;
   for (const one of [resolve(path), dirname(resolve(path))]) {
@@ -72,7 +73,7 @@ function serialIn(path: string): number {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 0;
     throw error;
   }
-  // A file that is damaged shall not open the door to all that was ever signed.
+  // A damaged file must not count as 0, which would accept every update ever signed.
   if (/^\d{1,16}$/.test(text)) return Number(text);
   throw new ExitError(`${path}: this is no serial; flash over ssh, and remove it`, EXIT.config);
 }

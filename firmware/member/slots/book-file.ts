@@ -1,4 +1,7 @@
-/** A member's book of places on its disk: `robot.places` of a robot that draws its own, `p1.places` of a pad. */
+/**
+ * The file in which a member keeps its slot assignments: `robot.places` for an identical robot,
+ * `p1.places` for a pad.
+ */
 
 import { newBook, type PlaceBook } from '../../../src/protocol/index.ts';
 import { decodePlaces } from '../../../src/runtime/places-file.ts';
@@ -16,15 +19,15 @@ export interface BookFile {
 export interface BookFileOptions extends Pick<FileStoreOptions, 'files' | 'timers'> {
   /** The folder for durable state. */
   readonly folder: string;
-  /** Names the file. */
+  /** The base name of the file. */
   readonly id: string;
-  /** Robots have a disk number, and a pad's controller has none. */
+  /** Robots have a disk number, and pad controllers do not. */
   readonly isRobot: boolean;
   readonly random: Random;
   readonly log: Log;
 }
 
-/** Throws a StoreError for a file that cannot be read, or is of a later version. */
+/** Throws a StoreError if the file cannot be read or is from a later version. */
 export function openBookFile(options: BookFileOptions): BookFile {
   const { folder, id, isRobot, random, log, files, timers } = options;
   const store = openFileStore({
@@ -35,7 +38,7 @@ export function openBookFile(options: BookFileOptions): BookFile {
   return { store, book: loadBook(store, log) ?? newBook(isRobot ? random.uint32() || 1 : 0) };
 }
 
-/** Null for a disk that has none, or a damaged one: that is kept aside for somebody to look at. */
+/** Returns null if the file is missing or damaged. A damaged file is renamed for inspection. */
 function loadBook(store: FileStore, log: Log): PlaceBook | null {
   const bytes = store.load();
   if (bytes === null) return null;

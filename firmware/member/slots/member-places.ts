@@ -1,4 +1,7 @@
-/** What a member does about places where robots draw theirs: it gives them, and learns when its own disk was copied. */
+/**
+ * A running member's part in slot allocation among identical robots: it grants slots, and detects
+ * that its own disk was copied.
+ */
 
 import { type MemberIndex, padOf } from '../../../src/protocol/index.ts';
 import { PlaceDriver } from '../../../src/runtime/place-driver.ts';
@@ -20,7 +23,7 @@ export interface MemberPlacesOptions extends Pick<BookFileOptions, 'files' | 'ti
   readonly codec: FrameCodec;
   readonly makeAlarm: (ring: () => void) => Alarm;
   readonly send: (frame: Uint8Array) => void;
-  /** Another robot is at the same place. */
+  /** Another robot uses the same slot. */
   readonly onTwin: (reason: string) => void;
 }
 
@@ -29,7 +32,7 @@ export interface MemberPlaces {
   close(): Promise<void>;
 }
 
-/** Null where the configuration gives the places. */
+/** Returns null if robots have configured ids, so that no slots are allocated. */
 export function openMemberPlaces(options: MemberPlacesOptions): MemberPlaces | null {
   const { config, self, log, random, files, timers } = options;
   if (!config.anonymous) return null;

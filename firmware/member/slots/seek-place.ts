@@ -1,6 +1,6 @@
 /**
- * A robot that has no id of its own, from its first start until it has a place in the roster: it speaks of nothing but
- * places, and is no member. Its body is told to get off a pad, and to stay where it is then.
+ * Acquires a slot in the roster for an identical robot. Until it has one, the robot is not a member
+ * and exchanges only slot messages. Its body is commanded to leave any pad and then stay still.
  */
 
 import { type MemberIndex, memberId, withNewDisk } from '../../../src/protocol/index.ts';
@@ -26,19 +26,19 @@ import { openBookFile } from './book-file.ts';
 export interface SeekOptions {
   readonly config: SwarmConfig;
   readonly log: Log;
-  /** Of Roost. */
+  /** The version of Roost. */
   readonly version: string;
 }
 
 export interface Seeking {
-  /** The place, or null when it was told to stop before it had one. */
+  /** The slot, or null if the search was stopped first. */
   readonly place: Promise<MemberIndex | null>;
-  /** It had none before. */
+  /** The robot had no slot before. */
   readonly isNew: boolean;
   stop(): void;
 }
 
-/** Rejects as startMember does. The caller holds the identity `robot` of the state folder. */
+/** Rejects like startMember. The caller must hold the identity `robot` of the state folder. */
 export async function seekPlace({ config, log, version }: SeekOptions): Promise<Seeking> {
   const { roster, timing, swarm, zone } = config;
   const random = systemRandom();
@@ -112,7 +112,7 @@ export async function seekPlace({ config, log, version }: SeekOptions): Promise<
   return { place, isNew: true, stop: () => ended.resolve(null) };
 }
 
-/** Which place it will have is not known; the boards are all alike. */
+/** The slot is not known yet, but all robots have the same board, so any index works. */
 async function openAnyBody(
   config: SwarmConfig,
   clock: ReturnType<typeof monotonicClock>,
@@ -143,7 +143,10 @@ function fewText({ roster }: SwarmConfig): string {
   );
 }
 
-/** Another robot speaks at the same place, from a copy of the disk: this one begins anew, and draws another place. */
+/**
+ * Gives up the slot because another robot uses it with a copy of this disk. The next start acquires
+ * a new one.
+ */
 export async function giveUpPlace({ state }: SwarmConfig, log: Log): Promise<void> {
   const random = systemRandom();
   const { book, store } = openBookFile({

@@ -1,8 +1,8 @@
 /**
- * Commands on their way to members that only the radio reaches: each is repeated, more and more rarely, until its
- * reply comes or nobody would wait for it any longer.
+ * Sends commands from the gateway to radio-only members. Each command is retried with exponential
+ * backoff until its reply arrives or it times out.
  *
- * A repetition has the ticket of the first, by which the member knows that it is the same command.
+ * A retry reuses the ticket, so that the member recognizes the duplicate.
  */
 import type { MemberIndex } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
@@ -14,9 +14,9 @@ import { type Order, orderText } from '../commands.ts';
 export interface AskedOptions {
   readonly self: MemberIndex;
   readonly timeline: Timeline;
-  /** Says an aside to all members, once; it may be lost. */
+  /** Broadcasts a service frame once. It may be lost. */
   readonly say: (command: Command) => void;
-  /** From the first time that a command is said to the second; each further wait is twice as long. */
+  /** The delay before the first retry. Each further delay is twice as long. */
   readonly repeatMs: number;
 }
 
@@ -25,7 +25,7 @@ interface Waiting {
   readonly resolve: (outcome: CommandOutcome) => void;
 }
 
-/** How often a command is said. */
+/** How often a command is sent. */
 const TRIES = 4;
 const MAX_WAITING = 64;
 const TICKETS = 2 ** 32;
@@ -40,12 +40,12 @@ export class Asked {
     this.options = options;
   }
 
-  /** How long a member is given to answer. */
+  /** The total time that a member has to answer. */
   get patienceMs(): number {
     return this.options.repeatMs * (2 ** TRIES - 1);
   }
 
-  /** What came of it; never rejects. `id` is the member's, for the words of an error. */
+  /** Resolves with the outcome and never rejects. `id` names the member in error messages. */
   ask(to: MemberIndex, id: string, order: Order): Promise<CommandOutcome> {
     if (this.closed) return Promise.resolve(STOPPING);
     if (this.waiting.size >= MAX_WAITING)
@@ -60,7 +60,7 @@ export class Asked {
     });
   }
 
-  /** A reply that `from` gave. False when it answers nothing. */
+  /** Handles a reply from `from`. Returns false if it matches no pending command. */
   answer(from: MemberIndex, { to, ticket, error }: Reply): boolean {
     const asked = this.waiting.get(ticket);
     if (to !== this.options.self || asked?.to !== from) return false;
@@ -70,7 +70,7 @@ export class Asked {
     return true;
   }
 
-  /** Nothing is said any more; whoever waits is told so. */
+  /** Stops sending, and fails all pending commands. */
   close(): void {
     this.closed = true;
     for (const { resolve } of this.waiting.values()) resolve(STOPPING);

@@ -1,8 +1,8 @@
 /**
- * Speaks over MQTT for the members that only the radio reaches: what they report appears on their own topics as if
- * they had published it, and commands on these topics go to them over the radio.
+ * The MQTT gateway for radio-only members. It publishes their reports on their own topics, and
+ * forwards commands from these topics over the radio.
  *
- * A member is spoken for from its first report on. Members with a network of their own send none.
+ * A member is proxied from its first report on. Members with their own network send no reports.
  */
 import { isRobot, type MemberIndex, memberId, type Roster } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
@@ -33,20 +33,22 @@ export interface GatewayOptions {
   readonly timeline: Timeline;
   /** This host's clocks in milliseconds: since 1970, and monotonic. */
   readonly clock: { wallMs(): number; monoMs(): number };
-  /** Says an aside to all members, once; it may be lost. */
+  /** Broadcasts a service frame once. It may be lost. */
   readonly say: (command: Command) => void;
-  /** What came over the radio and can't be shown, to be counted. */
+  /** Counts a received frame that could not be used. */
   readonly onDrop: (reason: GatewayDrop, bytes: number) => void;
   readonly log: TelemetryOptions['log'];
-  /** Opens the telemetry of one of them; a plain one without it. */
+  /** Opens the telemetry of one proxied member. Defaults to `createTelemetry`. */
   readonly open?: (options: TelemetryOptions) => Telemetry;
-  /** For tests that are in a hurry. */
+  /** Shorter timing for tests. */
   readonly linkTiming?: TelemetryOptions['timing'];
 }
 
 /**
- * report-malformed: it says nothing sensible. report-odd: a piece that does not fit the others, or one of a former
- * life. report-for-another: it names another gateway. reply-unasked: nobody waits for it any more.
+ * - report-malformed: the report cannot be decoded.
+ * - report-odd: a piece does not match the others, or is from an earlier incarnation.
+ * - report-for-another: the report names another gateway.
+ * - reply-unasked: no command is waiting for the reply.
  */
 export type GatewayDrop =
   | 'report-malformed'
@@ -60,7 +62,7 @@ interface Shown {
   frames: PlainFields;
 }
 
-/** Until a member has told of its frames. */
+/** Published until a member has reported its frame counts. */
 const NO_FRAMES: PlainFields = { sent: {}, heard: {}, dropped: {} };
 
 export class Gateway {
@@ -70,7 +72,7 @@ export class Gateway {
   private readonly reassembler = new Reassembler();
   private readonly asked: Asked;
   private readonly shown = new Map<MemberIndex, Shown>();
-  /** The warning that was told last: all connections lose their broker at once, and for one reason. */
+  /** Suppresses duplicates: all connections lose the broker together, for the same reason. */
   private lastWarning: string | null = null;
   private closed = false;
 
@@ -82,12 +84,12 @@ export class Gateway {
     this.asked = new Asked({ self, timeline, say, repeatMs: times.commandEveryMs });
   }
 
-  /** A frame of a member was heard, whatever is in it, and it is authentic. */
+  /** Any authenticated frame from this member was received. */
   heard(from: MemberIndex): void {
     this.shown.get(from)?.spoken.heard();
   }
 
-  /** An aside that `from` said in its `boot`. */
+  /** Handles a service frame that `from` sent in its incarnation `boot`. */
   onAside(from: MemberIndex, aside: Aside, boot: number): void {
     if (this.closed || from === this.options.self) return;
     this.heard(from);
@@ -96,7 +98,7 @@ export class Gateway {
       this.options.onDrop('reply-unasked', aside.error.length);
   }
 
-  /** Says `offline` for all, and takes leave; half a second at most. */
+  /** Publishes `offline` for all members and disconnects, within half a second. */
   async close(): Promise<void> {
     this.closed = true;
     this.asked.close();
@@ -117,7 +119,7 @@ export class Gateway {
     else if (!this.show(from, content)) onDrop('report-malformed', bytes.length);
   }
 
-  /** False when there is nothing in it that can be shown. */
+  /** Returns false if any part of the report is malformed. */
   private show(from: MemberIndex, { what, fields }: ReportContent): boolean {
     const { roster } = this.options;
     switch (what) {
@@ -144,7 +146,7 @@ export class Gateway {
     const { roster, zone } = this.options;
     const shown = Object.assign(this.shownOf(from), news);
     const { state, frames, spoken } = shown;
-    // Counts alone are no state.
+    // Counts are published only as part of a state.
     if (state === null) return;
     spoken.state({ v: 1, id: memberId(roster, from), zone, ...state, frames, via: this.id });
   }
@@ -195,7 +197,7 @@ export class Gateway {
           kind: isRobot(roster, from) ? 'robots' : 'pads',
           id,
           onCommand: (command) => {
-            // Who asks and why is too long for the air: it stands here.
+            // Sender and reason are too long for the radio, so the gateway logs them.
             log.warn(`gateway: ${id} is ${askedFor(command)}`);
             return this.asked.ask(from, id, command);
           },

@@ -1,6 +1,6 @@
 /**
- * A member's part in telemetry where the radio is a serial one: it speaks for all others, or it reports to the
- * member that does. This is where the pieces of both are put together.
+ * Assembles a member's telemetry over a serial radio. The member is either the gateway, or it
+ * reports to the gateway.
  */
 import { type MemberIndex, memberCount, type Roster } from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
@@ -20,37 +20,37 @@ export interface RadioTelemetryOptions
   readonly zone: string;
   readonly roster: Roster;
   readonly self: MemberIndex;
-  /** Who speaks for all; may be this member. */
+  /** The gateway, which may be this member. */
   readonly gateway: MemberIndex;
   readonly profile: SharedProfile;
-  /** A relay repeats each frame. */
+  /** A repeater retransmits each frame. */
   readonly relayed: boolean;
   readonly timeline: Timeline;
   readonly radio: Pick<Radio, 'send'> & {
     setReports(next: (() => Uint8Array | null) | null): void;
     wake(): void;
   };
-  /** The frame of an aside, or null while nothing may be sent (Driver.sealAside). */
+  /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (aside: Aside) => Uint8Array | null;
-  /** The state as it is now (Role.describe). */
+  /** Returns the current state (`Role.describe`). */
   readonly describe: () => Readonly<Record<string, unknown>>;
   readonly counts: () => FrameCounts;
-  /** Carries a command out; `done` is called once, with null or with why not. */
+  /** Executes a command. `done` is called once, with null or an error message. */
   readonly obey: (order: Order, done: (error: string | null) => void) => void;
-  /** What came over the radio and was of no use, to be counted. */
+  /** Counts a received frame that could not be used. */
   readonly onDrop: (reason: GatewayDrop | 'command-unheeded', bytes: number) => void;
 }
 
 export interface RadioTelemetry {
-  /** The state may be another one. */
+  /** Call when the state may have changed. */
   changed(): void;
-  /** Something happened that the event topic is to carry. */
+  /** Queues an event for the event topic. */
   note(record: TraceRecord): void;
-  /** What the radio's link does. */
+  /** The radio's link came up or went down. */
   setLink(up: boolean): void;
-  /** An authentic frame of a member was heard, whatever is in it. */
+  /** Any authenticated frame from this member was received. */
   heard(from: MemberIndex): void;
-  /** An aside that `from` said in its `boot`; others than reports, commands and replies are left alone. */
+  /** Handles reports, commands and replies that `from` sent in its incarnation `boot`. */
   onAside(from: MemberIndex, aside: Aside, boot: number): void;
   close(): Promise<void>;
 }
@@ -59,7 +59,7 @@ export function startRadioTelemetry(options: RadioTelemetryOptions): RadioTeleme
   return options.self === options.gateway ? speaking(options) : reporting(options);
 }
 
-/** Says an aside once, before all reports: somebody waits for it. */
+/** Sends a service frame once, ahead of all reports, because an operator is waiting for it. */
 function sayer({ radio, seal }: RadioTelemetryOptions): (aside: Aside) => void {
   return (aside) => {
     const frame = seal(aside);
@@ -71,7 +71,7 @@ function timesOf({ profile, roster, relayed }: RadioTelemetryOptions) {
   return reportTimes(profile, memberCount(roster), relayed);
 }
 
-/** What the gateway shows of itself goes to the broker without this. */
+/** The gateway's own state and events go directly to the broker, not through this object. */
 function speaking(options: RadioTelemetryOptions): RadioTelemetry {
   const gateway = new Gateway({ ...options, times: timesOf(options), say: sayer(options) });
   return {

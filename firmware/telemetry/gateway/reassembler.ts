@@ -1,9 +1,9 @@
 /**
- * Reports from their pieces, which may be lost, doubled, late or in another order.
+ * Reassembles reports from pieces that may be lost, duplicated, delayed or reordered.
  *
- * A piece belongs to a report by its sender, the sender's boot and the report's number, so that two reports are never
- * mixed, also when a restarted member counts from the beginning. A report with a lost piece is lost: it gives way to
- * those that come after it.
+ * A report is identified by sender, boot number and report number, so two reports are never mixed,
+ * even when a restarted member counts from zero again. A report with a lost piece is eventually
+ * evicted by newer ones.
  */
 import type { MemberIndex } from '../../../src/protocol/index.ts';
 import type { Report } from '../../../src/wire/aside.ts';
@@ -18,24 +18,24 @@ interface Partial {
 
 interface Sender {
   readonly boot: number;
-  /** Those that were begun, the oldest first. */
+  /** Incomplete reports, oldest first. */
   readonly open: Partial[];
-  /** Numbers of those that are done with, the oldest first. */
+  /** Numbers of completed or abandoned reports, oldest first. */
   readonly done: number[];
 }
 
-/** A member sends one report after the other: more are open only where frames overtake each other. */
+/** A member sends one report at a time, so several are open only after loss or reordering. */
 const MAX_OPEN = 4;
 const MAX_DONE = 16;
 
 export class Reassembler {
-  /** Reports of which a piece never came. */
+  /** The number of reports that were abandoned with a piece missing. */
   incomplete = 0;
   private readonly senders = new Map<MemberIndex, Sender>();
 
   /**
-   * Takes a piece that `from` sent in `boot`. The whole report when it was the last one missing, 'more' while there are
-   * others, 'odd' for a piece that does not fit what came before it.
+   * Adds a piece that `from` sent in `boot`. Returns the report once it is complete, 'more' until
+   * then, and 'odd' for a piece that does not match the earlier ones.
    */
   push(from: MemberIndex, boot: number, piece: Report): Uint8Array | 'more' | 'odd' {
     const sender = this.senderOf(from, boot);
@@ -57,7 +57,7 @@ export class Reassembler {
     return joined(partial);
   }
 
-  /** Null for a boot before the one that is known: frames of a former life. */
+  /** Returns null for frames from an earlier incarnation. */
   private senderOf(from: MemberIndex, boot: number): Sender | null {
     const known = this.senders.get(from);
     if (known && known.boot > boot) return null;

@@ -1,15 +1,16 @@
 /**
- * One member that the gateway speaks for, with a connection of its own to the broker: so the broker itself says
- * `offline` for each of them when the gateway dies.
+ * The gateway's proxy for one member. Each proxy has its own broker connection, so that the last
+ * will marks every member `offline` if the gateway dies.
  *
- * The connection is there while the member is heard. After a silence it takes leave, which says `offline`.
+ * The connection stays open while the member is heard. After a silence the proxy publishes
+ * `offline` and disconnects.
  */
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { Telemetry } from '../telemetry.ts';
 
 export interface SpokenForOptions {
   readonly timeline: Timeline;
-  /** A member that was not heard for so long is gone. */
+  /** A member that is silent for this long counts as offline. */
   readonly silenceMs: number;
   readonly open: () => Telemetry;
   readonly onSilence: () => void;
@@ -19,7 +20,7 @@ export interface SpokenForOptions {
 export class SpokenFor {
   private readonly options: SpokenForOptions;
   private link: Telemetry | null;
-  /** What is to be shown once the former connection has said `offline`. */
+  /** The state to publish once the previous connection has closed. */
   private newest: object | null = null;
   private heardAtMs: number;
   private leaving: Promise<void> | null = null;
@@ -32,12 +33,12 @@ export class SpokenFor {
     this.watch();
   }
 
-  /** Something authentic of the member was heard. */
+  /** An authenticated frame from the member was received. */
   heard(): void {
     this.heardAtMs = this.options.timeline.nowMs;
     if (this.link || this.closed) return;
     const { leaving } = this;
-    // One after the other: a late `offline` must not come after the new `online`.
+    // Wait for the old connection to close, so that its `offline` precedes the new `online`.
     if (leaving === null) this.openAgain();
   }
 

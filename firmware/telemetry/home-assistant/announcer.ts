@@ -1,8 +1,8 @@
 /**
- * When a member announces itself to Home Assistant: each time that its link to the broker comes up, since the broker may
- * have lost what it kept, and each time that Home Assistant says that it has started.
+ * Announces a member to Home Assistant whenever the broker link comes up, because the broker may
+ * have lost its retained messages, and whenever Home Assistant reports that it has started.
  *
- * Then all members would speak at once, so each waits for a while of its own first.
+ * In the second case each member waits for a random delay, so that they do not all publish at once.
  */
 
 import { systemTimers, type Timers } from '../../platform/alarm.ts';
@@ -11,10 +11,10 @@ import type { Discovery } from './discovery.ts';
 
 export interface AnnouncerOptions {
   readonly discovery: Discovery;
-  /** From 0 up to 1. */
+  /** Returns a number in [0, 1). */
   readonly random: () => number;
   readonly timers?: Timers | undefined;
-  /** At most so long after Home Assistant has started. */
+  /** The maximum delay after Home Assistant has started. */
   readonly longestWaitMs?: number;
 }
 
@@ -34,7 +34,7 @@ export function homeAssistantAnnouncer(options: AnnouncerOptions): Companion {
       announce();
     },
     onMessage(topic, message, retained) {
-      // What the broker has kept tells of a start that was before this link came up.
+      // A retained status refers to a start before this link came up.
       if (topic !== STATUS || retained || !isOnline(message) || waiting !== null) return;
       const onDue = () => {
         waiting = null;

@@ -1,6 +1,6 @@
 /**
- * The message with which a member announces itself to Home Assistant: one device with all its entities, in the device
- * discovery format (home-assistant.io, MQTT integration: "Device discovery payload").
+ * A member's discovery message for Home Assistant: one device with all its entities
+ * (home-assistant.io, MQTT integration: "Device discovery payload").
  */
 
 import { padEntities, robotEntities } from './entities.ts';
@@ -8,9 +8,9 @@ import { type AnnouncedMember, type Component, componentOf, uniqueId } from './e
 
 export interface DiscoveryOptions {
   readonly member: AnnouncedMember;
-  /** Id of the member that speaks for this one, or null. */
+  /** Id of the member's gateway, or null. */
   readonly via: string | null;
-  /** Of Roost. */
+  /** The version of Roost. */
   readonly version: string | null;
 }
 
@@ -25,7 +25,7 @@ export interface DiscoveryPayload {
   readonly components: Readonly<Record<string, Component>>;
 }
 
-/** Ids have letters, digits, - and _ alone, and so has what stands in the topic, as Home Assistant wants it. */
+/** Home Assistant allows only letters, digits, - and _ here, and ids contain nothing else. */
 export function discoveryTopic({ swarm, id }: Pick<AnnouncedMember, 'swarm' | 'id'>): string {
   return `homeassistant/device/${swarm}_${id}/config`;
 }

@@ -1,4 +1,7 @@
-/** What Home Assistant shows of a robot and of a pad. The keys stand in its database: add, but don't rename. */
+/**
+ * The Home Assistant entities of a robot and a pad. Home Assistant stores the keys in its database,
+ * so add keys but never rename them.
+ */
 
 import type { Phase } from '../../../src/roles/role.ts';
 import type { Entity } from './entity.ts';
@@ -13,7 +16,7 @@ import {
   QUEUE_PLACE,
 } from './templates.ts';
 
-/** As a record, so that the compiler misses none: Home Assistant drops a state that is not in the list. */
+/** A record, so that the compiler checks for completeness. Home Assistant drops unlisted states. */
 const ROBOT_PHASES: Readonly<Record<Phase, true>> = {
   working: true,
   parked: true,
@@ -94,7 +97,7 @@ export function robotEntities(): readonly Entity[] {
   ];
 }
 
-/** Without a button that takes the pad from a robot: that asks for a reason, which a button cannot give. */
+/** There is no release button: releasing a pad needs a reason, which a button cannot give. */
 export function padEntities(id: string): readonly Entity[] {
   return [
     {

@@ -1,6 +1,6 @@
 /**
- * An entity of Home Assistant as Roost describes it, and as Home Assistant wants to read it: a component of a device
- * discovery message (home-assistant.io, MQTT integration: "Device discovery payload", sensor, binary_sensor, button).
+ * Converts Roost's description of an entity into a component of a Home Assistant discovery message
+ * (home-assistant.io, MQTT integration: "Device discovery payload", sensor, binary_sensor, button).
  */
 
 import type { OrderName } from '../../../src/roles/orders.ts';
@@ -13,12 +13,12 @@ export interface AnnouncedMember {
 }
 
 interface Shown {
-  /** Stands in ids: never change it. */
+  /** Part of the entity's ids, so it must never change. */
   readonly key: string;
-  /** What people read; Home Assistant puts the name of the device before it. */
+  /** The display name. Home Assistant prefixes it with the device name. */
   readonly name: string;
   readonly icon?: string;
-  /** About the swarm's inner life rather than about what the device does. */
+  /** Describes the swarm's internals rather than the device's activity. */
   readonly isDiagnostic?: boolean;
 }
 
@@ -26,10 +26,10 @@ export interface SensorEntity extends Shown {
   readonly platform: 'sensor';
   readonly template: string;
   readonly deviceClass?: 'battery' | 'enum';
-  /** All that it may be, of an enum. */
+  /** The possible values of an enum. */
   readonly options?: readonly string[];
   readonly unit?: string;
-  /** A number at this moment, of which a history is kept. */
+  /** A numeric measurement, for which Home Assistant keeps statistics. */
   readonly isMeasured?: boolean;
 }
 
@@ -42,7 +42,7 @@ export interface BinarySensorEntity extends Shown {
 export interface ButtonEntity extends Shown {
   readonly platform: 'button';
   readonly verb: OrderName;
-  /** Rather a setting of the device than its main use. */
+  /** Listed under the device's configuration instead of its controls. */
   readonly isSetting?: boolean;
 }
 
@@ -51,7 +51,7 @@ export type Entity = SensorEntity | BinarySensorEntity | ButtonEntity;
 /** One entry of `components`. */
 export type Component = Readonly<Record<string, unknown>>;
 
-/** The same in all of Home Assistant, and for ever: with it go the user's own names and the history. */
+/** Must be unique and stable: Home Assistant attaches custom names and history to this id. */
 export function uniqueId({ swarm, id }: AnnouncedMember, key?: string): string {
   return ['roost', swarm, id, ...(key === undefined ? [] : [key])].join('_');
 }
@@ -61,7 +61,7 @@ export function componentOf(member: AnnouncedMember, entity: Entity): Component 
   const common = {
     platform,
     unique_id: uniqueId(member, key),
-    // Asked for as an id that reads well; Home Assistant numbers it when it is taken.
+    // A readable suggestion. Home Assistant appends a number if it is taken.
     default_entity_id: `${platform}.${slug([member.swarm, member.id, key].join('_'))}`,
     name,
     ...(icon === undefined ? {} : { icon }),
@@ -93,13 +93,13 @@ export function componentOf(member: AnnouncedMember, entity: Entity): Component 
         command_topic: commandTopic(member, entity.verb),
         payload_press: PRESSED,
         qos: 1,
-        // A retained command would be obeyed anew after each break; members refuse it.
+        // Members refuse retained commands, which would run again after every reconnect.
         retain: false,
       };
   }
 }
 
-/** The payload of a command (command.ts). Who pressed the button is not told to a template. */
+/** The command payload. Home Assistant does not expose who pressed the button. */
 const PRESSED = JSON.stringify({ by: 'Home Assistant' });
 
 function sensorPart({ deviceClass, options, unit, isMeasured, template }: SensorEntity): object {
@@ -118,7 +118,7 @@ function categoryOf(entity: Entity): object {
   return {};
 }
 
-/** As entity ids have to be: small letters, digits, and single _ between them. */
+/** Entity ids allow only lower-case letters, digits and single underscores between them. */
 function slug(text: string): string {
   return text
     .toLowerCase()

@@ -1,11 +1,11 @@
 /**
- * How Home Assistant takes a value out of a state: the few Jinja templates that all entities are made of.
+ * The Jinja templates with which Home Assistant extracts entity values from a state message.
  *
- * A field that is null, or that a member of another version does not have, comes out as `None`, which Home Assistant
+ * A field that is null, or missing in another version, renders as `None`, which Home Assistant
  * shows as unknown and not as an error.
  */
 
-/** A field as it is. */
+/** The unchanged value of a field. */
 export function field(name: string): string {
   return `{{ value_json.get('${name}') }}`;
 }
@@ -15,19 +15,19 @@ export function onOff(name: string): string {
   return `{{ {true: 'ON', false: 'OFF'}.get(value_json.get('${name}')) }}`;
 }
 
-/** Whether something is the matter. */
+/** ON if there is a fault or an alarm. */
 export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('alarm') else 'OFF' }}`;
 
-/** What is the matter. Null says that nothing is, and not that nothing is known. */
+/** The fault or alarm text. Null means that there is none, not that it is unknown. */
 export const ALARM = `{{ value_json.get('fault') or value_json.get('alarm') or 'none' }}`;
 
-/** The robot's own place in the queue of whichever pad it waits for: 1 is next. */
+/** The robot's position in the queue that it waits in. 1 is next. */
 export const QUEUE_PLACE =
   '{% set found = namespace(place=none) %}' +
   "{% for pad in value_json.get('pads', []) if value_json.id in pad.queue %}" +
   '{% set found.place = pad.queue.index(value_json.id) + 1 %}{% endfor %}{{ found.place }}';
 
-/** What this pad's controller says of its own pad, and not of others that it has overheard. */
+/** Selects the controller's own pad among all pads that it has overheard. */
 function ofPad(pad: string, rest: string): string {
   return `{{ ${rest.replace('PAD', `value_json.get('pads', []) | selectattr('pad', 'eq', '${pad}')`)} }}`;
 }
@@ -41,7 +41,7 @@ export function padQueueLength(pad: string): string {
   return ofPad(pad, "PAD | map(attribute='queue') | map('length') | first | default(none)");
 }
 
-/** Whom the controller has admitted. */
+/** The robot that the controller has admitted. */
 export function padRobot(pad: string): string {
   return ofPad(pad, "PAD | map(attribute='lease') | first | default(none) or 'none'");
 }

@@ -1,20 +1,20 @@
 /**
- * Events that wait for the radio: the ones that a person must see first, then the older ones first.
+ * Events queued for the radio, ordered by importance to an operator and then by age.
  *
- * The queue is short, since on a busy channel what waits for long is no news. When it is full, the oldest of the
- * least important is given up, and counted, so that a gap in the events has a reason.
+ * The queue is short, because events are stale after a long wait on a busy channel. When it is
+ * full, the oldest of the least important events is dropped and counted, which explains the gap.
  */
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 
 export interface WaitingEvent {
   readonly record: TraceRecord;
-  /** On the timeline of the source. */
+  /** When the event was queued, on the report source's timeline. */
   readonly sinceMs: number;
 }
 
 const MAX_EVENTS_WAITING = 32;
 
-/** Lower is sooner. What is not named here is in between. */
+/** Lower numbers are sent first. Unlisted events have the default importance. */
 const USUAL = 1;
 const IMPORTANCE: Readonly<Record<string, number>> = {
   alarm: 0,
@@ -24,7 +24,7 @@ const IMPORTANCE: Readonly<Record<string, number>> = {
   exit: 0,
   leader: 0,
   mint: 0,
-  // Seen in the state as well, or of interest to those who look for a fault.
+  // Also visible in the state, or useful only for debugging.
   body: 2,
   renew: 2,
   token: 2,
@@ -39,22 +39,22 @@ function importanceOf({ record }: WaitingEvent): number {
 }
 
 export class EventQueue {
-  /** Events that were given up. */
+  /** The number of dropped events. */
   unsent = 0;
-  /** In the order in which they are to be sent. */
+  /** In sending order. */
   private readonly waiting: WaitingEvent[] = [];
 
   get first(): WaitingEvent | undefined {
     return this.waiting[0];
   }
 
-  /** Whether there is an event that goes before a state. */
+  /** Whether the first event takes priority over a state report. */
   get isUrgent(): boolean {
     const { first } = this;
     return first !== undefined && importanceOf(first) === 0;
   }
 
-  /** In the order of sending; not to be changed. */
+  /** In sending order. */
   get all(): readonly WaitingEvent[] {
     return this.waiting;
   }
@@ -66,7 +66,7 @@ export class EventQueue {
     if (this.waiting.length > MAX_EVENTS_WAITING) this.giveUpOne();
   }
 
-  /** Takes the first `count` off. */
+  /** Removes and returns the first `count` events. */
   take(count: number): readonly WaitingEvent[] {
     return this.waiting.splice(0, count);
   }

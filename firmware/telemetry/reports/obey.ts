@@ -1,9 +1,9 @@
 /**
- * A member's side of commands over the radio: each is carried out once, however often it is heard, and answered as
- * often as it is heard.
+ * Receives commands from the gateway over the radio. Each command is executed once, and answered
+ * every time it is received.
  *
- * Only the configured gateway is obeyed. That keeps order and is no line of defence: whoever holds the swarm's key can
- * speak as the gateway.
+ * Only the configured gateway is obeyed. That is not a security boundary: any holder of the swarm
+ * key can impersonate the gateway.
  */
 import type { MemberIndex } from '../../../src/protocol/index.ts';
 import { ORDER_NAMES } from '../../../src/roles/orders.ts';
@@ -14,36 +14,36 @@ import { type Order, orderOf } from '../commands.ts';
 export interface ObeyOptions {
   readonly self: MemberIndex;
   readonly gateway: MemberIndex;
-  /** Says an aside to all members, once; it may be lost. */
+  /** Broadcasts a service frame once. It may be lost. */
   readonly say: (reply: Reply) => void;
-  /** Carries a command out; `done` is called once, with null or with why not. */
+  /** Executes a command. `done` is called once, with null or an error message. */
   readonly obey: (order: Order, done: (error: string | null) => void) => void;
 }
 
 interface Known {
   readonly ticket: number;
-  /** Undefined while it is carried out. */
+  /** Undefined while the command is running. */
   error?: string | null;
 }
 
-/** The gateway has at most sixteen commands under way for one member (telemetry.ts). */
+/** The gateway has at most sixteen commands in flight per member (telemetry.ts). */
 const MAX_KNOWN = 32;
-/** So that a reply fits a frame of every radio; the smallest takes 100 bytes. */
+/** A reply must fit one frame on every radio, and the smallest carries 100 bytes. */
 const MAX_ERROR_BYTES = 64;
 
 export class Obeying {
   private readonly options: ObeyOptions;
   private boot = -1;
-  /** Commands of the gateway's boot, the oldest first. */
+  /** Commands from the gateway's current incarnation, oldest first. */
   private known: Known[] = [];
-  /** All tickets up to this one are done with. */
+  /** The highest ticket that was evicted from the list. */
   private forgotten = 0;
 
   constructor(options: ObeyOptions) {
     this.options = options;
   }
 
-  /** A command that `from` gave in `boot`. False when it is not for this member to obey. */
+  /** Handles a command that `from` sent in `boot`. Returns false if this member must ignore it. */
   hear(from: MemberIndex, boot: number, command: Command): boolean {
     const { self, gateway } = this.options;
     if (from !== gateway || command.to !== self || boot < this.boot) return false;
@@ -55,7 +55,7 @@ export class Obeying {
     const { ticket } = command;
     const known = this.known.find((one) => one.ticket === ticket);
     if (known) this.answer(known);
-    // One that was forgotten may have been carried out.
+    // An evicted ticket may already have been executed.
     else if (ticket > this.forgotten) this.begin(ticket, command.verb, boot);
     return true;
   }
@@ -82,12 +82,12 @@ export class Obeying {
   }
 }
 
-/** UTF-8, cut before a character that does not fit. */
+/** Encodes as UTF-8, truncated at a character boundary. */
 function shortened(text: string): Uint8Array {
   const bytes = utf8(text.toWellFormed());
   if (bytes.length <= MAX_ERROR_BYTES) return bytes;
   let end = MAX_ERROR_BYTES;
-  // Bytes of the form 10xxxxxx go on with a character that began before them.
+  // 10xxxxxx is a continuation byte.
   while (end > 0 && ((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
   return bytes.slice(0, end);
 }

@@ -1,9 +1,9 @@
 /**
- * What a member without a network shows of itself: reports for the gateway, one piece a frame, made when the radio
- * has room for one and not before. So a state is always the newest, and nothing old waits.
+ * Produces a radio-only member's reports for the gateway, one piece per frame. A report is built
+ * only when the radio has room, so it always has the latest state.
  *
- * A report that was begun is finished, whatever happens meanwhile: its first pieces are on the air already and are
- * lost without the rest, and a member that changes often would never finish one.
+ * A started report is always finished. Its first pieces are useless without the rest, and a member
+ * whose state changes often would otherwise never complete one.
  */
 
 import type { MemberIndex, Roster } from '../../../src/protocol/index.ts';
@@ -30,25 +30,25 @@ export interface ReportSourceOptions {
   readonly gateway: MemberIndex;
   readonly times: ReportTimes;
   readonly timeline: Timeline;
-  /** The state as it is now (Role.describe). */
+  /** Returns the current state (`Role.describe`). */
   readonly describe: () => Readonly<Record<string, unknown>>;
   readonly counts: () => FrameCounts;
-  /** The frame of a piece, or null while nothing may be sent (Driver.sealAside). */
+  /** Encodes a piece as a frame. Returns null while the member may not send. */
   readonly seal: (report: Report) => Uint8Array | null;
-  /** There may be a report: the radio should ask for it when it has room. */
+  /** Asks the radio to call `next` when it has room. */
   readonly wake: () => void;
 }
 
-/** Numbers of reports begin anew when there are no more of them; the gateway has forgotten the first by then. */
+/** Report numbers wrap around. The gateway has forgotten the first ones by then. */
 const NUMBERS = 2 ** 32;
-/** While nothing may be sent, a piece is tried again so often: the boot number is not on disk yet, for instance. */
+/** The retry delay while the member may not send, such as before its boot number is on disk. */
 const RETRY_MS = 100;
 
 export class ReportSource {
   private readonly options: ReportSourceOptions;
   private readonly codec: ReportCodec;
   private readonly events = new EventQueue();
-  /** Pieces of the report that was begun. */
+  /** The unsent pieces of the current report. */
   private pieces: Report[] = [];
   private number = 0;
   /** The state that was sent last, without its countdown. */
@@ -57,7 +57,7 @@ export class ReportSource {
   private countedAtMs: number;
   private changedSince = true;
   private isUp = false;
-  /** When the radio is to be woken, the soonest last. */
+  /** Scheduled wake-ups of the radio, soonest last. */
   private readonly planned: number[] = [];
 
   constructor(options: ReportSourceOptions) {
@@ -66,28 +66,28 @@ export class ReportSource {
     this.countedAtMs = options.timeline.nowMs;
   }
 
-  /** Events that found no room: told among the dropped frames, as `event-unsent`. */
+  /** Events that were dropped. They are reported among the dropped frames as `event-unsent`. */
   get unsent(): number {
     return this.events.unsent;
   }
 
-  /** The state may be another one. */
+  /** Call when the state may have changed. */
   changed(): void {
     this.changedSince = true;
     this.plan();
   }
 
-  /** Something happened that the event topic is to carry. */
+  /** Queues an event for the event topic. */
   note(record: TraceRecord): void {
     this.events.push({ record, sinceMs: this.options.timeline.nowMs });
     this.plan();
   }
 
-  /** What the radio's link does: while it is down, nothing is made, since it would be lost. */
+  /** While the radio's link is down no reports are built, because they would be lost. */
   setLink(up: boolean): void {
     this.isUp = up;
     if (!up) {
-      // Half a report is of no use after a break, and what was told just before it may be lost.
+      // A partial report is useless after an outage, and the last state may have been lost.
       this.pieces = [];
       this.shown = null;
       this.changedSince = true;
@@ -110,7 +110,7 @@ export class ReportSource {
     return frame;
   }
 
-  /** Makes the next report, when there is something to tell. */
+  /** Starts the next report, if one is due. */
   private begin(): void {
     const { nowMs } = this.options.timeline;
     if (this.events.isUrgent) this.beginEvents(nowMs);
@@ -119,7 +119,7 @@ export class ReportSource {
     else if (this.events.first) this.beginEvents(nowMs);
   }
 
-  /** False when the state is the one that was shown last, and that is not long ago. */
+  /** Returns false if the state is unchanged and was sent recently. */
   private beginState(nowMs: number): boolean {
     const { describe, times, roster, self } = this.options;
     this.changedSince = false;
@@ -143,7 +143,7 @@ export class ReportSource {
     this.cut(this.encode('counts', [packCounts({ sent, heard, dropped: all })]));
   }
 
-  /** As many events as fit one piece; one alone may take several. */
+  /** Packs as many events as fit one piece. A single event may take several pieces. */
   private beginEvents(nowMs: number): void {
     const packed: PlainFields[] = [];
     let bytes: Uint8Array | null = null;
@@ -161,7 +161,7 @@ export class ReportSource {
     return this.codec.encode({ what, gateway: this.options.gateway, fields });
   }
 
-  /** False for a report that has too many pieces. */
+  /** Splits a report into pieces. Returns false if it is too large. */
   private cut(bytes: Uint8Array | null): boolean {
     if (bytes === null) return false;
     const parts = Math.ceil(bytes.length / REPORT_PIECE_BYTES);
@@ -185,7 +185,7 @@ export class ReportSource {
     return this.countedAtMs + this.options.times.countsEveryMs;
   }
 
-  /** Wakes the radio when there is, or will be, something to tell. */
+  /** Schedules a wake-up of the radio for when the next report is due. */
   private plan(): void {
     if (!this.isUp) return;
     const { nowMs } = this.options.timeline;
@@ -194,9 +194,9 @@ export class ReportSource {
   }
 
   /**
-   * Never at once, but as the next thing that happens: whoever tells of a change is in the middle of it, and what
-   * happens together goes into one report. Only what is sooner than all that is planned is planned as well: the
-   * radio asks then, and what is to come later is planned anew.
+   * Never wakes the radio synchronously: the caller is in the middle of a change, and simultaneous
+   * changes belong in one report. Only a wake-up earlier than all scheduled ones is added, because
+   * each wake-up schedules the later ones again.
    */
   private planAt(atMs: number): void {
     const { planned } = this;

@@ -1,46 +1,45 @@
 /**
- * How often members may show themselves, from what their reports cost on the air.
+ * Derives report intervals from their air time.
  *
- * All reports together get a tenth of the channel (src/radio/report-pace.ts sees to that). A member's part of it
- * is one full piece in each `pieceEveryMs`. What it wants to tell is spread so that this is enough: states get half
- * of it at most, so that events find room, and a state that has not changed a quarter.
+ * All reports together get a tenth of the channel (src/radio/report-pace.ts enforces that). A
+ * member's share is one full piece per `pieceEveryMs`. Changed states use at most half of it, which
+ * leaves room for events, and unchanged states at most a quarter.
  */
 import { endToEndMs, frameAirMs, type SharedProfile } from '../../../src/radio/profile.ts';
 import { REPORT_FRAME_BYTES, reportShareOf } from '../../../src/radio/transmit.ts';
 
-/** All in milliseconds. */
 export interface ReportTimes {
   /** The mean time between two full pieces of one member. */
   readonly pieceEveryMs: number;
-  /** Between two states that differ. */
+  /** The minimum time between two different states. */
   readonly reportEveryMs: number;
-  /** Between two states that do not. */
+  /** The time after which an unchanged state is repeated. */
   readonly stateEveryMs: number;
-  /** Between two counts of frames. */
+  /** The time between two reports of frame counts. */
   readonly countsEveryMs: number;
-  /** A member that was not heard for so long is gone: it has missed three states in a row. */
+  /** A member silent for this long has missed three states in a row, and counts as offline. */
   readonly silenceMs: number;
-  /** First wait for the reply to a command, before it is repeated. */
+  /** The delay before the first retry of a command. */
   readonly commandEveryMs: number;
 }
 
-/** The pauses between pieces are drawn from one to one and a half (report-pace.ts). */
+/** Pauses between pieces are stretched by a random factor from 1 to 1.5 (report-pace.ts). */
 const MEAN_SPREAD = 1.25;
 /** A state has two pieces at most, as long as there are few pads. */
 const STATE_PIECES = 2;
 const COUNTS_PIECES = 5;
 const SOONEST_STATE_MS = 100;
-/** As over MQTT (contract of the state topic), where the radio can carry it. */
+/** The same as for the MQTT state topic, if the radio can carry it. */
 const STATE_EVERY_MS = 30_000;
 const COUNTS_EVERY_MS = 300_000;
-/** A command and its reply, each behind a frame of somebody else. */
+/** A command and its reply, each queued behind another member's frame. */
 const EXCHANGE_FRAMES = 4;
 const COMMAND_BYTES = 40;
 const SOONEST_REPEAT_MS = 300;
 
 /**
- * `members`: how many are in the zone, whether they report or not. `relayed`: a relay repeats each frame, which takes
- * twice the time then.
+ * `members` counts all members of the zone, whether or not they report. A repeater doubles the air
+ * time of each frame.
  */
 export function reportTimes(profile: SharedProfile, members: number, relayed = false): ReportTimes {
   const copies = relayed ? 2 : 1;

@@ -1,34 +1,34 @@
 /**
- * What the versions of VDA 5050 say differently, as data: names of topics, of fields, of states and of errors.
- * Everything else here is written once, for both.
+ * The differences between VDA 5050 2.1 and 3.0 as data: names of topics, fields, states and errors.
+ * All other code in this folder serves both versions.
  */
 
 import type { VdaVersion } from '../../config/swarm-config.ts';
 
 export interface Dialect {
-  /** As each message's header says it. */
+  /** The version in each message header. */
   readonly version: string;
   /** The first two levels of every topic. */
   readonly topicRoot: string;
-  /** The broker says so, by the last will. */
+  /** The connection state in the last will. */
   readonly connectionBroken: string;
   readonly actionDescription: 'actionDescription' | 'actionDescriptor';
-  /** What an instant action may do to others; the schema's enumeration. */
+  /** The blocking types that the schema allows for an instant action. */
   readonly blockingTypes: readonly string[];
-  /** The array of the state that tells what became of instant actions. */
+  /** The array of the state message that lists instant actions. */
   readonly instantActionStates: 'actionStates' | 'instantActionStates';
   readonly actionResult: 'resultDescription' | 'actionResult';
   readonly infoDescription: 'infoDescription' | 'infoDescriptor';
-  /** Operating mode of a robot that its swarm has not taken in yet. */
+  /** The operating mode of a robot that has not joined its swarm yet. */
   readonly startupMode: string;
-  /** Level of what a person should look at at once, although the robot can go on. */
+  /** The error level that needs immediate attention although the robot can continue. */
   readonly urgent: string;
   readonly errors: Readonly<Record<ErrorName, string>>;
 }
 
 /**
- * The first five are answers to messages; the standard names those of 3.0, and of 2.1 only `validationError`,
- * `orderError` and `noOrderToCancel`. The last five are the robot's own.
+ * The first five are responses to messages. Version 3.0 defines their names, but 2.1 only
+ * `validationError`, `orderError` and `noOrderToCancel`. The last five are the robot's own errors.
  */
 export type ErrorName =
   | 'malformed'

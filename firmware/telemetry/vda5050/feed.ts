@@ -1,8 +1,9 @@
 /**
- * The VDA 5050 status feed of one robot: its connection and its state for a fleet tool, and the few instant
- * actions that a charging swarm can follow. A status feed and no compliance (docs/run/vda5050.md).
+ * The VDA 5050 status feed of one robot: connection and state for a fleet tool, and the few instant
+ * actions that apply to charging. It is not a compliant implementation (docs/run/vda5050.md).
  *
- * It has a connection of its own, because a connection has one last will, and the member's own is taken.
+ * The feed has its own connection, because a connection has only one last will and the member's
+ * telemetry already uses one.
  */
 
 import type { VdaVersion } from '../../config/swarm-config.ts';
@@ -13,9 +14,9 @@ import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';
 import { headerSource } from './header.ts';
 import { InstantActionBook } from './instant-action-book.ts';
+import { parseObject } from './instant-actions.ts';
 import { MessageErrors } from './message-errors.ts';
 import { Refusals } from './refusals.ts';
-import { refuseOrder } from './refuse-order.ts';
 import { type RobotFacts, robotFacts } from './robot-facts.ts';
 import { stateMessage } from './state-message.ts';
 import { instantActionsTaker } from './take-instant-actions.ts';
@@ -24,9 +25,9 @@ import { serialNumber, vdaTopics } from './topics.ts';
 export interface VdaFeedOptions extends Pick<BrokerLinkOptions, 'url' | 'credentials'> {
   readonly version: VdaVersion;
   readonly swarm: string;
-  /** Of a robot: pads are no vehicles. */
+  /** The id of a robot. Pads have no feed. */
   readonly id: string;
-  /** Carries a command out, as those over MQTT. A throw or a rejection is answered as an error. */
+  /** Executes a command. A throw or a rejection is answered as an error. */
   readonly onCommand: (verb: 'charge' | 'release') => CommandOutcome | Promise<CommandOutcome>;
   readonly log: { info(message: string): void; warn(message: string): void };
   /** Milliseconds since 1970. */
@@ -42,17 +43,19 @@ export interface VdaTiming {
   readonly stateGapMs?: number;
 }
 
-/** The standard wants one every 30 s at least; this leaves room for a slow network. */
+/** The standard requires a state at least every 30 s. This leaves room for a slow network. */
 const STATE_EVERY_MS = 25_000;
-/** Between two states: the standard asks not to talk too much. */
+/** The minimum time between two states, since the standard asks to limit traffic. */
 const STATE_GAP_MS = 250;
 /** After a refusal is logged, further ones are only counted for this long. */
 const REFUSALS_QUIET_MS = 10_000;
 const BACKLOG_BYTES = 64 * 1024;
+const REFUSAL = 'orders are not taken: this is a status feed of a robot that goes by itself';
+const MAX_ORDER_ID_CHARACTERS = 128;
 
 const utf8 = new TextEncoder();
 
-/** Connects, and connects again for as long as it is open; never throws. Events are not part of this feed. */
+/** Connects, and reconnects until closed. Never throws. Events are not part of this feed. */
 export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const { version, swarm, id, log, wallMs, timing = {} } = options;
   const { timers = systemTimers, openLink = openBrokerLink } = options.platform ?? {};
@@ -100,7 +103,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     gap ??= timers.setTimeout(() => {
       gap = null;
       showState();
-      // Backed up: later. Down: when the link is up again.
+      // Retry if the link is congested. If it is down, `onUp` sends the state.
       if (shown === null && facts !== null && up) showStateSoon();
     }, timing.stateGapMs ?? STATE_GAP_MS);
   };
@@ -123,7 +126,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     clientName: `roost-${swarm}-${id}-vda5050`,
     isOnly: true,
     topics: [topics.instantActions, topics.order],
-    // Made anew for each connection, with a number and a time of its own.
+    // Built for each connection, with a new header id and timestamp.
     will: () => ({
       topic: topics.connection,
       payload: connectionText(dialect.connectionBroken),
@@ -180,4 +183,23 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       await link.close();
     },
   };
+}
+
+/**
+ * Refuses an order with an error in the state, so that the fleet tool does not wait forever. Roost
+ * shares pads and does not drive routes. Returns the reason, and never throws.
+ */
+function refuseOrder(payload: Uint8Array, errors: MessageErrors): string {
+  const order = parseObject(payload);
+  if (typeof order === 'string') {
+    errors.add('malformed', order, { topic: 'order' });
+    return order;
+  }
+  const { orderId, orderUpdateId } = order;
+  const references: Record<string, string> = { topic: 'order' };
+  if (typeof orderId === 'string')
+    references.orderId = orderId.slice(0, MAX_ORDER_ID_CHARACTERS).toWellFormed();
+  if (Number.isInteger(orderUpdateId)) references.orderUpdateId = String(orderUpdateId);
+  errors.add('orderRefused', REFUSAL, references);
+  return REFUSAL;
 }

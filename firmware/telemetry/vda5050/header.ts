@@ -1,6 +1,5 @@
 /**
- * The header of each message: who says it, when, and the how-manieth on its topic it is, so that whoever listens
- * sees what was lost.
+ * The header of each message: sender, time, and a sequence number per topic that reveals losses.
  */
 
 import { MANUFACTURER } from './topics.ts';
@@ -23,7 +22,7 @@ export interface HeaderOptions {
   readonly wallMs: () => number;
 }
 
-/** Each call makes the header of one further message of one topic. */
+/** Returns a function that builds the header of the next message on one topic. */
 export function headerSource({ version, serialNumber, wallMs }: HeaderOptions): () => Header {
   let next = 0;
   return () => {

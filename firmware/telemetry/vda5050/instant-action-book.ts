@@ -1,23 +1,24 @@
 /**
- * What became of each instant action. A command is over when the robot has taken it; an action is over when the
- * robot does what was asked for: `startCharging` when charge flows, which may be a long wait in a queue later.
+ * Tracks the status of instant actions. A command is complete once the robot accepts it, but an
+ * action only once it has taken effect: `startCharging` finishes when charge flows, possibly after
+ * a long wait in a queue. So the tracker follows the robot's state.
  *
- * So the book follows the robot's state. Ended actions stay until `clearInstantActions`, as the standard wants, or
- * until there are too many.
+ * Ended actions are kept until `clearInstantActions`, as the standard requires, or until there are
+ * too many.
  */
 
 import type { CommandOutcome } from '../command.ts';
 import type { InstantAction } from './instant-actions.ts';
 import type { RobotFacts } from './robot-facts.ts';
 
-/** These actions know no INITIALIZING (VDA 5050 2.1 and 3.0, table of predefined actions). */
+/** These actions have no INITIALIZING state (VDA 5050, table of predefined actions). */
 export type ActionStatus = 'RUNNING' | 'FINISHED' | 'FAILED';
 
 export interface ActionState {
   readonly actionId: string;
   readonly actionType: string;
   readonly status: ActionStatus;
-  /** What came of it, in plain words. */
+  /** A description of the result. */
   readonly result: string | null;
 }
 
@@ -26,13 +27,13 @@ interface Entry {
   readonly wish: 'charge' | 'release' | null;
   status: ActionStatus;
   result: string | null;
-  /** The robot has taken the command. */
+  /** The robot has accepted the command. */
   taken: boolean;
-  /** It has been seen on its way to a pad, so when it turns away it has given up. */
+  /** The robot was seen heading for a pad, so turning away means that it has given up. */
   sought: boolean;
 }
 
-/** Ended ones are dropped beyond this, the oldest first. */
+/** Beyond this number the oldest ended action is dropped. */
 export const MAX_ENTRIES = 32;
 /** As for commands over MQTT (telemetry.ts). */
 export const MAX_UNDER_WAY = 16;
@@ -44,11 +45,11 @@ const GIVEN_UP: readonly (string | null)[] = ['working', 'parked', 'leaving'];
 export class InstantActionBook {
   private entries: Entry[] = [];
   private readonly onFailure: (action: InstantAction, reason: string) => void;
-  /** An ended action had to go before anybody cleared it. */
+  /** An ended action was dropped before it was cleared. */
   private overflowed = false;
   private wasHeld = false;
 
-  /** `onFailure`: an action that was begun came to nothing. */
+  /** `onFailure` is called when a running action fails. */
   constructor(onFailure: (action: InstantAction, reason: string) => void) {
     this.onFailure = onFailure;
   }
@@ -65,12 +66,12 @@ export class InstantActionBook {
     return this.entries.some(({ action }) => action.actionId === actionId);
   }
 
-  /** One that is over as soon as it is told. */
+  /** Records an action that ends immediately. */
   note(action: InstantAction, status: 'FINISHED' | 'FAILED', result: string | null): void {
     this.push({ action, wish: null, status, result, taken: true, sought: false });
   }
 
-  /** One that becomes a command; false when too many are under way. */
+  /** Records an action that becomes a command. Returns false if too many are running. */
   begin(action: InstantAction, wish: 'charge' | 'release'): boolean {
     const underWay = this.entries.filter(({ status }) => status === 'RUNNING');
     if (underWay.length >= MAX_UNDER_WAY) return false;
@@ -85,7 +86,7 @@ export class InstantActionBook {
     return true;
   }
 
-  /** What the robot said to the command; `facts`: its state at that time. */
+  /** Records the robot's answer to the command. `facts` is its state at that time. */
   answered(actionId: string, outcome: CommandOutcome, facts: RobotFacts | null): void {
     const entry = this.entries.find(({ action }) => action.actionId === actionId);
     if (entry?.status !== 'RUNNING') return;
@@ -94,14 +95,14 @@ export class InstantActionBook {
       if (entry.wish === 'release') this.supersede('stopCharging came after it');
       if (facts !== null) this.follow(facts);
     } else if (entry.wish === 'release' && facts !== null && isAwayAtWork(facts)) {
-      // Idempotent: it does not charge, as it should.
+      // stopCharging is idempotent, and the robot is already not charging.
       this.end(entry, 'FINISHED', outcome.error);
     } else {
       this.end(entry, 'FAILED', outcome.error);
     }
   }
 
-  /** The robot's state is another one. */
+  /** Updates the running actions from a new robot state. */
   follow(facts: RobotFacts): void {
     const isHeldNow = facts.held && !this.wasHeld;
     this.wasHeld = facts.held;
@@ -112,7 +113,7 @@ export class InstantActionBook {
     }
   }
 
-  /** Drops what is over. */
+  /** Drops all ended actions. */
   clear(): void {
     this.entries = this.entries.filter(({ status }) => status === 'RUNNING');
     this.overflowed = false;

@@ -1,7 +1,9 @@
 /**
- * The message of the topic `instantActions`, checked before anything in it is done: who sends it is not known.
+ * Parses messages of the topic `instantActions`. The sender is unknown, so the whole message is
+ * validated before any action runs.
  *
- * What the official schema refuses is refused here, and what is addressed to another robot, and what is too much.
+ * A message is refused if it violates the official schema, addresses another robot, or is too
+ * large.
  */
 
 import type { Dialect } from './dialect.ts';
@@ -23,7 +25,7 @@ const MAX_TYPE_CHARACTERS = 64;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Never throws; the error says what is wrong with which field. */
+/** Never throws. The error names the invalid field. */
 export function parseInstantActions(
   payload: Uint8Array,
   dialect: Dialect,
@@ -38,7 +40,7 @@ export function parseInstantActions(
   return error === null ? { actions } : { error, headerId };
 }
 
-/** A JSON object, or what is wrong with it. */
+/** Returns a JSON object, or an error message. */
 export function parseObject(payload: Uint8Array): Fields | string {
   if (payload.length > MAX_MESSAGE_BYTES) {
     return `the message has ${payload.length} bytes; ${MAX_MESSAGE_BYTES} are the most`;

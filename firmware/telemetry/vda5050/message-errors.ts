@@ -1,6 +1,6 @@
 /**
- * Errors that answer messages: what was asked for and cannot be had. They stand in the state, since VDA 5050 has no
- * replies, and go when something is asked for that can be had.
+ * Errors in response to refused messages. VDA 5050 has no replies, so they are listed in the state
+ * until a supported request arrives.
  */
 
 import type { Dialect, ErrorName } from './dialect.ts';
@@ -19,7 +19,7 @@ export interface VdaError {
   readonly errorReferences?: readonly ErrorReference[];
 }
 
-/** More would hide the newest from whoever looks. */
+/** A longer list would bury the newest error. */
 const MAX_ERRORS = 8;
 const MAX_DESCRIPTION_CHARACTERS = 500;
 
@@ -35,7 +35,7 @@ export class MessageErrors {
     return this.errors;
   }
 
-  /** The robot can go on: a warning. `references` by key; the oldest error goes when there are too many. */
+  /** Adds a warning, since the robot can continue. Drops the oldest error if there are too many. */
   add(name: ErrorName, description: string, references: Readonly<Record<string, string>>): void {
     const error: VdaError = {
       errorType: this.dialect.errors[name],
@@ -47,13 +47,13 @@ export class MessageErrors {
       })),
     };
     const text = JSON.stringify(error);
-    // Sent again and again, it is one error still, and the newest.
+    // A repeated error is listed once, as the newest.
     this.errors = this.errors.filter((other) => JSON.stringify(other) !== text);
     this.errors.push(error);
     if (this.errors.length > MAX_ERRORS) this.errors.shift();
   }
 
-  /** Something that can be had was asked for. */
+  /** Call when a supported request arrives. */
   clear(): void {
     this.errors = [];
   }

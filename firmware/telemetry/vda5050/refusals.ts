@@ -1,6 +1,6 @@
 /**
- * Messages that were not taken, told in the log: the first at once, those that follow it as a number, so that
- * nobody fills a log by sending nonsense.
+ * Logs refused messages with a rate limit: the first one immediately and later ones as a count, so
+ * that invalid messages cannot flood the log.
  */
 
 import { systemTimers, type Timers } from '../../platform/alarm.ts';

@@ -1,15 +1,16 @@
 /**
- * What the status feed needs of a robot's state (docs/reference/mqtt.md, "State"), read with care: where a gateway
- * speaks for the robot, the state came over the radio, from another version perhaps.
+ * Extracts what the feed needs from a robot's state (docs/reference/mqtt.md, "State"). Every field
+ * is checked, because behind a gateway the state arrives over the radio, possibly from another
+ * version.
  */
 
 import { readWait, type WaitReport } from '../../../src/runtime/reason-text.ts';
 
 export interface RobotFacts {
-  /** Where it is in its work; null when nothing sensible was told. */
+  /** Null if the state has no valid phase. */
   readonly phase: string | null;
   readonly place: string | null;
-  /** Percent, 0 to 100; null: unknown. */
+  /** Percent, or null if unknown. */
   readonly battery: number | null;
   readonly charging: boolean;
   readonly fault: string | null;
@@ -18,13 +19,13 @@ export interface RobotFacts {
   readonly standing: string | null;
   readonly leader: string | null;
   readonly epoch: number | null;
-  /** The pad that is its own by the newest token that it knows. */
+  /** The pad that the robot holds according to the newest token that it knows. */
   readonly pad: string | null;
-  /** Its place in a queue, 1 is next. */
+  /** The robot's position in a queue. 1 is next. */
   readonly queued: { readonly pad: string; readonly place: number; readonly length: number } | null;
-  /** Why it waits. Without the countdown, which would cost a message a second. */
+  /** Why the robot waits. The countdown is left out, since it would cost a message a second. */
   readonly waiting: WaitReport | null;
-  /** The gateway that speaks for it. */
+  /** The robot's gateway. */
   readonly via: string | null;
 }
 
@@ -40,7 +41,7 @@ export function robotFacts(id: string, state: object): RobotFacts {
     phase,
     place: text(told.place),
     battery: percent(told.battery),
-    // Where nothing measures it, a robot on the pad is taken for one that charges.
+    // Without a charge sensor, the charging phase counts as charging.
     charging: typeof told.charging === 'boolean' ? told.charging : phase === 'charging',
     fault: text(told.fault),
     alarm: text(told.alarm),
@@ -55,7 +56,7 @@ export function robotFacts(id: string, state: object): RobotFacts {
   };
 }
 
-/** Texts are shown to people and compared; none is longer than a person reads, and none is empty. */
+/** Returns a non-empty, well-formed string of limited length, or null. */
 function text(value: unknown): string | null {
   if (typeof value !== 'string' || value === '') return null;
   return value.slice(0, MAX_TEXT_CHARACTERS).toWellFormed();

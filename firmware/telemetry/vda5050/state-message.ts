@@ -1,8 +1,8 @@
 /**
- * A robot's state in the words of VDA 5050, without its header.
+ * Builds the VDA 5050 state message of a robot, without its header.
  *
- * Whatever the standard requires and Roost does not know is said in the way that does least harm: no orders, no
- * nodes, no position, a battery of 0 with an error beside it, and `driving` unless the robot is known to stand.
+ * Required fields that Roost does not know get the least harmful value: no orders, nodes or
+ * position, a battery of 0 with an error, and `driving` unless the robot is known to stand still.
  */
 
 import { waitSentence } from '../../../src/runtime/reason-text.ts';
@@ -14,7 +14,7 @@ import type { RobotFacts } from './robot-facts.ts';
 export interface StateInput {
   readonly facts: RobotFacts;
   readonly actions: readonly ActionState[];
-  /** Ended actions went before anybody cleared them. */
+  /** Ended actions were dropped before they were cleared. */
   readonly actionsFull: boolean;
   readonly messageErrors: readonly VdaError[];
 }
@@ -40,7 +40,7 @@ export function stateMessage(dialect: Dialect, input: StateInput): object {
   };
 }
 
-/** Of a robot at work, or resting in a queue, Roost knows no more than that it may drive. */
+/** Roost cannot tell whether a working or waiting robot moves, so it assumes that it does. */
 function mayDrive({ phase, place }: RobotFacts): boolean {
   if (phase === 'fault' || phase === 'parked') return false;
   return place !== 'docked';
@@ -56,7 +56,7 @@ function actionState(dialect: Dialect, action: ActionState): object {
   };
 }
 
-/** In whole percent: tenths would be a message each, and tell nobody anything. */
+/** Rounds to whole percent, because every change costs a message. */
 function powerSupply({ version }: Dialect, { battery, charging }: RobotFacts): object {
   const percent = battery === null ? 0 : Math.round(battery);
   return version === '2.1.0'
@@ -64,7 +64,7 @@ function powerSupply({ version }: Dialect, { battery, charging }: RobotFacts): o
     : { powerSupply: { stateOfCharge: percent, charging } };
 }
 
-/** Required, and never more than this: Roost has no part in the safety of driving. */
+/** The field is required, but constant: Roost has no part in driving safety. */
 function safetyState({ version }: Dialect): object {
   return version === '2.1.0'
     ? { safetyState: { eStop: 'NONE', fieldViolation: false } }
@@ -97,7 +97,7 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
   return found;
 }
 
-/** For people and their screens; the standard forbids to decide by it. */
+/** For display only. The standard forbids basing decisions on it. */
 function information({ infoDescription }: Dialect, facts: RobotFacts): object[] {
   const { phase, queued, waiting, pad, held, leader, epoch, via } = facts;
   const found: object[] = [];

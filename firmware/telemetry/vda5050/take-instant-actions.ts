@@ -1,8 +1,9 @@
 /**
- * What a robot does with a message of instant actions: two become commands to the swarm's firmware, three are about
- * this feed itself, and all others are refused as the standard says, in the state.
+ * Handles a message of instant actions. Two action types become commands to the member, three
+ * concern only this feed, and all others are refused in the state, as the standard requires.
  */
 
+import { errorMessage } from '../../../src/runtime/format.ts';
 import type { CommandOutcome } from '../command.ts';
 import type { Dialect } from './dialect.ts';
 import type { InstantActionBook } from './instant-action-book.ts';
@@ -17,9 +18,9 @@ export interface InstantActionsOptions {
   readonly errors: MessageErrors;
   readonly facts: () => RobotFacts | null;
   readonly onCommand: (verb: 'charge' | 'release') => CommandOutcome | Promise<CommandOutcome>;
-  /** The state is to tell of something new. */
+  /** The state message has changed. */
   readonly onChange: () => void;
-  /** A state is asked for, changed or not. */
+  /** A state message was requested, even if unchanged. */
   readonly onStateRequest: () => void;
 }
 
@@ -27,7 +28,9 @@ const NO_ORDER = 'there is no order to cancel: this robot takes none';
 const TOO_MANY = 'too many actions at once';
 const RETAINED = 'a retained message is not obeyed; send it without retain';
 
-/** Takes messages; returns null, or why one was not taken at all. Never throws. */
+/**
+ * The returned handler gives null, or the reason why it refused the whole message. Never throws.
+ */
 export function instantActionsTaker(
   options: InstantActionsOptions,
 ): (payload: Uint8Array, retained: boolean) => string | null {
@@ -42,8 +45,7 @@ export function instantActionsTaker(
     try {
       outcome = await options.onCommand(verb);
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      outcome = { status: 'error', error: reason };
+      outcome = { status: 'error', error: errorMessage(error) };
     }
     book.answered(action.actionId, outcome, options.facts());
     options.onChange();
@@ -80,7 +82,7 @@ export function instantActionsTaker(
   };
 
   return (payload, retained) => {
-    // It would be obeyed anew after each break of the link.
+    // A retained message would run again after every reconnect.
     if (retained) return RETAINED;
     const parsed = parseInstantActions(payload, dialect, serialNumber);
     if ('error' in parsed) {
@@ -93,7 +95,7 @@ export function instantActionsTaker(
     const isNew = ({ actionId }: InstantAction) => !book.knows(actionId);
     if (actions.some((action) => isNew(action) && isSupported(action.actionType))) errors.clear();
     for (const action of actions) {
-      // What was sent twice is done once, but a state costs nothing.
+      // A duplicate action runs only once, but repeating a state is harmless.
       if (isNew(action)) take(action);
       else if (action.actionType === 'stateRequest') options.onStateRequest();
     }

@@ -1,6 +1,6 @@
 /**
- * Where the status feed of a robot is found: interface/version/manufacturer/serial number/topic, as VDA 5050
- * suggests it (2.1 section 6.3, 3.0 section 4.2).
+ * The topics of a robot's feed: interface/version/manufacturer/serial number/topic, as VDA 5050
+ * suggests (2.1 section 6.3, 3.0 section 4.2).
  */
 
 import { VDA_VERSIONS, type VdaVersion } from '../../config/swarm-config.ts';
@@ -9,21 +9,21 @@ import { dialectOf } from './dialect.ts';
 export const MANUFACTURER = 'roost';
 
 /**
- * Letters, digits and `_ . : -` are allowed. Names of swarms and members have no dot, so no two robots of two
- * swarms on one broker come to the same number.
+ * The standard allows letters, digits and `_ . : -`. Swarm and member names contain no dot, so the
+ * serial number is unique across the swarms on a broker.
  */
 export function serialNumber(swarm: string, id: string): string {
   return `${swarm}.${id}`;
 }
 
 export interface VdaTopics {
-  /** Published, retained, also by the broker as the last will. */
+  /** Published and retained. Also the topic of the last will. */
   readonly connection: string;
   /** Published. */
   readonly state: string;
-  /** Heard. */
+  /** Subscribed. */
   readonly instantActions: string;
-  /** Heard, in order to refuse it. */
+  /** Subscribed only to refuse orders. */
   readonly order: string;
 }
 
@@ -38,7 +38,7 @@ export function vdaTopics(version: VdaVersion, swarm: string, id: string): VdaTo
   };
 }
 
-/** Whose robot an address is, in whichever version; null where it is none of Roost's. */
+/** The robot that a topic belongs to, in any version. Null if it is not one of Roost's topics. */
 export function vdaOwnerOf(topic: string): { swarm: string; id: string } | null {
   for (const version of VDA_VERSIONS) {
     const root = `${dialectOf(version).topicRoot}/${MANUFACTURER}/`;
@@ -51,7 +51,7 @@ export function vdaOwnerOf(topic: string): { swarm: string; id: string } | null 
   return null;
 }
 
-/** Everything that a robot may have left on a broker, whichever version it published when. */
+/** All topics on which a robot may have left a retained message, in any version. */
 export function vdaRetainedTopics(swarm: string, id: string): string[] {
   return VDA_VERSIONS.map((version) => vdaTopics(version, swarm, id).connection);
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { watchAlarm } from '../../../firmware/service/loop-watch.ts';
+import { watchAlarm } from '../../../firmware/service/member-service.ts';
 import { feedWatchdog, watchdogMs } from '../../../firmware/service/watchdog.ts';
 
 describe('who is watched', () => {

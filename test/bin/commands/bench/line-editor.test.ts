@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { LineEditor } from '../../../../bin/commands/bench/line-editor.ts';
-import type { Key } from '../../../../bin/terminal/key.ts';
+import type { Key } from '../../../../bin/terminal/full-screen.ts';
 
 function typed(editor: LineEditor, text: string): void {
   for (const character of text) editor.press(character, { name: character });
