@@ -1,8 +1,8 @@
-/** How long bytes occupy the air, by kind of radio. */
+/** Time-on-air formulas for each kind of radio. */
 
 export type Airtime = LoraAirtime | BitAirtime;
 
-/** LoRa, as an SX1272 or SX1276 sends it. */
+/** LoRa modulation parameters, as on an SX1272 or SX1276. */
 export interface LoraAirtime {
   readonly kind: 'lora';
   /** 6 to 12. */
@@ -13,15 +13,15 @@ export interface LoraAirtime {
   readonly preambleSymbols: number;
   readonly implicitHeader: boolean;
   readonly crc: boolean;
-  /** Fewer bits a symbol; mandatory where a symbol lasts more than 16 ms. */
+  /** Low data rate optimization: fewer bits per symbol. Mandatory for symbols longer than 16 ms. */
   readonly lowDataRate: boolean;
 }
 
-/** Radios that send bits at one rate: FSK modules, IEEE 802.15.4. */
+/** Radios with a fixed bit rate: FSK modules and IEEE 802.15.4. */
 export interface BitAirtime {
   readonly kind: 'bits';
   readonly bitsPerSecond: number;
-  /** Preamble, sync word, length, checksum: bytes on the air that the sender did not give. */
+  /** Bytes that the radio adds on air: preamble, sync word, length and checksum. */
   readonly overheadBytes: number;
 }
 
@@ -52,12 +52,14 @@ function loraSymbolMs({ spreadingFactor, bandwidthHz }: LoraAirtime): number {
   return (2 ** spreadingFactor * 1000) / bandwidthHz;
 }
 
-/** The programmed preamble and the 4.25 symbols of the sync word: a receiver is committed after it. */
+/**
+ * The programmed preamble plus 4.25 sync symbols. After this a receiver is locked to the packet.
+ */
 export function loraPreambleMs(radio: LoraAirtime): number {
   return (radio.preambleSymbols + 4.25) * loraSymbolMs(radio);
 }
 
-/** Time of bytes on a UART at 8N1: ten bits each. */
+/** Transfer time on a UART at 8N1: ten bits per byte. */
 export function uartMs(bitsPerSecond: number, bytes: number): number {
   return (bytes * 10 * 1000) / bitsPerSecond;
 }

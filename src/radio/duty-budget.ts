@@ -1,40 +1,39 @@
 /**
- * The air time that a member may use by the rules of its band: a bucket that fills at a steady rate, and
- * that every transmission takes its air time from.
+ * Enforces a band's duty cycle with a token bucket of air time.
  *
- * The rule (ETSI EN 300 220-1: the share of an observation period, an hour unless said otherwise, that all
- * transmissions take together) does not say where the hour begins, so we keep it over every hour. A bucket does that
- * by itself: no hour sees more than what the bucket held when it began and what flowed in meanwhile.
- * Counting in fixed hours would allow two budgets around the full hour. A list of the past hour would be lost
- * with the process; a bucket starts anew nearly empty, so a restart can only lose budget, save for a small gift to
- * say hello with. The gifts of `RESTARTS` restarts in a period are part of the sum below.
+ * ETSI EN 300 220-1 limits the share of an observation period, normally an hour, that all
+ * transmissions take. It does not say when the period starts, so the limit must hold for every
+ * sliding window. A bucket guarantees that: a window uses at most the initial level plus the
+ * inflow. Fixed windows would allow two budgets around a boundary, and a log of the past hour would
+ * be lost in a restart. The bucket starts nearly empty, with only a small allowance for the first
+ * HELLO. The budget reserves that allowance for `RESTARTS` restarts per period.
  *
- * Reports have a bucket of their own besides, half as big and filling half as fast, and take from both. So they use at
- * most half of the budget, and coordination that keeps to the other half is never refused.
+ * Reports also draw on a second bucket of half the size and rate. They therefore use at most half
+ * of the budget, and coordination traffic that stays within the other half is never refused.
  */
 import type { DutyCycleRule } from './profile.ts';
 
 /** Protocol frames, or telemetry. */
 export type FrameClass = 'coordination' | 'report';
 
-/** Of the budget of one period; with the inflow (the rest) they are the whole budget. */
+/** The bucket's capacity and initial level, as shares of one period's budget. */
 const SAVED_SHARE = 0.1;
 const GIFT_SHARE = 0.005;
-/** So many restarts in one period are within the rule. */
+/** The limit holds for up to this many restarts in one period. */
 export const RESTARTS = 10;
 const INFLOW_SHARE = 1 - SAVED_SHARE - RESTARTS * GIFT_SHARE;
 
-/** What reports may use of everything. */
+/** The share of the budget that reports may use. */
 const REPORT_SHARE = 0.5;
 
-/** An instant later than reckoned, so that rounding never finds the bucket a hair too empty. */
+/** Added to a computed ready time, so that rounding cannot leave the bucket slightly short. */
 const ROUNDING_MS = 1;
 
 export interface DutyBudgetOptions {
   readonly rule: DutyCycleRule;
   /**
-   * From `spend` until the frame has left the air, at the longest. An hour on the air holds frames that were paid
-   * for so much earlier.
+   * The longest delay from `spend` until the frame has left the air. A window can contain frames
+   * that were paid for this much earlier.
    */
   readonly lagMs: number;
   readonly nowMs: number;
@@ -62,7 +61,7 @@ export class DutyBudget {
     );
   }
 
-  /** Pays for a frame that is sent now, or refuses when there is too little. */
+  /** Deducts the air time of a frame that is sent now. Returns false if too little is left. */
   spend(kind: FrameClass, nowMs: number, airMs: number): boolean {
     const buckets = this.bucketsFor(kind);
     if (buckets.some((bucket) => bucket.levelAt(nowMs) < airMs)) return false;
@@ -70,7 +69,9 @@ export class DutyBudget {
     return true;
   }
 
-  /** When there will be enough, if nothing else is sent until then; Infinity for more than there can ever be. */
+  /**
+   * When `airMs` will be available if nothing else is sent; Infinity if it exceeds the capacity.
+   */
   readyMs(kind: FrameClass, nowMs: number, airMs: number): number {
     return Math.max(...this.bucketsFor(kind).map((bucket) => bucket.readyMs(nowMs, airMs)));
   }
@@ -82,9 +83,9 @@ export class DutyBudget {
 
 interface BucketSizes {
   readonly capacityMs: number;
-  /** Air time that flows in, for each millisecond. */
+  /** The refill rate: air time gained per millisecond. */
   readonly perMs: number;
-  /** What it holds at first. */
+  /** The initial level. */
   readonly levelMs: number;
 }
 

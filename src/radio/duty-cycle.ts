@@ -1,6 +1,6 @@
 /**
- * How long each station may still send: a budget of air time for each window, as the rules for licence-free
- * bands give it (ETSI EN 300 220-1: the share of one observation period, usually an hour).
+ * Air time accounting for several stations, in fixed windows (ETSI EN 300 220-1: a share of one
+ * observation period, usually an hour). A member limits its own sending with duty-budget.ts.
  */
 import type { DutyCycleRule } from './profile.ts';
 
@@ -8,7 +8,7 @@ export class DutyCycle {
   private readonly budgetMs: number;
   private readonly windowMs: number;
   private readonly usedMs: Float64Array;
-  /** The window that `usedMs` is about. */
+  /** For each station, the index of the window that `usedMs` refers to. */
   private readonly windows: Float64Array;
 
   constructor(stations: number, { share, windowMs }: DutyCycleRule) {
@@ -18,7 +18,7 @@ export class DutyCycle {
     this.windows = new Float64Array(stations);
   }
 
-  /** Takes the air time from the station's budget, or refuses when there is too little left. */
+  /** Deducts air time from the station's budget. Returns false if too little is left. */
   spend(station: number, nowMs: number, airMs: number): boolean {
     this.turn(station, nowMs);
     if (this.usedMs[station]! + airMs > this.budgetMs) return false;
@@ -26,13 +26,13 @@ export class DutyCycle {
     return true;
   }
 
-  /** Nothing is left for the rest of the present window. */
+  /** Uses up the station's budget for the current window. */
   exhaust(station: number, nowMs: number): void {
     this.turn(station, nowMs);
     this.usedMs[station] = this.budgetMs;
   }
 
-  /** The whole budget of the present window is there again. */
+  /** Restores the station's full budget for the current window. */
   refill(station: number, nowMs: number): void {
     this.turn(station, nowMs);
     this.usedMs[station] = 0;

@@ -1,27 +1,28 @@
 /**
- * How long a frame keeps a module busy, from the first byte on its UART until its last bit has left the antenna.
+ * How long a frame keeps a radio module busy, from the first byte on its UART until the last bit
+ * has left the antenna.
  *
- * `drain()` of a serial port tells neither: USB chips and modules keep more bytes. So we reckon, from what is known of
- * the kind of radio.
+ * A serial port's `drain()` cannot tell, because USB adapters and modules buffer further bytes. The
+ * time is therefore computed from the radio's profile.
  */
 import { frameAirMs, frameUartMs, type SharedProfile } from './profile.ts';
 
-/** When the channel is found free at once: nobody can have it out of the module sooner. */
+/** The shortest busy time, when the channel is found free on the first try. */
 export function busyMs(profile: SharedProfile, bytes: number): number {
   const turnaroundMs = profile.listenBeforeTalk?.turnaroundMs ?? 0;
   return frameUartMs(profile, bytes) + profile.settleMs + turnaroundMs + frameAirMs(profile, bytes);
 }
 
 /**
- * After so long the frame is over in any case, whatever the module says: every try of its listening drew the longest
- * wait; and all else counted twice, since the word that a frame is over needs its own time (a line on the UART, a
- * pin that is looked at now and then), and no maker promises one.
+ * The time after which a frame is assumed to be over, even without a signal from the module. It
+ * allows for the longest back-off and doubles the rest, because the completion signal (a UART line
+ * or a polled pin) has a latency that no vendor specifies.
  */
 export function longestBusyMs(profile: SharedProfile, bytes: number): number {
   return 2 * busyMs(profile, bytes) + longestBackOffMs(profile);
 }
 
-/** All waits of listen-before-talk together, each as long as it can be; 0 for a radio that does not listen. */
+/** The worst-case sum of all listen-before-talk back-offs; 0 for a radio that does not listen. */
 export function longestBackOffMs({ listenBeforeTalk: rule }: SharedProfile): number {
   if (rule === null) return 0;
   let slots = 0;

@@ -1,10 +1,10 @@
-/** What one kind of radio is like, as data; profiles.ts has those that we know. */
+/** The types that describe a kind of radio. The known radios are in profiles.ts. */
 import { type Airtime, airtimeMs, uartMs } from './airtime.ts';
 
 export type RadioProfile = SwitchedProfile | SharedProfile;
 
 interface AnyProfile {
-  /** Longest frame that the radio takes. */
+  /** The longest frame that the radio accepts. */
   readonly mtuBytes: number;
   /** Power at the receiver of a link whose gain is 0 dB. */
   readonly receivedDbm: number;
@@ -12,17 +12,17 @@ interface AnyProfile {
   readonly sensitivityDbm: number;
 }
 
-/** Every link for itself, as through a broker or by laser: nothing collides, nobody is deaf while sending. */
+/** Independent links, as through a broker or by laser: full-duplex and without collisions. */
 export interface SwitchedProfile extends AnyProfile {
   readonly medium: 'switched';
-  /** From `send` until everybody has the frame. */
+  /** The time from `send` until every receiver has the frame. */
   readonly hopMs: number;
-  /** A frame takes up to this much longer, but never overtakes one of the same sender. */
+  /** The maximum extra delay. Frames from one sender stay in order. */
   readonly jitterMs?: number;
   readonly stalls?: StallPattern | null;
 }
 
-/** During a stall nothing is lost, but everything from and to one member comes late and in order. */
+/** A stall delays all frames from and to one member, without losing or reordering any. */
 export interface StallPattern {
   /** The mean time between two stalls of one member. Longer than `maxMs`. */
   readonly everyMs: number;
@@ -30,35 +30,40 @@ export interface StallPattern {
   readonly maxMs: number;
 }
 
-/** One channel for all, half-duplex: who sends does not hear, and frames at the same time collide. */
+/** One half-duplex channel for all members. Simultaneous frames collide. */
 export interface SharedProfile extends AnyProfile {
   readonly medium: 'shared';
   readonly airtime: Airtime;
-  /** Between the computer and its modem, at the sender and at each receiver. */
+  /** The serial link between the computer and its modem, at the sender and at each receiver. */
   readonly uart: Uart;
   /** From the last byte on the UART until the modem first tries to send. */
   readonly settleMs: number;
-  /** Frames that wait in a modem besides the one that it is busy with. */
+  /** How many frames the modem buffers in addition to the one that it is sending. */
   readonly queueFrames: number;
   readonly dutyCycle: DutyCycleRule | null;
   readonly listenBeforeTalk: ListenBeforeTalk | null;
-  /** A frame survives others that are together weaker by at least this much. */
+  /** A frame survives a collision if the other signals together are at least this much weaker. */
   readonly captureDb: number;
-  /** So long after its start a receiver still leaves a frame for one that is stronger by `captureDb`. */
+  /**
+   * For this long after a frame starts, a receiver still switches to one stronger by `captureDb`.
+   */
   readonly syncMs: number;
 }
 
 export interface Uart {
   readonly bitsPerSecond: number;
-  /** What the driver puts around a frame on the UART. */
+  /** The bytes that the driver adds around a frame on the UART. */
   readonly framingBytes: number;
-  /** Whether these bytes go over the air too (transparent modems), or only to the modem (commands). */
+  /**
+   * Whether the framing is transmitted too (transparent modems) or consumed by the modem
+   * (commands).
+   */
   readonly framingOnAir: boolean;
-  /** What a receiving modem can hold while the UART is slower than the air. */
+  /** The receive buffer of the modem, which fills while the UART is slower than the air. */
   readonly bufferBytes: number;
 }
 
-/** A share of the time on the air, counted in windows that follow one another. */
+/** The share of each window that a station may spend transmitting. */
 export interface DutyCycleRule {
   readonly share: number;
   readonly windowMs: number;
@@ -66,31 +71,33 @@ export interface DutyCycleRule {
 
 /** Carrier sense with random back-off, in the form of IEEE 802.15.4's unslotted CSMA-CA (6.2.5.1). */
 export interface ListenBeforeTalk {
-  /** The channel is busy from this power on, all signals together. */
+  /** The channel is busy if the total received power is at least this. */
   readonly senseDbm: number;
-  /** Between having found the channel free and the first bit: who starts in it is not noticed. */
+  /**
+   * The time from finding the channel free to the first bit. A frame that starts then is missed.
+   */
   readonly turnaroundMs: number;
   /** Before try k (from 0) the modem waits 0 .. 2^min(minExponent + k, maxExponent) - 1 slots. */
   readonly slotMs: number;
   readonly minExponent: number;
   readonly maxExponent: number;
-  /** So often it listens before it gives up. */
+  /** How many times the modem listens before it gives up. */
   readonly tries: number;
-  /** What giving up means: dropping the frame, or sending it all the same. */
+  /** Whether the modem then drops the frame or sends it anyway. */
   readonly afterwards: 'drop' | 'send';
 }
 
-/** Time of a frame on the UART of one side. */
+/** A frame's transfer time on one UART. */
 export function frameUartMs({ uart }: SharedProfile, bytes: number): number {
   return uartMs(uart.bitsPerSecond, bytes + uart.framingBytes);
 }
 
-/** Time of a frame on the air. */
+/** A frame's time on air. */
 export function frameAirMs({ airtime, uart }: SharedProfile, bytes: number): number {
   return airtimeMs(airtime, bytes + (uart.framingOnAir ? uart.framingBytes : 0));
 }
 
-/** From `send` to the receiver's computer, when nobody else sends and no back-off is drawn. */
+/** The time from `send` to the receiver's computer, on an idle channel without back-off. */
 export function endToEndMs(profile: RadioProfile, bytes: number): number {
   if (profile.medium === 'switched') return profile.hopMs;
   const turnaroundMs = profile.listenBeforeTalk?.turnaroundMs ?? 0;

@@ -1,7 +1,7 @@
 /**
- * The radios that we know, with their numbers from data sheets, standards and measurements.
+ * The known radios, with figures from data sheets, standards and measurements.
  *
- * Where a maker says nothing, the number is our choice and the comment says so.
+ * Where a vendor publishes no figure, the comment marks the value as our choice.
  */
 import { type Airtime, type LoraAirtime, loraPreambleMs, uartMs } from './airtime.ts';
 import type { SharedProfile, StallPattern, SwitchedProfile, Uart } from './profile.ts';
@@ -14,7 +14,7 @@ const RECEIVED_DBM = -60;
 
 const HOUR_MS = 3_600_000;
 
-/** A wire does not fade; a gain below -40 dB stands for a plug that was pulled. */
+/** A wire does not fade. A gain below -40 dB models an unplugged cable. */
 const WIRE = {
   medium: 'switched',
   mtuBytes: 65_535,
@@ -42,14 +42,17 @@ const SLOW_UART: Uart = {
   bufferBytes: 1000,
 };
 
-/** A modem takes so long a silence for the end of the frame (E32 manual, 6.2: "3-byte time"). */
+/** A modem treats a pause of this length as the end of a frame (E32 manual, 6.2: "3-byte time"). */
 const END_OF_FRAME_MS = uartMs(SLOW_UART.bitsPerSecond, 3);
 
 /**
- * HC-12 (manual v2.4): mode FU3 at 9600 baud sends 15000 bit/s, sensitivity -111 dBm. The maker does not publish
- * the frame: 16 bytes around the data, half of them preamble, give 14 ms for one byte (manual: 4 to 80 ms)
- * and 124 ms for 40. No carrier sense. 433.05-434.79 MHz: 10 % (ERC/REC 70-03, annex 1).
- * Capture: FSK needs 9 to 10 dB over a signal on its own channel (3GPP TS 45.005: C/Ic 9 dB for GMSK).
+ * HC-12 (manual v2.4): mode FU3 at 9600 baud sends 15000 bit/s, with a sensitivity of -111 dBm and
+ * no carrier sense.
+ *
+ * - Frame: not published. 16 bytes of overhead, half of them preamble, give 14 ms for one byte
+ *   (manual: 4 to 80 ms) and 124 ms for 40.
+ * - Duty cycle: 10 % at 433.05-434.79 MHz (ERC/REC 70-03, annex 1).
+ * - Capture: FSK needs 9 to 10 dB over a co-channel signal (3GPP TS 45.005: C/Ic 9 dB for GMSK).
  */
 const HC12: SharedProfile = {
   medium: 'shared',
@@ -66,14 +69,19 @@ const HC12: SharedProfile = {
   sensitivityDbm: -111,
 };
 
-/** SiK's unit of turn-taking at 64 kbit/s: 13 bytes of 144 us and 208 us (SiK firmware, tdm.c, packet_latency). */
+/**
+ * SiK's TDM time unit at 64 kbit/s: 13 bytes of 144 us, plus 208 us (SiK firmware, tdm.c,
+ * packet_latency).
+ */
 const SIK_TURN_MS = 2.08;
 
 /**
- * SiK telemetry radio: 57600 baud, 64 kbit/s on the air without error correction, up to 252 bytes a packet, 13 of
- * preamble, header and trailer. Two members take turns (time division): a sender waits for the other's
- * empty turn. Modelled as listening with no turnaround, which collides as little as turns do; a member that
- * hears nobody, collides. Sensitivity: Si4432 data sheet, table 3, at 100 kbit/s.
+ * SiK telemetry radio: 57600 baud, 64 kbit/s on air without error correction, and packets of up to
+ * 252 bytes plus 13 of preamble, header and trailer.
+ *
+ * Two members share the channel by time division, so a sender waits for the other's empty turn.
+ * This is modelled as listen-before-talk with no turnaround, which collides only if a member cannot
+ * hear the other. Sensitivity: Si4432 data sheet, table 3, at 100 kbit/s.
  */
 const SIK: SharedProfile = {
   medium: 'shared',
@@ -99,11 +107,15 @@ const SIK: SharedProfile = {
 };
 
 /**
- * Ebyte E22, a LoRa modem at 9600 baud, 125 kHz, coding rate 4/5, packets of 240 bytes. Its listening
- * (register REG3, bit 4) sends after two seconds in any case; how it waits is not published, so slots of ten symbols
- * are our choice, as are the turnaround and the threshold: it measures power, so it misses faint LoRa signals.
- * 869.4-869.65 MHz: 10 % (ERC/REC 70-03, annex 1). Capture at the same spreading factor: 6 dB (Bor, Roedig, Voigt
- * and Alonso, "Do LoRa low-power wide-area networks scale?", MSWiM 2016). Sensitivity: SX1272/73 data sheet, RFS_L125.
+ * Ebyte E22, a LoRa modem: 9600 baud, 125 kHz, coding rate 4/5, packets of 240 bytes.
+ *
+ * - Listen-before-talk (register REG3, bit 4) sends after two seconds regardless. Its back-off is
+ *   not published, so the slots of ten symbols, the turnaround and the threshold are our choice. It
+ *   measures power, so it misses faint LoRa signals.
+ * - Duty cycle: 10 % at 869.4-869.65 MHz (ERC/REC 70-03, annex 1).
+ * - Capture: 6 dB at the same spreading factor (Bor, Roedig, Voigt and Alonso, "Do LoRa low-power
+ *   wide-area networks scale?", MSWiM 2016).
+ * - Sensitivity: SX1272/73 data sheet, RFS_L125.
  */
 function lora(spreadingFactor: number, sensitivityDbm: number, tries: number): SharedProfile {
   const airtime = {
@@ -141,11 +153,15 @@ function lora(spreadingFactor: number, sensitivityDbm: number, tries: number): S
 }
 
 /**
- * IEEE 802.15.4 at 2.4 GHz through an XBee S2C at 115200 baud: 250 kbit/s; 6 bytes of preamble, delimiter and
- * length, 9 of header with short addresses and 2 of checksum; the module takes 100 bytes; API frames of 9 bytes on the
- * UART. CSMA-CA with the standard's defaults (macMinBE 3, macMaxBE 5, macMaxCSMABackoffs 4, slots of 20 symbols,
- * turnaround of 12), busy from 10 dB above the required sensitivity of -85 dBm. No duty cycle in this band.
- * Capture: 3 dB (CC2420 data sheet, co-channel rejection). Sensitivity of the XBee: -100 dBm.
+ * IEEE 802.15.4 at 2.4 GHz and 250 kbit/s, through an XBee S2C at 115200 baud. This band has no
+ * duty cycle.
+ *
+ * - Frame: 6 bytes of preamble, delimiter and length, 9 of header with short addresses, and 2 of
+ *   checksum. The module accepts 100 bytes, in API frames that add 9 bytes on the UART.
+ * - CSMA-CA with the standard's defaults: macMinBE 3, macMaxBE 5, macMaxCSMABackoffs 4, slots of 20
+ *   symbols, a turnaround of 12, and busy from 10 dB above the required sensitivity of -85 dBm.
+ * - Capture: 3 dB (CC2420 data sheet, co-channel rejection).
+ * - Sensitivity of the XBee: -100 dBm.
  */
 const IEEE_802_15_4: SharedProfile = {
   medium: 'shared',

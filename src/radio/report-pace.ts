@@ -1,49 +1,49 @@
 /**
- * When a member may tell its next report: telemetry of all members together shall leave nine tenths of the
- * channel to the protocol, and half of the budget of air time.
+ * Rate limit for telemetry reports. All members together must leave nine tenths of the channel to
+ * the protocol, and each must leave it half of its air time budget.
  *
- * So after each report there is a pause, in proportion to the air time that it took.
+ * Each report is therefore followed by a pause proportional to its air time.
  */
 import type { DutyBudget } from './duty-budget.ts';
 import { frameAirMs, type SharedProfile } from './profile.ts';
 
 /**
- * Sources of reports cut them into pieces of at most so many bytes, one a frame: that frame is what a token may have to
- * wait for. Shorter pieces are mostly header.
+ * Reports are split into pieces of at most this size, one per frame. A TOKEN may have to wait for
+ * one such frame. Smaller pieces would be mostly header.
  */
 export const REPORT_PIECE_BYTES = 40;
 
-/** A frame with such a piece: 19 bytes of header and tag, and up to 8 that say which piece it is. */
+/** The frame of one piece: 19 bytes of header and tag, and up to 8 that identify the piece. */
 export const REPORT_FRAME_BYTES = REPORT_PIECE_BYTES + 27;
 
-/** What the reports of all members together may take of the channel. */
+/** The share of the channel for the reports of all members together. */
 const ALL_REPORTS_SHARE = 0.1;
 
-/** For ten members, if nobody says how many there are. */
+/** One member's share if the member count is not given. Assumes ten members. */
 const DEFAULT_REPORT_SHARE = 0.01;
 
-/** A pause between reports is longer by up to this share, at random. */
+/** Each pause is lengthened by a random share of up to this. */
 const REPORT_SPREAD = 0.5;
 
-/** What each of so many members may take of the channel for reports, 0 to 1. */
+/** Each member's share of the channel for reports, from 0 to 1. */
 export function reportShareOf(members: number): number {
   return ALL_REPORTS_SHARE / Math.max(1, members);
 }
 
 export interface ReportPaceOptions {
   readonly profile: SharedProfile;
-  /** Null where the band has no rule. */
+  /** Null if the band has no duty cycle. */
   readonly budget: DutyBudget | null;
-  /** Undefined for the share of ten members. */
+  /** This member's share of the channel; undefined for the default. */
   readonly share: number | undefined;
-  /** Fractions in [0, 1) for the spread of the pauses; undefined for none. */
+  /** A random source in [0, 1) that jitters the pauses; undefined for no jitter. */
   readonly fraction: (() => number) | undefined;
 }
 
 export class ReportPace {
   private readonly options: ReportPaceOptions;
   private pauseEndMs = Number.NEGATIVE_INFINITY;
-  /** Of a report as the last one was: none is asked for before there is budget for another. */
+  /** The air time of the last report. The next is requested only once the budget covers as much. */
   private airMs: number;
 
   constructor(options: ReportPaceOptions) {
@@ -51,13 +51,16 @@ export class ReportPace {
     this.airMs = frameAirMs(options.profile, REPORT_FRAME_BYTES);
   }
 
-  /** When the next report may be sent, `nowMs` at the earliest; Infinity for never. */
+  /**
+   * The earliest time, not before `nowMs`, at which the next report may be sent; Infinity for
+   * never.
+   */
   readyMs(nowMs: number): number {
     const paidMs = this.options.budget?.readyMs('report', nowMs, this.airMs) ?? nowMs;
     return Math.max(this.pauseEndMs, paidMs);
   }
 
-  /** A report of so many bytes was taken from its source. */
+  /** Records that a report of `bytes` was taken from its source, and starts the pause. */
   taken(nowMs: number, bytes: number): void {
     const { fraction, profile, share = DEFAULT_REPORT_SHARE } = this.options;
     const airMs = frameAirMs(profile, bytes);

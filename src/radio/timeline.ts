@@ -1,7 +1,7 @@
-/** Time as the air sees it: virtual time in the simulator, the clock of the machine in a real-time process. */
+/** A clock and scheduler: virtual time in the simulator, the machine's clock in a real process. */
 export interface Timeline {
-  /** Milliseconds since a fixed moment; never goes back. */
+  /** Monotonic milliseconds since an arbitrary origin. */
   readonly nowMs: number;
-  /** Lets `act` happen at `atMs`; things of the same time happen in the order of being asked for. */
+  /** Calls `act` at `atMs`. Callbacks for the same time run in the order of scheduling. */
   at(atMs: number, act: () => void): void;
 }

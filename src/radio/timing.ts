@@ -1,21 +1,21 @@
 /**
- * Timing profiles: every time-out of the protocol, from the time that a frame takes on a medium and from how
- * many share it. protocol/timing.ts says what each number is for.
+ * Timing profiles: the protocol's timeouts, derived from a medium's frame time and the number of
+ * members that share it. src/protocol/timing.ts describes each field.
  */
 import type { Roster, Timing } from '../protocol/index.ts';
 import { endToEndMs, type RadioProfile } from './profile.ts';
 import { RADIO_PROFILES } from './profiles.ts';
 
-/** What a profile has to know of the swarm that uses the medium. */
+/** The properties of a swarm that affect its timing profile. */
 export interface Sharers {
   readonly robots: number;
-  /** Some pad is guarded by the robots, so that a majority of them answers each ENTER. */
+  /** The swarm has a passive pad, so a majority of the robots answers each ENTER. */
   readonly passive: boolean;
-  /** A relay repeats each frame, and everybody keeps silent meanwhile. */
+  /** A repeater resends each frame, and all members stay silent meanwhile. */
   readonly relayed: boolean;
 }
 
-/** What a roster says of it. */
+/** The properties that follow from the roster. */
 export function sharersOf({ robots, pads }: Roster): Omit<Sharers, 'relayed'> {
   return { robots: robots.length, passive: pads.some(({ guard }) => guard === 'robots') };
 }
@@ -38,23 +38,28 @@ export const WIFI_TIMING: Timing = { ...LAN_TIMING, leaseMs: 30_000 };
 /** Outlasts a restart of a Wi-Fi router, which takes 60 to 90 s. */
 const DOCKED_LEASE_MS = 180_000;
 
-/** Fills in the default docked lease, for bodies that live `speed` times faster than real ones. */
+/** Fills in the default docked lease, for simulated bodies that run `speed` times real time. */
 export function withDockedLease(timing: Timing, speed = 1): Required<Timing> {
   const usualMs = Math.max(timing.leaseMs, Math.round(DOCKED_LEASE_MS / speed));
   return { ...timing, dockedLeaseMs: timing.dockedLeaseMs ?? usualMs };
 }
 
-/** A frame of the protocol: a TOKEN of eight robots, with room to grow (wire.md, "Frame"). */
+/** A typical protocol frame: a TOKEN for eight robots, with some margin (docs/inside/wire.md). */
 const TYPICAL_BYTES = 40;
-/** Of a lease, in frames: a renewal is asked for after a third of it. */
+/** The lease, in frame times. A robot renews after a third of it. */
 const LEASE_FRAMES = 120;
-/** And for each robot that answers it, so that renewals on a passive pad leave most of the channel free. */
+/**
+ * Added for each robot that answers, so that renewals on a passive pad leave the channel mostly
+ * free.
+ */
 const LEASE_FRAMES_PER_ANSWER = 4;
 
-/** A frame, its repetition, the silence that whoever heard both keeps after the second one, too, and its spread. */
+/**
+ * Frame times per repeated frame: the original, the repetition, the hold-off after it, and jitter.
+ */
 const RELAYED_FRAMES = 4;
 
-/** For a medium that carries frames side by side, each in `frameMs`. */
+/** The timing for a medium that carries frames concurrently, each in `frameMs`. */
 function paced(frameMs: number): Timing {
   return {
     beatMs: 20 * frameMs,
@@ -69,8 +74,8 @@ function paced(frameMs: number): Timing {
 }
 
 /**
- * For one channel that all share: answers to one frame are staggered so that each is heard in full before
- * the next begins, and whoever hears that enough have answered stays silent.
+ * The timing for a shared channel. Answers to one frame are staggered so that they do not overlap,
+ * and a member stays silent once it has heard enough other answers.
  */
 function shared(frameMs: number, { robots, passive, relayed }: Sharers): Timing {
   const takenMs = Math.ceil(relayed ? RELAYED_FRAMES * frameMs : frameMs);
@@ -95,14 +100,14 @@ export const TIMING_PROFILES = [
 
 export type TimingProfile = (typeof TIMING_PROFILES)[number];
 
-/** The numbers of a profile for a swarm. */
+/** The timing of a named profile for a swarm. */
 export function timingOf(profile: TimingProfile, sharers: Sharers): Timing {
   if (profile === 'lan') return LAN_TIMING;
   if (profile === 'wifi') return WIFI_TIMING;
   return timingOfRadio(RADIO_PROFILES[profile], sharers);
 }
 
-/** The same for any radio. */
+/** The timing of any radio profile for a swarm. */
 export function timingOfRadio(radio: RadioProfile, sharers: Sharers): Timing {
   const frameMs = endToEndMs(radio, TYPICAL_BYTES);
   return radio.medium === 'switched' ? paced(frameMs) : shared(frameMs, sharers);

@@ -1,10 +1,12 @@
 /**
- * The way out of a member onto a slow shared channel: one frame at a time, protocol before telemetry, and nothing late.
+ * The transmit queue for a slow shared channel: one frame at a time, protocol before telemetry, and
+ * no stale frames.
  *
- * A module that is given two frames sends the second when it likes, and a token then waits behind telemetry for a
- * second. So the module gets one frame, and the next one when that has left the air. Coordination waits in a short
- * queue and is dropped when it is stale, since the protocol has repeated it by then. Reports do not wait here at
- * all: their source is asked for one piece when the channel has room, and can replace until then what it wants to tell.
+ * A module sends buffered frames in its own time, so a TOKEN could wait a second behind telemetry.
+ * The module therefore gets the next frame only after the previous one has left the air.
+ * Coordination frames wait in a short queue and are dropped when stale, since the protocol has
+ * repeated them by then. Reports are not queued. Their source is polled for one piece when the
+ * channel has room, so it can update its data until then.
  */
 import { DutyBudget, type FrameClass } from './duty-budget.ts';
 import { busyMs, longestBusyMs } from './occupancy.ts';
@@ -14,44 +16,48 @@ import type { Timeline } from './timeline.ts';
 
 export { REPORT_FRAME_BYTES, REPORT_PIECE_BYTES, reportShareOf } from './report-pace.ts';
 
-/** Coordination frames that wait. A member says one or two things at a time; more is a member that repeats itself. */
+/** Maximum queued coordination frames. A member sends one or two at a time, so more are repeats. */
 const QUEUE_FRAMES = 8;
 
 /**
- * A frame that has waited for so many frame times is stale: about the first retry of the timing profiles
- * (timing.ts), so the protocol has said it again by then.
+ * A frame is stale after waiting this many frame times. That is about the first retry interval of
+ * the timing profiles (timing.ts), so the protocol has sent it again.
  */
 const STALE_FRAME_TIMES = 5;
 
-/** The frame of which the timing profiles count in times (timing.ts). */
+/** The frame size by which the timing profiles define a frame time (timing.ts). */
 const USUAL_FRAME_BYTES = 40;
 
-/** Why a frame will not be sent. stale: it waited for too long. too-long: more than the radio takes. */
+/**
+ * Why a frame was not sent. `stale`: it waited too long. `too-long`: it exceeds the radio's MTU.
+ */
 export type UnsentReason = 'stale' | 'queue-full' | 'duty-cycle' | 'too-long';
 
-/** How to know that the module has sent a frame. */
+/** How the queue learns that the module has sent a frame. */
 export type Completion = 'computed' | 'signalled';
 
 export interface TransmitOptions {
   readonly profile: SharedProfile;
   readonly timeline: Timeline;
   /**
-   * computed: a frame is over when its time on the UART and on the air has passed. signalled: when `finished()`
-   * is called (AUX pin, +OK, TX status), yet not before that time, and at the latest after `longestBusyMs`
-   * (occupancy.ts): a signal that gets lost must not silence the member.
+   * `computed`: a frame is over when its UART and air times have passed.
+   *
+   * `signalled`: a frame is over when `finished()` is called (AUX pin, +OK, TX status), but not
+   * before the computed time. A timeout (occupancy.ts) keeps a lost signal from silencing the
+   * member.
    */
   readonly completion: Completion;
   /** Hands one frame to the module now. Must not throw. */
   readonly put: (frame: Uint8Array) => void;
-  /** A frame will not be sent. Must not send it again. */
+  /** Called for a frame that will not be sent. Must not resend it. */
   readonly onUnsent: (frame: Uint8Array, reason: UnsentReason) => void;
-  /** What this member's reports may take of the channel's time, 0 to 1; see `reportShareOf`. */
+  /** This member's share of the channel for reports, from 0 to 1; see `reportShareOf`. */
   readonly reportShare?: number;
-  /** Fractions in [0, 1): keeps the reports of two members from meeting again and again. Without it, no spread. */
+  /** A random source in [0, 1) for jitter, so that two members' reports do not keep colliding. */
   readonly fraction?: () => number;
   /**
-   * How long to keep silent after a frame of so many bytes, heard or sent by oneself: where a relay repeats
-   * every frame, it must get its turn. Without it, no silence.
+   * How long to stay silent after hearing or sending a frame of `bytes`, so that a repeater can
+   * resend it. Defaults to no hold-off.
    */
   readonly holdOffMs?: (bytes: number) => number;
 }
@@ -63,14 +69,14 @@ export class TransmitQueue {
   private readonly staleMs: number;
   private readonly waiting: { readonly frame: Uint8Array; readonly sinceMs: number }[] = [];
   private nextReport: (() => Uint8Array | null) | null = null;
-  /** The source may have a report: it has not said the contrary since it was asked for one or called `wake`. */
+  /** The source may have a report: it has not returned null since the last `wake`. */
   private mayReport = false;
-  /** What the module has and has not signalled yet. */
+  /** The frame that the module has not yet signalled as sent. */
   private inFlight: { readonly bytes: number; readonly earliestMs: number } | null = null;
-  /** Until then the module is busy, or the channel is somebody else's. */
+  /** Until these times the module is busy, or the channel is reserved for a repeater. */
   private freeMs = Number.NEGATIVE_INFINITY;
   private heldOffMs = Number.NEGATIVE_INFINITY;
-  /** When we shall look again, the soonest last: only what is sooner than all others is added. */
+  /** Scheduled wake-ups, the earliest last. Only a time earlier than all others is added. */
   private readonly planned: number[] = [];
   private isPumping = false;
 
@@ -79,7 +85,7 @@ export class TransmitQueue {
     this.options = options;
     const frameMs = endToEndMs(profile, USUAL_FRAME_BYTES) + this.holdOffAfter(USUAL_FRAME_BYTES);
     this.staleMs = STALE_FRAME_TIMES * frameMs;
-    // A module that listens may still hold a queue of frames that we take for sent.
+    // A listen-before-talk module may still buffer frames that we count as sent.
     const lagMs = (profile.queueFrames + 1) * longestBusyMs(profile, profile.mtuBytes);
     const rule = profile.dutyCycle;
     this.budget = rule && new DutyBudget({ rule, lagMs, nowMs: timeline.nowMs });
@@ -88,12 +94,15 @@ export class TransmitQueue {
     this.pace = new ReportPace({ profile, budget, share, fraction });
   }
 
-  /** Coordination frames that wait. */
+  /** The number of queued coordination frames. */
   get unsent(): number {
     return this.waiting.length;
   }
 
-  /** Coordination: sent as soon as the module is free, or never. The bytes may be changed after the call. */
+  /**
+   * Queues a coordination frame, which is sent when the module is free or else dropped. Copies the
+   * bytes.
+   */
   send(frame: Uint8Array): void {
     const { profile, timeline, onUnsent } = this.options;
     if (frame.length > profile.mtuBytes) {
@@ -101,39 +110,41 @@ export class TransmitQueue {
       return;
     }
     this.waiting.push({ frame: frame.slice(), sinceMs: timeline.nowMs });
-    // The newest says what holds now.
+    // Drop the oldest frame: the newest has the current state.
     if (this.waiting.length > QUEUE_FRAMES) onUnsent(this.waiting.shift()!.frame, 'queue-full');
     this.pump();
   }
 
   /**
-   * Where reports come from when the channel has room: asked for one frame at a time, so that what waits can still be
-   * replaced. Null for nothing to tell: then it is not asked again before `wake`.
+   * Sets the source of reports, which is polled for one frame at a time when the channel has room.
+   * After it returns null, it is not polled again until `wake`.
    */
   setReports(next: (() => Uint8Array | null) | null): void {
     this.nextReport = next;
     this.wake();
   }
 
-  /** There may be a report now. While the link is down, nobody should call it: reports would be lost. */
+  /**
+   * Signals that a report may be ready. Do not call while the link is down: reports would be lost.
+   */
   wake(): void {
     this.mayReport = true;
     this.pump();
   }
 
-  /** The module says that the frame in flight is over. */
+  /** Called when the module signals that the frame in flight has been sent. */
   finished(): void {
     const { completion, timeline } = this.options;
     const { inFlight } = this;
     if (completion === 'computed' || inFlight === null) return;
-    // A signal that comes too early belongs to another frame, or only says that the module took this one.
+    // An early signal belongs to another frame, or only means that the module accepted this one.
     const overMs = Math.max(timeline.nowMs, inFlight.earliestMs);
     this.inFlight = null;
     this.freeMs = overMs + this.holdOffAfter(inFlight.bytes);
     this.pump();
   }
 
-  /** A frame of so many bytes was just heard. */
+  /** Starts the hold-off for a received frame of `bytes`. */
   heard(bytes: number): void {
     this.heldOffMs = Math.max(
       this.heldOffMs,
@@ -142,8 +153,8 @@ export class TransmitQueue {
   }
 
   /**
-   * The link is down: all that waits is lost, and no report is asked for before `wake`. What the module has already, it
-   * may be sending still; and the budget of air time stays spent.
+   * Drops all queued frames because the link is down, and polls for no report until `wake`. The
+   * module may still be sending its current frame, and spent air time stays spent.
    */
   clear(): void {
     this.waiting.length = 0;
@@ -153,9 +164,9 @@ export class TransmitQueue {
     this.inFlight = null;
   }
 
-  /** Sends what may be sent now, and plans to look again where something has to wait. */
+  /** Sends whatever may be sent now, and schedules a wake-up for the rest. */
   private pump(): void {
-    if (this.isPumping) return; // `put` or a source called us: the loop below goes on with it
+    if (this.isPumping) return; // re-entered from a callback: the running loop continues
     this.isPumping = true;
     try {
       while (this.isFree()) {
@@ -203,7 +214,7 @@ export class TransmitQueue {
     return false;
   }
 
-  /** Hands a frame to the module, unless there is no air time left for it. */
+  /** Hands a frame to the module. Returns false if the air time budget does not cover it. */
   private launch(frame: Uint8Array, kind: FrameClass): boolean {
     const { completion, onUnsent, profile, put, timeline } = this.options;
     const { nowMs } = timeline;

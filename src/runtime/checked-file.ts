@@ -1,21 +1,22 @@
 /**
- * Something durable as bytes: one line with a version and a checksum, one line of JSON, so that a person can read it and
- * a torn write is noticed (protocol.md, "Why it is safe").
+ * The format of durable files: one line with a version and a checksum, then one line of JSON. The
+ * file is readable by a person, and a torn write is detected (docs/protocol.md, "Why it is safe").
  *
- * The guard of a board may go back to the release before, which has to read what this one has written. So a release that
- * brings a version of a format reads it, and goes on writing the one before; the next release writes it (docs/inside/code.md).
+ * A board may roll back to the previous release, which must be able to read this release's files. A
+ * release that introduces a format version therefore reads it but keeps writing the old one. The
+ * next release writes the new version (docs/inside/code.md).
  */
 import { characters, hex, utf8 } from '../wire/bytes.ts';
 import type { Crypto } from '../wire/crypto.ts';
 import { type Shape, wrongText } from './shape.ts';
 
-/** A kind of file. The code knows its values in the newest version alone. */
+/** One kind of file. Code only sees values that are migrated to the newest version. */
 export interface Format {
-  /** As it stands in the first line: `roost-state`. */
+  /** The name in the first line, such as `roost-state`. */
   readonly name: string;
   /** The version that is written. */
   readonly writes: number;
-  /** From version 1 to 2, from 2 to 3 and so on. Fields that may be absent need no new version. */
+  /** Migrations from version 1 to 2, 2 to 3, and so on. Optional fields need no new version. */
   readonly steps: readonly Step[];
   readonly shape: Shape;
 }
@@ -27,14 +28,14 @@ export interface Step {
 
 export type Checked =
   | { readonly state: 'intact'; readonly value: unknown }
-  /** Torn or damaged: what was promised on it is not known any more. */
+  /** The file is torn or corrupt, so the promises in it are lost. */
   | { readonly state: 'damaged'; readonly reason: string }
   | Newer;
 
-/** Whole for all that is known, but of a later release: nothing in it is lost. */
+/** The file was written by a later release. It is presumably intact, but cannot be read. */
 export interface Newer {
   readonly state: 'newer';
-  /** In plain words. */
+  /** A message for the operator. */
   readonly reason: string;
 }
 
@@ -60,7 +61,7 @@ export function decodeChecked(crypto: Crypto, format: Format, bytes: Uint8Array)
   const version = Number(/^[1-9]\d{0,5}(?= )/.exec(head.slice(name.length + 1))?.[0] ?? 0);
   if (version === 0) return damaged('the version of its format is none');
   const newest = steps.length + 1;
-  // All else about it may have changed as well.
+  // Check this first: a later version may have changed everything else.
   if (version > newest)
     return { state: 'newer', reason: `its format is ${version}, and this one knows ${newest}` };
   if (json === undefined || end === undefined) return damaged('it is cut short');
@@ -79,12 +80,12 @@ export function decodeChecked(crypto: Crypto, format: Format, bytes: Uint8Array)
   }
 }
 
-/** No accident of a disk: somebody, or a faulty release, has written it so. */
+/** A valid checksum rules out disk damage. A person or a faulty release wrote this content. */
 function senseless(what: string): Checked {
   return damaged(`its checksum fits, but ${what}`);
 }
 
-/** By magic: what is made ready for a key is kept with its array. */
+/** Checksum keys by magic line. Reusing the array lets the crypto port reuse its prepared key. */
 const keys = new Map<string, Uint8Array>();
 
 function checksumOf(crypto: Crypto, magic: string, json: Uint8Array): string {

@@ -1,12 +1,12 @@
 /**
- * The one loop that drives a role, in the field and in the simulator: one input, one step, then all
- * of its outputs in order; then the next input, or the alarm for the next deadline.
+ * The event loop that drives a role, on a robot and in the simulator alike. It steps one input,
+ * executes all outputs in order, and then takes the next input or sets the timer.
  *
- * The loop also keeps the promise of the disk: a frame that rests on state waits until that state is
- * saved, and nothing at all is sent under a boot number that is not on disk yet (S5).
+ * The loop enforces durability (S5). A frame that depends on state waits until that state is saved,
+ * and no frame is sent under a boot number that is not yet on disk.
  *
- * What comes in while a step's outputs are carried out waits until what the step said to its own
- * member is done, too. So what a member does follows from its inputs and their order alone.
+ * Inputs that arrive while outputs are being executed wait until the member's messages to itself
+ * have been processed. A member's behaviour therefore depends only on its inputs and their order.
  */
 import type { Durable, MemberIndex, Message, Roster } from '../protocol/index.ts';
 import type { Role, RoleInput, RoleOutput } from '../roles/role.ts';
@@ -28,50 +28,52 @@ export interface DriverPorts {
   readonly store: StateStore;
   readonly radio: Radio;
   readonly link: Link;
-  /** The robot's body or the pad's; the role commands the one that it has. */
+  /** The robot's or the pad's hardware, whichever matches the role. */
   readonly body: Body | PadBody;
 }
 
-/** What the loop tells its owner. */
+/** Callbacks from the driver to its owner. */
 export interface DriverListener {
   onEvent(event: TraceEvent): void;
-  /** The answer to a command, or null when it was carried out. */
+  /** The result of a command. `error` is null on success. */
   onReply(ticket: number, error: string | null): void;
-  /** The role has stopped in order; `again`: it is to be started anew, under a new boot number. */
+  /** The role has stopped gracefully. `again`: restart it under a new boot number. */
   onFinished(again: boolean): void;
-  /** A member said something beside the protocol, in its boot. */
+  /** A service frame arrived from `from`, sent in that member's `boot`. */
   onAside(from: MemberIndex, aside: Aside, boot: number): void;
-  /** A frame of the protocol came from a member that is alive now. */
+  /** A protocol frame arrived from a verified peer. */
   onHeard?(from: MemberIndex): void;
-  /** Another process speaks as this member; it must not go on. */
+  /** Another process uses this member's identity, so this one must stop. */
   onTwin(reason: string): void;
 }
 
 export interface DriverOptions {
   readonly self: MemberIndex;
   readonly roster: Roster;
-  /** Tell of each frame that is sent, heard or dropped, and of all else that a replay needs. */
+  /**
+   * Trace every frame that is sent, received or dropped, and everything else that a replay needs.
+   */
   readonly traceFrames: boolean;
-  /** What the role was made of, for the trace: only with it can the frames be replayed. */
+  /** The role's initial state. A trace can be replayed only if it contains this. */
   readonly life?: Life;
-  /** Watches what is said and heard. */
+  /** Observes sent and received messages. */
   readonly health?: Health;
 }
 
-/** What came in while outputs were carried out. */
+/** An event that arrived while outputs were being executed. */
 type Arrival =
   | RoleInput
   | { readonly type: 'frame'; readonly bytes: Uint8Array }
   | { readonly type: 'received'; readonly received: Received; readonly bytes: number }
   | { readonly type: 'saved'; readonly save: number };
 
-/** Takes a sequence number, and is never sent. */
+/** A placeholder that consumes a sequence number and is never sent. */
 const STAND_IN: Aside = { kind: 'report', number: 0, part: 0, parts: 1, bytes: new Uint8Array() };
 
 const RENEWAL: RoleInput = { type: 'stop', reason: 'sequence numbers used up', now: false };
 
 export class Driver {
-  /** By the number of the kind. */
+  /** Frame counts, indexed by wire kind number. */
   private readonly sent: number[] = [];
   private readonly heard: number[] = [];
   private readonly dropped = new Map<string, number>();
@@ -80,17 +82,17 @@ export class Driver {
   private readonly listener: DriverListener;
   private readonly options: DriverOptions;
   private readonly recorder: Recorder | null;
-  /** To be stepped next. */
+  /** Inputs that follow from outputs. They are stepped before any arrival. */
   private readonly inputs: RoleInput[] = [];
   private readonly arrivals: Arrival[] = [];
-  /** There is something in either. */
+  /** `inputs` or `arrivals` is not empty. */
   private hasMore = false;
-  /** When the role has asked to be woken, for the trace. */
+  /** The role's requested wake-up time, for the trace. */
   private dueMs: number | null = null;
   private readonly outbox = new Outbox();
   private draining = false;
   private started = false;
-  /** The boot has used up its sequence numbers, and is ending for that reason. */
+  /** The boot is ending because it has nearly used up its sequence numbers. */
   private renewing = false;
   private closed = false;
   private boot = 0;
@@ -116,8 +118,8 @@ export class Driver {
   }
 
   /**
-   * Gives the role an input, and carries out what follows before it returns. Nothing is heard or done
-   * before `start`: until then there is no boot number to speak under.
+   * Passes an input to the role, and executes its consequences before returning. Inputs before
+   * `start` are ignored, because there is no boot number to send under yet.
    */
   feed(input: RoleInput): void {
     if (input.type === 'start' && !this.started && !this.closed) {
@@ -131,14 +133,14 @@ export class Driver {
     else this.drain(input);
   }
 
-  /** A frame from the medium, as it came. */
+  /** Handles a raw frame from the radio. */
   hear(bytes: Uint8Array): void {
     if (this.closed || !this.started) return;
     if (this.draining) this.keep({ type: 'frame', bytes });
     else this.take(this.ports.link.receive(bytes), bytes.length);
   }
 
-  /** What the link made of a frame of `bytes` length. */
+  /** Handles a frame of length `bytes` that the link has already processed. */
   take(received: Received, bytes: number): void {
     if (this.closed || !this.started) return;
     if (this.draining) this.keep({ type: 'received', received, bytes });
@@ -148,7 +150,10 @@ export class Driver {
     }
   }
 
-  /** Seals an aside, to be sent at once; null while nothing may be sent, or when it is too long. */
+  /**
+   * Seals a service frame for immediate sending. Null if it is too long or sending is not allowed
+   * now.
+   */
   sealAside(aside: Aside): Uint8Array | null {
     if (!this.maySealAside()) return null;
     const { link } = this.ports;
@@ -158,7 +163,9 @@ export class Driver {
     return frame;
   }
 
-  /** For a replay, where what an aside said is not known: it takes its sequence number all the same. */
+  /**
+   * Consumes the sequence number of a service frame during a replay, where its content is unknown.
+   */
   skipAside(kind: AsideKind): void {
     if (!this.maySealAside()) return;
     const { link } = this.ports;
@@ -171,14 +178,14 @@ export class Driver {
     return !this.ports.link.nearlyExhausted;
   }
 
-  /** Nothing is stepped or sent any more. */
+  /** Stops all stepping and sending. */
   close(): void {
     if (this.started && !this.closed) this.recorder?.tell({ event: 'closed' });
     this.closed = true;
     this.ports.alarm.set(null);
   }
 
-  /** Counts what was dropped without being looked at, or is no authentic frame. */
+  /** Counts input that was dropped unread or is not an authentic frame. */
   drop(reason: string, bytes: number): void {
     this.countDrop(reason);
     if (this.started) this.recorder?.tell({ event: 'drop', reason, bytes });
@@ -188,7 +195,7 @@ export class Driver {
     this.dropped.set(reason, (this.dropped.get(reason) ?? 0) + 1);
   }
 
-  /** Counts a frame, and returns the input that it is, if any. */
+  /** Counts and traces a frame. Returns the role's input for it, if there is one. */
   private judge(received: Received, bytes: number): RoleInput | null {
     switch (received.type) {
       case 'drop':
@@ -213,7 +220,7 @@ export class Driver {
     return received;
   }
 
-  /** No input, but the replay guard has taken note of its number, so a replay must do so, too. */
+  /** A service frame is not an input. It is traced because it advances the replay guard. */
   private noteAside(aside: Aside, { source, boot, sequence }: Frame): void {
     count(this.heard, aside.kind);
     this.recorder?.aside(aside.kind, source, boot, sequence);
@@ -226,23 +233,23 @@ export class Driver {
       return;
     }
     this.countDrop(reason);
-    // Too many to be told of: an echo is a frame that was told of when it was sent.
+    // Echoes are frequent, and each was already traced when it was sent.
     if (reason !== 'echo') this.recorder?.refuse(reason, frame, bytes);
   }
 
-  /** For later: it comes in while outputs are carried out. */
+  /** Queues an arrival until the current outputs have been executed. */
   private keep(arrival: Arrival): void {
     this.arrivals.push(arrival);
     this.hasMore = true;
   }
 
-  /** It follows from an output. */
+  /** Queues an input that follows from an output. */
   private stepNext(input: RoleInput): void {
     this.inputs.push(input);
     this.hasMore = true;
   }
 
-  /** Steps the input, and then all that follows from it or has come in meanwhile. */
+  /** Steps `first`, and then every input that follows from it or arrives meanwhile. */
   private drain(first: RoleInput | null): void {
     this.draining = true;
     try {
@@ -270,7 +277,7 @@ export class Driver {
     }
   }
 
-  /** The input that the oldest arrival is, if any. */
+  /** Processes the oldest arrival. Returns the role's input for it, if there is one. */
   private takeArrival(): RoleInput | null {
     const arrival = this.arrivals.shift()!;
     this.dueMs = this.role.nextDeadlineMs();
@@ -338,7 +345,7 @@ export class Driver {
         this.keep({ type: 'saved', save });
         if (!this.draining) this.drain(null);
       },
-      // The store has told its owner why; what rests on this save is never sent.
+      // The store reports its own errors. Messages that need this save wait for a later one.
       () => {},
     );
   }
@@ -383,7 +390,7 @@ export class Driver {
     if (frame) {
       count(this.sent, kind);
       this.options.health?.sent(message, this.ports.clock.nowMs());
-      // Before the radio has it: in a trace no frame is heard before it was sent.
+      // Trace before sending, so that no frame is traced as received before it was sent.
       this.recorder?.sent(message, this.options.self, this.boot, link.lastSequence, frame.length);
       radio.send(frame);
     } else {

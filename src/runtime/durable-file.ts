@@ -1,4 +1,4 @@
-/** A member's durable state as bytes (checked-file.ts). */
+/** Encodes and validates a member's durable state as a checked file (checked-file.ts). */
 import type { Durable } from '../protocol/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
 import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
@@ -19,7 +19,7 @@ import {
 
 const FENCE = fields({ epoch: WHOLE, counter: WHOLE });
 
-/** What each change of the roster says besides the place (protocol/changes.ts). */
+/** The fields of each kind of roster change (src/protocol/changes.ts). */
 const CHANGES: Readonly<Record<string, Shape>> = {
   add: fields({ place: WHOLE, id: TEXT, rank: WHOLE, disk: WHOLE }),
   replace: fields({ place: WHOLE, disk: WHOLE }),
@@ -65,7 +65,7 @@ const FORMAT: Format = { name: 'roost-state', writes: 1, steps: [], shape: DURAB
 
 export type LoadedDurable =
   | { readonly state: 'intact'; readonly durable: Durable }
-  /** Torn or damaged: what the member had promised is not known any more. */
+  /** The file is torn or corrupt, so the member's promises are lost. */
   | { readonly state: 'damaged'; readonly reason: string }
   | Newer;
 
@@ -80,12 +80,12 @@ export function decodeDurable(crypto: Crypto, bytes: Uint8Array): LoadedDurable 
     : checked;
 }
 
-/** Keeps the newest state of a member, as `Store` does bytes. */
+/** Like `Store`, but takes the state instead of its bytes. */
 export interface StateStore {
   save(durable: Durable): PromiseLike<void>;
 }
 
-/** Keeps states in a store, as they stand in a file. */
+/** Adapts a `Store` by encoding each state in the file format. */
 export function stateStore(store: Store, crypto: Crypto): StateStore {
   return { save: (durable) => store.save(encodeDurable(crypto, durable)) };
 }

@@ -31,11 +31,11 @@ function anyCase(pattern: string): string {
 
 const TIME = new RegExp(String.raw`^\s*(-?)${grammar('+')}$`);
 
-/** Files limit the digits, so that whatever matches is a finite number. */
+/** Files limit the number of digits, so that every match is a finite number. */
 const IN_FILES = grammar('{1,15}');
 const POSITIVE = String.raw`\s*(?=(?:(?!\.\.)[^1-9])*[1-9])${IN_FILES}`;
 
-/** For schemas. `parseTime` reads whatever they match; a range is split at `..` first. */
+/** Patterns for schemas. `parseTime` accepts every match; split a range at `..` first. */
 export const DURATION_PATTERNS = {
   signed: new RegExp(String.raw`^\s*-?${IN_FILES}$`),
   nonNegative: new RegExp(String.raw`^\s*${IN_FILES}$`),
@@ -62,7 +62,7 @@ export function parseDuration(text: string): number | null {
   return ms !== null && ms > 0 ? ms : null;
 }
 
-/** If a duration or range was refused for having two readings: why, and how to write each. */
+/** Explains why a duration or range is ambiguous and how to fix it; null if it is not ambiguous. */
 export function durationAmbiguity(text: string): string | null {
   const comma = new RegExp(String.raw`(?<![\d,]|\d\.)${AMBIGUOUS_NUMBER}(?!,)`).exec(text)?.[0];
   if (comma !== undefined) {

@@ -1,10 +1,10 @@
 /**
- * Counts of frames. They are kept by the number of their kind, since a member counts each that it hears: a name would have to be
- * looked for in a table of its own.
+ * Frame counters. They are indexed by wire kind number instead of by name, because a member counts
+ * every frame that it hears.
  */
 import { type ContentKind, kindNumber, kindOf } from '../wire/codec.ts';
 
-/** For health and reports. */
+/** Counts by kind or drop reason, for health data and reports. */
 export interface FrameCounts {
   readonly sent: Record<string, number>;
   readonly heard: Record<string, number>;

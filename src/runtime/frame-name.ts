@@ -1,4 +1,4 @@
-/** A frame by its name, `r2/3/17`: who said it, in which boot, as the how manieth. */
+/** Frame names such as `r2/3/17`: sender, boot number and sequence number. */
 import { memberId, memberOf, type Roster } from '../protocol/index.ts';
 import type { FrameHeader } from '../wire/frame.ts';
 
@@ -11,10 +11,10 @@ export function frameNameOf(sender: string, { boot, sequence }: Omit<FrameHeader
   return `${sender}/${boot}/${sequence}`;
 }
 
-/** The header that a name stands for; null when it is no name of a frame in this swarm. */
+/** Parses a frame name. Null if it is malformed or its sender is not in this swarm. */
 export function parseFrameName(roster: Roster, name: string): FrameHeader | null {
   const match = /^(.+)\/(\d{1,5})\/(\d{1,8})$/.exec(name);
-  // Of whoever came after the roster was written only the place is known.
+  // A robot that was added after this roster is named by its index, as `#7`.
   const place = match ? /^#(\d{1,2})$/.exec(match[1]!) : null;
   const source = place ? Number(place[1]) : match && memberOf(roster, match[1]!);
   if (!match || source === null) return null;

@@ -1,8 +1,8 @@
 /**
- * How a member gets through to the others, learnt from the frames that it sends and hears: what it had to say
- * again, how long an answer takes, how old the news of each token is.
+ * Link health, derived from the frames that a member sends and receives: retries, round-trip time
+ * and the age of each token.
  *
- * It only watches: nothing that a member does rests on it.
+ * This is only an observer. No decision of the member depends on it.
  */
 import {
   type Admit,
@@ -22,27 +22,27 @@ import { median } from './median.ts';
 export interface HealthReport {
   /** Frames that were sent again because no answer came. */
   readonly retries: number;
-  /** From ENTER to its first ADMIT, median of the last ones; null before the first. */
+  /** The median time from a recent ENTER to its first ADMIT; null before the first. */
   readonly roundTripMs: number | null;
-  /** By pad id: since the fence was last seen to grow. */
+  /** By pad id: the time since the fence was last seen to advance. */
   readonly tokenAgeMs: Readonly<Record<string, number>>;
 }
 
 export interface HealthOptions {
   readonly self: MemberIndex;
   readonly roster: Roster;
-  /** Hears of each round trip. */
+  /** Called with each measured round trip. */
   readonly onRoundTrip?: (ms: number) => void;
 }
 
-/** The median is of so many. */
+/** The number of round trips in the median. */
 const ROUND_TRIPS = 16;
-/** Attempts of one entry that an answer may still come to. */
+/** How many recent attempts of an entry are matched against answers. */
 const ATTEMPTS = 8;
 
 interface Asking {
   readonly fence: Fence;
-  /** When each attempt was sent; those that are answered are gone. */
+  /** The send time of each unanswered attempt. */
   readonly sentAtMs: Map<number, number>;
   answered: boolean;
 }
@@ -51,7 +51,7 @@ interface PadHealth {
   fence: Fence | null;
   grewAtMs: number;
   asking: Asking | null;
-  /** The REQUEST that was sent last, by its number, and the TOKEN, by its fence. */
+  /** The number of the last REQUEST and the fence of the last TOKEN that this member sent. */
   requested: number;
   passed: Fence | null;
 }
@@ -73,7 +73,7 @@ export class Health {
     }));
   }
 
-  /** This member sends it now. */
+  /** Records a message that this member sends. */
   sent(message: Message, nowMs: number): void {
     if (message.kind === 'beat') this.noteBeat(message.pads, nowMs);
     if (!isPadMessage(message)) return;
@@ -91,7 +91,7 @@ export class Health {
     this.noteFence(message.pad, fenceOf(message), nowMs);
   }
 
-  /** Another member was heard to say it. */
+  /** Records a message from another member. */
   heard(message: Message, nowMs: number): void {
     if (message.kind === 'beat') this.noteBeat(message.pads, nowMs);
     if (!isPadMessage(message)) return;
@@ -129,7 +129,7 @@ export class Health {
     const sentAtMs = asking.sentAtMs.get(answer.attempt);
     if (sentAtMs === undefined) return;
     asking.answered = true;
-    // Where robots guard the pad more of them answer: the first counts.
+    // On a passive pad several acceptors answer. Only the first counts.
     asking.sentAtMs.delete(answer.attempt);
     if (answer.kind !== 'admit') return;
     const roundTripMs = nowMs - sentAtMs;
@@ -144,7 +144,7 @@ export class Health {
 
   private noteFence(index: PadIndex, fence: Fence | null, nowMs: number): void {
     const pad = this.pads[index];
-    // A counter of 0 says that older tokens are void; the newer one is still to come.
+    // A counter of 0 only voids older tokens. The new token does not exist yet.
     if (!pad || !fence || fence.counter === 0) return;
     if (pad.fence && compareFences(fence, pad.fence) <= 0) return;
     pad.fence = fence;
@@ -152,7 +152,7 @@ export class Health {
   }
 }
 
-/** The fence of the token that a message shows, if it shows one. */
+/** The token's fence, if the message reveals it. */
 function fenceOf(message: Message): Fence | null {
   switch (message.kind) {
     case 'token':
@@ -167,7 +167,7 @@ function fenceOf(message: Message): Fence | null {
   }
 }
 
-/** Tenths are enough. */
+/** Rounds to one decimal. */
 function tenths(ms: number | null): number | null {
   return ms === null ? null : Math.round(ms * 10) / 10;
 }

@@ -1,6 +1,6 @@
 /**
- * One life of a member: all that its code has at a start. What comes later are inputs, so a life and its
- * inputs lead to the same outputs again, on any machine and at any time.
+ * The complete initial state of one incarnation of a member. Everything later is an input, so this
+ * state and the inputs reproduce the same outputs on any machine. Traces record it as `life`.
  */
 import type { Durable, MemberConfig } from '../protocol/index.ts';
 import type { BodyReport, PadReport } from '../roles/body.ts';
@@ -9,10 +9,10 @@ import { type Charging, Robot } from '../roles/robot.ts';
 import type { Role } from '../roles/role.ts';
 
 interface Start {
-  /** The version of Roost that lives it. */
+  /** The version of Roost that runs the member. */
   readonly roost: string;
   readonly config: MemberConfig;
-  /** What the disk had. */
+  /** The stored state at the start. */
   readonly durable: Durable;
   /** 32 random bits. */
   readonly seed: number;
@@ -21,7 +21,7 @@ interface Start {
 export interface RobotLife extends Start {
   readonly role: 'robot';
   readonly charging: Charging;
-  /** What the body said when the role was made. */
+  /** The body's report when the role was created. */
   readonly report: BodyReport;
 }
 
@@ -30,10 +30,10 @@ export interface PadLife extends Start {
   readonly report: PadReport;
 }
 
-/** Has no key in it: a trace may be shown to others. */
+/** Contains no keys, so that a trace can be shared. */
 export type Life = RobotLife | PadLife;
 
-/** The role at the start of its life. */
+/** Creates the role in its initial state. */
 export function roleOf(life: Life): Role {
   const { config, durable, seed } = life;
   switch (life.role) {

@@ -1,4 +1,4 @@
-/** Of an even number of values, the mean of the two in the middle; null of none. */
+/** The median: for an even count the mean of the two middle values, and null for an empty list. */
 export function median(values: readonly number[]): number | null {
   if (values.length === 0) return null;
   const sorted = [...values].sort((a, b) => a - b);

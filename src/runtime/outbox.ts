@@ -1,52 +1,52 @@
 /**
- * Messages on their way out. One that rests on state waits until that state is saved, and all of them
- * wait for the boot number that they go out under (S5).
+ * Holds outgoing messages until the state that they depend on is saved. Every message also waits
+ * until its boot number is on disk (S5).
  */
 import type { Message } from '../protocol/index.ts';
 
 export interface Outgoing {
   readonly message: Message;
-  /** Goes out on the radio. */
+  /** Transmit the message on the radio. */
   readonly air: boolean;
-  /** Comes back to the member itself. */
+  /** Loop the message back to this member. */
   readonly self: boolean;
-  /** The save that must be done before. */
+  /** The number of the save that must complete first; 0 for none. */
   readonly needs: number;
 }
 
-/** Messages that wait for the disk; a disk that takes longer than this many costs the oldest. */
+/** Maximum messages waiting for the disk. Beyond this the oldest is dropped. */
 const MAX_WAITING = 64;
 
 export class Outbox {
-  /** Saves that were asked for, and how many of them are done. */
+  /** The numbers of the last save that was requested, and of the last that completed. */
   private saves = 0;
   private saved = 0;
-  /** The save that put the present boot number on disk. */
+  /** The save that contains the current boot number. */
   private bootSave = 0;
   private waiting: Outgoing[] = [];
 
-  /** The number of a save that is asked for now: what is durable from here on waits for it. */
+  /** Numbers a newly requested save. Durable messages from now on wait for it. */
   nextSave(): number {
     this.saves += 1;
     return this.saves;
   }
 
-  /** The boot number of the save that was asked for last is in force. */
+  /** Records that the last requested save contains a new boot number. */
   startBoot(): void {
     this.bootSave = this.saves;
   }
 
-  /** The save that a message must wait for which promises what was put out up to now. */
+  /** The save that a durable message must wait for. */
   get newestSave(): number {
     return this.saves;
   }
 
-  /** Whether the present boot number is on disk, so that something may be said under it. */
+  /** Whether the current boot number is on disk, so that frames may be sent under it. */
   get isBootSaved(): boolean {
     return this.bootSave <= this.saved;
   }
 
-  /** Whether the message may leave at once; otherwise it waits here. */
+  /** Returns true if the message may be sent now. Otherwise queues it. */
   isReady(outgoing: Outgoing): boolean {
     if (this.restsOnDisk(outgoing)) return true;
     this.waiting.push(outgoing);
@@ -54,7 +54,10 @@ export class Outbox {
     return false;
   }
 
-  /** A save is done, and with it all before it: the messages that may leave now, in order. */
+  /**
+   * Records that a save, and so every earlier one, has completed. Returns the released messages in
+   * order.
+   */
   noteSaved(save: number): Outgoing[] {
     this.saved = Math.max(this.saved, save);
     const ready = this.waiting.filter((outgoing) => this.restsOnDisk(outgoing));

@@ -1,6 +1,6 @@
 /**
- * The loop that drives a member's part in giving places to robots that are all alike (protocol/places), in the field and in the
- * simulator: what is heard goes into the pure step, and what comes out of it goes to the disk and on the air.
+ * The event loop that drives the slot allocator (src/protocol/slots), on a robot and in the
+ * simulator alike. It feeds the allocator received messages, and executes its saves and sends.
  */
 import {
   type MemberIndex,
@@ -22,14 +22,14 @@ export interface PlacePorts {
   readonly store: Store;
   readonly crypto: Crypto;
   readonly codec: FrameCodec;
-  /** Puts a frame on the air. */
+  /** Transmits a frame. */
   readonly send: (frame: Uint8Array) => void;
 }
 
 export interface PlaceListener {
-  /** The place is this robot's for good. */
+  /** The slot belongs to this robot permanently. */
   onSettled?(place: MemberIndex): void;
-  /** It looks for a place for long: all are taken, or too few others have answered. */
+  /** The search is taking long: all slots are taken, or too few members have answered. */
   onWaits?(isFull: boolean): void;
   /** Another robot has a copy of this disk. */
   onCopied?(): void;
@@ -40,14 +40,16 @@ export class PlaceDriver {
   private readonly ports: PlacePorts;
   private readonly listener: PlaceListener;
   private readonly alarm: Alarm;
-  /** Tells its frames from those of other newcomers, for whoever repeats each frame once. */
+  /**
+   * A random boot number, by which a repeater distinguishes senders that share one source address.
+   */
   private readonly boot: number;
   private sequence = 0;
   private closed = false;
-  /** The random bits that its disk has, as the store was given them. */
+  /** The disk number most recently passed to the store. */
   disk: number;
 
-  /** `book` is what the disk has. */
+  /** `ledger` is the stored state. */
   constructor(config: SeatingConfig, book: PlaceBook, ports: PlacePorts, listener: PlaceListener) {
     this.ports = ports;
     this.listener = listener;
@@ -57,7 +59,7 @@ export class PlaceDriver {
     this.seating = new Seating(config, book, ports.random.uint32());
   }
 
-  /** The place that is this robot's for good, or null. */
+  /** This robot's permanent slot, or null. */
   get place(): MemberIndex | null {
     return this.seating.place;
   }
@@ -66,7 +68,7 @@ export class PlaceDriver {
     this.step({ type: 'start' });
   }
 
-  /** What was heard beside the protocol; all that is not about places is let pass. */
+  /** Handles a service frame. Ignores every kind except SEAT. */
   take(aside: Aside): void {
     if (aside.kind === 'seat') this.step({ type: 'heard', message: aside });
   }
@@ -85,7 +87,7 @@ export class PlaceDriver {
           this.disk = output.book.disk;
           store.save(encodePlaces(crypto, output.book)).then(
             () => this.step({ type: 'saved' }),
-            // The store has told its owner why; what rests on this save is never said.
+            // The store reports its own errors. State that was not saved is never announced.
             () => {},
           );
           break;

@@ -1,4 +1,4 @@
-/** A book of places as bytes (checked-file.ts). */
+/** Encodes and validates the slot ledger as a checked file (checked-file.ts). */
 import type { PlaceBook } from '../protocol/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
 import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
@@ -19,7 +19,7 @@ const FORMAT: Format = {
 
 export type LoadedPlaces =
   | { readonly state: 'intact'; readonly book: PlaceBook }
-  /** Torn or damaged: to whom it gave places is not known any more. */
+  /** The file is torn or corrupt, so the member's grants are lost. */
   | { readonly state: 'damaged'; readonly reason: string }
   | Newer;
 

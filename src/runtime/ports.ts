@@ -1,61 +1,61 @@
 /**
- * What a member needs from the world, as arguments.
+ * The interfaces through which a member reaches the outside world.
  *
- * The firmware fills these ports with sockets, files and boards; the simulator fills
- * them with virtual ones. Nothing in src/ reaches the world in any other way.
+ * The firmware implements these ports with sockets, files and boards, and the simulator with
+ * virtual ones. Code in src/ performs no other I/O.
  */
 
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from '../roles/body.ts';
 
-/** A broadcast medium. A frame may be lost, late, doubled or reordered; the protocol expects it. */
+/** A broadcast medium. The protocol tolerates lost, late, duplicated and reordered frames. */
 export interface Radio {
-  /** The most bytes that one frame may have. */
+  /** The maximum frame size. */
   readonly mtuBytes: number;
   /**
-   * Hands one frame to the medium. Never throws and never waits: while the link is down the
-   * frame is lost, as on air. A frame must not be queued for later.
+   * Hands one frame to the medium. Never throws or blocks. While the link is down the frame must be
+   * dropped, not queued for later.
    */
   send(frame: Uint8Array): void;
-  /** Stops sending and hearing; resolves when the medium is let go. */
+  /** Stops sending and receiving. Resolves when the medium has been released. */
   close(): Promise<void>;
 }
 
-/** What a radio tells its owner. `frame` stays valid after the call. */
+/** Callbacks from a radio to its owner. `frame` stays valid after the call. */
 export interface RadioListener {
   onFrame(frame: Uint8Array): void;
-  /** Something came that can be no frame of this zone: not looked at, but counted. */
+  /** Data arrived that cannot be a frame of this zone. It is counted but not parsed. */
   onDrop(reason: string, bytes: number): void;
-  /** The link came up, or went down for the reason given in plain words. */
+  /** The link came up or went down. `reason` is a message for the operator. */
   onLink(up: boolean, reason: string): void;
 }
 
-/** Monotonic milliseconds with fractions; it must go on while the machine sleeps. */
+/** Monotonic, fractional milliseconds. Must keep counting while the machine is suspended (S1). */
 export interface Clock {
   nowMs(): number;
 }
 
-/** One alarm: calls back once when the clock reaches the time that was set last. */
+/** A one-shot timer that fires when the clock reaches the time that was set last. */
 export interface Alarm {
-  /** Milliseconds of the clock, or null for none. Setting replaces what was set before. */
+  /** Replaces the deadline, in milliseconds of the clock. Null cancels it. */
   set(atMs: number | null): void;
 }
 
-/** Evenly distributed integers in 0 .. 2^32-1. */
+/** Uniformly distributed integers in 0 .. 2^32-1. */
 export interface Random {
   uint32(): number;
 }
 
 /**
- * Keeps one small piece of durable state. `save` resolves when the bytes would survive a
- * power cut, and rejects when that cannot be promised; a save replaces all earlier ones.
+ * Stores one small piece of durable state. Each save replaces all earlier ones. `save` resolves
+ * once the bytes would survive a power cut, and rejects if that cannot be guaranteed.
  */
 export interface Store {
   save(bytes: Uint8Array): PromiseLike<void>;
 }
 
-/** A robot's body. Reports go to the listener given when it is opened. */
+/** A robot's hardware. Reports go to the listener that was passed when it was opened. */
 export interface Body {
-  /** How long the body takes at most to be clear of the pad once told to leave. */
+  /** The longest time that the body needs to clear the pad after the command to leave. */
   readonly undockMs: number;
   report(): BodyReport;
   command(command: BodyCommand): void;

@@ -1,6 +1,7 @@
 /**
- * Why a robot waits or has left, in words. The log, the terminal and the page share this wording.
- * Reasons may come from a later release or a hostile sender: an unknown one is shown as it is.
+ * Human-readable reasons why a robot waits or has left, shared by the log, the terminal and the
+ * page. A reason may come from a later release or a hostile sender, so an unknown one is passed
+ * through.
  */
 import type { MemberEvent } from '../protocol/index.ts';
 import type { WaitReason } from '../roles/role.ts';

@@ -1,8 +1,8 @@
 /**
- * Writes down what a member's code is given and what it does with it, so that a trace can be replayed.
+ * Records a member's inputs and outputs, so that a trace can be replayed.
  *
- * Each input comes with the exact time of the member's clock, since nothing else reaches the code from
- * outside. Outputs that are events anyway are not repeated.
+ * Each input is recorded with the exact time of the member's clock, the only other thing that a
+ * step depends on. Outputs that are already trace events are not repeated.
  */
 import type { Durable, MemberIndex, Roster } from '../protocol/index.ts';
 import type { BodyCommand, PadCommand } from '../roles/body.ts';
@@ -13,7 +13,7 @@ import type { Received } from '../wire/link.ts';
 import { frameName } from './frame-name.ts';
 import type { Life } from './life.ts';
 
-/** Of the records below. A reader refuses any other. */
+/** The format version of the records below. A reader rejects any other. */
 export const RECORD_FORMAT = 1;
 
 /** `frame` is the frame's name: sender, boot and sequence number. */
@@ -25,7 +25,7 @@ export type FrameEvent =
       readonly frame: string;
       readonly message: Content;
     }
-  /** `at`: the member's clock when it was looked at, in milliseconds. */
+  /** `at` is the member's clock when the frame was processed, in milliseconds. */
   | {
       readonly event: 'rx';
       readonly kind: string;
@@ -37,8 +37,8 @@ export type FrameEvent =
       readonly at: number;
     }
   /**
-   * A frame that was refused; its name and message where it was authentic, `at` where the member asks
-   * its sender to prove itself. With a kind alone: a message that could not be sent.
+   * A dropped frame. `frame` and `message` are set if it was authentic, and `at` if it was an input
+   * that asks for its sender to be verified. `kind` alone marks a message that could not be sent.
    */
   | {
       readonly event: 'drop';
@@ -51,39 +51,43 @@ export type FrameEvent =
       readonly at?: number;
     };
 
-/** What stands in a trace only so that it can be replayed. Times are of the member's own clock. */
+/** Trace events that exist only for replay. Times are on the member's own clock. */
 export type RecordEvent =
   | FrameEvent
   | ({ readonly event: 'life'; readonly format: number; readonly wire: number } & Life)
-  /** `due`: when the member had asked to be woken. */
+  /** `due` is the wake-up time that the member had requested. */
   | { readonly event: 'timer'; readonly at: number; readonly due: number | null }
   | { readonly event: 'input'; readonly at: number; readonly input: RoleInput }
-  /** An input that follows from an output: a message to itself, or the end of the boot's numbers. */
+  /**
+   * An input caused by an output: a looped-back message, or a stop for lack of sequence numbers.
+   */
   | { readonly event: 'own'; readonly at: number; readonly input: RoleInput }
-  /** Something was said beside the protocol: it took a sequence number. */
+  /** A service frame was sent or received, which consumed a sequence number. */
   | { readonly event: 'aside'; readonly kind: string; readonly frame: string }
   /** The save with this number is on disk. */
   | { readonly event: 'saved'; readonly save: number }
-  /** The owner lets the member go. */
+  /** The driver was closed. */
   | { readonly event: 'closed' }
-  /** What is new in the durable state. */
+  /** The changed part of the durable state. */
   | { readonly event: 'persist'; readonly save: number; readonly change: Partial<Durable> }
   | { readonly event: 'prove'; readonly frame: string }
   | { readonly event: 'reboot'; readonly next: number }
-  /** What the body is told, or the relay of the pad. */
+  /** A command to the robot's body or the pad's relay. */
   | { readonly event: 'command'; readonly command: BodyCommand | PadCommand }
-  /** The end of the lease of the `enter` or `renew` that comes next, which has it on the host's clock. */
+  /**
+   * The lease end of the following `enter` or `renew` event, which itself uses the host's clock.
+   */
   | { readonly event: 'lease'; readonly endsAtMs: number }
   | { readonly event: 'reply'; readonly ticket: number; readonly error: string | null }
   | { readonly event: 'finished'; readonly again: boolean }
   | { readonly event: 'twin'; readonly reason: string };
 
 export class Recorder {
-  /** Tells of a record that has no parts to be put together. */
+  /** Emits a complete record. */
   readonly tell: (event: RecordEvent) => void;
   private readonly roster: Roster;
   private known: Durable | null = null;
-  /** The frame that the next input was. */
+  /** The frame from which the next input was made. */
   private heard: { readonly header: FrameHeader; message: Content; bytes: number } | null = null;
 
   constructor(roster: Roster, tell: (event: RecordEvent) => void) {
@@ -95,7 +99,7 @@ export class Recorder {
     this.tell({ event: 'life', format: RECORD_FORMAT, wire: WIRE_VERSION, ...life });
   }
 
-  /** The next input is a frame of `bytes` length. */
+  /** Notes that the next input comes from a frame of length `bytes`. */
   expect(received: Received, bytes: number): void {
     if (received.type === 'message') {
       const { from: source, boot, sequence, message } = received;
@@ -105,12 +109,12 @@ export class Recorder {
     }
   }
 
-  /** A frame that is no input. */
+  /** Records an authentic frame that was dropped. */
   refuse(reason: string, frame: Frame, bytes: number): void {
     this.tell({ event: 'drop', reason, bytes, ...this.named(frame, frame.message) });
   }
 
-  /** What is stepped at `at`; `own`: it follows from an output. */
+  /** Records the input that is stepped at `at`. `own`: an output caused it. */
   input(input: RoleInput, at: number, due: number | null, own: boolean): void {
     const { heard } = this;
     this.heard = null;
@@ -125,7 +129,7 @@ export class Recorder {
     else this.tell({ event: 'input', at, input });
   }
 
-  /** What is not told of in another way. `again`: a member that has finished is to start anew. */
+  /** Records an output that is not traced elsewhere. `again`: a finished member will restart. */
   output(output: RoleOutput, again: boolean): void {
     switch (output.do) {
       case 'event':
@@ -181,7 +185,7 @@ export class Recorder {
   }
 }
 
-/** The fields that differ, and of records by member or pad the entries that do. */
+/** The top-level fields that differ. For `peers` and `acceptors`, only the entries that differ. */
 function changeOf(before: Durable | null, after: Durable): Partial<Durable> {
   if (!before) return after;
   const change: Record<string, unknown> = differing(before, after);

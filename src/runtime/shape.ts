@@ -1,6 +1,9 @@
-/** The shapes of values that come from a file: what was written by another version, or by hand, must not reach the code. */
+/**
+ * Small validators for values read from files, which another release or a person may have written.
+ * A member uses these instead of a schema library, which it would have to load at every start.
+ */
 
-/** Where a value is not as it should be, and what is wrong there. */
+/** The path of an invalid value, and what is wrong with it. */
 export interface Wrong {
   readonly path: readonly string[];
   readonly what: string;
@@ -8,7 +11,7 @@ export interface Wrong {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Null when nothing is wrong. */
+/** A validator. Returns null if the value is valid. */
 export type Shape = (value: unknown) => Wrong | null;
 
 export const WHOLE = one('no whole number', (value) => Number.isSafeInteger(value) && value! >= 0);
@@ -30,7 +33,7 @@ export function orNull(shape: Shape): Shape {
   return (value) => (value === null ? null : shape(value));
 }
 
-/** It may be absent. */
+/** Also accepts an absent value. */
 export function maybe(shape: Shape): Shape {
   return (value) => (value === undefined ? null : shape(value));
 }
@@ -39,7 +42,9 @@ export function either(first: Shape, other: Shape): Shape {
   return (value) => first(value) && other(value);
 }
 
-/** Fields that are not named here may be there: a later version has added them. */
+/**
+ * An object with these fields. Unknown fields are allowed, because a later release may add some.
+ */
 export function fields(shapes: Readonly<Record<string, Shape>>): Shape {
   const entries = Object.entries(shapes);
   return (value) =>
@@ -52,7 +57,7 @@ export function list(shape: Shape): Shape {
     firstWrong(Object.entries(value as Fields), ([index, entry]) => [index, shape(entry)]);
 }
 
-/** By the place of a member, or the index of a pad. */
+/** A record keyed by member index or pad index. */
 export function byIndex(shape: Shape): Shape {
   return (value) =>
     OBJECT(value) ??
@@ -62,12 +67,12 @@ export function byIndex(shape: Shape): Shape {
     ]);
 }
 
-/** `acceptors.0.ceiling is missing`. */
+/** Formats an issue, such as `acceptors.0.ceiling is missing`. */
 export function wrongText({ path, what }: Wrong): string {
   return `${path.join('.') || 'it'} ${what}`;
 }
 
-/** `not`: what a value is that does not fit. */
+/** A validator from a predicate. `not` describes a value that fails it. */
 function one(not: string, fits: (value: never) => boolean): Shape {
   return (value) => {
     if (value === undefined) return { path: [], what: 'is missing' };

@@ -1,11 +1,11 @@
-/** Events as the trace and the event topics carry them. */
+/** Events in the form that traces and the event topics carry. */
 import { type MemberEvent, type MemberIndex, memberId, type Roster } from '../protocol/index.ts';
 import type { RoleEvent } from '../roles/role.ts';
 import type { RecordEvent } from './recorder.ts';
 
 /**
- * Told by whoever runs the loop, and not by the loop, which never sees such frames: somebody speaks another wire
- * version. A replay leaves it out.
+ * A frame with another wire version was heard. The driver never sees such frames, so its owner
+ * emits this event and a replay omits it.
  */
 export interface WireAlarm {
   readonly event: 'alarm';
@@ -37,12 +37,12 @@ const RECORDS: Readonly<Record<RecordEvent['event'], true>> = {
   twin: true,
 };
 
-/** Whether an event belongs into a trace with frames alone: there are too many to be published. */
+/** Whether an event belongs only in frame traces. Such events are too frequent to publish. */
 export function isRecord(event: string): boolean {
   return Object.hasOwn(RECORDS, event);
 }
 
-/** When and where an event happened. */
+/** When an event happened, and its position among the member's events. */
 export interface Stamp {
   /** Wall clock, milliseconds since 1970. */
   readonly t: number;
@@ -52,7 +52,7 @@ export interface Stamp {
   readonly seq: number;
 }
 
-/** One event a line; ids instead of indices, times on the host's monotonic clock. */
+/** One line of a trace, with ids instead of indices and times on the host's monotonic clock. */
 export interface TraceRecord {
   readonly v: 1;
   readonly t: number;
@@ -74,7 +74,7 @@ export const INDEX_FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * `monoOfMs` turns a time of the member's clock into the host's monotonic one.
+ * Converts an event to a record. `monoOfMs` maps the member's clock to the host's monotonic clock.
  */
 export function traceRecord(
   roster: Roster,

@@ -1,90 +1,99 @@
 /**
- * What members say beside the protocol, over radios that carry nothing else: what those see who watch the
- * swarm, and what they want done. The protocol takes no notice of it; framing, authentication and the replay
- * guard are those of every frame.
+ * Service frames: telemetry, commands, key changes and slot allocation, which share the radio with
+ * the protocol. The protocol ignores them. They use the same framing and authentication as every
+ * other frame (docs/inside/wire.md, "Bodies").
  */
 import type { MemberIndex, SeatMessage } from '../protocol/index.ts';
 import { type Codec, Malformed } from './fields.ts';
 import { LAST_KEY_ID } from './keyring.ts';
 import { SEAT_CODEC } from './seat.ts';
 
-/** A piece of what a member shows of itself. Only whoever has all pieces of a number can read it. */
+/**
+ * One piece of a member's telemetry report. A report can be read only when all pieces have arrived.
+ */
 export interface Report {
   readonly kind: 'report';
-  /** Counts the reports of the sender's boot; pieces of one report share it. */
+  /** The report's number within the sender's boot, shared by all of its pieces. */
   readonly number: number;
-  /** Which piece this is, from 0, of how many. */
+  /** The zero-based index of this piece, and the number of pieces. */
   readonly part: number;
   readonly parts: number;
   readonly bytes: Uint8Array;
 }
 
-/** Somebody wants something of a member, through a gateway. */
+/** An operator's command to a member, sent by a gateway. */
 export interface Command {
   readonly kind: 'command';
   readonly to: MemberIndex;
-  /** The gateway's number for it, which the reply repeats. */
+  /** The gateway's id for the command, which the reply repeats. */
   readonly ticket: number;
-  /** UTF-8: a verb, as `charge` or `release p1`; a member that doesn't know it says so. */
+  /** The command in UTF-8, such as `charge` or `release p1`. An unknown one gets an error reply. */
   readonly verb: Uint8Array;
 }
 
-/** What came of a command. */
+/** The result of a command. */
 export interface Reply {
   readonly kind: 'reply';
   readonly to: MemberIndex;
   readonly ticket: number;
-  /** UTF-8: why not; empty when it was carried out. */
+  /** The error message in UTF-8; empty on success. */
   readonly error: Uint8Array;
 }
 
 /**
- * The administrator hands a member the next key of the swarm. Sealed for this member alone, under its own
- * key-encryption key; so only the administrator, who has them all, can say it.
+ * Delivers the next swarm key to one member. It is sealed under that member's key-encryption key,
+ * which only the member and the administrator have.
  */
 export interface KeyMessage {
   readonly kind: 'key';
   readonly to: MemberIndex;
-  /** The administrator's number for it, which the answer repeats. */
+  /** The administrator's id for the offer, which the answer repeats. */
   readonly ticket: number;
-  /** What is in it: key-offer.ts. */
+  /** The wrapped offer (key-offer.ts). */
   readonly wrapped: Uint8Array;
 }
 
-/** A member's answer: which keys it has on its disk. Sealed for the administrator alone. */
+/**
+ * A member's answer to KEY, listing the keys that it has stored. Sealed for the administrator only.
+ */
 export interface Keyed {
   readonly kind: 'keyed';
   readonly ticket: number;
-  /** The highest key id that it has. */
+  /** The highest key id that the member has. */
   readonly newest: number;
-  /** The key id that it sends under. */
+  /** The id of the key that the member sends with. */
   readonly sending: number;
-  /** It does not take the key that it was given: it has another one under that id, or a later one. */
+  /**
+   * The member rejected the offer: the id is old or has another key, or the key revokes this
+   * member.
+   */
   readonly refused: boolean;
 }
 
-/** The administrator says, under the new key, that all have it: send under it from now on. */
+/** Tells members to start sending with a key, because all have it. Sealed under that key. */
 export interface Roll {
   readonly kind: 'roll';
   readonly keyId: number;
 }
 
-/** What the administrator and the members say to each other; other kinds nobody takes from him. */
+/** The key management messages. No other kind is accepted from the administrator. */
 export type KeyAside = KeyMessage | Keyed | Roll;
 
-/** The source of what the administrator says, who is no member. */
+/** The source address of the administrator, who is not a member. */
 export const ADMINISTRATOR = 255;
 
-/** The source of what is said about places: whoever has none yet is no member, and has no key of its own. */
+/**
+ * The source address of all SEAT messages. A robot without a slot has no address or key of its own.
+ */
 export const NEWCOMER = 254;
 
 export type Aside = Report | Command | Reply | KeyAside | SeatMessage;
 export type AsideKind = Aside['kind'];
 
-/** A report has at most so many pieces. */
+/** The maximum number of pieces in a report. */
 export const MAX_PARTS = 32;
 
-/** The kinds on the wire from this number to the next are about keys. */
+/** The inclusive range of wire kind numbers for key management. */
 export const FIRST_KEY_KIND = 21;
 export const LAST_KEY_KIND = 23;
 
@@ -98,14 +107,13 @@ const KINDS: ReadonlySet<string> = new Set<AsideKind>([
   'seat',
 ]);
 
-/** Whether a message is an aside. */
 export function isAside(message: { readonly kind: string }): message is Aside {
   return KINDS.has(message.kind);
 }
 
 type Of<K extends AsideKind> = Extract<Aside, { kind: K }>;
 
-/** Beside the codecs of the protocol's messages (codec.ts). */
+/** Merged with the codecs of the protocol's messages in codec.ts. */
 export const ASIDE_CODECS: { readonly [K in AsideKind]: Codec<Of<K>> } = {
   report: {
     number: 18,
@@ -139,7 +147,7 @@ export const ASIDE_CODECS: { readonly [K in AsideKind]: Codec<Of<K>> } = {
   key: {
     number: FIRST_KEY_KIND,
     write: (m) => [m.ticket, m.wrapped],
-    // Whom it is for stands in the header, in place of a pad.
+    // The recipient is in the header's resource byte, which otherwise holds the pad.
     read: (f, _bounds, to) => ({ kind: 'key', to, ticket: f.uint(), wrapped: f.bytes() }),
   },
   keyed: {

@@ -1,4 +1,6 @@
-/** Bytes of text, and text of bytes: src/ has no TextEncoder, which is a platform's (RFC 3629). */
+/**
+ * Conversions between text and bytes (RFC 3629). `src` uses no platform APIs, such as TextEncoder.
+ */
 export function utf8(value: string): Uint8Array {
   const ascii = new Uint8Array(value.length);
   for (let at = 0; at < value.length; at += 1) {
@@ -23,10 +25,10 @@ function pushCodePoint(bytes: number[], code: number): void {
   else bytes.push(0xf0 | (code >> 18), tail(12), tail(6), tail(0));
 }
 
-/** As many arguments as every engine takes. */
+/** An argument count that every JavaScript engine accepts. */
 const MOST_CHARACTERS = 4096;
 
-/** Text of one character a byte: ASCII is what it says. */
+/** Decodes one character per byte, which is correct for ASCII. */
 export function characters(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += MOST_CHARACTERS) {
@@ -44,7 +46,7 @@ export function hex(bytes: Uint8Array): string {
   return text;
 }
 
-/** In constant time: how far a forged tag fits must not show. */
+/** Compares in constant time, so that timing does not reveal how much of a forged tag matches. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   let difference = a.length ^ b.length;
   for (let at = 0; at < a.length; at += 1) difference |= a[at]! ^ (b[at] ?? 0);

@@ -1,4 +1,4 @@
-/** A change of the roster as fields of a body: its number, the place, and what belongs to it. */
+/** Encodes a roster change as body fields: its kind, the roster index, and the kind's arguments. */
 import { NAME_PATTERN, type RosterChange } from '../protocol/index.ts';
 import { utf8 } from './bytes.ts';
 import { type Field, type FieldReader, Malformed } from './fields.ts';
@@ -8,7 +8,7 @@ const REPLACE = 1;
 const REMOVE = 2;
 const RANK = 3;
 
-/** Ranks that follow from names have 48 bits: they are written as two numbers. */
+/** Ranks derived from names have 48 bits, so a rank is written as two integers. */
 const WORD = 2 ** 32;
 const MAX_HIGH_WORD = 0xffff;
 
@@ -55,7 +55,7 @@ function readRank(fields: FieldReader): number {
   return fields.uint(MAX_HIGH_WORD) * WORD + fields.uint();
 }
 
-/** Names are letters and digits, each of one byte. */
+/** Names are ASCII, one byte per character. */
 function nameOf(bytes: Uint8Array): string {
   const name = String.fromCharCode(...bytes);
   if (!NAME_PATTERN.test(name)) throw new Malformed();

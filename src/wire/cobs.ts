@@ -1,23 +1,23 @@
 /**
- * Frames on a stream of bytes: consistent overhead byte stuffing (Cheshire and Baker, 1999), with a zero
- * at both ends.
+ * Framing for byte streams: consistent overhead byte stuffing (Cheshire and Baker, 1999), with a
+ * zero at both ends.
  *
- * Stuffing takes the zeros out of a frame, so that a zero always is an end of one. With a zero before
- * it too, noise between two frames can't grow into the second; with one delimiter only, each damaged
- * frame would cost its neighbour. There is no checksum: the tag of a frame covers it.
+ * Stuffing removes all zeros from a frame, so a zero always marks a boundary. The leading zero
+ * keeps noise between frames out of the next frame. With only one delimiter, each damaged frame
+ * could also cost its neighbour. There is no checksum, because the frame's tag detects damage.
  */
 
-/** The longest that a frame may be when stuffed, both zeros included: what is longer is noise. */
+/** The longest stuffed frame, including both zeros. Anything longer is noise. */
 export const MAX_COBS_BYTES = 260;
-/** The code of a block that is full: 254 bytes, and no zero after them. */
+/** The code of a full block: 254 bytes with no zero after them. */
 const FULL_BLOCK = 0xff;
 
-/** The longest frame that fits: two blocks, three bytes with the zeros and two codes. */
+/** The longest frame that fits, after two delimiters and the codes of two blocks. */
 export const MAX_COBS_FRAME_BYTES = MAX_COBS_BYTES - 4;
 
 /**
- * The frame between two zeros, itself without zeros. Throws RangeError when it is empty or above
- * MAX_COBS_FRAME_BYTES: the reader at the other end would not take it.
+ * Stuffs a frame and adds both delimiters. Throws RangeError if the frame is empty or longer than
+ * MAX_COBS_FRAME_BYTES, because the receiver would reject it.
  */
 export function encodeCobs(frame: Uint8Array): Uint8Array {
   if (frame.length === 0 || frame.length > MAX_COBS_FRAME_BYTES)
@@ -44,8 +44,8 @@ export function encodeCobs(frame: Uint8Array): Uint8Array {
 }
 
 /**
- * What stood between two zeros, unstuffed; null when no encoder writes that. Blocks that are not full have a zero
- * between them, so what fits may still be a byte longer than any frame.
+ * Unstuffs the bytes between two zeros. Returns null unless they are a canonical encoding. The
+ * result may still exceed the frame limit by one byte, because short blocks have less overhead.
  */
 function decode(stuffed: Uint8Array): Uint8Array | null {
   const frame = new Uint8Array(stuffed.length);
@@ -58,7 +58,7 @@ function decode(stuffed: Uint8Array): Uint8Array | null {
     if (end > stuffed.length) return null;
     frame.set(stuffed.subarray(at + 1, end), length);
     length += code - 1;
-    // An empty block after a full one says nothing that its absence doesn't.
+    // Reject a redundant empty block after a full one.
     if (full && code === 1 && end === stuffed.length) return null;
     full = code === FULL_BLOCK;
     at = end;
@@ -67,16 +67,16 @@ function decode(stuffed: Uint8Array): Uint8Array | null {
   return length === 0 ? null : frame.slice(0, length);
 }
 
-/** Bytes came that are no frame; `bytes` counts them without the zeros. */
+/** Why bytes were discarded. The byte count reported with it excludes the zeros. */
 export type CobsDrop = 'malformed' | 'oversized';
 
-/** Finds the frames in a stream, in memory and time that do not depend on what comes. */
+/** Extracts frames from a stream, with constant memory and linear time for any input. */
 export class CobsReader {
   private readonly held = new Uint8Array(MAX_COBS_BYTES - 2);
-  /** Since the last zero; above the size of `held` they are only counted. */
+  /** Bytes since the last zero. Those beyond the size of `held` are counted but not stored. */
   private count = 0;
 
-  /** `onFrame` gets frames that stay valid. Bytes before the first zero may be half a frame. */
+  /** Frames passed to `onFrame` stay valid. Bytes before the first zero may be a partial frame. */
   push(
     bytes: Uint8Array,
     onFrame: (frame: Uint8Array) => void,
@@ -92,7 +92,7 @@ export class CobsReader {
     }
   }
 
-  /** Forgets what came since the last zero: the stream was cut. */
+  /** Discards the bytes since the last zero. Call this when the stream was interrupted. */
   reset(): void {
     this.count = 0;
   }

@@ -1,8 +1,9 @@
 /**
- * A message as a body: one CBOR array of unsigned integers and byte strings (wire.md, "Frame").
+ * Encodes a message as a frame body: one CBOR array of unsigned integers and byte strings
+ * (docs/inside/wire.md, "Bodies").
  *
- * Each kind has a number, and a pair of functions that are each other's inverse. Decoding is strict:
- * length, types and ranges are checked, and anything odd is no message at all.
+ * Each kind has a number and a pair of inverse functions. Decoding is strict: it checks length,
+ * types and ranges, and accepts only the canonical encoding.
  */
 import { Decoder, Encoder } from 'cbor-x';
 import type {
@@ -37,7 +38,7 @@ import {
 } from './packing.ts';
 import { WELCOME_CODEC } from './welcome-fields.ts';
 
-/** All that a frame may carry. */
+/** Any message that a frame can carry. */
 export type Content = Message | Aside;
 export type ContentKind = Content['kind'];
 
@@ -56,7 +57,7 @@ const REFUSE_REASONS: readonly RefuseReason[] = [
   'draining',
 ];
 
-/** At the end of a body; nothing for a swarm whose roster has never changed. */
+/** Trailing fields, omitted if the roster has never changed. */
 function rosterFields(roster: RosterState | undefined): Field[] {
   return roster === undefined ? [] : [roster.version, roster.agreed];
 }
@@ -212,7 +213,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m) => [m.epoch, ...rosterFields(m.roster), ...(m.appointed ? [1] : [])],
     read: (f) => {
       const epoch = f.uint();
-      // One field more: a person's word. Two: the roster. Three: both.
+      // One trailing field is `appointed`, two are the roster state, and three are both.
       const roster = f.left >= 2 ? readRoster(f) : {};
       if (f.left === 0) return { kind: 'claim', epoch, ...roster };
       if (!f.flag()) throw new Malformed();
@@ -307,13 +308,14 @@ const CODECS = Object.entries({
   ...ASIDE_CODECS,
 }) as unknown as readonly (readonly [ContentKind, Codec<Content>])[];
 
-// Each part for itself: where V8 reads them from the codecs, it drops its optimized code time and again.
+// Separate maps: reading these properties from the codec objects repeatedly deoptimizes V8.
 const NUMBERS = new Map(CODECS.map(([kind, { number }]) => [kind, number]));
 const WRITERS = new Map(CODECS.map(([kind, { write }]) => [kind, write]));
 const READERS = new Map(CODECS.map(([kind, { read }]) => [kind, read]));
 const KINDS = new Map(CODECS.map(([kind, { number }]) => [number, kind]));
 
-// Two objects and these options: see wire.md, "cbor-x", for what the defaults let a sender do.
+// Use a separate encoder and decoder without records, so that a sender cannot define structures
+// that affect later frames.
 const encoder = new Encoder({ useRecords: false, tagUint8Array: false });
 const decoder = new Decoder({
   useRecords: false,
@@ -321,10 +323,10 @@ const decoder = new Decoder({
   copyBuffers: true,
 }) as unknown as { decode(source: Uint8Array, end: number): unknown };
 
-/** Bodies are read from here: what the decoder prepares for an array costs more than reading a body. None is longer. */
+/** A reused input buffer. The decoder's set-up for a new array costs more than decoding a body. */
 const reading = new Uint8Array(8192);
 
-/** A CBOR array with a length below 24, or with one length byte: nothing else begins a body. */
+/** A body must start as a CBOR array whose length is below 24 or fits in one length byte. */
 function beginsArray(body: Uint8Array): boolean {
   const first = body[0] ?? 0;
   return (first >= 0x80 && first <= 0x97) || first === 0x98;
@@ -342,7 +344,7 @@ export function encodeBody(message: Content): Uint8Array {
   return encoder.encode(WRITERS.get(message.kind)!(message));
 }
 
-/** The message of a body, or null when it is malformed. Never throws. */
+/** Decodes a body. Returns null if it is malformed, and never throws. */
 export function decodeBody(
   kind: ContentKind,
   body: Uint8Array,
@@ -357,7 +359,7 @@ export function decodeBody(
     const fields = new FieldReader(decoded);
     const message = READERS.get(kind)!(fields, bounds, pad);
     fields.end();
-    // One message has one body: no tags, no floats for integers, no lengths longer than needed.
+    // Accept only the canonical encoding: no tags, floats for integers, or overlong lengths.
     return equalBytes(encodeBody(message), body) ? message : null;
   } catch {
     // Malformed fields, or CBOR that cbor-x rejects (it throws several kinds of error).

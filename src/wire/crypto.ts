@@ -1,4 +1,4 @@
-/** The two primitives that authentication rests on. */
+/** The cryptographic primitives that frame authentication needs, supplied by the platform. */
 export interface Crypto {
   /** HMAC-SHA-256 of the concatenated parts: 32 bytes. */
   hmacSha256(key: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Array;
@@ -6,10 +6,10 @@ export interface Crypto {
   hkdfSha256(key: Uint8Array, info: Uint8Array, lengthBytes: number): Uint8Array;
 }
 
-/** A key inside a key: AES Key Wrap with a key-encryption key of 32 bytes (RFC 3394). */
+/** AES Key Wrap with a key-encryption key of 32 bytes (RFC 3394). */
 export interface KeyWrap {
-  /** `plain` has a multiple of 8 bytes, 16 at least; what comes out has 8 more. */
+  /** `plain` must be a multiple of 8 bytes and at least 16. The result is 8 bytes longer. */
   wrap(keyEncryptionKey: Uint8Array, plain: Uint8Array): Uint8Array;
-  /** What was wrapped, or null when it was not wrapped with this key, or was changed since. Never throws. */
+  /** Returns null if the data was not wrapped with this key or was modified. Never throws. */
   unwrap(keyEncryptionKey: Uint8Array, wrapped: Uint8Array): Uint8Array | null;
 }

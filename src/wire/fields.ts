@@ -1,14 +1,14 @@
 /**
- * Bodies are flat lists of unsigned integers and byte strings; this reads one strictly.
+ * Strict reading of a body, which is a flat list of unsigned integers and byte strings.
  *
- * Whatever a body holds, reading it ends in a message or in `Malformed`, which the codec catches: no
- * value of it goes further without a check of its type and range.
+ * Every value is checked for type and range. Any input yields either a message or `Malformed`,
+ * which the codec catches.
  */
 import { type Fence, NO_FENCE } from '../protocol/index.ts';
 
 export type Field = number | Uint8Array;
 
-/** A body that says nothing sensible. Never leaves src/wire. */
+/** Thrown for an invalid body. Never escapes src/wire. */
 export class Malformed extends Error {}
 
 const MAX_UINT = 0xffffffff;
@@ -84,19 +84,19 @@ export function indexOrNullField(index: number | null): Field {
   return index === null ? 0 : index + 1;
 }
 
-/** How many there are of what indices point to. */
+/** The limits against which decoded indices are checked. */
 export interface Bounds {
-  /** Places that a robot may have. */
+  /** The exclusive upper bound of a robot's index. */
   readonly robots: number;
-  /** Robots of which a TOKEN tells at least, be it that nothing was served. */
+  /** The minimum length of a decoded LN. Omitted trailing entries are filled with zeros. */
   readonly served: number;
   readonly members: number;
   readonly pads: number;
 }
 
-/** One kind of body: a pair of functions that are each other's inverse. */
+/** The codec of one message kind. `write` and `read` are inverses. */
 export interface Codec<M> {
-  /** The kind on the wire, 0..63. Numbers are never given twice. */
+  /** The kind's number on the wire, 0..63. Numbers are never reused. */
   readonly number: number;
   write(message: M): Field[];
   read(fields: FieldReader, bounds: Bounds, pad: number): M;

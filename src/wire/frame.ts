@@ -1,8 +1,9 @@
 /**
- * Message <-> authenticated frame (wire.md, "Frame").
+ * Converts between messages and authenticated frames (docs/inside/wire.md, "Frame").
  *
- * Opening is a pure function of the bytes and the key: a simulator may open a frame once for all who
- * hear it. Checks run from the cheapest to the dearest, and each failure has a name to be counted by.
+ * Opening is a pure function of the bytes and the keys, so the simulator can open a frame once for
+ * all receivers. Checks run from cheapest to most expensive, and each failure has a reason under
+ * which it is counted.
  */
 import {
   isPadMessage,
@@ -19,11 +20,11 @@ import type { Crypto } from './crypto.ts';
 import type { Bounds } from './fields.ts';
 import { type KeyRing, namespaceOf, ringOfOne, sendingKey } from './keyring.ts';
 
-/** Of the frame's format; it stands in the first bits of each frame. */
+/** The version of the frame format, in the top two bits of each frame. */
 export const WIRE_VERSION = 1;
 export const HEADER_BYTES = 11;
 export const TAG_BYTES = 8;
-/** With COBS framing this stays within the 260 bytes that every radio driver takes. */
+/** With COBS framing this stays within the 260 bytes that every radio driver accepts. */
 export const MAX_FRAME_BYTES = 255;
 /** The resource byte of a message that is not about a pad. */
 const ZONE = 0xff;
@@ -44,16 +45,16 @@ export interface Frame extends FrameHeader {
 export type DropReason =
   | 'short' // no room for a header, a body and a tag
   | 'oversized'
-  | 'version' // of a later or unknown protocol version
+  | 'version' // another wire version
   | 'foreign' // another swarm or zone
   | 'unknown-key'
-  | 'revoked' // its sender is no member any more
+  | 'revoked' // its sender's access was revoked
   | 'not-ours' // between the administrator and another member
   | 'unknown-source'
   | 'unknown-pad'
   | 'unknown-kind'
-  | 'forged' // the tag does not fit
-  | 'malformed'; // authentic, but its body says nothing sensible
+  | 'forged' // the tag does not match
+  | 'malformed'; // authentic, but its body is invalid
 
 interface Swarm {
   readonly crypto: Crypto;
@@ -61,26 +62,26 @@ interface Swarm {
   readonly zone: string;
   readonly roster: Roster;
   /**
-   * A member's key-encryption key (32 bytes), where it is known: a member knows its own, the administrator
-   * all of them. Without one, what the administrator says to that member cannot be opened.
+   * Looks up a member's key-encryption key (32 bytes). A member knows only its own, and the
+   * administrator knows all. Private frames of that member cannot be opened without it.
    */
   readonly kekOf?: (member: MemberIndex) => Uint8Array | null;
 }
 
-/** The keys: a ring of them, or in short the 32 bytes of the only one. */
+/** The keys are given as a ring, or as a single key of 32 bytes with its id. */
 export type FrameCodecOptions = Swarm &
   ({ readonly ring: KeyRing } | { readonly swarmKey: Uint8Array; readonly keyId: number });
 
-/** What is made of one key of the ring. */
+/** The MAC keys derived from one key of the ring. */
 interface KeyTable {
   readonly key: Uint8Array;
-  /** What a member tags its frames with. */
+  /** The MAC key of a member's frames. */
   readonly tagging: (member: MemberIndex) => Uint8Array;
   readonly administrator: Uint8Array;
   readonly newcomer: Uint8Array;
 }
 
-/** The key id of frames that are sealed for one member alone. */
+/** The key id of frames between the administrator and one member. */
 const PRIVATE = 0;
 
 export class FrameCodec {
@@ -91,9 +92,9 @@ export class FrameCodec {
   private sending!: KeyTable;
   private sendsUnder = 0;
   private revoked: ReadonlySet<MemberIndex> = new Set();
-  /** By member, what the administrator and this member tag with; made when it is needed. */
+  /** By member: the MAC key that it shares with the administrator, derived on demand. */
   private readonly privateKeys = new Map<MemberIndex, Uint8Array>();
-  /** By resource byte: its length and name, as the tag covers them. */
+  /** By resource byte: the length-prefixed name that the tag covers. */
   private readonly resources = new Map<number, Uint8Array>();
   private readonly memberNames: readonly Uint8Array[];
   private readonly bounds: Bounds;
@@ -127,12 +128,12 @@ export class FrameCodec {
     this.adopt(ring);
   }
 
-  /** The id of the key that is sent under. */
+  /** The id of the key used for sending. */
   get sendingId(): number {
     return this.sendsUnder;
   }
 
-  /** Seals and opens with the keys of another ring of the same swarm from now on. */
+  /** Switches to another key ring of the same swarm. */
   adopt(ring: KeyRing): void {
     this.revoked = new Set(sendingKey(ring).revoked);
     const tables: (KeyTable | undefined)[] = [];
@@ -146,8 +147,8 @@ export class FrameCodec {
   }
 
   /**
-   * The frame of a message, or null when it cannot be sealed: it would be too long for any radio, or its key is
-   * not known. A message about keys chooses its key by itself; all others go out under the one that is sent under.
+   * Seals a message into a frame. Returns null if the frame would be too long or its key is
+   * unknown. Key management messages select their own key, and all others use the sending key.
    */
   seal(header: FrameHeader, message: Content): Uint8Array | null {
     switch (message.kind) {
@@ -214,7 +215,7 @@ export class FrameCodec {
     return frame;
   }
 
-  /** What a frame says, once it is known to be authentic; or why it is dropped. Never throws. */
+  /** Authenticates and decodes a frame, or returns why it is dropped. Never throws. */
   open(bytes: Uint8Array): Frame | DropReason {
     const header = headerOf(bytes);
     if (header === null || bytes.length <= HEADER_BYTES + TAG_BYTES) return 'short';
@@ -240,7 +241,7 @@ export class FrameCodec {
     return this.read(bytes, header, table.tagging(source), name);
   }
 
-  /** Of the administrator, to all who have a key. */
+  /** Opens a ROLL, which is addressed to every member that has its key. */
   private openRoll(bytes: Uint8Array, header: FrameHeader, table: KeyTable): Frame | DropReason {
     if (kindOf(bytes[0]! & 0x3f) !== 'roll') return 'unknown-kind';
     if (bytes[4] !== ZONE) return 'unknown-pad';
@@ -249,14 +250,14 @@ export class FrameCodec {
     return frame.message.keyId === bytes[1] ? frame : 'malformed';
   }
 
-  /** Of whoever has a place or seeks one. */
+  /** Opens a SEAT, whose sender may have no slot yet. */
   private openSeat(bytes: Uint8Array, header: FrameHeader, table: KeyTable): Frame | DropReason {
     if (kindOf(bytes[0]! & 0x3f) !== 'seat') return 'unknown-kind';
     if (bytes[4] !== ZONE) return 'unknown-pad';
     return this.read(bytes, header, table.newcomer, this.resources.get(ZONE)!);
   }
 
-  /** Between the administrator and one member. */
+  /** Opens a frame between the administrator and one member. */
   private openPrivately(bytes: Uint8Array, header: FrameHeader): Frame | DropReason {
     const kind = kindOf(bytes[0]! & 0x3f);
     if (kind !== 'key' && kind !== 'keyed') return 'unknown-key';
@@ -271,7 +272,7 @@ export class FrameCodec {
     return key === null ? 'not-ours' : this.read(bytes, header, key, name);
   }
 
-  /** Checks the tag, and only then looks at the body. */
+  /** Verifies the tag before decoding any of the body. */
   private read(
     bytes: Uint8Array,
     header: FrameHeader,
@@ -279,7 +280,7 @@ export class FrameCodec {
     name: Uint8Array,
   ): Frame | DropReason {
     const tagAt = bytes.length - TAG_BYTES;
-    // Copies, since views of so few bytes cost several times as much.
+    // Copy: for so few bytes, `subarray` is several times slower.
     const covered = bytes.slice(0, tagAt);
     const tag = this.options.crypto.hmacSha256(key, name, covered).slice(0, TAG_BYTES);
     if (!equalBytes(bytes.slice(tagAt), tag)) return 'forged';
@@ -296,7 +297,7 @@ export class FrameCodec {
     const { crypto, swarm, zone } = this.options;
     const derived = (source: number) =>
       crypto.hkdfSha256(key, utf8(`roost v1 mac\0${swarm}\0${zone}\0${id}\0${source}`), 32);
-    // Robots may come that the configuration does not know: their keys are made when they are first heard.
+    // Derive on first use, because robots may be added that the configuration does not list.
     const made: (Uint8Array | undefined)[] = [];
     const tagging = (source: MemberIndex): Uint8Array => {
       made[source] ??= derived(source);
@@ -322,7 +323,7 @@ function prefixed(text: string): Uint8Array {
   return Uint8Array.of(name.length, ...name);
 }
 
-/** What a frame says of itself, whether it is authentic or not; null for bytes too short to have a header. */
+/** The unauthenticated header of a frame; null if the bytes are too short to contain one. */
 export function headerOf(bytes: Uint8Array): FrameHeader | null {
   if (bytes.length < HEADER_BYTES) return null;
   return {

@@ -1,19 +1,20 @@
 /**
- * The replay guard: which frames of a peer were not heard before (wire.md, "Frame").
+ * The replay guard, which accepts each frame of a peer at most once (docs/inside/wire.md,
+ * "Replays").
  *
- * Per source a boot number, the highest sequence number, and a window of the 64 before it. A peer of
- * which nothing is known since this member started must first prove that it is alive now: a recording
- * of its past would look the same.
+ * For each source it keeps a boot number, the highest sequence number and a sliding window of 64.
+ * This state is lost in a restart. A peer must then prove that it is alive, because its frames
+ * cannot otherwise be distinguished from replays.
  */
 import type { MemberIndex } from '../protocol/index.ts';
 
 export type Verdict = 'fresh' | 'replayed' | 'old-boot' | 'unproven';
 
-/** What is known of a peer: numbers in a row. An object for each would cost more time than all that is done with it. */
+/** Each peer's state is a row of numbers in one flat array, which is much faster than objects. */
 const FIELDS = 4;
 const BOOT = 0;
 const HIGHEST = 1;
-/** Bit k set: sequence number `highest - k` was heard. Two words of 32 bits. */
+/** The window, in two 32-bit words. Bit k is set if sequence number `highest - k` was received. */
 const LOW = 2;
 const HIGH = 3;
 
@@ -21,10 +22,10 @@ const WINDOW = 64;
 const ALL_HEARD = -1;
 
 export class ReplayGuard {
-  /** The rows of all peers, one behind the other. */
+  /** The rows of all peers, concatenated. */
   private readonly rows: number[] = [];
 
-  /** Believe this peer's frames from the one after this on. */
+  /** Marks the peer as verified, and accepts its frames after this boot and sequence number. */
   prove(peer: MemberIndex, boot: number, sequence: number): void {
     const { rows } = this;
     const row = FIELDS * peer;
@@ -34,11 +35,11 @@ export class ReplayGuard {
       (known > boot || (known === boot && rows[row + HIGHEST]! >= sequence))
     )
       return;
-    // What came before the proof may be a recording: the window counts as heard.
+    // Frames from before the proof may be replays, so mark the whole window as received.
     this.begin(row, boot, sequence, ALL_HEARD);
   }
 
-  /** Judges a frame and remembers it. */
+  /** Classifies a frame, and records it if it is fresh. */
   check(peer: MemberIndex, boot: number, sequence: number): Verdict {
     const { rows } = this;
     const row = FIELDS * peer;
@@ -65,7 +66,7 @@ export class ReplayGuard {
     rows[row + HIGH] = heard;
   }
 
-  /** Moves the window up by `by` places and marks the newest. */
+  /** Advances the window by `by` and marks the newest number as received. */
   private shift(row: number, by: number): void {
     const { rows } = this;
     const low = rows[row + LOW]!;
@@ -78,7 +79,9 @@ export class ReplayGuard {
     }
   }
 
-  /** Marks the place; false when it was marked already, or lies before the window. */
+  /**
+   * Marks an offset in the window. Returns false if it was already marked or is outside the window.
+   */
   private mark(row: number, place: number): boolean {
     if (place >= WINDOW) return false;
     const word = row + (place < 32 ? LOW : HIGH);

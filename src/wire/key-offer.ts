@@ -1,31 +1,33 @@
 /**
- * What the administrator wraps for a member: the next key, and what it brings about once it is sent under.
+ * The key offer that the administrator wraps for a member: the next key, and what takes effect once
+ * members send with it.
  *
  * ```
- * 0      format, 1
- * 1      key id
- * 2-5    overlap in milliseconds, big endian
- * 6      length of the list of revoked members
- * 7..    that list: bit k of byte b stands for member 8 b + k
- * then   32 bytes of key, and zeros up to a multiple of 8, as AES Key Wrap needs
+ *   0      format, 1
+ *   1      key id
+ *   2-5    overlap in milliseconds, big endian
+ *   6      length of the list of revoked members
+ *   7..    that list: bit k of byte b stands for member 8 b + k
+ *   then   32 bytes of key, zero-padded to a multiple of 8 for AES Key Wrap
  * ```
  *
- * The wrapping vouches for it; it is checked strictly all the same, since a later format may follow.
+ * The wrapping authenticates the offer. It is still checked strictly, because later formats may
+ * differ.
  */
 import type { KeyWrap } from './crypto.ts';
 import { FIRST_KEY_ID, KEY_BYTES, type RingKey } from './keyring.ts';
 
 const FORMAT = 1;
 const HEAD_BYTES = 7;
-/** Of what AES Key Wrap takes. */
+/** The block size of AES Key Wrap. */
 const BLOCK_BYTES = 8;
 
-/** The offer of a key, wrapped for the member whose key-encryption key this is. */
+/** Encodes an offer and wraps it under a member's key-encryption key. */
 export function wrapOffer(wrap: KeyWrap, keyEncryptionKey: Uint8Array, key: RingKey): Uint8Array {
   return wrap.wrap(keyEncryptionKey, encodeOffer(key));
 }
 
-/** The key that was offered, or null when it was not for this member, or says nothing sensible. */
+/** Returns the offered key, or null if the offer is malformed or for another member. */
 export function unwrapOffer(
   wrap: KeyWrap,
   keyEncryptionKey: Uint8Array,
@@ -47,7 +49,7 @@ export function encodeOffer({ id, key, revoked, overlapMs }: RingKey): Uint8Arra
   return plain;
 }
 
-/** Null for anything that `encodeOffer` does not make. */
+/** Returns null for anything that `encodeOffer` would not produce. */
 export function decodeOffer(plain: Uint8Array): RingKey | null {
   const listBytes = plain[6] ?? 0;
   const keyAt = HEAD_BYTES + listBytes;

@@ -1,43 +1,43 @@
 /**
- * The keys of a swarm that a member holds: one that it sends under, newer ones that wait for the others to
- * have them too, and for a short while the one before.
+ * The swarm keys that a member holds: the sending key, newer keys that are pending until all
+ * members have them, and briefly the previous key.
  *
- * A ring is a value: what happens to it makes another ring. Key ids only grow, and so does the id that is
- * sent under; that is all that a crash between two rings has to be judged by.
+ * A ring is immutable. Key ids and the sending id only increase, which is all that is needed to
+ * reconcile two rings after a crash.
  */
 import type { MemberIndex } from '../protocol/index.ts';
 import { equalBytes, utf8 } from './bytes.ts';
 import type { Crypto } from './crypto.ts';
 
-/** A swarm key, a key-encryption key and the master have so many bytes. */
+/** The length of a swarm key, a key-encryption key and the master key. */
 export const KEY_BYTES = 32;
-/** Key id 0 is no key of a swarm: frames between the administrator and one member bear it. */
+/** Key id 0 is reserved for frames between the administrator and one member. */
 export const FIRST_KEY_ID = 1;
 export const LAST_KEY_ID = 255;
 export const NAMESPACE_BYTES = 2;
-/** More keys than an administrator who changes his mind twice can leave behind. */
+/** Enough for an administrator who abandons a key change twice. */
 export const MAX_KEYS = 4;
 
 export interface RingKey {
   readonly id: number;
   /** 32 bytes. */
   readonly key: Uint8Array;
-  /** Nobody hears these any more once this key is sent under: all who were revoked up to it, ascending. */
+  /** The members that are rejected once this is the sending key. Cumulative, in ascending order. */
   readonly revoked: readonly MemberIndex[];
-  /** How long the keys before it are still heard once this one is sent under. */
+  /** How long older keys are still accepted after this becomes the sending key. */
   readonly overlapMs: number;
 }
 
 export interface KeyRing {
-  /** Keeps the frames of other swarms out cheaply. That of the first key, and it outlives that key. */
+  /** A cheap filter for frames of other swarms. Derived from the first key, and never changed. */
   readonly namespace: Uint8Array;
   /** By ascending id; never empty. */
   readonly keys: readonly RingKey[];
-  /** The id of the key that is sent under. */
+  /** The id of the key used for sending. */
   readonly sendingId: number;
 }
 
-/** The namespace of a swarm whose first key this is: 2 bytes (wire.md, "Frame"). */
+/** Derives a swarm's 2-byte namespace from its first key (docs/inside/wire.md, "Frame"). */
 export function namespaceOf(
   crypto: Crypto,
   firstKey: Uint8Array,
@@ -47,27 +47,30 @@ export function namespaceOf(
   return crypto.hkdfSha256(firstKey, utf8(`ns\0${swarm}\0${zone}`), NAMESPACE_BYTES);
 }
 
-/** The ring of a swarm that has had no other key. */
+/** A ring with a single key. */
 export function ringOfOne(namespace: Uint8Array, key: Uint8Array, id = FIRST_KEY_ID): KeyRing {
   return { namespace, keys: [{ id, key, revoked: [], overlapMs: 0 }], sendingId: id };
 }
 
-/** The key of an id, or null. */
+/** The key with this id, or null. */
 export function keyOf(ring: KeyRing, id: number): RingKey | null {
   return ring.keys.find((key) => key.id === id) ?? null;
 }
 
-/** The key that is sent under. */
+/** The key used for sending. */
 export function sendingKey(ring: KeyRing): RingKey {
   return keyOf(ring, ring.sendingId)!;
 }
 
-/** The key with the highest id: the one that is sent under, or one that waits. */
+/** The key with the highest id: the sending key or a pending one. */
 export function newestKey(ring: KeyRing): RingKey {
   return ring.keys.at(-1)!;
 }
 
-/** With one more key; when there are too many, the oldest of those that wait gives way. */
+/**
+ * Adds a key. A full ring evicts its oldest pending key other than the newest, or else its oldest
+ * key.
+ */
 export function withKey(ring: KeyRing, key: RingKey): KeyRing {
   return bounded({ ...ring, keys: inserted(ring.keys, key) });
 }
@@ -86,32 +89,31 @@ function bounded(ring: KeyRing): KeyRing {
   return keys.length === ring.keys.length ? ring : { ...ring, keys };
 }
 
-/** Sends under that key from now on; those before it are still heard. */
+/** Makes `id` the sending key. Older keys are still accepted. */
 export function switchedTo(ring: KeyRing, id: number): KeyRing {
   return { ...ring, sendingId: id };
 }
 
-/** Without the keys before the one that is sent under. */
+/** Removes the keys that are older than the sending key. */
 export function withoutOlder(ring: KeyRing): KeyRing {
   const keys = ring.keys.filter(({ id }) => id >= ring.sendingId);
   return keys.length === ring.keys.length ? ring : { ...ring, keys };
 }
 
-/** Whether both are the same key; false as well when the ids alone are. */
+/** Whether both the ids and the key bytes are equal. */
 export function isSameKey(a: RingKey, b: RingKey): boolean {
   return a.id === b.id && equalBytes(a.key, b.key);
 }
 
 export type Merged =
   | { readonly ring: KeyRing }
-  /** `other-swarm`: the two never had a key in common; `other-key`: one id, two keys. */
+  /** `other-swarm`: the namespaces differ. `other-key`: one id has two different keys. */
   | { readonly problem: 'other-swarm' }
   | { readonly problem: 'other-key'; readonly id: number };
 
 /**
- * What a member starts with: the keys that it was given by hand and those that it was given since, without
- * any from before the higher of the two ids that were sent under. So neither of the two, restored from an
- * old copy alone, brings an old key back.
+ * Merges the configured ring with the stored ring of keys received since. Drops all keys below the
+ * higher of the two sending ids, so restoring either ring from a backup cannot revive an old key.
  */
 export function mergeRings(given: KeyRing, kept: KeyRing): Merged {
   if (!equalBytes(given.namespace, kept.namespace)) return { problem: 'other-swarm' };

@@ -1,6 +1,6 @@
 /**
- * A member's end of the medium: it numbers and seals what the member says, and lets through what
- * others say once it is authentic and not heard before.
+ * A member's link layer. It numbers and seals outgoing messages, and delivers incoming ones that
+ * are authentic and not replayed.
  */
 import type { Hello, MemberIndex, Message } from '../protocol/index.ts';
 import { ADMINISTRATOR, type Aside, isAside, NEWCOMER } from './aside.ts';
@@ -8,7 +8,7 @@ import type { Content } from './codec.ts';
 import { type DropReason, type Frame, type FrameCodec, MAX_SEQUENCE, tagOf } from './frame.ts';
 import { ReplayGuard, type Verdict } from './guard.ts';
 
-/** What became of a frame that was heard; with the frame, where it was authentic. */
+/** The outcome of receiving a frame. */
 export type Received =
   | {
       readonly type: 'message';
@@ -16,11 +16,11 @@ export type Received =
       readonly boot: number;
       readonly sequence: number;
       readonly message: Message;
-      /** False for a HELLO or WELCOME of a peer that has not proved yet to be alive. */
+      /** False for a HELLO or WELCOME from a peer that has not yet proved that it is alive. */
       readonly proven: boolean;
     }
   | { readonly type: 'aside'; readonly aside: Aside; readonly frame: Frame }
-  /** Authentic, but the peer must prove first that it is no recording. */
+  /** The frame is authentic, but its sender is unverified, so it may be a replay. */
   | { readonly type: 'stranger'; readonly from: MemberIndex; readonly frame: Frame }
   | {
       readonly type: 'own-hello';
@@ -36,17 +36,17 @@ export type Received =
     }
   | { readonly type: 'drop'; readonly reason: DropReason; readonly frame: null };
 
-/** Wants to know under which keys others speak. */
+/** Observes which keys peers send with. */
 export interface KeyWatch {
-  /** An authentic frame came under this key. */
+  /** An authentic frame arrived under this key. */
   onKey(keyId: number): void;
-  /** A frame of this swarm, or somebody who says so, came under a key that is not known. */
+  /** A frame with this swarm's namespace arrived under an unknown key. It is not authenticated. */
   onUnknownKey(keyId: number): void;
 }
 
-/** Sequence numbers that are kept for an orderly end of the boot. */
+/** Sequence numbers reserved for a graceful stop. */
 const RESERVED_SEQUENCES = 0xffff;
-/** Tags of so many own frames are kept, to tell an echo from a twin. */
+/** How many tags of sent frames are kept, to distinguish an echo from a duplicate identity. */
 const TAGS_KEPT = 256;
 
 export class Link {
@@ -54,7 +54,7 @@ export class Link {
   private readonly self: MemberIndex;
   private readonly watch: KeyWatch | null;
   private readonly guard = new ReplayGuard();
-  /** By sequence number, which goes round: both words of the tag. */
+  /** A ring buffer indexed by sequence number, with both words of each tag. */
   private readonly sentTags = new Uint32Array(2 * TAGS_KEPT);
   private boot = 0;
   private sequence = 0;
@@ -65,28 +65,28 @@ export class Link {
     this.watch = watch;
   }
 
-  /** Frames are sent under this boot number from now on. It must be on disk before the first. */
+  /** Sends under this boot number from now on. It must be on disk before the first frame. */
   startBoot(boot: number): void {
     this.boot = boot;
     this.sequence = 0;
   }
 
-  /** Numbers run short: the member should soon start a new boot. */
+  /** Few sequence numbers are left, so the member should start a new boot soon. */
   get nearlyExhausted(): boolean {
     return this.sequence >= MAX_SEQUENCE - RESERVED_SEQUENCES;
   }
 
-  /** The number of the frame that was sealed last. */
+  /** The sequence number of the last sealed frame. */
   get lastSequence(): number {
     return this.sequence;
   }
 
-  /** No number is left in this boot. */
+  /** No sequence number is left in this boot. */
   get exhausted(): boolean {
     return this.sequence >= MAX_SEQUENCE;
   }
 
-  /** The sealed frame, or null when it cannot be sent: too long, or out of numbers. */
+  /** Numbers and seals a message. Null if it cannot be sealed or no sequence number is left. */
   seal(message: Content): Uint8Array | null {
     if (this.exhausted) return null;
     this.sequence += 1;
@@ -110,11 +110,11 @@ export class Link {
     return this.accept(frame);
   }
 
-  /** The part of `receive` that depends on who hears the frame. */
+  /** Applies the receiver's own checks to a frame that has already been opened. */
   accept(frame: Frame): Received {
     const { source, boot, sequence, message } = frame;
     if (source === this.self) return this.acceptOwn(frame);
-    // Saying it again changes nothing, so what the administrator says needs no guard, and nor do claims to places.
+    // Administrator messages and slot claims are idempotent, so they need no replay guard.
     if ((source === ADMINISTRATOR || source === NEWCOMER) && isAside(message))
       return { type: 'aside', aside: message, frame };
     const verdict = this.guard.check(source, boot, sequence);
@@ -124,8 +124,8 @@ export class Link {
       return { type: 'drop', reason: verdict, frame };
     }
     const introduces = message.kind === 'hello' || message.kind === 'welcome';
-    // A HELLO may come from before a proof, and even count anew after its disk was lost: whoever sent
-    // it can then hear that it was. What a repeated one brings about is harmless.
+    // HELLO always passes: its sender may be unverified, or may count from boot 1 again after
+    // losing its disk and needs an answer to learn that. A replayed HELLO is harmless.
     const passes =
       verdict === 'fresh' || message.kind === 'hello' || (verdict === 'unproven' && introduces);
     const proven = verdict !== 'unproven';
@@ -134,7 +134,9 @@ export class Link {
     return { type: 'drop', reason: verdict, frame };
   }
 
-  /** Whether the tag is that of the own frame with this number; of older ones that is not known any more. */
+  /**
+   * Whether the tag matches the frame that we sent with this number. Assumed true for old frames.
+   */
   private mayHaveSent(sequence: number, [first, second]: Frame['tag']): boolean {
     if (sequence <= this.sequence - TAGS_KEPT) return true;
     const at = 2 * (sequence % TAGS_KEPT);
@@ -148,7 +150,8 @@ export class Link {
     if (message.kind === 'hello') return { type: 'own-hello', boot, hello: message, frame };
     if (message.kind === 'welcome')
       return { type: 'message', from: this.self, boot, sequence, message, proven: true };
-    // A late frame of a former life says nothing; one of this life or a later one is a twin's.
+    // A late frame from an earlier incarnation is harmless. One from this or a later boot suggests
+    // a duplicate identity.
     if (boot < this.boot) return { type: 'drop', reason: 'echo', frame };
     return { type: 'own-frame', boot, frame };
   }

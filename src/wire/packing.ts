@@ -1,6 +1,6 @@
 /**
- * The two long lists of a TOKEN as bytes: the queue, and LN as deltas from a base, because most
- * robots have booted about as often and asked about as often as each other.
+ * Compact encodings for the lists in messages: a token's queue, sets of members, and LN. LN is
+ * stored as deltas from a base, because most robots have similar boot and request counts.
  */
 import {
   bootOf,
@@ -16,7 +16,7 @@ import {
 } from '../protocol/index.ts';
 import { Malformed } from './fields.ts';
 
-/** Two bytes an entry: life in the upper two bits, the robot in the rest; urgency, and times overtaken. */
+/** Two bytes per entry: incarnation (2 bits) and robot (6), then urgency (2) and overtakes (6). */
 export function packQueue(queue: Queue): Uint8Array {
   const bytes = new Uint8Array(queue.length * 2);
   queue.forEach((entry, place) => {
@@ -44,7 +44,7 @@ export function unpackQueue(bytes: Uint8Array, robots: number): Queue {
   return queue;
 }
 
-/** A set of members, a bit each: the first member in the lowest bit of the first byte. No zeros at the end. */
+/** A set of members as a bitmap, lowest bit first, without trailing zero bytes. */
 export function packMembers(members: readonly MemberIndex[]): Uint8Array {
   const bytes = new Uint8Array(Math.ceil((Math.max(-1, ...members) + 1) / 8));
   for (const member of members) bytes[member >> 3] = bytes[member >> 3]! | (1 << (member & 7));
@@ -60,7 +60,7 @@ export function unpackMembers(bytes: Uint8Array, count: number): MemberIndex[] {
   return members;
 }
 
-/** LEB128: seven bits a byte, the lowest first. */
+/** LEB128: seven bits per byte, least significant first. */
 function pushVarint(bytes: number[], value: number): void {
   let rest = value;
   while (rest >= 0x80) {
@@ -102,9 +102,12 @@ const MAX_BOOT = 0xffff;
 const MAX_N = 0xffffffff;
 
 /**
- * `base boot, base n`, then per robot: 1 + 2 * (n - base n) for the base boot; 2 + 2 * n and then the
- * boot for any other; 0 and their number for robots in a row of which nothing is told. Those at the
- * end are left out.
+ * Encodes LN as varints: the base boot and base n, and then for each robot:
+ *
+ * - in the base boot: 1 + 2 * (n - base n)
+ * - in another boot: 2 + 2 * n, followed by the boot
+ * - for a run of robots without a number: 0, followed by the run's length. A trailing run is
+ *   omitted.
  */
 export function packLastServed(lastServed: readonly RequestNumber[]): Uint8Array {
   const served = lastServed.filter((number) => number > 0);

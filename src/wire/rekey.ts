@@ -1,13 +1,13 @@
 /**
- * A member's part in a change of the swarm's key (docs: keys).
+ * A member's side of swarm key rotation (docs/run/keys.md).
  *
- * The administrator hands every member the next key. A member that has it on its disk says so, and goes on
- * speaking under the old one. When it hears anybody speak under the new key, it switches, and listens to the
- * old one for a short while. So it never speaks under a key before somebody has seen that all have it, and
- * never stays behind when the others have gone on.
+ * The administrator offers every member the next key. A member stores it, confirms, and keeps
+ * sending with the old key. Once it hears any frame under the new key it switches, and accepts the
+ * old key for a short overlap. It thus neither switches before the administrator has started the
+ * roll nor stays behind after the others have switched.
  *
- * A pure step: inputs and the time in, outputs out. Nothing is answered or used before it is on the disk. While
- * a save is on its way all else is let go: whoever says something about keys says it again.
+ * This is a pure step function. A key is confirmed or used only after it is on disk. Offers and
+ * switches that arrive during a save are ignored, because their senders repeat them.
  */
 import type { MemberIndex } from '../protocol/index.ts';
 import type { Keyed } from './aside.ts';
@@ -24,51 +24,53 @@ import {
 } from './keyring.ts';
 
 export type RekeyInput =
-  /** The administrator offers a key; it was wrapped for this member. */
+  /** The administrator offers a key that was wrapped for this member. */
   | { readonly type: 'offer'; readonly ticket: number; readonly key: RingKey }
-  /** An authentic frame came under this key. */
+  /** An authentic frame arrived under this key. */
   | { readonly type: 'heard'; readonly keyId: number }
-  /** A frame came under this key, which the ring does not have; anybody can make one. */
+  /** A frame arrived under a key that is not in the ring. Such a frame can be forged. */
   | { readonly type: 'unknown'; readonly keyId: number }
-  /** What became of the save that was asked for. */
+  /** The result of the requested save. */
   | { readonly type: 'saved'; readonly ok: boolean }
   | { readonly type: 'tick' };
 
-/** What the owner of the member should know. */
+/** Key events for the member's owner to report. */
 export type KeyNews =
-  /** A new key is on the disk, and waits. */
+  /** A new key is stored and pending. */
   | { readonly what: 'got'; readonly keyId: number }
-  /** Sends under this key from now on. */
+  /** The member now sends with this key. */
   | { readonly what: 'switched'; readonly keyId: number }
-  /** The keys before this one are not heard any more. */
+  /** Keys older than this one are no longer accepted. */
   | { readonly what: 'alone'; readonly keyId: number }
-  /** Others seem to have gone on to a key that this member was never given. */
+  /** Peers seem to use a newer key that this member never received. */
   | { readonly what: 'left-behind'; readonly keyId: number }
-  /** The administrator's key is not newer, is another one under a known id, or is one without this member. */
+  /** An offer was rejected: its id is old or has another key, or the key revokes this member. */
   | { readonly what: 'refused'; readonly keyId: number; readonly reason: RefusedOffer };
 
 export type RefusedOffer = 'older' | 'other-key' | 'self-revoked';
 
 export type RekeyOutput =
-  /** Keep this ring; the answer comes as `saved`. */
+  /** Store this ring, and input `saved` with the result. */
   | { readonly do: 'save'; readonly ring: KeyRing }
   /** Seal and open with this ring from now on. */
   | { readonly do: 'adopt'; readonly ring: KeyRing }
   | { readonly do: 'answer'; readonly answer: Keyed }
-  /** Say ROLL for this key: nobody else seems to have heard it. */
+  /** Send ROLL for this key, which no other member seems to have received. */
   | { readonly do: 'roll'; readonly keyId: number }
   | { readonly do: 'tell'; readonly news: KeyNews };
 
-/** After a save that failed, no other is tried for so long: frames under a new key come by the dozen. */
+/**
+ * The pause after a failed save. Without it, every frame under the new key would trigger a retry.
+ */
 const SAVE_PAUSE_MS = 1000;
-/** So often at most a member tells others of a key that it alone speaks under. */
+/** The minimum interval between ROLLs from a member that is the only one using its key. */
 const ROLL_PAUSE_MS = 600_000;
-/** Anybody can make a frame under a key that nobody has, so it is told this often at most. */
+/** Rate limit for `left-behind`, because frames under an unknown key can be forged. */
 const LEFT_BEHIND_PAUSE_MS = 600_000;
 
 interface Saving {
   readonly ring: KeyRing;
-  /** What is kept by it; null for a switch. */
+  /** The offer that is being stored; null for any other change of the ring. */
   readonly offer: { readonly ticket: number; readonly keyId: number } | null;
 }
 
@@ -81,16 +83,17 @@ export class Rekey {
   private aloneAtMs: number | null = null;
   private toldBehindMs = Number.NEGATIVE_INFINITY;
   private answeredAtMs = Number.NEGATIVE_INFINITY;
-  /** Somebody was heard under the key that is sent under. */
+  /** A peer has been heard using our sending key. */
   private isAmongOthers = false;
   private rolledAtMs = Number.NEGATIVE_INFINITY;
   private refused: string | null = null;
   private outputs: RekeyOutput[] = [];
 
   /**
-   * `ring` is what the disk has. Keys before the one that is sent under should be gone from it. An offer that
-   * changes nothing is answered once in `answerEveryMs`: less than the administrator's pause between two, and
-   * anybody may play a recording of one.
+   * `ring` is the stored ring, without keys older than the sending key.
+   *
+   * An offer that changes nothing is answered at most once per `answerEveryMs`, because offers can
+   * be replayed. That interval must be shorter than the administrator's retry interval.
    */
   constructor(self: MemberIndex, ring: KeyRing, answerEveryMs = 0) {
     this.self = self;
@@ -98,13 +101,13 @@ export class Rekey {
     this.answerEveryMs = answerEveryMs;
   }
 
-  /** When to step with a `tick` at the latest; null while nothing waits for its time. */
+  /** When the next `tick` is needed; null if none is. */
   nextDeadlineMs(): number | null {
-    // While a save is on its way nothing can be done; what comes of it is a step of its own.
+    // Nothing can be done during a save. Its completion causes a step anyway.
     return this.saving ? null : this.aloneAtMs;
   }
 
-  /** All outputs are to be carried out, in order, before the next step. */
+  /** The caller must execute all outputs, in order, before the next step. */
   step(input: RekeyInput, nowMs: number): readonly RekeyOutput[] {
     this.outputs = [];
     if (this.aloneAtMs !== null && nowMs >= this.aloneAtMs && !this.saving) this.dropOld();
@@ -138,7 +141,7 @@ export class Rekey {
     const reason = this.reasonAgainst(key, known);
     if (reason !== null) {
       this.answerAgain(ticket, true, nowMs);
-      // An offer is repeated until it is answered, and should be told of once.
+      // An offer is repeated until it is answered, so report it only once.
       if (this.refused !== `${reason} ${key.id}`)
         this.tell({ what: 'refused', keyId: key.id, reason });
       this.refused = `${reason} ${key.id}`;
@@ -185,7 +188,10 @@ export class Rekey {
     this.aloneAtMs = nowMs + sendingKey(this.ring).overlapMs;
   }
 
-  /** The overlap is over. What the disk still has of old keys is not taken up again at a start. */
+  /**
+   * Ends the overlap. Safe before the save completes: a start discards old keys from the stored
+   * ring.
+   */
   private dropOld(): void {
     this.aloneAtMs = null;
     const ring = withoutOlder(this.ring);
@@ -205,8 +211,8 @@ export class Rekey {
   }
 
   /**
-   * Others speak under an older key, and nobody under ours: the administrator's ROLL may have reached this
-   * member alone, and a pad that nobody hears never speaks by itself.
+   * Peers send with an older key and none with ours, so the administrator's ROLL may have reached
+   * only this member. Repeat it, because a pad's controller sends nothing unless it is addressed.
    */
   private takeAlong(nowMs: number): void {
     if (this.isAmongOthers || nowMs < this.rolledAtMs + ROLL_PAUSE_MS) return;

@@ -1,9 +1,10 @@
 /**
- * Repeats frames for members that don't hear each other: each once, unchanged, so that a receiver that heard
- * it before drops it as it drops every repetition (guard.ts). Neither forgeries nor recordings are spread.
+ * Decides which frames to repeat for members that cannot hear each other. Each frame is repeated
+ * once and unchanged, so a receiver that already has it drops it as a replay (guard.ts). Forged
+ * frames and old replays are not repeated.
  *
- * What is between the administrator and another member cannot be told from a forgery here. Such frames are
- * few and short, so no more than that is let pass.
+ * Private frames between the administrator and another member cannot be authenticated here. Real
+ * ones are rare and short, so such frames are limited in rate and size.
  */
 import type { MemberIndex } from '../protocol/index.ts';
 import { hex } from './bytes.ts';
@@ -13,22 +14,24 @@ export interface RelayOptions {
   readonly codec: FrameCodec;
   readonly self: MemberIndex;
   readonly clock: { nowMs(): number };
-  /** Between two frames that cannot be read. */
+  /** The minimum interval between repeating two frames that cannot be authenticated. */
   readonly unreadEveryMs: number;
 }
 
-/** Frames that are remembered: what is repeated by another relay comes back much sooner than these. */
+/**
+ * How many repeated frames are remembered. A copy from another repeater returns well within this.
+ */
 const KEPT = 256;
-/** Frames of a source so far behind its newest one are recordings (guard.ts has the same window). */
+/** A frame this far behind its source's newest is a replay. guard.ts uses the same window. */
 const WINDOW = 64;
-/** A wrapped key, with its header and tag and room to grow. */
+/** Enough for a wrapped key with header and tag, plus a margin. */
 const MAX_UNREAD_BYTES = 128;
 
 export class Relay {
   private readonly options: RelayOptions;
-  /** Names of the frames that were repeated last, the oldest first. */
+  /** Identifiers of the recently repeated frames, oldest first. */
   private readonly repeated = new Set<string>();
-  /** By source: the newest frame that was repeated. */
+  /** The newest repeated frame of each source. */
   private readonly newest = new Map<MemberIndex, FrameHeader>();
   private unreadAtMs = Number.NEGATIVE_INFINITY;
 
@@ -36,12 +39,12 @@ export class Relay {
     this.options = options;
   }
 
-  /** Whether the frame that was heard is to be sent once more. */
+  /** Returns whether to repeat a received frame, and records it if so. */
   repeats(bytes: Uint8Array): boolean {
     const { codec, self } = this.options;
     const frame = codec.open(bytes);
     if (typeof frame === 'string' ? frame !== 'not-ours' : frame.source === self) return false;
-    // With its tag: a member whose disk was lost counts anew.
+    // Include the tag, because a member that lost its disk reuses header numbers.
     const name = hex(bytes.subarray(0, HEADER_BYTES)) + hex(bytes.subarray(-TAG_BYTES));
     if (this.repeated.has(name)) return false;
     if (typeof frame === 'string' ? !this.mayPassUnread(bytes.length) : this.isOld(frame))
@@ -51,7 +54,10 @@ export class Relay {
     return true;
   }
 
-  /** A recording, by its numbers. A HELLO of a member that lost its disk begins anew, and must pass; so must all newcomers. */
+  /**
+   * Whether the frame's numbers mark it as a replay. HELLO and SEAT are exempt: a member that lost
+   * its disk counts from the start again, and all SEATs share one source.
+   */
   private isOld(frame: Frame): boolean {
     const { source, boot, sequence, message } = frame;
     const newest = this.newest.get(source);

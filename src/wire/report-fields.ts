@@ -1,13 +1,14 @@
 /**
- * States and events without what whoever reads them can fill in: fields that have their usual value, ids that follow
- * from the roster, the epoch that stands in the fence, and times of a clock that nobody else has.
+ * Compresses states and events for the radio by omitting what the gateway can restore: fields with
+ * default values, ids that follow from the roster, the epoch that is already in the fence, and
+ * timestamps of the sender's own clock.
  */
 import { isRobot, type MemberIndex, type PadIndex, type Roster } from '../protocol/index.ts';
 import { type Plain, type PlainFields, plainFields, plainOf } from './report.ts';
 
 const LIFE = { boot: 0, standing: 'member', leader: null, epoch: 0 } as const;
 
-/** In the order in which the state topic has them. */
+/** The default fields, in the order of the state topic. */
 const ROBOT_USUAL: PlainFields = {
   phase: 'working',
   battery: null,
@@ -35,7 +36,7 @@ function usualPad(roster: Roster, pad: PadIndex): PlainFields {
   return { pad: roster.pads[pad]!.id, fence: [0, 0], holder: null, queue: [], occupied: false };
 }
 
-/** What `Role.describe` gives, packed. A usual field that it lacks comes back with its usual value. */
+/** Packs the result of `Role.describe`. A missing field is unpacked with its default value. */
 export function packState(
   roster: Roster,
   member: MemberIndex,
@@ -51,10 +52,10 @@ function packPad(roster: Roster, index: PadIndex, pad: Plain): Plain {
   return isFields(pad) ? without(usualPad(roster, index), pad) : pad;
 }
 
-/** Fields of a state topic that are not the member's to say. */
+/** Fields of the state topic that only the gateway may set. */
 const OF_THE_GATEWAY: ReadonlySet<string> = new Set(['v', 'id', 'frames', 'via']);
 
-/** The state in full, or null when it is none. */
+/** Restores the full state. Returns null if the fields are not a valid state. */
 export function unpackState(
   roster: Roster,
   member: MemberIndex,
@@ -73,23 +74,23 @@ export function unpackState(
   return { ...usual, ...own, pads: whole };
 }
 
-/** An event as it came over the radio. */
+/** An event received over the radio. */
 export interface ShownEvent {
   readonly event: string;
   readonly boot: number;
   readonly seq: number;
-  /** From the event until it was handed to the radio. */
+  /** The time from the event until it was handed to the radio. */
   readonly ageMs: number;
-  /** From the event to its `until`; null for events that have none. */
+  /** The time from the event to its `until`; null if it has none. */
   readonly leftMs: number | null;
-  /** All other fields, as the event topic has them. */
+  /** All other fields, as on the event topic. */
   readonly fields: PlainFields;
 }
 
-/** Where and when, which the gateway says itself. */
+/** Time and origin fields, which the gateway sets itself. */
 const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'until', 'via']);
 
-/** An event record (contract of the event topic), packed. */
+/** Packs a record of the event topic (docs/reference/mqtt.md). */
 export function packEvent(
   record: Readonly<Record<string, unknown>> & { readonly mono: number },
   ageMs: number,
@@ -102,10 +103,10 @@ export function packEvent(
   return plainFields({ ...Object.fromEntries(kept), ...left, age: Math.max(0, ageMs) });
 }
 
-/** Names of events: no others go on to a topic. */
+/** Valid event names. Only these are published to a topic. */
 const EVENT_NAME = /^[a-z][a-z-]{0,31}$/;
 
-/** Null when it is none. */
+/** Returns null if the fields are not a valid event. */
 export function unpackEvent(packed: PlainFields): ShownEvent | null {
   const { event, boot, seq, age, left = null, fence, ...others } = packed;
   if (typeof event !== 'string' || !EVENT_NAME.test(event)) return null;
@@ -135,14 +136,14 @@ function isFields(value: Plain | undefined): value is PlainFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The fields that have another value than usual. */
+/** The fields that differ from their defaults. */
 function without(usual: PlainFields, fields: PlainFields): PlainFields {
   return Object.fromEntries(
     Object.entries(fields).filter(([field, value]) => !isSame(usual[field], value)),
   );
 }
 
-/** Whether each field that is usual has a value of the usual type; null and booleans may be anything simple. */
+/** Whether each known field has the type of its default. Null is compatible with any scalar. */
 function fits(usual: PlainFields, fields: PlainFields): boolean {
   return Object.entries(fields).every(([field, value]) => {
     const known = Object.hasOwn(usual, field) ? usual[field] : undefined;
@@ -159,14 +160,14 @@ function isSame(a: Plain | undefined, b: Plain): boolean {
   return a.every((item: Plain, index) => isSame(item, b[index] ?? null));
 }
 
-/** Counts of frames by kind or reason, packed. */
+/** Packs frame counts by kind or drop reason. */
 export function packCounts(counts: object): PlainFields {
   return plainFields(counts);
 }
 
 const COUNT_GROUPS = ['sent', 'heard', 'dropped'] as const;
 
-/** `{sent, heard, dropped}`, each with numbers by name; null when it is something else. */
+/** Returns `{sent, heard, dropped}`, each a map of numbers, or null for any other shape. */
 export function unpackCounts(packed: PlainFields): PlainFields | null {
   const groups = COUNT_GROUPS.map((group) => packed[group]);
   const sound = groups.every(

@@ -1,8 +1,8 @@
 /**
- * The words that members say again and again, so that a report carries a number in place of each.
+ * The dictionaries that let a report carry numbers instead of common field names and values.
  *
- * Both lists only ever grow at their ends: a number that meant one word must not come to mean another. A word
- * that is in neither goes as text. In CBOR the first 24 numbers take one byte, and the next 232 two.
+ * The numbers are part of the wire format, so only ever append to these lists. Other strings are
+ * sent as text. In CBOR the first 24 numbers take one byte, and the next 232 take two.
  */
 import { type MemberIndex, memberCount, memberId, type Roster } from '../protocol/index.ts';
 
@@ -14,18 +14,18 @@ token hold passed stuck enter admit refuse exit election answer claim vote coord
 short oversized version foreign unknown-key unknown-source unknown-pad unknown-kind forged malformed unproven replayed
 old-boot sequence-exhausted event-unsent noise charging alarm`.split(/\s+/);
 
-/** Values that are said most. */
+/** The most frequent values. */
 const COMMON_WORDS =
   `working requesting waiting approaching charging leaving free leased away docked enter exit body
 request done released`.split(/\s+/);
 
-/** Values that are said now and then. */
+/** Less frequent values. */
 const RARE_WORDS =
   `boot stop token mint renew admit refuse release suspect trust election leader alarm fault joining
 member outsider lease-over stopped restarted occupied stale quarantine contact lost-disk first-token holder-silent
 holder-restarted token-stuck pad-lost-disk restart SIGTERM SIGINT parked`.split(/\s+/);
 
-/** Numbers of the words of one swarm: the common ones, the ids of its members, the rare ones. */
+/** The value dictionary of one swarm: the common values, the members' ids, then the rare values. */
 export class ReportWords {
   private readonly words: readonly string[];
   private readonly numbers: ReadonlyMap<string, number>;
@@ -34,12 +34,12 @@ export class ReportWords {
     const ids = Array.from({ length: memberCount(roster) }, (_, member: MemberIndex) =>
       memberId(roster, member),
     );
-    // An id may be a word as well: the first number of it counts, for both.
+    // An id may equal a listed value. Both then share the first number.
     this.words = [...new Set([...COMMON_WORDS, ...ids, ...RARE_WORDS])];
     this.numbers = new Map(this.words.map((word, number) => [word, number]));
   }
 
-  /** Undefined for a word that has none. */
+  /** Undefined for a string that is not in the dictionary. */
   numberOf(word: string): number | undefined {
     return this.numbers.get(word);
   }

@@ -1,9 +1,10 @@
 /**
- * What a member shows of itself, in so few bytes that a slow radio can carry it.
+ * Encodes a member's telemetry compactly enough for a slow radio.
  *
- * A report is CBOR, `[what, gateway, one or more maps]`: known fields and words are numbers (report-words.ts), and
- * there is nothing in it but null, booleans, whole numbers, text, lists and maps. Reading is strict: whatever a
- * report could have been written as in another way is refused, so a reader meets no type that it does not expect.
+ * A report is the CBOR array `[what, gateway, one or more maps]`, with known field names and values
+ * replaced by numbers (report-dictionary.ts). It contains only null, booleans, integers, text,
+ * lists and maps. Decoding accepts only the canonical encoding, so a reader never meets an
+ * unexpected type.
  */
 import { Decoder, Encoder } from 'cbor-x';
 import { type MemberIndex, memberCount, type Roster } from '../protocol/index.ts';
@@ -11,41 +12,42 @@ import { equalBytes } from './bytes.ts';
 import { Malformed } from './fields.ts';
 import { FIELDS, fieldNumber, ReportWords } from './report-words.ts';
 
-/** Values that a report can carry. Numbers are whole, 0 to 2^32-1. */
+/** The values that a report can carry. Numbers are integers from 0 to 2^32-1. */
 export type Plain = null | boolean | number | string | readonly Plain[] | PlainFields;
 export interface PlainFields {
   readonly [field: string]: Plain;
 }
 
-/** state: one map, counts: one map, events: one for each event (report-fields.ts has what is in them). */
+/** `state` and `counts` have one map, and `events` has one per event (report-fields.ts). */
 export type ReportKind = 'state' | 'counts' | 'events';
 
 export interface ReportContent {
   readonly what: ReportKind;
-  /** Which gateway is to speak for the member: no other does, so nothing is published twice. */
+  /** The only gateway that publishes for this member, so that nothing is published twice. */
   readonly gateway: MemberIndex;
   readonly fields: readonly PlainFields[];
 }
 
-/** No report is longer, in bytes. */
+/** The maximum size of an encoded report. */
 export const MAX_REPORT_BYTES = 1024;
-/** Events in one report. */
+/** The maximum number of events in one report. */
 export const MAX_EVENTS = 8;
 
 const KINDS: readonly ReportKind[] = ['state', 'counts', 'events'];
 const MAX_UINT = 0xffffffff;
 const MAX_DEPTH = 5;
-/** Of a text, and of a field's name; what is longer is cut. */
+/** Longer strings and field names are truncated. */
 const MAX_TEXT_CHARACTERS = 120;
 
-// Two objects and these options: as for the bodies of frames (codec.ts). A tag on each map would take three bytes.
+// Separate instances without records, as in codec.ts. A tag on each map would cost three bytes.
 const ENCODING = { useRecords: false, tagUint8Array: false, useTag259ForMaps: false };
 const encoder = new Encoder(ENCODING);
 const decoder = new Decoder({ useRecords: false, mapsAsObjects: false });
 
 /**
- * A value as a report would carry it: numbers are rounded, texts are cut, and what is negative, too large, too
- * deep or of another type becomes null. Fields that are undefined are left out.
+ * Converts a value to what a report can carry. Numbers are rounded and strings truncated. A value
+ * that is negative, too large, too deep or of another type becomes null. Undefined fields are
+ * omitted.
  */
 export function plainOf(value: unknown, depth = 0): Plain {
   if (typeof value === 'boolean') return value;
@@ -65,17 +67,17 @@ export function plainFields(value: object, depth = 0): PlainFields {
 
 function uintOf(value: number): number | null {
   const rounded = Math.round(value);
-  // `|| 0`: there is no negative zero.
+  // `|| 0` turns negative zero into zero.
   return rounded >= 0 && rounded <= MAX_UINT ? rounded || 0 : null;
 }
 
-/** Whole characters, and none that UTF-8 has no bytes for. */
+/** Truncates, and replaces lone surrogates, which UTF-8 cannot encode. */
 function textOf(text: string): string {
   if (text.length <= MAX_TEXT_CHARACTERS) return text.toWellFormed();
   return text.slice(0, MAX_TEXT_CHARACTERS).toWellFormed();
 }
 
-/** A field name as its number or itself, a word as the negative of its number. */
+/** A known field name is packed as its number n, and a known string value as -1 - n. */
 type Packed = null | boolean | number | string | Packed[] | Map<number | string, Packed>;
 
 export class ReportCodec {
@@ -87,20 +89,20 @@ export class ReportCodec {
     this.members = memberCount(roster);
   }
 
-  /** Its bytes, or null when it is too long. */
+  /** Returns null if the report is too long. */
   encode({ what, gateway, fields }: ReportContent): Uint8Array | null {
     const packed = fields.map((each) => this.pack(each));
     const bytes = encoder.encode([KINDS.indexOf(what), gateway, ...packed]);
     return bytes.length > MAX_REPORT_BYTES ? null : Uint8Array.from(bytes);
   }
 
-  /** Null when it is no report. Never throws. */
+  /** Returns null if the bytes are not a valid report. Never throws. */
   decode(bytes: Uint8Array): ReportContent | null {
     if (bytes.length > MAX_REPORT_BYTES) return null;
     try {
       const content = this.read(decoder.decode(bytes));
       const again = this.encode(content);
-      // One content has one form: no tags, no floats, no text where there is a number for it.
+      // Accept only the canonical encoding: no tags, no floats, and no text for a dictionary entry.
       return again && equalBytes(again, bytes) ? content : null;
     } catch {
       // Malformed, or CBOR that cbor-x rejects (it throws several kinds of error).

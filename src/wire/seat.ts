@@ -1,8 +1,8 @@
-/** SEAT as a body: who has which place, among robots that draw theirs (protocol/places). */
+/** The body of a SEAT: the slot claims and grants of identical robots (src/protocol/slots). */
 import { MAX_GIVEN, type Seat, type SeatMessage } from '../protocol/index.ts';
 import { type Codec, type Field, type FieldReader, indexOrNullField, Malformed } from './fields.ts';
 
-/** It shares its field with a flag. */
+/** A turn has 31 bits, because it shares its field with the `settled` flag. */
 const MAX_TURN = 0x7fffffff;
 
 export const SEAT_CODEC: Codec<SeatMessage> = {
@@ -25,7 +25,8 @@ export const SEAT_CODEC: Codec<SeatMessage> = {
     const { turn, settled } = turnOf(f);
     const place = f.indexOrNull(robots);
     const asks = f.flag();
-    // A pad has no place, and a robot a disk; nobody stays nowhere.
+    // A controller has no disk number or slot, a robot has a disk number, and only a slot can be
+    // settled.
     if ((guard === null) === (disk === 0) || (guard !== null && place !== null))
       throw new Malformed();
     if (settled && place === null) throw new Malformed();

@@ -1,6 +1,6 @@
 /**
- * The body of a WELCOME: four fields for each answer. A lease report travels as one more answer, to
- * member 0 and with a reserved nonce, which older releases ignore (wire.md, "Frame").
+ * The body of a WELCOME: four fields per answer. A lease report is encoded as one more answer, to
+ * member 0 and with a reserved nonce, which older releases ignore (docs/inside/wire.md, "Bodies").
  */
 import type { LeaseReport, Message, WelcomeAnswer } from '../protocol/index.ts';
 import { type Codec, MAX_BOOT, Malformed } from './fields.ts';
