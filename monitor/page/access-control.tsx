@@ -1,4 +1,4 @@
-/** Says whether this page may command, and takes a token. */
+/** Shows whether this page may send commands, with a dialog for entering a token. */
 import { useId, useRef, useState } from 'preact/hooks';
 import type { Access } from './access.ts';
 import type { Store } from './store.ts';

@@ -1,8 +1,8 @@
 /**
- * Who may command: whoever has a token of the hub. Without one the page is read-only.
+ * Stores the hub's bearer token and sends commands with it. Without a token the page is read-only.
  *
- * A token is kept for this tab alone. One that comes in the address (`#token=...`) is taken out of it at once, so that
- * it stands in no bookmark and on no screen that somebody shares.
+ * The token is kept for this tab only. A token in the URL (`#token=...`) is removed immediately, so
+ * that it does not end up in a bookmark or on a shared screen.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { CommandAnswer, CommandRequest } from '../view/wire.ts';
@@ -13,7 +13,7 @@ const KEY = 'roost-token';
 export interface Access {
   readonly token: ReadonlySignal<string | null>;
   setToken(token: string | null): void;
-  /** What became of it, in plain words. Never throws. */
+  /** Sends a command and returns its outcome. Never throws. */
   command(request: CommandRequest): Promise<CommandAnswer>;
 }
 
@@ -44,7 +44,7 @@ export function openAccess(window: Window): Access {
           method: 'POST',
           headers: {
             'content-type': 'application/json',
-            // Bytes that no header can bear would throw; such a token is wrong anyway.
+            // Characters that are invalid in a header would throw. Such a token is wrong anyway.
             authorization: `Bearer ${token.value.replace(/[^\x20-\x7e]/g, '')}`,
           },
           body: JSON.stringify(request),
@@ -71,7 +71,7 @@ function keep(window: Window, token: string | null): void {
     if (token === null) window.sessionStorage.removeItem(KEY);
     else window.sessionStorage.setItem(KEY, token);
   } catch {
-    // Then it is kept until the page is left.
+    // Without storage, the token lasts until the page is closed.
   }
 }
 

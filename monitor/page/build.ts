@@ -1,8 +1,9 @@
 /**
- * The page as files that a hub can serve: built when it is not there yet, or when its sources have changed.
+ * Builds the page's static files on demand, when they are missing or their sources have changed.
+ * This is the only file in this folder that runs in Node.
  *
- * Each build stands in a folder that is named after its sources, and comes there by one rename. So two processes may
- * build at the same time, and a hub that serves an older build keeps it. This is the one file here that runs in Node.
+ * Each build is renamed atomically into a folder named after a hash of its sources. Two processes
+ * can therefore build at the same time, and a running hub keeps its older build.
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -13,9 +14,9 @@ import { promisify } from 'node:util';
 
 const PAGE = import.meta.dirname;
 const BUILDS = join(PAGE, 'dist');
-/** In a release it is there, and no sources are (tools/flash/build/assets.ts). */
+/** A release contains this prebuilt page and no sources (tools/flash/build/assets.ts). */
 const SHIPPED = join(BUILDS, 'shipped');
-/** A hub may still serve an older build than this one. */
+/** Old builds are kept this long, because a hub may still serve one. */
 const KEPT_MS = 24 * 60 * 60 * 1000;
 
 /** The folder of the built page: `index.html`, and files with hashed names in `assets/`. */
@@ -31,7 +32,7 @@ export async function pageFolder(
     await mkdir(BUILDS, { recursive: true });
     await buildApart(unfinished);
     await rename(unfinished, folder).catch((error: unknown) => {
-      // Another process was quicker with the same sources.
+      // Another process finished the same build first.
       if (!existsSync(join(folder, 'index.html'))) throw error;
     });
   } catch (error) {
@@ -47,8 +48,8 @@ export async function pageFolder(
 }
 
 /**
- * In a process of its own: a bundler takes a hundred megabytes that a hub would keep, and it builds something else when
- * NODE_ENV is another, as it is in tests.
+ * Builds in a child process. The bundler takes a hundred megabytes that the hub would never free,
+ * and its output depends on NODE_ENV, which tests change.
  */
 async function buildApart(outDir: string): Promise<void> {
   const env = { ...process.env, NODE_ENV: 'production' };
@@ -61,7 +62,7 @@ async function buildApart(outDir: string): Promise<void> {
   );
 }
 
-/** Returns the folders of the packages that the page holds parts of. */
+/** Returns the folders of the packages that are bundled into the page. */
 async function build(outDir: string): Promise<string[]> {
   const vite = await import('vite').catch((error: unknown) => {
     throw new Error(`vite, which builds it, is missing; run npm ci (${String(error)})`);
@@ -69,7 +70,7 @@ async function build(outDir: string): Promise<string[]> {
   const built = await vite.build({
     configFile: false,
     root: PAGE,
-    // Relative, so that it works below a path of a reverse proxy too.
+    // Relative URLs also work under a reverse proxy's path prefix.
     base: './',
     logLevel: 'warn',
     publicDir: false,
@@ -78,7 +79,7 @@ async function build(outDir: string): Promise<string[]> {
       outDir,
       emptyOutDir: true,
       target: 'es2022',
-      // Nothing inline: the hub allows scripts, styles and pictures from files of its own alone.
+      // No inlining: the hub's content security policy allows only its own files.
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
     },
@@ -95,12 +96,12 @@ function isForbidden(error: unknown): boolean {
   return code === 'EACCES' || code === 'EROFS' || code === 'EPERM';
 }
 
-/** Of all that goes into the page. */
+/** A hash of the page's sources. */
 async function fingerprint(): Promise<string> {
   const hash = createHash('sha256');
   const folders = [PAGE, join(PAGE, '../view'), join(PAGE, '../../viewer')];
   const files = (await Promise.all(folders.map(filesOf))).flat();
-  // What the packages are.
+  // The lock file covers the dependencies' versions.
   files.push(join(PAGE, '../../package-lock.json'));
   for (const file of files.sort()) {
     hash.update(`${relative(PAGE, file)}\0`);

@@ -1,7 +1,7 @@
-/** What an answer of the hub to a command means, in plain words. */
+/** Interprets the hub's HTTP responses to commands. */
 import type { CommandAnswer } from '../view/wire.ts';
 
-/** The hub's own words where it says why, and what its status means where it does not. */
+/** Uses the hub's error message if there is one, and otherwise explains the status code. */
 export function understood(status: number, text: string): CommandAnswer {
   const { ok, error } = bodyOf(text);
   if (status === 200) {
@@ -27,7 +27,7 @@ export function failed(error: string): CommandAnswer {
   return { schemaVersion: 1, ok: false, error };
 }
 
-/** What the hub says was wrong, of an answer that is no success. */
+/** The error message in a response body, or null. */
 export function errorOf(text: string): string | null {
   return bodyOf(text).error;
 }

@@ -1,4 +1,4 @@
-/** Whether what is shown is live: a mark that is always there, and a banner when it is not. Never one for the other. */
+/** Shows whether the page is live: a permanent indicator, plus a banner while it is not. */
 import { useEffect, useState } from 'preact/hooks';
 import { span } from '../view/words.ts';
 import { CONNECTING, type Live } from './live.ts';
@@ -25,7 +25,7 @@ function Clock({ store }: { readonly store: Store }) {
   return <span class="number">{clock(store.nowMs.value)}</span>;
 }
 
-/** Said to a screen reader when it comes and when it goes; the age that grows beside it is not. */
+/** Screen readers announce the banner's appearance and removal, but not its ticking age. */
 export function LiveBanner({ store }: { readonly store: Store }) {
   const live = store.live.value;
   const back = useBackAgain(live);

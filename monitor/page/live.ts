@@ -1,29 +1,30 @@
 /**
- * The link to the hub: one WebSocket of a snapshot and deltas, and a plain answer to the question whether what is shown
- * is live.
+ * The page's connection to the hub: one WebSocket with a snapshot and deltas, and a status that
+ * says whether the view is live.
  *
- * Silence is the sign of every failure: a hub that hangs, a laptop that slept, a network that is gone. The hub says
- * something each second, so three seconds of nothing mean that nothing is live. A missing delta means that the view is
- * wrong: then a new connection brings a new snapshot. Time and the socket are arguments; nothing here knows a browser.
+ * A hung hub, a sleeping laptop and a lost network all show up as silence. The hub sends something
+ * every second, so after three silent seconds the view is not live. A missed delta causes a
+ * reconnect, which brings a new snapshot. Time and the socket are injected, so this needs no
+ * browser.
  */
 import { applyDelta } from '../view/apply.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { HistoryEvent, HubMessage } from '../view/wire.ts';
 
-/** Without a word from the hub for so long, nothing is live. */
+/** After this long without a message, the view is not live. */
 export const SILENT_AFTER_MS = 3000;
-/** Why nothing is live in the first moment, which is no trouble yet. */
+/** The initial reason for not being live, which is not an error. */
 export const CONNECTING = 'connecting to the monitor';
 const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 10_000;
 const LOOK_EVERY_MS = 500;
 
 export interface LivePorts {
-  /** Opens the socket. The listener is called later, never from within. */
+  /** Opens the socket. Never calls the listener synchronously. */
   open(listener: SocketListener): { close(): void };
   /** Monotonic. */
   monoMs(): number;
-  /** Since 1970 on this machine: until the hub has told its own, and to notice that the machine slept. */
+  /** Local time since 1970. Used until the hub reports its time, and to detect system sleep. */
   wallMs(): number;
   /** 0 to 1. */
   random(): number;
@@ -42,7 +43,7 @@ export interface LiveListener {
   onEvents(events: readonly HistoryEvent[]): void;
 }
 
-/** `sinceMs` is on the hub's clock: since when it is up, or when it was last. */
+/** `sinceMs` is when `up` last changed, on the hub's clock. */
 export interface Live {
   readonly up: boolean;
   readonly sinceMs: number;
@@ -55,7 +56,7 @@ export class LiveFeed {
   private view: SwarmView | null = null;
   private live: Live;
   private socket: { close(): void } | null = null;
-  /** Counts connections, so that a late word of an old one is not taken for one of the new. */
+  /** Numbers the connections, so that late callbacks of an old one are ignored. */
   private connection = 0;
   private seq: number | null = null;
   private failures = 0;
@@ -99,7 +100,7 @@ export class LiveFeed {
     });
   }
 
-  /** Gives the connection up and tries again after a while. */
+  /** Closes the connection and reconnects with exponential backoff. */
   private lost(why: string): void {
     this.connection += 1;
     this.socket?.close();
@@ -107,12 +108,12 @@ export class LiveFeed {
     const full = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** this.failures);
     this.failures += 1;
     this.down(why);
-    // Half of it by chance, so that many pages do not come back to a hub in the same moment.
+    // Jitter keeps many pages from reconnecting at the same moment.
     this.ports.later(full * (0.5 + this.ports.random() / 2), () => this.connect());
   }
 
   private look(): void {
-    // While a machine sleeps, its monotonic clock may stand still; its wall clock does not.
+    // The monotonic clock may stop during system sleep, but the wall clock does not.
     const silentMs = Math.max(
       this.ports.monoMs() - this.heardMonoMs,
       this.ports.wallMs() - this.heardWallMs,
@@ -129,7 +130,7 @@ export class LiveFeed {
       this.lost('the monitor said something that this page does not know');
       return;
     }
-    // A hub that ticks and never tells the swarm is as good as silent.
+    // Messages before the snapshot do not count as signs of life.
     if (message.type === 'snapshot' || this.seq !== null) this.heard();
     switch (message.type) {
       case 'snapshot':
@@ -155,7 +156,7 @@ export class LiveFeed {
         this.listener.onEvents(message.events);
         break;
       default:
-        // A newer hub may say more than this page knows of.
+        // Ignore message types from a newer hub.
         break;
     }
   }
@@ -181,7 +182,7 @@ export class LiveFeed {
     this.setLive({ up: false, sinceMs, why });
   }
 
-  /** Not live since the last word; reasons that follow do not make it younger. */
+  /** The outage dates from the last message. Later reasons do not reset that time. */
   private down(why: string): void {
     const sinceMs = this.live.up ? this.heardMonoMs + this.offsetMs : this.live.sinceMs;
     this.setLive({ up: false, sinceMs, why });

@@ -1,4 +1,4 @@
-/** Where the page begins: opens what its views need, and draws the shell. */
+/** The page's entry point: creates the shared state and renders the shell. */
 import { render } from 'preact';
 import { openAccess } from './access.ts';
 import { openRoute } from './route.ts';
@@ -10,7 +10,7 @@ import './base.css';
 import './controls.css';
 
 const theme = openTheme(window);
-// Before the route: it takes a token out of the address.
+// Must precede `openRoute`, because it removes a token from the URL.
 const access = openAccess(window);
 const route = openRoute(window);
 const store = openStore(window);

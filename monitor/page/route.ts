@@ -1,6 +1,6 @@
 /**
- * Which view is shown, told by the part of the address after `#`: so each view has a link of its own, and the browser's
- * back button works. `#swarm/r1` is robot r1 in the swarm view; what follows `?` belongs to the view.
+ * Hash routing, so that each view has a link and the back button works. `#swarm/r1` is robot r1 in
+ * the swarm view. Anything after `?` belongs to the view.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 
@@ -9,7 +9,7 @@ export type RouteName = (typeof ROUTES)[number];
 
 export interface Route {
   readonly name: RouteName;
-  /** After the slash: a member. */
+  /** The member id after the slash. */
   readonly rest: string | null;
   readonly query: string;
 }
@@ -22,7 +22,7 @@ export function routeOf(hash: string): Route {
   return { name, rest: decoded(rest.join('/')), query: query.join('?') };
 }
 
-/** Hash of a member in the swarm view. */
+/** The hash that opens a member's panel in the swarm view. */
 export function memberHash(id: string): string {
   return `#swarm/${encodeURIComponent(id)}`;
 }

@@ -1,6 +1,6 @@
 /**
- * What stands around every view: the name of the swarm, the ways to the views, whether what is shown is live, who may
- * command, and dark or light. Views other than the swarm are loaded when somebody goes there.
+ * The layout around every view: swarm name, navigation, live status, access control and theme
+ * switch. Views other than the swarm view are loaded on demand.
  */
 import type { ReadonlySignal } from '@preact/signals';
 import type { ComponentType } from 'preact';
@@ -21,7 +21,7 @@ const TITLES: Readonly<Record<RouteName, string>> = {
   history: 'History',
   protocol: 'Protocol',
 };
-/** What only a developer of the protocol wants has a link below the swarm. */
+/** The navigation tabs. The protocol view is for developers and is linked below the swarm view. */
 const SHOWN = ['swarm', 'timeline', 'charts', 'history'] as const satisfies readonly RouteName[];
 
 type Lazily = Exclude<RouteName, 'swarm'>;
@@ -49,7 +49,7 @@ export function Shell({ store, access, route, theme }: Props) {
   }, [name, swarm]);
   return (
     <>
-      {/* No link: what follows # in the address is the route. */}
+      {/* A button, because a link's hash would change the route. */}
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
         Skip to the content
       </button>
@@ -87,7 +87,7 @@ export function Shell({ store, access, route, theme }: Props) {
   );
 }
 
-/** The name alone, so that the shell is not drawn anew with each change of the swarm. */
+/** Subscribes to the name only, so that the shell does not re-render on every delta. */
 function useSwarmName(store: Store): string | null {
   const [name, setName] = useState<string | null>(null);
   useEffect(() => store.view.subscribe((view) => setName(view?.swarm ?? null)), [store]);

@@ -1,4 +1,6 @@
-/** What the views of the page draw from: the swarm, whether it is live, the hub's clock, and answers of the hub. */
+/**
+ * The state shared by the page's views: the swarm, the live status, the hub's clock and its API.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { SwarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
@@ -8,13 +10,13 @@ import { CONNECTING, type Live, LiveFeed } from './live.ts';
 export interface Store {
   readonly view: ReadonlySignal<SwarmView | null>;
   readonly live: ReadonlySignal<Live>;
-  /** The hub's clock, about once a second: for ages. */
+  /** The hub's clock, updated about once a second. */
   readonly nowMs: ReadonlySignal<number>;
   /** Whether this hub takes commands from pages, given a token. */
   readonly commands: ReadonlySignal<boolean>;
-  /** Events as they come; returns how to stop. */
+  /** Subscribes to live events. Returns a function that unsubscribes. */
   onEvents(listener: (events: readonly HistoryEvent[]) => void): () => void;
-  /** GET of a path such as `api/history/timeline?from=...`. Throws an Error in plain words. */
+  /** GETs a path such as `api/history/timeline?from=...`. Errors have user-facing messages. */
   get<T>(path: string): Promise<T>;
 }
 
@@ -86,7 +88,7 @@ function openSocket(
     );
   return {
     close() {
-      // A socket that is still being opened would complain loudly.
+      // Detach the handlers first: closing a socket that is still connecting reports a failure.
       socket.onmessage = null;
       socket.onclose = null;
       socket.close();

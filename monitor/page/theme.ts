@@ -1,4 +1,6 @@
-/** Dark or light: as the system has it, until somebody chooses; the choice is kept in this browser. */
+/**
+ * The light or dark theme. It follows the system until the user chooses, and the choice is stored.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 
 export type Theme = 'light' | 'dark';
@@ -9,9 +11,9 @@ const CHOICES: readonly ThemeChoice[] = ['system', 'light', 'dark'];
 
 export interface ThemeSwitch {
   readonly choice: ReadonlySignal<ThemeChoice>;
-  /** What is drawn. Canvases draw anew when it changes. */
+  /** The theme in effect. Canvases redraw when it changes. */
   readonly theme: ReadonlySignal<Theme>;
-  /** The next one of system, light, dark. */
+  /** Cycles through system, light and dark. */
   turn(): void;
 }
 
@@ -43,7 +45,7 @@ function kept(window: Window): ThemeChoice {
     const value = window.localStorage.getItem(KEY);
     return CHOICES.find((choice) => choice === value) ?? 'system';
   } catch {
-    return 'system'; // A browser that keeps nothing.
+    return 'system'; // storage is unavailable
   }
 }
 
@@ -51,6 +53,6 @@ function keep(window: Window, choice: ThemeChoice): void {
   try {
     window.localStorage.setItem(KEY, choice);
   } catch {
-    // Then it is for this visit alone.
+    // Without storage, the choice lasts for this visit only.
   }
 }

@@ -1,4 +1,4 @@
-/** Moments in the words of whoever looks: on the clock of this browser's time zone. */
+/** Formats timestamps in the browser's time zone. */
 
 const CLOCK: Intl.DateTimeFormatOptions = {
   hour: '2-digit',
@@ -14,7 +14,7 @@ export function clock(atMs: number): string {
   return clockFormat.format(atMs);
 }
 
-/** `14:02:07`, and with the day when it is another than that of `nowMs`: `21 Nov, 14:02:07`. */
+/** `14:02:07`, or `21 Nov, 14:02:07` if the date differs from that of `nowMs`. */
 export function moment(atMs: number, nowMs: number): string {
   const sameDay = new Date(atMs).toDateString() === new Date(nowMs).toDateString();
   return sameDay ? clock(atMs) : dayFormat.format(atMs);

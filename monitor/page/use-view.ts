@@ -1,9 +1,8 @@
 /**
- * What a component draws of the swarm: it is drawn anew when just that becomes another value, and not with each change of
- * the swarm.
+ * Selects part of the swarm view. The component re-renders only when the selected value changes.
  *
- * `deps`: all that `select` uses besides the view. A computed value keeps the function that it was made with, so one that
- * used props without naming them here would go on with those of the first drawing.
+ * `deps` must list everything that `select` uses besides the view. The computed signal keeps its
+ * first `select`, so unlisted props would go stale.
  */
 import { computed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';

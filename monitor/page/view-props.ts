@@ -1,4 +1,4 @@
-/** What the shell gives to each view that is loaded when somebody goes there. */
+/** The props that the shell passes to each lazily loaded view. */
 import type { Store } from './store.ts';
 
 export interface ViewProps {

@@ -1,8 +1,8 @@
-/** A table for terminals and for code blocks of a page: columns that are as wide as they need to be. */
+/** Plain-text tables for terminals and for code blocks in the docs. */
 
 export type Cell = string | number | null;
 
-/** Numbers and their heads stand to the right, and are cut to three digits that say something; null is a dash. */
+/** Numeric columns are right-aligned and rounded to three significant digits. Null is a dash. */
 export function columns(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
   const isNumber = head.map((_, column) => rows.some((row) => typeof row[column] === 'number'));
   const lines = [head, ...rows.map((row) => row.map(cellText))];

@@ -1,8 +1,9 @@
 /**
- * A token on a busy switch: each port also sends large frames of others, and a small one waits for those before it.
+ * Models a busy switch: each port also carries large frames, behind which small frames queue.
  *
- * With priority (IEEE 802.1Q, strict) it waits only for the one that is on the wire, since that is not broken off. The queue of a port is
- * Lindley's (The theory of queues with a single server, 1952): what is left of the work when the next frame comes.
+ * With strict priority (IEEE 802.1Q), a small frame waits only for the frame on the wire, which is
+ * not preempted. A port's queue follows Lindley's recursion (The theory of queues with a single
+ * server, 1952).
  */
 import type { Fate, Mishap } from '../air/fate.ts';
 import type { Transmission } from '../air/transmission.ts';
@@ -13,7 +14,7 @@ import type { Schedule } from '../world/schedule.ts';
 export interface CrossTrafficOptions {
   readonly schedule: Schedule;
   readonly seed: number;
-  /** Of one large frame on the wire. */
+  /** The transmission time of one large frame. */
   readonly frameMs: number;
   /** Share of the time that large frames fill, 0 to 1. */
   readonly load: number;
@@ -28,7 +29,7 @@ interface Port {
   lastMs: number;
 }
 
-/** Small frames leave in the order in which they came: the next one no sooner than this. */
+/** The minimum gap between small frames, which keeps them in order. */
 const APART_MS = 1e-6;
 
 /** A port holds no more than this many large frames. */
@@ -62,7 +63,7 @@ export class CrossTraffic implements Fate {
     const { nowMs } = schedule;
     while (port.nextMs <= nowMs) {
       const fullMs = port.nextMs + (BUFFER_FRAMES - 1) * frameMs;
-      // What finds the buffer full is dropped.
+      // A frame that finds the buffer full is dropped.
       if (port.emptyMs <= fullMs) port.emptyMs = Math.max(port.emptyMs, port.nextMs) + frameMs;
       port.nextMs += this.pauseMs();
     }
@@ -72,7 +73,7 @@ export class CrossTraffic implements Fate {
     return port.lastMs - nowMs;
   }
 
-  /** Until the next large frame: they come independently of each other. */
+  /** The time until the next large frame, with Poisson arrivals. */
   private pauseMs(): number {
     const { frameMs, load } = this.options;
     return (-Math.log(1 - this.chance.between(0, 1)) * frameMs) / load;

@@ -1,4 +1,4 @@
-/** What `roost compare` may be asked for. Apart from all else, so that the command line loads no simulator to know it. */
+/** The arguments that `roost compare` accepts. Kept separate so that parsing loads no simulator. */
 
 export const PROFILE_NAMES = [
   'lan',
@@ -15,7 +15,10 @@ export type ProfileName = (typeof PROFILE_NAMES)[number];
 
 export const MOST_COMPARED = 128;
 
-/** Single ideas of the tour: docs/algorithms/tour.md. `elections` goes by profile, medium and size as well, `policies` by size; the others are as they are. */
+/**
+ * The topics of docs/algorithms/tour.md. `elections` takes a profile, a medium and a size, and
+ * `policies` takes a size. The others have no parameters.
+ */
 export const TOPICS = {
   elections: 'who leads when the leader is gone',
   loss: 'what it costs to repeat lost frames',

@@ -1,4 +1,4 @@
-/** Places where robots, lamps or machines share something: what carries their frames, how many there are, and what matters there. */
+/** Deployment profiles for comparisons: the network, the group size and the metric that matters. */
 import type { Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile, SharedProfile, SwitchedProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
@@ -8,17 +8,20 @@ import type { ProfileName } from './names.ts';
 
 export interface Profile {
   readonly name: string;
-  /** In plain words. */
+  /** A description for the reader. */
   readonly what: string;
   readonly radio: RadioProfile;
   readonly medium: Medium;
-  /** How many there usually are. */
+  /** The typical group size. */
   readonly robots: number;
-  /** Larger groups would not come together on that channel, or only after hours. */
+  /** Larger groups would not converge on this channel, or only after hours. */
   readonly mostRobots: number;
-  /** frames: what an entry costs the channel. delay: how soon one that is alone gets in. churn: that it goes on while members come and go. */
+  /**
+   * frames: channel cost per entry. delay: latency without contention. churn: progress while
+   * members come and go.
+   */
   readonly matters: 'frames' | 'delay' | 'churn';
-  /** Large frames of others on each link; null for none. */
+  /** Unrelated large frames on each link; null for none. */
   readonly crossTraffic: {
     readonly frameMs: number;
     readonly load: number;
@@ -27,8 +30,9 @@ export interface Profile {
 }
 
 /**
- * IEEE 802.15.4g (SUN FSK): 50 kbit/s, packets up to 2047 bytes; 8 bytes of preamble, 2 each of start of frame, header and checksum, and 9 of
- * addresses. Listening as at 2.4 GHz, in slots of a turnaround (1 ms) and 8 symbols.
+ * IEEE 802.15.4g (SUN FSK): 50 kbit/s and packets of up to 2047 bytes. The overhead is 8 bytes of
+ * preamble, 2 each of start of frame, header and checksum, and 9 of addresses. Listen-before-talk
+ * is as at 2.4 GHz, with slots of a turnaround (1 ms) and 8 symbols.
  */
 const STREET_RADIO: SharedProfile = {
   ...RADIO_PROFILES.xbee,
@@ -46,10 +50,10 @@ const STREET_RADIO: SharedProfile = {
   syncMs: (10 * 8 * 1000) / 50_000,
 };
 
-/** Wi-Fi that is not busy. Our choice. */
+/** Idle Wi-Fi. The latency is our assumption. */
 const ROOM_RADIO: SwitchedProfile = { ...RADIO_PROFILES.lan, hopMs: 1 };
 
-/** A frame of 9000 bytes at 100 Mbit/s, on links that are full for seven tenths of the time. */
+/** Frames of 9000 bytes at 100 Mbit/s, on links with 70 % load. */
 const JUMBO_FRAMES = { frameMs: 0.72, load: 0.7 } as const;
 
 const USUAL = {
@@ -70,7 +74,7 @@ const SWITCH = {
   matters: 'delay',
 } as const;
 
-/** By the name that `roost compare --profile` takes; some places are looked at in two ways. */
+/** Keyed by the value of `roost compare --profile`. Some names have two variants. */
 export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
   lan: [{ ...USUAL, name: 'lan', what: 'robots over an MQTT broker', radio: RADIO_PROFILES.lan }],
   hc12: [
@@ -143,7 +147,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
   ],
 };
 
-/** Time-outs for a swarm of this size there. */
+/** The timeouts for a swarm of this size under a profile. */
 export function timingAt({ radio }: Profile, robots: number): Timing {
   const isQuick = radio.medium === 'switched' && radio.hopMs < LAN_TIMING.retryMs / 10;
   return isQuick ? LAN_TIMING : timingOfRadio(radio, { robots, passive: false, relayed: false });

@@ -1,7 +1,7 @@
-/** What a comparison says of one algorithm: plain data, as `roost compare --json` prints it and the report draws it. */
+/** A comparison's results per algorithm: the data of `roost compare --json` and of the report. */
 import type { Medium } from './baselines/medium.ts';
 
-/** What may go wrong, each on its own, while a robot is on the pad. */
+/** The faults that are injected, one at a time, while a robot is on the pad. */
 export const STRIKES = {
   loss: 'a tenth of all frames is lost',
   delay: 'frames come late, and overtake each other',
@@ -17,11 +17,11 @@ export const STRIKES = {
 export type Strike = keyof typeof STRIKES;
 
 export interface Verdict {
-  /** Never were two robots on the pad at the same time. */
+  /** Whether two robots were never on the pad at once. */
   readonly safe: boolean;
-  /** Everybody who was up and wanted the pad came onto it, within the time that was watched. */
+  /** Whether every live robot that requested the pad got it within the observed time. */
   readonly live: boolean;
-  /** From the strike to the next entry of another robot, in the median; null when there was none. */
+  /** The median time from the fault to another robot's entry; null if there was none. */
   readonly recoveryMs: number | null;
 }
 
@@ -29,48 +29,48 @@ export interface Outcome extends Verdict {
   readonly strike: Strike;
 }
 
-/** Null stands for what could not be measured: nobody came onto the pad. */
+/** Null means that a value could not be measured, because no robot entered the pad. */
 export interface ExclusionRow {
   readonly algorithm: string;
   readonly robots: number;
   readonly medium: Medium;
   readonly profile: string;
-  /** Everybody wants the pad all the time. Without beats, renewals and elections. */
+  /** Under full load, excluding heartbeats, renewals and elections. */
   readonly framesPerEntry: number | null;
   readonly bytesPerEntry: number | null;
-  /** Nobody else wants the pad. */
+  /** Without contention. */
   readonly aloneFramesPerEntry: number | null;
-  /** What the paper says for an entry, in words and for this number of robots; without repeats and acknowledgements. */
+  /** The paper's formula and its value for this size, excluding retries and acknowledgements. */
   readonly theory: { readonly formula: string; readonly frames: number | null };
-  /** From wanting the pad to being on it, when nobody else wants it. */
+  /** The time from request to entry, without contention. */
   readonly clientDelayMs: number | null;
-  /** From one robot's exit to the next one's entry, when many want the pad. */
+  /** The time from one robot's exit to the next one's entry, under full load. */
   readonly syncDelayMs: number | null;
   readonly waitP50Ms: number | null;
   readonly waitP99Ms: number | null;
   readonly waitMaxMs: number | null;
-  /** Jain's index of entries: 1 when all entered as often as each other, 1 / robots when one did alone. */
+  /** Jain's index of entries: 1 if all entered equally often, 1 / robots if only one did. */
   readonly fairness: number | null;
   readonly entriesPerMinute: number | null;
-  /** Of the time, how much a frame is on the air while everybody wants the pad, 0 to 1; null where frames do not share a channel. */
+  /** Channel utilization under full load, 0 to 1; null if there is no shared channel. */
   readonly channelShare: number | null;
-  /** While nobody wants the pad. */
+  /** While no robot wants the pad. */
   readonly idleFramesPerMinute: number;
   readonly outcomes: readonly Outcome[];
-  /** While members come and go all the time; null where that was not tried. */
+  /** Results while members keep crashing and restarting; null if not tried. */
   readonly churn: Churn | null;
-  /** Of how many robots `outcomes` and `churn` are: what an algorithm lacks, it lacks at any size. */
+  /** The group size used for `outcomes` and `churn`. A weakness shows at any size. */
   readonly struckRobots: number;
 }
 
 export interface Churn {
   readonly safe: boolean;
   readonly entriesPerMinute: number;
-  /** After so long nobody came onto the pad any more, in the median; null when it went on to the end. */
+  /** The median time until entries stopped; null if they continued to the end. */
   readonly lastedMs: number | null;
 }
 
-/** The names of the strikes that ended so. */
+/** The names of the faults whose verdict satisfies `ended`. */
 export function strikesWhere<Name extends string>(
   { outcomes }: { readonly outcomes: readonly (Verdict & { readonly strike: Name })[] },
   ended: (verdict: Verdict) => boolean,
@@ -78,7 +78,7 @@ export function strikesWhere<Name extends string>(
   return outcomes.filter(ended).map(({ strike }) => strike);
 }
 
-/** What may befall those who elect. */
+/** The faults that are injected into elections. */
 export const ELECTION_STRIKES = {
   loss: 'the leader crashes, and a tenth of all frames is lost for a while',
   'winner-crash': 'the leader crashes, and so does the next one, just before it has won',
@@ -94,8 +94,10 @@ export const ELECTION_STRIKES = {
 export type ElectionStrike = keyof typeof ELECTION_STRIKES;
 
 /**
- * safe: never did two lead who both had followers, in the same epoch, or at the same time where epochs have no number. live: in the end
- * everybody who was up followed one leader. recoveryMs: until then, from the crash or from the end of what passes.
+ * - safe: two leaders with followers never shared an epoch, or never coexisted if epochs are not
+ *   numbered.
+ * - live: in the end all live robots followed one leader.
+ * - recoveryMs: the time until then, from the crash or from the end of a temporary fault.
  */
 export interface ElectionOutcome extends Verdict {
   readonly strike: ElectionStrike;
@@ -106,15 +108,17 @@ export interface ElectionRow {
   readonly robots: number;
   readonly medium: Medium;
   readonly profile: string;
-  /** From the crash of the leader until all who are up know the same new one, in the median. Null where that did not always come. */
+  /**
+   * The median from the leader's crash until all live robots agree. Null if any election failed.
+   */
   readonly framesPerElection: number | null;
   readonly worstFrames: number | null;
-  /** With the time that it takes to miss the leader. */
+  /** Includes the time to detect the crash. */
   readonly electionMs: number | null;
   readonly worstMs: number | null;
-  /** What the papers say of the worst case; without frames where there is no bound. */
+  /** The paper's worst case. `frames` is null if there is no bound. */
   readonly theory: { readonly formula: string; readonly frames: number | null };
   readonly outcomes: readonly ElectionOutcome[];
-  /** Of how many robots `outcomes` are. */
+  /** The group size used for `outcomes`. */
   readonly struckRobots: number;
 }

@@ -1,4 +1,4 @@
-/** Of values in any order; between two of them, the weighted mean. */
+/** The quantile of unsorted values, with linear interpolation. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   const at = (sorted.length - 1) * share;
@@ -7,7 +7,9 @@ export function quantile(values: readonly number[], share: number): number {
   return low + (high - low) * (at - Math.floor(at));
 }
 
-/** Jain, Chiu & Hawe 1984: 1 when all got the same, 1/n when one got all. */
+/**
+ * Jain's fairness index (Jain, Chiu & Hawe 1984): 1 if all shares are equal, 1/n if one has all.
+ */
 export function fairness(shares: readonly number[]): number {
   const sum = shares.reduce((total, share) => total + share, 0);
   const squares = shares.reduce((total, share) => total + share * share, 0);

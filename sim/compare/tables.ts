@@ -1,9 +1,9 @@
-/** What `roost compare` prints of its rows; the same text stands in docs/algorithms/tour.md. */
+/** The text tables of `roost compare`. docs/algorithms/tour.md contains the same output. */
 import { type Cell, columns, threeDigits } from './columns.ts';
 import type { Profile } from './profiles.ts';
 import type { ExclusionRow, Verdict } from './rows.ts';
 
-/** A time with the unit that suits it. */
+/** Formats a duration with a suitable unit. */
 export function timeText(ms: number | null): Cell {
   if (ms === null) return null;
   if (ms < 1000) return `${threeDigits(ms)} ms`;
@@ -20,7 +20,7 @@ export function headline(
   return `${name}: ${what}; ${robots} of them, ${reach}`;
 }
 
-/** What an entry costs the medium. */
+/** The network cost of an entry. */
 export function costTable(rows: readonly ExclusionRow[]): string {
   const hasChannel = rows.some(({ channelShare }) => channelShare !== null);
   return columns(
@@ -36,7 +36,7 @@ export function costTable(rows: readonly ExclusionRow[]): string {
   );
 }
 
-/** How long robots wait for each other. */
+/** Delays, waits, fairness and throughput. */
 export function paceTable(rows: readonly ExclusionRow[]): string {
   return columns(
     [
@@ -59,8 +59,8 @@ interface StruckRow {
 }
 
 /**
- * What becomes of each algorithm when something goes wrong: the time until all is well again, or what it lacks. `meanings`: what each strike
- * is, in words.
+ * Each algorithm's recovery time under each fault, or how it failed. `meanings` describes the
+ * faults.
  */
 export function strikeTable(
   rows: readonly StruckRow[],
@@ -96,7 +96,7 @@ export function churnTable(rows: readonly ExclusionRow[]): string {
   );
 }
 
-/** Frames by the number of robots. */
+/** Frames by group size. */
 export function sizeTable<Row extends Pick<ExclusionRow, 'algorithm' | 'robots'>>(
   head: string,
   rows: readonly Row[],

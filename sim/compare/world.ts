@@ -1,4 +1,4 @@
-/** A fresh world for one run of one algorithm at one place. */
+/** Builds a new simulated environment for one run of one algorithm under a profile. */
 import { CALM, type Weather } from '../air/weather.ts';
 import { Ledger } from '../faults/ledger.ts';
 import { Schedule } from '../world/schedule.ts';
@@ -15,20 +15,20 @@ export interface Place {
   readonly robots: number;
   readonly medium: Medium;
   readonly seed: number;
-  /** Besides what the profile has. */
+  /** Added to the profile's own conditions. */
   readonly weather?: Partial<Weather> | undefined;
-  /** Frames may get lost, whatever the radio. */
+  /** Whether frames can be lost even on a lossless radio. */
   readonly mayLose?: boolean;
 }
 
 export interface Stage {
   readonly contest: Contest;
   readonly world: World;
-  /** Lets virtual time pass until there are so many entries, or `mostMs` are over. */
+  /** Runs until there are `entries` entries, or for at most `maxMs`. */
   until(entries: number, mostMs: number): void;
 }
 
-/** A world, and the weather that its air shall have. */
+/** Returns the environment, and the channel conditions to set on its air. */
 export function worldOf(place: Place): { readonly world: World; readonly weather: Weather } {
   const { profile, robots, medium, seed, weather, mayLose = false } = place;
   const { radio, crossTraffic } = profile;
@@ -37,7 +37,7 @@ export function worldOf(place: Place): { readonly world: World; readonly weather
   const names = Array.from({ length: robots + 1 }, (_, station) => `${station}`);
   const world: World = {
     ...{ schedule, seed, robots, radio, medium, timing: timingAt(profile, robots) },
-    // Papers take for granted that nothing gets lost: where something does, a link sees to it.
+    // The papers assume no loss, so use the reliable link wherever frames can be lost.
     acknowledged: radio.medium === 'shared' || mayLose,
     fate: traffic ?? new Ledger({ seed, names, script: [], log: null }),
   };
@@ -57,7 +57,7 @@ export function stageOf(contender: Contender, place: Place, work: Work): Stage {
   };
 }
 
-/** The time of an ordinary frame there. */
+/** The end-to-end time of a typical frame under a profile. */
 export function frameMsAt({ radio }: Profile): number {
   return frameMsOn(radio);
 }

@@ -1,8 +1,8 @@
 /**
- * Charts over time: batteries and waiting times; for those who ask, frames for each entry and what the radio is used for.
+ * The charts view: batteries and wait times, and on request frames per entry and radio usage.
  *
- * All of them show the same time. It follows the present in steps of ten seconds, until somebody zooms or moves; then the
- * hub is asked for that time alone, in as much detail as it has.
+ * All charts share one time range. It follows the present in ten-second steps until the user zooms
+ * or pans. Then only that range is fetched, in as much detail as the hub has.
  */
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
@@ -43,7 +43,7 @@ export function ChartsView({ store }: ViewProps) {
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const [radio, setRadio] = useState(false);
   const theme = useTheme();
-  // Computed: the view changes ten times a second, and the time each second.
+  // Computed signals limit renders: the view changes ten times a second, and the time every second.
   const stepMs = useComputed(
     () => Math.ceil(store.nowMs.value / LIVE_EVERY_MS) * LIVE_EVERY_MS,
   ).value;
@@ -148,7 +148,7 @@ const NONE: readonly string[] = [];
 
 interface ChartProps {
   readonly store: Store;
-  /** Whether it is known who there is. */
+  /** Whether the list of members has arrived. */
   readonly known: boolean;
   readonly name: Parameters<typeof useSeries>[1];
   readonly title: string;
@@ -173,7 +173,7 @@ function Chart(props: ChartProps) {
   );
 }
 
-/** An hour; a history that has just begun would be a thin line at the right edge of that. */
+/** One hour, or ten minutes if the history is so new that an hour would be mostly empty. */
 function usualLength(store: Store): number {
   const sinceMs = store.view.peek()?.hub.historySinceMs ?? 0;
   return store.nowMs.peek() - sinceMs < 20 * MINUTE_MS ? 10 * MINUTE_MS : HOUR_MS;

@@ -1,8 +1,8 @@
 /**
- * What the hub's answers hold, made ready to be drawn: values that hold on, new ones behind old ones, a spread of many.
+ * Prepares the hub's series for drawing: forward fill, appending, grouping and aggregation.
  *
- * An answer has a column of times and one of values for each series, all of one length. `null` says that nothing was
- * written then, which is the rule rather than the exception: members tell their batteries at different moments.
+ * A response has one column of times and one column of values per series, all the same length. Most
+ * values are `null` (no sample), because members report their batteries at different times.
  */
 import type { SeriesAnswer } from '../../view/wire.ts';
 
@@ -15,10 +15,10 @@ export interface Columns {
 
 export const NOTHING: Columns = { atMs: [], series: {} };
 
-/** Members tell their state at least every 30 s; after three times that, nothing is known any more. */
+/** Members report at least every 30 s. After three times that, a value counts as unknown. */
 const HOLDS_MS = 90_000;
 
-/** Each value holds until the next, as long as it can be believed. `bucketMs`: what one point of the answer stands for. */
+/** Fills gaps with the previous value until it expires. `bucketMs` is the width of one point. */
 export function held({ atMs, series }: Columns, bucketMs: number): Columns {
   const holdsMs = Math.max(HOLDS_MS, 3 * bucketMs);
   const hold = (values: Values): Values => {
@@ -38,8 +38,8 @@ export function held({ atMs, series }: Columns, bucketMs: number): Columns {
 }
 
 /**
- * New columns behind old ones. Where both know of a time, the new ones are right; what is before `keepFromMs` is
- * forgotten, so that a page that stands open for a month does not grow.
+ * Appends new columns, which replace old ones where they overlap. Columns before `keepFromMs` are
+ * dropped, so that a page left open for a month does not grow.
  */
 export function appended(before: Columns, next: SeriesAnswer, keepFromMs: number): Columns {
   const firstMs = next.atMs[0] ?? Number.POSITIVE_INFINITY;
@@ -61,7 +61,7 @@ export function appended(before: Columns, next: SeriesAnswer, keepFromMs: number
   };
 }
 
-/** Lowest, median and highest of all series, at each time over those that are known then. */
+/** The minimum, median and maximum at each time, over the series that have a value then. */
 export function spreadOf({ atMs, series }: Columns): Columns {
   const all = Object.values(series);
   const lowest: (number | null)[] = [];
@@ -81,7 +81,7 @@ export function spreadOf({ atMs, series }: Columns): Columns {
   return { atMs, series: { highest, median, lowest } };
 }
 
-/** Sums over series of the same group; null where none of them is known. */
+/** Sums the series of each group; null where none of them has a value. */
 export function groupedBy({ atMs, series }: Columns, groupOf: (id: string) => string): Columns {
   const sums: Record<string, (number | null)[]> = {};
   for (const [id, values] of Object.entries(series)) {
@@ -95,7 +95,7 @@ export function groupedBy({ atMs, series }: Columns, groupOf: (id: string) => st
   return { atMs, series: sums };
 }
 
-/** Each on top of those before it; a gap in all of them stays a gap. */
+/** Stacks each layer on the previous ones. A gap in all layers stays a gap. */
 export function stacked(layers: readonly Values[]): Values[] {
   const columns = layers[0]?.length ?? 0;
   const known = Array.from({ length: columns }, (_, column) =>

@@ -1,8 +1,8 @@
 /**
- * A chart on a canvas, by uPlot: lines, areas, axes, a cursor that all charts share, and a drag that zooms them all.
+ * A uPlot chart, with a cursor and a drag-to-zoom that all charts share.
  *
- * uPlot draws once it is told what there is; the columns and the span change without building it anew. Colours are
- * those of the style sheet, read when the theme changes, for a canvas knows no variables.
+ * New data or a new span updates the plot without rebuilding it. A canvas cannot use CSS variables,
+ * so colours are read from the style sheet whenever the theme changes.
  */
 import { useEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
@@ -15,10 +15,10 @@ interface Props {
   readonly plot: Plot;
   readonly span: Span;
   readonly widthPx: number;
-  /** Colours change with it. */
+  /** A change of theme rebuilds the plot with new colours. */
   readonly theme: string;
   onZoom(span: Span): void;
-  /** The column under the cursor; null: it is elsewhere. */
+  /** Called with the column under the cursor, or null when the cursor leaves. */
   onCursor(column: number | null): void;
 }
 
@@ -43,7 +43,7 @@ export function PlotCanvas(props: Props) {
       drawing.current = null;
       made.destroy();
     };
-    // The width has an effect of its own.
+    // The width is handled by the next effect.
   }, [plot.id, shape, theme]);
 
   useEffect(() => drawing.current?.setSize({ width: widthPx, height: HEIGHT_PX }), [widthPx]);
@@ -103,7 +103,7 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
       {},
       ...plot.lines.map(({ name, colour: variable, dash }, place) => ({
         label: name,
-        // The lowest layer stands on the ground.
+        // The lowest layer is filled down to zero.
         ...(plot.areas.some(([upper, lower]) => upper === place && lower < 0) && {
           fill: faint(variable),
         }),
@@ -122,7 +122,7 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
       })),
     cursor: {
       sync: { key: SYNC },
-      // What is selected is not scaled here: all charts get the new span.
+      // A selection does not rescale this chart directly: all charts get the new span.
       drag: { x: true, y: false, setScale: false },
       points: { size: 7 },
     },
@@ -133,7 +133,7 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
   };
 }
 
-/** A drag of some points at least: a click is no zoom. */
+/** Ignores selections of a few pixels, which are clicks. */
 function zoomTo(self: uPlot, { onZoom }: Props): void {
   const { left, width } = self.select;
   if (width < 6) return;

@@ -1,6 +1,6 @@
 /**
- * A chart with its table: which line is which, what it is now (or under the cursor), its lowest and highest. The table is
- * the legend for those who see, and the chart for those who don't.
+ * A chart with a table of its lines: the last value (or the one under the cursor), the minimum and
+ * the maximum. The table is both the legend and the accessible alternative to the chart.
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
@@ -12,7 +12,7 @@ import { PlotCanvas } from './plot-canvas.tsx';
 import type { Line, Plot } from './plots.ts';
 
 interface Props {
-  /** Null: the hub has not answered yet. */
+  /** Null until the hub has responded. */
   readonly plot: Plot | null;
   readonly title: string;
   readonly problem: string | null;

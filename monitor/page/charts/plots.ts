@@ -1,4 +1,4 @@
-/** The charts: what each of them draws, in which colours and units, from the hub's columns. */
+/** Chart definitions: the lines, colours and units of each chart, built from the hub's series. */
 
 import { GROUPS, groupOf } from '../../../viewer/kinds.ts';
 import { duration } from '../../../viewer/times.ts';
@@ -8,35 +8,35 @@ import { type Columns, groupedBy, spreadOf, stacked, type Values } from './colum
 export interface Line {
   readonly id: string;
   readonly name: string;
-  /** A variable of the style sheet, without the dashes: `series-1`. */
+  /** A CSS variable without the leading dashes, such as `series-1`. */
   readonly colour: string;
   readonly dash: readonly number[];
-  /** What the table says. */
+  /** The values for the table. */
   readonly values: Values;
-  /** What is drawn: the same, or stacked on others. */
+  /** The values for the chart: `values`, or their stacked sums. */
   readonly drawn: Values;
 }
 
 export interface Plot {
   readonly id: string;
   readonly title: string;
-  /** A sentence about what it shows. */
+  /** A sentence that explains the chart. */
   readonly note: string;
   readonly atMs: readonly number[];
   readonly lines: readonly Line[];
-  /** Areas between a line and the one below it; places in `lines`, -1 is the ground. */
+  /** Filled areas between two lines, as indices into `lines`. -1 is the x axis. */
   readonly areas: readonly (readonly [upper: number, lower: number])[];
-  /** The end of the scale; null: as the values are. */
+  /** The top of the y axis; null to fit the values. */
   readonly most: number | null;
-  /** Steps that the scale may take; null: whatever is round. */
+  /** The allowed tick steps; null for uPlot's defaults. */
   readonly steps: readonly number[] | null;
-  /** With its unit. */
+  /** Formats a value with its unit. */
   format(value: number): string;
 }
 
 const DASHES: readonly (readonly number[])[] = [[], [7, 3]];
 const COLOURS = 8;
-/** Steps of a scale of time that read as round ones. */
+/** Round tick steps for an axis of durations. */
 const TIME_STEPS_MS: readonly number[] = [
   ...[1, 2, 5, 10, 20, 30].map((seconds) => seconds * 1000),
   ...[1, 2, 5, 10, 20, 30, 60, 120, 360, 720, 1440].map((minutes) => minutes * 60_000),
@@ -99,7 +99,7 @@ export function radioPlot(columns: Columns): Plot {
     ),
   };
   const { series } = groupedBy(percents, groupOf);
-  // The order of the groups, so that a colour has its place whatever comes and goes.
+  // A fixed order keeps each colour in the same position as groups appear and disappear.
   const groups = GROUPS.filter(({ id }) => series[id] !== undefined);
   const drawn = stacked(groups.map(({ id }) => series[id]!));
   return {
@@ -125,7 +125,7 @@ function basis(id: string, title: string, note: string, atMs: readonly number[])
 }
 
 function lineOf(id: string, name: string, colour: string, values: Values, place: number): Line {
-  // Every second line is dashed: they tell apart without colour too.
+  // Every second line is dashed, so that lines differ by more than colour.
   const dash = DASHES[place % DASHES.length]!;
   return { id, name, colour, dash, values, drawn: values };
 }

@@ -1,10 +1,10 @@
-/** Which robots' batteries are drawn one by one, where there are too many for all. */
+/** Selects the robots whose batteries get their own lines, when there are too many to draw all. */
 import { useState } from 'preact/hooks';
 import { MOST_LINES } from './robots.ts';
 
 interface Props {
   readonly robots: readonly string[];
-  /** Empty: the spread of all. */
+  /** Empty selects the spread of all robots. */
   readonly chosen: readonly string[];
   lowest(): readonly string[];
   onChoose(chosen: readonly string[]): void;

@@ -1,25 +1,25 @@
 /**
- * Whose batteries are drawn: each robot as a line while they can be told apart, else the spread of all, or those that
- * somebody chose.
+ * Chooses what the battery chart shows: the robots that the user selected, or else all robots if
+ * there are few, or else their spread.
  */
 
 import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
 
-/** As many lines as there are colours. */
+/** One line per available colour. */
 export const MOST_LINES = 8;
-/** As many as the hub answers for at once. */
+/** The hub's limit on members per request. */
 const MOST_IN_SPREAD = 100;
 
 export interface BatteryChoice {
-  /** Who is asked for. */
+  /** The members to request. */
   readonly members: readonly string[];
   readonly spread: boolean;
-  /** Robots that there are. */
+  /** The total number of robots. */
   readonly robots: number;
 }
 
-/** @param chosen by hand; empty: nobody has chosen */
+/** @param chosen the user's selection, which may be empty */
 export function batteriesOf(robots: readonly string[], chosen: readonly string[]): BatteryChoice {
   const all = [...robots].sort(compareIds);
   if (chosen.length > 0) return { members: chosen, spread: false, robots: all.length };
@@ -27,7 +27,7 @@ export function batteriesOf(robots: readonly string[], chosen: readonly string[]
   return { members: sampled(all), spread: true, robots: all.length };
 }
 
-/** Those with the least in their batteries now. */
+/** The robots with the lowest batteries. */
 export function lowestOf(view: SwarmView | null): string[] {
   return Object.values(view?.robots ?? {})
     .filter(({ battery }) => battery !== null)
@@ -36,7 +36,7 @@ export function lowestOf(view: SwarmView | null): string[] {
     .map(({ id }) => id);
 }
 
-/** Evenly over all of them, so that no zone is left out because of its name. */
+/** Samples evenly, so that no zone is omitted because of its ids. */
 function sampled(all: readonly string[]): string[] {
   if (all.length <= MOST_IN_SPREAD) return [...all];
   const step = all.length / MOST_IN_SPREAD;

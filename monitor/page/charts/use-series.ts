@@ -1,6 +1,6 @@
 /**
- * A series of the hub's history for a span: asked for once, and while it follows the present, what is new every ten
- * seconds. A swarm of many robots has hundreds of thousands of values a day; they are not sent again and again.
+ * Fetches a series from the hub's history. While the chart follows the present, only new points are
+ * fetched, every ten seconds: a large swarm has hundreds of thousands of values a day.
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
@@ -9,28 +9,28 @@ import type { Store } from '../store.ts';
 import { appended, type Columns, held, NOTHING } from './columns.ts';
 
 export interface Series {
-  /** Null before the first answer. */
+  /** Null before the first response. */
   readonly columns: Columns | null;
   readonly problem: string | null;
 }
 
-/** How often what is new is asked for. */
+/** The polling interval for new points. */
 export const LIVE_EVERY_MS = 10_000;
-/** The hub writes a figure some moments after it was so; what is asked for again overlaps by this. */
+/** The hub writes values with a delay, so consecutive requests overlap by this much. */
 const OVERLAP_MS = 30_000;
 const MOST_POINTS = 2000;
-/** After so many additions all is asked for anew: they are finer than the rest. */
+/** Appended points are finer than the rest, so refetch everything after this many appends. */
 const MOST_ADDITIONS = 90;
 
 interface Kept {
-  /** What it is of: other members or another span begin anew. */
+  /** The cache key. Different members or a different span start over. */
   readonly of: string;
   readonly raw: Columns;
   readonly additions: number;
   readonly untilMs: number;
 }
 
-/** @param members null: it is not known yet who there is, and nothing is asked */
+/** @param members null while the members are unknown; nothing is fetched then */
 export function useSeries(
   store: Store,
   name: SeriesName,
@@ -66,7 +66,7 @@ export function useSeries(
     return () => {
       dropped = true;
     };
-    // Not with each answer: with each step of the time, and each other question.
+    // `kept` is omitted on purpose: fetch when the time or the query changes, not on each response.
   }, [store, name, of, fromMs, toMs, following]);
 
   const bucketMs = lengthMs / MOST_POINTS;

@@ -1,4 +1,4 @@
-/** The theme that is drawn now, for what cannot follow the style sheet by itself. */
+/** The name of the current theme, for canvases, which do not follow the style sheet. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 export function useTheme(): string {

@@ -1,4 +1,4 @@
-/** The past day: what people told the swarm to do, why, and what became of it; and which alarms there were. */
+/** The history view: the past day's commands, with reasons and outcomes, and its alarms. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type {
@@ -30,7 +30,7 @@ type Answer =
 export function HistoryView({ store }: ViewProps) {
   const answer = useSignal<Answer>({ state: 'loading' });
   const look = async () => {
-    // A little beyond now: the hub's clock may be ahead of what it last told.
+    // Query slightly past now, since the hub's clock may be ahead of its last report.
     const toMs = Math.round(store.nowMs.peek()) + 5000;
     const range = `from=${toMs - DAY_MS}&to=${toMs}`;
     try {
@@ -79,7 +79,7 @@ export function HistoryView({ store }: ViewProps) {
   );
 }
 
-/** The timeline around an instant, with what was said at it. */
+/** A link to the timeline around an instant, with that instant selected. */
 function aroundHash(atMs: number): string {
   const at = Math.round(atMs);
   return `#timeline?from=${at - AROUND_MS}&to=${at + AROUND_MS}&at=${at}`;

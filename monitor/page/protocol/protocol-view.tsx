@@ -1,4 +1,4 @@
-/** What only the protocol knows: who leads in which epoch, where the tokens are, what the radio carries, and how the hub does. */
+/** The protocol view, for developers: leaders, epochs, tokens, radio usage and the hub's status. */
 import { compareIds } from '../../view/order.ts';
 import type { FiguresView, HubView, PadView, ZoneView } from '../../view/view.ts';
 import { memberHash } from '../route.ts';

@@ -1,8 +1,8 @@
 /**
- * Times that pass: each draws itself anew once a second, and nothing around it. The clock is the hub's.
+ * Elapsed times on the hub's clock. Each re-renders only itself, once a second.
  *
- * While nothing is live they stand still: how long a robot has waited by now is not known then. What grows is the time
- * since something was heard.
+ * While the page is not live, durations freeze, because their current values are unknown. Only the
+ * time since the last message keeps growing.
  */
 import { span } from '../../view/words.ts';
 import type { Store } from '../store.ts';
@@ -14,7 +14,7 @@ interface Props {
   readonly sinceMs: number | null;
 }
 
-/** How long it lasts by now, or lasted when this was last live. */
+/** The duration until now, or until the page was last live. */
 export function Age({ store, sinceMs }: Props) {
   const { up, sinceMs: downSinceMs } = store.live.value;
   const nowMs = up ? store.nowMs.value : downSinceMs;
@@ -22,13 +22,13 @@ export function Age({ store, sinceMs }: Props) {
   return <span class="number">{span(nowMs - sinceMs)}</span>;
 }
 
-/** How long ago something was heard. */
+/** The time since a message was received. */
 export function Heard({ store, sinceMs }: Props) {
   if (sinceMs === null) return <span class="unknown">not yet</span>;
   return <span class="number">{span(store.nowMs.value - sinceMs)} ago</span>;
 }
 
-/** An expectation that was `inMs` when it was told: it does not fall by itself, the hub tells it anew. */
+/** An estimated wait. It does not count down here; the hub sends updates. */
 export function Expected({ inMs }: { readonly inMs: number | null }) {
   if (inMs === null) return <span class="unknown">not known</span>;
   return <span class="number">{inMs < SOON_MS ? 'now' : span(inMs)}</span>;

@@ -1,6 +1,6 @@
 /**
- * What is wrong, since when, and what to do about it. What is urgent stands above everything else, and the rest below the robots:
- * where nothing is wrong there is nothing.
+ * Lists active alarms with their ages and suggested fixes. Critical alarms appear at the top of the
+ * page and warnings below the robots. An empty list renders nothing.
  */
 import { useSignal } from '@preact/signals';
 import type { AlarmView, SwarmView } from '../../view/view.ts';
@@ -27,7 +27,7 @@ const SIGNS: Readonly<Record<Severity, string>> = {
   warning: 'M8 1l7.4 13.6H.6zM7 5.6v4.8h2V5.6zM7 11.4v1.8h2v-1.8z',
 };
 
-/** The banner tells of the broker itself. */
+/** Omits `broker-down`, which the live banner already shows. */
 export function alarmsOf(view: SwarmView | null, severity: Severity): readonly AlarmView[] {
   const found = view?.alarms.filter(
     (alarm) => alarm.severity === severity && alarm.kind !== 'broker-down',
@@ -107,7 +107,9 @@ function Where({ alarm, store }: { readonly alarm: AlarmView; readonly store: St
   );
 }
 
-/** How many there are of what, in one line that is always there; said anew when it changes. */
+/**
+ * A permanent line with the numbers of robots, pads and alarms. Screen readers announce changes.
+ */
 export function Summary({ store }: { readonly store: Store }) {
   const isLive = store.live.value.up;
   const text = useView(store, (view) => view && summaryOf(view, isLive), [isLive]);
@@ -118,7 +120,7 @@ export function Summary({ store }: { readonly store: Store }) {
   );
 }
 
-/** While it is not live, nobody knows what is wrong. */
+/** Omits the alarms while the page is not live, since they are unknown then. */
 export function summaryOf(view: SwarmView, isLive: boolean): string {
   const robots = Object.values(view.robots).filter(({ member }) => member).length;
   const pads = Object.values(view.pads).filter(({ corridor }) => !corridor).length;

@@ -1,4 +1,4 @@
-/** A battery as a bar and a number. The bar is a drawing: its width is an attribute, which no policy forbids. */
+/** A battery level as a bar and a number. SVG, because the CSP forbids inline styles. */
 
 const LOW = 20;
 const CRITICAL = 10;

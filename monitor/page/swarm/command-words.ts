@@ -1,4 +1,4 @@
-/** What commands do, in plain words: said before somebody sends one. */
+/** The commands available for each member, with the texts shown before the user confirms one. */
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
@@ -16,7 +16,7 @@ export type Choice = readonly [Verb, CommandWords];
 export const SHORTEST_REASON = 3;
 export const LONGEST_REASON = 200;
 
-/** What can be told to a member as it is now: one that is silent hears nothing. */
+/** The commands that apply in a member's current state. An offline one can only be acknowledged. */
 export function commandsTo(member: RobotView | PadView): readonly Choice[] {
   const isPad = 'queue' in member;
   if (member.online === false)

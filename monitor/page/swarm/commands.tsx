@@ -1,6 +1,6 @@
 /**
- * Commands to one member: nothing is sent before somebody has read what it does and confirmed it, and what became of it
- * is said in words.
+ * The command buttons of one member. Each explains its effect, asks for confirmation, and then
+ * shows the outcome.
  */
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PadView, RobotView } from '../../view/view.ts';
@@ -30,14 +30,15 @@ export function Commands({ member, store, access }: Props) {
   const [outcome, setOutcome] = useState<Outcome>(null);
   const buttons = useRef<HTMLParagraphElement>(null);
   const askedLast = useRef<Verb | null>(null);
-  // When the form goes, the focus goes back to the button that opened it: at once, as whoever types does not wait for a picture.
+  // When the form closes, return the focus to the button that opened it. A layout effect does so
+  // before the next key press.
   useLayoutEffect(() => {
     if (asking !== null) askedLast.current = asking;
     else if (!busy && askedLast.current !== null) {
       const opener = buttons.current?.querySelector<HTMLElement>(
         `[data-verb="${askedLast.current}"]`,
       );
-      // A pad that is on hold now has another button in its place.
+      // The button may be gone, as when a held pad now offers a different command.
       (opener ?? buttons.current?.querySelector<HTMLElement>('button'))?.focus();
       askedLast.current = null;
     }
@@ -149,7 +150,7 @@ function Confirm({ words, busy, live, confirm, cancel }: ConfirmProps) {
         required={words.needsReason}
         minLength={SHORTEST_REASON}
         maxLength={LONGEST_REASON}
-        // Spaces alone are no reason.
+        // A reason must not be only spaces.
         {...(words.needsReason && { pattern: '.*\\S.*\\S.*\\S.*' })}
         title={`At least ${SHORTEST_REASON} letters`}
         value={reason}

@@ -1,4 +1,4 @@
-/** Names with values, in few words. */
+/** A definition list of names and short values. */
 
 interface Props {
   readonly class: string;

@@ -1,4 +1,4 @@
-/** How the swarm has done lately, in what its owner counts: charges, and how long robots waited for them. */
+/** Recent statistics for operators: the number of charging sessions, and wait times. */
 import type { FiguresView } from '../../view/view.ts';
 import { span } from '../../view/words.ts';
 import type { Store } from '../store.ts';

@@ -1,4 +1,4 @@
-/** What is shown of a large swarm: a zone, a name, a phase. Whoever has ten robots sees all of them anyway. */
+/** Filters a large swarm by zone, name and phase. Hidden for a small swarm with one zone. */
 import type { Signal } from '@preact/signals';
 import { useId } from 'preact/hooks';
 import { compareIds } from '../../view/order.ts';
@@ -49,7 +49,7 @@ export function FilterBar({ store, zone, text, phase }: Props) {
             value={zone.value ?? ''}
             onChange={(event) => {
               const { selectedIndex } = event.currentTarget;
-              // By place and not by value: a zone may have any name.
+              // Select by index and not by value, since a zone may have any name.
               zone.value = selectedIndex === 0 ? null : (zones[selectedIndex - 1] ?? null);
             }}
           >
@@ -74,12 +74,12 @@ interface CountProps {
 }
 
 function PhaseCounts({ store, zone, phase }: CountProps) {
-  // Once a second: it counts all robots.
+  // Re-render only once a second, because this counts all robots.
   void store.nowMs.value;
   const view = store.view.peek();
   const counts = view === null ? [] : countPhases(view, zone);
   const chosen = phase.value;
-  // A phase that nobody is in any more can still be let go.
+  // Keep the selected phase listed even if no robot is in it, so that it can be deselected.
   const shown =
     chosen !== null && !counts.some(([name]) => name === chosen)
       ? [...counts, [chosen, 0] as const]

@@ -1,7 +1,9 @@
 /**
- * Where things are, as a drawing: pads whose place is written, robots that tell theirs, and who is called to which pad.
+ * Lays out the map: pads with a configured position, robots that report theirs, and lines from
+ * approaching robots to their pads.
  *
- * Metres become parts of a drawing that is 100 wide, with north up. A robot on a pad stands there, also when it tells no place.
+ * Metres are scaled into a drawing 100 units wide, with north up. A robot that is on a pad and
+ * reports no position is drawn at the pad.
  */
 import { compareIds } from '../../view/order.ts';
 import type { Spot } from '../../view/told.ts';
@@ -13,7 +15,7 @@ export interface Thing {
   readonly x: number;
   readonly y: number;
   readonly look: 'free' | 'taken' | 'robot' | 'lost';
-  /** For those who do not see the drawing. */
+  /** The text alternative for screen readers. */
   readonly text: string;
 }
 
@@ -28,20 +30,20 @@ export interface Scene {
   readonly pads: readonly Thing[];
   readonly robots: readonly Thing[];
   readonly ways: readonly Way[];
-  /** A length to compare with: its metres, and how long it is drawn. */
+  /** The scale bar, in metres and in drawing units. */
   readonly scale: { readonly metres: number; readonly length: number };
-  /** Robots that no place is known of. */
+  /** The number of robots that are not on the map. */
   readonly elsewhere: number;
 }
 
 const WIDTH = 100;
 const MARGIN = 8;
 const HEIGHT = { least: 24, most: 50 } as const;
-/** More would be a cloud. */
+/** More would be unreadable. */
 const MOST_ROBOTS = 300;
 const ROUND = [0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000, 100_000];
 
-/** Null where no pad and no robot has a place. */
+/** Null if no pad or robot has a position. */
 export function sceneOf(view: SwarmView, zone: string | null): Scene | null {
   const isHere = (one: PadView | RobotView) => zone === null || one.zone === zone;
   const allPads = Object.values(view.pads).filter(isHere);
@@ -72,7 +74,7 @@ export function sceneOf(view: SwarmView, zone: string | null): Scene | null {
   };
 }
 
-/** On which it is, or may still stand. */
+/** The pad that the robot is on, or may still be on after going offline. */
 function padOf({ id, pad }: RobotView, pads: readonly PadView[]): string | null {
   return pad ?? pads.find(({ lost }) => lost.includes(id))?.id ?? null;
 }
@@ -91,13 +93,13 @@ function robotThing({ id, phase, pad, online }: RobotView) {
   return { id, look, text: `${id} ${what}${pad === null ? '' : `, ${pad}`}` };
 }
 
-/** Fits all spots into the drawing, with one scale for both directions. */
+/** Fits all positions into the drawing, with the same scale on both axes. */
 function frameOf(spots: readonly Spot[]) {
   const xs = spots.map(([x]) => x);
   const ys = spots.map(([, y]) => y);
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   const [bottom, top] = [Math.min(...ys), Math.max(...ys)];
-  // A single pad has a yard around it, too.
+  // At least a metre each way, so that a single pad has room around it.
   const [wide, high] = [Math.max(right - left, 1), Math.max(top - bottom, 1)];
   const perMetre = Math.min((WIDTH - 2 * MARGIN) / wide, (HEIGHT.most - 2 * MARGIN) / high);
   const height = Math.max(HEIGHT.least, high * perMetre + 2 * MARGIN);

@@ -1,4 +1,4 @@
-/** A map of the pads and robots whose places are known; where none is, there is no map. */
+/** A map of the pads and robots with known positions. Renders nothing if there are none. */
 import type { Store } from '../store.ts';
 import { type Scene, sceneOf, type Thing } from './map-scene.ts';
 import './map.css';
@@ -9,7 +9,7 @@ interface Props {
 }
 
 export function SwarmMap({ store, zone }: Props) {
-  // Once a second: robots that move are to be seen, and not each step of them.
+  // Re-render once a second, which is enough to show movement.
   void store.nowMs.value;
   const view = store.view.peek();
   const scene = view === null ? null : sceneOf(view, zone);

@@ -1,4 +1,4 @@
-/** What is odd about a member, beside its name: silent, old news, a fault, an alarm, kept off. */
+/** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 import type { PadView, RobotView } from '../../view/view.ts';
 import { phaseWord } from '../../view/words.ts';
 import type { Store } from '../store.ts';

@@ -1,4 +1,4 @@
-/** What whoever owns the robots wants to know of one of them, or of a pad, and what can be told to it. */
+/** The details panel of a robot or a pad, with its commands. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PadView, RobotView } from '../../view/view.ts';
@@ -82,7 +82,7 @@ export function MemberPanel({ id, store, access }: Props) {
   );
 }
 
-/** The banner lies behind the panel. */
+/** Repeats the live banner, which the panel covers. */
 function NotLive({ store }: { readonly store: Store }) {
   if (store.live.value.up) return null;
   return (

@@ -1,4 +1,4 @@
-/** The pads, each as a card: who is on it and since when, and who waits in which order. */
+/** One card per pad, with its occupant and its queue. */
 import { useSignal } from '@preact/signals';
 import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
@@ -16,7 +16,7 @@ import { WaitReason } from './wait-reason.tsx';
 import './pads.css';
 
 const PER_PAGE = 12;
-/** More of a queue stands in the pad's own panel. */
+/** The pad's panel shows the rest of the queue. */
 const QUEUE_SHOWN = 6;
 
 interface Props {
@@ -27,7 +27,7 @@ interface Props {
 
 export function Pads({ store, zone, text }: Props) {
   const turned = useSignal(0);
-  // Read so that each second draws this anew: pads that came or went. The cards follow by themselves.
+  // Re-render once a second to pick up added or removed pads. The cards update themselves.
   void store.nowMs.value;
   const ids = padIds(store.view.peek(), zone, text);
   const page = pageOf(ids, turned.value, PER_PAGE);
@@ -58,7 +58,7 @@ export function Pads({ store, zone, text }: Props) {
   );
 }
 
-/** Pads of a zone whose name fits, or with a robot whose name does. Those that were written off stand last. */
+/** The zone's pads whose id, occupant or queue matches the text. Dismissed pads come last. */
 function padIds(view: SwarmView | null, zone: string | null, text: string): readonly string[] {
   const wanted = text.trim().toLowerCase();
   return Object.values(view?.pads ?? {})
@@ -94,7 +94,7 @@ function PadCard({ id, store }: { readonly id: string; readonly store: Store }) 
   );
 }
 
-/** Who is on it; and who fell silent there, which may be another one whose lease is over. */
+/** The pad's occupant, and any robots that went offline on it, even if their leases have ended. */
 export function Occupant({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
   const { occupant, lost } = pad;
   const isLost = occupant === null ? lost.length > 0 : lost.includes(occupant.robot);

@@ -1,9 +1,9 @@
-/** Ways through the pages of a long list. */
+/** Pagination controls for a long list. */
 import type { PageOf } from './robot-order.ts';
 
 interface Props {
   readonly what: string;
-  /** Of the list; two of them have two names. */
+  /** Gives the two pagers of a list distinct accessible names. */
   readonly at: 'top' | 'bottom';
   readonly page: PageOf<unknown>;
   readonly turn: (page: number) => void;

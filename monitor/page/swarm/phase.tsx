@@ -1,20 +1,20 @@
-/** A phase as a sign, a colour and a word: each alone would do. */
+/** Shows a phase by icon, colour and label, each of which is sufficient. */
 import { phaseWord } from '../../view/words.ts';
 import './signs.css';
 
-/** Drawn in a square of 12. */
+/** SVG paths in a 12 by 12 box. */
 const SIGNS: Readonly<Record<string, string>> = {
-  // A ring: out and about.
+  // A ring.
   working:
     'M6 1.6a4.4 4.4 0 1 0 0 8.8a4.4 4.4 0 1 0 0-8.8M6 3.6a2.4 2.4 0 1 1 0 4.8a2.4 2.4 0 1 1 0-4.8',
-  // Two bars: stands still.
+  // A pause symbol.
   parked: 'M2.5 2h2.4v8H2.5zM7.1 2h2.4v8H7.1z',
-  // A hand up.
+  // An upward arrow.
   requesting: 'M6 1.2l4.2 4.6H7.4v5H4.6v-5H1.8z',
-  // An hour-glass.
+  // An hourglass.
   waiting: 'M2 1.2h8L7 6l3 4.8H2L5 6z',
   approaching: 'M1 4.8h5.2V1.6L11 6l-4.8 4.4V7.2H1z',
-  // A flash.
+  // A lightning bolt.
   charging: 'M7.2 .8L2 6.8h3.2L4.4 11.2L10 4.8H6.6z',
   leaving: 'M11 4.8H5.8V1.6L1 6l4.8 4.4V7.2H11z',
   // A cross.

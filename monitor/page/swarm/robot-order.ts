@@ -1,9 +1,9 @@
 /**
- * Which robots a table shows, and in which order: filtered by zone, phase and text, sorted by a column, cut into pages.
+ * Filters, sorts and paginates the robot table.
  *
- * With 2,000 robots this is the one piece of work that grows with the robots that are not shown. So it is done when
- * somebody turns a knob, and about once a second, and not with each change: rows that jump about under the eye are of
- * no use anyway. It gives ids; the rows look up what they show by themselves.
+ * This is the only work that grows with the number of robots that are not shown, which may be
+ * 2,000. It therefore runs when a control changes and about once a second, not on every delta; that
+ * also keeps rows from jumping. It returns ids, and each row looks up its own robot.
  */
 import { compareIds } from '../../view/order.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
@@ -25,7 +25,7 @@ export interface Sorting {
 }
 
 export interface RobotFilter {
-  /** Null: all zones. */
+  /** Null means all zones. */
   readonly zone: string | null;
   readonly phase: string | null;
   readonly text: string;
@@ -46,7 +46,7 @@ export function orderRobots(
   const sign = sorting.descending ? -1 : 1;
   const rows = found.map((robot) => ({ id: robot.id, key: sortKey(robot, sorting.by) }));
   rows.sort((a, b) => {
-    // What is not known stands at the end, whichever way round.
+    // Unknown values sort last in both directions.
     if (a.key === null || b.key === null) {
       if (a.key !== b.key) return a.key === null ? 1 : -1;
       return compareIds(a.id, b.id);
@@ -78,14 +78,14 @@ function sortKey(robot: RobotView, by: RobotColumn): number | string | null {
     case 'place':
       return robot.wait === null ? null : (robot.wait.place ?? Number.MAX_SAFE_INTEGER);
     case 'wait':
-      // A longer wait is the greater one.
+      // Negated, so that a longer wait sorts higher.
       return robot.wait?.sinceMs == null ? null : -robot.wait.sinceMs;
     case 'expected':
       return robot.wait?.expectedMs ?? null;
   }
 }
 
-/** How many robots are in each phase, within a zone; phases in the order in which a robot goes through them. */
+/** The number of a zone's robots in each phase, in the order of the charging cycle. */
 export function countPhases(
   view: SwarmView,
   zone: string | null,
@@ -116,11 +116,11 @@ export const PHASES = [
 
 export interface PageOf<T> {
   readonly items: readonly T[];
-  /** From 0; the last one when there are fewer than was asked for. */
+  /** Zero-based, and clamped to the last page. */
   readonly page: number;
   readonly pages: number;
   readonly count: number;
-  /** From 0: of the first item that is shown. */
+  /** The zero-based index of the page's first item. */
   readonly first: number;
 }
 

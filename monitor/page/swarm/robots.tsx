@@ -1,8 +1,8 @@
 /**
- * Every robot, as a table that can be sorted, searched and turned page by page.
+ * The robot table, with sorting, search and pagination.
  *
- * A row looks up its robot by itself and is drawn anew when that record changes. So what a change costs does not grow
- * with the robots that are not shown.
+ * Each row subscribes to its own robot's record, so the cost of a delta does not grow with the
+ * number of robots that are not shown.
  */
 import { type ReadonlySignal, useSignal } from '@preact/signals';
 import { queuePlaceOf } from '../../view/order.ts';
@@ -27,7 +27,7 @@ interface Column {
   readonly by: RobotColumn;
   readonly title: string;
   readonly numeric?: boolean;
-  /** Left out where there is no room; the robot's panel has it. */
+  /** Hidden on narrow screens. The robot's panel has the value too. */
   readonly secondary?: boolean;
 }
 
@@ -103,13 +103,13 @@ export function Robots({ store, zone, text, phase }: Props) {
   );
 }
 
-/** In order: anew when something is chosen, and once a second; see robot-order.ts. */
+/** The sorted ids, recomputed when a control changes and once a second (robot-order.ts). */
 function useOrder(
   store: Store,
   filter: { readonly zone: string | null; readonly text: string; readonly phase: string | null },
   sorting: ReadonlySignal<Sorting>,
 ): readonly string[] {
-  // Read so that a second that has passed draws this anew.
+  // Reading the signal re-renders this once a second.
   void store.nowMs.value;
   const view = store.view.peek();
   return view !== null ? orderRobots(view, filter, sorting.value) : [];

@@ -1,6 +1,6 @@
 /**
- * The swarm at this moment, in the order in which whoever owns it asks: does anything need me? Who is on the pads, and who is next?
- * How are the robots? What only the protocol knows has a view of its own.
+ * The main view, ordered by what an operator asks first: critical alarms, then pads and their
+ * queues, then robots. Protocol internals have a separate view.
  */
 import { useSignal } from '@preact/signals';
 import type { Access } from '../access.ts';
@@ -18,7 +18,7 @@ import './swarm.css';
 interface Props {
   readonly store: Store;
   readonly access: Access;
-  /** Whose panel is open. */
+  /** The member whose panel is open. */
   readonly member: string | null;
 }
 

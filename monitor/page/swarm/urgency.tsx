@@ -1,4 +1,4 @@
-/** How soon a robot is to be served: 0 is calm, 3 stands still and waits for it (protocol: queue). */
+/** A request's urgency as pips and a label, from 0 (routine) to 3 (parked and waiting). */
 
 const WORDS = ['calm', 'low', 'high', 'critical'];
 const MOST = 3;

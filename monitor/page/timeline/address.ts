@@ -1,9 +1,9 @@
 /**
- * What of the history is looked at, and how it stands behind `#timeline?` in the address, so that an instant can be sent to
- * somebody else.
+ * The timeline's position, and its encoding after `#timeline?` in the URL so that it can be shared.
  *
- * `from` and `to` are the whole (without them the page follows the present), `at` the instant that is selected, and `window`
- * how much time around it is shown. All are milliseconds since 1970, or of length; what is not understood is left out.
+ * `from` and `to` are the whole range; without them the page follows the present. `at` is the
+ * selected instant, and `window` the length of the visible range around it. All are milliseconds,
+ * and invalid values are ignored.
  */
 import type { Look } from '../../../viewer/acts.ts';
 import type { Moment } from '../../../viewer/data.ts';
@@ -11,9 +11,9 @@ import { around, lengthOf, middleOf, type Span } from '../../../viewer/span.ts';
 import { SHORTEST_MS } from './span.ts';
 
 export interface Place {
-  /** Null: follows the present. */
+  /** Null follows the present. */
   readonly span: Span | null;
-  /** What of the span is shown; null: all of it. */
+  /** The visible part of the span; null for all of it. */
   readonly close: Span | null;
   readonly chosen: Moment | null;
 }
@@ -21,7 +21,7 @@ export interface Place {
 const USUAL_WINDOW_MS = 5000;
 const USUAL_SPAN_MS = 600_000;
 
-/** Looks at something within the span; what lies beyond it takes the span along. */
+/** The position for a view state. A view outside the span shifts or widens the span. */
 export function lookingAt(span: Span, { view, chosen }: Look): Place {
   const length = Math.max(lengthOf(span), lengthOf(view));
   const fromMs = view.fromMs < span.fromMs ? view.fromMs : Math.max(span.toMs, view.toMs) - length;
@@ -34,7 +34,7 @@ export function placeOf(hash: string): Place {
   const query = new URLSearchParams(hash.split('?').slice(1).join('?'));
   const number = (name: string): number | null => {
     const value = Number(query.get(name) ?? Number.NaN);
-    // Nothing before 1970, nothing that a calendar cannot say.
+    // Accept only times from 1970 that a `Date` can represent.
     return Number.isFinite(value) && value >= 0 && value < 8e15 ? value : null;
   };
   const [fromMs, toMs, atMs] = [number('from'), number('to'), number('at')];

@@ -1,10 +1,10 @@
 /**
- * Who led when, from what was seen at moments.
+ * Reconstructs a zone's epochs and leaders from timeline marks and stays.
  *
- * Epochs only grow. A leader says so itself when it begins to lead (`leader`), and a new token, which a fenced release makes
- * too, is one of a new epoch (`mint`): both begin an epoch. A stay by a fence of an epoch shows that it had begun by then.
- * An epoch lasts until the next one that is known of. What came before the first is not guessed, except for the epoch of
- * now: if none before it was seen, it is as old as its leader.
+ * Epochs only increase. An epoch starts with a leader's own `leader` event or with a `mint`, which
+ * a fenced release also causes. A stay proves that its fence's epoch had started by then. An epoch
+ * lasts until the next known one. Earlier time is left blank, except that the current epoch is
+ * dated from its leader's start if no earlier one was seen.
  */
 import type { ZoneView } from '../../view/view.ts';
 import type { HistoryMark, HistoryStay } from '../../view/wire.ts';
@@ -13,17 +13,17 @@ export interface EpochSpan {
   readonly epoch: number;
   readonly leader: string | null;
   readonly fromMs: number;
-  /** Null: it lasts. */
+  /** Null for the current epoch. */
   readonly untilMs: number | null;
 }
 
 export interface Seen {
-  /** Of this zone alone, in any order. */
+  /** Of this zone only, in any order. */
   readonly marks: readonly HistoryMark[];
   readonly stays: readonly HistoryStay[];
-  /** The zone as it is now; null where nothing is known. */
+  /** The zone's current state, or null if unknown. */
   readonly now: ZoneView | null;
-  /** The time that is shown includes the present. */
+  /** Whether the visible range includes the present. */
   readonly current: boolean;
 }
 
@@ -59,7 +59,7 @@ export function epochsOf({ marks, stays, now, current }: Seen): EpochSpan[] {
 function inOrder(begun: ReadonlyMap<number, Begin>, now: ZoneView | null): EpochSpan[] {
   const sorted = [...begun].sort(([a], [b]) => a - b);
   return sorted.flatMap(([epoch, { fromMs, leader }], index) => {
-    // Tokens of other pads keep their older epochs: those begin nothing.
+    // Other pads' tokens keep their older epochs, which must not start a span.
     const untilMs = Math.min(...sorted.slice(index + 1).map(([, next]) => next.fromMs));
     if (untilMs <= fromMs) return [];
     const sinceMs = now?.leaderSinceMs ?? Number.POSITIVE_INFINITY;

@@ -1,20 +1,20 @@
-/** Which pads and zones there are, in the order of their lanes, a page at a time. */
+/** Selects the pads and zones that get lanes on the timeline, a page at a time. */
 import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
 
-/** Which zone (null: all) and which page of pads. */
+/** The selected zone (null for all) and page of pads. */
 export interface Choice {
   readonly zone: string | null;
   readonly page: number;
 }
 
 export interface Ground {
-  /** Of the choice, on its page. */
+  /** The selected zone's pads on the current page. */
   readonly pads: readonly string[];
   readonly zones: readonly string[];
-  /** Of the whole swarm. */
+  /** All zones of the swarm. */
   readonly allZones: readonly string[];
-  /** Pages of pads, at least 1, and which one this is. */
+  /** The number of pages (at least 1), and the current page. */
   readonly pages: number;
   readonly page: number;
   readonly allPads: number;
@@ -24,7 +24,7 @@ export interface Ground {
 
 export const PADS_PER_PAGE = 24;
 
-/** Pads and zones of the swarm, and pads that only the history still knows. */
+/** Includes pads that are no longer in the swarm but appear in the history. */
 export function groundOf(
   view: SwarmView | null,
   padsSeen: Iterable<string>,

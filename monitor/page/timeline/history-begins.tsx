@@ -1,4 +1,6 @@
-/** An empty stretch is not a quiet one: says from when on the hub remembers, where more than that is shown. */
+/**
+ * Says when the history begins, so that an empty range before it is not mistaken for inactivity.
+ */
 import { useComputed } from '@preact/signals';
 import type { Span } from '../../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../../viewer/times.ts';

@@ -1,8 +1,8 @@
 /**
- * The timeline goes on between two answers of the hub: events that come live are put into the last answer.
+ * Merges live events into the hub's last timeline response.
  *
- * This is for the seconds until the hub is asked again; its next answer replaces all of it. So what is doubtful is left
- * to the hub: only what an event says by itself is drawn. The same event may come twice, here and in an answer.
+ * This only bridges the seconds until the next response replaces everything, so it draws what an
+ * event states directly and infers nothing. An event may appear both live and in the response.
  */
 import type { AlarmView } from '../../view/view.ts';
 import type {
@@ -18,7 +18,7 @@ export function withEvents(
   events: readonly HistoryEvent[],
 ): TimelineAnswer {
   const stays = [...answer.stays];
-  /** Places in `stays`, by robot. */
+  /** Indices into `stays`, by robot. */
   const ofRobot = new Map<string, number[]>();
   for (const [place, { robot }] of stays.entries()) placesOf(ofRobot, robot).push(place);
   const marks = [...answer.marks];
@@ -53,7 +53,7 @@ function openStay(stays: HistoryStay[], places: number[], event: HistoryEvent): 
   stays.push({ pad, robot: from, fromMs: atMs, untilMs: null, fence: fenceIn(what) });
 }
 
-/** An exit names its pad; a process that stops leaves all. */
+/** An `exit` closes the stay on its pad, and a `stop` closes all of the robot's stays. */
 function closeStays(stays: HistoryStay[], places: readonly number[], event: HistoryEvent): void {
   const { atMs, pad } = event;
   for (const place of places) {
@@ -63,7 +63,7 @@ function closeStays(stays: HistoryStay[], places: readonly number[], event: Hist
   }
 }
 
-/** Alarms that the hub tells live and has not yet written into its history. */
+/** Adds active alarms that the hub has not yet written to its history. */
 export function withAlarms(
   alarms: readonly HistoryAlarm[],
   live: readonly AlarmView[],
@@ -75,14 +75,14 @@ export function withAlarms(
   ];
 }
 
-/** Null: no mark of the timeline. */
+/** Null for events that have no timeline mark. */
 export function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | null {
   const epoch = typeof what.epoch === 'number' ? what.epoch : null;
   const base = { atMs, from, pad, epoch };
   if (event === 'election')
     return { ...base, what: 'election', text: `${from} starts an election` };
   if (event === 'leader') {
-    // All members say who leads; the leader's own word is the mark.
+    // Every member reports the new leader. Only the leader's own report becomes a mark.
     if (what.leader !== from) return null;
     const of = epoch === null ? '' : ` epoch ${epoch}`;
     return { ...base, what: 'leader', text: `${from} leads${of}` };
@@ -96,7 +96,7 @@ export function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryM
   return null;
 }
 
-/** The hub writes its own text, so that is not compared. */
+/** Omits the text, which the hub words differently. */
 function keyOf({ what, from, atMs }: HistoryMark): string {
   return `${what} ${atMs} ${from}`;
 }

@@ -1,8 +1,8 @@
 /**
- * What the viewer draws of a swarm, from what the hub remembers and tells live: lanes for alarms, leaders and pads, and for
- * a short time a line for each member with frames and events.
+ * Builds the viewer's model from the hub's history and live data: lanes for alarms, leaders and
+ * pads, and for short ranges a line per member with frames and events.
  *
- * The hub knows one time of each frame, that of its own hearing, and not who else heard it.
+ * The hub knows only when it received each frame itself, not which members received it.
  */
 import { eventWords } from '../../../viewer/event-words.ts';
 import { numberIn } from '../../../viewer/hues.ts';
@@ -27,9 +27,9 @@ import { epochsOf } from './epochs.ts';
 import type { Ground } from './ground.ts';
 
 export interface Told {
-  /** With what came live. */
+  /** With live events merged in. */
   readonly answer: TimelineAnswer;
-  /** Null: the time is too long for frames. */
+  /** Null if the range is too long to show frames. */
   readonly close: AroundAnswer | null;
   readonly view: SwarmView | null;
   readonly ground: Ground;
@@ -40,7 +40,7 @@ export interface Told {
 
 /** A line of the transcript. */
 interface Item {
-  /** What it tells of: bars lead to it. */
+  /** The source record, by which a bar finds its line. */
   readonly of: object;
   readonly atMs: number;
   readonly who: string | null;
@@ -49,15 +49,15 @@ interface Item {
   readonly frame: HistoryFrame | null;
 }
 
-/** More alarms at once than these share the last row. */
+/** Further concurrent alarms share the last row. */
 const ALARM_ROWS = 4;
-/** So much time around an alarm shows what was said then. */
+/** The range shown when jumping to an alarm, which is short enough to include frames. */
 const FOCUS_MS = 60_000;
 
 export function modelOf(told: Told): Model {
   const { answer, close, ground, span, offsetMs } = told;
   const items: Item[] = [
-    // Of one moment the frame comes first: it may have caused the event.
+    // At equal times the frame comes first, since it may have caused the event.
     ...(close === null
       ? [...answer.stays.map(stayItem), ...answer.marks.map(markItem)]
       : [...close.frames.map(frameItem), ...close.events.map(eventItem)]),
@@ -110,7 +110,7 @@ export function modelOf(told: Told): Model {
   };
 }
 
-/** Those that are critical; only where there are none, the others. */
+/** The critical alarms, or all alarms if none is critical. */
 function gravest(alarms: readonly HistoryAlarm[]): HistoryAlarm[] {
   const critical = alarms.filter(({ severity }) => severity === 'critical');
   return (critical.length > 0 ? critical : [...alarms]).sort((a, b) => a.sinceMs - b.sinceMs);
@@ -271,12 +271,12 @@ function eventItem(told: HistoryEvent): Item {
   return { of: told, atMs, who, sort, words, frame: null };
 }
 
-/** What is said elsewhere, or to nobody. */
+/** Fields that are shown elsewhere in the line, or are of no interest. */
 const SAID_ELSEWHERE: ReadonlySet<string> = new Set(
   'v t mono from event seq boot lamport'.split(' '),
 );
 
-/** An event without words of its own, as the member wrote it. */
+/** The fallback for an event without a formatter: lists its fields. */
 function otherWords(event: string, what: HistoryEvent['what']): string {
   const details = Object.entries(what)
     .filter(([name, value]) => !SAID_ELSEWHERE.has(name) && value !== null)

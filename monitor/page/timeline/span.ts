@@ -1,4 +1,4 @@
-/** What the history has: neither a longer time than the hub answers for, nor what is still to come. */
+/** Clamps time ranges to what the history can answer: not too long, and not in the future. */
 import { lengthOf, type Span } from '../../../viewer/span.ts';
 
 const DAY_MS = 86_400_000;
@@ -10,7 +10,7 @@ export function endingAt(toMs: number, lengthMs: number): Span {
   return { fromMs: toMs - lengthMs, toMs };
 }
 
-/** The span nearest to one that is wanted. It ends at most a twentieth of its length after `nowMs`. */
+/** Clamps a span's length, and its end to a twentieth of that length after `nowMs`. */
 export function withinHistory(span: Span, nowMs: number): Span {
   const length = Math.min(LONGEST_MS, Math.max(SHORTEST_MS, lengthOf(span)));
   const latestMs = nowMs + length / 20;
@@ -18,7 +18,7 @@ export function withinHistory(span: Span, nowMs: number): Span {
   return endingAt(Math.min((span.fromMs + span.toMs + length) / 2, latestMs), length);
 }
 
-/** Whole milliseconds, as addresses have them. */
+/** Rounds outwards to whole milliseconds, for URLs. */
 export function rounded({ fromMs, toMs }: Span): Span {
   return { fromMs: Math.max(0, Math.floor(fromMs)), toMs: Math.max(0, Math.ceil(toMs)) };
 }

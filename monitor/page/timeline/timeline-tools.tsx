@@ -1,4 +1,6 @@
-/** The tool bar of the timeline: how much time, which zone, which pads, live or not, and what to take along. */
+/**
+ * The timeline's toolbar: range presets, live follow, zone, page of pads, link and trace export.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
 import type { Choice, Ground } from './ground.ts';
@@ -12,16 +14,16 @@ export const PRESETS: readonly { readonly name: string; readonly lengthMs: numbe
 ];
 
 interface Props {
-  /** What is shown. */
+  /** The visible range. */
   readonly view: Span;
-  /** How much time is followed; null: it stands still. */
+  /** The length of the range that follows the present; null while paused. */
   readonly followedMs: number | null;
   readonly ground: Ground | null;
   readonly choice: Choice;
   readonly swarm: string | null;
-  /** The address of what is shown. */
+  /** The URL of the current view. */
   link(): string;
-  /** Null: from now on it stands still. */
+  /** Null pauses. */
   onFollow(lengthMs: number | null): void;
   onChoice(choice: Choice): void;
 }
@@ -105,7 +107,7 @@ export function TimelineTools(props: Props) {
   );
 }
 
-/** Browsers give the clipboard to pages of https and of this machine alone; elsewhere the link is shown, selected. */
+/** The clipboard API needs https or localhost. Elsewhere the link is shown and selected. */
 function CopyLink({ link }: { link(): string }) {
   const [copied, setCopied] = useState(false);
   const [shown, setShown] = useState<string | null>(null);

@@ -1,9 +1,9 @@
 /**
- * The timeline: who was on which pad, who led, what went wrong, for as long as the hub remembers; and for a short time all
+ * The timeline view: stays, leaders and alarms from the hub's history, and for short ranges all
  * frames and events.
  *
- * It follows the present until somebody looks elsewhere. The hub is asked for what is looked at and nothing else; while it
- * follows, events that come live are drawn at once. What is looked at stands in the address.
+ * It follows the present, merging in live events, until the user navigates. Only the displayed
+ * range is fetched, and the position is stored in the URL.
  */
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
@@ -29,7 +29,7 @@ import { PRESETS, TimelineTools } from './timeline-tools.tsx';
 import { type Asked, useAnswer } from './use-answer.ts';
 import { useLiveEvents } from './use-live-events.ts';
 
-/** Frames are asked for when no more time than this is shown. */
+/** Frames are fetched only for ranges up to this length. */
 const CLOSE_MS = 60_000;
 
 export function TimelineView({ store }: ViewProps) {
@@ -37,10 +37,11 @@ export function TimelineView({ store }: ViewProps) {
   const [lengthMs, setLengthMs] = useState(PRESETS[0]!.lengthMs);
   const [choice, setChoice] = useState<Choice>({ zone: null, page: 0 });
 
-  // In steps that can be seen: a day moves by less than a point a second.
+  // Advance in visible steps: a 24 h range moves less than a pixel per second.
   const stepMs = Math.min(5000, Math.max(1000, Math.round(lengthMs / 2000)));
   const nowMs = useComputed(() => Math.floor(store.nowMs.value / stepMs) * stepMs).value;
-  // It changes ten times a second: looked at once a second with the time, and as soon as there is one.
+  // The view changes ten times a second. Peek at it, and re-render only as time advances and when
+  // the first view arrives.
   const swarm = store.view.peek();
   const known = useComputed(() => store.view.value !== null).value;
   const following = place.span === null;
@@ -55,7 +56,7 @@ export function TimelineView({ store }: ViewProps) {
   const askedClose = useAnswer<AroundAnswer>(store, isClose ? aroundPath(view, zone) : null);
   const close = isClose ? askedClose.answer : null;
   const live = useLiveEvents(store);
-  // What lasts goes on while the page follows; else it is as the hub has told it.
+  // Open intervals extend to now while following, and otherwise to the time of the response.
   const toldMs = useMemo(() => store.nowMs.peek(), [asked.answer]);
   const endMs = following ? nowMs : toldMs;
   const picture = useMemo(() => {
@@ -75,7 +76,7 @@ export function TimelineView({ store }: ViewProps) {
   }, [known, asked.answer, close, endMs, choice]);
 
   const look = (next: Look) => {
-    // Whoever selects something goes on following.
+    // Selecting a line does not stop following.
     if (next.view === view) setPlace({ ...place, chosen: next.chosen });
     else setPlace(lookingAt(span, { ...next, view: withinHistory(next.view, nowMs) }));
   };
@@ -117,7 +118,7 @@ export function TimelineView({ store }: ViewProps) {
   );
 }
 
-/** Plainly, what is not there: not yet, not at all, or not all of it. */
+/** Says if the data is still loading, failed to load, is truncated or is empty. */
 function State({ asked }: { readonly asked: Asked<TimelineAnswer | AroundAnswer> }) {
   const { answer, problem, loading } = asked;
   if (problem !== null || answer === null) return <Pending asked={asked} older />;
@@ -135,7 +136,7 @@ function isNone(list: readonly unknown[]): boolean {
   return list.length === 0;
 }
 
-/** While it follows, the question changes every few seconds, not with each second. */
+/** While following, the range is rounded so that the query changes only every few seconds. */
 function timelinePath(span: Span, following: boolean, zone: string | null): string {
   let { fromMs, toMs } = rounded(span);
   if (following) {
@@ -146,7 +147,7 @@ function timelinePath(span: Span, following: boolean, zone: string | null): stri
   return `api/history/timeline?from=${fromMs}&to=${toMs}${zoneQuery(zone)}`;
 }
 
-/** The hub takes the time before and after the instant. */
+/** The hub applies `window` both before and after `at`. */
 function aroundPath(view: Span, zone: string | null): string {
   const [atMs, windowMs] = [Math.round(middleOf(view)), Math.ceil(lengthOf(view) / 2)];
   return `api/history/around?at=${atMs}&window=${windowMs}${zoneQuery(zone)}`;
@@ -156,10 +157,10 @@ function zoneQuery(zone: string | null): string {
   return zone === null ? '' : `&zone=${encodeURIComponent(zone)}`;
 }
 
-/** Browsers allow some changes of the address a second, and a drag has more. */
+/** Debounces URL updates: browsers rate-limit them, and a drag causes many. */
 const ADDRESS_MS = 150;
 
-/** What stands in the address; links of the page change it from outside. */
+/** The position, kept in sync with the URL, which links on the page can also change. */
 function usePlace(): [Place, (next: Place) => void] {
   const [place, setPlace] = useState(() => placeOf(window.location.hash));
   useLayoutEffect(() => {
@@ -174,7 +175,7 @@ function usePlace(): [Place, (next: Place) => void] {
     const write = () => {
       // The address has changed and its `hashchange` event is still queued: keep that navigation.
       if (window.location.hash !== hash) return;
-      // Not a step of the browser's history: each drag would be one.
+      // Replace the history entry, or each drag would add one.
       window.history.replaceState(null, '', hashOf(place));
     };
     const timer = window.setTimeout(write, ADDRESS_MS);

@@ -1,24 +1,24 @@
 /**
- * Asks the hub's history for what is shown, and keeps the last answer until the next is there.
+ * Fetches from the hub's history, and keeps the last response until the next one arrives.
  *
- * Whoever drags or zooms changes the question many times a second: it is asked when it has been the same for a moment. An
- * answer that comes after a newer question was asked is dropped.
+ * Dragging and zooming change the query many times a second, so requests are debounced. Responses
+ * to superseded requests are dropped.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Store } from '../store.ts';
 
 export interface Asked<T> {
   readonly answer: T | null;
-  /** In plain words; the last answer may still be shown beside it. */
+  /** A user-facing error. The last response may still be shown with it. */
   readonly problem: string | null;
   readonly loading: boolean;
-  /** Asks again at once. */
+  /** Repeats the request. */
   again(): void;
 }
 
 const CALM_MS = 120;
 
-/** @param path null: nothing is asked */
+/** @param path null fetches nothing */
 export function useAnswer<T>(store: Store, path: string | null): Asked<T> {
   const [state, setState] = useState<Omit<Asked<T>, 'again'>>({
     answer: null,
@@ -27,7 +27,7 @@ export function useAnswer<T>(store: Store, path: string | null): Asked<T> {
   });
   const [round, setRound] = useState(0);
   const first = useRef(true);
-  // A new round asks the same path again.
+  // Incrementing `round` repeats the request.
   useEffect(() => {
     if (path === null) return;
     let dropped = false;
@@ -43,7 +43,7 @@ export function useAnswer<T>(store: Store, path: string | null): Asked<T> {
         },
       );
     };
-    // The first question needs not wait for others.
+    // The first request is not debounced.
     const timer = window.setTimeout(ask, first.current ? 0 : CALM_MS);
     first.current = false;
     return () => {

@@ -1,15 +1,15 @@
 /**
- * The newest events that came live, for as long as the hub's answer may not have them yet.
+ * Buffers recent live events, which the hub's last response may not include yet.
  *
- * They are kept without drawing anew at each: what follows the present is drawn each second anyway, and a busy swarm
- * has hundreds a second.
+ * New events do not trigger a render: a busy swarm has hundreds a second, and the timeline
+ * re-renders every second anyway.
  */
 import { useEffect, useRef } from 'preact/hooks';
 import type { HistoryEvent } from '../../view/wire.ts';
 import type { Store } from '../store.ts';
 
 const MOST = 2000;
-/** Longer than the page ever waits before it asks again. */
+/** Longer than the timeline's longest polling interval. */
 const KEPT_MS = 90_000;
 
 export function useLiveEvents(store: Store): { readonly current: readonly HistoryEvent[] } {

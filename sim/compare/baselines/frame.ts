@@ -1,8 +1,9 @@
 /**
- * Messages of textbook algorithms as frames: as long as Roost's own would be, with the same header, a CBOR array for a body, and room
- * for the tag, so that bytes and air time can be compared.
+ * Encodes textbook messages as frames of the same size as Roost's: the same header, a CBOR array as
+ * the body, and room for the tag. Bytes and airtime are therefore comparable.
  *
- * The tag stays empty: the air tells who got a frame unharmed (air/transmission.ts), and nobody forges here.
+ * The tag stays empty, because the simulated air reports corruption (sim/air/transmission.ts) and
+ * nothing here forges frames.
  */
 import { Decoder, Encoder } from 'cbor-x';
 import { endToEndMs, type RadioProfile } from '../../../src/radio/profile.ts';
@@ -11,13 +12,13 @@ import { packMembers } from '../../../src/wire/packing.ts';
 
 export interface Letter {
   readonly from: number;
-  /** Counts the lives of the sender. */
+  /** The sender's incarnation. */
   readonly boot: number;
-  /** Counts its frames in this life. */
+  /** The frame's number within that incarnation. */
   readonly sequence: number;
-  /** One station, a bit for each of several, or null for every robot. */
+  /** One station, a bit set of several, or null for all robots. */
   readonly address: number | Uint8Array | null;
-  /** A number for the kind of the message. */
+  /** The message kind's number. */
   readonly kind: number;
   readonly parts: readonly unknown[];
 }
@@ -25,7 +26,7 @@ export interface Letter {
 /** A frame names its sender in one byte. */
 export const MOST_ROBOTS = 250;
 
-/** The time of an ordinary frame, from its sender to everybody. */
+/** The end-to-end time of a typical frame. */
 export function frameMsOn(radio: RadioProfile): number {
   return endToEndMs(radio, 40);
 }
@@ -48,7 +49,7 @@ export function letterOf(frame: Uint8Array): Letter {
   return { from: source, boot, sequence, address, kind: frame[0]!, parts };
 }
 
-/** `robots`: how many there are; the pad comes after them. */
+/** `robots` is the number of robots, which is also the pad's station number. */
 export function addressOf(from: number, to: readonly number[], robots: number): Letter['address'] {
   if (to.length === 1) return to[0]!;
   const others = from < robots ? robots - 1 : robots;

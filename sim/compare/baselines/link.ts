@@ -1,8 +1,9 @@
 /**
- * What textbook algorithms take for granted: every message arrives, once, and in order.
+ * A reliable link, as textbook algorithms assume: every message arrives exactly once and in order.
  *
- * Stop and wait, as on cheap radios: a frame is repeated until all whom it is for have acknowledged it, and only then the next one
- * goes. An acknowledgement rides on whatever its sender has to say, or has a frame of its own after a while.
+ * It uses stop-and-wait, as cheap radios do. A frame is repeated until all its receivers have
+ * acknowledged it, and only then is the next one sent. Acknowledgements are piggybacked, or sent
+ * separately after a delay.
  */
 import { isFor, type Letter } from './frame.ts';
 
@@ -11,9 +12,9 @@ export interface LinkOptions {
   readonly robots: number;
   /** From handing a frame to the radio until it is heard. */
   readonly frameMs: number;
-  /** Nothing is repeated sooner. */
+  /** The minimum retransmission interval. */
   readonly retryMs: number;
-  /** A message that nobody has acknowledged after so many is given up, and the next one goes. */
+  /** A message is abandoned after this many unacknowledged tries. */
   readonly tries: number;
   readonly send: (to: readonly number[], kind: number, parts: readonly unknown[]) => void;
   readonly deliver: (letter: Letter) => void;
@@ -24,7 +25,7 @@ export interface LinkOptions {
 /** The kind of a frame that only acknowledges. */
 export const ACKNOWLEDGEMENT = 0;
 
-/** Whoever alone shall acknowledge a frame waits for so many others first: it may soon have something to say. */
+/** A sole receiver delays its acknowledgement by this many turns, hoping to piggyback it. */
 const LONE_TURN = 2;
 
 interface Outgoing {
@@ -42,7 +43,7 @@ export class Link {
   private tries = 0;
   /** By sender: the boot and the number of its last message that was delivered. */
   private readonly heard = new Map<number, { readonly boot: number; readonly number: number }>();
-  /** Acknowledgements that nobody has told yet: pairs of a sender and a number. */
+  /** Unsent acknowledgements, as pairs of sender and message number. */
   private owed: [number, number][] = [];
 
   constructor(options: LinkOptions) {
@@ -68,7 +69,7 @@ export class Link {
       if (this.isNew(letter, number)) deliver({ ...letter, parts });
     }
     if (current?.missing.size !== 0) return;
-    // Whoever else that frame is for may answer it at once, and goes first.
+    // If the frame is for another station, let that station answer first.
     after(isForUs ? 0 : frameMs, () => {
       if (this.current === current) this.next();
     });
@@ -81,7 +82,7 @@ export class Link {
     return true;
   }
 
-  /** Receivers of one frame take turns, so that their answers do not collide. */
+  /** Schedules an acknowledgement. A frame's receivers take turns to avoid collisions. */
   private owe({ from: to, address }: Letter, number: number): void {
     const { self, robots, frameMs, after } = this.options;
     this.owed.push([to, number]);
@@ -106,10 +107,10 @@ export class Link {
       return;
     }
     this.put([...message.missing], message.kind, message.number, message.parts);
-    // Time for all answers, one after the other.
+    // Allow time for all acknowledgements in turn.
     const lastTurn = message.missing.size === 1 ? LONE_TURN : robots - 1;
     const waitMs = Math.max(retryMs, (lastTurn + 3) * frameMs);
-    // And by chance some more, from a range that doubles, as Ethernet has it (Metcalfe & Boggs 1976): who collided once would again.
+    // Random exponential backoff, as in Ethernet (Metcalfe & Boggs 1976), avoids repeat collisions.
     after(waitMs * (1 + random() * (2 ** Math.min(this.tries, 6) - 1)), () => this.say(message));
   }
 

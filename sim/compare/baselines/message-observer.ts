@@ -1,7 +1,7 @@
-/** Whoever watches the messages of a group, as pictures of it need: who says what, and when it arrives. */
+/** Observes a group's sends and deliveries, for space-time diagrams. */
 export interface MessageObserver {
-  /** A station hands a message to its radio. `message` names it among all of the run. */
+  /** A station hands a message to its radio. `message` is an id that is unique in the run. */
   onSay(from: number, kind: string, message: string): void;
-  /** It comes to one of those whom it is for. */
+  /** The message reaches one of its addressees. */
   onTake(to: number, message: string): void;
 }

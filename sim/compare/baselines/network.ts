@@ -1,23 +1,26 @@
 /**
- * What a textbook algorithm sees of the world: numbered peers, and somebody who wakes it.
+ * The environment of a textbook algorithm: numbered peers, timers and random numbers.
  *
- * Papers assume that no message is lost. Whether that is so is up to the air, and to a link in between.
+ * The papers assume that no message is lost. Here that depends on the air and on the optional
+ * reliable link.
  */
 
-/** Its kind, and what it says. On the air it is a CBOR array, with the kind in the header, as Roost's own frames are. */
+/**
+ * A kind and its arguments. Encoded like Roost's frames: a CBOR array, with the kind in the header.
+ */
 export type AnyMessage = readonly [kind: string, ...parts: unknown[]];
 
 export interface Network<Message extends AnyMessage> {
   /** The robot's own number, 0 .. robots - 1; `robots` is the number of the pad. */
   readonly self: number;
   readonly robots: number;
-  /** All robots but oneself. */
+  /** All robots except this one. */
   readonly others: readonly number[];
-  /** False after a crash: whoever began with the token must not begin with it again. */
+  /** False after a crash, so that the initial token holder does not create a second token. */
   readonly isFirstLife: boolean;
-  /** One frame on a broadcast medium, whoever it is for; otherwise one for each receiver. What is for oneself costs nothing. */
+  /** One frame with broadcast, otherwise one per receiver. Messages to oneself use no frame. */
   send(to: number | readonly number[], message: Message): void;
-  /** Never happens if the process dies before. */
+  /** The callback is dropped if the process crashes first. */
   after(delayMs: number, act: () => void): void;
   /** A fraction in [0, 1). */
   random(): number;

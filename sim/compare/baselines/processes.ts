@@ -1,6 +1,6 @@
 /**
- * Processes of a textbook algorithm, each at a station of the same air that Roost's members use: they crash, start again without
- * memory, freeze and thaw.
+ * Runs the processes of a textbook algorithm on the same simulated air as Roost's members.
+ * Processes can crash, restart without memory, freeze and thaw.
  */
 import type { Timing } from '../../../src/protocol/index.ts';
 import type { RadioProfile } from '../../../src/radio/profile.ts';
@@ -17,7 +17,7 @@ import type { MessageObserver } from './message-observer.ts';
 import type { AnyMessage, Network, Process } from './network.ts';
 import { inTurn } from './turns.ts';
 
-/** What processes live in. */
+/** The simulated environment of a group. */
 export interface World {
   readonly schedule: Schedule;
   readonly seed: number;
@@ -26,9 +26,9 @@ export interface World {
   /** For algorithms that have time-outs. */
   readonly timing: Timing;
   readonly medium: Medium;
-  /** Messages are repeated until they are acknowledged, and arrive in order; otherwise each is one frame, come what may. */
+  /** Whether messages use the reliable link. Otherwise each is sent once. */
   readonly acknowledged: boolean;
-  /** Decides what befalls frames. */
+  /** Decides each frame's delivery outcome. */
   readonly fate: Fate;
   readonly observer?: MessageObserver;
 }
@@ -36,28 +36,31 @@ export interface World {
 export interface ProcessesOptions<Message extends AnyMessage, Made extends Process<Message>>
   extends World {
   readonly kinds: readonly Message[0][];
-  /** Those that several robots answer at once. */
+  /** Message kinds that several robots answer at once. */
   readonly answered?: readonly Message[0][] | undefined;
   readonly start: (network: Network<Message>) => Made;
-  /** The kind of a message that only says that its sender is alive: one frame for all, neither acknowledged nor counted. */
+  /** The kind of heartbeats. Each is one broadcast frame, neither acknowledged nor counted. */
   readonly beat?: Message[0];
   /** The process of the pad, which is the last station. */
   readonly startPad?: ((network: Network<Message>) => Process<Message>) | undefined;
 }
 
-/** What came while a process was frozen is found after the thaw, up to so much. */
+/** The limit on inputs that are queued while a process is frozen. */
 const MAX_INBOX = 1000;
 
-/** Where beats tell who is dead, a message waits no longer for it than this. Elsewhere nobody is known to be dead, and papers lose no message. */
+/**
+ * With a failure detector, the link gives up on a message after this many tries. Without one it
+ * retries forever, since the papers assume no loss.
+ */
 const TRIES = 12;
 
 interface Station<Message extends AnyMessage, Made> {
   readonly self: number;
   boot: number;
   sequence: number;
-  /** Null while it is down. */
+  /** Null while the station is down. */
   process: Process<Message> | null;
-  /** The same, if it is a robot's. */
+  /** `process` with its full type, if the station is a robot. */
   robot: Made | null;
   link: Link | null;
   frozen: boolean;
@@ -71,9 +74,9 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
   private readonly stations: readonly Station<Message, Made>[];
   private readonly chance: Chance;
   private readonly frameMs: number;
-  /** The number of its kind; null where nobody beats. */
+  /** The kind number of heartbeats; null if there are none. */
   private readonly beat: number | null;
-  /** The last frame that was opened: the others hear the same bytes. */
+  /** Caches the last decoded frame, since all receivers get the same bytes. */
   private opened: { readonly bytes: Uint8Array; readonly letter: Letter } | null = null;
 
   constructor(options: ProcessesOptions<Message, Made>) {
@@ -93,7 +96,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
       fate: options.fate,
       listener: {
         onHear: (to, bytes, transmission) => {
-          // Any other object was damaged on the way.
+          // A different object means that the frame was corrupted.
           if (bytes === transmission.bytes) this.hear(this.stations[to]!, bytes);
         },
         onLost: () => {},
@@ -109,7 +112,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     return this.stations[robot]!.robot;
   }
 
-  /** Lets a robot do something: now, after its thaw, or never when it is down. */
+  /** Runs an action at a station: now, after its thaw if it is frozen, or never if it is down. */
   act(station: number, what: () => void): void {
     const { process, frozen, inbox } = this.stations[station]!;
     if (!process) return;
@@ -117,7 +120,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     else if (inbox.length < MAX_INBOX) inbox.push(what);
   }
 
-  /** Begins a new life, without any memory of the last one. */
+  /** Starts a new incarnation, without any state from the previous one. */
   start(number: number): void {
     const station = this.stations[number]!;
     if (station.process) return;

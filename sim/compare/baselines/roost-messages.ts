@@ -1,4 +1,4 @@
-/** The messages of Roost's members, for whoever watches those of a group. */
+/** Reports the messages of Roost's members to a `MessageObserver`. */
 import { frameNameOf } from '../../../src/runtime/frame-name.ts';
 import type { Frame } from '../../../src/wire/frame.ts';
 import type { Swarm } from '../../world/swarm.ts';
@@ -17,7 +17,7 @@ export function watchMessages(swarm: Swarm, observer: MessageObserver): void {
   });
 }
 
-/** Everybody hears everything, and learns from it; but most messages ask one member to act. */
+/** All members overhear every frame, but most messages are addressed to one of them. */
 function isFor(
   message: Frame['message'],
   station: number,

@@ -1,4 +1,7 @@
-/** Roost itself among its rivals: the product's code in the simulator, with bodies that want the pad and leave it when they are told. */
+/**
+ * Runs Roost's real code in the simulator for comparison with the baselines. Setting a robot's
+ * battery level makes it request or leave the pad.
+ */
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import { scenarioWith } from '../../scenario/defaults.ts';
@@ -8,17 +11,17 @@ import type { SwarmOptions } from '../../world/swarm-options.ts';
 import type { World } from './processes.ts';
 import { watchMessages } from './roost-messages.ts';
 
-/** It needs no time to go anywhere. */
+/** A body that moves instantly and whose battery level is set from outside. */
 interface ToldBody extends SimulatedBody {
   tell(batteryPercent: number): void;
 }
 
 export interface RoostSwarm {
-  /** Nobody has started yet. */
+  /** No member has started yet. */
   readonly swarm: Swarm;
-  /** Tells a robot how full its battery is; at first it is full. */
+  /** Sets a robot's battery level, which is initially full. */
   tell(robot: number, batteryPercent: number): void;
-  /** Frames on the air for one that a member sends: each is for everybody. */
+  /** Frames on the air per frame that a member sends: every frame goes to all members. */
   readonly copies: number;
 }
 
@@ -52,7 +55,8 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
     },
   });
   swarm.observers.push({
-    // A fault of the code must not pass for a property of the algorithm; whoever is well still beats.
+    // A crash in Roost's code must not be mistaken for a property of the algorithm. Healthy members
+    // keep sending heartbeats, so this check runs regularly.
     onSay: () => {
       const { failure } = swarm;
       if (failure) throw new Error(`Roost failed at ${failure.atMs} ms: ${failure.what}`);

@@ -1,6 +1,7 @@
 /**
- * On a channel that all share, those who answer the same frame do so one after the other, as Roost's robots do: else nobody would hear any
- * of them. Papers know of no channel, so this is not theirs. What a robot says still leaves in the order in which it was said.
+ * Staggers the answers to one frame on a shared channel, as Roost does; otherwise they would all
+ * collide. The published algorithms assume no shared channel, so staggering is our addition. Each
+ * robot's messages still leave in order.
  */
 import type { AnyMessage, Network, Process } from './network.ts';
 
@@ -12,7 +13,7 @@ export function inTurn<Message extends AnyMessage, Made extends Process<Message>
   start: (network: Network<Message>) => Made,
 ): Made {
   const { self, robots, after } = network;
-  /** What is sent while a message is looked at, is an answer to it. */
+  /** The delay for messages sent while handling a received one, which count as its answers. */
   let turnMs = 0;
   const unsaid: { isDue: boolean; readonly say: () => void }[] = [];
   const speak = (): void => {

@@ -1,4 +1,4 @@
-/** Measures how algorithms elect a leader at one place, for several sizes of the group. */
+/** Measures election algorithms under one profile, for several group sizes. */
 import { median } from '../../../src/runtime/median.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { Comparison } from '../exclusion/compare.ts';
@@ -14,10 +14,10 @@ export interface ElectionComparison extends Omit<Comparison, 'contenders'> {
   readonly candidates: readonly Candidate[];
 }
 
-/** Groups in which robots notice in different orders, and stand in different rings. */
+/** The number of groups measured, each with a different ring order and detection order. */
 const GROUPS = 4;
 
-/** By size, and then in the order of the candidates; without those that cannot be so many. The same seed gives the same rows. */
+/** Rows by size and then by candidate, omitting unsupported sizes. Deterministic for a seed. */
 export function electionRows(comparison: ElectionComparison): ElectionRow[] {
   const { candidates, profile, medium, sizes, seed, onProgress } = comparison;
   const outcomes = candidates.map((candidate) => {
@@ -41,12 +41,12 @@ export function electionRows(comparison: ElectionComparison): ElectionRow[] {
 
 type Cost = Pick<ElectionRow, 'framesPerElection' | 'worstFrames' | 'electionMs' | 'worstMs'>;
 
-/** While nothing but the leader fails. */
+/** The cost of an election when only the leader fails. */
 export function electionCost(candidate: Candidate, place: Place): Cost {
   const usual = Array.from({ length: GROUPS }, (_, group) =>
     successions(candidate, { ...place, seed: place.seed + group }),
   ).flat();
-  // Where all share a channel, nobody hears those who notice at the same instant.
+  // On a shared channel, robots that start at the same instant would only collide.
   const isShared = place.profile.radio.medium === 'shared';
   const worst = isShared ? [] : successions(candidate, place, worstOrder(place.robots));
   const all = [...usual, ...worst];

@@ -1,4 +1,4 @@
-/** A fresh group for one run of one election algorithm, with a leader on whom all agree. */
+/** Sets up a new group for one run of an election algorithm, and runs it until it has a leader. */
 import type { Timing } from '../../../src/protocol/index.ts';
 import { Chance } from '../../world/chance.ts';
 import type { Schedule } from '../../world/schedule.ts';
@@ -12,19 +12,19 @@ export interface Electorate {
   readonly schedule: Schedule;
   readonly chance: Chance;
   readonly timing: Timing;
-  /** Lets so many beats pass. */
+  /** Advances time by a number of beats. */
   pass(beats: number): void;
 }
 
-/** Nobody was elected in so many beats: nobody will be. */
+/** An election that takes more beats than this has failed. */
 export const PATIENCE_BEATS = 200;
 
-/** `order`: where robots stand in a ring, and when they notice that their leader is dead; by chance unless it is given. */
+/** `order` sets the ring order and the detection order. It is random by default. */
 export function electorateOf(candidate: Candidate, place: Place, order?: Order): Electorate {
   const { world, weather } = worldOf(place);
   const { schedule } = world;
   const chance = new Chance(place.seed, 'electorate');
-  // As when somebody waits for a pad: else Roost's leader beats more slowly than the others'.
+  // Behave as if a robot were waiting. When idle, Roost's leader beats more slowly than the others.
   const timing = { ...world.timing, idleFactor: 1 };
   const given = { ...world, timing, order: order ?? orderByChance(place.robots, chance) };
   const reign = new Reign(candidate, given);
@@ -42,7 +42,7 @@ function orderByChance(robots: number, chance: Chance): Order {
   };
 }
 
-/** Everybody notices at once, and every number is followed by the next lower one. */
+/** The worst case: all robots detect the crash at once, and the ring is in descending order. */
 export function worstOrder(robots: number): Order {
   const ring = Array.from({ length: robots }, (_, place) => robots - 1 - place);
   return { ring, looks: ring.map(() => 0) };

@@ -1,22 +1,24 @@
-/** Who leads whom: what robots believe, whether all agree, and whether it was ever unsafe. It is the same for all algorithms. */
+/**
+ * Tracks each robot's leader, and checks agreement and safety in the same way for all algorithms.
+ */
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { Leadership } from '../baselines/election/election.ts';
 import type { ElectionGroup, ElectionWorld } from '../baselines/election/group.ts';
 
 export class Reign {
   readonly group: ElectionGroup;
-  /** All who are up follow the same leader, which is up and knows it. */
+  /** Whether all live robots follow the same live leader, including the leader itself. */
   isAgreed = false;
-  /** When two led first who both had followers: at the same time, or ever in the same epoch. */
+  /** When two leaders with followers first coexisted, or shared an epoch if epochs are numbered. */
   doubleMs: number | null = null;
-  /** Who came to lead last, and when. */
+  /** The last robot to become leader, and when. */
   crowned: { readonly robot: number; readonly atMs: number } | null = null;
   private readonly world: ElectionWorld;
-  /** By robot; null when it knows no leader, or is down. */
+  /** By robot; null if it is down or knows no leader. */
   private readonly beliefs: (Leadership | null)[];
   private readonly down = new Set<number>();
   private readonly frozen = new Set<number>();
-  /** By epoch: who led in it and had followers. */
+  /** By epoch: its leader, if that had followers. */
   private readonly leaders = new Map<number, number>();
   private isLooking = false;
 
@@ -26,7 +28,7 @@ export class Reign {
     this.group = candidate.make(world, (robot, leadership) => this.believe(robot, leadership));
   }
 
-  /** Whom all agree on; null when they don't. */
+  /** The leader that all live robots agree on, or null. */
   get leader(): number | null {
     const up = this.beliefs.filter((_, robot) => !this.down.has(robot));
     const [first] = up;
@@ -37,7 +39,7 @@ export class Reign {
     return isSame ? first.leader : null;
   }
 
-  /** Lets time pass until all agree, or until `untilMs`. */
+  /** Runs until all robots agree, or until `untilMs`. */
   settle(untilMs: number): void {
     this.world.schedule.run(untilMs, () => this.isAgreed);
   }
@@ -55,13 +57,13 @@ export class Reign {
     this.group.start(robot);
   }
 
-  /** It does nothing, and leads nobody meanwhile. */
+  /** A frozen robot does nothing and does not count as a leader. */
   freeze(robot: number): void {
     this.group.freeze(robot);
     this.frozen.add(robot);
   }
 
-  /** It goes on with what it believed. */
+  /** The robot resumes with its previous belief. */
   thaw(robot: number): void {
     this.frozen.delete(robot);
     this.believe(robot, this.beliefs[robot]!);
@@ -72,7 +74,7 @@ export class Reign {
     this.beliefs[robot] = leadership;
     if (leadership?.leader === robot) this.crowned = { robot, atMs: this.world.schedule.nowMs };
     if (this.isLooking) return;
-    // Others may hear the same at the same time.
+    // Defer the check, since other robots may learn of the leader at the same instant.
     this.isLooking = true;
     this.world.schedule.after(0, () => this.look());
   }

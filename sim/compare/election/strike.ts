@@ -1,4 +1,4 @@
-/** What becomes of an election when something goes wrong, one thing at a time. */
+/** Injects one fault at a time into an election, and judges safety and liveness. */
 import { Cuts } from '../../faults/cuts.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import { verdictOf } from '../exclusion/strike.ts';
@@ -11,22 +11,22 @@ import {
 import type { Place } from '../world.ts';
 import { type Electorate, electorateOf } from './electorate.ts';
 
-/** So many groups are struck; more where chance has the last word. */
+/** Runs per fault. Loss gets more, because its outcome is the most random. */
 const RUNS = 12;
 const RUNS_IN_LOSS = 60;
-/** In beats: how long faults last that pass; everybody has missed everybody else by then. */
+/** The length of a temporary fault, in beats: long enough for all failure detectors to fire. */
 const LAST = 20;
-/** Then all shall follow one leader, and go on with it. */
+/** The beats allowed for agreeing on a leader afterwards. */
 const WATCHED = 60;
 
 interface Struck extends Electorate {
   readonly leader: number;
   readonly robots: number;
-  /** Who will follow when nothing else happens, and when it will know. */
+  /** The robot that would succeed the leader without a further fault, and when. */
   readonly heir: () => { readonly robot: number; readonly atMs: number };
 }
 
-/** Each is over when all could follow one leader again. */
+/** Each function returns once agreement is possible again. */
 const ACTS: Readonly<Record<ElectionStrike, (struck: Struck) => void>> = {
   loss({ reign, schedule, timing, leader }) {
     const { air } = reign.group;
@@ -40,7 +40,7 @@ const ACTS: Readonly<Record<ElectionStrike, (struck: Struck) => void>> = {
   'winner-crash'({ reign, schedule, leader, heir }) {
     const { robot, atMs } = heir();
     reign.crash(leader);
-    // Its last vote, answer or number is on the way to it.
+    // Crash it just before the deciding message arrives.
     schedule.run(atMs - 0.1);
     reign.crash(robot);
   },
@@ -70,7 +70,7 @@ const ACTS: Readonly<Record<ElectionStrike, (struck: Struck) => void>> = {
   },
 };
 
-/** In any order. */
+/** The robots other than the leader, in random order. */
 function othersOf({ chance, robots, leader }: Struck): number[] {
   const places = Array.from({ length: robots }, () => chance.uint32());
   return [...places.keys()]
@@ -78,7 +78,7 @@ function othersOf({ chance, robots, leader }: Struck): number[] {
     .sort((a, b) => places[a]! - places[b]!);
 }
 
-/** One side does not hear the other for a while. */
+/** Partitions `side` from the rest for a while. */
 function part({ reign, pass, robots }: Struck, side: readonly number[]): void {
   const mend = new Cuts(reign.group.air, robots + 1).cut(
     (from, to) => side.includes(from) !== side.includes(to),
@@ -105,7 +105,7 @@ function strikeOnce(candidate: Candidate, place: Place, strike: ElectionStrike):
   const electorate = settled(candidate, place);
   const { reign, schedule, timing } = electorate;
   const { leader } = reign;
-  // On some channels nobody is elected though nothing goes wrong.
+  // On some channels no leader is elected even without a fault.
   if (leader === null) return { safe: reign.doubleMs === null, live: false, recoveryMs: null };
   const heir: Struck['heir'] = () => {
     const rehearsal = settled(candidate, place);
@@ -122,12 +122,12 @@ function strikeOnce(candidate: Candidate, place: Place, strike: ElectionStrike):
   return { safe: reign.doubleMs === null, live: reign.isAgreed, recoveryMs };
 }
 
-/** A group that has had time to get used to its leader; the same place gives the same one. */
+/** A group with a stable leader. The same setup gives the same group. */
 function settled(candidate: Candidate, place: Place): Electorate {
   const electorate = electorateOf(candidate, place);
   const { reign, schedule, timing, chance, pass } = electorate;
   pass(10 + chance.between(0, 1));
-  // A stronger one may just be taking the lead.
+  // A higher-ranked robot may be taking over just now.
   if (reign.leader === null) reign.settle(schedule.nowMs + WATCHED * timing.beatMs);
   return electorate;
 }

@@ -1,4 +1,4 @@
-/** What it costs to replace a leader that has crashed, while nothing else goes wrong. */
+/** Measures the cost of replacing a crashed leader, with no other faults. */
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { Order } from '../baselines/election/watch.ts';
 import type { Place } from '../world.ts';
@@ -9,10 +9,10 @@ export interface Succession {
   readonly ms: number;
 }
 
-/** Leaders that crash one after the other in the same group, each when the former one is back. */
+/** How many leaders crash in one group, each after the previous one has restarted. */
 const REIGNS = 5;
 
-/** Null for an election that came to nothing, which is the last one. */
+/** A failed election is null and ends the list. */
 export function successions(
   candidate: Candidate,
   place: Place,
@@ -21,7 +21,7 @@ export function successions(
   const electorate = electorateOf(candidate, place, order);
   const { reign, chance, timing, pass } = electorate;
   const found: (Succession | null)[] = [];
-  /** Whoever comes back may take the lead again, in Roost after a while. */
+  /** A restarted robot may take the lead again, in Roost only after `stableMs`. */
   const calmBeats = 10 + timing.stableMs / timing.beatMs;
   while (found.length < REIGNS && !found.includes(null)) {
     pass(calmBeats + chance.between(0, 1));
@@ -39,7 +39,7 @@ function succession({ reign, schedule, timing }: Electorate, leader: number): Su
   reign.settle(crashedMs + PATIENCE_BEATS * timing.beatMs);
   if (!reign.isAgreed) return null;
   const ms = schedule.nowMs - crashedMs;
-  // What is still on its way belongs to it.
+  // Count the frames that are still in flight.
   schedule.run(schedule.nowMs + timing.slotMs);
   return { frames: reign.group.frames - before, ms };
 }

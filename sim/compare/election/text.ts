@@ -1,4 +1,4 @@
-/** A comparison of elections as a page of text. */
+/** Formats a comparison of elections as text. */
 import { columns } from '../columns.ts';
 import { usualOf } from '../exclusion/text.ts';
 import type { Profile } from '../profiles.ts';

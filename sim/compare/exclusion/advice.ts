@@ -1,11 +1,11 @@
-/** One sentence: what to use at a place, and why. It follows from what was measured there. */
+/** Derives a one-sentence recommendation for a profile from its measurements. */
 import { threeDigits } from '../columns.ts';
 import type { Profile } from '../profiles.ts';
 import type { ExclusionRow } from '../rows.ts';
 import { timeText } from '../tables.ts';
 
 interface Measure {
-  /** The less the better; null when it is not known. */
+  /** Lower is better; null if unknown. */
   readonly price: (row: ExclusionRow) => number | null;
   readonly words: (row: ExclusionRow) => string;
 }
@@ -31,16 +31,16 @@ function framesText(frames: number): string {
   return `${count} ${count === '1' ? 'frame' : 'frames'} for an entry`;
 }
 
-/** Jain's index: an algorithm that lets the same robot in again and again is not cheap but greedy. */
+/** The minimum Jain's index. An algorithm that keeps admitting the same robot only looks cheap. */
 const FAIR = 0.9;
 
-/** Whatever was tried, never two on the pad, and everybody served in the end. */
+/** Whether the algorithm was safe and live under every fault. */
 export function withstandsAll({ outcomes, churn }: ExclusionRow): boolean {
   const standsChurn = churn === null || (churn.safe && churn.lastedMs === null);
   return standsChurn && outcomes.every(({ safe, live }) => safe && live);
 }
 
-/** Null when nobody withstood everything. `rows`: of one size. */
+/** `rows` must have one group size. Null if no algorithm withstood every fault. */
 export function adviceFor(
   { name, matters }: Profile,
   rows: readonly ExclusionRow[],

@@ -1,4 +1,4 @@
-/** Members crash all the time, one here and one there, and come back after a while: how long does an algorithm last? */
+/** Measures how long an algorithm survives while members keep crashing and restarting. */
 import { median } from '../../../src/runtime/median.ts';
 import { Chance } from '../../world/chance.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
@@ -6,14 +6,14 @@ import { timingAt } from '../profiles.ts';
 import type { Churn } from '../rows.ts';
 import { frameMsAt, type Place, stageOf } from '../world.ts';
 
-/** An odd number: the one in the middle may have gone on for ever. */
+/** Odd, so that the median is a single run, whose duration may be infinite. */
 const RUNS = 7;
 const MINUTE_MS = 60_000;
-/** In leases of Roost at that place: how long each robot is there between two crashes, in the mean, how long it is away, and the whole. */
+/** In Roost's leases for the profile: a robot's mean uptime, its downtime, and the run's length. */
 const THERE = 50;
 const AWAY = 1;
 const WHOLE = 200;
-/** Nobody came onto the pad for so long before the end: it is stuck. */
+/** A run is stuck if it ends with this many leases without an entry. */
 const STUCK = 30;
 
 export function churnOf(contender: Contender, place: Place): Churn {

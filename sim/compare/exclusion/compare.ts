@@ -1,4 +1,4 @@
-/** Measures algorithms for mutual exclusion at one place, for several sizes of the group. */
+/** Measures mutual exclusion algorithms under one profile, for several group sizes. */
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { Medium } from '../baselines/medium.ts';
 import type { Profile } from '../profiles.ts';
@@ -12,19 +12,19 @@ export interface Comparison {
   readonly contenders: readonly Contender[];
   readonly profile: Profile;
   readonly medium: Medium;
-  /** The first one is the usual one. */
+  /** The first is the profile's typical size. */
   readonly sizes: readonly number[];
   readonly seed: number;
   readonly onProgress?: (algorithm: string, robots: number) => void;
 }
 
-/** Sizes that are compared unless one is asked for. */
+/** The group sizes that are compared by default. */
 export function usualSizes({ robots, mostRobots }: Profile): number[] {
   const others = [3, 5, 9, 16, 32, 64, 128].filter((size) => size <= mostRobots && size !== robots);
   return [robots, ...others];
 }
 
-/** By size, and then in the order of the contenders; without those that cannot be so many. */
+/** Rows by size and then by contender, omitting unsupported sizes. */
 export function exclusionRows(comparison: Comparison): ExclusionRow[] {
   const { contenders, profile, medium, sizes, seed, onProgress } = comparison;
   const struck = contenders.map((contender) => {

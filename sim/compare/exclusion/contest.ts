@@ -1,4 +1,4 @@
-/** A group at work: robots want the pad, are let in, leave; and somebody writes down when. It is the same for all algorithms. */
+/** Drives a group with a workload and records its entries, in the same way for all algorithms. */
 
 import { Chance } from '../../world/chance.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
@@ -7,34 +7,34 @@ import type { World } from '../baselines/processes.ts';
 
 export interface Entry {
   readonly robot: number;
-  /** When it began to want the pad. */
+  /** When the robot requested the pad. */
   readonly wantedMs: number;
   readonly enteredMs: number;
-  /** From the exit of the one before; null when nobody waited at that moment. */
+  /** The time since the previous exit; null if no robot was waiting then. */
   readonly handOverMs: number | null;
 }
 
 export interface Work {
-  /** all: everybody, again and again. one: a single robot at a time, whichever. none: nobody. */
+  /** all: every robot, repeatedly. one: one random robot at a time. none: no robot. */
   readonly wants: 'all' | 'one' | 'none';
   /** How long a robot stays. */
   readonly stayMs: number;
-  /** From a robot's exit until it, or the next one, wants the pad. */
+  /** The time from a robot's exit to the next request. */
   readonly pauseMs: number;
 }
 
 export class Contest {
   readonly group: ExclusionGroup;
   readonly entries: Entry[] = [];
-  /** When two robots believed first that they may be on the pad at the same time. */
+  /** When two robots first believed at the same time that they held the pad. */
   overlapMs: number | null = null;
   private readonly down = new Set<number>();
-  /** Who believes that it may be on the pad, with the number of its entry. */
+  /** The robots that believe they hold the pad, each with its entry number. */
   private readonly visits = new Map<number, number>();
   private readonly world: World;
   private readonly work: Work;
   private readonly chance: Chance;
-  /** By robot: since when it wants the pad. */
+  /** By robot: when its pending request was made. */
   private readonly wanting = new Map<number, number>();
   private lastExit: { readonly atMs: number; readonly waiting: boolean } | null = null;
 
@@ -58,7 +58,7 @@ export class Contest {
     return [...this.wanting.keys()];
   }
 
-  /** Who believes that it may be on the pad. */
+  /** The robots that believe they hold the pad. */
   get inside(): readonly number[] {
     return [...this.visits.keys()];
   }
@@ -73,14 +73,14 @@ export class Contest {
     this.group.request(robot);
   }
 
-  /** A robot or the pad fails. */
+  /** Crashes a robot or the pad. */
   crash(station: number): void {
     this.down.add(station);
     this.wanting.delete(station);
     this.group.crash(station);
   }
 
-  /** It is there again, and a robot wants the pad. */
+  /** Restarts a station. A robot requests the pad immediately. */
   restart(station: number): void {
     this.down.delete(station);
     this.group.start(station);

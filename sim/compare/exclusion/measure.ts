@@ -1,4 +1,4 @@
-/** What an algorithm costs and how long it takes, while nothing is struck. */
+/** Measures an algorithm's cost and latency without faults. */
 import { since, type Traffic } from '../../air/traffic.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionRow } from '../rows.ts';
@@ -6,13 +6,13 @@ import { fairness, quantile } from '../statistics.ts';
 import { frameMsAt, type Place, type Stage, stageOf } from '../world.ts';
 import type { Entry } from './contest.ts';
 
-/** Everybody has been on the pad so often before anything is counted: elections and introductions are over. */
+/** Warm-up entries per robot, so that elections and joining are over before counting starts. */
 const ROUNDS = 3;
-/** Then as many rounds as make this many entries, and three at least. */
+/** Then whole rounds are counted, at least three, until there are this many entries. */
 const ENTRIES = 200;
-/** Entries of one robot at a time. */
+/** The number of entries measured without contention. */
 const ALONE = 60;
-/** Nobody came onto the pad in so many frame times: nobody will. */
+/** A measurement stops after this many frame times. */
 const PATIENCE_FRAMES = 30_000;
 const MINUTE_MS = 60_000;
 
@@ -30,7 +30,7 @@ type Busy = Pick<
 >;
 type Alone = Pick<ExclusionRow, 'aloneFramesPerEntry' | 'clientDelayMs'>;
 
-/** Everybody wants the pad again as soon as the others could know that it has left, and needs no time on it. */
+/** Full load: robots leave immediately, and request again as soon as the others could know. */
 export function measureBusy(contender: Contender, place: Place): Busy {
   const pauseMs = frameMsAt(place.profile);
   const stage = stageOf(contender, place, { wants: 'all', stayMs: 0, pauseMs });
@@ -71,7 +71,7 @@ const NOTHING: Busy = {
   channelShare: null,
 };
 
-/** One robot at a time wants the pad, and nobody else does. */
+/** No contention: one robot at a time requests the pad. */
 export function measureAlone(contender: Contender, place: Place): Alone {
   const pauseMs = 4 * place.robots * frameMsAt(place.profile);
   const stage = stageOf(contender, place, { wants: 'one', stayMs: 0, pauseMs });
@@ -84,7 +84,7 @@ export function measureAlone(contender: Contender, place: Place): Alone {
   };
 }
 
-/** Nobody wants the pad: frames a minute. */
+/** No requests: returns frames per minute. */
 export function measureIdle(contender: Contender, place: Place): number {
   const stage = stageOf(contender, place, { wants: 'none', stayMs: 0, pauseMs: 0 });
   const { group } = stage.contest;
@@ -98,14 +98,14 @@ export function measureIdle(contender: Contender, place: Place): number {
 
 interface Counted {
   readonly entries: readonly Entry[];
-  /** Of these entries. */
+  /** The frames sent for these entries. */
   readonly traffic: Traffic;
-  /** Of all frames: beats and renewals need the channel, too. */
+  /** Includes heartbeats and renewals, which also use the channel. */
   readonly airMs: number;
   readonly spanMs: number;
 }
 
-/** Lets some entries pass, and counts what the next ones take. */
+/** Skips some warm-up entries, and measures the following ones. */
 function counted(
   { contest, world, until }: Stage,
   { profile }: Place,

@@ -1,4 +1,4 @@
-/** What becomes of an algorithm when something goes wrong, one thing at a time, at a moment when a robot is on the pad. */
+/** Injects one fault at a time while a robot is on the pad, and judges safety and liveness. */
 import type { Weather } from '../../air/weather.ts';
 import { Cuts } from '../../faults/cuts.ts';
 import { Chance } from '../../world/chance.ts';
@@ -9,21 +9,21 @@ import { quantile } from '../statistics.ts';
 import { frameMsAt, type Place, stageOf } from '../world.ts';
 import type { Contest } from './contest.ts';
 
-/** What an algorithm lacks shows in a small group, and many runs of it take little time. */
+/** A small group is enough to expose a weakness, and is quick to run many times. */
 export const STRUCK_ROBOTS = 7;
 
-/** Each strike hits so many runs, each at another moment. */
+/** Runs per fault, each with a different timing. */
 const RUNS = 20;
-/** In leases of Roost at that place: how long a robot stays on the pad, and then does without it. */
+/** A robot's time on the pad, and then off it. This and the next times are in Roost's leases. */
 const STAY = 0.2;
-/** A process that starts again does so while the same robot is still on the pad. */
+/** A restart happens while the same robot is still on the pad. */
 const RESTART = 0.02;
-/** Other faults that pass last longer than a lease. */
+/** Other temporary faults outlast a lease. */
 const LAST = 2;
-/** Then everybody has so long to come onto the pad. */
+/** The time allowed afterwards for every robot to get onto the pad. */
 const WATCHED = 30;
 
-/** In bad air from the beginning to the end. */
+/** These faults last for the whole run. */
 const WEATHERS: Partial<Record<Strike, (frameMs: number) => Partial<Weather>>> = {
   loss: () => ({ loss: 0.1 }),
   delay: (frameMs) => ({ late: 0.3, lateMs: 10 * frameMs }),
@@ -38,7 +38,7 @@ export function outcomesOf(contender: Contender, place: Place): Outcome[] {
   });
 }
 
-/** Of all runs together: one that went wrong is enough. */
+/** Combines the runs' verdicts. One failed run fails them all. */
 export function verdictOf(runs: readonly Verdict[]): Verdict {
   const times = runs.flatMap(({ recoveryMs }) => recoveryMs ?? []);
   return {
@@ -64,7 +64,7 @@ function strikeOnce(contender: Contender, place: Place, strike: Strike): Verdict
   schedule.run(schedule.nowMs + 100 * leaseMs, () =>
     contest.inside.some((robot) => robot !== contest.group.coordinator),
   );
-  // In the middle of its stay: whatever let it in has been acknowledged.
+  // Inject the fault mid-stay, once the admission has been acknowledged.
   schedule.run(schedule.nowMs + chance.between(0.2, 0.8) * STAY * leaseMs);
   const struckMs = schedule.nowMs;
   const holder = contest.inside[0] ?? null;
@@ -90,7 +90,7 @@ function strikeOnce(contender: Contender, place: Place, strike: Strike): Verdict
   };
 }
 
-/** Does it, and returns how it ends; null for what lasts. */
+/** Injects the fault. Returns a function that ends it, or null if it is permanent. */
 function strikeNow(
   contest: Contest,
   robots: number,

@@ -1,4 +1,4 @@
-/** A comparison as a page of text. */
+/** Formats a comparison of mutual exclusion algorithms as text. */
 
 import type { Profile } from '../profiles.ts';
 import { type ExclusionRow, STRIKES } from '../rows.ts';

@@ -1,7 +1,6 @@
 /**
- * What the papers say that an entry costs, for N robots: messages where each receiver needs its own, frames where one reaches all.
- *
- * As long as nothing is lost, and for whoever enters while nobody else wants to, unless it says otherwise.
+ * The papers' cost of one entry among N robots: messages with unicast, frames with broadcast. The
+ * formulas assume no loss and, unless noted, no contention.
  */
 
 import { quorumOf } from '../baselines/exclusion/quorums.ts';
@@ -51,7 +50,9 @@ export function theoryOf(algorithm: string, robots: number, medium: Medium): The
   return FORMULAS[algorithm]![medium](robots);
 }
 
-/** Edges of the tree between two robots, over all pairs, a robot and itself among them: the token is anywhere. */
+/**
+ * The mean tree distance over all pairs, including a robot with itself: the token may be anywhere.
+ */
 export function meanDistance(robots: number): number {
   let sum = 0;
   for (let one = 0; one < robots; one += 1)

@@ -1,9 +1,9 @@
-/** What the stories of a robot that stands still at the wrong moment have in common. */
+/** Shared types and helpers of the experiments in which a robot pauses at the wrong moment. */
 
 export interface Accident {
   readonly seed: number;
   readonly leaseMs: number;
-  /** How long the first robot stands still. */
+  /** How long the first robot is paused. */
   readonly pauseMs: number;
 }
 
@@ -14,11 +14,11 @@ export interface Happening {
 
 export interface Aftermath {
   readonly story: readonly Happening[];
-  /** The most robots that were on the pad at the same time. */
+  /** The maximum number of robots on the pad at once. */
   readonly together: number;
 }
 
-/** Who is on the pad. */
+/** Tracks the robots on the pad. */
 export class Occupants {
   together = 0;
   private readonly inside = new Set<number>();
@@ -33,7 +33,7 @@ export class Occupants {
   }
 }
 
-/** Times count from the first line. */
+/** Times are relative to the first line. */
 export function storyText(story: readonly Happening[]): string {
   const beganMs = story[0]!.atMs;
   return story

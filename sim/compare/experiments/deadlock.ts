@@ -1,8 +1,9 @@
 /**
- * Two robots, a corridor and the pad behind it: one has the corridor and waits for the pad, the other has the pad and waits for
- * the corridor. Neither lets go, and soon everybody waits for these two.
+ * Deadlock over a corridor and the pad behind it. One robot holds the corridor and waits for the
+ * pad, and another holds the pad and waits for the corridor. Soon all robots wait for these two.
  *
- * An order that all keep to prevents it: whoever has the last thing of the order waits for nothing. So does taking all at once.
+ * Acquiring resources in a global order prevents this, because the holder of the last one waits for
+ * nothing. So does acquiring them all at once.
  */
 import { median } from '../../../src/runtime/median.ts';
 import { Chance } from '../../world/chance.ts';
@@ -14,10 +15,10 @@ import { type Lesson, SEED } from './lesson.ts';
 
 export type Thing = 'corridor' | 'pad';
 
-/** What a job needs: one request after the other, each for one thing or for several. */
+/** A job's sequence of requests, each for one or more resources. */
 type Plan = readonly (readonly Thing[])[];
 
-/** How robots ask when a job needs both. */
+/** How robots acquire the resources when a job needs both. */
 export const RULES = {
   'any order': (chance: Chance): Plan =>
     chance.happens(0.5) ? [['corridor'], ['pad']] : [['pad'], ['corridor']],
@@ -31,13 +32,13 @@ export type Rule = keyof typeof RULES;
 export interface Job {
   readonly needs: readonly Thing[];
   readonly askedMs: number;
-  /** The robot had all that it needs, until `endMs`. */
+  /** The robot held all its resources from this time until `endMs`. */
   readonly beganMs: number;
   readonly endMs: number;
 }
 
 export interface Day {
-  /** When everybody waited for somebody else; null when that did not happen. */
+  /** When all robots were deadlocked; null if that never happened. */
   readonly stuckAtMs: number | null;
   readonly jobs: readonly Job[];
 }
@@ -50,10 +51,10 @@ interface Request {
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 const ROBOTS = 5;
-/** Between having one thing and asking for the next. */
+/** The time between getting one resource and requesting the next. */
 const STEP_MS = 0.1 * MINUTE_MS;
 
-/** Robots that have jobs for a day. A third of these need the corridor, a third the pad, and a third both. */
+/** Simulates a day of jobs. A third need the corridor, a third the pad, and a third both. */
 export function dayOf(rule: Rule, seed: number): Day {
   const schedule = new Schedule();
   const chance = new Chance(seed, 'jobs');
@@ -63,7 +64,7 @@ export function dayOf(rule: Rule, seed: number): Day {
   let stuckAtMs: number | null = null;
   const jobs: Job[] = [];
 
-  /** Whoever can have all that it asks for has it, the oldest first. */
+  /** Grants each request whose resources are all free, oldest first. */
   const serve = (): void => {
     for (const request of waiting) {
       if (!request.things.every((thing) => free.has(thing))) continue;

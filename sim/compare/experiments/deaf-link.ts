@@ -1,10 +1,10 @@
 /**
- * One robot does not hear the highest ranked one, and all others do: no patience of a detector helps.
+ * One robot cannot hear the highest-ranked robot, although all others can. No timeout fixes that.
  *
- * The dead are still suspected by all, and somebody alive by nobody. Such detectors are called eventually strong, and are enough
- * for consensus where a majority is up (Chandra & Toueg 1996). They are not for "whoever suspects all above itself leads", as
- * Bully has it: there are two leaders then, for ever. A leader that needs the votes of a majority, in an epoch of its own, is the
- * only one there.
+ * All robots still suspect the dead, and some live robot is suspected by none. Such detectors are
+ * called eventually strong, and suffice for consensus if a majority is up (Chandra & Toueg 1996).
+ * They do not suffice for Bully's rule that a robot leads if it suspects all above it, which gives
+ * two leaders forever. A leader that needs a majority's votes is unique in its epoch.
  */
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import type { Observer } from '../../world/observer.ts';
@@ -17,17 +17,17 @@ import { worldOf } from './world.ts';
 
 export const ROBOTS = 5;
 const HIGHEST = ROBOTS - 1;
-/** It does not hear the highest one. */
+/** The robot that cannot hear the highest one. */
 const DEAF = HIGHEST - 1;
 
 type Beat = readonly ['beat'];
 
 interface Candidate extends Process<Beat> {
-  /** It takes all above itself for dead. */
+  /** Whether this robot suspects all higher-ranked ones. */
   leads(): boolean;
 }
 
-/** Who leads after a while, by the rule alone. Ranks are numbers of robots. */
+/** The robots that lead after `forMs` under Bully's rule. A robot's number is its rank. */
 export function bullies(seed: number, forMs: number): readonly number[] {
   const { schedule, ...world } = worldOf(ROBOTS, seed);
   const { beatMs } = world.timing;
@@ -56,15 +56,15 @@ export function bullies(seed: number, forMs: number): readonly number[] {
 }
 
 export interface Voted {
-  /** Who leads after a while. */
+  /** The leaders at the end of the run. */
   readonly leaders: readonly number[];
-  /** By epoch that was won: who led it. */
+  /** The leaders of each epoch. */
   readonly epochs: ReadonlyMap<number, ReadonlySet<number>>;
-  /** By visit to the pad: the robot. */
+  /** The robot of each visit to the pad. */
   readonly visits: readonly number[];
 }
 
-/** The same in Roost, while all robots want the pad again and again; `isDeaf` false: with all links up. */
+/** The same scenario in Roost, under full load. With `isDeaf` false, all links are up. */
 export function voted(crypto: Crypto, seed: number, forMs: number, isDeaf = true): Voted {
   const world = worldOf(ROBOTS, seed);
   const following = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** Detectors of failures: how often they are wrong, and what that does to those who believe them. */
+/** The failure detector experiment: how often detectors are wrong, and the effect on elections. */
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import { columns } from '../columns.ts';
 import { timeText } from '../tables.ts';

@@ -1,6 +1,7 @@
 /**
- * A lease ends by two clocks: that of the pad, which then lets the next robot in, and that of the robot, which must be gone by then.
- * The pad's may be fast by a share rho, and the robot's slow by as much; so the robot stops early, by about 2 rho of the lease.
+ * The clock drift experiment. A lease ends on two clocks: the pad's, which then admits the next
+ * robot, and the robot's, which must have left by then. The pad's may be fast by a fraction rho and
+ * the robot's slow by as much, so the robot leaves early by about 2 rho of the lease.
  */
 import { beliefMs } from '../../../src/protocol/index.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
@@ -12,9 +13,9 @@ import { worldOf } from './world.ts';
 export interface Lease {
   /** Whole milliseconds: frames carry no fractions. */
   readonly leaseMs: number;
-  /** By how much clocks are wrong: rho. */
+  /** The clocks' actual error, rho. */
   readonly drift: number;
-  /** What the members believe that it is. */
+  /** The drift bound that the members are configured with. */
   readonly believedDrift: number;
 }
 
@@ -23,9 +24,9 @@ const SLOW = 0;
 const NEXT = 1;
 
 /**
- * A robot with the slowest clock that is allowed comes onto the pad and stands still, so that it does not renew its lease; the next
- * one waits. All other clocks are the fastest. Returns how long both believed that they may be on the pad, in true milliseconds;
- * below 0: how long nobody did.
+ * A robot with the slowest allowed clock enters the pad and freezes, so it does not renew its
+ * lease. The next robot waits, and all other clocks are the fastest allowed. Returns how long both
+ * believed that they held the pad, in true milliseconds. A negative result is the gap between them.
  */
 export function overlapMs(
   crypto: Crypto,
@@ -50,7 +51,7 @@ export function overlapMs(
       for (const { index, clock } of hosts) clock.setRate(index === SLOW ? 1 - drift : 1 + drift);
     },
   });
-  // A pad that has just started lets nobody in for the time of a lease.
+  // A pad that has just started admits no robot for one lease.
   schedule.after(2 * leaseMs, () => group.request(SLOW));
   schedule.after(2.1 * leaseMs, () => group.request(NEXT));
   schedule.run(4 * leaseMs);

@@ -1,8 +1,9 @@
 /**
- * The same accident in Roost: a robot asks the pad, and stands still before it hears the answer. When it goes on, it finds that it
- * was let in, by a lease that is over.
+ * The paused-holder scenario in Roost. A robot asks the pad for admission and pauses before the
+ * answer arrives. When it resumes, it finds an admission whose lease has expired.
  *
- * It counts from when it asked, so it knows. And there is no service beside the pad: the pad itself keeps the lease.
+ * The robot detects this because it times the lease from its request. There is also no separate
+ * lock service: the pad itself keeps the lease.
  */
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
@@ -24,7 +25,7 @@ const TOLD = new Set(['request', 'freeze', 'thaw', 'mint', 'admit', 'refuse', 'e
 export function lateAnswer(crypto: Crypto, { seed, leaseMs, pauseMs }: Accident): Aftermath {
   const world = worldOf(ROBOTS, seed, { leaseMs });
   const { schedule } = world;
-  // A pad that has just started lets nobody in for the time of a lease.
+  // A pad that has just started admits no robot for one lease.
   const beginMs = 2 * leaseMs;
   const story: Happening[] = [];
   const occupants = new Occupants();
@@ -58,7 +59,7 @@ export function lateAnswer(crypto: Crypto, { seed, leaseMs, pauseMs }: Accident)
   return { story, together: occupants.together };
 }
 
-/** Times within the words count from `beganMs`, too. */
+/** Times within the text are also relative to `beganMs`. */
 function wordsOf(record: TraceRecord, beganMs: number): string {
   const ofWorld = record.from === WORLD;
   const name = ofWorld ? textOf(record, 'member') : record.from;

@@ -1,9 +1,10 @@
 /**
- * A robot looks at its lease, finds it good, and stands still before it acts: a garbage collection, a sleeping board. When it goes
- * on, the lease is over, and another robot is on the pad. To look again does not help: something can always come between a look
- * and a deed.
+ * The paused-holder scenario with a plain lock service. A robot checks its lease and then pauses
+ * before acting, as in a garbage collection or a sleep. When it resumes, the lease has expired and
+ * another robot is on the pad. Checking again does not help: a pause can always follow the check.
  *
- * What helps is a number that grows with each lease, a fence, and a pad that lets nobody in with an older one (Kleppmann 2016).
+ * The fix is a fence: a number that increases with each lease, and a pad that refuses older ones
+ * (Kleppmann 2016).
  */
 import type { Network, Process } from '../baselines/network.ts';
 import { Processes } from '../baselines/processes.ts';
@@ -20,14 +21,14 @@ type Message =
 type Tell = (words: string) => void;
 
 const FIRST = 0;
-/** Two robots want the pad; the third station grants leases, and the last one is the pad, which knows nothing of them. */
+/** Stations 0 and 1 are robots. Then come the lock service and the pad, which knows no leases. */
 const SERVICE = 2;
 const PAD = 3;
-/** Onto the pad, or off it. */
+/** The time to drive onto or off the pad. */
 const DRIVE_MS = 500;
 const STAY_MS = 1000;
 
-/** `fenced`: the pad looks at fences. */
+/** With `fenced`, the pad checks fences. */
 export function lateDeed({ seed, leaseMs, pauseMs }: Accident, fenced: boolean): Aftermath {
   const world = worldOf(PAD, seed);
   const { schedule } = world;
@@ -54,7 +55,7 @@ export function lateDeed({ seed, leaseMs, pauseMs }: Accident, fenced: boolean):
   return { story, together: occupants.together };
 }
 
-/** Grants one lease at a time; the next one when time is up. */
+/** Grants one lease at a time, and the next when that has expired. */
 function lockService({ send, after }: Network<Message>, leaseMs: number): Process<Message> {
   const queue: number[] = [];
   let fence = 0;

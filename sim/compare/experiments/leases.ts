@@ -1,6 +1,6 @@
 /**
- * A lease is a lock that ends by itself, so that the dead keep nothing (Gray & Cheriton 1989). But whoever has it may not notice
- * that it has ended.
+ * The lease experiment. A lease is a lock that expires, so that a dead holder cannot keep it (Gray
+ * & Cheriton 1989). But a live holder may not notice that its lease has expired.
  */
 
 import { columns } from '../columns.ts';

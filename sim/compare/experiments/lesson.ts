@@ -1,12 +1,14 @@
-/** One idea of distributed coordination as an experiment that anybody can run again, to the last digit. */
+/** A reproducible experiment that demonstrates one idea of distributed coordination. */
 import type { Crypto } from '../../../src/wire/crypto.ts';
 
 export interface Lesson {
-  /** What `roost compare` calls it. */
+  /** The topic's name in `roost compare`. */
   readonly name: string;
-  /** Measures, and returns lines of text, the same each time, with no newline after the last. `crypto` is for Roost's own code. */
+  /** Returns deterministic text without a trailing newline. `crypto` is for Roost's own code. */
   run(crypto: Crypto): string;
 }
 
-/** For chance in printed lessons. What they claim holds for any seed, and is tested with others. */
+/**
+ * The seed of the printed experiments. Their claims hold for any seed and are tested with others.
+ */
 export const SEED = 1;

@@ -1,4 +1,4 @@
-/** All lessons, in the order in which they are best read. */
+/** All experiments, in reading order. */
 
 import { deadlock } from './deadlock.ts';
 import { detectors } from './detectors.ts';

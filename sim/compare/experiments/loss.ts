@@ -1,6 +1,6 @@
 /**
- * What lost frames cost: whoever repeats a message until it is heard sends 1 / (1 - p) frames in the mean, and 1 / (1 - p)^2 until it knows,
- * since the answer gets lost as often.
+ * The frame loss experiment. With loss probability p, a message takes 1 / (1 - p) transmissions on
+ * average until it is received, and 1 / (1 - p)^2 until it is acknowledged.
  */
 
 import { Chance } from '../../world/chance.ts';
@@ -13,13 +13,13 @@ const LOSSES = [0, 0.05, 0.1, 0.2, 0.3];
 const MESSAGES = 20_000;
 
 export interface Repeats {
-  /** Frames with a message until the other one has heard it, in the mean. */
+  /** The mean number of transmissions until the message is received. */
   readonly untilHeard: number;
-  /** And until its sender knows. */
+  /** The mean number of transmissions until it is acknowledged. */
   readonly untilKnown: number;
 }
 
-/** One station says something to another, over air that loses each frame with this probability. */
+/** Sends messages between two stations, losing each frame with probability `loss`. */
 export function repeatsAt(loss: number, seed: number): Repeats {
   const schedule = new Schedule();
   const chance = new Chance(seed, 'loss');

@@ -1,8 +1,9 @@
 /**
- * A swarm is cut in two, and neither half can know whether the other one is dead. If both went on, two robots would be on the pad.
+ * The partition experiment. Neither half of a split swarm can tell whether the other is dead. If
+ * both continued, two robots would be on the pad.
  *
- * So at most one may: the half with more than half of the robots, since there is only one of these. And whoever goes on needs a
- * way out of what the other half has taken with it: the token, or the word of the pad.
+ * So at most one half may continue: the majority, because it is unique. It must also recover what
+ * the other half holds, which is the token or the pad's admission.
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
@@ -20,11 +21,11 @@ import { worldOf } from './world.ts';
 export type Half = 'majority' | 'minority';
 
 export interface Outcome {
-  /** Visits to the pad during the cut, by the half that the robot was in. */
+  /** Visits to the pad during the partition, by the robot's half. */
   readonly visits: Readonly<Record<Half, number>>;
-  /** Never were two robots on the pad. */
+  /** Whether two robots were never on the pad at once. */
   readonly safe: boolean;
-  /** From the end of the cut until each robot has been on the pad; null when it took longer than the cut. */
+  /** The time from healing until every robot has been on the pad; null if longer than the cut. */
   readonly allServedMs: number | null;
 }
 
@@ -33,7 +34,7 @@ const MAJORITY = 3;
 const STAY_MS = 1000;
 const CUT_MS = 20_000;
 
-/** All robots want the pad, again and again. The cut comes at some moment, and mends. */
+/** Runs under full load, with a partition that starts at a random time and later heals. */
 export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outcome {
   const world = worldOf(ROBOTS, seed);
   const { schedule } = world;
@@ -70,7 +71,7 @@ export function rivals(crypto: Crypto): readonly Contender[] {
   const { name, source } = twoCoordinators;
   const both: Contender = {
     ...{ name, source, mostRobots: ROBOTS },
-    // Its beats would wait for those who cannot hear them.
+    // On a reliable link, its heartbeats would block on unreachable robots.
     make: (world, listener) =>
       textbookGroup(twoCoordinators, { ...world, acknowledged: false }, listener),
   };
@@ -98,7 +99,7 @@ export const partitions: Lesson = {
   },
 };
 
-/** Of several cuts: visits in the median, and the worst of all else. */
+/** Summarizes several partitions: the median of visits, and the worst case of the rest. */
 function summaryOf(rival: Contender, padIn: Half): Cell[] {
   const outcomes = Array.from({ length: CUTS }, (_, cut) => cutInTwo(rival, SEED + cut, padIn));
   const servedMs = outcomes.flatMap(({ allServedMs }) => allServedMs ?? []);

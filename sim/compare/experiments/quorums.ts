@@ -1,8 +1,9 @@
 /**
- * A group may decide for all if any two such groups have a member in common: it knows what the other one has decided.
+ * The quorum experiment. A subset may decide for the whole group if any two such subsets share a
+ * member, which knows the earlier decision.
  *
- * More than half of the robots always have. Maekawa's groups need only about sqrt(N), but they are certain ones, one for each
- * robot: when somebody is missing in each of them, nobody decides, however many robots are up.
+ * Any two majorities do. Maekawa's quorums need only about sqrt(N) robots, but they are fixed sets,
+ * one per robot. If each has a member down, nothing can be decided, however many robots are up.
  */
 import { majority } from '../../../src/protocol/index.ts';
 import { Chance } from '../../world/chance.ts';
@@ -10,15 +11,15 @@ import { quorumOf } from '../baselines/exclusion/quorums.ts';
 import { columns } from '../columns.ts';
 import { type Lesson, SEED } from './lesson.ts';
 
-/** Groups of so many robots that may decide for all. */
+/** A quorum system. */
 export interface Quorums {
-  /** How many have to answer. */
+  /** The number of robots in a quorum. */
   readonly size: number;
-  /** Whether all of some group are up. By robot. */
+  /** Whether some quorum is entirely up. `up` is indexed by robot. */
   isLeft(up: readonly boolean[]): boolean;
 }
 
-/** Nothing is simpler; one crash stops it. */
+/** The simplest system, which one crash blocks. */
 export function everybody(robots: number): Quorums {
   return { size: robots, isLeft: (up) => up.every((isUp) => isUp) };
 }
@@ -36,7 +37,7 @@ export function maekawas(robots: number): Quorums {
   };
 }
 
-/** In how many of `samples` a quorum is left, when each robot is down with probability `down`; a share. */
+/** Estimates the probability that a quorum is up, if each robot is down with probability `down`. */
 export function shareLeft(
   quorums: Quorums,
   robots: number,

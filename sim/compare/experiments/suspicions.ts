@@ -1,17 +1,19 @@
 /**
- * Nobody can tell a dead member from a slow one. A detector of failures can only wait, and learn from its mistakes.
+ * Measures false suspicions. A failure detector cannot tell a dead member from a slow one; it can
+ * only wait and adapt.
  *
- * If it waits longer after each of them, and pauses have some bound, known or not, then one day it makes none any more: it is
- * eventually perfect (Chandra & Toueg 1996, figure 10). The price is paid when somebody does die.
+ * If it lengthens its timeout after each mistake, and pauses have some bound, known or not, it
+ * eventually makes no more mistakes: it is eventually perfect (Chandra & Toueg 1996, figure 10).
+ * The price is slower detection of real crashes.
  */
 import { noteSign, startWatch, suspectAtMs } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { Chance } from '../../world/chance.ts';
 
 export interface Detector {
-  /** A sign of life came. */
+  /** Records a sign of life. */
   hear(nowMs: number): void;
-  /** When it takes the member for dead, if it hears nothing more. */
+  /** When the member will be suspected if nothing more arrives. */
   suspectsAtMs(): number;
 }
 
@@ -49,16 +51,16 @@ export function patientDetector(stepMs: number): Detector {
 export type DetectorName = keyof typeof DETECTORS;
 
 export interface Watched {
-  /** By hour: how often the member was taken for dead, and was not. */
+  /** False suspicions in each hour. */
   readonly mistakes: readonly number[];
-  /** From its last sign until it is taken for dead, in the end. */
+  /** The time from the member's last heartbeat until its crash is detected. */
   readonly noticedMs: number;
 }
 
 const HOUR_MS = 3_600_000;
 const MAX_PAUSE_MS = 2000;
 
-/** A member beats for some hours, stands still before every hundredth beat or so, and dies. */
+/** A member sends heartbeats for some hours, pauses before about one in a hundred, and dies. */
 export function watch(name: DetectorName, seed: number, hours: number): Watched {
   const chance = new Chance(seed, 'pauses');
   const detector = DETECTORS[name]();

@@ -1,13 +1,13 @@
 /**
- * The obvious way out of a partition, and a wrong one: whoever is silent is taken for dead, and the highest robot that is left lets the
- * others onto the pad. Each half has such a robot.
+ * The obvious but unsafe way to survive a partition: silent robots are presumed dead, and the
+ * highest remaining robot admits the others. Each half then has its own coordinator.
  */
 import type { ExclusionAlgorithm } from '../baselines/exclusion/exclusion.ts';
 
 type Message = readonly [kind: 'beat' | 'request' | 'grant' | 'release'];
 
 const BEAT_MS = 50;
-/** So many beats that were not heard are a death. */
+/** A robot is presumed dead after this many missed heartbeats. */
 const MISSES = 3;
 
 export const twoCoordinators: ExclusionAlgorithm<Message> = {
@@ -21,9 +21,9 @@ export const twoCoordinators: ExclusionAlgorithm<Message> = {
     const silence = new Map(others.map((other) => [other, 0]));
     const isHeard = (robot: number): boolean => (silence.get(robot) ?? 0) < MISSES;
     let isWaiting = false;
-    /** Who has let this robot in. */
+    /** The robot that admitted this one. */
     let coordinator = self;
-    /** Of those who ask this one; the first is on the pad. */
+    /** The requests to this robot as coordinator. The first robot is on the pad. */
     let queue: readonly number[] = [];
 
     const setQueue = (next: readonly number[]): void => {

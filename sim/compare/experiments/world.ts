@@ -1,4 +1,4 @@
-/** Where lessons take place: a network on which nothing is lost unless a lesson says so, and the timing that Roost has on it. */
+/** The environment of the experiments: a lossless LAN with Roost's timing for it. */
 import type { Timing } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';

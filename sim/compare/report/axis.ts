@@ -1,22 +1,22 @@
-/** Scales that all panels of a chart have in common, so that they can be compared. */
+/** Axes shared by all panels of a chart, so that the panels are comparable. */
 import { scaleLinear, scaleLog } from 'd3-scale';
 
 export interface Axis {
-  /** From a value to its place in the range. */
+  /** Maps a value to its position in the range. */
   readonly place: (value: number) => number;
   readonly ticks: readonly number[];
 }
 
-/** log: for what grows by factors. time: the same, with lines at times that people know, in milliseconds. */
+/** `time` is logarithmic in milliseconds, with ticks at familiar durations. */
 export type Scale = 'linear' | 'log' | 'time';
 
 type Range = readonly [from: number, to: number];
 
-/** Digits at which lines are drawn on a log axis: the first set that gives two lines, so that there are few. */
+/** Leading digits of log ticks. The sparsest set that gives two ticks is used. */
 const LEADING = ['1', '13', '125'];
 const FEWEST_TICKS = 2;
 const [SECOND_MS, MINUTE_MS, HOUR_MS] = [1000, 60_000, 3_600_000];
-/** The same for times that people know: one and ten of each unit, or some in between as well. */
+/** Likewise for durations: 1 and 10 of each unit, or also some values in between. */
 const KNOWN_TIMES = [
   [1, 10],
   [1, 2, 5, 10, 20, 30],
@@ -24,9 +24,9 @@ const KNOWN_TIMES = [
   ...[1, 10, 100].flatMap((ms) => (counts.includes(2) ? [ms, 2 * ms, 5 * ms] : [ms])),
   ...[SECOND_MS, MINUTE_MS, HOUR_MS].flatMap((unitMs) => counts.map((count) => count * unitMs)),
 ]);
-/** Room beyond the outermost values, as a factor. */
+/** The margin beyond the extreme values, as a factor. */
 const ROOM = 1.25;
-/** An axis spans so much at least: where all values are alike, their lines shall be flat. */
+/** The minimum ratio that an axis spans, so that nearly equal values look flat. */
 const DECADE = 10;
 
 export function axisOf(scale: Scale, values: readonly number[], range: Range): Axis {
@@ -46,13 +46,13 @@ export function axisOf(scale: Scale, values: readonly number[], range: Range): A
   const times = KNOWN_TIMES.map((known) => known.filter((ms) => ms >= least && ms <= most));
   const ticks = scale === 'time' ? [...times, ...decades] : decades;
   return {
-    // Nothing at all lies at the foot.
+    // Zero is drawn at the bottom of the axis.
     place: (value) => log(Math.max(value, least)),
     ticks: ticks.find(({ length }) => length >= FEWEST_TICKS) ?? ticks.at(-1)!,
   };
 }
 
-/** Numbers of robots from left to right; one alone stands in the middle. */
+/** The logarithmic x axis of group sizes. A single size is centred. */
 export function robotsAxis(robots: readonly number[], range: Range): Axis['place'] {
   return scaleLog([Math.min(...robots), Math.max(...robots)], range);
 }

@@ -1,4 +1,4 @@
-/** A chart for one number of robots: a table with bars, so that it is its own table of data. */
+/** A bar chart for a single group size. It is an HTML table, so it needs no separate data table. */
 import { escaped } from '../../report/html.ts';
 import type { Compared, Metric } from './metrics.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The report of a comparison: one HTML file that shows what each algorithm costs, how long it lets robots wait, and what becomes of it
- * when something goes wrong. It has no script.
+ * Renders a comparison as one HTML file without scripts: each algorithm's costs, its wait times,
+ * and its behaviour under faults.
  */
 import { readFileSync } from 'node:fs';
 import { documentOf } from '../../report/document.ts';
@@ -15,11 +15,11 @@ import { panelsHtml } from './panels.ts';
 
 export interface ComparisonInput {
   readonly title: string;
-  /** What repeats it. */
+  /** The command that reproduces the comparison. */
   readonly command: string;
-  /** Which algorithm to take there, in a sentence; null when that is open. */
+  /** A one-sentence recommendation, or null if there is none. */
   readonly advice: string | null;
-  /** Paragraphs, with an empty line between them. */
+  /** Paragraphs separated by blank lines. */
   readonly text: string;
   readonly exclusion: readonly ExclusionRow[];
   readonly elections: readonly ElectionRow[];
@@ -30,7 +30,7 @@ interface PlacedRow extends Struck {
   readonly medium: Medium;
 }
 
-/** One of the two things that are compared. */
+/** A section of the report: mutual exclusion or elections. */
 interface Subject<Row> {
   readonly title: string;
   readonly metrics: readonly Metric<Row>[];

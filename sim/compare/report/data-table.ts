@@ -1,8 +1,8 @@
-/** The numbers of a chart, for whoever cannot see it or wants to know them exactly. */
+/** A chart's data as a table, for screen readers and for exact values. */
 import { escaped } from '../../report/html.ts';
 import type { Compared, Metric } from './metrics.ts';
 
-/** @param rows Of one place, the smallest number of robots first. */
+/** @param rows Of one profile, by ascending group size. */
 export function dataTableHtml<Row extends Compared>(
   { title, series, text }: Metric<Row>,
   rows: readonly Row[],

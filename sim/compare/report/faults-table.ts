@@ -1,13 +1,15 @@
-/** What becomes of each algorithm when something goes wrong: signs and words, so that nobody needs the colours. */
+/**
+ * The table of each algorithm's behaviour under faults. Symbols and labels make colour optional.
+ */
 import { escaped } from '../../report/html.ts';
 import { threeDigits } from '../columns.ts';
 import type { Churn, Verdict } from '../rows.ts';
 import { timeText } from '../tables.ts';
 import type { Compared } from './metrics.ts';
 
-/** What can come of a fault: in a word or two, and explained. */
+/** The labels and explanations of a fault's possible outcomes. */
 export interface OutcomeWords {
-  /** What the time says that stands beside it. */
+  /** Explains the time that is shown for a successful outcome. */
   readonly fine: string;
   readonly stuck: readonly [short: string, explained: string];
   readonly unsafe: readonly [short: string, explained: string];
@@ -21,8 +23,8 @@ export interface Struck extends Compared {
 const SIGNS = { fine: '<b>✓</b>', stuck: '<b>‖</b>', unsafe: '<b>✕</b>' } as const;
 
 /**
- * @param rows Of one place; those without outcomes were not struck.
- * @param strikes What may go wrong, in plain words, by its name.
+ * @param rows Of one profile. Rows without outcomes had no faults injected.
+ * @param strikes The description of each fault, by name.
  */
 export function faultsTableHtml(
   rows: readonly Struck[],
@@ -53,7 +55,7 @@ function outcomeOf({ outcomes }: Struck, strike: string): Verdict | undefined {
   return outcomes.find((one) => one.strike === strike);
 }
 
-/** What fails with some number of robots, fails. Null when it was not tried. */
+/** The worst verdict over all group sizes; null if the fault was not tried. */
 function worstOf(rows: readonly Struck[], strike: string): Verdict | null {
   const outcomes = rows.flatMap((row) => outcomeOf(row, strike) ?? []);
   if (outcomes.length === 0) return null;

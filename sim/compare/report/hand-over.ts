@@ -1,7 +1,8 @@
 /**
- * A contended hand-over, run and written down: one robot goes to the pad, and while it is there the others want to go, too.
+ * Records a contended hand-over for a space-time diagram: one robot enters the pad, and the others
+ * request it meanwhile.
  *
- * The air is quick and loses nothing, so that a picture shows the algorithm and not the weather.
+ * The network is fast and lossless, so that the diagram shows only the algorithm.
  */
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { PROFILES } from '../profiles.ts';
@@ -12,12 +13,12 @@ import type { Bar, SpaceTime } from './story.ts';
 const PROFILE = PROFILES.lan[0]!;
 const HOP_MS = frameMsAt(PROFILE);
 
-/** By then Roost has a leader, and a token that rests. */
+/** By then Roost has a leader and an idle token. */
 const WARM_UP_MS = 8000;
 const STAY_MS = 3 * HOP_MS;
-/** Between the wishes of one robot and the next. */
+/** The time between consecutive robots' requests. */
 const APART_MS = 1.5 * HOP_MS;
-/** Nobody needs longer. */
+/** Long enough for every algorithm. */
 const LONGEST_MS = 200 * HOP_MS;
 
 export function recordHandOver({ name, make }: Contender, robots: number): SpaceTime {
@@ -25,7 +26,7 @@ export function recordHandOver({ name, make }: Contender, robots: number): Space
   const { schedule } = world;
   const { observer, arrows } = recordMessages(schedule);
   const bars: Bar[] = [];
-  /** By robot: since when it waits, or is on the pad. */
+  /** By robot: when its current wait or stay began. */
   const since = new Map<number, number>();
   const end = (robot: number, look: Bar['look']): void => {
     bars.push({ station: robot, look, fromMs: since.get(robot)!, toMs: schedule.nowMs });

@@ -1,4 +1,4 @@
-/** Words along arrows, each where it covers least: near its sender if there is room, else further on. */
+/** Positions labels along arrows with the least overlap, preferring positions near the sender. */
 
 export interface Segment {
   readonly x1: number;
@@ -9,25 +9,25 @@ export interface Segment {
 
 export interface Label {
   readonly text: string;
-  /** The middle of its base line. */
+  /** The centre of the text's baseline. */
   readonly x: number;
   readonly y: number;
   /** In degrees, clockwise. */
   readonly angle: number;
 }
 
-/** Of the letters that a system's sans-serif has, in pixels at the size of the labels; rather more than less. */
+/** A generous estimate of a sans-serif letter's width in a label, in pixels. */
 const LETTER_WIDTH = 6.6;
 const LINE_HEIGHT = 13;
-/** From the line to the base line of its word, above it or else below. */
+/** Baseline offsets from the arrow: above it, or else below. */
 const BESIDE_LINE = [-4, 12] as const;
 const FROM_SENDER = 16;
-/** Room for the head. */
+/** Room for the arrowhead. */
 const FROM_RECEIVER = 26;
 
 /**
- * @param gap Between two lines of the diagram; no label lies across one.
- * @param arrows All that are drawn; those with a text want a label.
+ * @param gap The distance between two stations' lines. No label crosses a line.
+ * @param arrows All arrows. Those with a text get a label.
  */
 export function placeLabels(
   gap: number,
@@ -61,7 +61,7 @@ export function placeLabels(
   return placed;
 }
 
-/** From the sender to the middle of the text: at both ends of each gap, and in between. */
+/** Candidate distances from the sender to the text's centre: each gap's start, middle and end. */
 function distancesOf(length: number, gap: number, width: number): number[] {
   const gaps = Math.max(1, Math.round(length / gap));
   return Array.from({ length: gaps }, (_, index) => index * gap).flatMap((start) => [
@@ -71,7 +71,7 @@ function distancesOf(length: number, gap: number, width: number): number[] {
   ]);
 }
 
-/** Whether an arrow goes through a text, at one of three places of it. */
+/** Whether an arrow crosses a label, tested at the label's ends and centre. */
 function crosses({ x1, y1, x2, y2 }: Segment, x: number, y: number, width: number): boolean {
   return [x - width / 2, x, x + width / 2].some((at) => {
     const share = (at - x1) / (x2 - x1);

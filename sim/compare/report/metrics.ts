@@ -1,32 +1,32 @@
-/** What the report draws of each row: one chart for each of these. */
+/** The metrics that the report draws, one chart each. */
 import { threeDigits } from '../columns.ts';
 import type { ElectionRow, ExclusionRow } from '../rows.ts';
 import { timeText } from '../tables.ts';
 import type { Scale } from './axis.ts';
 
-/** What charts need of any row. */
+/** The fields that charts need from any row. */
 export interface Compared {
   readonly algorithm: string;
   readonly robots: number;
 }
 
 export interface Series<Row> {
-  /** As a line in charts: thick, thin, or dashed for what the paper says. */
+  /** The line style: thick, thin, or dashed for the paper's formula. */
   readonly look: 'own' | 'beside' | 'paper';
-  /** In the key and in the table. */
+  /** Shown in the legend and in the table. */
   readonly label: string;
   readonly of: (row: Row) => number | null;
 }
 
 export interface Metric<Row> {
   readonly title: string;
-  /** In a sentence or two: what is measured, and what is good. */
+  /** A sentence or two on what is measured and which direction is better. */
   readonly meaning: string;
   readonly scale: Scale;
   readonly text: (value: number) => string;
-  /** What was measured comes first. */
+  /** The main measurement comes first. */
   readonly series: readonly [Series<Row>, ...Series<Row>[]];
-  /** What the paper says, in words. */
+  /** The paper's formula as text. */
   readonly formula?: (row: Row) => string;
 }
 
@@ -38,7 +38,7 @@ const own = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
 const beside = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
   ...{ look: 'beside', label, of },
 });
-/** What the paper says. */
+/** The theoretical value from the paper. */
 const paper = {
   look: 'paper',
   label: 'by the paper',

@@ -1,8 +1,8 @@
 /**
- * One small chart for each algorithm, over the number of robots, with all others as faint lines behind it: so eight algorithms
- * need neither eight colours nor a key to them.
+ * Small multiples: one chart per algorithm over the group size, with the other algorithms as faint
+ * lines behind it. This avoids eight colours and a legend for them.
  *
- * Places from left to right are shares of the width, so that a panel may be as wide as there is room while its words keep their size.
+ * X coordinates are percentages, so that a panel can stretch while its text keeps its size.
  */
 import { escaped } from '../../report/html.ts';
 import { axisOf, robotsAxis } from './axis.ts';
@@ -13,13 +13,13 @@ const TOP = 24;
 const BOTTOM = 122;
 const LEFT = 22;
 const RIGHT = 92;
-/** Of a number on the axis, in percent. */
+/** The width of an axis label, in percent. */
 const LABEL_ROOM = 8;
 
 /** In percent of the width, and in pixels from the top. */
 type Point = readonly [x: number, y: number];
 
-/** @param rows Of one place, with several numbers of robots, the smallest first. */
+/** @param rows Of one profile, with several group sizes in ascending order. */
 export function panelsHtml<Row extends Compared>(
   { series, scale, text, formula }: Metric<Row>,
   rows: readonly Row[],
@@ -66,7 +66,7 @@ ${end && value !== null ? `<text class="value end" x="${end[0] + 4}%" y="${end[1
 
 const tidy = (value: number): number => Math.round(value * 10) / 10;
 
-/** Those that may have their number below the axis, so that none touches the one before. */
+/** The group sizes that can be labelled on the axis without overlap. */
 function withRoom(robots: readonly number[], x: (robots: number) => number): number[] {
   const shown: number[] = [];
   for (const count of robots) {
@@ -76,7 +76,7 @@ function withRoom(robots: readonly number[], x: (robots: number) => number): num
   return shown;
 }
 
-/** Stretches between neighbours; where a value is missing, the line is broken. */
+/** Line segments between consecutive points, with a gap at each missing value. */
 function lineOf(points: readonly (Point | null)[]): string {
   return points
     .slice(1)

@@ -1,4 +1,4 @@
-/** The pictures of all algorithms, as they stand in docs/pictures/algorithms. */
+/** Generates the space-time diagrams in docs/pictures/algorithms. */
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import { candidates } from '../baselines/election/candidates.ts';
 import { contenders } from '../baselines/exclusion/contenders.ts';
@@ -7,11 +7,11 @@ import { drawSpaceTime } from './space-time.ts';
 import { recordElection } from './succession.ts';
 
 const ROBOTS = 3;
-/** A tree shows itself only when somebody is two steps from its root. */
+/** The tree structure shows only if some robot is two edges from the root. */
 const ROBOTS_IN_TREE = 4;
 const VOTERS = 4;
 
-/** @returns SVG files by their names; the same bytes each time. */
+/** @returns SVG files by name. The output is deterministic. */
 export function algorithmPictures(crypto: Crypto): ReadonlyMap<string, string> {
   const handOvers = contenders(crypto).map((contender) => {
     const robots = contender.name === 'Raymond' ? ROBOTS_IN_TREE : ROBOTS;

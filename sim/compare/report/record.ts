@@ -1,4 +1,4 @@
-/** The messages of a run as arrows: from where and when each was said, to where and when it arrived. */
+/** Records a run's messages as arrows from each send to each delivery. */
 
 import type { Schedule } from '../../world/schedule.ts';
 import type { MessageObserver } from '../baselines/message-observer.ts';
@@ -6,7 +6,7 @@ import type { Arrow } from './story.ts';
 
 export interface Recorded {
   readonly observer: MessageObserver;
-  /** In order of arrival; what is lost has none. */
+  /** In order of arrival. Lost messages have no arrow. */
   readonly arrows: readonly Arrow[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * A space-time diagram (Lamport 1978, figure 1), turned so that time runs down and words lie along their arrows: a line for each
- * station, an arrow for each message, and a bar for who may do what.
+ * Draws a space-time diagram (Lamport 1978, figure 1) with time running down: a line per station, a
+ * labelled arrow per message, and bars for the stations' states.
  */
 import { readFileSync } from 'node:fs';
 import { palette } from '../../report/document.ts';
@@ -17,7 +17,7 @@ const HOP = 36;
 const BAR_WIDTH = { thick: 16, thin: 5 } as const;
 
 const LEGEND_STEP = 133;
-/** Two messages on the same way at the same time. */
+/** The offset between two messages with the same sender, receiver and time. */
 const TWINS_APART = 4;
 
 const KINDS: Readonly<Record<Tone, readonly string[]>> = {
@@ -33,7 +33,7 @@ export function drawSpaceTime(story: SpaceTime): string {
   const gap = (WIDTH - 2 * MARGIN) / (stations.length - 1);
   const x = (station: number): number => MARGIN + station * gap;
   const y = (atMs: number): number => HEAD + ((atMs - span.fromMs) / hopMs) * HOP;
-  /** Half of what is drawn of a station at that time. */
+  /** Half the width of a station's line or bar at that time. */
   const edge = (station: number, atMs: number): number => {
     const here = bars.filter(
       (bar) => bar.station === station && bar.fromMs <= atMs && atMs <= bar.toMs,
@@ -82,7 +82,7 @@ function toneOf(kind: string): Tone {
   return TONES.find((tone) => KINDS[tone].includes(kind)) ?? 'tells';
 }
 
-/** Of the copies of one message that go to the same side, the one that goes furthest: it is the uppermost. */
+/** Whether this is the message's longest arrow on its side, which is drawn on top. */
 function isOutermost({ message, from, to }: Arrow, arrows: readonly Arrow[]): boolean {
   const further = arrows.filter(
     (other) => other.message === message && (to > from ? other.to > to : other.to < to),
@@ -112,7 +112,7 @@ function labelOf({ text, x, y, angle }: ReturnType<typeof placeLabels>[number]):
   return `<text class="label" transform="translate(${tidy(x)} ${tidy(y)}) rotate(${tidy(angle)})">${escaped(text)}</text>`;
 }
 
-/** One sign after the other, each with its word. */
+/** A row of symbols with their labels. */
 function legendOf({ words }: SpaceTime, y: number): string {
   const signs: readonly [word: string, sign: string][] = [
     [words.thick, barOf('thick', 10, y - 11, y + 3)],

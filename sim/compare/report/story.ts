@@ -1,11 +1,11 @@
-/** What a space-time diagram tells: who said what to whom, and who might do what. */
+/** The data of a space-time diagram: messages as arrows, and the stations' states as bars. */
 import type { Span } from '../../../viewer/span.ts';
 
 export interface Arrow {
   /** The same for all copies of one message. */
   readonly message: string;
   readonly kind: string;
-  /** Places in `stations`. */
+  /** Indices into `stations`. */
   readonly from: number;
   readonly to: number;
   readonly sentMs: number;
@@ -25,11 +25,11 @@ export interface SpaceTime {
   readonly arrows: readonly Arrow[];
   readonly bars: readonly Bar[];
   readonly span: Span;
-  /** How long a message takes, about: the scale of the picture. */
+  /** A message's typical latency, which sets the diagram's scale. */
   readonly hopMs: number;
-  /** What bars and arrows mean. */
+  /** The legend's labels for bars and arrows. */
   readonly words: Readonly<Record<Bar['look'] | Tone, string>>;
 }
 
-/** Some messages ask for something, some give it, and all others only tell. */
+/** Whether a message requests something, grants it, or only informs. */
 export type Tone = 'asks' | 'allows' | 'tells';

@@ -1,6 +1,6 @@
 /**
- * An election, run and written down: the leader crashes, and the others agree on a new one. What only says that somebody is alive is
- * left out.
+ * Records an election for a space-time diagram: the leader crashes, and the others agree on a new
+ * one. Heartbeats are omitted.
  */
 import type { Candidate } from '../baselines/election/candidates.ts';
 import { PATIENCE_BEATS } from '../election/electorate.ts';
@@ -10,10 +10,10 @@ import { frameMsAt, worldOf } from '../world.ts';
 import { recordMessages } from './record.ts';
 import type { Bar, SpaceTime } from './story.ts';
 
-/** All time-outs there are short beside a message's way, so that the picture is short, too. */
+/** This profile's timeouts are short relative to its latency, which keeps the diagram short. */
 const PROFILE = PROFILES.mars[0]!;
 const HOP_MS = frameMsAt(PROFILE);
-/** Of a run in which nobody's votes are split. */
+/** A seed with which no vote is split. */
 const SEED = 2;
 const BEATS = ['alive', 'heartbeat', 'beat', 'hold'];
 

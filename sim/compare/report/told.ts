@@ -1,4 +1,4 @@
-/** What a space-time diagram shows, as sentences in order of time: for whoever cannot see it. */
+/** Describes a space-time diagram in chronological sentences, for screen readers. */
 import type { Arrow, SpaceTime } from './story.ts';
 
 interface Sentence {

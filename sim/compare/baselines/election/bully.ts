@@ -1,9 +1,9 @@
 /**
- * Ask all who are stronger; if none of them answers, tell all who are weaker that you lead. Whoever is asked asks in its turn, so
- * the strongest that is up wins.
+ * The Bully election. A robot asks all higher-ranked robots, and announces itself as leader if none
+ * answers. Each robot that is asked starts its own election, so the highest live robot wins.
  *
- * About N^2 messages when the weakest begins, N - 1 when the strongest does. Everything hangs on the answers' being in time: a lost one
- * makes a second leader.
+ * About N^2 messages if the lowest starts, and N - 1 if the highest does. It relies on timely
+ * answers: a lost answer creates a second leader.
  */
 import type { ElectionAlgorithm } from './election.ts';
 
@@ -21,7 +21,7 @@ export const bully: ElectionAlgorithm<Message> = {
   start({ self, others, send, after }, { answersMs, follow }) {
     const above = others.filter((other) => other > self);
     const below = others.filter((other) => other < self);
-    /** Its question to those above; null while it asks nothing. */
+    /** The pending query to higher-ranked robots, or null. */
     let asking: { isAnswered: boolean } | null = null;
 
     const begin = (): void => {

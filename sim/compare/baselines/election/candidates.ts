@@ -1,4 +1,4 @@
-/** All elections that are compared: the textbooks' algorithms, and Roost's. */
+/** The table of compared election algorithms: the textbook ones and Roost's. */
 import { MAX_ROBOTS } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import { MOST_ROBOTS } from '../frame.ts';
@@ -14,7 +14,7 @@ import { textbookElection } from './textbook-group.ts';
 
 export interface Candidate {
   readonly name: string;
-  /** Groups may be as large as this. */
+  /** The largest supported group. */
   readonly mostRobots: number;
   readonly make: (world: ElectionWorld, listener: LeaderListener) => ElectionGroup;
 }

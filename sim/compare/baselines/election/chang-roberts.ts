@@ -1,8 +1,9 @@
 /**
- * Everybody sends its number round a ring, and swallows those that are lower. Only the highest comes home, and tells the others on a
- * second round.
+ * The Chang-Roberts ring election. Each robot sends its id around the ring and discards lower ones.
+ * Only the highest id returns to its sender, which announces itself in a second round.
  *
- * 2 N messages at best, about N ln N in a ring that nobody has sorted, N (N + 1) / 2 + N when it is sorted the wrong way.
+ * 2 N messages at best, about N ln N on a random ring, and N (N + 1) / 2 + N on a ring in reverse
+ * order.
  */
 import type { ElectionAlgorithm } from './election.ts';
 
@@ -17,7 +18,7 @@ export const changRoberts: ElectionAlgorithm<Message> = {
   isRing: true,
 
   start({ self, send }, { ring, follow }) {
-    /** It has sent its own number, or a higher one, and none lower may pass any more. */
+    /** This robot has sent its own id or a higher one, so lower ids are discarded. */
     let isTakingPart = false;
 
     const pass = (robot: number): void => {

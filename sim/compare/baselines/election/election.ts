@@ -1,53 +1,59 @@
 /**
- * Elections as textbooks have them: robots that miss their leader agree on another one.
+ * The interface of textbook leader elections.
  *
- * An algorithm is a function that makes one process: its variables are the paper's, its replies stand in `receive`.
+ * An algorithm is a factory for one process. Its local variables are the paper's, and its message
+ * handlers are in `receive`.
  */
 import type { Timing } from '../../../../src/protocol/index.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
 import type { Ring } from './ring.ts';
 
-/** What a robot believes of who leads. */
+/** A robot's belief about the leader. */
 export interface Leadership {
   readonly leader: number;
-  /** Raft's term and Roost's epoch: a later one outdates it. Null where elections have no number. */
+  /** Raft's term or Roost's epoch; higher is newer. Null if elections are not numbered. */
   readonly epoch: number | null;
 }
 
 export interface Election<Message extends AnyMessage> extends Process<Message> {
-  /** There is no leader, or it seems dead: look for a new one. May be called again when nobody was found. */
+  /**
+   * Starts an election because the leader is missing or suspected. May be called again to retry.
+   */
   begin(): void;
 }
 
-/** What an election stands on, besides the network. */
+/** What an election algorithm needs besides the network. */
 export interface Ground {
   readonly timing: Timing;
-  /** So long a question to everybody and all answers to it take at most, while nothing is lost: T of the papers. */
+  /** T in the papers: the longest time for a broadcast and all its answers, without loss. */
   readonly answersMs: number;
   readonly ring: Ring;
   /** Survives a crash. */
   readonly disk: Disk;
-  /** From now on this robot follows that one, or leads itself. */
+  /** Reports this robot's new leader, which may be itself. */
   follow(leader: number, epoch?: number): void;
 }
 
-/** Where a robot keeps its vote. */
+/** A robot's persistent vote. */
 export interface Disk {
   epoch: number;
   votedFor: number | null;
 }
 
 export interface ElectionAlgorithm<Message extends AnyMessage = AnyMessage> {
-  /** As `roost compare` prints it. */
+  /** The name that `roost compare` prints. */
   readonly name: string;
-  /** Author, title, where and when. */
+  /** The citation. */
   readonly source: string;
-  /** All kinds of its messages. */
+  /** All its message kinds. */
   readonly kinds: readonly Message[0][];
-  /** The kind of the beats by which its robots notice that their leader is dead; null for those that must be told (watch.ts). */
+  /** The kind of its own heartbeats; null if it needs the failure detector of watch.ts. */
   readonly beat: Message[0] | null;
-  /** Robots speak to their neighbours alone: each must know who is up, and no message may get lost. All others have time-outs. */
+  /**
+   * Ring algorithms need to know which robots are up, and need reliable links. The others use
+   * timeouts.
+   */
   readonly isRing: boolean;
-  /** Makes the process of a robot. */
+  /** Creates one robot's process. */
   start(network: Network<Message>, ground: Ground): Election<Message>;
 }

@@ -1,5 +1,6 @@
 /**
- * Robots that need a leader, whatever the algorithm: the textbooks' and Roost itself are watched and struck the same way.
+ * A common interface for a group that elects a leader, so that textbook algorithms and Roost get
+ * the same measurements and faults.
  */
 import type { Air } from '../../../air/air.ts';
 import type { World } from '../processes.ts';
@@ -7,21 +8,21 @@ import type { Leadership } from './election.ts';
 import type { Order } from './watch.ts';
 
 export interface ElectionWorld extends World {
-  /** For algorithms that are told when their leader is dead, and for those with a ring. */
+  /** Used by ring algorithms and by those with an external failure detector. */
   readonly order: Order;
 }
 
 export interface ElectionGroup {
   /** Stations 0 .. robots - 1 are the robots, and the next one is the pad. */
   readonly air: Air;
-  /** Of elections, so far. Beats are none of them, except for the one that tells of a new leader. */
+  /** Election frames so far. Heartbeats do not count, except one that announces a new leader. */
   readonly frames: number;
   crash(robot: number): void;
-  /** After a crash; it has lost what was not on its disk. */
+  /** Restarts a crashed robot. Only its disk survives. */
   start(robot: number): void;
   freeze(robot: number): void;
   thaw(robot: number): void;
 }
 
-/** Hears what robots believe, at the moment at which they begin to. */
+/** Called as soon as a robot adopts a leader. */
 export type LeaderListener = (robot: number, leadership: Leadership) => void;

@@ -1,8 +1,10 @@
 /**
- * Robots without numbers cannot tell each other apart, so they throw dice: the highest throw on the ring wins, and those who
- * threw the same throw again. Who gets a message that has taken as many steps as there are robots, knows that it is its own.
+ * The Itai-Rodeh election for anonymous rings. Robots without ids draw random numbers: the highest
+ * wins, and tied robots draw again. A robot recognizes its own message by a hop count equal to the
+ * ring size.
  *
- * About N log N messages, as long as everybody knows exactly how many there are. No certain algorithm exists (Angluin 1980).
+ * About N log N messages, provided that every robot knows the exact ring size. No deterministic
+ * algorithm exists (Angluin 1980).
  */
 import type { ElectionAlgorithm } from './election.ts';
 
@@ -21,7 +23,7 @@ export const itaiRodeh: ElectionAlgorithm<Message> = {
   start({ send, random }, { ring, follow }) {
     let round = 0;
     let thrown = 0;
-    /** It has thrown, and nobody has thrown higher. */
+    /** This robot has drawn a number and has seen no higher one. */
     let isActive = false;
 
     const begin = (): void => {
@@ -48,12 +50,12 @@ export const itaiRodeh: ElectionAlgorithm<Message> = {
           return;
         }
         const [, theirRound, theirs, steps, isUnique] = message;
-        /** Above 0 when it beats this robot's own: a later round counts more than a higher throw. */
+        /** Positive if the message beats this robot's draw. The round takes precedence. */
         const ahead = theirRound - round || theirs - thrown;
         const isSame = isActive && ahead === 0;
         if (isActive && ahead < 0) return;
         if (steps >= ring.size) {
-          // It is its own. Any other has been all round without being known: somebody has miscounted the ring.
+          // The robot's own message is back. Any other message means that the ring size is wrong.
           if (isSame && isUnique) lead();
           else if (isSame) begin();
           return;

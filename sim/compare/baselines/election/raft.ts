@@ -1,8 +1,10 @@
 /**
- * Whoever misses the leader first asks everybody for a vote, in a new term. Each has one vote a term, so that two majorities
- * cannot be; when votes are split, somebody tries again after a time of its own chance.
+ * Raft's leader election. The first robot to time out requests votes in a new term. Each robot has
+ * one vote per term, so there cannot be two majorities. Split votes are retried after a random
+ * timeout.
  *
- * One request, the votes, and the first beat of the winner: N frames where one reaches all. There is no bound on the number of tries.
+ * One request, the votes and the winner's first heartbeat make N broadcast frames. The number of
+ * retries is unbounded.
  */
 import { majority } from '../../../../src/protocol/index.ts';
 import type { ElectionAlgorithm } from './election.ts';
@@ -10,7 +12,7 @@ import type { ElectionAlgorithm } from './election.ts';
 type Message =
   | readonly ['request-vote', term: number]
   | readonly ['vote', term: number, isGranted: boolean]
-  /** The first one tells who leads; all others are beats, and no part of an election. */
+  /** `append-entries` announces the leader. Later heartbeats do not count as election frames. */
   | readonly [kind: 'append-entries' | 'heartbeat', term: number];
 
 export const raft: ElectionAlgorithm<Message> = {
@@ -25,7 +27,7 @@ export const raft: ElectionAlgorithm<Message> = {
     const { beatMs, slotMs } = timing;
     let role: 'follower' | 'candidate' | 'leader' = 'follower';
     let votes = new Set<number>();
-    /** The latest wait counts alone. */
+    /** Numbers the timeouts, so that only the latest one fires. */
     let waits = 0;
 
     const awaitLeader = (): void => {

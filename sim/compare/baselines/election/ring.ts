@@ -1,33 +1,33 @@
-/** Robots in a circle, each of which speaks to the next one. Whoever seems dead is passed over. */
+/** A logical ring, as one robot sees it. Suspected robots are skipped. */
 export class Ring {
   private readonly self: number;
   private readonly order: readonly number[];
   private readonly seemsUp: (robot: number) => boolean;
 
-  /** `order`: all robots, each followed by its neighbour, and the last one by the first. */
+  /** `order` lists all robots in ring order. */
   constructor(self: number, order: readonly number[], seemsUp: (robot: number) => boolean) {
     this.self = self;
     this.order = order;
     this.seemsUp = seemsUp;
   }
 
-  /** How many seem to be up, oneself included. */
+  /** The number of robots that seem to be up, including this one. */
   get size(): number {
     return this.members().length;
   }
 
-  /** The neighbour; oneself when nobody else seems to be up. */
+  /** The successor; this robot itself if no other seems to be up. */
   get next(): number {
     return this.members()[1 % this.size]!;
   }
 
-  /** Who is so many steps behind. */
+  /** The robot `steps` positions before this one. */
   back(steps: number): number {
     const members = this.members();
     return members.at(-steps % members.length)!;
   }
 
-  /** From oneself on. */
+  /** The live robots in ring order, starting with this one. */
   private members(): number[] {
     const { order, self } = this;
     const place = order.indexOf(self);

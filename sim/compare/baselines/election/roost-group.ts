@@ -1,4 +1,4 @@
-/** Roost's own election: the product's members, of whom nobody wants a pad. */
+/** Roost's election as a compared group: real members, none of which requests a pad. */
 import type { MessageKind } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import { Tally } from '../../../run/tally.ts';

@@ -1,4 +1,4 @@
-/** A group whose robots run an election of a textbook. */
+/** A group of robots that run a textbook election algorithm. */
 import { frameMsOn } from '../frame.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
 import { Processes } from '../processes.ts';
@@ -7,7 +7,7 @@ import type { ElectionGroup, ElectionWorld, LeaderListener } from './group.ts';
 import { Ring } from './ring.ts';
 import { ALIVE, Watch } from './watch.ts';
 
-/** Itai and Rodeh may have to throw several times. */
+/** The timeout allows this many trips around the ring, since Itai-Rodeh may draw repeatedly. */
 const ROUNDS = 10;
 
 export function textbookElection(

@@ -1,22 +1,23 @@
 /**
- * Who tells a textbook's robot that its leader is dead: a plain time-out, the same for all algorithms that have none.
+ * A timeout-based failure detector for textbook elections that have none.
  *
- * Leaders beat; in a ring everybody does, since each must know its neighbour. Whoever was silent for two beats and a slot seems dead, as
- * in Raft here, and in Roost at its quickest. Each robot looks once a beat; when it has no leader that seems alive, and no election is under way,
- * it begins one. So whatever gets stuck is tried again.
+ * The leader sends heartbeats; in a ring every robot does, since each must know its successor. A
+ * robot that is silent for two beats and a slot is suspected, as in Raft here and in Roost at its
+ * fastest. Once per beat, a robot without a live leader starts an election unless one is in
+ * progress, so stalled elections are retried.
  */
 import type { Timing } from '../../../../src/protocol/index.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
 import { Ring } from './ring.ts';
 
-/** The kind of the beats. */
+/** The message kind of heartbeats. */
 export const ALIVE = 'alive';
 
-/** When robots notice, and how they stand in a ring. */
+/** The ring order, and the phases of the robots' failure detectors. */
 export interface Order {
-  /** All robots, each followed by its neighbour. */
+  /** All robots in ring order. */
   readonly ring: readonly number[];
-  /** By robot: by what part of a beat it looks later than the first, 0 to 1. */
+  /** By robot: the offset of its periodic check, as a fraction of a beat. */
   readonly looks: readonly number[];
 }
 
@@ -37,7 +38,7 @@ export class Watch implements Process<AnyMessage> {
   /** By robot. */
   private readonly heardMs: number[];
   private leader: number | null = null;
-  /** When it first heard of the election that is under way. */
+  /** When this robot first learned of the current election. */
   private electionMs: number | null = null;
 
   constructor(options: WatchOptions) {
@@ -49,14 +50,14 @@ export class Watch implements Process<AnyMessage> {
     network.after(order.looks[self]! * timing.beatMs, () => this.look());
   }
 
-  /** Any message is a sign of life, and one of an election tells that there is one. */
+  /** Any message is a sign of life. Any but a heartbeat means that an election is in progress. */
   receive(from: number, [kind]: AnyMessage): void {
     const { nowMs } = this.options;
     this.heardMs[from] = nowMs();
     if (kind !== ALIVE) this.electionMs ??= nowMs();
   }
 
-  /** The election is over. */
+  /** Records the leader and ends the election. */
   follow(leader: number): void {
     this.leader = leader;
     this.heardMs[leader] = this.options.nowMs();

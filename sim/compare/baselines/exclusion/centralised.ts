@@ -1,7 +1,7 @@
 /**
- * Ask the pad: it lets one robot in at a time and keeps the others in a queue.
+ * Centralised mutual exclusion: the pad admits one robot at a time and queues the others.
  *
- * Three messages an entry, whatever the number of robots. Everything hangs on the memory of one process.
+ * Three messages per entry for any number of robots. The pad's memory is a single point of failure.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
 
@@ -21,7 +21,7 @@ export const centralised: ExclusionAlgorithm<Message> = {
   },
 
   startPad({ send }) {
-    /** The first one is on the pad. */
+    /** The first robot is on the pad. */
     const queue: number[] = [];
     return {
       receive(robot, [kind]) {

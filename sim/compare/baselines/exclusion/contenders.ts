@@ -1,4 +1,4 @@
-/** All that are compared: the textbooks' algorithms, and Roost. */
+/** The table of compared mutual exclusion algorithms: the textbook ones and Roost. */
 import { MAX_ROBOTS } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import { MOST_ROBOTS } from '../frame.ts';
@@ -18,7 +18,7 @@ import { tokenRing } from './token-ring.ts';
 
 export interface Contender {
   readonly name: string;
-  /** Groups may be as large as this. */
+  /** The largest supported group. */
   readonly mostRobots: number;
   readonly make: (world: World, listener: PadListener) => ExclusionGroup;
 }

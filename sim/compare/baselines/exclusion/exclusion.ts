@@ -1,28 +1,29 @@
 /**
- * Mutual exclusion as textbooks have it: a robot asks, is let in, and leaves again.
+ * The interface of textbook mutual exclusion: request, enter, release.
  *
- * An algorithm is a function that makes one process: its variables are the paper's, its replies stand in `receive`.
+ * An algorithm is a factory for one process. Its local variables are the paper's, and its message
+ * handlers are in `receive`.
  */
 import type { AnyMessage, Network, Process } from '../network.ts';
 
 export interface Exclusion<Message extends AnyMessage> extends Process<Message> {
-  /** The robot wants to the pad; it will not ask again before it has left. */
+  /** Requests the pad. Not called again before `release`. */
   request(): void;
   /** The robot has left the pad. */
   release(): void;
 }
 
 export interface ExclusionAlgorithm<Message extends AnyMessage = AnyMessage> {
-  /** As `roost compare` prints it. */
+  /** The name that `roost compare` prints. */
   readonly name: string;
-  /** Author, title, where and when. */
+  /** The citation. */
   readonly source: string;
-  /** All kinds of its messages. */
+  /** All its message kinds. */
   readonly kinds: readonly Message[0][];
-  /** Those that several robots answer at once: on a channel that all share, they take turns (turns.ts). */
+  /** Kinds that several robots answer. On a shared channel the answers are staggered (turns.ts). */
   readonly answered?: readonly Message[0][];
-  /** Makes the process of a robot, which calls `enter` when the pad is its own. */
+  /** Creates one robot's process, which calls `enter` when it gets the pad. */
   start(network: Network<Message>, enter: () => void): Exclusion<Message>;
-  /** The process of the pad, where the algorithm gives it one. */
+  /** Creates the pad's process, if the algorithm has one. */
   startPad?(network: Network<Message>): Process<Message>;
 }

@@ -1,5 +1,6 @@
 /**
- * Robots that share one pad, whatever the algorithm: the textbooks' and Roost itself are asked, watched and struck the same way.
+ * A common interface for a group that shares one pad, so that textbook algorithms and Roost get the
+ * same workloads, measurements and faults.
  */
 import type { Air } from '../../../air/air.ts';
 import type { Traffic } from '../../../air/traffic.ts';
@@ -7,27 +8,27 @@ import type { Traffic } from '../../../air/traffic.ts';
 export interface ExclusionGroup {
   /** Stations 0 .. robots - 1 are the robots, and the next one is the pad. */
   readonly air: Air;
-  /** Frames that belong to entries, so far. */
+  /** Frames sent for entries so far. */
   readonly traffic: Traffic;
-  /** All others: beats, renewals, elections. */
+  /** All other frames: heartbeats, renewals and elections. */
   readonly upkeep: Traffic;
-  /** The station that coordinates the others now, if there is one. */
+  /** The current coordinator, if there is one. */
   readonly coordinator: number | null;
-  /** The robot wants to the pad. It must not want so already. */
+  /** Makes a robot request the pad. It must not have a pending request. */
   request(robot: number): void;
   /** The robot leaves the pad. */
   release(robot: number): void;
   crash(station: number): void;
-  /** After a crash. */
+  /** Restarts a crashed station. */
   start(station: number): void;
   freeze(station: number): void;
   thaw(station: number): void;
 }
 
-/** Hears what robots believe, at the moment at which they begin to. */
+/** Notified as soon as a robot's belief that it holds the pad changes. */
 export interface PadListener {
-  /** It may be on the pad. */
+  /** The robot believes that it holds the pad. */
   onEnter(robot: number): void;
-  /** It may not any more: it has left, has crashed, or its time is up. */
+  /** The robot has left or crashed, or its lease has expired. */
   onExit(robot: number): void;
 }

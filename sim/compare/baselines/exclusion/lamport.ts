@@ -1,8 +1,9 @@
 /**
- * Everybody keeps the same queue, ordered by logical clocks; the first of it enters once it has heard from all others that
- * nothing older is on its way.
+ * Lamport's mutual exclusion. Every robot keeps the same queue, ordered by logical clocks. The
+ * first robot enters once it has a later message from every other, so that no older request can be
+ * in flight.
  *
- * 3 (N - 1) messages an entry. Messages between two robots must not overtake each other.
+ * 3 (N - 1) messages per entry. Requires FIFO links.
  */
 import { hear, START, tick } from '../../../run/lamport.ts';
 import type { ExclusionAlgorithm } from './exclusion.ts';
@@ -22,9 +23,9 @@ export const lamport: ExclusionAlgorithm<Message> = {
 
   start({ self, robots, others, send }, enter) {
     let clock = START;
-    /** By robot: the request that it has in the queue. */
+    /** By robot: its queued request. */
     const queue: (Timestamp | null)[] = Array.from({ length: robots }, () => null);
-    /** By robot: the latest time that was heard of it. */
+    /** By robot: the latest timestamp received from it. */
     const heard = Array.from({ length: robots }, () => 0);
     let isInside = false;
 

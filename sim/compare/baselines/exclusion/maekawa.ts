@@ -1,14 +1,16 @@
 /**
- * Ask a few, chosen so that any two robots have one in common: it gives its vote to one robot at a time.
+ * Maekawa's mutual exclusion. A robot needs the votes of its quorum. Any two quorums share a
+ * member, which votes for one robot at a time.
  *
- * With quorums of K, 3 (K - 1) messages an entry when nobody else asks, and up to 5 (K - 1) when votes must be called back: two
- * robots that have half of the votes each would otherwise wait for each other for ever.
+ * With quorums of size K, an entry takes 3 (K - 1) messages without contention, and up to 5 (K - 1)
+ * if votes are recalled. Recalling prevents deadlock between robots that each hold some of the
+ * votes.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
 import { quorumOf } from './quorums.ts';
 import { isBefore, type Timestamp } from './timestamp.ts';
 
-/** Each names the request that it is about: an INQUIRE may come when that is served already. */
+/** `time` identifies the request, because an INQUIRE may arrive after that has been served. */
 type Message = readonly [
   kind: 'request' | 'locked' | 'failed' | 'inquire' | 'relinquish' | 'release',
   time: number,
@@ -27,12 +29,12 @@ export const maekawa: ExclusionAlgorithm<Message> = {
     let clock = 0;
     const arbiter = arbiterOf((robot, kind, time) => send(robot, [kind, time]));
 
-    /** Time of its own request; 0 when it wants nothing. */
+    /** The timestamp of this robot's request; 0 if it has none. */
     let mine = 0;
     let isInside = false;
     const votes = new Set<number>();
     const refused = new Set<number>();
-    /** Who wants its vote back, while it is open whether all others will vote for us. */
+    /** Voters that want their vote back. They get it once any voter refuses this request. */
     const inquired = new Set<number>();
 
     const giveBack = (): void => {
@@ -80,7 +82,7 @@ export const maekawa: ExclusionAlgorithm<Message> = {
   },
 };
 
-/** The other half of each process: it has one vote, and the oldest request that it knows of shall have it. */
+/** The voter role of each process. Its single vote goes to the oldest known request. */
 function arbiterOf(tell: (robot: number, kind: Message[0], time: number) => void) {
   let locked: Timestamp | null = null;
   let hasInquired = false;
@@ -105,7 +107,7 @@ function arbiterOf(tell: (robot: number, kind: Message[0], time: number) => void
       else if (waiting[0] !== request || isBefore(locked, request))
         tell(request.robot, 'failed', request.time);
       else {
-        // It was the oldest until now, and has heard nothing yet.
+        // The previously oldest request has had no reply yet.
         if (first && isBefore(first, locked)) tell(first.robot, 'failed', first.time);
         if (!hasInquired) tell(locked.robot, 'inquire', locked.time);
         hasInquired = true;

@@ -1,9 +1,10 @@
 /**
- * Small groups, one for each robot, of which any two have a member in common.
+ * Maekawa's quorums: one small set per robot, such that any two intersect.
  *
- * Robot i asks i + d for each d of one set in which every distance round the ring of N is the difference of two (a difference cover:
- * Luk & Wong, Two new quorum based algorithms for distributed mutual exclusion, ICDCS 1997). Where Maekawa's projective planes exist,
- * as for 7, 13 or 31 robots, some such set is one, and has about sqrt(N) members.
+ * Robot i's quorum is i + d for each d of a difference cover, a set in which every residue modulo N
+ * is the difference of two elements (Luk & Wong, Two new quorum based algorithms for distributed
+ * mutual exclusion, ICDCS 1997). Where a projective plane exists, as for 7, 13 or 31 robots, it
+ * corresponds to such a set with about sqrt(N) elements.
  */
 
 /** The quorum of a robot, itself included. */
@@ -11,7 +12,7 @@ export function quorumOf(robot: number, robots: number): number[] {
   return differenceCover(robots).map((distance) => (robot + distance) % robots);
 }
 
-/** Takes what adds most differences that are still missing, until there are all. Not always the smallest set. */
+/** Greedily adds the element that covers the most missing differences. Not always minimal. */
 export function differenceCover(size: number): number[] {
   const cover = [0];
   const covered = new Set([0]);

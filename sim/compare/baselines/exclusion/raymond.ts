@@ -1,8 +1,9 @@
 /**
- * The robots are a tree, and each knows in which direction the token is. A request goes that way, once for all who wait
- * behind it; the token comes back along the same edges, which then point to its new place.
+ * Raymond's tree algorithm. Each robot points to its neighbour in the direction of the token. One
+ * request travels that way for all robots waiting behind it, and the token returns along the same
+ * edges, reversing them.
  *
- * About log N messages an entry, four where many wait.
+ * About log N messages per entry, and four under heavy load.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
 
@@ -17,11 +18,11 @@ export const raymond: ExclusionAlgorithm<Message> = {
   kinds: ['request', 'privilege'],
 
   start({ self, isFirstLife, send }, enter) {
-    /** The neighbour in whose direction the token is, or oneself. */
+    /** The neighbour in the direction of the token, or this robot if it has the token. */
     let holder = self === 0 && isFirstLife ? self : parentOf(self);
     let isUsing = false;
     let hasAsked = false;
-    /** Neighbours that have asked, and oneself. */
+    /** Pending requests of neighbours and of this robot. */
     const queue: number[] = [];
 
     /** ASSIGN_PRIVILEGE and MAKE_REQUEST of the paper. */

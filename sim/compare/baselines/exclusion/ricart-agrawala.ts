@@ -1,8 +1,10 @@
 /**
- * Ask everybody; whoever is inside, or has asked before, answers when it has left.
+ * The Ricart-Agrawala algorithm. A robot asks all others. One that is on the pad or has an older
+ * request defers its reply until it leaves.
  *
- * 2 (N - 1) messages an entry: Lamport's release and acknowledgement in one. Where one frame reaches all, N when nobody else asks, and three
- * when everybody does, since whoever leaves answers all who wait at once.
+ * 2 (N - 1) messages per entry, by merging Lamport's release and acknowledgement. With broadcast, N
+ * frames without contention and three under full load, since one frame carries all deferred
+ * replies.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
 import { isBefore, type Timestamp } from './timestamp.ts';
@@ -18,7 +20,7 @@ export const ricartAgrawala: ExclusionAlgorithm<Message> = {
 
   start({ self, others, send }, enter) {
     let clock = 0;
-    /** Its own request, from asking until leaving. */
+    /** This robot's request, until it leaves the pad. */
     let mine: Timestamp | null = null;
     let repliesLeft = 0;
     let deferred: number[] = [];

@@ -1,4 +1,4 @@
-/** Roost itself as one of the contenders. */
+/** Roost as one of the compared mutual exclusion algorithms. */
 import type { TraceEvent } from '../../../../src/runtime/trace.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import type { Traffic } from '../../../air/traffic.ts';
@@ -13,9 +13,9 @@ import type { ExclusionGroup, PadListener } from './group.ts';
 const EMPTY = 10;
 
 export interface RoostOptions {
-  /** Who admits to the pad: its controller, or a majority of the robots. */
+  /** What admits robots to the pad: its controller, or a majority of the robots. */
   readonly guard?: SwarmOptions['guard'];
-  /** Sees the swarm before anybody starts. */
+  /** Called with the swarm before any member starts. */
   readonly prepare?: (swarm: Swarm) => void;
 }
 
@@ -62,7 +62,9 @@ export function roostGroup(
   };
 }
 
-/** A robot believes that the pad is its own until it says that it has left, and never beyond its lease. */
+/**
+ * Tracks which robots believe that they hold the pad: from `enter` until `exit` or lease expiry.
+ */
 class Beliefs {
   private readonly swarm: Swarm;
   private readonly listener: PadListener;

@@ -1,7 +1,8 @@
 /**
- * One token; whoever has it may enter, as often as it likes. Who wants it asks everybody, since nobody knows where it is.
+ * The Suzuki-Kasami token algorithm, on which Roost builds. The token's holder may enter
+ * repeatedly. Other robots broadcast a request, since they do not know where the token is.
  *
- * N messages an entry, none for the one that has the token: two frames where one reaches all. Roost builds on this.
+ * N messages or two broadcast frames per entry, and none for the holder.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
 

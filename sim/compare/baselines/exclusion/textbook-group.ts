@@ -1,4 +1,4 @@
-/** A group whose robots run an algorithm of a textbook. What they believe, they believe until they leave or crash. */
+/** A group that runs a textbook algorithm. A robot holds the pad until it leaves or crashes. */
 
 import { NO_TRAFFIC } from '../../../air/traffic.ts';
 import type { AnyMessage } from '../network.ts';

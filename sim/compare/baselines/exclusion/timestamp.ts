@@ -1,4 +1,4 @@
-/** A time of a logical clock, with the robot to break ties: a total order (Lamport 1978, "Ordering the events totally"). */
+/** A Lamport timestamp, totally ordered by breaking ties with the robot's number (Lamport 1978). */
 export interface Timestamp {
   readonly time: number;
   readonly robot: number;

@@ -1,7 +1,7 @@
 /**
- * A token goes round; whoever has it may enter.
+ * The token ring: a token circulates, and its holder may enter.
  *
- * One message an entry when everybody wants to enter. When nobody does, the token goes round all the same.
+ * One message per entry under full load. The token also circulates when no robot wants the pad.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
 
