@@ -1,4 +1,4 @@
-// Which pieces a member asks for: never more than a window at once, never faster than it may, each once unless it is lost.
+// Download requests stay within the window and the rate limit, and repeat only lost chunks.
 
 import { expect, test } from 'vitest';
 import { CHUNK_BYTES } from '../../../firmware/update/chunk.ts';

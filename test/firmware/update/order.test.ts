@@ -1,4 +1,4 @@
-// An order is what its signer wrote, to the last bit, and makes sense; or it is told why not.
+// An order is accepted only if it is exactly as signed and valid. Otherwise the reason is given.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -56,7 +56,7 @@ describe('an order', () => {
         const changed = Buffer.from(bytes);
         changed[at]! ^= 1 << bit;
         const order = readOrder(changed, key);
-        // Bits that count for nothing in the last letter of the signature.
+        // The last base64 character of the signature has unused bits.
         if (typeof order === 'object') expect((order as SignedText<Order>).value).toEqual(ORDER);
         else expect([malformed, forged]).toContain(order);
       }),

@@ -1,4 +1,4 @@
-/** Releases, boards and a link that loses things, for tests of updates. */
+/** Fixtures for update tests: releases, boards and a lossy link. */
 
 import { createHash, createPrivateKey, type KeyObject } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -22,7 +22,7 @@ export function sha256(content: string | Uint8Array): string {
   return createHash('sha256').update(content).digest('hex');
 }
 
-/** Writes a release into a folder. Content by path; the manifest comes by itself. */
+/** Writes a release into a folder from contents by path. The manifest is added automatically. */
 export function writeRelease(
   folder: string,
   files: Readonly<Record<string, string | Buffer>>,
@@ -54,24 +54,24 @@ export function writeBoard(root: string, files: Readonly<Record<string, string |
   return { id, opt };
 }
 
-/** What the guard would write. */
+/** Writes a result file, as the guard would. */
 export function tellResult(root: string, order: string, phase: string, more = ''): void {
   const text = `order=${order}\nphase=${phase}\n${more}`;
   writeFileSync(join(root, 'opt/roost/update-result'), text);
 }
 
 export interface MemberOf {
-  /** Its board's. */
+  /** The root folder of the member's board. */
   readonly root: string;
   readonly version?: string;
   readonly publicKey?: string;
   readonly nowMs?: () => number;
   readonly freeBytes?: number;
-  /** As whom it runs. */
+  /** The member's uid. */
   readonly user?: number;
 }
 
-/** A member whose words go nowhere until it is connected. */
+/** A member whose messages are dropped until it is connected. */
 export function makeMember({ root, version = '0.1.0', ...given }: MemberOf) {
   const warnings: string[] = [];
   const told: Progress[] = [];
@@ -97,7 +97,7 @@ export function makeMember({ root, version = '0.1.0', ...given }: MemberOf) {
       return true;
     },
     wallMs: given.nowMs ?? Date.now,
-    // As fast as it goes.
+    // No rate limit.
     intake: { bytesPerSecond: 1e9 },
     turnMs: 5,
   });
@@ -129,7 +129,7 @@ export function makeOrder(release: LocalRelease, wish: OrderWish = {}): Promise<
   return orderOf(release, { swarm, member, downgrade, nowMs: wish.nowMs ?? lastSerial }, key);
 }
 
-/** `spoil`: what becomes of a chunk on its way: none, one or several payloads. */
+/** `spoil` maps each chunk to the payloads that arrive: none, one or several. */
 export function makeSender(
   release: LocalRelease,
   order: SignedText<Order>,

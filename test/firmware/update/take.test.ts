@@ -1,4 +1,4 @@
-// The board's own look at an update, as root: it believes the release key and nothing of what the member has put there.
+// Verification of an update as root trusts the release key, and nothing that the member wrote.
 
 import {
   copyFileSync,
@@ -33,7 +33,7 @@ beforeEach(() => {
   release = writeRelease(join(folder, '../laptop'), FILES);
 });
 
-/** As the member would leave it: `lacking` are on the board already. */
+/** An update folder as the member leaves it. The `lacking` files are already on the board. */
 async function handedOver(wish: OrderWish = {}, lacking: readonly string[] = []) {
   const order = await makeOrder(release, wish);
   mkdirSync(join(folder, 'files'), { recursive: true });
@@ -117,7 +117,7 @@ describe('refused is', () => {
     ).toMatchInlineSnapshot(
       `"UpdateRefused: the order is refused: it was signed at <time>, and it is <time>; set the clock of the machine that orders it"`,
     );
-    // A board without a clock chip starts in the past, and waits for nobody.
+    // A board without an RTC boots in the past, and must still accept the order.
     expect(await take({ isClockSet: false })).toMatchObject({ order: { id: order.id } });
   });
 

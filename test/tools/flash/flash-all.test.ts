@@ -1,4 +1,4 @@
-// Who is flashed after whom, and what has to be well before the next; the boards are values.
+// The order of a rolling update, and the health checks between boards. The boards are fakes.
 
 import { describe, expect, test } from 'vitest';
 import type { Roster } from '../../../src/protocol/index.ts';
@@ -12,9 +12,9 @@ const WELL = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
 
 interface Given {
   readonly ids?: readonly string[];
-  /** Who can't be reached. */
+  /** The unreachable board. */
   readonly away?: string;
-  /** Whose board is held by somebody else. */
+  /** The board whose lock is taken. */
   readonly taken?: string;
   /** Health by id, at the beginning and once `flashed` has been flashed. */
   readonly health?: (id: string, flashed: readonly string[]) => Record<string, string>;

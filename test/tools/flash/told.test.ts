@@ -1,4 +1,4 @@
-// What comes from a board as text, and what goes there as tar.
+// Parsing of a board's text output, and the tar archives sent to a board.
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';

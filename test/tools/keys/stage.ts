@@ -135,13 +135,13 @@ export class Station {
     if (received.type === 'aside') this.keys.take(received.aside);
   }
 
-  /** Lets its time pass, and rings its alarm when that is due. */
+  /** Advances the member's clock, and fires its timer if it is due. */
   wait(forMs: number): void {
     this.nowMs += forMs;
     if (this.alarmAtMs !== null && this.alarmAtMs <= this.nowMs) this.wake();
   }
 
-  /** Says something on the air. */
+  /** Broadcasts a message. */
   speak(): Uint8Array {
     const frame = this.link.seal({ kind: 'claim', epoch: 1 })!;
     this.radio.send(frame);

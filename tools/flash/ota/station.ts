@@ -83,7 +83,7 @@ export function openStation({ url, credentials, owner, timing }: StationOptions)
       }
     },
   });
-  const station = {
+  const station: Station = {
     get isUp() {
       return isUp;
     },

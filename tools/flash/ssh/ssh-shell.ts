@@ -18,7 +18,7 @@ import {
 } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
 import { runProgram } from '../run-program.ts';
-import { type RootAccess, rootAccess, sudoWords } from './sudo.ts';
+import { type RootAccess, rootAccess, type SudoPrefix, sudoWords } from './sudo.ts';
 import { sshTrouble } from './trouble.ts';
 
 export interface SshOptions {
@@ -93,7 +93,7 @@ class Connection implements BoardShell {
     script: string,
     { args = [], asRoot = false, input, onLine, isLast = false }: RunOptions = {},
   ): Promise<Ran> {
-    const { words, first } = asRoot ? sudoWords(this.root) : { words: [], first: '' };
+    const { words, first }: SudoPrefix = asRoot ? sudoWords(this.root) : { words: [], first: '' };
     return this.send([...words, 'sh', '-c', script, 'roost', ...args], {
       first,
       isLast,

@@ -12,6 +12,11 @@ export type RootAccess =
   /** The password goes through stdin, never on a command line. */
   | { readonly by: 'password'; readonly password: string };
 
+export interface SudoPrefix {
+  readonly words: readonly string[];
+  readonly first: string;
+}
+
 interface Asking {
   readonly address: string;
   readonly isInteractive: boolean;
@@ -22,7 +27,7 @@ interface Asking {
  * The prefixes for a command and for its stdin. `-k` makes sudo ignore cached credentials: a
  * password that sudo did not read would become the command's input.
  */
-export function sudoWords(access: RootAccess | null): { words: readonly string[]; first: string } {
+export function sudoWords(access: RootAccess | null): SudoPrefix {
   switch (access?.by) {
     case 'being-root':
       return { words: [], first: '' };

@@ -1,4 +1,4 @@
-// The release key: what it signs is known as its own, and nothing else is.
+// The release key verifies its own signatures and no others.
 
 import { execFileSync } from 'node:child_process';
 import { createPrivateKey } from 'node:crypto';
@@ -77,7 +77,7 @@ test.each([
   `ed25519:${Buffer.alloc(32).toString('base64')}`,
   `ed25519:${Buffer.alloc(31, 'x').toString('base64')}`,
   `${publicKeyText(privateKey)} `,
-  // Two bits of its last letter say nothing, and are set.
+  // The last base64 character has two unused bits, which are set here.
   'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOZ=',
 ])('%j is no public key', (text) => {
   expect(publicKeyBytes(text)).toBeNull();

@@ -1,4 +1,4 @@
-// An update on its way to a member: it arrives whatever the link does to it, and nothing else arrives in its place.
+// An update reaches a member over any faulty link, and no forged content is accepted.
 
 import {
   chownSync,
@@ -139,7 +139,7 @@ describe('an update', () => {
       return [chunk];
     });
     await until('it is there', isReady, 60_000);
-    // What was changed on its way never came as far as the disk.
+    // Tampered chunks never reached the disk.
     expect(member.warnings).toEqual([]);
     for (const name of filesThere()) {
       expect(sha256(readFileSync(join(updateFolder(), 'files', name)))).toBe(name);

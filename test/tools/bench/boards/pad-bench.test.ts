@@ -1,7 +1,7 @@
-/** A pad on the bench: power by hand has an end, whoever forgets it. */
+/** A pad on the bench: manually switched power always ends, even if the operator forgets it. */
 
 import { expect, test } from 'vitest';
-import type { Silence } from '../../../../tools/bench/boards/pad-bench.ts';
+import type { Silence, Silence } from '../../../../tools/bench/boards/pad-bench.ts';
 import { PAD_PI, PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { gpioPadOnBench, padOnBench } from './stage.ts';
 
@@ -100,14 +100,14 @@ async function silence(hasFeedback: boolean): Promise<{ found: Silence; closedAf
 
 test('silence: when the feedback has seen the relay open, and when the firmware told it', async () => {
   const { found, closedAfter } = await silence(true);
-  expect(found).toEqual({ openedMs: expect.closeTo(2030, -2), toldMs: expect.closeTo(2000, -2) });
+  expect(found).toEqual({ openedMs: expect.closeTo(2030, -2), toldMs: expect.closeTo(2000, -2) } satisfies Silence);
   expect(closedAfter).toBe(false);
 });
 
 test('silence without a feedback: the firmware alone tells', async () => {
   const { found } = await silence(false);
   // Nobody has seen anything.
-  expect(found).toEqual({ openedMs: null, toldMs: expect.closeTo(2000, -2) });
+  expect(found).toEqual({ openedMs: null, toldMs: expect.closeTo(2000, -2) } satisfies Silence);
 });
 
 test('a relay that does not open in spite of the dead-man is found', async () => {
@@ -122,7 +122,7 @@ test('a relay that does not open in spite of the dead-man is found', async () =>
   await time.pass(5500);
   expect(found).toBeNull();
   await time.pass(1000);
-  expect(found).toEqual({ openedMs: null, toldMs: expect.closeTo(2000, -2) });
+  expect(found).toEqual({ openedMs: null, toldMs: expect.closeTo(2000, -2) } satisfies Silence);
   await bench.close();
 });
 
@@ -137,7 +137,7 @@ test('silence that is broken off ends', async () => {
   await time.pass(100);
   bench.openRelay();
   await time.pass(1);
-  expect(found).toEqual({ openedMs: null, toldMs: null });
+  expect(found).toEqual({ openedMs: null, toldMs: null } satisfies Silence);
   await bench.close();
 });
 
@@ -161,7 +161,7 @@ test('a Raspberry Pi: pulses as long as the relay is closed by hand, and none in
   // Nobody opens it here: there is no timer in the test.
   expect(found).toBeNull();
   await time.pass(2000);
-  expect(found).toEqual({ openedMs: null, toldMs: null });
+  expect(found).toEqual({ openedMs: null, toldMs: null } satisfies Silence);
   expect(world.contactsClosed()).toBe(false);
   await bench.close();
 });

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Ran } from '../../../../tools/flash/board-shell.ts';
 import { boardAddress, namesMembers } from '../../../../tools/flash/ssh/address.ts';
-import { rootAccess, sudoWords } from '../../../../tools/flash/ssh/sudo.ts';
+import { rootAccess, type SudoPrefix, sudoWords } from '../../../../tools/flash/ssh/sudo.ts';
 import { sshTrouble } from '../../../../tools/flash/ssh/trouble.ts';
 
 describe('an address', () => {
@@ -82,9 +82,12 @@ describe('root', () => {
     expect(sudoWords(await become('a greeting\n1000\nfree\n'))).toEqual({
       words: ['sudo', '-n'],
       first: '',
-    });
+    } satisfies SudoPrefix);
     const access = await become('1000\nasks\n');
-    expect(sudoWords(access)).toEqual({ words: ['sudo', '-k', '-S', '-p', ''], first: 'word\n' });
+    expect(sudoWords(access)).toEqual({
+      words: ['sudo', '-k', '-S', '-p', ''],
+      first: 'word\n',
+    } satisfies SudoPrefix);
     expect(asked).toEqual(['sudo -k -S -p  true < word']);
   });
 

@@ -1,4 +1,4 @@
-/** The archive around a Debian package is one that `ar` of the system reads, and half of one is none. */
+/** The system's `ar` reads our archives, and a truncated archive is rejected. */
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The files that tell a system at its first boot what it is: what is in them, and that nothing in a name gets out of its place. */
+/** The content of the first-boot files, and the escaping of user-supplied names in them. */
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ const textOf = (plan: CardPlan, path: string) => {
 };
 const paths = (plan: CardPlan) => plan.files.map(({ path }) => path);
 
-/** Names of networks: up to 32 bytes of whatever can be typed. */
+/** SSIDs: up to 32 bytes of any printable text. */
 const ssids = fc
   .string({ unit: 'grapheme', minLength: 1, maxLength: 32 })
   .filter((text) => Buffer.byteLength(text) <= 32 && !/\p{Cc}/u.test(text));
@@ -282,7 +282,9 @@ describe('the scripts', () => {
 });
 
 describe('the script for one boot of Bookworm', () => {
-  /** Runs it in a root of its own, with programs in place of those that would change this machine. */
+  /**
+   * Runs the script in a temporary root, with stubs for programs that would change this machine.
+   */
   const runIn = (name: string, arm = 'exit 0') => {
     const root = join(scratch, name);
     const boot = join(root, 'boot/firmware');

@@ -1,4 +1,4 @@
-/** What is written to an Arduino and what is not, and what is said when it goes wrong. Each test waits for its own board. */
+/** What is and is not written to an Arduino, and the errors. Each test has its own fake board. */
 
 import { describe, expect, it } from 'vitest';
 import { FLASH_BYTES } from '../../../../../hardware/board/intel-hex.ts';
@@ -11,6 +11,7 @@ import {
   program,
   type Step,
 } from '../../../../../tools/flash/arduino/program.ts';
+import type { ProgrammerError } from '../../../../../tools/flash/arduino/programmer-error.ts';
 import { hexOf } from '../../../../hardware/arduino/hex-of.ts';
 import { FakeBoard, type FakeBoardOptions } from './fake-board.ts';
 
@@ -124,7 +125,9 @@ describe.concurrent('a board that speaks no Firmata', () => {
 
   it('keeps what it has when nobody says that it may go', async ({ expect }) => {
     const { board, done } = run({ flash: filled(7) });
-    await expect(done).rejects.toMatchObject({ trouble: 'refused' });
+    await expect(done).rejects.toMatchObject({
+      trouble: 'refused',
+    } satisfies Partial<ProgrammerError>);
     await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
       `[ProgrammerError: what is on the board at /dev/ttyACM0 speaks no Firmata, so it may be somebody's own program; nothing was written. If it may go, add --force]`,
     );
@@ -180,7 +183,10 @@ describe.concurrent('what goes wrong', () => {
     options: Partial<ProgramOptions> = {},
   ): Promise<{ board: FakeBoard; message: string }> => {
     const { board, done } = run(fake, options);
-    await expect(done).rejects.toMatchObject({ name: 'ProgrammerError', trouble });
+    await expect(done).rejects.toMatchObject({
+      name: 'ProgrammerError',
+      trouble,
+    } satisfies Partial<ProgrammerError>);
     expect(board.isOpen).toBe(false);
     return { board, message: await done.then(String, (error: Error) => error.message) };
   };
