@@ -1,7 +1,7 @@
 /** A pad on the bench: manually switched power always ends, even if the operator forgets it. */
 
 import { expect, test } from 'vitest';
-import type { Silence, Silence } from '../../../../tools/bench/boards/pad-bench.ts';
+import type { Silence } from '../../../../tools/bench/boards/pad-bench.ts';
 import { PAD_PI, PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { gpioPadOnBench, padOnBench } from './stage.ts';
 
@@ -100,7 +100,10 @@ async function silence(hasFeedback: boolean): Promise<{ found: Silence; closedAf
 
 test('silence: when the feedback has seen the relay open, and when the firmware told it', async () => {
   const { found, closedAfter } = await silence(true);
-  expect(found).toEqual({ openedMs: expect.closeTo(2030, -2), toldMs: expect.closeTo(2000, -2) } satisfies Silence);
+  expect(found).toEqual({
+    openedMs: expect.closeTo(2030, -2),
+    toldMs: expect.closeTo(2000, -2),
+  } satisfies Silence);
   expect(closedAfter).toBe(false);
 });
 
