@@ -106,7 +106,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
    */
   fallSilent(): Promise<Silence> {
     const { deadMan } = this.hold!.need();
-    if (this.byHand === null) return Promise.resolve({ openedMs: null, toldMs: null });
+    if (this.byHand === null) return Promise.resolve<Silence>({ openedMs: null, toldMs: null });
     const sinceMs = this.ports.clock.nowMs();
     const { promise, resolve } = Promise.withResolvers<Silence>();
     this.ended = resolve;
