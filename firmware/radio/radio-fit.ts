@@ -1,4 +1,10 @@
-/** Whether a swarm fits the radio that it shares: told by `roost check`, and by each member at its start. */
+/**
+ * Checks whether a swarm fits its shared radio, and whether the module's settings match the timing
+ * profile. `roost check` prints the warnings, and each member logs them at start-up.
+ *
+ * Timeouts and air-time accounting come from the timing profile. A module configured to be slower
+ * makes every reply late, and exceeds the band's duty cycle unnoticed.
+ */
 
 import { memberCount, type Roster, requestNumber } from '../../src/protocol/index.ts';
 import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
@@ -13,16 +19,19 @@ import { driverOf } from './serial/open.ts';
 
 /** A HELLO or a WELCOME with a few answers. */
 const INTRODUCTION_BYTES = 50;
-/** HELLOs that one WELCOME answers, as the limit below was found with; and what a TOKEN tells of a large swarm. */
+/**
+ * The HELLOs that one WELCOME answered when the limit below was measured. Also the number of robots
+ * that a TOKEN reports on in a large swarm.
+ */
 const ANSWERS = 12;
 /**
- * How much of a channel frames at random times can fill before most of them collide: without listening first
- * (pure ALOHA, best at 18 %: Abramson 1970), and with it.
+ * The channel load at which most randomly timed frames collide: without listen-before-talk (pure
+ * ALOHA, best at 18 %: Abramson 1970), and with it.
  */
 const USABLE = { deaf: 0.2, listening: 0.5 };
 /**
- * Swarms for which this takes longer did not come together in a quarter of an hour in the simulator (hc12 and
- * lora-sf9 with 50 robots); those below did, in a few minutes at most.
+ * In the simulator, swarms above this limit did not form within 15 minutes (hc12 and lora-sf9 with
+ * 50 robots). Swarms below it formed within a few minutes.
  */
 const LONGEST_INTRODUCTION_MS = 120_000;
 
@@ -34,10 +43,12 @@ const TOLERANCE = 1.25;
 const PLENTY = 0.1;
 const LEAST_SHARE = 0.001;
 
-/** Over so long the share of time on the air is counted where the timing profile has no rule (ETSI EN 300 220-1). */
+/** The duty-cycle window where the timing profile has none (ETSI EN 300 220-1). */
 const HOUR_MS = 3_600_000;
 
-/** The radio of a swarm, by its timing profile and the rules of its band; null for one that is no shared channel. */
+/**
+ * The swarm's timing profile, adjusted for its module and band. Null if the channel is not shared.
+ */
 export function sharedProfile({
   timingProfile,
   radio,
@@ -61,7 +72,7 @@ export function sharedProfile({
   };
 }
 
-/** What a person should know before the swarm is built, each in one sentence; nothing for MQTT. */
+/** Warnings about the swarm's radio, one sentence each. Empty for MQTT. */
 export function radioWarnings(config: SwarmConfig): string[] {
   const { serial } = config.radio;
   const profile = sharedProfile(config);
@@ -88,7 +99,7 @@ export function radioWarnings(config: SwarmConfig): string[] {
   return warnings;
 }
 
-/** What a person should know, each in one sentence. `timing` is the name of the profile, `dutyShare` what the file says. */
+/** `timing` is the name of the profile, and `dutyShare` is the duty cycle from the swarm file. */
 function settingWarnings(
   serial: SerialConfig,
   timing: string,
@@ -111,7 +122,9 @@ function settingWarnings(
   return air === null ? warnings : [...warnings, air];
 }
 
-/** Of the rules of Europe; `dutyShare` null: they are kept by themselves, as far as the channel is known. */
+/**
+ * Checks the European duty cycle. If `dutyShare` is null, members apply it where the band is known.
+ */
 function airWarning(serial: SerialConfig, dutyShare: number | null): string | null {
   const kind = moduleOf(serial);
   const place = placeOf(serial);
@@ -132,14 +145,16 @@ function percent(share: number): string {
   return `${Number((share * 100).toFixed(2))} %`;
 }
 
-/** How long all members take to prove to each other that they are alive, with everybody heard at once. */
+/** The time for all members to prove their liveness to each other when all start at once. */
 export function introductionTimeMs(profile: SharedProfile, members: number): number {
   const frames = members * (1 + Math.ceil(members / ANSWERS));
   const share = profile.listenBeforeTalk === null ? USABLE.deaf : USABLE.listening;
   return (frames * endToEndMs(profile, INTRODUCTION_BYTES)) / share;
 }
 
-/** A TOKEN late in the life of a swarm, with all but its receiver waiting: no frame is longer. */
+/**
+ * The longest possible frame: a TOKEN with large counters, and all robots but its receiver queued.
+ */
 export function largestTokenBytes(roster: Roster): number {
   const robots = roster.robots.length;
   const fence = { epoch: 0xffff, counter: 0xffff_ffff };
@@ -175,7 +190,7 @@ export function largestTokenBytes(roster: Roster): number {
   return frame?.length ?? Number.POSITIVE_INFINITY;
 }
 
-/** A driver that is only asked what it can take. */
+/** A timeline that never runs, for drivers that are only asked for their limits. */
 const STOPPED = { nowMs: 0, at: () => {} };
 
 function seconds(ms: number): string {

@@ -1,6 +1,7 @@
 /**
- * What the doctor says of a radio module: it is opened as the member would, and then listened to until a frame is due. Nothing
- * is sent: whoever spoke as a member that is known elsewhere would be taken for its twin.
+ * The doctor's check of a radio module: opens the module as the member would, and listens until a
+ * frame is due. It never transmits, because peers would report a duplicate identity if the member
+ * is running elsewhere.
  */
 
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -15,36 +16,36 @@ import { FrameCodec } from '../../src/wire/frame.ts';
 import { modelRow } from './board/model.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
-/** A module is asked for its settings first. */
+/** The time allowed for configuring the module. */
 const OPENING_MS = 5000;
 
-/** What was heard until somebody of the swarm was, or the time was up. */
+/** What was received until the first frame from the swarm, or the timeout. */
 interface Heard {
-  /** Why there is no link; null when there is one. */
+  /** Why the link is down. Null while it is up. */
   trouble: string | null;
   isUp: boolean;
   /** Id of the first member whose frame was authentic. */
   member: string | null;
-  /** Frames of others: another key, another swarm, or damaged. */
+  /** The number of frames that were damaged, or had another key or swarm. */
   strangers: number;
-  /** What the driver has told of the module. */
+  /** The driver's warnings. */
   notices: string[];
 }
 
 const DEBUG_PLUG =
   'on a Raspberry Pi 5, /dev/serial0 is the debug plug: write dtparam=uart0=on into config.txt, and use /dev/ttyAMA0';
 
-/** `root` is given by tests. */
+/** Tests override `root`. */
 export function isDebugPlug(path: string, root = '/'): boolean {
   return path === '/dev/serial0' && /^Raspberry Pi 5\b/.test(modelRow(root)?.detail ?? '');
 }
 
-/** How long `echoRow` takes at most. */
+/** The maximum duration of `echoRow`. */
 export function longestListeningMs({ timing }: SwarmConfig): number {
   return OPENING_MS + longestSilenceMs(timing);
 }
 
-/** For a swarm with radio modules, as the member `id`. Throws ConfigError when its key cannot be read. */
+/** Checks the serial radio of member `id`. Throws ConfigError if the member's key is unreadable. */
 export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   const heard = await listen(config, id);
   const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
@@ -104,7 +105,7 @@ function listen(config: SwarmConfig, id: string): Promise<Heard> {
       onLink(up, reason) {
         heard.isUp = up;
         heard.trouble = up ? null : reason;
-        // It would try again for ever: what is wrong now is to be told.
+        // The link would retry forever, so report the first failure.
         if (!up) done.resolve();
       },
     },

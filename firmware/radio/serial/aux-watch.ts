@@ -1,10 +1,9 @@
 /**
- * Looks at AUX to know when a module has taken all of a frame: the pin is low while it has something
- * left to send (E22-900T22S user manual, 5.6.2).
+ * Polls a module's AUX pin, which is low while the module has data to send (E22-900T22S user
+ * manual, 5.6.2). Node.js has no event for a change of a control line.
  *
- * High alone doesn't mean that the frame has left the antenna, as the manual says itself: it says
- * that the module's buffer is empty. So the transmit queue counts the air time besides, and takes the later of both.
- * A system tells of changes of a line by no event that Node.js has, so it is looked at.
+ * A high pin means that the module's buffer is empty, not that the frame has left the antenna. The
+ * transmit queue therefore also computes the air time, and waits for the later of the two.
  */
 
 import type { Bench } from './driver.ts';
@@ -13,14 +12,14 @@ import type { InputLine } from './port.ts';
 const LOOK_EVERY_MS = 5;
 /** The pin falls some milliseconds after the first byte. */
 const FIRST_LOOK_MS = 10;
-/** Six seconds: the queue has gone on by then. */
+/** Six seconds of polling. The transmit queue has moved on by then. */
 const MOST_LOOKS = 1200;
 
 export class AuxWatch {
   private readonly bench: Bench;
   private readonly line: InputLine;
   private readonly onIdle: () => void;
-  /** Which frame is looked after; looks for an earlier one end. */
+  /** The number of the frame being watched. Incrementing it cancels earlier polls. */
   private frame = 0;
 
   constructor(bench: Bench, line: InputLine, onIdle: () => void) {
@@ -29,7 +28,7 @@ export class AuxWatch {
     this.onIdle = onIdle;
   }
 
-  /** Null when the line can be read. */
+  /** An error message if the line cannot be read, otherwise null. */
   async trouble(): Promise<string | null> {
     if ((await this.bench.port.readLine(this.line)) !== null) return null;
     const name = this.line.toUpperCase();

@@ -1,6 +1,7 @@
 /**
- * Where a module sends, and how much of the time Europe allows there (ERC/REC 70-03, annex 1, and the harmonised bands of
- * EN 300 220-2). Other countries have other rules, and other bands none that we know.
+ * The frequency that a module transmits on, and the duty cycle that Europe allows there (ERC/REC
+ * 70-03, annex 1, and the harmonised bands of EN 300 220-2). Rules of other regions and bands are
+ * not modelled.
  */
 
 import type { SerialConfig } from './config.ts';
@@ -20,18 +21,18 @@ const PARTS: readonly Part[] = [
   { fromMhz: 869.4, toMhz: 869.65, share: 0.1 },
   { fromMhz: 869.7, toMhz: 870, share: 0.01 },
 ];
-/** What lies between the parts is for alarms, with less than this in most of it. */
+/** The gaps between the sub-bands are reserved for alarms, mostly with an even lower duty cycle. */
 const BETWEEN = { fromMhz: 863, toMhz: 870, share: 0.001 };
 
 const DEFAULT_BANDWIDTH_KHZ = 125;
 
 export interface Place {
   readonly mhz: number;
-  /** Of the time, in Europe. */
+  /** The duty cycle allowed in Europe, 0 to 1. */
   readonly share: number;
 }
 
-/** Null where the file does not say, or the band has no rule that we know. */
+/** Null if the settings specify no frequency, or the band has no known rule. */
 export function placeOf(serial: SerialConfig): Place | null {
   const kind = moduleOf(serial);
   const halfMhz = (kind.bandwidthKhz?.(serial) ?? DEFAULT_BANDWIDTH_KHZ) / 2000;

@@ -1,15 +1,15 @@
 /**
- * Tells when bytes come for a long while and no frame is in them: most often the speed of the port is
- * not that of the module, or others use the channel.
+ * Warns when bytes keep arriving but contain no frame. Usually the port's baud rate differs from
+ * the module's, or another system uses the channel.
  */
 
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
-/** Some frames' worth: less may be noise while the channel is idle. */
+/** A few frames' worth. Less may be noise on an idle channel. */
 const ENOUGH_BYTES = 200;
-/** A burst of somebody else is over by then. */
+/** Longer than a burst from another system. */
 const LONG_MS = 10_000;
-/** After such a silence, what came before has nothing to do with what comes now. */
+/** After a silence this long, the count starts again. */
 const FORGET_MS = 60_000;
 
 export const NO_FRAMES = 'bytes come, and no frame in them: is the baud rate right?';
@@ -22,7 +22,7 @@ export class BaudWatch {
   private lastMs = 0;
   private told = false;
 
-  /** `tell` is called once between two frames. */
+  /** The callback is called at most once between two frames. */
   constructor(timeline: Timeline, tell: (text: string) => void) {
     this.timeline = timeline;
     this.tell = tell;

@@ -1,6 +1,6 @@
 /**
- * Tells when a radio that is ready hears nobody for long. The lock on a port binds only those who ask for it: another program
- * that has it open as well takes bytes away, and neither notices.
+ * Warns when a ready radio receives nothing for a long time. Port locks are advisory, so one cause
+ * is another program that has the port open and consumes its bytes unnoticed.
  */
 
 import { holderOf, type PortHolder } from '../../../hardware/serial/port-holder.ts';
@@ -9,14 +9,14 @@ import type { Timeline } from '../../../src/radio/timeline.ts';
 export interface DeafWatchOptions {
   readonly timeline: Timeline;
   readonly afterMs: number;
-  /** Of the port. */
+  /** The path of the serial port. */
   readonly path: string;
   readonly tell: (text: string) => void;
-  /** Given by tests. */
+  /** Replaced in tests. */
   readonly whoElse?: (path: string) => Promise<PortHolder | null>;
 }
 
-/** What another program does to a port; null when there is none. */
+/** A message that names another program holding the port, or null if there is none. */
 export async function eaterOf(path: string, whoElse = holderOf): Promise<string | null> {
   const holder = await whoElse(path);
   if (holder === null) return null;
@@ -26,7 +26,7 @@ export async function eaterOf(path: string, whoElse = holderOf): Promise<string 
 
 export class DeafWatch {
   private readonly options: DeafWatchOptions;
-  /** Since then nobody was heard; null while it does not matter, or was told. */
+  /** The start of the silence. Null while the link is down, and after the warning. */
   private sinceMs: number | null = null;
   private isWaiting = false;
 

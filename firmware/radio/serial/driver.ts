@@ -1,8 +1,8 @@
 /**
- * What a driver for one family of modules is, to the link that runs it.
+ * The interface between the serial link and the driver for one family of modules.
  *
- * A driver is asked for a session each time the port has been opened. A session knows nothing of
- * earlier ones, so that half an answer or a frame of an earlier life can't reach into the next.
+ * The link starts a new session each time it opens the port. Sessions share no state, so a partial
+ * reply or frame cannot leak from one connection into the next.
  */
 
 import type { SharedProfile, Uart } from '../../../src/radio/profile.ts';
@@ -11,9 +11,9 @@ import type { Completion } from '../../../src/radio/transmit.ts';
 import type { Port } from './port.ts';
 
 export interface ModuleDriver {
-  /** The most bytes of a frame before it is packed. */
+  /** The maximum size of a frame before packing. */
   readonly mtuBytes: number;
-  /** The air as this driver uses it: its sizes are those of packed frames. */
+  /** The radio profile as this driver uses it. Sizes refer to packed frames. */
   readonly profile: SharedProfile;
   readonly completion: Completion;
   /** The bytes that go over the air for a frame of at most `mtuBytes`. */
@@ -21,7 +21,7 @@ export interface ModuleDriver {
   begin(port: Port, events: SessionEvents): Session;
 }
 
-/** The UART of a radio, at the speed of the port and with what this driver puts around a frame on it. */
+/** The profile's UART, with the port's baud rate and this driver's framing overhead. */
 export function uartOf(
   { uart }: SharedProfile,
   { baud, framingBytes, onAir }: { baud: number; framingBytes: number; onAir: boolean },
@@ -30,28 +30,28 @@ export function uartOf(
 }
 
 export interface SessionEvents {
-  /** A frame was heard, which took so many packed bytes. */
+  /** A frame was received. `packedBytes` is its size on the air. */
   onFrame(frame: Uint8Array, packedBytes: number): void;
   onDrop(reason: string, bytes: number): void;
-  /** The module has sent the frame that was put last, or has given it up. */
+  /** The module has sent or abandoned the last frame. */
   onFinished(): void;
-  /** Something that a person should know, in plain words; the session goes on. */
+  /** A warning for the operator. The session continues. */
   onNotice(text: string): void;
-  /** The session can't go on: it is ended, and another one begun. */
+  /** The session has failed. The link ends it and starts a new one. */
   onTrouble(reason: string): void;
 }
 
 export interface Session {
-  /** Sets the module up: null when it is ready to send, or what is wrong in plain words. */
+  /** Configures the module. Resolves to an error message, or to null when it is ready to send. */
   ready(): Promise<string | null>;
   onData(bytes: Uint8Array): void;
   /** Hands one packed frame to the module. */
   put(packed: Uint8Array): void;
-  /** Ends all waiting. */
+  /** Cancels all pending waits. */
   end(): void;
 }
 
-/** What a session works with while it sets a module up. */
+/** The resources that a session uses to configure a module. */
 export interface Bench {
   readonly port: Port;
   readonly timeline: Timeline;

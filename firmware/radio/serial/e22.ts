@@ -1,9 +1,9 @@
 /**
- * Sets up an Ebyte E22 through its registers, while M1 is high and M0 low (E22-900T22S user manual,
- * chapter 7).
+ * The Ebyte E22 (SX1262 or SX1268). It is configured through registers while M1 is high and M0 is
+ * low (E22-900T22S user manual, chapter 7).
  *
- * What already is as it should be isn't written, since the module keeps it in flash. The key of its
- * own encryption can't be read and isn't touched.
+ * The registers are stored in flash, so they are written only if they differ. The module's own
+ * encryption key cannot be read and is left unchanged.
  */
 
 import {
@@ -26,7 +26,7 @@ import { transparentKind } from './transparent.ts';
 const REGISTERS = 7;
 const READ = [0xc1, 0x00, REGISTERS];
 const WRITE = [0xc0, 0x00, REGISTERS];
-/** An answer repeats the head of the question, as C1. */
+/** A reply repeats the request's header, with C1 as the command. */
 const ANSWER = READ;
 
 const WIRES = 'M1 wired to the line that lines.set names, M0 to ground';
@@ -93,7 +93,6 @@ export const E22 = transparentKind({
   listensOnLora: ({ module }) => module.listen === true,
 });
 
-/** Null when the module is as the settings want it, or what is wrong. */
 async function setUpE22(settings: E22Settings, bench: ModuleBench): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
@@ -112,7 +111,7 @@ async function setUpE22(settings: E22Settings, bench: ModuleBench): Promise<stri
   });
 }
 
-/** The registers as they should be: those given, with what the settings and the driver want changed. */
+/** The present registers, with the changes that the settings and the driver require. */
 export function e22Registers(
   present: ArrayLike<number>,
   settings: E22Settings,
@@ -130,14 +129,14 @@ export function e22Registers(
   ];
   if (address !== null) [high, low] = [address >> 8, address & 0xff];
   netId = network ?? netId;
-  // REG0: speed of the UART, 8N1, rate on the air.
+  // REG0: baud rate, 8N1, air rate.
   const rate = airRate === null ? uart & 7 : E22_AIR_RATES.indexOf(airRate);
   uart = (EBYTE_BAUDS.indexOf(baud) << 5) | rate;
-  // REG1: packets of 240 bytes, which a frame fits in; power in the last two bits.
+  // REG1: 240-byte packets, so that a frame fits in one. The last two bits are the power.
   packet &= 0x3f;
   if (powerDbm !== null) packet = (packet & ~3) | powerCode(E22_POWERS, powerDbm);
   place = channel ?? place;
-  // REG3: no byte of signal strength after each frame, transparent, no repeating; bit 4 listens.
+  // REG3: no RSSI byte, transparent mode, no repeater. Bit 4 is listen before talk.
   mode &= ~0xe0;
   if (listen !== null) mode = listen ? mode | 0x10 : mode & ~0x10;
   return [high, low, netId, uart, packet, place, mode];

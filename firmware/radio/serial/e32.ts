@@ -1,9 +1,9 @@
 /**
- * Sets up an Ebyte E32 through its parameters, while M0 and M1 are high (E32-433T20D user manual,
- * chapter 7).
+ * The Ebyte E32 (SX1276 or SX1278). It is configured through parameters while M0 and M1 are high
+ * (E32-433T20D user manual, chapter 7).
  *
- * What already is as it should be isn't written, since the module keeps it in flash. Versions
- * differ in how they answer a write, so the parameters are read again after it.
+ * The parameters are stored in flash, so they are written only if they differ. Versions reply to a
+ * write in different ways, so the parameters are read back afterwards.
  */
 
 import {
@@ -23,9 +23,9 @@ import type { OutputLine } from './port.ts';
 import { transparentKind } from './transparent.ts';
 
 const READ = [0xc1, 0xc1, 0xc1];
-/** Parameters that the module keeps without power. */
+/** The header of parameters that survive a power loss. */
 const SAVED = 0xc0;
-/** A head and five parameters: ADDH, ADDL, SPED, CHAN, OPTION. */
+/** A header and five parameters: ADDH, ADDL, SPED, CHAN, OPTION. */
 const LENGTH = 6;
 const WRITE_MS = 250;
 
@@ -87,7 +87,6 @@ export const E32 = transparentKind({
   airtime: ebyteAirtime,
 });
 
-/** Null when the module is as the settings want it, or what is wrong. */
 async function setUpE32(settings: E32Settings, bench: ModuleBench): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
@@ -106,13 +105,13 @@ async function setUpE32(settings: E32Settings, bench: ModuleBench): Promise<stri
   });
 }
 
-/** The five parameters; the head says whether they would outlast a power cut. */
+/** Reads the five parameters, without their header. */
 async function read(bench: ModuleBench): Promise<Uint8Array | null> {
   const saved = await askBytes(bench, READ, [SAVED], LENGTH);
   return saved === null ? null : saved.slice(1);
 }
 
-/** The parameters as they should be: those given, with what the settings and the driver want changed. */
+/** The present parameters, with the changes that the settings and the driver require. */
 export function e32Parameters(
   present: ArrayLike<number>,
   { address, airRate, channel, powerDbm }: E32Settings,
@@ -126,7 +125,7 @@ export function e32Parameters(
     number,
   ];
   if (address !== null) [high, low] = [address >> 8, address & 0xff];
-  // SPED: 8N1, speed of the UART, rate on the air.
+  // SPED: 8N1, baud rate, air rate.
   const rate = airRate === null ? speed & 7 : E32_AIR_RATES.indexOf(airRate);
   speed = (EBYTE_BAUDS.indexOf(baud) << 3) | rate;
   place = channel ?? place;

@@ -1,6 +1,6 @@
 /**
- * What the modules of Ebyte share: registers that are read and written as bytes, at 9600 baud, in
- * a mode that the pins M0 and M1 choose (E22-900T22S and E32-433T20D user manuals, chapters 6 and 7).
+ * Code shared by the Ebyte modules. Their registers are read and written as bytes at 9600 baud, in
+ * a mode selected by pins M0 and M1 (E22-900T22S and E32-433T20D user manuals, chapters 6 and 7).
  */
 
 import { type Airtime, airtimeMs } from '../../../src/radio/airtime.ts';
@@ -8,9 +8,9 @@ import { driveLine, type ModuleBench, noAnswer, useBaud } from './module-bench.t
 import type { OutputLine } from './port.ts';
 import type { TransparentConfig } from './transparent.ts';
 
-/** The registers are written and read at this speed only, whatever the module's own. */
+/** Registers are accessed only at this baud rate, regardless of the configured one. */
 const SETTING_BAUD = 9600;
-/** A change of mode: 2 ms, and up to 90 ms while the module reads its registers. */
+/** A mode change takes 2 ms, and up to 90 ms while the module loads its registers. */
 const SWITCH_MS = 120;
 const ANSWER_MS = 500;
 
@@ -46,8 +46,8 @@ export function unknownChannelWarning({
 }
 
 /**
- * Holds the pin high, lets `work` speak with the module, and lets the pin go. High is the line not
- * asserted; a port that is just opened has it low, and the module in operation.
+ * Runs `work` with the mode pin held high, which means that the line is deasserted. A newly opened
+ * port asserts the line, so the module starts in normal mode.
  */
 export async function inSettingMode(
   bench: ModuleBench,
@@ -64,7 +64,7 @@ export async function inSettingMode(
   return trouble ?? back;
 }
 
-/** Asks, and waits for an answer that begins as given and has the length given. */
+/** Sends a request, and waits for a reply of `length` bytes that begins with `start`. */
 export async function askBytes(
   { inbox, port }: ModuleBench,
   question: readonly number[],
@@ -89,7 +89,7 @@ export function noRegisters(module: string, pins: string, { inbox }: ModuleBench
   return noAnswer(module, 'when asked for its registers', inbox, `are ${pins}, and TX to RX?`);
 }
 
-/** The code of a power in dBm: its place in one of the rows. */
+/** The register code of a power in dBm: its index in one of the rows. */
 export function powerCode(rows: readonly (readonly number[])[], powerDbm: number): number {
   return Math.max(...rows.map((row) => row.indexOf(powerDbm)));
 }

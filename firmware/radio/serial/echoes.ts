@@ -1,9 +1,9 @@
 /**
- * Knows one's own frames again when the medium gives them back: bridges that repeat what they are
- * given, wires with two ends.
+ * Recognizes this member's own frames when the medium returns them, as some bridges and two-ended
+ * wires do.
  *
- * Two frames of two members never are the same bytes (source, number and tag), so one that equals
- * what was just sent is an echo.
+ * Frames of different members always differ (source, sequence number and tag), so a frame that
+ * equals a recently sent one is an echo.
  */
 
 import { encodeCobs } from '../../../src/wire/cobs.ts';
@@ -14,13 +14,13 @@ const REMEMBERED = 8;
 export class Echoes {
   private readonly frames: Uint8Array[] = [];
 
-  /** The frame as COBS has it. */
+  /** Remembers a COBS-encoded frame. */
   sent(packed: Uint8Array): void {
     this.frames.push(packed);
     if (this.frames.length > REMEMBERED) this.frames.shift();
   }
 
-  /** Whether the frame was sent from here. Each is known once: said twice, it isn't an echo. */
+  /** Whether this member sent the frame. Each sent frame matches only once. */
   isEcho(frame: Uint8Array): boolean {
     if (this.frames.length === 0 || frame.length === 0) return false;
     const packed = encodeCobs(frame);

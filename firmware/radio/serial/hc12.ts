@@ -1,8 +1,8 @@
 /**
- * Sets up an HC-12 through its pin SET: low, it takes AT commands in place of frames (HC-12 user manual
+ * The HC-12. It accepts AT commands instead of data while its SET pin is low (HC-12 user manual
  * v2.4, "Module parameter setting AT command").
  *
- * What already is as it should be isn't written, since the module keeps its settings in flash.
+ * Settings are stored in flash, so they are written only if they differ.
  */
 
 import { ascii, linesOf, shown } from './inbox.ts';
@@ -19,7 +19,7 @@ const AGAIN_MS = 220;
 const ANSWER_MS = 300;
 /** AT+RX is answered in four lines. */
 const SETTINGS_LINES = 4;
-/** What SET low at power-up, and AT+DEFAULT, lead to; and to what modes FU2 and FU4 lower it. */
+/** 9600 follows SET low at power-up or AT+DEFAULT. Modes FU2 and FU4 force 4800 and 1200. */
 const LIKELY_BAUDS = [9600, 4800, 1200];
 
 /** Transmit power in dBm of AT+P1 to AT+P8. */
@@ -84,11 +84,10 @@ function hc12Rate({ mode }: Hc12Settings, baud: number): number {
   return baud <= 38_400 ? 58_000 : 236_000;
 }
 
-/** Null when the module is as the settings want it, or what is wrong. */
 async function setUpHc12(settings: Hc12Settings, bench: ModuleBench): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
-  // The port was opened with the line asserted, which is SET low: out of it first, for a clean start.
+  // Opening the port asserted the line, which pulls SET low. Release it first for a clean start.
   const noLine = await driveLine(bench, setLine, false);
   if (noLine !== null) return noLine;
   await bench.inbox.pause(AGAIN_MS);
@@ -113,14 +112,14 @@ async function write(settings: Hc12Settings, bench: ModuleBench): Promise<string
     if (present.some(isPresent)) continue;
     const [answer = null] = (await ask(bench, command, 1)) ?? [];
     if (answer === null) return noAnswer('the HC-12', command, bench.inbox, 'is its power steady?');
-    // Some versions answer with more after it, but never with less.
+    // Some versions append text to the reply, but none shortens it.
     if (!answer.startsWith(`OK+${command.slice('AT+'.length)}`))
       return `the HC-12 answered ${shown(answer)} to ${command}: it does not take this setting`;
   }
   return null;
 }
 
-/** The speed at which it answers, the port's own first; null when it answers at none. */
+/** The baud rate at which the module replies, or null. The configured rate is tried first. */
 async function findBaud(bench: ModuleBench): Promise<number | null> {
   for (const baud of new Set([bench.baud, ...LIKELY_BAUDS])) {
     if ((await useBaud(bench, baud)) !== null) continue;
@@ -134,11 +133,11 @@ async function findBaud(bench: ModuleBench): Promise<number | null> {
 
 interface Wanted {
   readonly command: string;
-  /** Whether a line of the answer to AT+RX says that it is so already. */
+  /** Whether a line of the reply to AT+RX shows that the setting is already in effect. */
   readonly isPresent: (line: string) => boolean;
 }
 
-/** The mode first, since it limits the speeds; the new speed holds when SET is high again. */
+/** The mode comes first because it limits the baud rate. A new rate applies once SET is high. */
 function wanted({ mode, channel, powerDbm }: Hc12Settings, baud: number): Wanted[] {
   const found: Wanted[] = [];
   const add = (setting: string, isPresent = (line: string) => line === `OK+${setting}`) =>
@@ -147,22 +146,22 @@ function wanted({ mode, channel, powerDbm }: Hc12Settings, baud: number): Wanted
   add(`B${baud}`);
   if (channel !== null) {
     const setting = `C${String(channel).padStart(3, '0')}`;
-    // Some versions say RC when they are asked.
+    // Some versions reply with RC instead of C.
     add(setting, (line) => [`OK+${setting}`, `OK+R${setting}`].includes(line));
   }
   if (powerDbm !== null) {
     const level = HC12_POWERS.indexOf(powerDbm) + 1;
-    // As +02dBm in some versions.
+    // Some versions pad the value, as in +02dBm.
     add(`P${level}`, (line) => Number(/^OK\+RP:([+-]\d+)dBm$/.exec(line)?.[1]) === powerDbm);
   }
   return found;
 }
 
-/** So many lines of answer, or those that came in time; null for none. */
+/** Sends a command and waits for at least `lines` lines. Null on timeout. */
 async function ask(bench: ModuleBench, command: string, lines: number): Promise<string[] | null> {
   const { inbox, port } = bench;
   inbox.clear();
-  // The manual knows no end of a command; all versions take this one.
+  // The manual specifies no command terminator, but all versions accept CR LF.
   port.write(ascii(`${command}\r\n`));
   const enough = (held: Uint8Array) => {
     const found = linesOf(held);

@@ -1,13 +1,13 @@
 /**
- * What a module says while it is asked: holds the bytes until they make an answer, or the time is up.
+ * Buffers a module's output until it contains the reply to a command, or a timeout expires.
  *
- * A module may say other things first, an echo, a frame from the air, noise, so the asker looks at
- * all that has come since it asked.
+ * An echo, a received frame or noise may precede the reply, so the caller searches everything that
+ * arrived since the command.
  */
 
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
-/** Longer than any answer; what comes first is given up for what comes last. */
+/** Longer than any reply. When the buffer is full, the oldest bytes are dropped. */
 const HELD_BYTES = 1024;
 
 export class Inbox {
@@ -32,12 +32,12 @@ export class Inbox {
     this.held = new Uint8Array(0);
   }
 
-  /** So many bytes came since the last `clear`, at most 1024 of them held. */
+  /** The number of bytes buffered since the last `clear`. */
   get size(): number {
     return this.held.length;
   }
 
-  /** What `find` makes of the bytes, as soon as that is not null; null when the time is up. */
+  /** Resolves to the first non-null result of `find`, or to null on timeout. */
   wait<Answer>(
     find: (held: Uint8Array) => Answer | null,
     withinMs: number,
@@ -58,35 +58,34 @@ export class Inbox {
     });
   }
 
-  /** Resolves after so long, or at the end. */
+  /** Resolves after `forMs`, or earlier if `end` is called. */
   async pause(forMs: number): Promise<void> {
     await this.wait(() => null, forMs);
   }
 
-  /** Nobody waits any longer, now or later. */
+  /** Cancels the current wait and all future ones. */
   end(): void {
     this.ended = true;
     this.look?.();
   }
 }
 
-/** The lines that came, without those that are not finished and the empty ones. */
+/** The complete, non-empty lines in the buffer. */
 export function linesOf(held: Uint8Array): string[] {
   const lines = latin(held).split(/[\r\n]+/);
   return lines.slice(0, -1).filter((line) => line !== '');
 }
 
-/** Bytes as text, each byte one character, so that noise is no error. */
+/** Decodes one character per byte, so that noise cannot cause a decoding error. */
 export function latin(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes);
 }
 
-/** Text of plain characters as bytes. */
 export function ascii(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-/** Text of a module for a message: short, and without control characters. */
+/** Shortens a module's output and replaces its control characters, for use in a message. */
 export function shown(text: string): string {
   const plain = text.replace(/[^\x20-\x7e]+/g, '.');
   return plain.length > 60 ? `${plain.slice(0, 60)}...` : plain;

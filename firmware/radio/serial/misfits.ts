@@ -1,6 +1,6 @@
 /**
- * What is wrong with `serial:` of swarm.yaml although its shape is right: settings that the module has not,
- * values that it does not take, and pins that it needs.
+ * Validates `radio.serial` against the record of its module: unsupported settings, values out of
+ * range, and missing or superfluous control lines.
  */
 
 import type { Limit, ModuleKind, PortConfig, PortFile, SettingWarning } from './module-kind.ts';
@@ -11,7 +11,7 @@ export type SettingsFile = ModuleSelector & PortFile;
 
 export interface Misfit {
   readonly key: string;
-  /** What is wrong, `; `, and the mend; or only the mend. */
+  /** The problem and its fix, separated by `; `, or only the fix. */
   readonly message: string;
 }
 
@@ -35,7 +35,7 @@ export function misfits(file: SettingsFile): Misfit[] {
   return [...found, ...lineMisfits(file, kind)];
 }
 
-/** Values that are accepted, although the module does something else than they say. */
+/** Warns of valid values that the module does not apply as written. */
 export function doubtfulSettings(file: SettingsFile): SettingWarning[] {
   const warning = moduleOfFile(file).settingWarning?.(file);
   return warning ? [warning] : [];
@@ -50,7 +50,7 @@ function noSetting(kind: ModuleKind<PortConfig>, key: string): string {
   return `${kind.label} has no such setting; leave it out, or use ${known.join(', ')}`;
 }
 
-/** What the rule allows, when the value is something else. */
+/** Describes the allowed values if `value` is not one of them, otherwise null. */
 function limitOf(rule: Limit, value: number): string | null {
   if ('oneOf' in rule) return rule.oneOf.includes(value) ? null : `one of ${rule.oneOf.join(', ')}`;
   return value >= rule.from && value <= rule.to ? null : `${rule.from} to ${rule.to}`;

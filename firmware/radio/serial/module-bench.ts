@@ -1,6 +1,4 @@
-/**
- * What setting a transparent module up works with, and the steps that all modules share.
- */
+/** The context and the shared steps for configuring a transparent module. */
 
 import type { Bench } from './driver.ts';
 import type { Inbox } from './inbox.ts';
@@ -8,11 +6,11 @@ import type { OutputLine } from './port.ts';
 
 export interface ModuleBench extends Bench {
   readonly inbox: Inbox;
-  /** The speed of the port in operation; it is open at it. */
+  /** The operating baud rate, at which the port was opened. */
   readonly baud: number;
 }
 
-/** Drives the line that a module's pin is wired to; in plain words when the port has no such line. */
+/** Drives the line that a module's pin is wired to. Resolves to an error message or null. */
 export async function driveLine(
   { port }: Bench,
   line: OutputLine,
@@ -25,12 +23,12 @@ export async function driveLine(
   );
 }
 
-/** Changes the speed of the port; in plain words when it can't. */
+/** Changes the port's baud rate. Resolves to an error message or null. */
 export async function useBaud({ port }: Bench, baud: number): Promise<string | null> {
   return (await port.setBaud(baud)) ? null : `the port can't do ${baud} baud; choose another baud`;
 }
 
-/** Bytes came at the wrong time or the wrong speed, or none at all. */
+/** The error message for a missing reply. It distinguishes garbage from silence. */
 export function noAnswer(module: string, question: string, inbox: Inbox, hint: string): string {
   if (inbox.size > 0) return `${module} answered ${question} with garbage: is the baud rate right?`;
   return `${module} does not answer ${question}: ${hint}`;

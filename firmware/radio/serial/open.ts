@@ -1,6 +1,6 @@
 /**
- * A radio module at a serial port, as a Radio: the driver of its family, the queue that paces what is
- * sent, and the link that keeps the port going.
+ * Implements `Radio` for a module on a serial port. It combines the module's driver, the transmit
+ * queue that paces frames, and the link that keeps the port open.
  */
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
@@ -18,43 +18,43 @@ import { openSerialPort } from './serialport-port.ts';
 const FIRST_RETRY_MS = 100;
 const LONGEST_RETRY_MS = 5000;
 
-/** A radio that can tell reports too, as the channel has room. */
+/** A radio that also sends telemetry reports when the channel has spare capacity. */
 export interface SerialRadio extends Radio {
   /**
-   * Where reports come from: asked for one frame at a time, and only while the link is up. Null when
-   * there is none; then it is asked again after `wake`.
+   * Sets the source of reports. It is asked for one frame at a time, and only while the link is up.
+   * After it returns null, it is not asked again until `wake`.
    */
   setReports(next: (() => Uint8Array | null) | null): void;
-  /** There may be a report now. */
+  /** Signals that a report may be available. */
   wake(): void;
-  /** Frames that wait until the module is free. */
+  /** The number of frames waiting for the module. */
   readonly unsent: number;
 }
 
 export interface SerialRadioOptions {
   readonly config: SerialConfig;
-  /** The radio that the modules are; the driver adds what it puts around a frame. */
+  /** The radio profile without the driver's framing overhead. */
   readonly profile: SharedProfile;
   readonly listener: RadioListener;
   readonly timeline: Timeline;
-  /** Something that a person should know, in plain words, although the link stands. */
+  /** A warning for the operator that does not take the link down. */
   readonly onNotice?: (text: string) => void;
-  /** A frame of so many bytes on the air will not be sent. */
+  /** A frame was dropped before transmission. `bytes` is its size on the air. */
   readonly onUnsent?: (reason: UnsentReason, bytes: number) => void;
-  /** What reports may take of the channel; src/radio/transmit.ts has the default. */
+  /** The share of the channel that reports may use. The default is in src/radio/transmit.ts. */
   readonly reportShare?: number;
-  /** How long to keep silent after a frame of so many bytes on the air: where a relay repeats it. */
+  /** How long to stay silent after a frame of this size, so that a repeater can forward it. */
   readonly holdOffMs?: (bytes: number) => number;
-  /** Fractions in [0, 1): for the waits between tries. */
+  /** Random numbers in [0, 1), for back-off jitter. */
   readonly fraction?: () => number;
   readonly openPort?: OpenPort | undefined;
-  /** Nobody is heard for so long: that is told, with what may be the cause. Never without it. */
+  /** Warns, with a likely cause, after this long without a frame. Absent: no warning. */
   readonly deafAfterMs?: number;
   readonly firstRetryMs?: number;
   readonly longestRetryMs?: number;
 }
 
-/** The driver that the configuration names. */
+/** Creates the driver of the configured module. Does no I/O. */
 export function driverOf(
   config: SerialConfig,
   profile: SharedProfile,
@@ -64,8 +64,8 @@ export function driverOf(
 }
 
 /**
- * Opens the port, and opens it again for as long as the radio is open; never throws. The listener's
- * onLink(false) before the first onLink(true) says why there is no link yet.
+ * Opens the port, and reopens it until the radio is closed. Never throws: a call of onLink(false)
+ * before the first onLink(true) reports why there is no link yet.
  */
 export function openSerialRadio(options: SerialRadioOptions): SerialRadio {
   return new ModuleRadio(options);
@@ -137,7 +137,7 @@ class ModuleRadio implements SerialRadio {
       onUp: () => {
         this.deafness?.begin();
         listener.onLink(true, 'the module is ready');
-        // Whoever was told may have closed the radio.
+        // The listener may have closed the radio.
         if (this.link.isUp) this.queue.setReports(this.reports);
       },
       onDown: (reason) => {
@@ -154,7 +154,7 @@ class ModuleRadio implements SerialRadio {
 
   setReports(next: (() => Uint8Array | null) | null): void {
     this.reports = next && (() => this.packedReport(next));
-    // Asked for while the link is down, a report would be lost.
+    // A report taken while the link is down would be lost.
     if (this.link.isUp) this.queue.setReports(this.reports);
   }
 
@@ -175,7 +175,7 @@ class ModuleRadio implements SerialRadio {
     return false;
   }
 
-  /** The next report; one that is too long is lost, and the source asked again after `wake`. */
+  /** The next report, packed. An oversized one is dropped, and the source rests until `wake`. */
   private packedReport(next: () => Uint8Array | null): Uint8Array | null {
     const report = next();
     return report !== null && this.fits(report) ? this.driver.pack(report) : null;

@@ -1,37 +1,35 @@
-/**
- * What the drivers need of a serial port; serialport-port.ts has the real one, tests have their own.
- */
+/** The serial port interface that drivers use. serialport-port.ts implements it for real ports. */
 
 /** Control lines that the computer drives. */
 export type OutputLine = 'rts' | 'dtr';
 /** Control lines that the computer reads. */
 export type InputLine = 'cts' | 'dsr';
 
-/** A port that is open. Nothing of it throws: a port that breaks tells its listener. */
+/** An open port. No method throws: failures are reported to the listener. */
 export interface Port {
-  /** Hands bytes to the system now. Lost when the port is broken, or so stuck that bytes pile up. */
+  /** Writes immediately. The bytes are dropped if the port has failed or its backlog is full. */
   write(bytes: Uint8Array): void;
   /**
-   * Drives a line; asserted is a LOW level at the pins of a TTL adapter, and both lines are asserted
-   * when the port has just been opened. False: the port has no such line (a pty has none).
+   * Drives a line. Asserted is LOW at the pins of a TTL adapter, and opening the port asserts both
+   * lines. False if the port has no such line, as with a pty.
    */
   setLine(line: OutputLine, asserted: boolean): Promise<boolean>;
-  /** Whether a line is asserted, which is a LOW level at the pin; null: the port has no such line. */
+  /** Whether a line is asserted (LOW at the pin). Null if the port has no such line. */
   readLine(line: InputLine): Promise<boolean | null>;
-  /** Changes the speed from now on; false: the port can't. */
+  /** Changes the baud rate. False if the port does not support it. */
   setBaud(baud: number): Promise<boolean>;
-  /** Lets the last bytes out, for half a second at most, and gives the port back. */
+  /** Drains pending bytes for at most half a second, then closes the port. */
   close(): Promise<void>;
 }
 
 export interface PortListener {
-  /** `bytes` may be used by the port again after the call. */
+  /** The port may reuse `bytes` after the call. */
   onData(bytes: Uint8Array): void;
-  /** The port is gone, for the reason given in plain words; not called after close(). */
+  /** The port has failed, for a human-readable reason. Not called after close(). */
   onGone(reason: string): void;
 }
 
-/** A port, or in plain words why there is none. */
+/** Resolves to the port, or to an error message. */
 export type OpenPort = (
   at: { readonly path: string; readonly baud: number },
   listener: PortListener,

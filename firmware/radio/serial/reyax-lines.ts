@@ -1,23 +1,23 @@
 /**
- * Takes what a REYAX module says apart: lines, and received data whose length stands before it.
+ * Parses the output of a REYAX module into lines and length-prefixed received data.
  *
- * The data may hold anything, commas and ends of lines too, so it is counted and not searched. What
- * doesn't fit costs the line that it stands in, and no more.
+ * The data may contain commas and line endings, so it is delimited by its length. Malformed input
+ * discards only the line that contains it.
  */
 
 import { latin } from './inbox.ts';
 
 export type ReyaxSaid =
-  /** A line, without its end. */
+  /** A line, without its terminator. */
   | { readonly said: 'line'; readonly line: string }
   /** +RCV=address,length,data,rssi,snr. */
   | { readonly said: 'received'; readonly data: string }
-  /** Bytes that make neither. */
+  /** Bytes that are neither. */
   | { readonly said: 'noise'; readonly bytes: number };
 
-/** The longest that the module takes and gives (RYLR998 AT command guide, AT+SEND). */
+/** The maximum payload (RYLR998 AT command guide, AT+SEND). */
 export const REYAX_DATA_BYTES = 240;
-/** Data, and around it at most `+RCV=65535,240,` and `,-128,-128` with the end of the line. */
+/** The payload, plus at most `+RCV=65535,240,` before it and `,-128,-128` and CR LF after it. */
 const HELD_BYTES = REYAX_DATA_BYTES + 40;
 
 const HEAD = /^\+RCV=(\d{1,5}),(\d{1,3}),/;
@@ -25,14 +25,14 @@ const HEAD_LENGTH = '+RCV=65535,240,'.length;
 const TAIL = /^,-?\d{1,4},-?\d{1,4}\r?\n/;
 const TAIL_LENGTH = ',-1280,-1280\r\n'.length;
 
-/** The characters that the module needs; text with one byte a character. */
+/** A streaming parser with a bounded buffer. It holds one character per byte. */
 export class ReyaxLines {
   private held = '';
-  /** So many bytes of a line that is too long were let go: all up to its end is noise. */
+  /** Bytes discarded from an overlong line. The rest of that line is noise too. */
   private lost = 0;
 
   push(bytes: Uint8Array, on: (said: ReyaxSaid) => void): void {
-    // In pieces, so that what is held stays short whatever comes at once.
+    // Process the input in chunks, so that the buffer stays bounded.
     for (let from = 0; from < bytes.length; from += HELD_BYTES) {
       this.held += latin(bytes.subarray(from, from + HELD_BYTES));
       this.takeAll(on);
@@ -52,7 +52,7 @@ export class ReyaxLines {
     this.held = '';
   }
 
-  /** Takes one thing from `at` on and returns its length; 0 when it has not come completely. */
+  /** Consumes one item at `at` and returns its length, or 0 if the item is incomplete. */
   private take(at: number, on: (said: ReyaxSaid) => void): number {
     const rest = this.held.slice(at);
     const received = this.lost > 0 ? null : receivedIn(rest);
@@ -72,11 +72,11 @@ export class ReyaxLines {
   }
 }
 
-/** Received data at the start of the text; null when there is something else. */
+/** Parses a +RCV item at the start of the text. Null if the text starts with anything else. */
 function receivedIn(text: string): { data: string; length: number } | 'incomplete' | null {
   if (!text.startsWith('+RCV=')) return null;
   const head = HEAD.exec(text);
-  // Without an end of line in it, a head may still be coming.
+  // Until a line ending arrives, the header may still be incomplete.
   if (head === null) return text.length < HEAD_LENGTH && !text.includes('\n') ? 'incomplete' : null;
   const length = Number(head[2]);
   if (length > REYAX_DATA_BYTES) return null;

@@ -1,6 +1,6 @@
 /**
- * Sets up a REYAX module: asks for each setting that the configuration gives, and writes it when the
- * module has another (REYAX, "LoRa AT command guide").
+ * Configures a REYAX module: queries each configured setting, and writes it if it differs (REYAX,
+ * "LoRa AT command guide").
  */
 
 import { shown } from './inbox.ts';
@@ -39,7 +39,7 @@ export const REYAX_BANDWIDTHS = new Map([
   [500, 9],
 ]);
 
-/** Sends a command and gives the first line that is an answer to it, or +ERR; null for none in time. */
+/** Sends a command. Resolves to the first line that is its reply or +ERR, or to null on timeout. */
 export type ReyaxAsk = (
   command: string,
   isAnswer: (line: string) => boolean,
@@ -47,7 +47,7 @@ export type ReyaxAsk = (
 ) => Promise<string | null>;
 
 const ANSWER_MS = 500;
-/** An end of line before the first command: half a command may stand in the module. */
+/** The wait after an empty line, which flushes any partial command from the module. */
 const FRESH_MS = 150;
 const TRIES = 3;
 
@@ -69,13 +69,13 @@ const ERRORS: Readonly<Record<string, string>> = {
   '19': 'the header of what was received is wrong',
 };
 
-/** `+ERR=17 (the last transmission was not over)`. */
+/** Adds the meaning to an error code: `+ERR=17 (the last transmission was not over)`. */
 export function answerWords(line: string): string {
   const meaning = ERRORS[/^\+ERR=(\d+)$/.exec(line)?.[1] ?? ''];
   return meaning === undefined ? line : `${line} (${meaning})`;
 }
 
-/** Null when the module is as the settings want it, or what is wrong. */
+/** Applies the settings. Resolves to an error message, or to null on success. */
 export async function setUpReyax(
   { baud, module }: ReyaxConfig,
   ask: ReyaxAsk,
@@ -105,7 +105,7 @@ async function answersAt(ask: ReyaxAsk): Promise<boolean> {
   return false;
 }
 
-/** The network before the parameters: outside of network 18 the preamble must be 12. */
+/** NETWORKID precedes PARAMETER, because only network 18 allows a preamble other than 12. */
 function wanted({ address, network, frequencyMhz, lora, powerDbm }: ReyaxSettings) {
   const found: [name: string, value: string | ((present: string | null) => string)][] = [];
   if (address !== null) found.push(['ADDRESS', String(address)]);
@@ -125,13 +125,13 @@ function wanted({ address, network, frequencyMhz, lora, powerDbm }: ReyaxSetting
   return found;
 }
 
-/** The spreading factor that the module has where the file does not say it; null when it doesn't tell. */
+/** The module's current spreading factor, or null if the module does not report it. */
 export async function spreadingFactorOf(ask: ReyaxAsk): Promise<number | null> {
   const present = await query(ask, 'PARAMETER');
   return present === null ? null : Number(present.split(',')[0]);
 }
 
-/** What the module has; null when it doesn't say so, as versions without the question. */
+/** The current value of a setting. Null if the module does not support the query. */
 async function query(ask: ReyaxAsk, name: string): Promise<string | null> {
   const start = `+${name}=`;
   const line = await ask(`AT+${name}?`, (said) => said.startsWith(start), ANSWER_MS);

@@ -1,10 +1,10 @@
 /**
- * REYAX RYLR896 and RYLR998: LoRa modules that are told by AT commands, one at a time (REYAX, "LoRa AT command
- * guide", RYLR896 of 2022-07-28 and RYLR998 of 2023-10-23).
+ * The REYAX RYLR896 and RYLR998: LoRa modules controlled by one AT command at a time (REYAX, "LoRa
+ * AT command guide", RYLR896 of 2022-07-28 and RYLR998 of 2023-10-23).
  *
- * Frames go as text in base64url, since data with an end of line in it is not safe in a command.
- * +OK ends a transmission; the guide doesn't say whether it comes before or after the air time,
- * so the transmit queue counts that besides and takes the later of both.
+ * Frames are sent as base64url, because a line ending is not safe inside a command. +OK completes a
+ * transmission. The guide does not say whether +OK comes before or after the air time, so the
+ * transmit queue also computes the air time, and waits for the later of the two.
  */
 
 import type { LoraAirtime } from '../../../src/radio/airtime.ts';
@@ -33,12 +33,12 @@ import {
   spreadingFactorOf,
 } from './reyax-setup.ts';
 
-/** `AT+SEND=0,240,` and the end of the line; on the air the module adds 8 bytes, and LoRa its header. */
+/** `AT+SEND=0,240,` and CR LF. On the air, the module adds 8 bytes and LoRa adds its header. */
 const FRAMING_BYTES = 16;
-/** Four characters for three bytes. */
+/** Base64 encodes three bytes in four characters. */
 const MTU_BYTES = (REYAX_DATA_BYTES / 4) * 3;
 const BROADCAST = 0;
-/** So many frames without an answer: the module is gone, or not what it was. */
+/** The session fails after this many frames without a reply. */
 const SILENT_FRAMES = 5;
 
 const TEXT = /^[A-Za-z0-9_-]+$/;
@@ -134,11 +134,11 @@ function reyaxDriver(config: ReyaxConfig, given: SharedProfile, timeline: Timeli
   };
 }
 
-/** The frame in what was received; null when nobody of ours would send that. */
+/** Decodes received data. Null unless it is canonical base64url, as members send it. */
 function unpack(data: string): Uint8Array | null {
   if (!TEXT.test(data) || data.length % 4 === 1) return null;
   const bytes = Buffer.from(data, 'base64url');
-  // One text for each frame: the bits that are left over must be zero.
+  // Leftover bits must be zero, so that each frame has exactly one encoding.
   return bytes.toString('base64url') === data ? Uint8Array.from(bytes) : null;
 }
 
@@ -149,7 +149,7 @@ class ReyaxSession implements Session {
   private readonly timeline: Timeline;
   private readonly events: SessionEvents;
   private readonly lines = new ReyaxLines();
-  /** Where a line goes while the module is set up. */
+  /** Receives reply lines during setup. */
   private answer: ((line: string | null) => void) | null = null;
   private isReady = false;
   private isOver = false;
@@ -178,7 +178,10 @@ class ReyaxSession implements Session {
     return trouble;
   }
 
-  /** A RYLR896 comes with spreading factor 12, at which a frame takes six times as long as with 9. */
+  /**
+   * Warns of a module slower than the profile. A RYLR896 ships with spreading factor 12, at which a
+   * frame takes six times as long as at 9.
+   */
   private async compareSpeed(): Promise<void> {
     const { airtime } = this.profile;
     const present = await spreadingFactorOf(this.ask);
@@ -189,7 +192,6 @@ class ReyaxSession implements Session {
     );
   }
 
-  /** The first line that is an answer, or +ERR; null when none comes in time. */
   private ask: ReyaxAsk = (command, isAnswer, withinMs) =>
     new Promise((resolve) => {
       const settle = (line: string | null) => {
@@ -240,7 +242,7 @@ class ReyaxSession implements Session {
     this.events.onFinished();
   }
 
-  /** Once while it stays the same: a module that is busy says so each time. */
+  /** Reports an error only when it changes, because a busy module repeats it for every frame. */
   private tellError(line: string): void {
     if (line === this.lastError) return;
     this.lastError = line;

@@ -1,5 +1,6 @@
 /**
- * The shape of `serial:` in swarm.yaml, and the way from it to a SerialConfig.
+ * The zod schema of `radio.serial` in swarm.yaml, built from the module records, and its conversion
+ * to a `SerialConfig`.
  */
 
 import * as z from 'zod';
@@ -104,7 +105,7 @@ const shape = {
     }),
 };
 
-/** `serial:` of swarm.yaml, flat; which settings a module has is checked with their limits. */
+/** All settings are on one level. The check rejects those that the selected module lacks. */
 export const serialSchema = z
   .strictObject(shape)
   .check((context) => {
@@ -125,7 +126,7 @@ export const serialSchema = z
 
 export type SerialFile = z.output<typeof serialSchema>;
 
-/** The settings of a file that was checked. */
+/** Resolves a validated file. */
 export function serialConfigOf(file: SerialFile): SerialConfig {
   const kind = moduleOfFile(file);
   const port = { path: file.path, baud: file.baud ?? kind.defaultBaud };

@@ -1,9 +1,9 @@
 /**
- * Keeps a serial port and the module behind it going: opens, sets up, and after any trouble begins
- * anew, with a growing and jittered wait in between.
+ * Keeps a serial port and its module running: opens the port, configures the module, and reconnects
+ * after any failure with jittered exponential back-off.
  *
- * Each life of the port has a session of its own. The link is up when the module has answered
- * as it should; until then, and after, nothing that is handed over is sent or kept.
+ * Each connection has its own driver session. The link is up once the module is configured. While
+ * it is down, outgoing frames are dropped, not buffered.
  */
 
 import type { Timeline } from '../../../src/radio/timeline.ts';
@@ -18,18 +18,18 @@ export interface SerialLinkOptions {
   readonly openPort: OpenPort;
   readonly firstRetryMs: number;
   readonly longestRetryMs: number;
-  /** Fractions in [0, 1), for the waits. */
+  /** Random numbers in [0, 1), for back-off jitter. */
   readonly fraction: () => number;
   onFrame(frame: Uint8Array, packedBytes: number): void;
   onDrop(reason: string, bytes: number): void;
   onFinished(): void;
   onNotice(text: string): void;
   onUp(): void;
-  /** With the reason in plain words; before the first onUp too, and not twice for one reason. */
+  /** Also called before the first onUp. Not repeated while the reason stays the same. */
   onDown(reason: string): void;
 }
 
-/** A link that lived this long is worth a quick retry. */
+/** A link that stayed up this long resets the back-off. */
 const SETTLED_MS = 5000;
 
 interface Life {
@@ -45,9 +45,9 @@ export class SerialLink {
   private retryMs: number;
   private lastReason: string | null = null;
   private closing: Promise<void> | null = null;
-  /** Ports that are still being given back. */
+  /** Resolves when all earlier ports are closed. */
   private leaving: Promise<void> = Promise.resolve();
-  /** The opening and setting up of the present life. */
+  /** Resolves when the current connection has finished opening and setup. */
   private starting: Promise<void>;
 
   constructor(options: SerialLinkOptions) {
@@ -106,7 +106,7 @@ export class SerialLink {
     const { options } = this;
     const up = () => !life.over && life.upSinceMs !== null;
     return {
-      // What comes while the module is set up was sent to an earlier life.
+      // Input that arrives during setup was meant for an earlier connection.
       onFrame: (frame: Uint8Array, bytes: number) => up() && options.onFrame(frame, bytes),
       onDrop: (reason: string, bytes: number) => up() && options.onDrop(reason, bytes),
       onFinished: () => up() && options.onFinished(),
@@ -129,14 +129,14 @@ export class SerialLink {
       this.lastReason = null;
       if (timeline.nowMs - life.upSinceMs > SETTLED_MS) this.retryMs = firstRetryMs;
     }
-    // First of all the next try: whoever is told may close the link.
+    // Schedule the retry first, because the listener may close the link.
     this.retry();
     if (reason === this.lastReason) return;
     this.lastReason = reason;
     this.options.onDown(reason);
   }
 
-  /** Nothing of this life is heard any more, and its port is given back. */
+  /** Ends the connection's session, ignores its further events, and closes its port. */
   private bury(life: Life): void {
     life.over = true;
     life.session?.end();
@@ -150,7 +150,7 @@ export class SerialLink {
     const jittered = this.retryMs * (0.5 + fraction() / 2);
     this.retryMs = Math.min(this.retryMs * 2, longestRetryMs);
     timeline.at(timeline.nowMs + jittered, () => {
-      // A port that is still being given back can't be opened.
+      // The port cannot be reopened until it has finished closing.
       void this.leaving.then(() => {
         if (this.closing === null) this.starting = this.live();
       });

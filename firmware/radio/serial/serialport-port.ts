@@ -1,8 +1,7 @@
 /**
- * A serial port of this machine, through the package serialport.
- *
- * Facts that shape this file: an unplug is seen only while somebody listens for data; a write to a port that is
- * closing is kept for its next opening, so none is made; `drain` ends before the bytes are out.
+ * Implements `Port` with the serialport package, and works around three of its behaviours. It
+ * detects an unplug only while a data listener is attached. It keeps a write to a closing port for
+ * the next opening, so no such write is made. Its `drain` returns before the bytes have been sent.
  */
 
 import type { SerialPort } from 'serialport';
@@ -11,7 +10,7 @@ import { openPort } from '../../../hardware/serial/open-port.ts';
 import { describePortTrouble, unplugged } from '../../../hardware/serial/port-trouble.ts';
 import type { InputLine, OpenPort, OutputLine, Port, PortListener } from './port.ts';
 
-/** A port that takes nothing any more: one frame is in flight at a time, so this is many of them. */
+/** Only one frame is in flight at a time, so a backlog this large means that the port is stuck. */
 const BACKLOG_BYTES = 4096;
 const DRAIN_MS = 500;
 
@@ -26,7 +25,7 @@ class SystemPort implements Port {
   private readonly stream: SerialPort;
   private readonly path: string;
   private readonly listener: PortListener;
-  /** As the system has them when a port has just been opened. */
+  /** The operating system asserts both lines when it opens a port. */
   private readonly lines: Record<OutputLine, boolean> = { rts: true, dtr: true };
   private isOver = false;
   private closing: Promise<void> | null = null;
@@ -68,7 +67,7 @@ class SystemPort implements Port {
     );
   }
 
-  /** What `ask` resolves to; `otherwise` when the port is closed by now. */
+  /** The result of `ask`, or `otherwise` if the port is already closed. */
   private whileOpen<Answer>(
     otherwise: Answer,
     ask: (resolve: (answer: Answer) => void) => void,

@@ -1,9 +1,9 @@
 /**
- * Sets up a SiK radio with AT commands in the stream of data: three plus signs between two silences lead
- * to them (SiK firmware, at.c; rfdesign.com.au, "SiK AT Commands").
+ * SiK telemetry radios. They are configured with AT commands in the data stream, after `+++`
+ * between two silences (SiK firmware, at.c; rfdesign.com.au, "SiK AT Commands").
  *
- * That takes more than two seconds, so it is only done when the configuration has settings; and what
- * already is as it should be isn't written, since the radio keeps it in flash and must start again.
+ * Entering command mode takes over two seconds, so it is skipped if no settings are configured.
+ * Settings are written only if they differ, because they are stored in flash and require a restart.
  */
 
 import { ascii, linesOf, shown } from './inbox.ts';
@@ -14,15 +14,15 @@ import { transparentKind, withRate } from './transparent.ts';
 /** A second of silence before and after the plus signs. */
 const GUARD_MS = 1100;
 const ANSWER_MS = 500;
-/** After ATZ, until it takes data again. */
+/** The time from ATZ until the radio accepts data again. */
 const START_MS = 1500;
 
-/** The numbers of its parameters. */
+/** The numbers of the S parameters. */
 const SERIAL_SPEED = 1;
 const AIR_SPEED = 2;
 const NETWORK = 3;
 const POWER = 4;
-/** 0 is raw: packets are made of what comes, and not cut where MAVLink would. */
+/** 0 selects raw framing: packets are not split at MAVLink message boundaries. */
 const MAVLINK = 6;
 
 /** Air rates in bits per second. Parameter S2 holds them in thousands. */
@@ -79,7 +79,6 @@ export const SIK = transparentKind({
   airtime: ({ module }, assumed) => withRate(assumed, module.airRate),
 });
 
-/** Null when the radio is as the settings want it, or what is wrong. */
 async function setUpSik(settings: SikSettings, bench: ModuleBench): Promise<string | null> {
   const { network, airRate, powerDbm } = settings;
   if (network === null && airRate === null && powerDbm === null) return null;
@@ -114,7 +113,7 @@ async function enter(bench: ModuleBench): Promise<boolean> {
   port.write(ascii('+++'));
   const isOk = (held: Uint8Array) => (linesOf(held).includes('OK') ? true : null);
   if (await inbox.wait(isOk, GUARD_MS + ANSWER_MS)) return true;
-  // It may be there already, since an earlier process left it so; the first line ends what it has.
+  // An earlier process may have left the radio in command mode. Flush its partial line.
   port.write(ascii('\r\n'));
   await inbox.pause(ANSWER_MS);
   return (await ask(bench, 'AT')) === 'OK';
@@ -141,7 +140,7 @@ async function leave(bench: ModuleBench, changed: boolean): Promise<string | nul
   return null;
 }
 
-/** The first line that isn't the echo of the command; null when none came. */
+/** Sends a command. Resolves to the first line that is not its echo, or to null on timeout. */
 async function ask({ inbox, port }: ModuleBench, command: string): Promise<string | null> {
   inbox.clear();
   port.write(ascii(`${command}\r\n`));

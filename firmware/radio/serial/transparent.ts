@@ -1,9 +1,9 @@
 /**
- * Modules that send whatever comes in at their UART, and give out whatever they hear: HC-12, E22, E32,
- * SiK radios, ESP-NOW bridges.
+ * The driver for transparent modules, which transmit whatever arrives at their UART and output
+ * whatever they receive: HC-12, E22, E32, SiK radios and ESP-NOW bridges.
  *
- * They know no frames, so frames are marked by COBS. They don't tell either when they have sent
- * one: that is computed, or read from AUX where it is wired.
+ * These modules have no framing, so frames are delimited with COBS. They do not report the end of a
+ * transmission either, so it is computed, or read from AUX if that pin is wired.
  */
 
 import type { Airtime } from '../../../src/radio/airtime.ts';
@@ -19,7 +19,7 @@ import type { ModuleBench } from './module-bench.ts';
 import type { ModuleFile, ModuleKind, PortConfig, Settings } from './module-kind.ts';
 import type { InputLine, Port } from './port.ts';
 
-/** The reckoning of src/radio/profiles.ts: COBS takes three bytes of the radio's packet. */
+/** The COBS overhead per packet that src/radio/profiles.ts assumes. */
 const COBS_BYTES = 3;
 
 export interface TransparentConfig<Module = { readonly kind: string }> extends PortConfig {

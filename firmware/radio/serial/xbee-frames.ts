@@ -1,7 +1,8 @@
 /**
- * API frames of an XBee, mode 2: a start byte, the length, the data and a checksum; where the start byte or
- * flow control would occur in them, an escape byte stands and the byte after it is inverted in bit 5
- * (Digi, "XBee/XBee-PRO S2C 802.15.4 RF Module User Guide", "API frame specifications").
+ * Encodes and parses XBee API frames in mode 2: start byte, length, data and checksum. Start,
+ * escape and flow-control bytes inside a frame are sent as an escape byte followed by the value
+ * with bit 5 inverted (Digi, "XBee/XBee-PRO S2C 802.15.4 RF Module User Guide", "API frame
+ * specifications").
  */
 
 const START = 0x7e;
@@ -9,10 +10,10 @@ const ESCAPE = 0x7d;
 const ESCAPED = [START, ESCAPE, 0x11, 0x13];
 const ESCAPE_BIT = 0x20;
 
-/** More than any frame of a module with packets of 116 bytes has; a longer length is noise. */
+/** Exceeds any frame of a module with 116-byte packets. A greater length is noise. */
 export const XBEE_DATA_BYTES = 256;
 
-/** The frame around `data`, which begins with the type of the frame. */
+/** Wraps `data`, whose first byte is the frame type. */
 export function encodeXbee(data: Uint8Array): Uint8Array {
   const plain = Uint8Array.from([data.length >> 8, data.length & 0xff, ...data, checksum(data)]);
   const escaped = [START];
@@ -23,7 +24,7 @@ export function encodeXbee(data: Uint8Array): Uint8Array {
   return Uint8Array.from(escaped);
 }
 
-/** What is missing to 0xFF, in one byte. */
+/** 0xFF minus the low byte of the sum. */
 function checksum(data: Uint8Array): number {
   return 0xff - (data.reduce((sum, byte) => sum + byte, 0) & 0xff);
 }
@@ -32,12 +33,12 @@ function checksum(data: Uint8Array): number {
 export class XbeeReader {
   /** Length, data and checksum, unescaped. */
   private readonly held = new Uint8Array(2 + XBEE_DATA_BYTES + 1);
-  /** Null: outside of a frame, so that bytes up to the next start are noise. */
+  /** The number of bytes held. Null between frames, where all bytes are noise. */
   private count: number | null = null;
   private isEscaped = false;
   private noise = 0;
 
-  /** `onFrame` gets data that stays valid, at least one byte; `onNoise` a count of bytes. */
+  /** `onFrame` receives a non-empty copy of the data, and `onNoise` a byte count. */
   push(
     bytes: Uint8Array,
     onFrame: (data: Uint8Array) => void,

@@ -1,8 +1,8 @@
 /**
- * Sets up an XBee: finds the speed at which it answers, puts it in API mode 2, and sets what the
- * configuration gives (Digi, "XBee/XBee-PRO S2C 802.15.4 RF Module User Guide", "AT commands").
+ * Configures an XBee: detects its baud rate, selects API mode 2, and applies the settings (Digi,
+ * "XBee/XBee-PRO S2C 802.15.4 RF Module User Guide", "AT commands").
  *
- * Nothing is written to its flash: a module that starts again is set up again.
+ * Nothing is written to flash. A module that restarts is configured again.
  */
 
 import { ascii, type Inbox, linesOf } from './inbox.ts';
@@ -23,7 +23,7 @@ export interface XbeeSettings {
   readonly powerLevel: number | null;
 }
 
-/** Sends an AT command in a frame, and gives its status and value; null when no answer comes. */
+/** Sends an AT command in a frame. Resolves to its status and value, or to null on timeout. */
 export type XbeeAsk = (
   name: string,
   value: readonly number[],
@@ -31,27 +31,28 @@ export type XbeeAsk = (
 
 export interface XbeeBench {
   readonly port: Port;
-  /** Gets what comes in while commands are typed. */
+  /** Receives the replies in text command mode. */
   readonly inbox: Inbox;
   readonly ask: XbeeAsk;
-  /** Whether anything has come at all. */
+  /** Whether any bytes have been received. */
   readonly bytesCame: () => boolean;
 }
 
-/** Of a new module; and API mode off, so that commands are typed. */
+/** A new module uses this baud rate, with API mode off. */
 const FACTORY_BAUD = 9600;
 const API_MODE = 2;
-/** Code of BD by speed. */
+/** Baud rates, indexed by their BD code. */
 const BAUD_CODES = [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200, 230_400];
-/** Silence around +++ (GT), a second unless it was changed. */
+/** The guard time around +++ (GT) is one second by default. */
 const GUARD_MS = 1100;
 const ANSWER_MS = 500;
-/** A new speed holds from the answer on. */
+/** A new baud rate applies right after the reply. */
 const SWITCH_MS = 50;
 
 /**
- * How it looks for a free channel: the timing reckons with the standard's first back-off of 0 to 7 slots, and with -75 dBm.
- * An S2C comes with none, and hears nobody below -44 dBm (Digi 90001500, RN and CA).
+ * Channel access as the timing profile assumes it: the standard's first back-off of 0 to 7 slots,
+ * and a threshold of -75 dBm. An S2C ships with no back-off and a threshold of -44 dBm (Digi
+ * 90001500, RN and CA).
  */
 const AS_THE_STANDARD = [
   ['RN', 3],
@@ -60,7 +61,7 @@ const AS_THE_STANDARD = [
 
 const STATUS_WORDS = ['OK', 'ERROR', 'invalid command', 'invalid parameter', 'failure'];
 
-/** Null when the module is as the settings want it, or what is wrong. */
+/** Applies the settings. Resolves to an error message, or to null on success. */
 export async function setUpXbee(
   { baud, module }: XbeeConfig,
   bench: XbeeBench,
@@ -76,12 +77,12 @@ export async function setUpXbee(
     const wrong = await set(name, value, bench);
     if (wrong !== null) return wrong;
   }
-  // A module that does not know them collides more often, and no more than that.
+  // Errors are ignored: a module without these registers only collides more often.
   for (const [name, value] of AS_THE_STANDARD) await set(name, [value], bench);
   return null;
 }
 
-/** The speed at which it answers to frames, after typed commands when it doesn't; null for none. */
+/** The baud rate at which the module replies to frames, or null. Enables API mode if needed. */
 async function findModule(baud: number, bench: XbeeBench): Promise<number | null> {
   const bauds = [...new Set([baud, FACTORY_BAUD])];
   for (const probe of [asFrame, byTyping]) {
@@ -93,11 +94,11 @@ async function findModule(baud: number, bench: XbeeBench): Promise<number | null
 }
 
 async function asFrame(bench: XbeeBench): Promise<boolean> {
-  // The second try: the first may have ended half a frame.
+  // Try twice, because the first attempt may only have terminated a partial frame.
   return (await bench.ask('AP', [])) !== null || (await bench.ask('AP', [])) !== null;
 }
 
-/** A module with API mode off sends frames over the air as data; only +++ gets its attention. */
+/** With API mode off, a module transmits frames as data. Only +++ enters command mode. */
 async function byTyping(bench: XbeeBench): Promise<boolean> {
   const { inbox, port } = bench;
   await inbox.pause(GUARD_MS);
@@ -113,7 +114,7 @@ async function byTyping(bench: XbeeBench): Promise<boolean> {
 async function changeBaud(from: number, to: number, bench: XbeeBench): Promise<string | null> {
   if (from === to) return null;
   const code = BAUD_CODES.indexOf(to);
-  // Other speeds are given as they are, in four bytes.
+  // A non-standard baud rate is sent literally, in four bytes.
   const value = code === -1 ? [to >>> 24, (to >> 16) & 0xff, (to >> 8) & 0xff, to & 0xff] : [code];
   const trouble = await set('BD', value, bench);
   if (trouble !== null) return trouble;

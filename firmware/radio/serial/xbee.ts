@@ -1,8 +1,8 @@
 /**
- * Digi XBee with 802.15.4 firmware, in API mode: what goes in and out of the module is in frames of its own,
- * data and commands alike (Digi, "XBee/XBee-PRO S2C 802.15.4 RF Module User Guide", "Frame descriptions").
+ * The Digi XBee with 802.15.4 firmware in API mode, where both data and commands travel in API
+ * frames (Digi, "XBee/XBee-PRO S2C 802.15.4 RF Module User Guide", "Frame descriptions").
  *
- * Frames are broadcast, so nobody acknowledges them; the transmit status ends the transmission.
+ * Frames are broadcast and never acknowledged. The transmit status completes a transmission.
  */
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
@@ -14,12 +14,12 @@ import type { Port } from './port.ts';
 import { encodeXbee, XbeeReader } from './xbee-frames.ts';
 import { setUpXbee, type XbeeAsk, type XbeeConfig } from './xbee-setup.ts';
 
-/** The most in one packet with the module's own header on (guide, "Maximum payload"). */
+/** The maximum payload with the module's own header enabled (guide, "Maximum payload"). */
 const MTU_BYTES = 100;
 /** Start, length, type, id, address, options, checksum. */
 const FRAMING_BYTES = 9;
 const ANSWER_MS = 300;
-/** So many frames without a status: the module is gone, or not what it was. */
+/** The session fails after this many frames without a transmit status. */
 const SILENT_FRAMES = 5;
 
 const SEND = 0x01;
@@ -27,14 +27,14 @@ const COMMAND = 0x08;
 const BROADCAST = [0xff, 0xff];
 const NO_OPTIONS = 0;
 
-/** Frames that a module sends, and where in them the data stands. */
+/** The types of receive frames, each with the offset of its payload. */
 const RECEIVED = new Map([
   [0x80, 11], // from a 64-bit address: type, address, strength, options
   [0x81, 5], // from a 16-bit address
   [0x90, 12], // newer firmware: type, both addresses, options
 ]);
 const COMMAND_ANSWER = 0x88;
-/** Transmit status, with where the status stands in it. */
+/** The types of transmit status frames, each with the offset of its status. */
 const SENT = new Map([
   [0x89, 2],
   [0x8b, 5],
@@ -43,7 +43,7 @@ const MODEM_STATUS = 0x8a;
 const HARDWARE_RESET = 0x00;
 const WATCHDOG_RESET = 0x01;
 
-/** Reasons for which nothing was sent (guide, "Transmit Status"); another status than 0 has a number. */
+/** The only failure that messages name. Others appear as numbers (guide, "Transmit Status"). */
 const CHANNEL_BUSY = 0x02;
 
 const SETTINGS = {
@@ -88,7 +88,7 @@ class XbeeSession implements Session {
   private readonly events: SessionEvents;
   private readonly reader = new XbeeReader();
   private readonly inbox: Inbox;
-  /** Where the answer to the command in flight goes. */
+  /** Receives the reply to the pending command. */
   private answer: ((data: Uint8Array | null) => void) | null = null;
   private isReady = false;
   private isOver = false;
@@ -123,7 +123,7 @@ class XbeeSession implements Session {
         resolve(answer);
       };
       const take = (answer: Uint8Array | null) => {
-        // An answer that came late is to another question.
+        // Ignore a late reply to an earlier command.
         if (answer === null || answer[1] === id) settle(answer);
       };
       this.answer = take;
@@ -134,7 +134,7 @@ class XbeeSession implements Session {
     return data === null || data.length < 5 ? null : { status: data[4]!, value: data.slice(5) };
   };
 
-  /** 1 to 255: to 0 the module doesn't answer. */
+  /** 1 to 255. Frame id 0 would suppress the reply. */
   private nextId(): number {
     this.frameId = (this.frameId % 255) + 1;
     return this.frameId;
