@@ -1,6 +1,6 @@
 /**
- * A bench with one physical world, and in it a virtual board at a port for each member: what `roost board` sets up,
- * and what the commands typed while it runs change.
+ * The bench that `roost board` runs: one physical world, and a virtual board on a pty for each
+ * member. It also executes the commands typed while it runs.
  */
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { Chance } from '../../world/chance.ts';
@@ -13,9 +13,9 @@ import { Stage } from './stage.ts';
 import { type Happening, physical, type Statistics, statisticsText } from './tell.ts';
 
 export type BenchMember = (RobotMember | PadMember) & {
-  /** Of its port. */
+  /** The path of the board's port. */
   readonly path: string;
-  /** What says the path, for the messages. */
+  /** The setting that specifies the path, for error messages. */
   readonly setting: string;
 };
 
@@ -23,16 +23,16 @@ export interface BenchOptions {
   readonly members: readonly BenchMember[];
   /** Robots and pads without a board. */
   readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
-  /** How many times faster than real batteries live. */
+  /** How many times faster than real time batteries charge and drain. */
   readonly speed: number;
-  /** 0 to 1, at the start. */
+  /** The initial charge, 0 to 1. */
   readonly charge: number;
   readonly driveMs: number;
   readonly seed: number;
   readonly timeline: Timeline;
-  /** The text of a firmware by what a person calls it; throws what is wrong in plain words. */
+  /** Returns the Intel HEX text of a firmware by name or path. Throws a user-readable error. */
   readonly hexOf: (name: string) => string;
-  /** `atMs` of the timeline: when it happened, which may be some milliseconds ago. */
+  /** `atMs` is the event's time on the timeline, which may be a few milliseconds in the past. */
   readonly onHappening: (happening: Happening, atMs: number) => void;
 }
 
@@ -45,7 +45,7 @@ export class BoardBench {
   private readonly seats: Seat[] = [];
   private readonly noise: Chance;
   private readonly startMs: number;
-  /** Time of the timeline that the present of the world stands for, less that present. */
+  /** The offset from world time to timeline time. */
   private aheadMs = 0;
   private toldMissedMs = 0;
 
@@ -75,11 +75,11 @@ export class BoardBench {
     };
   }
 
-  /** Resolves when all ports are there; otherwise leaves none behind and rejects with PortError. */
+  /** Resolves when all ports exist. On failure, removes them all and rejects with PortError. */
   static async open(options: BenchOptions): Promise<BoardBench> {
     const bench = new BoardBench(options);
     try {
-      // All paths are looked at before the first port is made.
+      // Claim all paths before creating the first port.
       for (const index of options.members.keys()) await bench.takeSeat(index);
       await Promise.all(bench.seats.map((seat) => seat.plug()));
     } catch (error) {
@@ -97,7 +97,7 @@ export class BoardBench {
     return bench;
   }
 
-  /** Does what a line says, and tells the answer. False: it said quit. */
+  /** Executes one command line and emits the answer. Resolves to false after `quit`. */
   async command(line: string): Promise<boolean> {
     const command = line.trim();
     if (command === '') return true;
@@ -143,7 +143,7 @@ export class BoardBench {
     };
   }
 
-  /** Removes all ports, and has the last word. */
+  /** Removes all ports and emits the final statistics. */
   end(): void {
     this.pace.catchUp();
     const statistics = this.statistics();
@@ -151,7 +151,7 @@ export class BoardBench {
     this.tell({ event: 'end', statistics });
   }
 
-  /** Removes all ports. May be called more than once, and at the very end of the process. */
+  /** Removes all ports. Idempotent, and safe in a process exit handler. */
   destroy(): void {
     this.pace.close();
     for (const seat of this.seats.splice(0)) seat.destroy();
@@ -185,7 +185,7 @@ export class BoardBench {
     this.seats.push(seat);
   }
 
-  /** Returns the answer. */
+  /** Executes a command and returns its answer. */
   private async obey(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
     switch (command.do) {
       case 'help':

@@ -1,12 +1,12 @@
 /**
- * What a person may type while virtual boards run: one command a line. Most say which part of whom is in which
- * state: `relay p1 welded`, and `relay p1 ok` again.
+ * Parses the commands of `roost board`, one per line. Most name a part, its owner and a state, such
+ * as `relay p1 welded` or `relay p1 ok`.
  */
 import type { ContactFault } from './physics/contact.ts';
 import type { RelayFault } from './physics/relay.ts';
 import type { GaugeFault } from './sensors/gauge.ts';
 
-/** About the electronics of a board, and no more to say. */
+/** Commands whose only argument is a board. */
 const BOARD_VERBS = ['unplug', 'plug', 'cut', 'reset', 'hang', 'resume'] as const;
 
 export type Command =
@@ -31,20 +31,20 @@ export type Command =
   | { readonly do: 'stats' }
   | { readonly do: 'help' | 'quit' };
 
-/** A line that is no command: what is wrong with it, and what to type. */
+/** A line that failed to parse, with the error and a hint. */
 export interface NoCommand {
   readonly do: 'none';
   readonly wrong: string;
 }
 
-/** Who is there, by what can be done to them. */
+/** The valid ids for each kind of command target. */
 export interface Names {
   readonly robots: readonly string[];
   readonly pads: readonly string[];
   readonly everybody: readonly string[];
-  /** Those with an Arduino. */
+  /** Members with an Arduino. */
   readonly boards: readonly string[];
-  /** Pads without one, whose power is switched by hand. */
+  /** Pads without a board, whose power is switched by command. */
   readonly switches: readonly string[];
 }
 
@@ -75,14 +75,13 @@ const USUAL_BYTES = 100;
 type Parsed = Command | NoCommand;
 type Parse = (words: readonly string[], names: Names) => Parsed;
 
-/** Reads one line. */
 export function parseCommand(line: string, names: Names): Parsed {
   const [verb = '', ...words] = line.trim().split(/\s+/);
   const parse = VERBS.get(verb);
   return parse?.(words, names) ?? wrong(`there is no command '${verb}'; help lists them`);
 }
 
-/** A command about somebody, and what else it says. `form` shows how it is written. */
+/** A parser for a command whose first argument is an id. `form` is the usage shown on error. */
 function about(
   who: keyof Names,
   form: string,
@@ -108,13 +107,13 @@ function unknown(id: string, who: keyof Names, names: Names): NoCommand {
   return wrong(`there is no ${KINDS[who]} '${id}'; ${known}`);
 }
 
-/** One of some words; `ok` stands for null. Undefined: none of them. */
+/** Parses one of `faults`. Null for `ok`, and undefined for anything else. */
 function faultOf<Fault extends string>(words: readonly string[], faults: readonly Fault[]) {
   if (words.length !== 1) return undefined;
   return words[0] === 'ok' ? null : faults.find((fault) => fault === words[0]);
 }
 
-/** A number in its bounds, which may be left out where there is a usual one; null: it is none. */
+/** Parses a number within bounds, which is optional if it has a default. Null if invalid. */
 function numberOf(words: readonly string[], least: number, most: number, usual?: number) {
   if (words.length === 0) return usual ?? null;
   const text = words[0]!;

@@ -1,10 +1,10 @@
-/** Does to the world what a command says: what is broken, mended, carried about. */
+/** Applies commands to the physical world: injects and clears faults, and moves robots. */
 import type { Command } from './commands.ts';
 import type { Pad } from './physics/pad.ts';
 import type { Robot } from './physics/robot.ts';
 import type { Roster } from './roster.ts';
 
-/** The commands that are about the world, and not about the electronics of a board or the bench itself. */
+/** The commands that affect the world, as opposed to a board's electronics or the bench. */
 export type WorldCommand = Extract<
   Command,
   {
@@ -24,7 +24,7 @@ export type WorldCommand = Extract<
   }
 >;
 
-/** Returns the answer; throws what is wrong in plain words. The world is at the present. */
+/** Returns the answer, or throws a user-readable error. The world must be at the current time. */
 export function strike(command: WorldCommand, roster: Roster): string {
   const { world } = roster;
   const answer = act(command, roster);

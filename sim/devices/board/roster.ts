@@ -1,6 +1,6 @@
 /**
- * Sets up the world of a bench: who has a board, who is only there to be stood on or carried about, and what is
- * wired to what.
+ * Builds a bench's world: the members with boards, the robots and pads without one, and the wiring
+ * between boards and world.
  */
 import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import { Chance } from '../../world/chance.ts';
@@ -15,9 +15,9 @@ import { RobotWiring } from './wiring/robot-wiring.ts';
 
 interface WithBoard {
   readonly id: string;
-  /** Text of an Intel HEX file: its firmware; null for none. */
+  /** The firmware as Intel HEX text, or null for none. */
   readonly hex: string | null;
-  /** Text of another: its boot loader; null for none. */
+  /** The boot loader as Intel HEX text, or null for none. */
   readonly bootLoader?: string | null;
 }
 
@@ -33,15 +33,17 @@ export interface PadMember extends WithBoard {
 
 export interface RosterOptions {
   readonly members: readonly (RobotMember | PadMember)[];
-  /** Robots and pads without a board: bodies that are moved by hand, pads that have power until it is taken. */
+  /**
+   * Robots and pads without a board. Such robots are moved by command, and such pads start powered.
+   */
   readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
-  /** Of the batteries. */
+  /** How many times faster than real time batteries run. */
   readonly speed: number;
-  /** 0 to 1, at the start. */
+  /** The initial charge, 0 to 1. */
   readonly charge: number;
-  /** From a robot's work to the contacts. */
+  /** The driving time from the work area to the contacts. */
   readonly driveMs: number;
-  /** Of all noise. */
+  /** Seeds all sensor noise. */
   readonly seed: number;
   readonly nowMs: number;
   readonly onChange: (change: Change, atMs: number) => void;
@@ -55,10 +57,10 @@ export interface Roster {
   readonly wirings: ReadonlyMap<string, RobotWiring | PadWiring>;
 }
 
-/** Of robots and pads without a board: two Li-ion cells, and a charger that fits. */
+/** For robots and pads without a board: two Li-ion cells and a matching charger. */
 const USUAL_BATTERY: BatteryNature = { emptyVolts: 6.4, fullVolts: 8.3, capacityAh: 2.2 };
 const USUAL_AMPS = 2.5;
-/** A charger stays below what its pad takes for a fault. */
+/** A charger's limit as a share of its pad's overcurrent threshold. */
 const CHARGER_SHARE = 0.85;
 const USUAL_POWER = 0.6;
 

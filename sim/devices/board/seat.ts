@@ -1,6 +1,6 @@
 /**
- * A virtual board at its port: a program that opens the port resets the board, as it does with an Uno, whose reset
- * line hangs on DTR.
+ * Connects a virtual board to its pty. Opening the port resets the board, as on an Uno, whose reset
+ * line is coupled to DTR.
  */
 import { PortPath } from '../pty/port-path.ts';
 import { Pty } from '../pty/pty.ts';
@@ -10,9 +10,9 @@ import type { VirtualBoard } from './virtual-board.ts';
 export interface SeatOptions {
   readonly board: VirtualBoard;
   readonly path: string;
-  /** What says the path, for the messages. */
+  /** The setting that specifies the path, for error messages. */
   readonly setting: string;
-  /** Brings all boards up to the present. */
+  /** Advances all boards to the present. */
   readonly catchUp: () => void;
   readonly onOpen: (isOpen: boolean) => void;
   readonly onTrouble: (reason: string) => void;
@@ -50,7 +50,7 @@ export class Seat {
     board.onBytes = (bytes) => this.say(bytes);
   }
 
-  /** Takes the path, and rejects with PortError when it cannot; `plug` makes the port. */
+  /** Claims the path, or rejects with PortError. `plug` creates the port. */
   static async take(options: SeatOptions): Promise<Seat> {
     return new Seat(options, await PortPath.take(options.path, options.setting));
   }
@@ -61,19 +61,19 @@ export class Seat {
     await this.pty.plug();
   }
 
-  /** The cable is pulled: no line and no power. */
+  /** Pulls the cable, which cuts both data and power. */
   async unplug(): Promise<void> {
     this.options.catchUp();
     this.board.powerOff();
     await this.pty.unplug();
   }
 
-  /** Only the line is lost: the board goes on. */
+  /** Cuts only the data line. The board keeps running. */
   async cut(): Promise<void> {
     await this.pty.unplug();
   }
 
-  /** The same noise to both ends. */
+  /** Sends the same noise to both ends. */
   garble(bytes: Uint8Array): void {
     this.board.feed(bytes);
     this.pty.write(bytes);
@@ -91,7 +91,7 @@ export class Seat {
     };
   }
 
-  /** Leaves nothing behind. May be called at the very end of the process. */
+  /** Removes the port and releases its path. Safe in a process exit handler. */
   destroy(): void {
     this.pty.destroy();
     this.place.release();

@@ -1,20 +1,20 @@
 /**
- * The world and all boards in it, in one time: pins see what the world does, and the world feels what pins do.
+ * Advances the world and all its boards in lockstep.
  *
- * Time goes on in slices that end where the world changes by itself, such as at each bounce of a contact, and after
- * two milliseconds at the latest. What a pin does is felt at once; what the world does is seen at the next slice.
+ * Time advances in slices of at most two milliseconds, which also end at each spontaneous change
+ * such as a contact bounce. A pin affects the world immediately, and the world affects the pins at
+ * the next slice.
  */
 import type { World } from './physics/world.ts';
 
 const SLICE_MS = 2;
-/** Shorter than any bounce; so a change that rounding puts at this very moment holds nothing up. */
+/** The minimum slice. It is shorter than any bounce, and guarantees progress despite rounding. */
 const LEAST_MS = 0.02;
 
-/** A virtual board, as its stage sees it. */
 export interface StageBoard {
-  /** Its pins see the world as it is. */
+  /** Updates the board's input pins from the world. */
   sense(): void;
-  /** Goes on to a time of the world. */
+  /** Advances to a world time. */
   advance(toMs: number): void;
 }
 

@@ -1,9 +1,9 @@
-/** What virtual boards tell as they go on: a line of text, or one JSON object a line. */
+/** The events of `roost board`, and their output as text or as JSON lines. */
 import type { Change } from './physics/world.ts';
 
 export interface BoardStatistics {
   readonly id: string;
-  /** Programs that have opened its port. */
+  /** How often a program has opened the port. */
   readonly opened: number;
   readonly resets: number;
   readonly bytesFromHost: number;
@@ -14,7 +14,7 @@ export interface BoardStatistics {
 
 export interface Statistics {
   readonly elapsedMs: number;
-  /** Time that this process was held up too long to make up for it: no time passed for the boards. */
+  /** Time that the boards missed because this process stalled. */
   readonly missedMs: number;
   /** Robots that ran into one that stood on a pad. */
   readonly bumps: number;
@@ -38,14 +38,14 @@ export interface ReadyBoard {
   readonly path: string;
 }
 
-/** All that may be told. `board` is the id of a member. */
+/** An event of the bench. `board` is the id of a member. */
 export type Happening =
   | { readonly event: 'ready'; readonly boards: readonly ReadyBoard[] }
   | Physical
   | { readonly event: 'coil'; readonly board: string; readonly on: boolean }
   | { readonly event: 'led'; readonly board: string; readonly lit: boolean }
   | { readonly event: 'open' | 'closed' | 'start'; readonly board: string }
-  /** This machine was held up for so long beyond what could be made up for: to the boards it was no time. */
+  /** The process stalled for too long to catch up, so the boards missed this much time. */
   | { readonly event: 'missed'; readonly ms: number }
   | { readonly event: 'trouble'; readonly board: string; readonly reason: string }
   | {
@@ -57,13 +57,13 @@ export type Happening =
     }
   | { readonly event: 'end'; readonly statistics: Statistics };
 
-/** What has changed in the world. */
+/** A change in the physical world. */
 type Physical =
   | { readonly event: 'relay' | 'contact'; readonly board: string; readonly closed: boolean }
   | {
       readonly event: 'motors';
       readonly board: string;
-      /** -100 full backwards .. 100 full forward. */
+      /** From -100 (full reverse) to 100 (full forward). */
       readonly left: number;
       readonly right: number;
     }
@@ -83,7 +83,7 @@ type Physical =
   | { readonly event: 'bump'; readonly board: string; readonly into: string }
   | { readonly event: 'empty'; readonly board: string };
 
-/** A change of the world, as it is told. */
+/** Converts a change in the world to an event. */
 export function physical(change: Change): Happening {
   switch (change.what) {
     case 'relay':
@@ -113,7 +113,7 @@ export function jsonLine(happening: Happening, monoMs: number): string {
   return JSON.stringify({ schemaVersion: 1, mono: Math.round(monoMs * 1000) / 1000, ...happening });
 }
 
-/** One or more lines for a person; `atMs` counts from the start. */
+/** One or more lines of text. `atMs` is relative to the start. */
 export function textLine(happening: Happening, atMs: number): string {
   switch (happening.event) {
     case 'ready':

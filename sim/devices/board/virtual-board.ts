@@ -1,6 +1,6 @@
 /**
- * One virtual board: an Arduino whose pins are wired to the world. It may lose its power, be reset, hang, or get
- * another firmware; the world's time goes on meanwhile.
+ * An Arduino whose pins are wired to the world. It can lose power, be reset, hang or be reflashed
+ * while world time continues.
  */
 import type { Level, Pin } from '../../../hardware/board/board.ts';
 import { Arduino } from './mcu/arduino.ts';
@@ -12,17 +12,17 @@ export interface VirtualBoardOptions {
   readonly id: string;
   readonly wiring: Wiring;
   readonly world: World;
-  /** Text of an Intel HEX file; null: its flash is empty, as that of a chip from the shop. */
+  /** The firmware as Intel HEX text. Null leaves the flash erased, as on a new chip. */
   readonly hex: string | null;
-  /** Text of another, with which it can be flashed at its port; null: it has none. */
+  /** The boot loader as Intel HEX text, which allows flashing over the port. Null for none. */
   readonly bootLoader?: string | null;
 }
 
 export class VirtualBoard {
   readonly id: string;
-  /** Bytes from its serial port, once for each `advance`. */
+  /** Receives the output of the serial port, at most once per `advance`. */
   onBytes: (bytes: Uint8Array) => void = () => {};
-  /** It has started anew, for whatever reason but its own watchdog. */
+  /** Called on every restart except one caused by the watchdog. */
   onStart: () => void = () => {};
   resets = 0;
   private readonly wiring: Wiring;
@@ -30,7 +30,7 @@ export class VirtualBoard {
   private readonly memory: Flash;
   private arduino: Arduino | null = null;
   private pins: ChangedInputs | null = null;
-  /** Time of the world at which its own was 0: later than power-on when it has hung. */
+  /** The world time at which the board's clock was 0. A hang moves it later. */
   private bootMs = 0;
   private hangsSinceMs: number | null = null;
   private said: number[] = [];
@@ -52,7 +52,7 @@ export class VirtualBoard {
     return this.hangsSinceMs !== null;
   }
 
-  /** Bytes that came too fast for the firmware, since its last start. */
+  /** Bytes lost since the last start because the firmware did not read them in time. */
   get overruns(): number {
     return this.arduino?.overruns ?? 0;
   }
@@ -84,7 +84,7 @@ export class VirtualBoard {
     this.look(this.world.nowMs);
   }
 
-  /** Its reset line was pulled: whatever it did, it starts anew. */
+  /** Pulls the reset line, which also ends a hang. */
   reset(): void {
     if (this.arduino === null) return;
     this.goOn();
@@ -93,7 +93,7 @@ export class VirtualBoard {
     this.onStart();
   }
 
-  /** Its clock stops: pins stay as they are, and nothing answers. */
+  /** Stops the board's clock. Pins keep their levels, and the board does not respond. */
   hang(): void {
     if (this.arduino !== null) this.hangsSinceMs ??= this.world.nowMs;
   }
@@ -103,7 +103,7 @@ export class VirtualBoard {
     this.hangsSinceMs = null;
   }
 
-  /** Another firmware from now on; a board without power has it when that comes back. */
+  /** Replaces the firmware, and restarts the board if it has power. */
   flash(hex: string): void {
     this.memory.write(hex);
     if (this.arduino === null) return;
@@ -111,12 +111,12 @@ export class VirtualBoard {
     this.powerOn();
   }
 
-  /** Bytes to its serial port; one that hangs or has no power takes none. */
+  /** Sends bytes to the serial port. They are lost while the board hangs or has no power. */
   feed(bytes: Uint8Array): void {
     if (!this.hangs) this.arduino?.feed(bytes);
   }
 
-  /** What is on the I2C bus has changed. */
+  /** Reattaches the I2C devices after they have changed. */
   rewire(): void {
     const { arduino } = this;
     if (arduino === null) return;
@@ -125,12 +125,12 @@ export class VirtualBoard {
     for (const [address, device] of this.wiring.devices) arduino.attach(address, device);
   }
 
-  /** Its pins see the world as it is. */
+  /** Updates the input pins from the world. */
   sense(): void {
     if (this.pins !== null && !this.hangs) this.wiring.inputs(this.pins, this.world.nowMs);
   }
 
-  /** Goes on to a time of the world. */
+  /** Advances to a world time. */
   advance(toMs: number): void {
     if (!this.hangs) this.arduino?.advance(toMs - this.bootMs);
     if (this.said.length === 0) return;
@@ -145,7 +145,7 @@ export class VirtualBoard {
   }
 }
 
-/** Passes on what is new: a level that is the same again would wake the firmware for nothing. */
+/** Forwards only changed levels, because a repeated level would wake the firmware needlessly. */
 class ChangedInputs implements Inputs {
   private readonly arduino: Arduino;
   private readonly levels = new Map<Pin, Level | null>();

@@ -1,6 +1,6 @@
 /**
- * A bench with one ether and a pty for each member: what `roost ether` sets up, and what the commands typed
- * while it runs change.
+ * The bench that `roost ether` runs: one ether, and a pty for each member. It also executes the
+ * commands typed while it runs.
  */
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
@@ -17,10 +17,10 @@ export interface BenchOptions {
   readonly profile: SharedProfile;
   readonly family: Family;
   readonly commands: Commands;
-  /** Speed of the modules' UARTs to begin with, bits a second. */
+  /** The initial baud rate of the modules' UARTs. */
   readonly baud: number;
   readonly seed: number;
-  /** Share of copies that get lost by chance, 0 to 1. */
+  /** The probability that a receiver loses a packet, 0 to 1. */
   readonly loss: number;
   readonly timeline: Timeline;
   readonly onHappening: (happening: Happening) => void;
@@ -50,11 +50,11 @@ export class EtherBench {
     });
   }
 
-  /** Resolves when all ports are there; otherwise leaves none behind and rejects with PortError. */
+  /** Resolves when all ports exist. On failure, removes them all and rejects with PortError. */
   static async open(options: BenchOptions): Promise<EtherBench> {
     const bench = new EtherBench(options);
     try {
-      // All paths are looked at before the first port is made.
+      // Claim all paths before creating the first port.
       for (const station of options.ports.keys()) await bench.takePort(station);
       await Promise.all(bench.ports.map((port) => port.plug()));
     } catch (error) {
@@ -65,7 +65,7 @@ export class EtherBench {
     return bench;
   }
 
-  /** Does what a line says, and tells the answer. False: it said quit. */
+  /** Executes one command line and emits the answer. Resolves to false after `quit`. */
   async command(line: string): Promise<boolean> {
     const command = line.trim();
     if (command === '') return true;
@@ -93,7 +93,7 @@ export class EtherBench {
     return this.ether.statistics();
   }
 
-  /** Removes all ports. May be called more than once, and at the very end of the process. */
+  /** Removes all ports. Idempotent, and safe in a process exit handler. */
   destroy(): void {
     for (const port of this.ports.splice(0)) port.destroy();
   }
@@ -113,7 +113,7 @@ export class EtherBench {
     this.ports.push(port);
   }
 
-  /** Returns the answer. */
+  /** Executes a command and returns its answer. */
   private async obey(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
     const { ether } = this;
     switch (command.do) {

@@ -1,4 +1,4 @@
-/** What a person may type while the ether runs: one command a line. */
+/** Parses the commands of `roost ether`, one per line. */
 import { durationAmbiguity, parseDuration } from '../../../src/runtime/duration.ts';
 import { MAX_JAM_MS } from './noise.ts';
 
@@ -10,7 +10,7 @@ export type Command =
   | { readonly do: 'stats' }
   | { readonly do: 'heal' | 'help' | 'quit' };
 
-/** A line that is no command: what is wrong with it, and what to type. */
+/** A line that failed to parse, with the error and a hint. */
 export interface NoCommand {
   readonly do: 'none';
   readonly wrong: string;
@@ -27,7 +27,7 @@ export const HELP = [
   'quit        remove the ports and end',
 ].join('\n');
 
-/** Reads one line, for the ports of these names. */
+/** `names` are the valid member ids. */
 export function parseCommand(line: string, names: readonly string[]): Command | NoCommand {
   const [verb = '', ...words] = line.trim().split(/\s+/);
   switch (verb) {

@@ -1,8 +1,9 @@
 /**
- * A radio channel for real firmware: stations whose computers write bytes, emulated modules that make packets of
- * them, and between the modules the simulator's own air, in the time of the given timeline.
+ * A virtual radio channel for real firmware. Each station's computer writes bytes, its emulated
+ * module turns them into packets, and the simulator's air carries the packets on the given
+ * timeline.
  *
- * It knows nothing of ptys; port.ts connects it to them.
+ * The ether is independent of ptys. port.ts connects the two.
  */
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
@@ -18,17 +19,17 @@ import { Jammer, MAX_JAM_MS, noiseBurst } from './noise.ts';
 import { Station } from './station.ts';
 import { type Statistics, Tally } from './tally.ts';
 
-/** Noise makes a receiver without a checksum give out some bytes about this often. */
+/** During a jam, a receiver without a checksum outputs noise at this interval. */
 const NOISE_EVERY_MS = 100;
 
-/** What an observer is told. Stations are numbered from 0. */
+/** An event on the channel. Stations are numbered from 0. */
 export type EtherEvent =
   | {
       readonly event: 'frame';
       readonly from: number;
       readonly bytes: number;
       readonly airMs: number;
-      /** Somebody lost it because another was on the air. */
+      /** At least one receiver lost the frame to a collision. */
       readonly collision: boolean;
     }
   | {
@@ -45,7 +46,7 @@ export interface EtherOptions {
   readonly family: Family;
   readonly stations: number;
   readonly timeline: Timeline;
-  /** Of all chance: losses, damage, back-offs, noise. */
+  /** Seeds all randomness: losses, corruption, back-offs and noise. */
   readonly seed: number;
   readonly makeModule: (ports: ModulePorts, station: number) => RadioModule;
   readonly weather?: Partial<Weather>;
@@ -61,11 +62,11 @@ export class Ether {
   private readonly tally = new Tally();
   private readonly noise: Chance;
   private readonly startMs: number;
-  /** Packets by their bytes, which the air carries as the very same object. */
+  /** Maps bytes back to their packet. The air preserves the identity of the array. */
   private readonly packets = new WeakMap<Uint8Array, Packet>();
-  /** Links that were cut by hand, as `from to`. */
+  /** Links cut by command, as `from to`. */
   private readonly cuts = new Set<string>();
-  /** Number of the transmission that lost a copy to a collision last. */
+  /** The number of the last transmission that lost a copy to a collision. */
   private collided = -1;
   private jamUntilMs = Number.NEGATIVE_INFINITY;
   private jams = 0;
@@ -93,36 +94,36 @@ export class Ether {
     this.link();
   }
 
-  /** Bytes as a computer has written them. */
+  /** Delivers bytes that a station's computer has written. */
   onBytesFromHost(station: number, bytes: Uint8Array): void {
     this.at(station).onBytesFromHost(bytes);
   }
 
-  /** The speed that a computer has set on its port, bits a second; null: unknown, and taken for the right one. */
+  /** Sets the baud rate of a computer's port. Null means unknown, and is treated as correct. */
   setHostBaud(station: number, baud: number | null): void {
     this.at(station).hostBaud = baud;
   }
 
-  /** Whether computer and module have the same speed, as far as it is known. */
+  /** Whether the computer's baud rate matches the module's, or is unknown. */
   hasRightBaud(station: number): boolean {
     const { hostBaud, module } = this.at(station);
     return hostBaud === null || hostBaud === module.baud;
   }
 
-  /** The module gets power, as when it is plugged in. */
+  /** Powers the module on. */
   plug(station: number): void {
     this.at(station).plug();
     this.link();
   }
 
-  /** The module is pulled out: what it was sending breaks off, and it hears nothing. */
+  /** Powers the module off, which aborts its transmission. */
   unplug(station: number): void {
     this.at(station).unplug();
     this.air.stationDown(station);
     this.link();
   }
 
-  /** Noise over everything for so long, at most MAX_JAM_MS; nobody hears anything. */
+  /** Jams all reception for this long, at most MAX_JAM_MS. */
   jam(forMs: number): void {
     const { timeline, onEvent } = this.options;
     const lengthMs = Math.min(forMs, MAX_JAM_MS);
@@ -139,7 +140,7 @@ export class Ether {
     });
   }
 
-  /** Shares of copies that are lost or damaged from now on; what is not named stays. */
+  /** Changes the given loss and corruption rates, and keeps the others. */
   setWeather(weather: Partial<Weather>): void {
     this.air.weather = { ...this.air.weather, ...weather };
   }
@@ -152,7 +153,7 @@ export class Ether {
     this.link();
   }
 
-  /** All links that were cut by hand are there again. */
+  /** Restores all links that were cut by command. */
   heal(): void {
     this.cuts.clear();
     this.link();
@@ -186,7 +187,7 @@ export class Ether {
     this.air.send(station, packet.bytes);
   }
 
-  /** Who is plugged in and tuned alike hears each other, unless the link was cut. */
+  /** Links every pair of plugged-in modules with the same tuning, unless the link was cut. */
   private link(): void {
     this.stations.forEach((one, from) => {
       this.stations.forEach((other, to) => {
@@ -198,7 +199,7 @@ export class Ether {
     });
   }
 
-  /** While the jam lasts, noise shows as bytes where nothing keeps it away. */
+  /** Delivers noise bursts to the modules while the jam lasts. */
   private rustle(jam: number): void {
     const { timeline } = this.options;
     if (this.jams !== jam || timeline.nowMs >= this.jamUntilMs) return;
@@ -218,8 +219,8 @@ export class Ether {
   }
 
   /**
-   * The links to the jammer are cut, so that each transmission ends with exactly one loss there, the last of
-   * its losses: that is how the ether knows that it is over.
+   * Links to the jammer are cut, so every transmission's last loss is at the jammer. The ether uses
+   * that loss to detect the end of the transmission.
    */
   private onLost(to: number, transmission: Transmission, reason: LossReason): void {
     const { stations, onEvent } = this.options;

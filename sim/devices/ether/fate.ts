@@ -1,4 +1,4 @@
-/** The ether's chance: each decision is a hash of the seed and of what it is about. */
+/** Decides delivery outcomes by hashing the seed and the subject of each decision. */
 import type { Fate, Mishap } from '../../air/fate.ts';
 import type { Transmission } from '../../air/transmission.ts';
 import { hashOfText } from '../../world/chance.ts';

@@ -4,9 +4,11 @@ import { execFile } from 'node:child_process';
 const LOOK_MS = 2000;
 
 /**
- * Bits a second, by `stty`; null when it cannot be told. That is so for a program that has locked the port,
- * unless the ether runs as root: nobody else may open a locked terminal. It is so, too, for a program that is
- * just setting its port up, which shows a speed of 0, and for speeds that only a UART has.
+ * The baud rate that a program has set on a pty, read with `stty`. A pty stores the rate but
+ * ignores it.
+ *
+ * Null if the rate is unknown: the program has locked the port (unless the ether runs as root), the
+ * port is still being set up and shows 0, or the rate is non-standard.
  */
 export function hostSpeed(device: string): Promise<number | null> {
   return new Promise((resolve) => {

@@ -1,15 +1,15 @@
 /**
- * What a UART makes of bytes that were sent at another speed: the line is drawn as the sender's levels and
- * sampled at the receiver's pace, so the rubbish is that of a real wrong baud rate, the same each time.
+ * Models a baud rate mismatch. The sender's line levels are sampled at the receiver's rate, which
+ * yields realistic and deterministic garbage.
  */
 
 /** A start bit (low), eight data bits from the lowest, a stop bit (high): 8N1. */
 const BITS = 10;
 
-/** A receiver takes speeds within this share of its own; two UARTs at 8N1 stand about 4 %. */
+/** The relative mismatch that a receiver tolerates. Real UARTs at 8N1 tolerate about 4 %. */
 const TOLERANCE = 0.03;
 
-/** The bytes that a receiver at `toBaud` reads of `bytes` sent back to back at `fromBaud`; both above 0. */
+/** What a receiver at `toBaud` reads when `bytes` are sent back to back at `fromBaud`. */
 export function readAtSpeed(bytes: Uint8Array, fromBaud: number, toBaud: number): Uint8Array {
   if (!(fromBaud > 0 && toBaud > 0)) throw new RangeError(`no speeds: ${fromBaud} and ${toBaud}`);
   if (Math.abs(fromBaud / toBaud - 1) <= TOLERANCE) return bytes;
@@ -20,7 +20,7 @@ export function readAtSpeed(bytes: Uint8Array, fromBaud: number, toBaud: number)
   for (;;) {
     at = nextFall(bytes, at);
     if (at >= end) return Uint8Array.from(read);
-    // Bits are sampled in their middle; a start bit that is over by then was a glitch.
+    // Bits are sampled at their centre. A start bit that has ended by then is a glitch.
     if (levelAt(bytes, at + ratio / 2)) {
       at = Math.floor(at) + 1;
       continue;
@@ -34,7 +34,9 @@ export function readAtSpeed(bytes: Uint8Array, fromBaud: number, toBaud: number)
   }
 }
 
-/** Position, in bits of the sender, where the line is low next: at `from`, or at the start of a later bit. */
+/**
+ * The next position, in sender bits, at which the line is low: `from` or the start of a later bit.
+ */
 function nextFall(bytes: Uint8Array, from: number): number {
   const end = bytes.length * BITS;
   if (from >= end || !levelAt(bytes, from)) return from;

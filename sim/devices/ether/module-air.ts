@@ -1,19 +1,18 @@
 /**
- * The air between modules that bring their own UART: the profile of the radio, without what the ether already
- * takes time for itself.
+ * Adapts a radio profile for emulated modules, by removing the delays that they model themselves.
  */
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 
-/** A modem without frames takes this long a silence for the end of one (E32 manual, 6.2: "3-byte time"). */
+/** A transparent modem ends a packet after this many byte times of silence (E32 manual, 6.2). */
 export const SILENCE_BYTES = 3;
 
-/** As bits a second: no time at all. */
+/** A baud rate at which bytes take no time. */
 const AT_ONCE = Number.POSITIVE_INFINITY;
 
 /**
- * Packets reach this air when the UART has brought them, so it must not count the UART again; and what a
- * driver puts around a frame is part of the packets of transparent modems. Packets of any length are taken,
- * since the modules have limits of their own and the jammer has none.
+ * Packets reach the air after the emulated UART, so the profile must not count the UART or the
+ * driver's framing again. There is no size limit, because modules enforce their own and the jammer
+ * has none.
  */
 export function moduleAir(profile: SharedProfile, isTransparent: boolean): SharedProfile {
   const { uart, settleMs } = profile;
@@ -26,7 +25,7 @@ export function moduleAir(profile: SharedProfile, isTransparent: boolean): Share
   };
 }
 
-/** The longest packet of a transparent modem: whatever the driver frames into one. */
+/** The longest packet of a transparent modem, including the driver's framing. */
 export function packetBytesOf({ mtuBytes, uart }: SharedProfile): number {
   return mtuBytes + (uart.framingOnAir ? uart.framingBytes : 0);
 }

@@ -1,49 +1,49 @@
 /**
- * What an emulated radio module is to the ether: host bytes go in on one side, packets on the other, and it
- * answers both. Each family has a file of its own under modules/.
+ * The interface between the ether and an emulated radio module, which exchanges bytes with its host
+ * and packets with the air. modules/make.ts lists the implementations.
  */
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { UnsentReason } from '../../air/transmission.ts';
 
 /** One transmission, as the module hands it to the air. */
 export interface Packet {
-  /** What is on the air. A receiver may get other bytes, since noise may damage them. */
+  /** The bytes as sent. A receiver may get a corrupted copy. */
   readonly bytes: Uint8Array;
-  /** Modules of another network hear the packet and keep silent about it. */
+  /** Modules of another network receive the packet but discard it. */
   readonly network: number;
-  /** Address of the sender, and of the receiver that is meant; families without addresses write 0. */
+  /** The sender's and the recipient's addresses. Families without addresses use 0. */
   readonly source: number;
   readonly destination: number;
 }
 
-/** The world of one module. */
+/** The environment of one module. */
 export interface ModulePorts {
   readonly timeline: Timeline;
-  /** Bytes to the computer: they take their time on the UART. */
+  /** Sends bytes to the computer at the speed of the UART. */
   toHost(bytes: Uint8Array): void;
-  /** One packet to the air; `onOver` or `onUnsent` is called with it later. */
+  /** Transmits one packet. `onOver` or `onUnsent` is called with it later. */
   transmit(packet: Packet): void;
   /** Called after `tuning` has changed. */
   retuned(): void;
-  /** When the UART will have brought the last byte that the computer has written so far. */
+  /** When the last byte that the computer has written so far will have arrived. */
   hostSilentAtMs(): number;
 }
 
 export interface RadioModule {
-  /** Speed of the UART, bits a second; may change with a setting. */
+  /** The UART's baud rate, which a command may change. */
   readonly baud: number;
-  /** Modules that are tuned otherwise neither hear nor disturb each other. */
+  /** Modules with different tunings neither hear nor disturb each other. */
   readonly tuning: string;
-  /** The power comes (again): settings that were not kept are gone. */
+  /** Powers the module on. Unsaved settings are lost. */
   powerOn(): void;
-  /** Bytes that the computer has written, as soon as the UART has brought them. */
+  /** Bytes from the computer have arrived over the UART. */
   onHostBytes(bytes: Uint8Array): void;
-  /** A packet of the own tuning has come in. `bytes` may be damaged; `powerDbm` is the signal's strength. */
+  /** A packet with the same tuning was received, at `powerDbm`. `bytes` may be corrupted. */
   onHear(bytes: Uint8Array, packet: Packet, powerDbm: number): void;
-  /** The packet has left the air. */
+  /** The packet's transmission has ended. */
   onOver(packet: Packet): void;
-  /** The packet will never be on the air. */
+  /** The packet was dropped before transmission. */
   onUnsent(packet: Packet, reason: UnsentReason): void;
-  /** What a receiver without any check makes of noise. */
+  /** Noise on the channel. Only a module without a checksum outputs it. */
   onNoise(bytes: Uint8Array): void;
 }

@@ -1,23 +1,22 @@
 /**
- * A jammer, as one more station of the air: so strong that everybody hears it and nothing else, and itself
- * deaf, so that it waits for nobody. Its noise is one transmission as long as the jam, since between two a
- * short frame would slip through.
+ * A jammer, modelled as an extra station. It overpowers every other signal, and hears nothing, so
+ * it never defers. A jam is one long transmission, because a short frame could slip between two.
  */
 import { airtimeMs } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Air } from '../../air/air.ts';
 import type { Chance } from '../../world/chance.ts';
 
-/** Above the usual power at a receiver: far above what any capture needs. */
+/** The gain over the normal received power. Far more than the capture effect needs. */
 const JAM_GAIN_DB = 60;
 
-/** The longest jam: its noise is in memory as a whole, and has to fit into one window of any duty cycle. */
+/** A jam's noise is held in memory, and must fit into one window of any duty cycle. */
 export const MAX_JAM_MS = 300_000;
 
 export interface JammerOptions {
   readonly air: Air;
   readonly profile: SharedProfile;
-  /** The jammer's own number; the stations have those below. */
+  /** The jammer's station number. Real stations have lower numbers. */
   readonly station: number;
 }
 
@@ -33,11 +32,11 @@ export class Jammer {
     }
   }
 
-  /** Noise from now on, for up to MAX_JAM_MS; a jam that goes on is replaced. */
+  /** Starts a jam of up to MAX_JAM_MS, replacing any current one. */
   start(forMs: number): void {
     const { air, profile, station } = this.options;
     this.stop();
-    // No rule for licence-free bands holds for a jammer.
+    // A jammer ignores duty-cycle limits.
     air.refillDutyCycle(station);
     air.send(station, new Uint8Array(noiseBytes(profile, forMs)));
   }
@@ -48,7 +47,7 @@ export class Jammer {
   }
 }
 
-/** So many bytes occupy the air for so long, or a little longer. */
+/** The fewest bytes whose air time is at least `forMs`. */
 function noiseBytes({ airtime }: SharedProfile, forMs: number): number {
   let high = 1;
   while (airtimeMs(airtime, high) < forMs) high *= 2;
@@ -61,7 +60,7 @@ function noiseBytes({ airtime }: SharedProfile, forMs: number): number {
   return low;
 }
 
-/** A short burst of what a receiver without a checksum takes for bytes. */
+/** A short burst of random bytes, as a receiver without a checksum outputs them. */
 export function noiseBurst(chance: Chance): Uint8Array {
   return Uint8Array.from({ length: 1 + chance.below(12) }, () => chance.below(256));
 }

@@ -1,19 +1,19 @@
 /**
- * Connects a pty to a station of the ether, and keeps an eye on the speed that the program has set: bytes of a
- * program at the wrong speed must not be understood.
+ * Connects a pty to a station of the ether. It polls the baud rate that the program has set, so
+ * that bytes sent at the wrong rate are garbled.
  */
 
 import { PortPath } from '../pty/port-path.ts';
 import { Pty } from '../pty/pty.ts';
 import type { Ether } from './ether.ts';
 
-/** A program may change its speed: while it writes, the speed is looked at so often. */
+/** The polling interval while the program writes. */
 const REFRESH_MS = 200;
-/** While it only reads, so often; and what it writes waits for a look when the last one is older. */
+/** The polling interval while the program only reads. After this long, writes wait for a poll. */
 const STALE_MS = 2000;
-/** A program sets its speed a moment after opening the port; one that only listens shows nothing else. */
+/** The delay of the first poll, because a program sets its rate shortly after opening the port. */
 const SET_UP_MS = 50;
-/** What may wait for a look. */
+/** The limit of bytes waiting for a poll. */
 const MAX_WAITING_BYTES = 65_536;
 
 export interface PortOptions {
@@ -21,7 +21,7 @@ export interface PortOptions {
   readonly station: number;
   readonly path: string;
   readonly nowMs: () => number;
-  /** Which speed is set on a pty; null when that cannot be told. */
+  /** Reads a pty's baud rate. Null if it is unknown. */
   readonly speedOf: (device: string) => Promise<number | null>;
   readonly onOpen: (isOpen: boolean) => void;
   readonly onTrouble: (reason: string) => void;
@@ -31,15 +31,15 @@ export class EtherPort {
   private readonly options: PortOptions;
   private readonly place: PortPath;
   private readonly pty: Pty;
-  /** Bytes of the program that wait for a look at its speed. */
+  /** Bytes from the program that are waiting for a poll. */
   private waiting: Uint8Array[] = [];
   private waitingBytes = 0;
   private isLooking = false;
   private lookedMs = Number.NEGATIVE_INFINITY;
-  /** A look was taken after the first bytes: a program may set its speed a moment after opening. */
+  /** Whether a poll followed the first bytes. An earlier one may predate the program's setup. */
   private isSure = false;
   private isOpen = false;
-  /** Counts the openings and closings: a look at an earlier program says nothing. */
+  /** Incremented on each open and close, to discard polls that concern an earlier program. */
   private turns = 0;
 
   private constructor(options: PortOptions, place: PortPath) {
@@ -56,7 +56,7 @@ export class EtherPort {
     });
   }
 
-  /** Takes the path, and rejects with PortError when it cannot; `plug` makes the port. */
+  /** Claims the path, or rejects with PortError. `plug` creates the port. */
   static async take(options: PortOptions): Promise<EtherPort> {
     return new EtherPort(options, await PortPath.take(options.path, 'radio.serial.path'));
   }
@@ -71,14 +71,14 @@ export class EtherPort {
     await this.pty.unplug();
   }
 
-  /** Bytes of the module. */
+  /** Forwards the module's output to the program. */
   write(bytes: Uint8Array): void {
     const ageMs = this.options.nowMs() - this.lookedMs;
     if (ageMs > STALE_MS && Number.isFinite(ageMs)) this.look();
     this.pty.write(bytes);
   }
 
-  /** Leaves nothing behind. May be called at the very end of the process. */
+  /** Removes the port and releases its path. Safe in a process exit handler. */
   destroy(): void {
     this.pty.destroy();
     this.place.release();
@@ -92,7 +92,7 @@ export class EtherPort {
     }, SET_UP_MS).unref();
   }
 
-  /** What it wrote just before it closed is on its way all the same. */
+  /** Bytes written just before the close are still delivered. */
   private onClose(): void {
     this.pass();
     this.turn(false);
@@ -111,7 +111,7 @@ export class EtherPort {
     const { ether, station, nowMs } = this.options;
     const ageMs = nowMs() - this.lookedMs;
     const isKnown = this.isSure && ageMs <= STALE_MS;
-    // At a wrong speed nothing is lost by waiting, and the program may just have set the right one.
+    // At a wrong rate, wait for a new poll: the program may just have corrected it.
     if (this.waiting.length === 0 && isKnown && ether.hasRightBaud(station)) {
       ether.onBytesFromHost(station, bytes);
       if (ageMs > REFRESH_MS) this.look();
@@ -126,7 +126,7 @@ export class EtherPort {
   private look(): void {
     const { ether, station, nowMs, speedOf } = this.options;
     const { device } = this.pty;
-    // A look is an opening, too: it would wake the pty that waits for a program.
+    // A poll opens the pty, which socat would mistake for a program if none has it open.
     if (this.isLooking || device === null || !this.isOpen) return;
     this.isLooking = true;
     const { turns } = this;

@@ -1,6 +1,6 @@
 /**
- * One port of the ether: a computer, its UART, and the module behind it. Bytes of the computer come in as it
- * writes them and reach the module at the pace of the UART; the same holds the other way.
+ * One station of the ether: a module and the UART to its computer. Bytes travel in both directions
+ * at the UART's speed.
  */
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
@@ -8,7 +8,7 @@ import { readAtSpeed } from './line-speed.ts';
 import type { ModulePorts, Packet, RadioModule } from './module.ts';
 import { Uart } from './uart.ts';
 
-/** What a computer may be ahead of its UART: the buffers of a serial driver. */
+/** The size of the computer's serial driver buffers. */
 const HOST_ROOM_BYTES = 16_384;
 
 export interface StationOptions {
@@ -23,9 +23,9 @@ export interface StationOptions {
 
 export class Station {
   readonly module: RadioModule;
-  /** Whether the module is there and has power. */
+  /** Whether the module is connected and powered. */
   isPlugged = false;
-  /** Speed that the computer has set, bits a second; null while nobody knows, and taken for the right one. */
+  /** The baud rate that the computer has set. Null means unknown, and is treated as correct. */
   hostBaud: number | null = null;
   private readonly fromHost: Uart;
   private readonly towardsHost: Uart;

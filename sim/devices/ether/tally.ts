@@ -1,23 +1,23 @@
-/** What has gone over the ether so far, in numbers. */
+/** Traffic statistics of the ether. */
 import type { LossReason, UnsentReason } from '../../air/transmission.ts';
 
 export interface Statistics {
-  /** How long the ether has been there, milliseconds. */
+  /** The time since the ether started. */
   readonly elapsedMs: number;
-  /** Packets that were on the air, and their bytes. */
+  /** Transmitted packets, and their total size. */
   readonly frames: number;
   readonly bytes: number;
-  /** Of these, packets that somebody lost because another was on the air. */
+  /** Packets that at least one receiver lost to a collision. */
   readonly collisions: number;
-  /** Copies that a receiver got. */
+  /** Copies received. */
   readonly heard: number;
-  /** Copies that a receiver did not get, by the reason. */
+  /** Copies lost, by reason. */
   readonly lost: Readonly<Partial<Record<LossReason, number>>>;
-  /** Packets that never went on the air, by the reason. */
+  /** Packets dropped before transmission, by reason. */
   readonly unsent: Readonly<Partial<Record<UnsentReason, number>>>;
-  /** Bytes between computers and modules that found no room. */
+  /** Bytes lost to UART buffer overruns. */
   readonly overrunBytes: number;
-  /** Time of all packets on the air, added up, and its share of the time elapsed: above 1 where they overlap much. */
+  /** The total air time, and its share of the elapsed time. Overlaps can push the share above 1. */
   readonly airMs: number;
   readonly airShare: number;
 }

@@ -1,8 +1,8 @@
-/** What the ether tells as it goes on: a line of text, or one JSON object a line. */
+/** The events of `roost ether`, and their output as text or as JSON lines. */
 import type { EtherEvent } from './ether.ts';
 import type { Statistics } from './tally.ts';
 
-/** All that may be told. Stations of an EtherEvent are told by their names. */
+/** An event of the bench. The output replaces the station numbers of an EtherEvent with names. */
 export type Happening =
   | { readonly event: 'ready'; readonly ports: readonly Port[] }
   | { readonly event: 'open' | 'closed'; readonly port: string }
@@ -22,13 +22,13 @@ export interface Port {
   readonly path: string;
 }
 
-/** One line of JSON; `atMs` counts from the start of the ether. */
+/** One line of JSON. `atMs` is relative to the start of the ether. */
 export function jsonLine(happening: Happening, atMs: number, names: readonly string[]): string {
   const body = happening.event === 'air' ? named(happening.what, names) : happening;
   return JSON.stringify({ schemaVersion: 1, atMs: rounded(atMs), ...body });
 }
 
-/** One or more lines for a person. */
+/** One or more lines of text. */
 export function textLine(happening: Happening, atMs: number, names: readonly string[]): string {
   const at = `${(atMs / 1000).toFixed(3).padStart(9)}  `;
   switch (happening.event) {
@@ -96,7 +96,7 @@ function named(event: EtherEvent, names: readonly string[]): Readonly<Record<str
   }
 }
 
-/** To a thousandth: what a timer does below says nothing. */
+/** Rounds to microseconds, since timers are no more precise than that. */
 function rounded(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }

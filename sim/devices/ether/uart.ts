@@ -1,29 +1,29 @@
 /**
- * One direction of a UART: bytes come at once into the process and take their time on the wire, one after
- * the other. A pty has no speed of its own, so this is where slow modules become slow.
+ * One direction of a UART. A pty delivers bytes instantly, so this class adds their time on the
+ * wire.
  */
 import { uartMs } from '../../../src/radio/airtime.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
-/** Bytes are handed over in pieces of this length, since a parser would get the first ones early, too. */
+/** Bytes are delivered in chunks, because a real receiver sees the first bytes early too. */
 const PIECE_BYTES = 32;
 
 export interface UartOptions {
   readonly timeline: Timeline;
-  /** Bits a second, asked for each piece: a module may change it. */
+  /** The baud rate. It is read for each chunk, because a module may change it. */
   readonly baud: () => number;
-  /** What may wait; more is lost, as in a modem that is overrun. */
+  /** The buffer size. Excess bytes are lost as an overrun. */
   readonly roomBytes: number;
   readonly onBytes: (bytes: Uint8Array) => void;
   readonly onOverrun: (bytes: number) => void;
 }
 
 export class Uart {
-  /** When everything that was pushed will have passed. */
+  /** When the last pushed byte will have arrived. */
   silentAtMs = Number.NEGATIVE_INFINITY;
   private readonly options: UartOptions;
   private waitingBytes = 0;
-  /** Counts the resets: what was on the wire before the last one never arrives. */
+  /** Incremented on each reset, to discard the bytes that were in transit. */
   private life = 0;
 
   constructor(options: UartOptions) {
@@ -39,7 +39,7 @@ export class Uart {
     }
   }
 
-  /** The cable is pulled: whatever is under way is lost. */
+  /** Discards all bytes in transit, as when the cable is pulled. */
   reset(): void {
     this.life += 1;
     this.waitingBytes = 0;

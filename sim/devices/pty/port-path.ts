@@ -1,24 +1,24 @@
 /**
- * The path of a port: a link to a pty, at a place that the swarm file names. What stands there already is only
- * replaced when it is the link of a process that is gone.
+ * The path of a virtual port: a symlink to a pty, at the location that the swarm file specifies. An
+ * existing entry is replaced only if it is such a link, left by a process that has exited.
  */
 import { createHash } from 'node:crypto';
 import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { dirname, resolve } from 'node:path';
 
-/** A port cannot be there. The message says what is wrong, where, and the mend. */
+/** A port cannot be created. The message names the path, the problem and the fix. */
 export class PortError extends Error {
   override readonly name = 'PortError';
 }
 
 const PTYS = '/dev/pts/';
 
-/** A place for a link, kept from other ethers and boards until it is given up. */
+/** A path that is locked against other ethers and boards until it is released. */
 export class PortPath {
   readonly path: string;
   private readonly lock: Server;
-  /** What the link leads to, while it is there. */
+  /** The link's target, while the link exists. */
   private device: string | null = null;
 
   private constructor(path: string, lock: Server) {
@@ -26,14 +26,14 @@ export class PortPath {
     this.lock = lock;
   }
 
-  /** Rejects with PortError when something else stands there. `setting` is what says the path. */
+  /** Rejects with PortError if the path is in use. `setting` names its source in the message. */
   static async take(path: string, setting: string): Promise<PortPath> {
     const full = resolve(path);
     checkPlace(full, setting);
     return new PortPath(full, await lockFor(full));
   }
 
-  /** The path leads to this device from now on. */
+  /** Atomically points the link at this device. */
   lead(device: string): void {
     const next = `${this.path}.${process.pid}`;
     try {
@@ -45,7 +45,7 @@ export class PortPath {
     this.device = device;
   }
 
-  /** The path is gone. */
+  /** Removes the link. */
   drop(): void {
     const { device, path } = this;
     this.device = null;
@@ -53,11 +53,11 @@ export class PortPath {
     try {
       if (readlinkSync(path) === device) unlinkSync(path);
     } catch {
-      // Somebody has removed it: all the same.
+      // The link was already removed.
     }
   }
 
-  /** The place is free for others. */
+  /** Removes the link and releases the lock. */
   release(): void {
     this.drop();
     this.lock.close();
@@ -90,7 +90,7 @@ function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }
 
-/** An abstract socket, which the kernel frees with this process, however that ends. */
+/** The lock is an abstract socket, which the kernel frees however this process exits. */
 function lockFor(path: string): Promise<Server> {
   const name = createHash('sha256').update(path).digest('hex').slice(0, 32);
   const server = createServer((socket) => socket.destroy());
@@ -101,7 +101,7 @@ function lockFor(path: string): Promise<Server> {
       reject(new PortError(`${path} cannot be made: ${what}; end that one, or use another path`));
     });
     server.listen(`\0roost-port-${name}`, () => {
-      server.on('error', () => {}); // too many open files: the lock holds all the same
+      server.on('error', () => {}); // too many open files: the lock still holds
       server.unref();
       taken(server);
     });

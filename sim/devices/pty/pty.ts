@@ -1,9 +1,10 @@
 /**
- * One serial port that is only software: a pty with a link to it, held by a socat of its own.
+ * A virtual serial port: a pty and a symlink to it, held by a socat process.
  *
- * socat waits until a program opens the port and ends when it is closed; then the next one takes its place. So
- * a radio or a board knows whether anybody is there, and nothing that was sent to a closed port is read later.
- * To unplug is to end socat: the program's port hangs up, as that of a USB device does.
+ * socat waits until a program opens the port and exits when the port is closed. Then a new socat
+ * replaces it. The device therefore knows whether a program is connected, and bytes sent to a
+ * closed port are never read later. Unplugging kills socat, which hangs up the port like a removed
+ * USB device.
  */
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -11,21 +12,21 @@ import type { Readable, Writable } from 'node:stream';
 import { PortError, type PortPath } from './port-path.ts';
 
 export interface PtyListener {
-  /** A program has opened the port, or let it go. */
+  /** A program has opened the port. */
   onOpen(): void;
   onClose(): void;
   onBytes(bytes: Uint8Array): void;
-  /** The port cannot be kept; it is unplugged from now on. */
+  /** The port could not be recreated, and stays unplugged. */
   onTrouble(reason: string): void;
 }
 
 type Socat = ChildProcessByStdio<Writable, Readable, Readable>;
 
-/** How often socat looks whether somebody has opened the port. */
+/** How often socat checks whether the port has been opened. */
 const LOOK_SECONDS = 0.01;
-/** A program that does not read leaves so much to socat; the rest is lost. */
+/** The limit of bytes buffered for a program that does not read. Further bytes are lost. */
 const BACKLOG_BYTES = 16_384;
-/** Socats that end without a pty, one after the other. */
+/** Give up after this many consecutive socat processes exit without creating a pty. */
 const MAX_FAILURES = 3;
 const SETPRIV = '/usr/bin/setpriv';
 
@@ -43,7 +44,7 @@ export class Pty {
     this.listener = listener;
   }
 
-  /** Resolves when the path is there; rejects with PortError when it cannot be. */
+  /** Resolves when the path exists, or rejects with PortError. */
   async plug(): Promise<void> {
     if (this.socat !== null) return;
     this.failures = 0;
@@ -52,7 +53,7 @@ export class Pty {
     await ready.promise;
   }
 
-  /** Resolves when the path is gone and whoever had it open was hung up. */
+  /** Resolves when the path is removed and any connected program has been hung up. */
   async unplug(): Promise<void> {
     const { socat } = this;
     if (socat === null) return;
@@ -63,7 +64,7 @@ export class Pty {
     await ended;
   }
 
-  /** Removes path and pty at once, for the end of the process. */
+  /** Removes the path and the pty synchronously, for use at process exit. */
   destroy(): void {
     const { socat } = this;
     this.socat = null;
@@ -83,7 +84,7 @@ export class Pty {
     this.socat = socat;
     let lastWords = '';
     let isReady = false;
-    socat.stdin.on('error', () => {}); // it has ended: 'close' tells
+    socat.stdin.on('error', () => {}); // socat has exited, which 'close' handles
     socat.stdout.on('data', (bytes: Buffer) => {
       if (this.socat === socat) this.listener.onBytes(Uint8Array.from(bytes));
     });
@@ -97,7 +98,7 @@ export class Pty {
         } catch (error) {
           this.destroy();
           onFail(error as PortError);
-          // Whoever waited for the first pty has been told; later ones nobody waits for.
+          // Only the first pty has a caller waiting for it, so notify the listener too.
           this.listener.onTrouble((error as PortError).message);
           return;
         }
@@ -139,12 +140,13 @@ export class Pty {
 }
 
 /**
- * A socat that waits for a program would outlive a process that is killed; setpriv lets it end with us. It has
- * no option for the terminal (raw, echo): socat would set it a moment after the path is there, over what a quick
- * program has set. So a new port is as a real one is: it is up to the program to make it raw.
+ * setpriv makes socat exit with this process. A waiting socat would otherwise outlive a kill.
  *
- * socat removes the link as it ends. Until we had come to that, the number of the pty could be another port's, and whoever
- * opened this one again got that.
+ * socat gets no terminal options (raw, echo), because it applies them just after creating the path
+ * and could overwrite a fast program's settings. As with a real port, the program selects raw mode.
+ *
+ * socat removes the link itself when it exits. Otherwise the pty's number could be reused before
+ * this process removes the link, and a program reopening this path would get another port.
  */
 function spawnSocat(path: string): Socat {
   const link = path.replace(/[^\w./-]/gu, '\\$&');

@@ -1,6 +1,7 @@
 /**
- * An Arduino Uno on which a real firmware runs: an ATmega328P at 16 MHz with its pins, serial port, analog inputs
- * and I2C bus. Time passes only in `advance`; the same inputs at the same times give the same outputs, to the cycle.
+ * An emulated Arduino Uno that runs real firmware: an ATmega328P at 16 MHz with its pins, serial
+ * port, analog inputs and I2C bus. Time passes only in `advance`, and the emulation is
+ * deterministic to the cycle.
  */
 
 import type { Level, Pin } from '../../../../hardware/board/board.ts';
@@ -21,20 +22,22 @@ const POWER_ON = 1;
 const EXTERNAL_RESET = 2;
 const WATCHDOG_RESET = 8;
 
-/** What is in its flash: the text of an Intel HEX file, or the flash of a board that had no power for a while. */
+/** The text of an Intel HEX file, or the existing flash of a board that is powered on again. */
 export type Firmware = { readonly hex: string } | { readonly flash: Flash };
 
 export type ArduinoOptions = Firmware & {
-  /** False: idle loops are executed and not skipped. It changes nothing but how long it takes. */
+  /**
+   * False executes idle loops instead of skipping them. This affects only the emulation's speed.
+   */
   readonly skipIdle?: boolean;
 };
 
 export class Arduino {
-  /** Bytes from its serial port. */
+  /** Receives the output of the serial port. */
   onBytes: (bytes: Uint8Array) => void = () => {};
-  /** Each change of an output; null: it became an input. Edges of PWM are not told. */
+  /** Called when an output changes, except on PWM edges. Null: the pin became an input. */
   onPin: (pin: Pin, level: Level | null, atMs: number) => void = () => {};
-  /** Each change of an output's duty, 0 to 1: PWM, or a level that is 0 or 1. */
+  /** Called when an output's duty cycle changes. A steady level counts as 0 or 1. */
   onDuty: (pin: Pin, duty: number, atMs: number) => void = () => {};
   private readonly flash: Flash;
   private readonly skipIdle: boolean;
@@ -43,7 +46,7 @@ export class Arduino {
   private readonly volts: number[] = new Array<number>(ANALOG_CHANNELS).fill(0);
   private readonly devices = new Map<number, I2cDevice>();
   private life: Life;
-  /** Of all lives before this one. */
+  /** The cycles executed before the last reset. */
   private pastCycles = 0;
   private wantsReset = 0;
 
@@ -61,22 +64,22 @@ export class Arduino {
     this.life = this.begin(POWER_ON);
   }
 
-  /** Emulated time since power came. */
+  /** Emulated time since power-on. */
   get nowMs(): number {
     return (this.pastCycles + this.life.chip.cycles) / CYCLES_PER_MS;
   }
 
-  /** Bytes that came faster than the firmware took them, since the last reset. */
+  /** Bytes lost since the last reset because the firmware did not read them in time. */
   get overruns(): number {
     return this.life.usart.overruns;
   }
 
-  /** Of the time since the last reset, what did not have to be executed (idle.ts). */
+  /** The time skipped as idle since the last reset (idle.ts). */
   get skippedMs(): number {
     return this.life.chip.skippedCycles / CYCLES_PER_MS;
   }
 
-  /** Runs until an emulated time; an instruction may end a little later. */
+  /** Runs until an emulated time. The last instruction may end slightly later. */
   advance(toMs: number): void {
     const toCycle = Math.ceil(toMs * CYCLES_PER_MS);
     while (this.pastCycles + this.life.chip.cycles < toCycle) {
@@ -85,22 +88,26 @@ export class Arduino {
     }
   }
 
-  /** As the reset button. */
+  /** Presses the reset button. */
   reset(): void {
     this.restart(EXTERNAL_RESET);
   }
 
-  /** The program gets stuck with its interrupts off, as after a stray jump: only a reset helps. */
+  /**
+   * Hangs the program with interrupts disabled, as after a stray jump. Only a reset recovers it.
+   */
   hang(): void {
     this.life.chip.stuck = true;
   }
 
-  /** Bytes to its serial port: they arrive one after the other, at the baud rate that the firmware has set. */
+  /** Sends bytes to the serial port. They arrive at the baud rate that the firmware has set. */
   feed(bytes: Uint8Array): void {
     this.life.usart.feed(bytes);
   }
 
-  /** What the world puts on a digital pin; null: nothing, and a pull-up decides (without one it reads low). */
+  /**
+   * Drives a digital pin externally. Null floats it: it reads high with a pull-up, otherwise low.
+   */
   drive(pin: Pin, level: Level | null): void {
     const place = placeOf(pin);
     if (level === null) this.driven.delete(keyOf(place));
@@ -108,13 +115,13 @@ export class Arduino {
     this.life.settleInputs(place.port);
   }
 
-  /** At an analog pin; 5 V is full scale. */
+  /** Sets the voltage at an analog pin. Full scale is 5 V. */
   setVolts(pin: Pin, volts: number): void {
     this.volts[channelOf(pin)] = volts;
     this.life.setVolts();
   }
 
-  /** What the chip puts out at this moment; null: the pin is an input. */
+  /** The pin's current output level. Null if the pin is an input. */
   level(pin: Pin): Level | null {
     return this.life.output(placeOf(pin)).level;
   }
@@ -129,7 +136,7 @@ export class Arduino {
     this.devices.set(address, device);
   }
 
-  /** Takes it off again. */
+  /** Removes a device from the I2C bus. */
   detach(address: number): void {
     this.devices.delete(address);
   }
@@ -156,7 +163,7 @@ export class Arduino {
     this.wantsReset = 0;
     this.pastCycles += chip.cycles;
     const flags = chip.data[MCUSR]! | cause;
-    // The new chip counts from 0 again, so that the moment is the same for whoever listens.
+    // The new chip counts from cycle 0, so `nowMs` is unchanged for listeners.
     this.life = this.begin(flags);
     this.outputs.release();
   }

@@ -1,9 +1,9 @@
 /**
- * The processor: avr8js executes the instructions, and here stands what it leaves to others: sleep, a queue of
- * what is due, and skipping of idle loops (idle.ts).
+ * The processor. avr8js executes the instructions, and this class adds sleep, an event queue and
+ * idle-loop skipping (idle.ts).
  *
- * Time is counted in cycles of 16 MHz. Everything outside the instructions (timers, serial port, I2C, watchdog)
- * waits in the queue for its cycle; between two of these nothing happens that the program does not do itself.
+ * Time is counted in 16 MHz cycles. All peripherals (timers, serial port, I2C, watchdog) schedule
+ * their work in the queue, so between two events only the program changes any state.
  */
 
 import { avrInstruction, CPU } from 'avr8js';
@@ -27,31 +27,33 @@ interface Due {
 
 export interface ChipOptions {
   readonly program: Uint16Array;
-  /** The address of the word at which it starts. */
+  /** The word address of the first instruction. */
   readonly startWord?: number;
-  /** What is known of the program's idle loops; null: every cycle is executed. */
+  /** The idle-loop detector. Null executes every cycle. */
   readonly idle: Idle | null;
 }
 
 export class Chip extends CPU {
-  /** Counts whatever the memory does not show: see idle.ts. */
+  /** Counts side effects that are not visible in memory (idle.ts). */
   touches = 0;
-  /** Set to leave `run` at once: what was running is gone. */
+  /** Set to make `run` return immediately, when the chip is about to be reset. */
   stopped = false;
-  /** Executes nothing any more, and takes no interrupt; all around it goes on. */
+  /** The chip executes no instructions and takes no interrupts. Peripherals keep running. */
   stuck = false;
-  /** The program at this word wants to write program memory (self-programming.ts). */
+  /** Called when the instruction at word `pc` writes program memory (self-programming.ts). */
   onStore: (pc: number) => void = () => {};
-  /** Cycles that were not executed, since they would have been the same as before, or slept through. */
+  /** Cycles skipped in idle loops or in sleep. */
   skippedCycles = 0;
   private readonly idle: Idle | null;
-  /** What comes first stands last. avr8js has a queue too, which loses events that set themselves anew. */
+  /**
+   * Sorted with the next event last. The queue of avr8js loses events that reschedule themselves.
+   */
   private readonly queue: Due[] = [];
   private dueCycle = Number.POSITIVE_INFINITY;
   private asleep = false;
 
   constructor({ program, startWord = 0, idle }: ChipOptions) {
-    // avr8js adds the registers.
+    // avr8js adds the 0x100 bytes of registers.
     super(program, DATA_BYTES - 0x100);
     this.pc = startWord;
     this.idle = idle;
@@ -60,7 +62,7 @@ export class Chip extends CPU {
   override addClockEvent(act: () => void, inCycles: number): () => void {
     const atCycle = this.cycles + Math.max(1, inCycles);
     let place = this.queue.length;
-    // Of the same cycle, what was asked for first comes first.
+    // Events due in the same cycle run in the order in which they were added.
     while (place > 0 && this.queue[place - 1]!.atCycle <= atCycle) place -= 1;
     this.queue.splice(place, 0, { atCycle, act });
     this.dueCycle = this.queue.at(-1)!.atCycle;
@@ -75,7 +77,9 @@ export class Chip extends CPU {
     return true;
   }
 
-  /** Lets the hooks that are there by now count as touches, but for writes that change nothing at `plain`. */
+  /**
+   * Makes every installed hook count as a side effect, except no-op writes to `plain` addresses.
+   */
   watchHooks(plain: ReadonlySet<number>): void {
     for (const [address, hook] of Object.entries(this.writeHooks)) {
       const isPlain = plain.has(Number(address));
@@ -92,7 +96,7 @@ export class Chip extends CPU {
     }
   }
 
-  /** Executes until a cycle, or a little more: instructions are not divided. */
+  /** Executes until a cycle. The last instruction may end slightly later. */
   run(untilCycle: number): void {
     const { idle, progMem } = this;
     while (this.cycles < untilCycle && !this.stopped) {
@@ -106,7 +110,7 @@ export class Chip extends CPU {
         else if (opcode === SPM) this.onStore(pc);
       }
       if (this.cycles >= this.dueCycle) this.doWhatIsDue();
-      // After these, one more instruction comes before an interrupt: "sei; sleep" can't miss its waker.
+      // SEI and RETI delay interrupts by one instruction, so "sei; sleep" cannot miss its wake-up.
       if (this.nextInterrupt >= 0 && opcode !== SEI && opcode !== RETI) this.interrupt();
       else if (idle !== null && !this.asleep && !this.stuck && this.mayBeIdle(idle, pc)) {
         this.skip(idle.skippable(this, Math.min(this.dueCycle, untilCycle)));
@@ -141,7 +145,7 @@ export class Chip extends CPU {
     if ((this.data[SREG]! & INTERRUPTS) === 0 || this.stuck) return;
     this.touches += 1;
     this.asleep = false;
-    // With an empty queue of its own, this only enters the interrupt.
+    // The queue of avr8js is empty, so this only enters the interrupt handler.
     this.tick();
   }
 }

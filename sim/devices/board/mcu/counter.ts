@@ -1,19 +1,20 @@
 /**
- * The count of a timer as a function of time: where it is after so many ticks, and when it next comes somewhere.
- * avr8js counts each tick instead, 250,000 a second for each timer, which leaves no idle time to skip.
+ * A timer's count as a function of time: its value at a tick, and the next tick at which it reaches
+ * a value. avr8js simulates every tick instead, 250,000 a second per timer, which leaves no idle
+ * time to skip.
  */
 
 export interface Course {
-  /** At tick 0. */
+  /** The count at tick 0. */
   readonly from: number;
   readonly top: number;
   /** 0xff or 0xffff. */
   readonly max: number;
-  /** Up and down again (phase correct), instead of up and back to 0. */
+  /** Counts up and down (phase correct), instead of wrapping to 0. */
   readonly bothWays: boolean;
 }
 
-/** Ticks from a start above the top: it goes up to its maximum first. */
+/** A count that starts above `top` first runs to `max`. Returns the ticks until it wraps. */
 function leadOf({ from, top, max, bothWays }: Course): number {
   return !bothWays && from > top ? max + 1 - from : 0;
 }
@@ -30,7 +31,7 @@ export function countAt(course: Course, tick: number): number {
   return ((lead > 0 ? 0 : from) + tick - lead) % (top + 1);
 }
 
-/** The first tick after `tick` at which the count comes to `value`; Infinity for never. */
+/** The first tick after `tick` at which the count reaches `value`, or Infinity. */
 export function nextMatch(course: Course, value: number, tick: number): number {
   const { from, top, bothWays } = course;
   if (bothWays) {
@@ -59,7 +60,7 @@ export function nextOverflow(course: Course, atTop: boolean, tick: number): numb
   return next(-start + lead, top + 1, Math.max(tick, lead));
 }
 
-/** The first number above `after` that is `place` and some periods. */
+/** The smallest number above `after` that is congruent to `offset` modulo `period`. */
 function next(place: number, period: number, after: number): number {
   return place + (Math.floor((after - place) / period) + 1) * period;
 }

@@ -1,6 +1,7 @@
 /**
- * The program memory of an ATmega328P: it outlives reset and power. With a boot loader at its end, the chip starts
- * there (fuse BOOTRST), and the boot loader may write the rest (self-programming.ts).
+ * The program memory of an ATmega328P, which survives resets and power loss. If it ends in a boot
+ * loader, the chip starts there (fuse BOOTRST), and the boot loader may write the rest
+ * (self-programming.ts).
  */
 import { FLASH_BYTES, flashOf } from '../../../../hardware/board/intel-hex.ts';
 
@@ -8,9 +9,9 @@ import { FLASH_BYTES, flashOf } from '../../../../hardware/board/intel-hex.ts';
 const BOOT_SECTIONS = [0x7000, 0x7800, 0x7c00, 0x7e00];
 
 export interface FlashOptions {
-  /** Text of an Intel HEX file: the firmware. Null: none was ever written. */
+  /** The firmware as Intel HEX text. Null leaves the flash erased. */
   readonly hex: string | null;
-  /** Text of another: the boot loader. Null: the chip has none, and starts its firmware at once. */
+  /** The boot loader as Intel HEX text. With null, the chip starts the firmware directly. */
   readonly bootLoader?: string | null;
 }
 
@@ -21,7 +22,7 @@ export class Flash {
   /** First byte of the boot section; null without a boot loader. */
   readonly bootByte: number | null;
 
-  /** Throws what is wrong with a HEX file in plain words. */
+  /** Throws a user-readable error if a HEX file is invalid. */
   constructor({ hex, bootLoader = null }: FlashOptions) {
     this.bytes = hex === null ? new Uint8Array(FLASH_BYTES).fill(0xff) : flashOf(hex);
     this.words = new Uint16Array(this.bytes.buffer);
@@ -33,7 +34,7 @@ export class Flash {
     return (this.bootByte ?? 0) / 2;
   }
 
-  /** As a programmer writes it: all but the boot loader is new. */
+  /** Replaces everything except the boot loader. */
   write(hex: string): void {
     const end = this.bootByte ?? FLASH_BYTES;
     this.bytes.set(flashOf(hex).subarray(0, end));

@@ -1,24 +1,24 @@
 /**
- * The I2C bus of the ATmega328P as master, and what hangs on it. An address where nothing is attached gives no
- * acknowledgement, as on a real bus.
+ * The I2C bus, with the ATmega328P as master. As on a real bus, an address without a device is not
+ * acknowledged.
  */
 
 import { AVRTWI, twiConfig } from 'avr8js';
 import { type Chip, CLOCK_HZ } from './chip.ts';
 
 export interface I2cDevice {
-  /** All bytes that a master has written at once, up to its stop or its change to reading. */
+  /** Receives the bytes of one write, up to the master's stop or repeated start. */
   write(bytes: Uint8Array): void;
-  /** What comes next. The master takes as many of these as it likes; those that are missing read as 0xFF. */
+  /** The next bytes to send. The master may read fewer, and missing bytes read as 0xFF. */
   read(count: number): Uint8Array;
 }
 
-/** No master of this kind reads more at once: it is the buffer of Arduino's library. */
+/** The buffer size of Arduino's library, and so the longest read. */
 const MOST_BYTES = 32;
 /** Eight bits and the acknowledgement. */
 const BITS_PER_BYTE = 9;
 
-/** The bus starts anew with each reset of the chip; the devices stay. A wire that is held low blocks it. */
+/** Each reset creates a new bus with the same devices. A wire held low blocks the bus. */
 export function makeBus(
   chip: Chip,
   devices: ReadonlyMap<number, I2cDevice>,

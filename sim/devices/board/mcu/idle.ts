@@ -1,26 +1,26 @@
 /**
- * Skips what an idle program does over and over.
+ * Detects and skips idle loops.
  *
- * Firmware mostly polls: it goes round its main loop and finds nothing to do. When it comes to the same place
- * with the very same memory (registers and stack are memory of an AVR) and has touched nothing in between that
- * has a life of its own, it will go round the same way until something becomes due. So whole rounds are left
- * out, up to the last one before that; what remains is executed. Every cycle count stays what it would have been.
+ * Firmware mostly polls. If it returns to the same address with identical memory (which on an AVR
+ * includes registers and stack) and has caused no side effect, it will repeat that iteration until
+ * the next event. All whole iterations before that event are skipped and the rest is executed, so
+ * every cycle count stays exact.
  */
 
-/** What of the processor is compared. */
+/** The processor state that is compared between iterations. */
 export interface Looping {
   readonly pc: number;
   readonly cycles: number;
   readonly data: Uint8Array;
-  /** Grows with each interrupt, each thing that was due, each use of a register that is more than memory. */
+  /** Incremented by each interrupt, each event, and each register access with a side effect. */
   readonly touches: number;
 }
 
 /** Registers and SRAM of an ATmega328P. */
 export const DATA_BYTES = 0x100 + 2048;
-/** So long without a skip, and another place is looked for. */
+/** After this many cycles without a skip, the search for a loop resumes. */
 const COLD_CYCLES = 20_000;
-/** A place that is tried is given up after so many jumps back; each time it is given twice as many. */
+/** A candidate address is abandoned after this many backward jumps. The limit doubles each time. */
 const FIRST_PATIENCE = 4;
 const MAX_PATIENCE = 2048;
 
@@ -35,32 +35,32 @@ class Snapshot {
     this.touches = touches;
   }
 
-  /** Cycles of the round that ends now, or 0 when it was none. */
+  /** The length in cycles of the iteration that ends now, or 0 if the state has changed. */
   round({ data, cycles, touches }: Looping): number {
     if (touches !== this.touches || Buffer.compare(data, this.data) !== 0) return 0;
     return cycles - this.cycles;
   }
 
-  /** Rounds were left out: the next one is counted from here. */
+  /** Moves the start of the next iteration past the skipped ones. */
   moveTo(cycles: number): void {
     this.cycles = cycles;
   }
 }
 
-/** Of one program, from one reset to the next. */
+/** The idle-loop detector for one program, from one reset to the next. */
 export class Idle {
-  /** The place to ask at: where a round was found last; -1 for none yet. */
+  /** The address at which a loop was last found, or -1. */
   place = -1;
-  /** From this cycle on, to ask wherever the program has jumped back: rounds have become rare at the place. */
+  /** From this cycle on, every backward jump is checked, because the known loop has become rare. */
   coldFromCycle = 0;
   private readonly snapshot = new Snapshot();
-  /** Another place that is being tried. */
+  /** The candidate address for another loop. */
   private triedPlace = -1;
   private readonly tried = new Snapshot();
   private triedFor = 0;
   private patience = FIRST_PATIENCE;
 
-  /** Cycles that may be left out here. */
+  /** The number of cycles that can be skipped now. */
   skippable(at: Looping, beforeCycle: number): number {
     if (at.pc !== this.place) {
       this.look(at);
@@ -78,7 +78,7 @@ export class Idle {
     return cycles;
   }
 
-  /** Brent's way to find a cycle: stay at a place for a while, then for twice as long at another one. */
+  /** Brent's cycle detection: watch one address for a while, then another for twice as long. */
   private look(at: Looping): void {
     if (at.pc === this.triedPlace && this.tried.round(at) > 0) {
       this.place = at.pc;

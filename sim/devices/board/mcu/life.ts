@@ -1,5 +1,5 @@
 /**
- * An ATmega328P from one reset to the next: the processor with everything around it, as it is wired on an Uno.
+ * An ATmega328P from one reset to the next: the processor and its peripherals, wired as on an Uno.
  */
 
 import {
@@ -41,11 +41,11 @@ export interface LifeOptions {
   readonly flash: Flash;
   readonly idle: Idle | null;
   readonly devices: ReadonlyMap<number, I2cDevice>;
-  /** Why it starts: bits of MCUSR. */
+  /** The cause of the reset, as bits of MCUSR. */
   readonly resetFlags: number;
-  /** By analog channel. */
+  /** Indexed by analog channel. */
   readonly volts: readonly number[];
-  /** What the world puts on a pin; null: nothing. */
+  /** The level driven onto a pin externally. Null if the pin floats. */
   readonly driven: (place: Place) => Level | null;
   readonly onByte: (byte: number) => void;
   readonly onOutput: (changed: { readonly port: Port; readonly bit?: number }) => void;
@@ -92,7 +92,7 @@ export class Life {
     chip.watchHooks(new Set(registers));
   }
 
-  /** The world has changed what it puts on a pin of the port, or the chip its pull-ups. */
+  /** Updates a port's inputs after an external level or a pull-up has changed. */
   settleInputs(port: Port): void {
     for (let bit = 0; bit < 8; bit += 1) {
       const driven = this.options.driven({ port, bit });
@@ -101,7 +101,7 @@ export class Life {
     }
   }
 
-  /** The world has changed the voltage at an analog pin. */
+  /** Updates the ADC after a voltage has changed. */
   setVolts(): void {
     for (const [channel, volts] of this.options.volts.entries()) {
       this.adc.channelValues[channel] = volts;
@@ -124,7 +124,7 @@ export class Life {
     return (this.chip.data[PORT]! & mask) === 0 ? LOW : HIGH;
   }
 
-  /** The bus takes its wires, and only ever pulls them down. */
+  /** An enabled I2C bus takes over its pins, and only ever pulls them low. */
   private isBusWire({ port, bit }: Place): boolean {
     if ((this.chip.data[twiConfig.TWCR]! & TWI_ENABLED) === 0) return false;
     return I2C_WIRES.some((wire) => wire.port === port && wire.bit === bit);

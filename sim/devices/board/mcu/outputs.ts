@@ -1,16 +1,15 @@
 /**
- * What the chip puts out at its pins, as one sees it from outside: levels that change, and the duty of pins that a
- * timer switches. The many edges of PWM are not told one by one.
+ * Reports changes of the chip's output pins: their levels, and the duty cycle of pins driven by a
+ * timer. Individual PWM edges are not reported.
  */
 
 import type { Level, Pin } from '../../../../hardware/board/board.ts';
 import type { Place } from './pins.ts';
 
-/** What a pin is doing. */
 export interface Output {
-  /** Null: it is an input. */
+  /** Null if the pin is an input. */
   readonly level: Level | null;
-  /** 0 to 1; of an input 0. */
+  /** 0 to 1. Always 0 for an input. */
   readonly duty: number;
 }
 
@@ -35,7 +34,7 @@ export class Outputs {
     this.listener = listener;
   }
 
-  /** Something about a port, or about one pin of it, may have changed. */
+  /** Rechecks a port, or one of its pins. */
   changed({ port, bit }: { readonly port: string; readonly bit?: number }): void {
     for (const [pin, place] of this.places) {
       if (place.port === port && (bit === undefined || place.bit === bit)) {
@@ -51,7 +50,7 @@ export class Outputs {
 
   private tell(pin: Pin, { level, duty }: Output): void {
     const told = this.told.get(pin) ?? { level: null, duty: 0 };
-    // Between 0 and 1 the level is that of a moment: nothing to tell, until it rests again.
+    // During PWM the level is only momentary, so keep the last steady one.
     const flickers = duty > 0 && duty < 1;
     const now = { level: flickers ? told.level : level, duty };
     this.told.set(pin, now);

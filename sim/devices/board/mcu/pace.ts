@@ -1,13 +1,13 @@
 /**
- * Lets emulated boards live in real time: every few milliseconds each is brought up to the present.
+ * Runs emulated boards in real time by advancing each one every few milliseconds.
  *
- * A process that was held up (stopped, or short of processor time) does not make its boards run after the time that
- * they have missed: to them it was no time at all, and what a host has sent meanwhile still comes in time.
+ * If the process stalls (stopped, or short of CPU), the boards do not catch up. They never see the
+ * missed time, so bytes that a host sent meanwhile still arrive on time.
  */
 
 import type { Timeline } from '../../../../src/radio/timeline.ts';
 
-/** What has a time of its own that goes on when it is told to: an Arduino, or one with a world around it. */
+/** Anything with its own clock that advances on demand: an Arduino, or a whole world. */
 export interface Paced {
   readonly nowMs: number;
   advance(toMs: number): void;
@@ -15,9 +15,9 @@ export interface Paced {
 
 export interface PaceOptions {
   readonly timeline: Timeline;
-  /** How often a board is brought up to the present; bytes wait for as long. */
+  /** The interval between advances, which is also the latency of bytes. */
   readonly everyMs?: number;
-  /** More than this is not made up for. */
+  /** The longest stall that the boards catch up on. */
   readonly mostMs?: number;
 }
 
@@ -25,9 +25,9 @@ const EVERY_MS = 2;
 const MOST_MS = 100;
 
 export class Pace {
-  /** Time that was not made up for, since the start. */
+  /** The total time that the boards have missed. */
   missedMs = 0;
-  /** Until when each has lived, by its own time: instructions end a little later than asked. */
+  /** The time that each board was last advanced to. Its own clock may be slightly ahead. */
   private readonly boards = new Map<Paced, number>();
   private readonly timeline: Timeline;
   private readonly everyMs: number;
@@ -43,19 +43,19 @@ export class Pace {
     this.lastMs = timeline.nowMs;
   }
 
-  /** Its time goes on from what it is by now. */
+  /** Starts running a board from its current time. */
   add(board: Paced): void {
     this.catchUp();
     this.boards.set(board, board.nowMs);
     if (!this.running) this.tick();
   }
 
-  /** Its time stands still. */
+  /** Pauses a board. */
   remove(board: Paced): void {
     this.boards.delete(board);
   }
 
-  /** Brings all boards up to the present, which a byte from outside may ask for. */
+  /** Advances all boards to the present, for example before a byte is delivered. */
   catchUp(): void {
     const { nowMs } = this.timeline;
     const passedMs = nowMs - this.lastMs;
@@ -68,7 +68,7 @@ export class Pace {
     }
   }
 
-  /** All boards stand still. */
+  /** Stops all boards permanently. */
   close(): void {
     this.closed = true;
     this.boards.clear();

@@ -1,4 +1,4 @@
-/** Where the pins of an Uno are in the ATmega328P: D0 to D7 are port D, D8 to D13 port B, A0 to A5 port C. */
+/** Maps Uno pins to ATmega328P ports: D0 to D7 are port D, D8 to D13 port B, A0 to A5 port C. */
 
 import type { Pin } from '../../../../hardware/board/board.ts';
 
@@ -29,7 +29,7 @@ export function placeOf(pin: Pin): Place {
   return place;
 }
 
-/** Channel of the analog converter. */
+/** The ADC channel of a pin. */
 export function channelOf(pin: Pin): number {
   const { port, bit } = placeOf(pin);
   if (port !== 'C') throw new Error(`${pin} of an Uno is not analog; A0 to A5 are`);

@@ -1,11 +1,11 @@
 /**
- * How a boot loader writes the flash of the chip that it runs on (data sheet, chapter 26), which avr8js leaves out:
- * it fills a buffer of one page word by word, erases a page, writes the buffer to it, each by the instruction SPM
- * right after a word in SPMCSR.
+ * Lets a boot loader write its own chip's flash (data sheet, chapter 26), which avr8js omits. The
+ * boot loader fills a page buffer word by word, erases a page, and writes the buffer to it. Each
+ * step is an SPM instruction right after a write to SPMCSR.
  *
- * Erasing and writing take 4 ms. Meanwhile a boot loader goes on when the page is in the part that may be read while
- * it is written, and stands still otherwise. What it would read there meanwhile is not kept from it; fuses and
- * signature row, which are read by way of SPMCSR as well, are not there: boot loaders of the Uno know what they are.
+ * Erasing and writing take 4 ms. The processor keeps running if the page is in the read-while-write
+ * section, and halts otherwise. Reads of a busy section are not blocked. Fuses and the signature
+ * row are not emulated, because the Uno's boot loaders have those values built in.
  */
 import { type Chip, CLOCK_HZ } from './chip.ts';
 import type { Flash } from './flash.ts';
@@ -19,11 +19,11 @@ const WRITE = 0x04;
 const ERASE = 0x02;
 const ENABLE = 0x01;
 
-/** SPM counts so soon after the word in SPMCSR. */
+/** SPM must follow the write to SPMCSR within this many cycles. */
 const WITHIN_CYCLES = 4;
 const WORK_CYCLES = (4 * CLOCK_HZ) / 1000;
 export const PAGE_BYTES = 128;
-/** From here on the processor waits while a page is written. */
+/** The start of the no-read-while-write section. */
 const NO_READ_BYTE = 0x7000;
 const Z = 30;
 
@@ -41,7 +41,7 @@ export class SelfProgramming {
     this.flash = flash;
     this.bootByte = bootByte;
     const { data, writeHooks, readHooks } = chip;
-    // Whether it is busy is more than memory: idle.ts has to know that somebody looks.
+    // The hook makes polling the busy flag count as a side effect (idle.ts).
     readHooks[SPMCSR] = () => data[SPMCSR]!;
     writeHooks[SPMCSR] = (value) => {
       if (!this.busy) this.prepare(value);
@@ -57,12 +57,12 @@ export class SelfProgramming {
     this.untilCycle = chip.cycles + WITHIN_CYCLES;
   }
 
-  /** The instruction SPM at this word. */
+  /** Executes the SPM instruction at word `pc`. */
   private store(pc: number): void {
     const { chip, wanted } = this;
     this.wanted = 0;
     if ((wanted & ENABLE) === 0 || chip.cycles > this.untilCycle + 1) return;
-    // Only a boot loader may.
+    // SPM works only from the boot section.
     if (pc * 2 < this.bootByte) return;
     chip.touches += 1;
     const at = chip.dataView.getUint16(Z, true) % this.flash.bytes.length;
@@ -77,7 +77,7 @@ export class SelfProgramming {
   private fill(at: number): void {
     const { chip, buffer } = this;
     const place = (at % PAGE_BYTES) & ~1;
-    // A word of the buffer is written once.
+    // Each word of the buffer can be written only once.
     if (buffer[place] !== 0xff || buffer[place + 1] !== 0xff) return;
     buffer[place] = chip.data[0]!;
     buffer[place + 1] = chip.data[1]!;

@@ -1,9 +1,11 @@
 /**
- * A timer of the ATmega328P (data sheet, chapters 15, 16 and 18): counts, compares, interrupts, and gives the duty of
- * its two PWM outputs. Nothing happens between the moments that the program can notice (counter.ts).
+ * The timers of the ATmega328P (data sheet, chapters 15, 16 and 18): counting, compare matches,
+ * interrupts, and the duty cycle of two PWM outputs each. State is computed only when the program
+ * can observe it (counter.ts).
  *
- * Simpler than the chip: a compare value counts at once, where PWM modes wait for the end of the period (at most
- * 2 ms with the settings of Arduino); no input capture, no external clock.
+ * Simplifications: a new compare value applies immediately, whereas real PWM modes wait for the end
+ * of the period (at most 2 ms with Arduino's settings). There is no input capture and no external
+ * clock.
  */
 
 import type { Chip } from './chip.ts';
@@ -29,7 +31,7 @@ export interface TimerWiring {
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
-/** Places of the flags, in TIFR and TIMSK alike; compare B comes after compare A. */
+/** Bit positions of the flags, the same in TIFR and TIMSK. Compare B follows compare A. */
 const OVERFLOW = 0;
 const COMPARE_A = 1;
 
@@ -52,7 +54,7 @@ const CLEAR: Mode = { pwm: false, bothWays: false, top: 'ocra' };
 const fast = (top: Mode['top']): Mode => ({ pwm: true, bothWays: false, top });
 const phase = (top: Mode['top']): Mode => ({ pwm: true, bothWays: true, top });
 
-/** By the bits WGM; reserved ones count as normal. */
+/** Indexed by the WGM bits. Reserved values behave as normal mode. */
 const MODES_8: readonly Mode[] = [
   ...[NORMAL, phase('max'), CLEAR, fast('max')],
   ...[NORMAL, phase('ocra'), NORMAL, fast('ocra')],
@@ -70,9 +72,9 @@ export class Timer {
   private readonly onOutput: (place: Place) => void;
   private readonly interrupts: readonly TimerInterrupt[];
   private readonly max: number;
-  /** High byte on its way to or from a register of 16 bits. */
+  /** The temporary high byte for 16-bit register access. */
   private highByte = 0;
-  /** The tick of the prescaler at which the course has begun. */
+  /** The prescaler tick at which the current counting sequence began. */
   private fromTick = 0;
   /** When each flag is set next. */
   private readonly nextTicks = [NEVER, NEVER, NEVER];
@@ -99,12 +101,12 @@ export class Timer {
     this.hook();
   }
 
-  /** The pins that the timer drives at present. */
+  /** Whether the timer currently drives this output's pin. */
   drives(output: 0 | 1): boolean {
     return this.compareMode(output) !== 0;
   }
 
-  /** 0 to 1 of the time that the output is high. */
+  /** The output's duty cycle, 0 to 1. */
   duty(output: 0 | 1): number {
     const { pwm, bothWays } = this.mode;
     const compareMode = this.compareMode(output);
@@ -157,7 +159,10 @@ export class Timer {
     if (wiring.bits === 16) this.hookHighBytes();
   }
 
-  /** One register keeps the high byte of all the others until their low byte is used. */
+  /**
+   * All 16-bit registers share one temporary high byte, which applies when the low byte is
+   * accessed.
+   */
   private hookHighBytes(): void {
     const { writeHooks, readHooks } = this.chip;
     const { TCNT, OCRA, OCRB, ICR } = this.wiring;
@@ -176,7 +181,7 @@ export class Timer {
     if (this.wiring.bits === 16) data[register + 1] = this.highByte;
   }
 
-  /** Something about the course changes: the count stays, and goes on from here. */
+  /** Applies a configuration change. Counting continues from the current value. */
   private change(make: () => void): boolean {
     this.catchUp();
     const { count } = this;
@@ -199,7 +204,7 @@ export class Timer {
     this.schedule();
   }
 
-  /** Sets the flags of what has happened since the last time. */
+  /** Sets the flags that have become due since the last call. */
   private catchUp(): void {
     const { nextTicks, interrupts, tick } = this;
     for (let kind = 0; kind < nextTicks.length; kind += 1) {
@@ -209,7 +214,7 @@ export class Timer {
     }
   }
 
-  /** Interrupts that are wanted come by themselves; other flags are looked at when the program does. */
+  /** Schedules the next enabled interrupt. Other flags are updated when the program reads them. */
   private schedule(): void {
     const { chip, divider, nextTicks } = this;
     chip.clearClockEvent(this.act);
@@ -221,7 +226,7 @@ export class Timer {
     if (first < NEVER) chip.addClockEvent(this.act, first * divider - chip.cycles);
   }
 
-  /** When a flag is set next after now. */
+  /** The next tick at which this flag is set. */
   private nextTick(kind: number): number {
     if (this.divider === 0) return NEVER;
     const { course, fromTick } = this;

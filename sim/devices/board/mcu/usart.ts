@@ -1,9 +1,9 @@
 /**
- * The serial port of the ATmega328P (data sheet, chapter 20), instead of avr8js's, which loses what StandardFirmata
- * relies on: a received byte waits in a FIFO of two, "data register empty" holds until a byte is written, and
- * writing a control register takes nothing away.
+ * The serial port of the ATmega328P (data sheet, chapter 20). It replaces the one in avr8js, which
+ * lacks what StandardFirmata relies on: received bytes wait in a two-byte FIFO, "data register
+ * empty" stays set until a byte is written, and writing a control register clears no flags.
  *
- * Bytes take their time in both directions, at the baud rate that the firmware has set.
+ * Bytes travel in both directions at the baud rate that the firmware has set.
  */
 
 import type { Chip } from './chip.ts';
@@ -38,7 +38,7 @@ const RECEIVED = {
   flagMask: RXC,
   enableRegister: UCSRB,
   enableMask: 0x80,
-  // Both hold as long as their flag does.
+  // This interrupt and the next stay pending as long as their flag is set.
   constant: true,
 };
 const EMPTY = {
@@ -58,16 +58,16 @@ const SENT = {
 };
 
 export class Usart {
-  /** Sent bytes that were lost since nobody took them off in time. */
+  /** Received bytes lost because the firmware did not read them in time. */
   overruns = 0;
   private readonly chip: Chip;
   private readonly onByte: (byte: number) => void;
-  /** On their way to the chip. */
+  /** Bytes in transit to the chip. */
   private readonly line: number[] = [];
   private lineBusy = false;
   /** Received, and not read yet. */
   private readonly fifo: number[] = [];
-  /** In the shift register on its way out, and waiting behind it. */
+  /** The byte in the transmit shift register, and the one buffered behind it. */
   private sending: number | null = null;
   private waiting: number | null = null;
 

@@ -1,6 +1,6 @@
 /**
- * The watchdog (data sheet, chapter 11): a program that does not say "wdr" in time is reset. avr8js has one too,
- * but its reset leaves all peripherals as they were.
+ * The watchdog (data sheet, chapter 11), which resets a program that does not execute WDR in time.
+ * It replaces the one in avr8js, whose reset leaves the peripherals unchanged.
  */
 
 import type { Chip } from './chip.ts';
@@ -15,9 +15,9 @@ const RESET = 0x08;
 const PRESCALER = 0x27;
 const RESET_FLAG = 0x08;
 
-/** Cycles of the oscillator of 128 kHz at prescaler 0, in cycles of the processor. */
+/** The timeout at prescaler 0 (2048 cycles at 128 kHz), in processor cycles. */
 const LEAST_CYCLES = (2048 * 16_000_000) / 128_000;
-/** After saying that it will be changed, it may be for so long. */
+/** The change-enable bit stays valid for this many cycles. */
 const CHANGE_CYCLES = 4;
 
 const BARK = {
@@ -42,7 +42,7 @@ export class Watchdog {
       return true;
     };
     chip.onWatchdogReset = () => {
-      // Time starts anew, which memory does not show (idle.ts).
+      // Restarting the timeout is a side effect that memory does not show (idle.ts).
       chip.touches += 1;
       this.restart();
     };
@@ -56,10 +56,10 @@ export class Watchdog {
       next = (value & INTERRUPT) | (oldValue & (RESET | PRESCALER));
     } else if (chip.cycles > this.changeUntil) {
       next = (value & INTERRUPT) | (oldValue & (RESET | PRESCALER));
-      // Switching it on needs no ceremony.
+      // Enabling the watchdog does not require the timed sequence.
       next |= value & RESET;
     }
-    // After a reset by the watchdog it stays on until its flag is cleared.
+    // After a watchdog reset, the watchdog stays enabled until the reset flag is cleared.
     if ((chip.data[MCUSR]! & RESET_FLAG) !== 0) next |= RESET;
     const fired = (value & FIRED) !== 0 ? 0 : oldValue & FIRED;
     chip.data[WDTCSR] = (next & (INTERRUPT | RESET | PRESCALER)) | fired;
@@ -85,7 +85,7 @@ export class Watchdog {
         this.onBite();
         return;
       }
-      // First a warning; the next time it bites.
+      // The first timeout only interrupts. The next one resets.
       chip.data[WDTCSR] = chip.data[WDTCSR]! & ~INTERRUPT;
     }
     this.restart();

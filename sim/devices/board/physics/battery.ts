@@ -1,19 +1,20 @@
 /**
- * A lithium battery: its resting volts follow from its charge by a curve, and what flows shifts them by its
- * inner resistance.
+ * A lithium battery. Its resting voltage follows a curve of its charge, and current shifts that
+ * voltage through the internal resistance.
  *
- * The curve is that of a common Li-ion cell, stretched between the volts that the board file gives for empty and
- * full: steep at the empty end, flat in the middle. So a gauge that takes it for a line is found out.
+ * The curve is that of a common Li-ion cell, scaled to the empty and full voltages in the board
+ * file. It is steep near empty and flat in the middle, which exposes a gauge that assumes a
+ * straight line.
  */
 
 export interface BatteryNature {
-  /** Resting volts of the empty and of the full battery. */
+  /** The resting voltages when empty and when full. */
   readonly emptyVolts: number;
   readonly fullVolts: number;
   readonly capacityAh: number;
 }
 
-/** Share of the way from empty to full volts, at 0 to 100 % of charge. */
+/** For each charge, the fraction of the range from empty to full voltage. */
 const CURVE: readonly (readonly [charge: number, rise: number])[] = [
   [0, 0],
   [0.05, 0.26],
@@ -29,7 +30,7 @@ const CURVE: readonly (readonly [charge: number, rise: number])[] = [
   [1, 1],
 ];
 
-/** A pack of one ampere hour has this much; larger ones less in proportion. */
+/** The internal resistance of a 1 Ah pack. It is inversely proportional to capacity. */
 const OHM_AMP_HOURS = 0.18;
 
 const MS_PER_HOUR = 3_600_000;
@@ -46,18 +47,18 @@ export class Battery {
     this.charge = Math.min(1, Math.max(0, charge));
   }
 
-  /** Volts while nothing flows. */
+  /** The voltage at zero current. */
   get restingVolts(): number {
     const { emptyVolts, fullVolts } = this.nature;
     return emptyVolts + (fullVolts - emptyVolts) * rise(this.charge);
   }
 
-  /** Volts at its poles while so much flows into it (negative: out of it). */
+  /** The terminal voltage at a current. Positive current charges the battery. */
   volts(amps: number): number {
     return this.restingVolts + amps * this.ohms;
   }
 
-  /** Lets a current flow for a time of the battery; returns the ampere hours that it took or gave. */
+  /** Applies a current for `ms` of battery time. Returns the change in ampere hours. */
   flow(amps: number, ms: number): number {
     const { capacityAh } = this.nature;
     const before = this.charge;

@@ -1,8 +1,8 @@
 /**
- * A charger with constant current and then constant voltage: it gives its full current until the battery has
- * come up to the charger's volts, and from then on only what still flows at those volts, less and less.
+ * A constant-current, constant-voltage charger. It supplies its full current until the battery
+ * reaches the charger's voltage, and then a tapering current.
  *
- * It feeds battery and load together, as a pad does that charges a robot which is switched on.
+ * It feeds both the battery and the load, because a robot stays switched on while it charges.
  */
 import type { Battery } from './battery.ts';
 
@@ -12,15 +12,15 @@ export interface Supply {
 }
 
 export interface Flow {
-  /** Into the battery; negative out of it. */
+  /** Positive while the battery charges. */
   readonly batteryAmps: number;
   /** Out of the charger. */
   readonly supplyAmps: number;
-  /** At the poles of the battery. */
+  /** The battery's terminal voltage. */
   readonly volts: number;
 }
 
-/** What flows while the load draws `loadAmps`; `supply` null: no charger is there. */
+/** The currents while the load draws `loadAmps`. `supply` is null without a charger. */
 export function flowOf(battery: Battery, loadAmps: number, supply: Supply | null): Flow {
   const drawn = battery.charge > 0 ? loadAmps : 0;
   if (supply === null) return flow(battery, -drawn, 0);
@@ -28,7 +28,7 @@ export function flowOf(battery: Battery, loadAmps: number, supply: Supply | null
   if (battery.volts(atLimit) <= supply.volts) return flow(battery, atLimit, supply.limitAmps);
   const batteryAmps = (supply.volts - battery.restingVolts) / battery.ohms;
   const supplyAmps = batteryAmps + loadAmps;
-  // A charger takes nothing back: the battery alone feeds the load.
+  // A charger cannot sink current, so only the battery feeds the load then.
   return supplyAmps > 0 ? flow(battery, batteryAmps, supplyAmps) : flow(battery, -drawn, 0);
 }
 

@@ -1,19 +1,18 @@
 /**
- * A contact as a pin sees it: for some milliseconds after each change it bounces, and it may be broken.
+ * A contact as a pin sees it. It bounces for a few milliseconds after each change, and can fail.
  */
 
-/** A touch opens and closes so often before it stays, ms after the change. */
+/** The times of the bounces after a change. */
 const BOUNCES_MS: readonly number[] = [0.6, 1.4, 2.3, 3.1];
 
-/** `open` and `closed`: stuck there. A flapping one opens and closes all the time. */
+/** `open` and `closed` are stuck in that state. `flapping` alternates continuously. */
 export type ContactFault = 'open' | 'closed' | 'flapping';
 
-/** Of a flapping contact: long enough to get past debouncing. */
+/** The half period of a flapping contact: long enough to pass debouncing. */
 const FLAP_MS = 90;
 const HAIR = 1e-6;
 
 export class Contact {
-  /** Whether it is touched. */
   private isTouched = false;
   private changedMs = Number.NEGATIVE_INFINITY;
   private broken: ContactFault | null = null;
@@ -29,20 +28,20 @@ export class Contact {
     this.changedMs = nowMs;
   }
 
-  /** null: whole again. */
+  /** Injects a fault. Null clears it. */
   break(fault: ContactFault | null, nowMs: number): void {
     this.broken = fault;
     this.brokenMs = nowMs;
   }
 
-  /** What the pin sees, bouncing and all. */
+  /** The state at the pin, including bounces. */
   isClosed(nowMs: number): boolean {
     if (this.broken !== null) return this.settled(nowMs);
     const turns = BOUNCES_MS.filter((ms) => this.changedMs + ms <= nowMs).length;
     return turns % 2 === 0 ? this.isTouched : !this.isTouched;
   }
 
-  /** What a person would call it, without bounces. */
+  /** The state without bounces. */
   settled(nowMs: number): boolean {
     switch (this.broken) {
       case null:
@@ -54,7 +53,7 @@ export class Contact {
     }
   }
 
-  /** When the pin sees the next change, unless it is touched or let go before. */
+  /** The time of the next change at the pin, unless `touch` is called first. */
   nextMs(nowMs: number): number {
     if (this.broken === 'flapping') {
       return this.brokenMs + (this.flaps(nowMs) + 1) * FLAP_MS;
@@ -64,7 +63,7 @@ export class Contact {
     return bounce === undefined ? Number.POSITIVE_INFINITY : this.changedMs + bounce;
   }
 
-  /** At an edge, rounding must not say that it is still to come. */
+  /** The number of flaps so far. The epsilon keeps rounding from missing an edge at `nowMs`. */
   private flaps(nowMs: number): number {
     return Math.floor((nowMs - this.brokenMs) / FLAP_MS + HAIR);
   }

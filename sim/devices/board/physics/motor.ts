@@ -1,20 +1,20 @@
 /**
- * What a direct-current motor draws: little while it turns freely, much while it starts, and as much for as long
- * as it is held. So a current limit has to bear the start and must not bear the standstill.
+ * The current of a DC motor: low while it turns freely, and high while it starts or is stalled. A
+ * current limit must therefore tolerate the inrush but trip on a stall.
  *
- * Its speed is taken to follow the voltage at once.
+ * The speed is assumed to follow the voltage instantly.
  */
 
 /** At full voltage. */
 export const FREE_AMPS = 0.12;
 export const STALL_AMPS = 2.2;
-/** The current of the start falls by two thirds in this time. */
+/** The time constant of the inrush current. */
 export const START_MS = 40;
-/** After so many times START_MS the start is over. */
+/** The inrush is considered over after this many time constants. */
 const STARTS = 6;
 
 export class Motor {
-  /** -1 full backwards .. 1 full forward. */
+  /** From -1 (full reverse) to 1 (full forward). */
   private turn = 0;
   private sinceMs = Number.NEGATIVE_INFINITY;
   private isHeld = false;
@@ -24,26 +24,26 @@ export class Motor {
   }
 
   drive(power: number, nowMs: number): void {
-    // More power in the same direction is no new start.
+    // Only a change of direction causes a new inrush.
     if (Math.sign(power) !== Math.sign(this.turn)) this.sinceMs = nowMs;
     this.turn = power;
   }
 
-  /** The wheels cannot turn although there is power; or they can again, which is a new start. */
+  /** Stalls or releases the motor. A release causes a new inrush. */
   hold(held: boolean, nowMs: number): void {
     if (held === this.isHeld) return;
     this.isHeld = held;
     if (!held) this.sinceMs = nowMs;
   }
 
-  /** Drawn, whichever way it turns. */
+  /** The current drawn, regardless of direction. */
   amps(nowMs: number): number {
     if (this.isHeld) return STALL_AMPS * Math.abs(this.turn);
     const started = Math.exp(-(nowMs - this.sinceMs) / START_MS);
     return (FREE_AMPS + (STALL_AMPS - FREE_AMPS) * started) * Math.abs(this.turn);
   }
 
-  /** What it draws still changes by itself. */
+  /** Whether the inrush current is still decaying. */
   isStarting(nowMs: number): boolean {
     return this.turn !== 0 && !this.isHeld && nowMs - this.sinceMs < STARTS * START_MS;
   }

@@ -1,6 +1,6 @@
 /**
- * A pad: a relay that lets its charger feed the contacts, a second contact of the relay that tells what it did,
- * and a sensor that tells whether something stands on the pad.
+ * A pad: a relay that connects the charger to the contacts, the relay's feedback contact, and a
+ * sensor that detects a robot on the pad.
  */
 import type { Supply } from './charger.ts';
 import { Contact } from './contact.ts';
@@ -8,7 +8,7 @@ import { Relay } from './relay.ts';
 
 export interface PadOptions {
   readonly id: string;
-  /** Of its charger. */
+  /** The charger's current limit. */
   readonly limitAmps: number;
 }
 
@@ -17,9 +17,9 @@ export class Pad {
   readonly relay = new Relay();
   readonly feedback = new Contact();
   readonly contact = new Contact();
-  /** What flows while power is on, against the charger's will: more by a leak, less by bad contacts. */
+  /** Overrides the current while power is on: higher for a leak, lower for bad contacts. */
   forcedAmps: number | null = null;
-  /** Switched on so often, and for so long. */
+  /** How often the relay has closed, and for how long in total. */
   closures = 0;
   closedMs = 0;
   private readonly limitAmps: number;
@@ -32,13 +32,13 @@ export class Pad {
     this.atMs = nowMs;
   }
 
-  /** What a robot with a battery of these full volts gets from it. */
+  /** The supply for a robot whose battery has this full voltage. Null while the relay is open. */
   supplyFor(fullVolts: number): Supply | null {
     if (!this.relay.isClosed) return null;
     return { volts: fullVolts, limitAmps: Math.min(this.limitAmps, this.forcedAmps ?? Infinity) };
   }
 
-  /** Through its contacts, when a robot takes `takenAmps`. */
+  /** The current through the contacts while a robot draws `takenAmps`. */
   amps(takenAmps: number): number {
     return this.relay.isClosed ? Math.max(takenAmps, this.forcedAmps ?? 0) : 0;
   }
@@ -48,7 +48,7 @@ export class Pad {
     return Math.min(this.relay.nextMs, this.feedback.nextMs(atMs), this.contact.nextMs(atMs));
   }
 
-  /** Goes on to a time that is no later than `nextMs`. */
+  /** Advances to a time no later than `nextMs`. */
   advance(toMs: number): void {
     if (this.wasClosed) this.closedMs += toMs - this.atMs;
     this.relay.advance(toMs);
@@ -56,7 +56,7 @@ export class Pad {
     this.settle();
   }
 
-  /** Takes over what has been broken or mended. */
+  /** Propagates the relay's state, including an injected or cleared fault. */
   settle(): void {
     const { isClosed } = this.relay;
     this.feedback.touch(isClosed, this.atMs);

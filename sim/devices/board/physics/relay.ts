@@ -1,9 +1,9 @@
 /**
- * A relay: some milliseconds after its coil has been switched, its contacts follow. Welded contacts stay closed
- * whatever the coil does; those of a dead coil stay open.
+ * A relay whose contacts follow the coil after a few milliseconds. Welded contacts stay closed, and
+ * with a dead coil they stay open.
  */
 
-/** A small relay of 5 V needs so long to pull in, and to drop out. */
+/** The switching times of a small 5 V relay. */
 const PULL_IN_MS = 8;
 const DROP_OUT_MS = 5;
 
@@ -12,7 +12,7 @@ export type RelayFault = 'welded' | 'dead';
 export class Relay {
   private isOn = false;
   private isAttracted = false;
-  /** When the armature arrives; infinite while it is where the coil wants it. */
+  /** When the armature finishes moving. Infinite while it is at rest. */
   private arrivesMs = Number.POSITIVE_INFINITY;
   private broken: RelayFault | null = null;
 

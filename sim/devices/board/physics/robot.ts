@@ -1,9 +1,10 @@
 /**
- * A robot's body: a battery, two motors that move it along its way, and a contact that tells when it is docked.
+ * A robot's physical model: a battery, two motors that move the robot along its track, and a dock
+ * contact.
  *
- * The battery may live faster than real, so that a charge takes seconds; what moves does so in real time. With
- * its motors off and clear of the pads, the robot is left to its work after a moment: that needs current, and takes
- * it to the far end of its way.
+ * The battery may run faster than real time, so that a charge takes seconds. Motion is always in
+ * real time. Shortly after its motors stop clear of the pads, the robot starts working, which draws
+ * current and moves it to the far end of its track.
  */
 import { Battery, type BatteryNature } from './battery.ts';
 import { type Flow, flowOf, type Supply } from './charger.ts';
@@ -14,11 +15,11 @@ import { type Entrance, Way } from './way.ts';
 export interface RobotOptions {
   readonly id: string;
   readonly battery: BatteryNature;
-  /** 0 to 1, at the start. */
+  /** The initial charge, 0 to 1. */
   readonly charge: number;
-  /** How many times faster than real the battery lives. */
+  /** How many times faster than real time the battery runs. */
   readonly speed: number;
-  /** From its work to the contacts, at the power that it drives with (1: full). */
+  /** The time from the work area to the contacts when driving at `power` (1 is full power). */
   readonly driveMs: number;
   readonly power: number;
   readonly enter: (robot: Robot) => Entrance;
@@ -26,23 +27,23 @@ export interface RobotOptions {
 
 /** At full power. */
 export const TOP_MM_PER_MS = 0.3;
-/** Of a battery of one ampere hour: 90 minutes of work are about half of it (contract.md). */
+/** Per ampere hour of capacity: 90 minutes of work use about half of the battery. */
 const WORK_AMPS = 0.33;
 const ELECTRONICS_AMPS = 0.03;
 /**
- * Below this charge it does no more work: by then a robot waits for a pad, and spares its battery. No pin tells of
- * that, so the world takes it to be so.
+ * Below this charge the robot stops working, because it would be waiting for a pad by then. No pin
+ * signals that, so the model assumes it.
  */
 const WORK_ABOVE = 0.3;
-/** Less than this is no charging. */
+/** A lower current does not count as charging. */
 const CHARGING_AMPS = 0.02;
-/** Motors that rest so long have done what they were to do. */
+/** After the motors have been off this long, the manoeuvre is considered finished. */
 const WORK_AFTER_MS = 1000;
-/** The charge is followed in steps of so much of the battery's time. */
+/** The integration step for the charge, in battery time. */
 const STEP_MS = 2000;
-/** On a charger it is looked at so often, whether it is full. */
+/** How often a charging battery is checked for being full, in battery time. */
 const LOOK_MS = 60_000;
-/** While motors start. */
+/** The integration step during a motor's inrush. */
 const START_STEP_MS = 5;
 
 export class Robot {
@@ -52,11 +53,11 @@ export class Robot {
   readonly right = new Motor();
   readonly way: Way;
   readonly dock = new Contact();
-  /** The charger that it stands on, while that has power. */
+  /** The charger that the robot is docked to, while it has power. */
   supply: Supply | null = null;
-  /** So many more times it comes to a pad askew. */
+  /** The number of upcoming approaches that miss the contacts. */
   misses = 0;
-  /** The pad that it goes to; null: to the first that is free. */
+  /** The target pad. Null selects the first free one. */
   aim: string | null = null;
   /** Ampere hours into the battery and out of it, and out of the charger. */
   charged = 0;
@@ -78,7 +79,7 @@ export class Robot {
     this.restsSinceMs = nowMs;
   }
 
-  /** -1 full backwards .. 1 full forward; the world has to be at `nowMs`. */
+  /** Sets the motors, from -1 (full reverse) to 1 (full forward). The world must be at `nowMs`. */
   drive(left: number, right: number, nowMs: number): void {
     const drove = this.isDriven;
     this.left.drive(left, nowMs);
@@ -95,7 +96,7 @@ export class Robot {
     return this.isAway(nowMs) && this.battery.charge > WORK_ABOVE;
   }
 
-  /** Left to its work, which has it wherever it wants. */
+  /** Whether the robot is clear of the pads and moved by its work, not by its motors. */
   private isAway(nowMs: number): boolean {
     const rested = nowMs - this.restsSinceMs >= WORK_AFTER_MS;
     return rested && !this.isDriven && this.way.stand.at === 'outside';
@@ -109,13 +110,13 @@ export class Robot {
     return flowOf(this.battery, this.calmAmps(nowMs) + this.motorAmps(nowMs), this.supply);
   }
 
-  /** Charge flows into its battery, but for what its motors take from it at this moment. */
+  /** Whether the battery is charging, ignoring the momentary current of the motors. */
   isCharging(nowMs: number): boolean {
     if (this.supply === null) return false;
     return flowOf(this.battery, this.calmAmps(nowMs), this.supply).batteryAmps > CHARGING_AMPS;
   }
 
-  /** When something changes by itself, so that it has to be looked at. */
+  /** The time of the next spontaneous change. */
   get nextMs(): number {
     const restedMs = this.restsSinceMs + WORK_AFTER_MS;
     const workMs = restedMs > this.atMs ? restedMs : Number.POSITIVE_INFINITY;
@@ -124,12 +125,12 @@ export class Robot {
     return Math.min(atMs + this.way.untilNextMs, workMs, this.dock.nextMs(atMs), atMs + lookMs);
   }
 
-  /** Goes on to a time that is no later than `nextMs`. */
+  /** Advances to a time no later than `nextMs`. */
   advance(toMs: number): void {
     const ms = toMs - this.atMs;
     if (ms <= 0) return;
     this.fill(toMs);
-    // What it did before counts: a step ends where something begins.
+    // Use the state at the start of the step, because steps end at state changes.
     if (this.isAway(this.atMs)) this.way.wander(this.workMmPerMs * ms);
     else this.way.advance(ms);
     this.atMs = toMs;
@@ -154,19 +155,19 @@ export class Robot {
         STEP_MS / this.speed,
         isStarting ? START_STEP_MS : Number.POSITIVE_INFINITY,
       );
-      // Motors run in real time, however fast the battery lives: it feels so much less of them.
+      // Motors run in real time, so their load on the accelerated battery is scaled down.
       const loadAmps = this.calmAmps(nowMs) + this.motorAmps(nowMs) / this.speed;
       const { batteryAmps, supplyAmps } = flowOf(this.battery, loadAmps, this.supply);
       const moved = this.battery.flow(batteryAmps, stepMs * this.speed);
       if (moved > 0) this.charged += moved;
       else this.drained -= moved;
       this.supplied += (supplyAmps * stepMs * this.speed) / 3_600_000;
-      // A remainder that rounding swallows would never end.
+      // End exactly at `toMs`: a remainder lost to rounding would loop forever.
       nowMs = stepMs === toMs - nowMs ? toMs : nowMs + stepMs;
     }
   }
 
-  /** Drawn by all but the motors. */
+  /** The current of everything except the motors. */
   private calmAmps(nowMs: number): number {
     const { capacityAh } = this.battery.nature;
     return (ELECTRONICS_AMPS + (this.isWorking(nowMs) ? WORK_AMPS : 0)) * capacityAh;

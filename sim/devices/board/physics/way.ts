@@ -1,33 +1,35 @@
 /**
- * Where a robot is on its way to a pad: one number, the distance from the pad's contacts.
+ * A robot's position on a one-dimensional track: its distance from a pad's contacts.
  *
- * The last bit leads through the mouth of a pad, which only one robot fits into. Behind it a robot touches the
- * contacts, and then comes to a stop that holds it. One that comes in askew passes beside the contacts. At the
- * far end of the way it does its work.
+ * The last stretch is the mouth of the pad, which fits only one robot. There the robot touches the
+ * contacts and then reaches an end stop. A misaligned robot passes beside the contacts. The work
+ * area is at the far end.
  */
 
-/** Nearer than this the contacts touch. */
+/** The contacts touch below this distance. */
 export const CONTACT_MM = 3;
-/** Further than this it is clear of the pad. */
+/** Beyond this distance the robot is clear of the pad. */
 export const MOUTH_MM = 20;
 
-/** Where it stands: outside; in the mouth of a pad, in line with its contacts; or in there, but beside them. */
+/** Outside, in a pad's mouth and aligned with the contacts, or in the mouth but beside them. */
 export type Stand =
   | { readonly at: 'outside' }
   | { readonly at: 'pad'; readonly pad: string }
   | { readonly at: 'beside'; readonly pad: string };
 
-/** What it finds when it comes to a mouth. */
+/** The outcome of reaching a pad's mouth. */
 export type Entrance = Exclude<Stand, { at: 'outside' }> | { readonly at: 'blocked' };
 
 export interface WayOptions {
-  /** Where its work is. */
+  /** The distance to the work area. */
   readonly lengthMm: number;
-  /** Which pad it comes to, and how; asked anew whenever its speed is said while it pushes against one that is taken. */
+  /**
+   * Decides which pad the robot enters, and how. Called again on each speed update while blocked.
+   */
   readonly enter: () => Entrance;
 }
 
-/** Rounding errors of a drive that was cut into pieces. */
+/** The tolerance for rounding errors that accumulate over many steps. */
 const HAIR_MM = 1e-9;
 
 export class Way {
@@ -35,7 +37,7 @@ export class Way {
   private readonly enter: () => Entrance;
   private place: Stand = { at: 'outside' };
   private mm: number;
-  /** Millimetres towards the pad for each ms. */
+  /** In millimetres per millisecond, positive towards the pad. */
   private speed = 0;
   private isBlocked = false;
   private isTouching = false;
@@ -54,29 +56,29 @@ export class Way {
     return this.place;
   }
 
-  /** Touches the contacts of this pad; null: of none. */
+  /** The pad whose contacts the robot touches, or null. */
   get touches(): string | null {
     return this.place.at === 'pad' && this.isTouching ? this.place.pad : null;
   }
 
-  /** In or before a mouth, and pushing against a robot that stands there. */
+  /** Whether the robot is pushing against another one that occupies the pad. */
   get bumps(): boolean {
     return this.isBlocked;
   }
 
-  /** Pushes against something that does not give way. */
+  /** Whether the robot is stalled against another robot or the end stop. */
   get isHeld(): boolean {
     return this.isBlocked || (this.speed > 0 && this.place.at === 'pad' && this.mm === 0);
   }
 
-  /** To be said again and again: a mouth that it pushes at may have become free. */
+  /** Must be set repeatedly, because a blocked mouth may have become free. */
   set speedMmPerMs(towardsPad: number) {
     this.speed = towardsPad;
     if (towardsPad <= 0) this.isBlocked = false;
     else if (this.place.at === 'outside' && this.mm <= MOUTH_MM + HAIR_MM) this.pass();
   }
 
-  /** Time until it comes to a place where something changes; infinite when it does not. */
+  /** The time until the robot reaches the next mark on the track, or infinity. */
   get untilNextMs(): number {
     const { mm, speed } = this;
     if (speed === 0 || this.isBlocked) return Number.POSITIVE_INFINITY;
@@ -87,25 +89,25 @@ export class Way {
     return next === undefined ? Number.POSITIVE_INFINITY : Math.abs((mm - next) / speed);
   }
 
-  /** Drives on for a time that is no longer than `untilNextMs`. */
+  /** Drives for at most `untilNextMs`. */
   advance(ms: number): void {
     if (this.speed === 0 || this.isBlocked) return;
     const moved = this.mm - this.speed * ms;
     this.mm = Math.min(this.lengthMm, Math.max(0, snapped(moved)));
-    // Right at the edge it touches when it comes, and no longer when it goes.
+    // Exactly at the edge, an arriving robot touches and a leaving one does not.
     this.isTouching = this.mm < CONTACT_MM || (this.mm === CONTACT_MM && this.speed > 0);
     if (this.mm !== MOUTH_MM) return;
     if (this.speed < 0) this.place = { at: 'outside' };
     else if (this.place.at === 'outside') this.pass();
   }
 
-  /** Its work takes it further away from the pads, or back: never into a mouth. */
+  /** Moves a working robot away from or towards the pads, but never into a mouth. */
   wander(mm: number): void {
     if (this.place.at !== 'outside') return;
     this.mm = Math.min(this.lengthMm, Math.max(MOUTH_MM, this.mm + mm));
   }
 
-  /** Somebody sets it onto a pad, or carries it to its work. */
+  /** Places the robot on a pad by hand, or in the work area if `pad` is null. */
   put(pad: string | null): void {
     this.isBlocked = false;
     this.place = pad === null ? { at: 'outside' } : { at: 'pad', pad };
@@ -120,7 +122,7 @@ export class Way {
   }
 }
 
-/** A mark is reached exactly, whatever rounding makes of it. */
+/** Snaps a distance to a mark that it misses only by rounding. */
 function snapped(mm: number): number {
   const mark = [0, CONTACT_MM, MOUTH_MM].find((near) => Math.abs(mm - near) <= HAIR_MM);
   return mark ?? mm;

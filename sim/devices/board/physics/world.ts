@@ -1,15 +1,15 @@
 /**
- * The one physical world of all virtual boards: who stands on which pad, where current flows, what moves.
+ * The physical world shared by all virtual boards: robot positions, currents and motion.
  *
- * It never ticks. Between two changes of its inputs everything in it follows a formula, so it goes from one change
- * to the next, however far apart they are; `nextMs` says when the next one comes by itself.
+ * The simulation is event-driven. Between two changes everything follows a formula, so the world
+ * jumps from one change to the next. `nextMs` is the time of the next spontaneous change.
  */
 import type { Motor } from './motor.ts';
 import { Pad, type PadOptions } from './pad.ts';
 import { Robot, type RobotOptions } from './robot.ts';
 import type { Entrance, Stand } from './way.ts';
 
-/** What has changed, at `atMs` of the world's time. */
+/** An observable change in the world. */
 export type Change =
   | { readonly what: 'relay'; readonly pad: string; readonly closed: boolean }
   | { readonly what: 'contact'; readonly id: string; readonly closed: boolean }
@@ -20,16 +20,16 @@ export type Change =
       readonly right: number;
     }
   | {
-      /** Charge flows into the battery, or does no longer. */
+      /** Charging started or stopped. */
       readonly what: 'charging';
       readonly robot: string;
       readonly pad: string | null;
       readonly on: boolean;
       readonly percent: number;
     }
-  /** Where it has come to: into the mouth of a pad, in there beside the contacts, or out of it. */
+  /** The robot entered a pad's mouth, missed the contacts, or left. */
   | { readonly what: 'stand'; readonly robot: string; readonly stand: Stand }
-  /** Two robots at one pad: this one pushes against the other. */
+  /** The robot pushes against another one that occupies the pad. */
   | { readonly what: 'bump'; readonly robot: string; readonly pad: string; readonly into: string }
   | { readonly what: 'empty'; readonly robot: string };
 
@@ -81,14 +81,14 @@ export class World {
     return this.atMs;
   }
 
-  /** When something changes unless somebody does something; later than now. */
+  /** The time of the next spontaneous change. Always in the future. */
   get nextMs(): number {
     let nextMs = Number.POSITIVE_INFINITY;
     for (const part of [...this.robots, ...this.pads]) nextMs = Math.min(nextMs, part.nextMs);
     return nextMs;
   }
 
-  /** Goes on to this time; one that has passed leaves it where it is. */
+  /** Advances to this time. A time in the past has no effect. */
   advance(toMs: number): void {
     while (this.atMs < toMs) {
       const stepMs = Math.min(toMs, Math.max(this.nextMs, this.atMs + HAIR_MS));
@@ -99,7 +99,7 @@ export class World {
     }
   }
 
-  /** After something was done to a part of it by hand: what follows from that, and tells of it. */
+  /** Propagates and reports the consequences of a change to any part. */
   settle(): void {
     for (const pad of this.pads) {
       pad.settle();
@@ -117,13 +117,13 @@ export class World {
     return this.robots.find(({ way }) => way.touches === pad.id) ?? null;
   }
 
-  /** Through the contacts of a pad. */
+  /** The current through a pad's contacts. */
   padAmps(pad: Pad): number {
     const taken = this.robotOn(pad)?.flow(this.atMs).supplyAmps ?? 0;
     return pad.amps(taken);
   }
 
-  /** Where a robot comes to that drives into the mouth of a pad. */
+  /** Decides the outcome for a robot that reaches the mouth of a pad. */
   private enter(robot: Robot): Entrance {
     const wanted = this.pads.filter(({ id }) => robot.aim === null || robot.aim === id);
     const free = wanted.find(({ id }) => this.standsAt(id) === null);
@@ -202,10 +202,10 @@ export class World {
   }
 }
 
-/** Never -0, which is no other speed than 0. */
+/** Adding 0 turns -0 into 0. */
 function percentOf({ power }: Motor): number {
   return Math.round(power * 100) + 0;
 }
 
-/** Rounding may name a change that is just now: time goes on all the same. */
+/** The minimum step, so that time advances even if rounding puts the next change at the present. */
 const HAIR_MS = 1e-6;

@@ -1,11 +1,8 @@
-/**
- * What stands at an analog pin: the volts of a divider or of a current sensor, with the noise that every real
- * reading has.
- */
+/** The voltage at an analog pin, from a divider or a current sensor, and its noise. */
 import type { AnalogCurrentBoard, DividerBoard } from '../../../../hardware/board/board.ts';
 import type { Chance } from '../../../world/chance.ts';
 
-/** An ADC of 10 bits sees the last two of its steps change. */
+/** Noise in the last two steps of a 10-bit ADC. */
 const ADC_NOISE_VOLTS = 0.006;
 /** An ACS712 of 5 A without a filter: 21 mV from peak to peak (Allegro ACS712 data sheet). */
 const ACS712_NOISE_VOLTS = 0.0105;

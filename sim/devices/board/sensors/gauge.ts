@@ -1,14 +1,14 @@
 /**
- * How a battery sensor shows the battery's volts: as they are, or as a broken sensor does.
+ * A battery voltage sensor and its faults.
  *
- * `stuck`: always the same reading, down to the last bit. `jumping`: steps that no battery makes. `off`: its wire
- * has come off, and what is left reads next to nothing.
+ * `stuck` repeats one reading exactly. `jumping` makes steps that no battery could. `off` has a
+ * detached wire and reads almost zero.
  */
 
 export type GaugeFault = 'stuck' | 'jumping' | 'off';
 
 const JUMP_MS = 300;
-/** Of the true volts, in turn. */
+/** Factors applied to the true voltage, in turn. */
 const JUMPS: readonly number[] = [0.8, 1.15, 1, 0.7, 1.25];
 const STRAY_VOLTS = 0.02;
 
@@ -20,7 +20,7 @@ export class Gauge {
     return this.broken;
   }
 
-  /** It shows the same from now on, so not even noise gets through. */
+  /** A stuck sensor shows no noise either. */
   get isStuck(): boolean {
     return this.broken === 'stuck';
   }

@@ -1,9 +1,8 @@
 /**
- * An INA219 as it shows itself on the I2C bus (Texas Instruments SBOS448): six registers of two bytes, the more
- * significant one first.
+ * An INA219 on the I2C bus (Texas Instruments SBOS448): six big-endian 16-bit registers.
  *
- * It measures the volts across a shunt and those of the bus. Amps and watts are what it computes from them with a
- * calibration that the host has to write; without one these two registers read 0.
+ * The chip measures the shunt and bus voltages. It computes current and power from a calibration
+ * that the host must write. Without one, those two registers read 0.
  */
 
 export interface Ina219World {
@@ -41,7 +40,7 @@ export class Ina219 {
     this.convert();
   }
 
-  /** The first byte points at a register; two more are written into it. */
+  /** The first byte selects a register. The next two, if present, are written to it. */
   write(bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     this.pointer = bytes[0]!;
@@ -97,7 +96,7 @@ export class Ina219 {
     return Math.abs(Math.trunc((this.shunt * this.calibration) / 4096)) > 0x7fff;
   }
 
-  /** What the mode lets it measure; the rest stays as it was. */
+  /** Measures what the mode enables. Other values stay unchanged. */
   private convert(): void {
     if (this.mode === MODE.powerDown || this.mode === MODE.adcOff) return;
     if ((this.mode & MODE.shunt) !== 0) {

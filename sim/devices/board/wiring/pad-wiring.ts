@@ -1,4 +1,4 @@
-/** The pins of a pad's board: the relay's coil and its second contact, the contact of the pad, the current, the light. */
+/** The wiring of a pad's board: relay coil and feedback, pad contact, current sensor and LED. */
 import type { PadBoard } from '../../../../hardware/board/board.ts';
 import type { Chance } from '../../../world/chance.ts';
 import type { I2cDevice } from '../mcu/arduino.ts';
@@ -18,7 +18,7 @@ export interface PadWiringOptions {
   readonly onCoil: (on: boolean) => void;
 }
 
-/** Of the charger, as an INA219 in its line sees it. */
+/** The charger's voltage, as measured by an INA219 in its line. */
 const CHARGER_VOLTS = 8.4;
 
 export class PadWiring implements Wiring {
@@ -32,7 +32,7 @@ export class PadWiring implements Wiring {
     this.connect();
   }
 
-  /** The INA219, where the board has one: on the bus or off it. False: the board has none. */
+  /** Connects or disconnects the INA219. False if the board has none. */
   connect(isThere = true): boolean {
     const { board, pad, world } = this.options;
     if (board.current?.kind !== 'ina219') return false;

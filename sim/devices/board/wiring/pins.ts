@@ -1,4 +1,4 @@
-/** From a contact, a bridge or a light to the levels of pins, and back. */
+/** Converts between pin levels and the states of contacts, H-bridges and LEDs. */
 import type {
   ContactBoard,
   LedBoard,
@@ -7,21 +7,21 @@ import type {
 } from '../../../../hardware/board/board.ts';
 import type { Outputs } from './wiring.ts';
 
-/** What a contact puts on its pin; null: nothing, and the pull-up of the board decides. */
+/** The level that a contact drives. Null if the pin floats and its pull-up decides. */
 export function contactLevel({ closed, pullUp }: ContactBoard, isClosed: boolean): Level | null {
   if (isClosed) return closed;
-  // The pull-up brings the pin to high; without one there is a resistor beside the contact.
+  // Without the internal pull-up, an external resistor sets the level.
   if (pullUp && closed === 'low') return null;
   return closed === 'low' ? 'high' : 'low';
 }
 
-/** -1 full backwards .. 1 full forward: what a bridge makes of its inputs. One that floats counts as low. */
+/** An H-bridge's output, from -1 (full reverse) to 1 (full forward). Floating inputs are low. */
 export function motorPower(board: MotorBoard, pins: Outputs): number {
   const isForward = pins.level(board.direction) === 'high';
   const power = board.pwm === null ? 1 : pins.duty(board.pwm);
   const turn = isForward === board.reversed ? -power : power;
   if (board.brake === null) return power === 0 ? 0 : turn;
-  // Both inputs alike: the bridge brakes.
+  // The bridge brakes when both inputs are equal.
   const isBackward = pins.level(board.brake) === 'high';
   return isForward === isBackward || power === 0 ? 0 : turn;
 }

@@ -1,4 +1,6 @@
-/** The pins of a robot's board: two motors, the dock contact, battery sensors, the current of the motors, the light. */
+/**
+ * The wiring of a robot's board: two motors, dock contact, battery sensors, motor current and LED.
+ */
 import type { RobotBoard } from '../../../../hardware/board/board.ts';
 import type { Chance } from '../../../world/chance.ts';
 import type { I2cDevice } from '../mcu/arduino.ts';
@@ -18,7 +20,7 @@ export interface RobotWiringOptions {
   readonly onLight: (lit: boolean) => void;
 }
 
-/** The last bit of an INA219 is never at rest. */
+/** Noise in the last bit of an INA219. */
 const INA219_NOISE_VOLTS = 0.006;
 const INA219_NOISE_AMPS = 0.002;
 
@@ -34,7 +36,7 @@ export class RobotWiring implements Wiring {
     this.connect();
   }
 
-  /** The INA219, where the board has one: on the bus or off it. False: the board has none. */
+  /** Connects or disconnects the INA219. False if the board has none. */
   connect(isThere = true): boolean {
     const { volts, current } = this.options.board.battery;
     const chips = [volts, current].filter((sense) => sense?.kind === 'ina219');
@@ -46,7 +48,7 @@ export class RobotWiring implements Wiring {
     return chips.length > 0;
   }
 
-  /** The battery's sensor; null: whole again. */
+  /** Injects a fault into the battery sensor. Null clears it. */
   breakGauge(fault: GaugeFault | null): void {
     const { batteryAmps, volts } = this.flow;
     this.heldAmps = batteryAmps;

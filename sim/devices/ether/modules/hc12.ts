@@ -1,9 +1,9 @@
 /**
- * The HC-12's AT commands (user manual v2.4, "Module parameter setting AT command").
+ * Emulates the HC-12's AT commands (user manual v2.4, "Module parameter setting AT command").
  *
- * They count while the SET pin is low, and end where the sender is silent. Settings are kept without power, and
- * take effect when SET is released. A pty has no modem lines: there the ether cannot see SET, and an HC-12
- * behind a pty only passes data.
+ * Commands are accepted while the SET pin is low, and are terminated by silence. Settings survive
+ * power loss, and take effect when SET is released. A pty has no control lines, so an HC-12 behind
+ * a pty only passes data.
  */
 import { bytesOf, numberIn, textOf } from './text.ts';
 import type { Commander, CommanderPorts } from './transparent.ts';
@@ -20,7 +20,6 @@ interface Settings {
   readonly power: number;
 }
 
-/** As the maker delivers it. */
 const FACTORY: Settings = { baud: 9600, channel: 1, mode: 3, power: 8 };
 
 export class Hc12Commander implements Commander {

@@ -1,4 +1,4 @@
-/** Lines out of a stream of bytes, with a limit: a line that is longer is told once and dropped whole. */
+/** Splits a byte stream into lines. An overlong line is reported once and dropped. */
 
 const CARRIAGE_RETURN = 0x0d;
 const LINE_FEED = 0x0a;
@@ -12,7 +12,7 @@ export class LineReader {
     this.maxBytes = maxBytes;
   }
 
-  /** Calls `onLine` with each line that ended, without its end; null for one that was too long. */
+  /** Calls `onLine` with each complete line, without its terminator. Null for an overlong line. */
   push(bytes: Uint8Array, onLine: (line: Uint8Array | null) => void): void {
     for (const byte of bytes) {
       if (byte === LINE_FEED) this.end(onLine);

@@ -1,6 +1,6 @@
 /**
- * How a modem without frames of its own cuts a stream into packets: where the sender is silent for about three
- * bytes of time (E32 manual, 6.2), or where a packet is full. So what is written at once goes out as one.
+ * Splits a transparent modem's input into packets: after about three byte times of silence (E32
+ * manual, 6.2), or when a packet is full. A single short write therefore becomes one packet.
  */
 import { uartMs } from '../../../../src/radio/airtime.ts';
 import type { ModulePorts } from '../module.ts';
@@ -9,7 +9,7 @@ import { SILENCE_BYTES } from '../module-air.ts';
 export interface PacketiserOptions {
   readonly ports: Pick<ModulePorts, 'timeline' | 'hostSilentAtMs'>;
   readonly packetBytes: number;
-  /** Bits a second of the UART, asked for each packet. */
+  /** The UART's baud rate, read for each packet. */
   readonly baud: () => number;
   readonly onPacket: (bytes: Uint8Array) => void;
 }
@@ -31,7 +31,7 @@ export class Packetiser {
     if (this.waiting.length > 0) this.listen();
   }
 
-  /** What waits is dropped. */
+  /** Drops the buffered bytes. */
   clear(): void {
     this.waiting = [];
   }
@@ -43,7 +43,7 @@ export class Packetiser {
     const silentMs = uartMs(baud(), SILENCE_BYTES);
     timeline.at(ports.hostSilentAtMs() + silentMs, () => {
       if (this.waiting.length === 0) return;
-      // Meanwhile more may be on the UART, of which no byte has arrived yet.
+      // More bytes may have been written meanwhile, and still be in transit on the UART.
       if (ports.hostSilentAtMs() + silentMs > timeline.nowMs) this.listen();
       else this.flush();
     });

@@ -1,10 +1,10 @@
 /**
- * REYAX RYLR998: LoRa behind AT commands (RYLR998_RYLR498 AT command guide, 56312E33, October 2023; the
- * error codes stand at its end). Settings are kept in flash, so they survive a lost power.
+ * Emulates a REYAX RYLR998, a LoRa module with AT commands (RYLR998_RYLR498 AT command guide,
+ * 56312E33, October 2023, with the error codes at its end). Settings survive power loss.
  *
- * +OK to AT+SEND comes when the packet has left the air; the guide does not say when, but refuses the next
- * one with +ERR=17 until then. The factory's settings of the radio (band, parameters) only decide who hears
- * whom: times on the air are those of the ether's profile.
+ * AT+SEND is answered with +OK when the transmission ends. The guide does not specify when, but the
+ * module rejects the next one with +ERR=17 until then. Band and LoRa parameters only decide which
+ * modules hear each other. Air times come from the ether's profile.
  */
 import type { UnsentReason } from '../../../air/transmission.ts';
 import type { ModulePorts, Packet, RadioModule } from '../module.ts';
@@ -15,11 +15,11 @@ const VERSION = 'RYLR998_REYAX_V1.2.2';
 const MAX_DATA_BYTES = 240;
 /** The longest command, AT+SEND=65535,240, and its data. */
 const MAX_LINE_BYTES = 17 + MAX_DATA_BYTES;
-/** The guide names no range for what is heard; a strong signal in a hall. */
+/** A strong indoor signal. The guide specifies no range. */
 const SNR_DB = 11;
 const BROADCAST = 0;
 
-/** The guide's error codes, those that this module can give. */
+/** The error codes from the guide that this emulation can return. */
 const ERROR = {
   notAt: 2,
   unknown: 4,
@@ -42,7 +42,6 @@ interface Settings {
   readonly baud: number;
 }
 
-/** As the maker delivers it. */
 const FACTORY: Settings = {
   address: 0,
   network: 18,
@@ -105,7 +104,7 @@ export class ReyaxModule implements RadioModule {
     this.fail(ERROR.overTime);
   }
 
-  /** LoRa's checksum keeps noise to the module. */
+  /** LoRa's checksum filters out noise. */
   onNoise(): void {}
 
   private run(line: Uint8Array): void {
@@ -174,7 +173,7 @@ export class ReyaxModule implements RadioModule {
       this.fail(change);
       return;
     }
-    // The answer to a new speed still goes out at the old one.
+    // The reply to a baud rate change is still sent at the old rate.
     this.say(name === 'IPR' ? `+IPR=${value}` : '+OK');
     this.change({ ...this.settings, ...change });
   }
@@ -198,7 +197,7 @@ export class ReyaxModule implements RadioModule {
   }
 }
 
-/** What an assignment changes, or the error that answers it. */
+/** The settings that an assignment changes, or an error code. */
 function changeOf(name: string, value: string, network: number): Partial<Settings> | number {
   switch (name) {
     case 'ADDRESS':

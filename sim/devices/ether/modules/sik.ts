@@ -1,14 +1,16 @@
 /**
- * The SiK telemetry radio's AT commands, as its firmware has them (ArduPilot/SiK, Firmware/radio/at.c and
- * parameters.c): a second of silence, `+++`, a second of silence; then lines that end with a carriage return.
+ * Emulates the AT commands of a SiK radio (ArduPilot/SiK, Firmware/radio/at.c and parameters.c).
+ * `+++` between one-second silences enters command mode, where each line ends with a carriage
+ * return.
  *
- * ATSn= counts at once for the register, AT&W keeps it, ATZ starts the radio anew with what was kept.
+ * ATSn= changes a register, AT&W saves the registers, and ATZ restarts the radio with the saved
+ * values.
  */
 import { bytesOf, textOf } from './text.ts';
 import type { Commander, CommanderPorts } from './transparent.ts';
 
 const GUARD_MS = 1000;
-/** Longer commands throw the radio out of command mode (at.c, AT_CMD_MAXLEN). */
+/** A longer command makes the radio leave command mode (at.c, AT_CMD_MAXLEN). */
 const MAX_COMMAND = 16;
 const BANNER = 'SiK 2.2 on HM-TRP';
 
@@ -33,7 +35,7 @@ const REGISTERS: readonly (readonly [name: string, value: number])[] = [
 ];
 const SERIAL_SPEED = 1;
 
-/** Speeds of the UART by their code, in thousands. */
+/** Baud rates by their code, which is the rate in thousands. */
 const BAUDS: Readonly<Record<number, number>> = {
   1: 1200,
   2: 2400,
@@ -52,13 +54,13 @@ export class SikCommander implements Commander {
   private readonly ports: CommanderPorts;
   private registers: number[];
   private kept: number[];
-  /** What the radio runs with: the registers when it started. */
+  /** The values in effect: the registers at the last start. */
   private active: number[];
   private mode: Mode = 'data';
   private plusses = 0;
   private lastByteMs = Number.NEGATIVE_INFINITY;
   private line = '';
-  /** Counts the bytes seen, so that the guard time notices one that came in it. */
+  /** Counts input bytes, to detect one that arrives during the guard time. */
   private seen = 0;
 
   constructor(ports: CommanderPorts, baud: number) {
@@ -130,7 +132,7 @@ export class SikCommander implements Commander {
     this.say('OK\r\n');
   }
 
-  /** Command mode echoes what it takes, in capitals. */
+  /** Command mode echoes its input in upper case. */
   private take(letter: string): void {
     if (letter === '\r') {
       this.say('\r\n');

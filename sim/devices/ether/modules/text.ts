@@ -1,4 +1,4 @@
-/** Bytes and the ASCII text of AT commands. */
+/** Conversions between bytes and the ASCII text of AT commands. */
 
 /** One character for each byte. */
 export function textOf(bytes: Uint8Array): string {
@@ -10,7 +10,7 @@ export function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0) & 0xff);
 }
 
-/** A whole number without sign, in the range, or null. */
+/** Parses an unsigned integer within the range. Null if invalid. */
 export function numberIn(text: string, low: number, high: number): number | null {
   if (!/^\d{1,10}$/.test(text)) return null;
   const number = Number(text);

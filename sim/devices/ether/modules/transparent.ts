@@ -1,25 +1,25 @@
 /**
- * Modems that send what comes in and give out what they hear: HC-12, E22, E32, SiK, ESP-NOW bridges.
+ * Emulates transparent modems, which transmit their input and output what they receive: HC-12, E22,
+ * E32, SiK and ESP-NOW bridges.
  *
- * Some have commands on the same UART; those are a `Commander` (hc12.ts, sik.ts), which looks at bytes before
- * they are cut into packets, and takes them when it is in command mode.
+ * Some accept commands on the same UART. A `Commander` (hc12.ts, sik.ts) watches the input before
+ * it is split into packets, and consumes it in command mode.
  */
 import type { ModulePorts, Packet, RadioModule } from '../module.ts';
 import { Packetiser } from './packetiser.ts';
 
-/** The settings of a modem, and the part that lets a computer change them. */
+/** A modem's settings, and the command interpreter that changes them. */
 export interface Commander {
   readonly baud: number;
   readonly tuning: string;
   readonly isCommanding: boolean;
   powerOn(): void;
-  /** Sees all bytes from the computer, also those that go on the air. */
+  /** Sees all bytes from the computer, including those that are transmitted. */
   watch(bytes: Uint8Array): void;
-  /** What came in one piece while in command mode. */
+  /** Handles one packet of input in command mode. */
   command(bytes: Uint8Array): void;
 }
 
-/** What commanders may do. */
 export interface CommanderPorts extends Pick<ModulePorts, 'timeline' | 'toHost' | 'retuned'> {}
 
 export interface TransparentOptions {
@@ -80,7 +80,7 @@ export class TransparentModule implements RadioModule {
   }
 }
 
-/** A modem that was set by hand and knows no commands here. */
+/** A modem without commands, as if configured by hand. */
 export function plainCommander(baud: number): Commander {
   return {
     baud,

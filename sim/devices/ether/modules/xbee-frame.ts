@@ -18,12 +18,12 @@ export function apiFrame(data: Uint8Array): Uint8Array {
   return Uint8Array.from([START, ...escaped]);
 }
 
-/** Finds frames in what a computer writes; whatever is no frame is passed over in silence, as the module does. */
+/** Parses frames from the computer. Like the real module, it silently skips anything else. */
 export class ApiFrameReader {
   private frame: number[] | null = null;
   private isEscaped = false;
 
-  /** Calls `onData` with the data of each frame that is whole and whose checksum is right. */
+  /** Calls `onData` with the data of each complete frame that has a valid checksum. */
   push(bytes: Uint8Array, onData: (data: Uint8Array) => void): void {
     for (const byte of bytes) this.take(byte, onData);
   }

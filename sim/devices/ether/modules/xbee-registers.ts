@@ -1,10 +1,10 @@
 /**
- * The AT registers of an XBee S2C with 802.15.4 firmware: ranges, widths and factory values (XBee/XBee-PRO S2C
- * 802.15.4 RF Module User Guide, "AT commands"), as far as a driver may ask for them.
+ * The AT registers of an XBee S2C with 802.15.4 firmware that a driver may use: ranges, widths and
+ * factory values (XBee/XBee-PRO S2C 802.15.4 RF Module User Guide, "AT commands").
  */
 
 interface Register {
-  /** Bytes of its value in an answer. */
+  /** The size of the value in a reply, in bytes. */
   readonly width: number;
   readonly low: number;
   readonly high: number;
@@ -26,7 +26,7 @@ const REGISTERS = {
   PL: { width: 1, low: 0, high: 4, factory: 4 },
   CA: { width: 1, low: 0, high: 0x50, factory: 0 },
   BD: { width: 4, low: 0, high: 0x25_0000, factory: 3 },
-  /** A driver that speaks API 2 can only be heard by a module that is set to it. */
+  /** Starts at 2, because only API mode 2 is emulated. */
   AP: { width: 1, low: 0, high: 2, factory: 2 },
   AO: { width: 1, low: 0, high: 2, factory: 2 },
   CE: { width: 1, low: 0, high: 1, factory: 0 },
@@ -38,14 +38,14 @@ const REGISTERS = {
 export type RegisterName = keyof typeof REGISTERS;
 export type Registers = Record<RegisterName, number>;
 
-/** Speeds of BD 0 to 8; a greater value is the speed itself. */
+/** The baud rates of BD 0 to 8. A greater value is the rate itself. */
 const BAUDS = [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200, 230_400] as const;
 
 export function isRegister(name: string): name is RegisterName {
   return Object.hasOwn(REGISTERS, name);
 }
 
-/** Each module has a serial number of its own. */
+/** The factory values for the module with this serial number. */
 export function factoryRegisters(serial: number): Registers {
   const values = Object.entries(REGISTERS).map(([name, { factory }]) => [name, factory]);
   return { ...(Object.fromEntries(values) as Registers), SL: serial };
@@ -58,7 +58,7 @@ export function mayBeSet(name: RegisterName, value: number): boolean {
   return isReadOnly !== true && value >= low && value <= high && isSpeed;
 }
 
-/** A register's value as an answer has it, the highest byte first. */
+/** A register's value as big-endian bytes. */
 export function valueBytes(name: RegisterName, value: number): number[] {
   const { width } = REGISTERS[name];
   return Array.from(
@@ -67,12 +67,12 @@ export function valueBytes(name: RegisterName, value: number): number[] {
   );
 }
 
-/** The speed that BD stands for. */
+/** The baud rate that BD encodes. */
 export function baudOf({ BD }: Registers): number {
   return BAUDS[BD] ?? BD;
 }
 
-/** The BD that stands for a speed. */
+/** The value of BD for a baud rate. */
 export function codeOf(baud: number): number {
   const code = (BAUDS as readonly number[]).indexOf(baud);
   return code < 0 ? baud : code;

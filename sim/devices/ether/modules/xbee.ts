@@ -1,9 +1,10 @@
 /**
- * Digi XBee S2C with 802.15.4 firmware in API mode 2 (XBee/XBee-PRO S2C 802.15.4 RF Module User Guide, "Frame
- * descriptions"): transmit requests and their status, received packets, AT commands, modem status.
+ * Emulates a Digi XBee S2C with 802.15.4 firmware in API mode 2 (XBee/XBee-PRO S2C 802.15.4 RF
+ * Module User Guide, "Frame descriptions"): transmit requests and their status, received packets,
+ * AT commands and modem status.
  *
- * Settings hold until the power fails; WR keeps them. Receivers do not acknowledge: a status of 0 says that
- * the packet has left the air, as it does for every broadcast of a real one.
+ * Settings are lost with the power unless WR saves them. Receivers never acknowledge: status 0
+ * means that the packet was transmitted, as for a real module's broadcasts.
  */
 import type { UnsentReason } from '../../../air/transmission.ts';
 import type { ModulePorts, Packet, RadioModule } from '../module.ts';
@@ -48,7 +49,7 @@ const BROADCAST = 0xffff;
 /** The 16-bit address of a module that has none. */
 const NO_ADDRESS = 0xfffe;
 const MAX_DATA_BYTES = 110;
-/** Requests on their way besides the one on the air; the air itself refuses earlier. */
+/** The limit of pending requests. The air's own queue fills up earlier. */
 const MAX_PENDING = 32;
 /** Receive options, bit 1: it was a broadcast. */
 const WAS_BROADCAST = 0x02;
@@ -66,7 +67,7 @@ export class XbeeModule implements RadioModule {
   private kept: Registers;
   private pending: Pending[] = [];
 
-  /** `serial` is the lower half of its serial number, by which 64-bit addresses tell modules apart. */
+  /** `serial` is the lower half of the serial number, which forms the 64-bit address. */
   constructor(ports: ModulePorts, serial: number, baud = 9600) {
     this.ports = ports;
     this.kept = { ...factoryRegisters(serial), BD: codeOf(baud) };
@@ -108,7 +109,7 @@ export class XbeeModule implements RadioModule {
     this.finish(packet, statusOf(reason));
   }
 
-  /** The checksum of 802.15.4 keeps noise to the module. */
+  /** The 802.15.4 checksum filters out noise. */
   onNoise(): void {}
 
   private restart(status: number): void {
@@ -237,7 +238,7 @@ export class XbeeModule implements RadioModule {
   }
 }
 
-/** Added to the lower half of a 64-bit address, to tell it from one of 16 bits. */
+/** Added to the lower half of a 64-bit address, to distinguish it from a 16-bit address. */
 const LONG = 2 ** 32;
 
 /** The address in a 64-bit field: broadcast, or a module by its serial number. */
