@@ -8,7 +8,7 @@ import type { View, Waiting } from './view.ts';
 
 /** The cached line of one pad. */
 interface Line {
-  /** The context's revision when the line was computed. */
+  /** The value of `Context.news` when the line was computed. */
   readonly news: number;
   /** All robots with an open request, and the others among them that compete with this robot. */
   readonly asking: readonly Waiting[];

@@ -345,7 +345,7 @@ export class Driver {
         this.keep({ type: 'saved', save });
         if (!this.draining) this.drain(null);
       },
-      // The store reports its own errors. Messages that need this save wait for a later one.
+      // The store reports its own errors. Messages that need this save wait until a later one succeeds.
       () => {},
     );
   }

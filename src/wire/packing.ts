@@ -14,7 +14,7 @@ import {
   requestNumber,
   type Urgency,
 } from '../protocol/index.ts';
-import { Malformed } from './fields.ts';
+import { MAX_BOOT, Malformed } from './fields.ts';
 
 /** Two bytes per entry: incarnation (2 bits) and robot (6), then urgency (2) and overtakes (6). */
 export function packQueue(queue: Queue): Uint8Array {
@@ -98,7 +98,6 @@ class VarintReader {
   }
 }
 
-const MAX_BOOT = 0xffff;
 const MAX_N = 0xffffffff;
 
 /**

@@ -1,4 +1,4 @@
-/** Several members that hear each other, on one clock: for what no member does alone. */
+/** Several connected members on one clock, for behaviour that involves more than one member. */
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import type { Durable } from '../../../src/protocol/durable.ts';
 import type { MemberEvent } from '../../../src/protocol/step.ts';

@@ -1,4 +1,7 @@
-/** Requests of several lives of one robot: a holder may hear of a life after its request came with the token. */
+/**
+ * Requests from several incarnations of one robot. A holder may learn of a restart only after the
+ * new request has arrived with the token.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../src/protocol/message.ts';
 import { lifeOf, requestNumber } from '../../../src/protocol/queue.ts';

@@ -1,4 +1,4 @@
-/** What a robot that lost its disk could break, were it to go on in the name of its former life. */
+/** A robot that lost its disk must not act as its previous incarnation. */
 import { expect, test } from 'vitest';
 import type { Enter, Message, Refuse } from '../../../src/protocol/message.ts';
 import { Actor, fence } from './stage.ts';

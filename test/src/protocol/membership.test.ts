@@ -1,4 +1,7 @@
-/** Members come and go while the swarm runs (protocol.md section 8). r1..r5 by rank, then p1, then r6 ... */
+/**
+ * Roster changes in a running swarm (docs/protocol.md, "Members come and go"). The roster is r1..r5
+ * by rank, p1, then r6 and so on.
+ */
 import { describe, expect, it } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { robotMembers } from '../../../src/protocol/roster.ts';

@@ -1,4 +1,4 @@
-/** The five mistakes that the prototype made first (protocol.md section 9), as transcripts. */
+/** Transcripts that guard against five easy mistakes in the protocol. */
 import { expect, test } from 'vitest';
 import type { Admit, Beat, Enter, TokenPass } from '../../../src/protocol/message.ts';
 import { Actor, fence, LAN } from './stage.ts';

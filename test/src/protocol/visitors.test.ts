@@ -1,4 +1,7 @@
-/** Robots of other zones pass through: they charge, and no majority counts them (protocol.md section 8). r1..r3, p1, then v1 ... */
+/**
+ * Visitors charge but count in no majority (docs/protocol.md, "Members come and go"). The roster is
+ * r1..r3, p1, then v1 and so on.
+ */
 
 import { expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';

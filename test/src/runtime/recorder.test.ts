@@ -1,4 +1,4 @@
-/** With frames traced, the driver tells of all that its role is given, and of what it does with it. */
+/** With frame tracing on, the driver records every input and output of its role. */
 import { describe, expect, it } from 'vitest';
 import { freshDurable, type Message } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';

@@ -1,4 +1,4 @@
-/** What is said beside the protocol: the same frames, the same guard, and no way into the protocol. */
+/** Service frames use the protocol's framing and replay guard, but never reach the protocol. */
 import { Encoder } from 'cbor-x';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

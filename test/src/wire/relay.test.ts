@@ -1,4 +1,4 @@
-/** What a relay repeats, and how often. */
+/** Which frames a repeater resends, and how often. */
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Message } from '../../../src/protocol/index.ts';

@@ -1,4 +1,4 @@
-/** SEAT: what is said about places, by members and by those who are none yet. */
+/** SEAT frames, from members and from robots that have no slot yet. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';

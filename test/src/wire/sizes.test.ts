@@ -3,7 +3,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { type Message, type Queue, requestNumber } from '../../../src/protocol/index.ts';
 import { FrameCodec, MAX_FRAME_BYTES } from '../../../src/wire/frame.ts';
 
-/** COBS adds one byte and a zero at both ends (wire.md, "Byte streams"). */
+/** COBS adds one byte and a zero at both ends (docs/inside/wire.md, "Frame"). */
 const COBS_BYTES = 3;
 
 function swarm(robots: number, pads = 1): FrameCodec {

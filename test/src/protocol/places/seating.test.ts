@@ -1,4 +1,4 @@
-/** Robots that are all alike draw their places: no two ever have one, and everybody gets one. */
+/** Slot allocation: every identical robot gets a slot, and no two get the same one. */
 import { describe, expect, it } from 'vitest';
 import type { SeatMessage } from '../../../../src/protocol/places/book.ts';
 import { newBook, type PlaceBook, type Seat } from '../../../../src/protocol/places/book.ts';

@@ -1,6 +1,6 @@
 /**
- * Robots and pads that seek and give places, on a medium that does what it likes: frames are late, lost, doubled and
- * played again, sides are parted, processes die in the middle of a save, disks are lost. One seed, one run.
+ * A seeded simulation of slot allocation. Frames are delayed, lost, duplicated and replayed, the
+ * network partitions, processes crash during a save, and disks are lost.
  */
 
 import type { SeatMessage } from '../../../../src/protocol/places/book.ts';
