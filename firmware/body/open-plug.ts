@@ -8,7 +8,8 @@ import type { PlugBoardConfig } from '../config/swarm-config.ts';
 import { brokerCredentials, NO_CREDENTIALS } from '../mqtt/broker-access.ts';
 import { openBrokerLink } from '../mqtt/broker-link.ts';
 import { clockAlarm } from '../platform/alarm.ts';
-import type { BodyGround } from './open-body.ts';
+import { radioBrokerUrl } from '../radio/transports.ts';
+import type { BodyGround } from './context.ts';
 
 /** Some dozens of messages: what waits longer in the socket is late anyway. */
 const BACKLOG_BYTES = 8192;
@@ -22,7 +23,7 @@ export function openPlug(
 ): Promise<PadBody> {
   const id = memberId(config.roster, self);
   // Without a broker of its own, the configuration has a radio over one.
-  const url = board.broker ?? config.radio.mqtt!;
+  const url = board.broker ?? radioBrokerUrl(config.radio)!;
   const credentials = board.broker === null ? brokerCredentials(config, id) : NO_CREDENTIALS;
   const openBroker: PlugPorts['openBroker'] = (topics, listener) => {
     const link = openBrokerLink({

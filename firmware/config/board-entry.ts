@@ -1,105 +1,37 @@
-/** The shape of `board:` in swarm.yaml: a virtual board, a real one through johnny-five, or what is the user's own. */
+/** The key `board` of a robot or pad in the swarm file, assembled from the records of all bodies. */
 
 import * as z from 'zod';
+import { BODIES, boardMapping } from '../body/bodies.ts';
+import type { BoardEntry, BodyKind, EntryIssue, Wiring } from '../body/kind.ts';
+import { brokerUrl } from './broker-entry.ts';
+import type { BoardRole } from './default-boards.ts';
+import type { BoardConfig } from './swarm-config.ts';
 
-const SHORT = z.enum(['virtual', 'own']);
+/** The published JSON Schema lists these keys first. All others follow in the order of `BODIES`. */
+const FIRST_KEYS = ['virtual', 'johnny-five', 'port', 'file', 'program', 'socket', 'own', 'ros2'];
 
-/** What a board may be, and the settings that go with it. */
-const KINDS: Readonly<Record<string, readonly string[]>> = {
-  virtual: [],
-  'johnny-five': ['port', 'file'],
-  program: ['leaveMs'],
-  socket: ['leaveMs'],
-  ros2: [
-    ...['leaveMs', 'docks', 'battery', 'namespace', 'backwards'],
-    ...['dockPoses', 'dockType', 'waitingPose', 'detectDocking'],
-  ],
-  own: ['leaveMs'],
-  plug: ['topic', 'outlet', 'minWatts', 'broker'],
-};
-
-/** Boards that are the user's own (own-board-entry.ts). */
-export const OWN_KINDS = Object.keys(KINDS).filter(
-  (kind) => kind !== 'virtual' && kind !== 'johnny-five',
-);
-
-const real = {
-  'johnny-five': z
-    .enum(['firmata', 'gpio'])
-    .optional()
-    .meta({
-      description: 'How to reach the board: an Arduino over USB, or the pins of this Raspberry Pi',
-      examples: ['firmata'],
-    }),
-  port: z
-    .string()
-    .min(1)
-    .optional()
-    .meta({
-      description: "Serial port of the Arduino; %id in it stands for the member's own id",
-      examples: ['/dev/ttyACM0'],
-    }),
-  file: z
-    .string()
-    .min(1)
-    .optional()
-    .meta({
-      description:
-        'What leads to which pin: a board file. %id in it stands for the id of the member; the usual board of a ' +
-        'robot or of a pad without it',
-      examples: ['./boards/r1.yaml'],
-    }),
-};
-
-/** What counting can't say, and editors understand. */
-function editorRules(kinds: readonly string[]) {
-  const ofKinds = kinds.map((kind) => [kind, { propertyNames: { enum: [kind, ...KINDS[kind]!] } }]);
-  return {
-    anyOf: kinds.map((kind) => ({ required: [kind] })),
-    dependencies: {
-      ...Object.fromEntries(ofKinds),
-      port: { properties: { 'johnny-five': { const: 'firmata' } } },
-      'johnny-five': {
-        propertyNames: { enum: ['johnny-five', 'port', 'file'] },
-        anyOf: [{ properties: { 'johnny-five': { const: 'gpio' } } }, { required: ['port'] }],
-      },
-      ...(kinds.includes('plug')
-        ? { plug: { ...Object.fromEntries(ofKinds).plug, required: ['topic'] } }
-        : {}),
-    },
-  };
-}
-
-/**
- * The name of a board, or the board with what is to be said of it. `life` is the shape of a virtual one, `own` that of
- * the user's own (own-board-entry.ts).
- */
-export function boardEntry<Life extends z.ZodRawShape, Own extends z.ZodRawShape>(
-  life: Life,
-  own: Own,
-) {
-  const virtual = z
-    .strictObject(life)
-    .optional()
-    .meta({
-      description: 'A body that is only computed',
-      examples: [{ speed: 600 }],
-    });
-  const shape = { virtual, ...real, ...own };
-  const kinds = Object.keys(KINDS).filter((kind) => kind in shape);
+/** Accepts the name of a body, or a mapping that selects one body and sets its options. */
+export function boardEntry(role: BoardRole) {
+  const bodies = BODIES.filter((body) => (role === 'robot' ? body.openRobot : body.openPad));
+  const keys: z.ZodRawShape = Object.assign(
+    {},
+    ...bodies.map((body) => body.schema({ z, brokerUrl }, role)),
+  );
+  const first = FIRST_KEYS.filter((key) => key in keys).map((key) => [key, keys[key]!] as const);
   const long = z
-    .strictObject(shape)
+    .strictObject({ ...Object.fromEntries(first), ...keys })
     .check((context) => {
-      // What is misspelt is not missing as well.
+      // Do not also report a misspelled key as missing.
       if (context.issues.length > 0) return;
-      for (const { key, message } of misfits(context.value, kinds)) {
+      for (const { key, message } of entryIssues(context.value, bodies)) {
         const path = key === null ? [] : [key];
         const { value: input } = context;
         context.issues.push({ code: 'custom', path, input, message, continue: true });
       }
     })
-    .meta(editorRules(kinds));
-  return z.union([SHORT, long]).meta({
+    .meta(editorRules(bodies));
+  const short = bodies.filter(({ shorthand }) => shorthand !== undefined).map(({ name }) => name);
+  return z.union([z.enum(short), long]).meta({
     description:
       'The hardware: virtual is a body that is only computed, johnny-five drives an Arduino (firmata) or ' +
       'the pins of a Raspberry Pi (gpio), program and socket lead to a program of your own, and own is one that joins the swarm by itself',
@@ -107,36 +39,46 @@ export function boardEntry<Life extends z.ZodRawShape, Own extends z.ZodRawShape
   });
 }
 
-interface Misfit {
-  /** Of the mapping, or null for the whole. */
-  readonly key: string | null;
-  readonly message: string;
+/** The rules of `entryIssues` as JSON Schema, for editors. */
+function editorRules(bodies: readonly BodyKind[]) {
+  const dependencies: Record<string, object> = Object.fromEntries(
+    bodies.map(({ name, options }) => [name, { propertyNames: { enum: [name, ...options] } }]),
+  );
+  for (const [key, rules] of bodies.flatMap((body) => Object.entries(body.editorRules ?? {}))) {
+    dependencies[key] = { ...dependencies[key], ...rules };
+  }
+  return { anyOf: bodies.map(({ name }) => ({ required: [name] })), dependencies };
 }
 
-function misfits(entry: Readonly<Record<string, unknown>>, kinds: readonly string[]): Misfit[] {
-  const given = Object.keys(entry).filter((key) => entry[key] !== undefined);
-  const [kind, ...others] = kinds.filter((name) => given.includes(name));
-  if (kind === undefined) {
+/** A mapping must select exactly one body, and may only set the options of that body. */
+function entryIssues(entry: BoardEntry, bodies: readonly BodyKind[]): EntryIssue[] {
+  const [selected, ...others] = bodies.filter(({ name }) => entry[name] !== undefined);
+  if (selected === undefined) {
     const message =
       'write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }';
     return [{ key: null, message }];
   }
-  const found = others.map((other) => {
-    return { key: other, message: `the board is ${kind} already; keep ${kind} or ${other}` };
-  });
-  const refuse = (key: string, message: string) => found.push({ key, message });
-  const who = kind === 'virtual' ? 'a virtual board' : kind;
-  for (const key of given) {
-    if (kinds.includes(key) || KINDS[kind]!.includes(key)) continue;
-    refuse(key, `${who} has no ${key}; leave it out`);
-  }
-  const { 'johnny-five': link, port, topic } = entry;
-  if (link === 'gpio' && port !== undefined) {
-    refuse('port', 'the pins of a Raspberry Pi have no port; leave it out');
-  } else if (link === 'firmata' && port === undefined) {
-    refuse('port', 'an Arduino is at a serial port; add for instance port: /dev/ttyACM0');
-  } else if (kind === 'plug' && topic === undefined) {
-    refuse('topic', 'a plug is known by its topic; add for instance topic: plug-barn');
-  }
-  return found;
+  const { name, options } = selected;
+  const subject = name === 'virtual' ? 'a virtual board' : name;
+  const known = [...bodies.map((body) => body.name), ...options];
+  return [
+    ...others.map(({ name: key }) => {
+      return { key, message: `the board is ${name} already; keep ${name} or ${key}` };
+    }),
+    ...Object.keys(entry)
+      .filter((key) => entry[key] !== undefined && !known.includes(key))
+      .map((key) => ({ key, message: `${subject} has no ${key}; leave it out` })),
+    ...[selected, ...others].flatMap((body) => body.validateEntry?.(entry, name) ?? []),
+  ];
+}
+
+/** Resolves the valid `board` of a member. See `ResolveContext` for `wired` and `folder`. */
+export function resolveBoard(
+  { id, board }: { readonly id: string; readonly board: unknown },
+  wired: Wiring | undefined,
+  folder: string,
+): BoardConfig {
+  const entry = boardMapping(board);
+  const body = BODIES.find(({ name }) => entry[name] !== undefined)!;
+  return body.resolve(entry, { folder, wired, withId: (text) => text.replaceAll('%id', id) });
 }

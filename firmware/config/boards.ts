@@ -7,6 +7,7 @@
 
 import { isAbsolute, join, resolve } from 'node:path';
 import { isArduino, MODELS } from '../../hardware/board/pins.ts';
+import type { Wiring } from '../body/kind.ts';
 import { type BoardOf, readBoardFile } from './board-file.ts';
 import { ConfigError, type Problem } from './config-error.ts';
 import { type BoardLink, type BoardRole, defaultBoardFile } from './default-boards.ts';
@@ -14,19 +15,13 @@ import type { Finding } from './finding.ts';
 import type { Locations } from './locations.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
-export interface MemberBoard {
-  /** Of the member, as far as it has one. */
+export interface MemberBoard extends Wiring {
+  /** The member's id, or `%id` if it has none. */
   readonly id: string;
-  /** Of the member's `board`. */
+  /** The path of the member's `board` in the swarm file. */
   readonly path: Path;
-  readonly link: BoardLink;
-  /** With the member's id in place of %id; null when it isn't there. */
-  readonly port: string | null;
-  /** The board file by its absolute path, and as the messages say it. */
-  readonly file: string;
+  /** The board file as messages name it. */
   readonly shown: string;
-  /** Null when something is wrong with it. */
-  readonly board: BoardOf['board'] | null;
 }
 
 export interface SwarmBoards {

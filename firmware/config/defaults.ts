@@ -1,6 +1,6 @@
 /** What holds when the swarm file doesn't say otherwise. */
 
-import { allRobots, type Timing } from '../../src/protocol/index.ts';
+import { allRobots, dockedLeaseOf, renewAfterMs, type Timing } from '../../src/protocol/index.ts';
 import {
   type Sharers,
   type TimingProfile,
@@ -9,10 +9,9 @@ import {
 } from '../../src/radio/timing.ts';
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
-import type { SerialFile } from '../radio/serial/schema.ts';
 import type { ChargingConfig, SwarmConfig } from './swarm-config.ts';
 
-const DEFAULT_PROFILE: TimingProfile = 'lan';
+export const DEFAULT_PROFILE: TimingProfile = 'lan';
 export const DEFAULT_STATE = './state';
 export const DEFAULT_GUARD = 'controller';
 /** Of a robot with a program of its own, where the file does not say how long it takes to leave a pad. */
@@ -21,27 +20,6 @@ export const DEFAULT_MAX_OVERTAKES = 4;
 /** So many times faster than a real one a virtual body can live. */
 export const FASTEST_BODY = 100_000;
 const DEFAULT_CHARGING: ChargingConfig = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
-
-/** The profile of a swarm that names none: what its radio module is like as it comes from its maker. */
-export function defaultProfile(serial: SerialFile | undefined): TimingProfile {
-  if (serial === undefined) return DEFAULT_PROFILE;
-  switch (serial.driver) {
-    case 'xbee':
-      return 'xbee';
-    case 'reyax':
-      return serial.spreadingFactor === 7 ? 'lora-sf7' : 'lora-sf9';
-    case 'transparent':
-      return TRANSPARENT_PROFILES[serial.module ?? 'plain'];
-  }
-}
-
-const TRANSPARENT_PROFILES = {
-  plain: 'hc12',
-  hc12: 'hc12',
-  e22: 'lora-sf9',
-  e32: 'lora-sf9',
-  sik: 'sik',
-} as const satisfies Record<string, TimingProfile>;
 
 /** A mapping with some keys missing, or present without a value. */
 type Some<T> = { readonly [Key in keyof T]?: T[Key] | undefined };
@@ -106,6 +84,11 @@ const LEAVES_IN_LEASE = 3;
 /** Whether a robot that takes `leaveMs` to be clear of a pad would have to set out before its lease could be renewed. */
 export function isTooShort(leaseMs: number, leaveMs: number): boolean {
   return leaseMs <= 2 * leaveMs;
+}
+
+/** The longest gap between two frames of a healthy swarm: idle heartbeats, or renewals without a leader. */
+export function longestSilenceMs(timing: Timing): number {
+  return Math.max(timing.beatMs * timing.idleFactor, renewAfterMs(dockedLeaseOf(timing), timing));
 }
 
 function withoutUndefined<T extends object>(

@@ -6,9 +6,9 @@
 import { resolve } from 'node:path';
 import type { PadEntry, Roster } from '../../src/protocol/index.ts';
 import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
-import { serialConfigOf } from '../radio/serial/schema.ts';
+import { transportIn } from '../radio/transports.ts';
 import { asWritten, withListedRobots } from './alike-robots.ts';
-import { boardOf } from './board-of.ts';
+import { resolveBoard } from './board-entry.ts';
 import { slowestUndock } from './board-sense.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
@@ -17,13 +17,13 @@ import {
   DEFAULT_GUARD,
   DEFAULT_LEAVE_MS,
   DEFAULT_MAX_OVERTAKES,
-  defaultProfile,
   slowestSpeed,
   timingWith,
 } from './defaults.ts';
 import { type Finding, locate, newIn, suspectsOf, withCause } from './finding.ts';
 import { frozen } from './frozen.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
+import { defaultProfileIn, resolveRadio } from './radio-entry.ts';
 import { derivedRank } from './rank.ts';
 import type { SwarmFile } from './schema.ts';
 import { checkSense } from './sense.ts';
@@ -151,18 +151,18 @@ function complete(
   const roster = rosterOf(file);
   const relays = file.pads.flatMap(({ id, relay }) => (relay ? [id] : []));
   const { timing, profile } = timingWith(
-    { ...given, profile: given?.profile ?? defaultProfile(file.radio.serial) },
+    { ...given, profile: given?.profile ?? defaultProfileIn(file) },
     { ...sharersOf(roster), relayed: relays.length > 0 },
     leaveMs,
   );
   const noBoards = (file.corridors ?? []).map(({ id }): [string, BoardConfig] => [
     id,
-    boardOf({ id, board: 'virtual' }, undefined, folder),
+    resolveBoard({ id, board: 'virtual' }, undefined, folder),
   ]);
   const boardsOf = (kind: 'robots' | 'pads') =>
     file[kind].map((member, index): [string, BoardConfig] => [
       member.id,
-      boardOf(member, real.get(`${kind}.${index}`), folder),
+      resolveBoard(member, real.get(`${kind}.${index}`), folder),
     ]);
   const boards = new Map([...boardsOf('robots'), ...boardsOf('pads'), ...noBoards]);
   return {
@@ -170,7 +170,7 @@ function complete(
     swarm: file.swarm,
     zone: file.zone,
     key: keyOf(file.key, find, env),
-    radio: radioOf(file.radio, find),
+    radio: resolveRadio(file, find),
     telemetry: telemetryOf(file),
     broker: brokerOf(file.broker, find),
     update: file.update ?? null,
@@ -213,22 +213,13 @@ function rosterOf({ swarm, robots, pads, corridors = [] }: SwarmFile): Roster {
   };
 }
 
-function radioOf({ mqtt, serial }: SwarmFile['radio'], find: Find): SwarmConfig['radio'] {
-  if (serial === undefined) return { mqtt: mqtt! };
-  const config = serialConfigOf(serial);
-  const { dutyPercent } = serial;
-  return {
-    serial: { ...config, path: find(config.path) },
-    dutyShare: dutyPercent === undefined ? null : dutyPercent / 100,
-  };
-}
-
 /** Members with serial radios have no network of their own, but for one that speaks for all. */
-function telemetryOf({ telemetry, radio, pads }: SwarmFile): SwarmConfig['telemetry'] {
+function telemetryOf(file: SwarmFile): SwarmConfig['telemetry'] {
+  const { telemetry, pads } = file;
   if (!telemetry) return null;
   const { mqtt, homeAssistant = false, vda5050 = null } = telemetry;
   const pad = pads.find(({ guard }) => guard !== 'robots');
-  const gateway = radio.serial === undefined ? null : (telemetry.gateway ?? pad!.id);
+  const gateway = transportIn(file).isSharedChannel ? (telemetry.gateway ?? pad!.id) : null;
   return { mqtt, gateway, homeAssistant, vda5050 };
 }
 

@@ -1,8 +1,14 @@
 /** The text of a new swarm.yaml: one that is a pleasure to read and to change. */
 
 import { TIMING_PROFILES, type TimingProfile } from '../../src/radio/timing.ts';
-import type { SerialFile } from '../radio/serial/schema.ts';
-import { defaultProfile, scaledTimingText } from './defaults.ts';
+import {
+  defaultTimingOf,
+  isTransparent,
+  MODULE_NAMES,
+  type ModuleName,
+  selectorOf,
+} from '../radio/serial/modules.ts';
+import { DEFAULT_PROFILE, scaledTimingText } from './defaults.ts';
 import { inline } from './path.ts';
 
 export interface NewSwarm {
@@ -25,8 +31,14 @@ export interface NewSwarm {
 export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program'] as const;
 export type NewBoard = (typeof NEW_BOARDS)[number];
 
-export const NEW_RADIOS = ['mqtt', 'hc12', 'e22', 'e32', 'sik', 'plain', 'reyax', 'xbee'] as const;
-export type NewRadio = (typeof NEW_RADIOS)[number];
+export type NewRadio = 'mqtt' | ModuleName;
+/** In the order of the help text: `plain` is the last resort among the transparent modules. */
+export const NEW_RADIOS: readonly NewRadio[] = [
+  'mqtt',
+  ...MODULE_NAMES.filter((name) => isTransparent(name) && name !== 'plain'),
+  'plain',
+  ...MODULE_NAMES.filter((name) => !isTransparent(name)),
+];
 
 export function swarmFileText(plan: NewSwarm): string {
   const { swarm, robots, pads, guard, broker, access, radio, board, speed } = plan;
@@ -134,12 +146,8 @@ telemetry: { mqtt: ${url} }`;
 }
 
 /** `gateway`: the member that has a network, where that is known; null: it is for the reader to say. */
-function overModules(
-  radio: Exclude<NewRadio, 'mqtt'>,
-  url: string,
-  gateway: string | null,
-): string {
-  const { driver, module } = serialOf(radio);
+function overModules(radio: ModuleName, url: string, gateway: string | null): string {
+  const { driver, module } = selectorOf(radio);
   const kind = module === undefined ? '' : `, module: ${module}`;
   return `# How the members hear each other: a radio module at this port, the same kind for all. %id in the path stands
 # for the member's id. Without modules write /tmp/roost/%id, and start: roost ether
@@ -157,14 +165,7 @@ function accessText(access: string | null): string {
 ${access}`;
 }
 
-function serialOf(radio: Exclude<NewRadio, 'mqtt'>): Pick<SerialFile, 'driver' | 'module'> {
-  return radio === 'reyax' || radio === 'xbee'
-    ? { driver: radio }
-    : { driver: 'transparent', module: radio };
-}
-
 function profileOf(radio: NewRadio): TimingProfile {
-  return defaultProfile(
-    radio === 'mqtt' ? undefined : { ...serialOf(radio), path: '/dev/ttyUSB0' },
-  );
+  if (radio === 'mqtt') return DEFAULT_PROFILE;
+  return defaultTimingOf(selectorOf(radio))!;
 }

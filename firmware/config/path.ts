@@ -22,6 +22,14 @@ export function isMapping(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** The entries of `robots` or `pads` in a swarm file that may be invalid, with their paths. */
+export function membersAt(value: unknown, kind: 'robots' | 'pads') {
+  const members = valueAt(value, [kind]);
+  return (Array.isArray(members) ? members : []).map((member: unknown, index) => {
+    return { member, path: [kind, index] satisfies Path };
+  });
+}
+
 /** Whether `path` is `start`, or below it. */
 export function startsWith(path: Path, start: Path): boolean {
   return start.every((part, index) => String(path[index]) === String(part));

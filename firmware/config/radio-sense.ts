@@ -1,19 +1,23 @@
 /** What contradicts what in a swarm with serial radios: its timing, its gateway, its relays. */
 
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
+import { mqttTransport } from '../radio/mqtt-transport.ts';
+import { transportIn } from '../radio/transports.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
 /** Looks at the plain value, and skips what isn't of the right type. */
 export function radioSense(value: unknown): Finding[] {
-  const serial = valueAt(value, ['radio', 'serial']);
-  return isMapping(serial)
-    ? [...unfitTiming(value), ...gatewayTrouble(value), ...passiveRelays(value)]
-    : networkRelays(value);
+  const { name, title, isSharedChannel } = transportIn(value);
+  if (!isSharedChannel) return networkRelays(value, title);
+  const path = ['radio', name];
+  // A malformed entry counts as no entry, for which `transportIn` assumes MQTT.
+  if (!isMapping(valueAt(value, path))) return networkRelays(value, mqttTransport.title);
+  return [...unfitTiming(value, path), ...gatewayTrouble(value), ...passiveRelays(value)];
 }
 
 /** Time-outs of a network on a radio would make every frame come too late. */
-function unfitTiming(value: unknown): Finding[] {
+function unfitTiming(value: unknown, transportPath: Path): Finding[] {
   const timing = valueAt(value, ['timing']);
   const path = isMapping(timing) ? ['timing', 'profile'] : ['timing'];
   const name = valueAt(value, path);
@@ -21,7 +25,7 @@ function unfitTiming(value: unknown): Finding[] {
   const radios = Object.entries(RADIO_PROFILES).filter(([, { medium }]) => medium === 'shared');
   if (!Object.hasOwn(RADIO_PROFILES, name) || radios.some(([radio]) => radio === name)) return [];
   const mend = `name what the module is like: ${radios.map(([radio]) => radio).join(', ')}`;
-  return [{ path, also: [['radio', 'serial']], what: `${name} is no timing of a radio`, mend }];
+  return [{ path, also: [transportPath], what: `${name} is no timing of a radio`, mend }];
 }
 
 interface Pad {
@@ -67,10 +71,10 @@ function passiveRelays(value: unknown): Finding[] {
   });
 }
 
-function networkRelays(value: unknown): Finding[] {
+function networkRelays(value: unknown, title: string): Finding[] {
   return padsOf(value).flatMap(({ path, pad }) => {
     if (pad.relay !== true) return [];
-    const what = 'over MQTT everybody hears everybody, and nothing is to be repeated';
+    const what = `over ${title} everybody hears everybody, and nothing is to be repeated`;
     return [{ path: [...path, 'relay'], what, mend: 'leave relay out' }];
   });
 }

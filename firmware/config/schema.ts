@@ -8,12 +8,10 @@ import { MAX_OVERTAKES, NAME_PATTERN, type Timing } from '../../src/protocol/ind
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
-import { serialSchema } from '../radio/serial/schema.ts';
 import { robotsEntry } from './alike-robots.ts';
 import { boardEntry } from './board-entry.ts';
 import { brokerSchema, brokerUrl } from './broker-entry.ts';
-import { FASTEST_BODY } from './defaults.ts';
-import { OWN_PAD, OWN_ROBOT } from './own-board-entry.ts';
+import { radioSchema } from './radio-entry.ts';
 import { VDA_VERSIONS } from './swarm-config.ts';
 import { updateSchema } from './update-entry.ts';
 
@@ -41,19 +39,7 @@ function percent(description: string, example: number) {
     .meta({ description, examples: [example] });
 }
 
-const speed = z
-  .number()
-  .positive()
-  .max(FASTEST_BODY)
-  .optional()
-  .meta({
-    description: 'Life of the body runs this many times faster than real time; 1 without it',
-    examples: [600],
-  });
-
-const battery = percent('Charge at the start, in percent', 40).optional();
-
-export const robotBoard = boardEntry({ speed, battery }, OWN_ROBOT);
+export const robotBoard = boardEntry('robot');
 
 export const robotSchema = z
   .strictObject({
@@ -93,7 +79,7 @@ const metres = z.number().min(-1e6).max(1e6);
 const pad = z
   .strictObject({
     id: name('Name of the pad, distinct among all members', 'p1'),
-    board: boardEntry({ speed }, OWN_PAD),
+    board: boardEntry('pad'),
     guard: z
       .enum(['controller', 'robots'])
       .optional()
@@ -236,22 +222,7 @@ export const swarmSchema = z.strictObject({
       minProperties: 1,
       maxProperties: 1,
     }),
-  radio: z
-    .strictObject({
-      mqtt: brokerUrl('URL of the MQTT broker whose topic is the radio').optional(),
-      serial: serialSchema.optional(),
-    })
-    .refine((radio) => (radio.mqtt === undefined) !== (radio.serial === undefined), {
-      error:
-        'write either { mqtt: "mqtt://localhost:1883" } or ' +
-        '{ serial: { driver: transparent, path: /dev/ttyUSB0 } }',
-    })
-    .meta({
-      description: 'How the members hear each other',
-      examples: [{ mqtt: 'mqtt://localhost:1883' }],
-      minProperties: 1,
-      maxProperties: 1,
-    }),
+  radio: radioSchema,
   telemetry: z
     .strictObject({
       mqtt: brokerUrl('URL of the MQTT broker for states and events'),

@@ -8,26 +8,15 @@
 
 import { MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
 import { type Sharers, TIMING_PROFILES } from '../../src/radio/timing.ts';
-import type { SerialFile } from '../radio/serial/schema.ts';
-import {
-  idleBoards,
-  ownBoardSense,
-  sharedPorts,
-  slowestUndock,
-  type Undock,
-} from './board-sense.ts';
+import { BODIES } from '../body/bodies.ts';
+import { idleBoards, sharedPorts, slowestUndock, type Undock } from './board-sense.ts';
 import type { SwarmBoards } from './boards.ts';
 import { brokerSense } from './broker-entry.ts';
 import { corridorSense } from './corridor-sense.ts';
-import {
-  chargingOf,
-  DEFAULT_LEAVE_MS,
-  defaultProfile,
-  isTooShort,
-  timingWith,
-} from './defaults.ts';
+import { chargingOf, DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
+import { defaultProfileIn, validateTransport } from './radio-entry.ts';
 import { radioSense } from './radio-sense.ts';
 import { updateSense } from './update-entry.ts';
 
@@ -43,11 +32,12 @@ export function checkSense(value: unknown, boards: SwarmBoards): Finding[] {
     ...chargingOrder(value),
     ...timingOrder(value, boards),
     ...radioSense(value),
+    ...validateTransport(value),
     ...brokerSense(value),
     ...updateSense(value),
     ...sharedPorts(value, boards),
     ...idleBoards(value, boards),
-    ...ownBoardSense(value),
+    ...BODIES.flatMap((body) => body.validate?.(value) ?? []),
   ];
 }
 
@@ -183,8 +173,7 @@ export function chargingFractions(value: unknown): Finding[] {
 
 function timingOrder(value: unknown, boards: SwarmBoards): Finding[] {
   const given = valueAt(value, ['timing']);
-  const serial = valueAt(value, ['radio', 'serial']) as SerialFile | undefined;
-  const absent = defaultProfile(isMapping(serial) ? serial : undefined);
+  const absent = defaultProfileIn(value);
   const name = isMapping(given) ? (given.profile ?? absent) : (given ?? absent);
   if (!(TIMING_PROFILES as readonly unknown[]).includes(name)) return [];
   const numbers = { profile: name as string, ...numbersAt(value, ['timing']) };

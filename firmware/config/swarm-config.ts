@@ -8,14 +8,21 @@ import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { PolicyName } from '../../src/roles/charging/policy.ts';
 import type { SerialConfig } from '../radio/serial/config.ts';
 
-export type BoardConfig =
-  | VirtualBoardConfig
-  | WiredBoardConfig
-  | ProgramBoardConfig
-  | SocketBoardConfig
-  | OwnBoardConfig
-  | Ros2BoardConfig
-  | PlugBoardConfig;
+/**
+ * The resolved boards, by the name of their body. The record of a new body adds its own entry with
+ * `declare module`, so this file need not change.
+ */
+export interface BoardConfigs {
+  virtual: VirtualBoardConfig;
+  'johnny-five': WiredBoardConfig;
+  program: ProgramBoardConfig;
+  socket: SocketBoardConfig;
+  own: OwnBoardConfig;
+  ros2: Ros2BoardConfig;
+  plug: PlugBoardConfig;
+}
+
+export type BoardConfig = BoardConfigs[keyof BoardConfigs];
 
 /** A board whose pins Roost drives itself, as its board file says. */
 export type WiredBoardConfig = FirmataBoardConfig | GpioBoardConfig;
@@ -104,15 +111,25 @@ export interface ChargingConfig {
 /** Where the key of the swarm is: a file by its absolute path, or a variable of the environment. */
 export type KeyConfig = { readonly file: string } | { readonly env: string };
 
-/** How members hear each other: the URL of a broker, or a serial port with a radio module. */
-export type RadioConfig =
-  | { readonly mqtt: string; readonly serial?: undefined }
-  | {
-      readonly serial: SerialConfig;
-      /** Share of the time that a member may send, 0 to 1; null: as the timing profile says. */
-      readonly dutyShare: number | null;
-      readonly mqtt?: undefined;
-    };
+/**
+ * The resolved `radio`, by the name of its transport. The record of a new transport adds its own
+ * entry with `declare module`, so this file need not change.
+ */
+export interface RadioConfigs {
+  mqtt: { readonly mqtt: string };
+  serial: {
+    readonly serial: SerialConfig;
+    /** The duty cycle, from 0 to 1. Null means that of the timing profile. */
+    readonly dutyShare: number | null;
+  };
+}
+
+/** Exactly one transport's key is set, so testing for a key narrows the type. */
+export type RadioConfig = {
+  [Name in keyof RadioConfigs]: RadioConfigs[Name] & {
+    readonly [Other in Exclude<keyof RadioConfigs, Name>]?: undefined;
+  };
+}[keyof RadioConfigs];
 
 /** Of the fleet interface VDA 5050, those whose status feed can be published. */
 export const VDA_VERSIONS = ['2.1', '3.0'] as const;

@@ -6,13 +6,13 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
-import { MIN_PLUG_LEASE_MS } from '../../hardware/plug/board.ts';
 import { allRobots } from '../../src/protocol/index.ts';
+import { BODIES } from '../body/bodies.ts';
 import { mayHaveRawPassword } from '../mqtt/broker-url.ts';
-import { doubtfulSettings, type SettingsFile } from '../radio/serial/misfits.ts';
 import type { Finding } from './finding.ts';
 import { type Locations, matches } from './locations.ts';
 import { HOME, looksLikeKey, type Path, pathText, valueAt } from './path.ts';
+import { RADIO_PATHS, transportWarnings } from './radio-entry.ts';
 import { chargingFractions } from './sense.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
@@ -26,17 +26,13 @@ const MIN_PLAUSIBLE_MS = { approachMs: 1000, settleMs: 100 };
 
 /** `value` is a valid swarm file of one zone, and `config` what was made of it. */
 export function warningsIn(value: unknown, config: SwarmConfig, locations: Locations): Finding[] {
-  const serial = valueAt(value, ['radio', 'serial']) as SettingsFile | undefined;
   return [
     ...pathsIn(value).flatMap((path) => homeAsFolder(value, path, locations)),
     ...chargingFractions(value),
     ...chargingSeconds(config),
     ...rawPasswords(value),
-    ...(serial === undefined ? [] : doubtfulSettings(serial)).map(({ key, what, mend }) => {
-      return { path: ['radio', 'serial', key], what, mend };
-    }),
-    ...sharedOutlets(config),
-    ...shortPlugLease(config),
+    ...transportWarnings(value),
+    ...BODIES.flatMap((body) => body.warnings?.(config) ?? []),
   ];
 }
 
@@ -57,12 +53,13 @@ export function pastedSecrets(value: unknown, { folderOf }: Locations): Finding[
 }
 
 function pathsIn(value: unknown): Path[] {
+  const options = [...new Set(BODIES.flatMap(({ pathOptions = [] }) => pathOptions))];
   const boards = ['robots', 'pads'].flatMap((kind) =>
     (valueAt(value, [kind]) as unknown[]).flatMap((_, index) =>
-      ['port', 'file'].map((key) => [kind, index, 'board', key]),
+      options.map((key) => [kind, index, 'board', key]),
     ),
   );
-  return [...SECRET_FILES, ['broker', 'caFile'], ['state'], ['radio', 'serial', 'path'], ...boards];
+  return [...SECRET_FILES, ['broker', 'caFile'], ['state'], ...RADIO_PATHS, ...boards];
 }
 
 function homeAsFolder(value: unknown, path: Path, { folderOf, state }: Locations): Finding[] {
@@ -104,37 +101,6 @@ function rawPasswords(value: unknown): Finding[] {
     const mend = 'in a password write %2F, %3F and %23 for /, ? and #; elsewhere write %40 for @';
     return [{ path: [key, 'mqtt'], what, mend }];
   });
-}
-
-/** Each controller would switch the other's charger. */
-function sharedOutlets({ roster, boards, radio }: SwarmConfig): Finding[] {
-  const first = new Map<string, string>();
-  return roster.pads.flatMap(({ id }, index) => {
-    const board = boards.get(id);
-    if (board?.kind !== 'plug') return [];
-    const outlet = JSON.stringify([
-      board.broker ?? radio.mqtt,
-      board.plug,
-      board.topic,
-      board.outlet,
-    ]);
-    const other = first.get(outlet);
-    if (other === undefined) first.set(outlet, id);
-    if (other === undefined) return [];
-    const what = `${other} and ${id} both switch outlet ${board.outlet} of the plug ${board.topic}`;
-    const mend = 'give each pad its own topic or outlet';
-    return [{ path: ['pads', index, 'board', 'topic'], what, mend }];
-  });
-}
-
-/** Simulated robots draw no power, so they lose nothing when a stall switches the charger off. */
-function shortPlugLease({ roster, boards, timing }: SwarmConfig): Finding[] {
-  const index = roster.pads.findIndex(({ id }) => boards.get(id)?.kind === 'plug');
-  const isSimulated = roster.robots.every(({ id }) => boards.get(id)?.kind === 'virtual');
-  if (index < 0 || isSimulated || timing.leaseMs >= MIN_PLUG_LEASE_MS) return [];
-  const what = `with a lease of ${timing.leaseMs} ms, a Wi-Fi stall switches this plug off during an approach`;
-  const mend = `write timing: wifi, or a timing.leaseMs of at least ${MIN_PLUG_LEASE_MS}`;
-  return [{ path: ['pads', index, 'board', 'plug'], what, mend }];
 }
 
 /** Release 0.1.0 named a zone after the number that YAML reads: `01` was the zone `1`. */

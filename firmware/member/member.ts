@@ -22,7 +22,8 @@ import { type BrokerCredentials, memberCredentials } from '../mqtt/broker-access
 import { clockAlarm, type Timers } from '../platform/alarm.ts';
 import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
 import { realTimeline } from '../platform/timeline.ts';
-import { type OpenedRadio, openRadio } from '../radio/open-radio.ts';
+import { loadRadio } from '../radio/open-radio.ts';
+import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
 import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
@@ -76,9 +77,10 @@ const KEY_ANSWER_SLOTS = 4;
 export async function startMember(options: MemberOptions): Promise<RunningMember> {
   const { config, self, log } = options;
   const credentials = memberCredentials(config, sharedId(config, self));
+  const openRadio = await loadRadio(config);
   const ground = await openGround(options);
   try {
-    const member = new MemberProcess(options, ground, credentials);
+    const member = new MemberProcess(options, ground, credentials, openRadio);
     const { swarm, zone, roster } = config;
     log.info(
       `${ground.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} of swarm ${swarm}, zone ${zone}, ` +
@@ -121,7 +123,12 @@ class MemberProcess implements RunningMember, Inhabitant {
   private overdue: unknown;
   private closing = false;
 
-  constructor(options: MemberOptions, ground: MemberGround, credentials: BrokerCredentials) {
+  constructor(
+    options: MemberOptions,
+    ground: MemberGround,
+    credentials: BrokerCredentials,
+    openRadio: RadioOpener,
+  ) {
     const { config, self, log, version } = options;
     const { roster, timing, swarm, zone } = config;
     const { platform, service } = ground;

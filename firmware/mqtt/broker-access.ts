@@ -10,17 +10,10 @@ import { readSecret } from '../config/key.ts';
 import { shownPath } from '../config/shown-path.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { textOf } from '../config/text/read-file.ts';
+import { radioBrokerUrl } from '../radio/transports.ts';
+import { type BrokerCredentials, NO_CREDENTIALS } from './broker-url.ts';
 
-export interface BrokerCredentials {
-  /** Null: those of the URL, or none. */
-  readonly user: string | null;
-  readonly password: string | null;
-  /** Path of the certificate of the authority to trust, read at each connect; null: those of the system. */
-  readonly caFile: string | null;
-}
-
-/** For a broker that lets everybody in. */
-export const NO_CREDENTIALS: BrokerCredentials = { user: null, password: null, caFile: null };
+export { type BrokerCredentials, NO_CREDENTIALS };
 
 /** What %id stands for where nobody is a member; so they cannot be names of members either. */
 export const MONITOR_USER = 'monitor';
@@ -58,7 +51,7 @@ export function memberCredentials(
 ): BrokerCredentials {
   const { radio, telemetry } = config;
   const hasTelemetry = telemetry !== null && [null, id].includes(telemetry.gateway);
-  const usesBroker = radio.mqtt !== undefined || hasTelemetry;
+  const usesBroker = radioBrokerUrl(radio) !== undefined || hasTelemetry;
   return usesBroker ? brokerCredentials(config, id, env) : NO_CREDENTIALS;
 }
 

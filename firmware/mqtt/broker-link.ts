@@ -9,9 +9,8 @@
 import { randomBytes } from 'node:crypto';
 import type { IClientOptions } from 'mqtt';
 import { readAuthority } from './authority.ts';
-import { type BrokerCredentials, NO_CREDENTIALS } from './broker-access.ts';
 import { describeBrokerTrouble } from './broker-trouble.ts';
-import { isSecure, parseBrokerUrl } from './broker-url.ts';
+import { type BrokerCredentials, isSecure, NO_CREDENTIALS, parseBrokerUrl } from './broker-url.ts';
 import { clientOpener, type OneLifeClient, type OpenClient } from './open-client.ts';
 import { publishPacket } from './publish-packet.ts';
 

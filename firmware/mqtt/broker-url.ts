@@ -14,6 +14,17 @@ export interface BrokerAddress {
   readonly shown: string;
 }
 
+export interface BrokerCredentials {
+  /** Null: those of the URL, or none. */
+  readonly user: string | null;
+  readonly password: string | null;
+  /** Path of the certificate of the authority to trust, read at each connect; null: those of the system. */
+  readonly caFile: string | null;
+}
+
+/** For a broker that lets everybody in. */
+export const NO_CREDENTIALS: BrokerCredentials = { user: null, password: null, caFile: null };
+
 const DEFAULT_PORTS = { mqtt: 1883, mqtts: 8883, ws: 80, wss: 443 } as const;
 
 function isScheme(text: string): text is BrokerAddress['scheme'] {
@@ -99,4 +110,10 @@ export function mayHaveRawPassword(url: string): boolean {
 /** Whether what is sent there is encrypted, and the broker shows a certificate. */
 export function isSecure({ scheme }: BrokerAddress): boolean {
   return scheme === 'mqtts' || scheme === 'wss';
+}
+
+/** A broker's URL without its user name and password. */
+export function shownUrl(url: string): string {
+  const address = parseBrokerUrl(url);
+  return typeof address === 'string' ? url : address.shown;
 }

@@ -12,8 +12,7 @@
 import { type LookupAddress, type LookupOptions, lookup } from 'node:dns';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import type { IClientOptions, MqttClient } from 'mqtt';
-import type { BrokerCredentials } from './broker-access.ts';
-import type { BrokerAddress } from './broker-url.ts';
+import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
 import { Client } from './client-class.ts';
 
 export interface OneLifeClient {

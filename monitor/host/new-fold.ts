@@ -7,6 +7,7 @@ import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { monotonicClock } from '../../firmware/platform/clock.ts';
 import { version } from '../../firmware/platform/manifest.ts';
 import { sharedProfile } from '../../firmware/radio/radio-fit.ts';
+import { transportOf } from '../../firmware/radio/transports.ts';
 import { reportTimes } from '../../firmware/telemetry/reports/times.ts';
 import { resumesWithinMs } from '../../sim/checks/l3.ts';
 import { allRobots, memberCount } from '../../src/protocol/index.ts';
@@ -63,7 +64,7 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
 }
 
 function silentAfterMs(config: SwarmConfig): number {
-  const profile = config.radio.serial === undefined ? null : sharedProfile(config);
+  const profile = transportOf(config.radio).isSharedChannel ? sharedProfile(config) : null;
   if (profile === null) return SILENT_AFTER_MS;
   const relayed = config.relays.length > 0;
   return Math.max(

@@ -9,8 +9,10 @@ import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-acce
 import { openBrokerLink } from '../../firmware/mqtt/broker-link.ts';
 import { version } from '../../firmware/platform/manifest.ts';
 import { Trouble } from '../../firmware/platform/trouble.ts';
+import { transportOf } from '../../firmware/radio/transports.ts';
 import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
 import { memberIds } from '../../src/protocol/index.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { History } from '../history/history.ts';
 import { ForeignFile, IN_MEMORY } from '../history/open.ts';
 import { Hub } from '../hub/hub.ts';
@@ -90,9 +92,9 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     radios,
     zones: new Map(members),
     commands: options.tokens !== null,
-    replyWithinMs: zones.every(({ radio }) => radio.serial === undefined)
-      ? REPLY_WITHIN_MS
-      : SERIAL_REPLY_WITHIN_MS,
+    replyWithinMs: zones.some(({ radio }) => transportOf(radio).isSharedChannel)
+      ? SERIAL_REPLY_WITHIN_MS
+      : REPLY_WITHIN_MS,
     watcher: metrics,
   });
   try {
@@ -143,7 +145,7 @@ function openHistory({ history: path, keepMs, maxBytes, log }: OpenHubOptions): 
     return new History({ path, keepMs, maxBytes, wallMs: Date.now, onTrouble });
   } catch (error) {
     if (error instanceof ForeignFile) throw new Trouble(error.message, 'config');
-    const why = error instanceof Error ? error.message : String(error);
+    const why = errorMessage(error);
     throw new Trouble(
       `there can be no history at ${path}: ${why}; mend the path, or keep none with --history none`,
       'config',

@@ -4,6 +4,7 @@ import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { loadKeyFile } from '../../firmware/member/start-keys.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { memberCount, memberId, type Roster } from '../../src/protocol/index.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { ADMINISTRATOR } from '../../src/wire/aside.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import type { RadioEar } from '../hub/ports.ts';
@@ -50,7 +51,7 @@ function ringOf(config: SwarmConfig) {
   try {
     return loadKeyFile(config).ring;
   } catch (error) {
-    return `the key cannot be read: ${error instanceof Error ? error.message : String(error)}`;
+    return `the key cannot be read: ${errorMessage(error)}`;
   }
 }
 

@@ -1,11 +1,8 @@
 /** What a person should know of the boards of a swarm although they can be used: `roost check` tells it. */
 
-import { existsSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import { type BoardConfig, isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { bodyOf } from '../../firmware/body/bodies.ts';
+import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
-import { socketPathProblem } from '../../hardware/program/socket-path.ts';
 
 export function boardWarnings({ boards }: SwarmConfig): string[] {
   const real = [...boards].flatMap(([id, config]) =>
@@ -19,32 +16,10 @@ export function boardWarnings({ boards }: SwarmConfig): string[] {
     ...[...ports].flatMap(([port, members]) =>
       members.length > 1 ? [samePort(port, namesOf(members))] : [],
     ),
-    ...new Set([...boards.values()].flatMap(programWarnings)),
+    ...new Set([...boards.values()].flatMap((board) => bodyOf(board).localWarnings?.(board) ?? [])),
     ...about(real, hasNoStop, runsOn),
     ...about(real, hasBlindRelay, weldedUnseen),
   ];
-}
-
-/** Not errors: the robot's own computer may have other files than this one. */
-function programWarnings(board: BoardConfig): string[] {
-  if (board.kind === 'socket') return [socketPathProblem(board.path) ?? []].flat();
-  if (board.kind !== 'program') return [];
-  const [command = '', ...args] = board.program;
-  const isHere = (path: string): boolean => existsSync(resolve(board.folder, path));
-  const onPath = (process.env.PATH ?? '').split(delimiter).map((each) => join(each, command));
-  if (!(command.includes('/') ? [command] : onPath).some(isHere))
-    return /\s/.test(command)
-      ? [
-          `'${command}' is read as the name of one program; write program: [${[...command.split(/\s+/), ...args].join(', ')}]`,
-        ]
-      : [`the program ${command} does not exist on this machine; install it, or correct its name`];
-  const [script = ''] = args;
-  const isScript = /^[^-].*\.(?:py|[cm]?[jt]s|sh|rb|pl|jar)$/.test(script);
-  return isScript && !isHere(script)
-    ? [
-        `the program ${shownPath(resolve(board.folder, script))} does not exist; copy it there, or correct its path`,
-      ]
-    : [];
 }
 
 interface Member {

@@ -7,22 +7,22 @@
  */
 
 import { createHash } from 'node:crypto';
+import { bodyOf } from '../../firmware/body/bodies.ts';
 import { configError } from '../../firmware/config/config-error.ts';
 import { findMember } from '../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
 import { applySettings } from '../../firmware/config/settings.ts';
 import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import type { BoardConfig, SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { readZones } from '../../firmware/config/zones.ts';
 import { parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
+import { radioBrokerUrl, radioDevice } from '../../firmware/radio/transports.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
 import { type EtcFile, type Named, type NamedFilesRequest, namedFiles } from './named-files.ts';
 
-/** Where the configuration lies on every board. */
-export const BOARD_CONFIG_FOLDER = '/etc/roost';
 export const MEMBER_ENV = 'member.env';
 const SWARM_FILE = 'swarm.yaml';
 
@@ -57,7 +57,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const { files, text, changes } = stays.length === 1 ? stays[0]!.named : together(stays);
   const configs = stays.map((stay) => stay.config);
   const hasPassword = configs
-    .flatMap(({ radio, telemetry }) => [radio.mqtt, telemetry?.mqtt])
+    .flatMap(({ radio, telemetry }) => [radioBrokerUrl(radio), telemetry?.mqtt])
     .map((url) => parseBrokerUrl(url ?? ''))
     .some((url) => typeof url !== 'string' && url.password !== null);
   const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret: hasPassword }];
@@ -73,7 +73,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
       ...new Set([
         ...stays.flatMap(({ warning }) => warning ?? []),
         ...configs.flatMap(localBrokers),
-        ...configs.flatMap((one) => ownProgram(one, id)),
+        ...configs.flatMap((one) => bodyWarnings(one, id)),
       ]),
     ],
     moved: changes.map(movedText),
@@ -176,17 +176,14 @@ function digestOf(files: readonly EtcFile[], request: EtcRequest): string {
   return hash.digest('hex').slice(0, 12);
 }
 
-/** What the release and these files do not bring. */
-function ownProgram(config: SwarmConfig, id: string): string[] {
-  const board = config.boards.get(memberId(config.roster, memberToFlash(config, id)));
-  if (board?.kind === 'program')
-    return [
-      `the program of ${id} (${board.program.join(' ')}) is not sent: bring it to the board yourself, where it counts from /etc/roost`,
-    ];
-  if (board?.kind !== 'own') return [];
-  return [
-    `${id} is a program that joins by itself (board: own): the service of the board will not start it`,
-  ];
+function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
+  return config.boards.get(memberId(config.roster, memberToFlash(config, id)))!;
+}
+
+/** What the member's body needs beyond the release and these files. */
+function bodyWarnings(config: SwarmConfig, id: string): string[] {
+  const board = boardToFlash(config, id);
+  return [bodyOf(board).flashWarning?.(board, id) ?? []].flat();
 }
 
 /** On the board, localhost is the board. */
@@ -208,11 +205,8 @@ function localBrokers({ radio, telemetry }: SwarmConfig): string[] {
 }
 
 function devicesOf(config: SwarmConfig, id: string): string[] {
-  const { radio, boards, roster } = config;
-  const board = boards.get(memberId(roster, memberToFlash(config, id)));
-  const devices: string[] = [];
-  if (board?.kind === 'firmata') devices.push(board.port);
-  if (board?.kind === 'gpio') devices.push('/dev/gpiochip0');
-  if (radio.serial !== undefined) devices.push(radio.serial.path.replaceAll('%id', id));
-  return devices;
+  const board = boardToFlash(config, id);
+  const devices = (bodyOf(board).devices?.(board) ?? []).map(({ path }) => path);
+  const radio = radioDevice(config.radio)?.path.replaceAll('%id', id);
+  return radio === undefined ? devices : [...devices, radio];
 }

@@ -29,7 +29,9 @@ export function openZoneRadio(
     onUnsent: (reason) => onNotice(`a frame could not be sent: ${reason}`),
   });
   return {
-    mtuBytes: radio.mtuBytes,
+    get mtuBytes() {
+      return radio.mtuBytes;
+    },
     send: (frame) => radio.send(frame),
     async close() {
       await radio.close();

@@ -5,6 +5,7 @@ import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
 import { Trouble } from '../../firmware/platform/trouble.ts';
+import { radioBrokerUrl } from '../../firmware/radio/transports.ts';
 import { brokerRow } from '../doctor/broker.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
 
@@ -16,7 +17,7 @@ export async function readyBrokers(
   const brought: OwnBroker[] = [];
   const urls = new Map(
     zones.flatMap((config) =>
-      [config.radio.mqtt, config.telemetry?.mqtt].map((url) => [url, config] as const),
+      [radioBrokerUrl(config.radio), config.telemetry?.mqtt].map((url) => [url, config] as const),
     ),
   );
   for (const [url, config] of urls) {

@@ -2,16 +2,19 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { bodyOf } from '../../firmware/body/bodies.ts';
+import { GPIO_DEVICE } from '../../firmware/body/johnny-five.ts';
 import { configError } from '../../firmware/config/config-error.ts';
 import { findMember } from '../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
+import { pathText } from '../../firmware/config/path.ts';
 import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
-import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { commandFor, idWithOptions, pathArgument } from '../../firmware/platform/command-line.ts';
 import { onFile } from '../../firmware/platform/shell-word.ts';
+import { radioDevice } from '../../firmware/radio/transports.ts';
 import { acquireIdentity, IdentityTaken } from '../../firmware/store/identity-lock.ts';
-import { socketPathProblem } from '../../hardware/program/socket-path.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
 import type { Launched } from './launch.ts';
@@ -100,10 +103,12 @@ function candidatesOf(config: SwarmConfig, { file, set }: Asked): Candidate[] {
   const alike = (place: string, index: number): Candidate => {
     const id = `board-${index + 1}`;
     const folder = join(state, id);
-    const port = radio.serial?.path.replaceAll('%id', place);
+    const device = radioDevice(radio);
+    const ownDevice =
+      device && `${pathText(device.setting)}=${device.path.replaceAll('%id', place)}`;
     return {
       ...{ id, role: 'robot', place, config, lock: [folder, ALIKE_ID] },
-      words: port === undefined ? options : [...options, '--set', `radio.serial.path=${port}`],
+      words: ownDevice === undefined ? options : [...options, '--set', ownDevice],
       env: { ROOST_STATE: folder },
     };
   };
@@ -132,20 +137,22 @@ interface Port {
   readonly path: string;
   /** As the swarm file has it for all members, where it does. */
   readonly shown: string;
+  /** The roost command that simulates the device. */
+  readonly standIn: string | undefined;
 }
 
 /** Where the member's board and its radio module are, if it has them. */
 function portsOf({ id, place, config }: Candidate): Port[] {
   const { boards, radio, anonymous } = config;
   const board = boards.get(place)!;
-  const ports: Port[] = [];
-  if (isWired(board)) {
-    const path = board.kind === 'gpio' ? PINS : board.port;
-    ports.push({ what: 'board', path, shown: path });
-  }
-  if (radio.serial !== undefined) {
-    const shown = radio.serial.path;
-    ports.push({ what: 'radio', path: shown.replaceAll('%id', anonymous ? place : id), shown });
+  const ports = (bodyOf(board).devices?.(board) ?? []).map(({ path, standIn }): Port => {
+    const shown = path === GPIO_DEVICE ? PINS : path;
+    return { what: 'board', path: shown, shown, standIn };
+  });
+  const device = radioDevice(radio);
+  if (device !== undefined) {
+    const path = device.path.replaceAll('%id', anonymous ? place : id);
+    ports.push({ what: 'radio', path, shown: device.path, standIn: device.standIn });
   }
   return ports;
 }
@@ -169,15 +176,14 @@ async function obstacle(
   ground: Ground,
 ): Promise<string | null> {
   const board = candidate.config.boards.get(candidate.place)!;
-  if (board.kind === 'own') return 'a program of its own joins the swarm (board: own): start that';
-  const socketProblem = board.kind === 'socket' ? socketPathProblem(board.path) : null;
-  if (socketProblem !== null) return socketProblem;
-  for (const { what, path, shown } of portsOf(candidate)) {
+  const problem = bodyOf(board).startProblem?.(board);
+  if (problem) return problem.message;
+  for (const { what, path, shown, standIn } of portsOf(candidate)) {
     if (path === PINS) {
       if (!ground.hasPins) return 'the board is a Raspberry Pi, and this machine is none';
     } else if (!ground.exists(path)) {
-      const instead = what === 'board' ? 'board' : 'ether';
-      return `nothing is at ${shown}, where the ${what} should be; without one first type: roost ${instead}${onFile(file)}`;
+      const hint = standIn ? `; without one first type: roost ${standIn}${onFile(file)}` : '';
+      return `nothing is at ${shown}, where the ${what} should be${hint}`;
     } else if (!ground.mayOpen(path)) {
       return `this user may not open ${shown}; type: sudo usermod -aG dialout $USER, and log in again`;
     }

@@ -1,19 +1,13 @@
 /** `roost check`: whether a swarm file and its key are fit for use, and what they come to. */
 
-import { basename } from 'node:path';
+import { bodyOf } from '../../../firmware/body/bodies.ts';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
 import { ConfigError, type Problem } from '../../../firmware/config/config-error.ts';
-import { isShippedBoard } from '../../../firmware/config/default-boards.ts';
 import { slowestSpeed } from '../../../firmware/config/defaults.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
-import {
-  type BoardConfig,
-  isWired,
-  type SwarmConfig,
-  type WiredBoardConfig,
-} from '../../../firmware/config/swarm-config.ts';
-import { parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
-import { MODELS } from '../../../hardware/board/pins.ts';
+import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { shownUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { transportOf } from '../../../firmware/radio/transports.ts';
 import {
   admissionQuorum,
   dockedLeaseOf,
@@ -25,6 +19,7 @@ import {
   type Timing,
 } from '../../../src/protocol/index.ts';
 import { sharersOf, timingOf, withDockedLease } from '../../../src/radio/timing.ts';
+import { alignColumns } from '../../../src/runtime/format.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { keptRoster } from '../../../tools/members/kept-roster.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -53,7 +48,7 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
     if (zones.length > 1)
       throw new ExitError('--compile-for is for the file of one zone', EXIT.usage);
     process.stdout.write(compiled(path, set, compileFor));
-    await loadMember();
+    await loadMember(config);
   } else if (zones.length > 1) {
     if (json)
       print({ schemaVersion: 1, ok: true, file: path, problems: [], zones: zones.map(document) });
@@ -73,10 +68,11 @@ function compiled(path: string, set: readonly string[], at: string): string {
 }
 
 /** Where the guard of a board keeps what V8 makes of code, this is what the member that starts next will load. */
-async function loadMember(): Promise<void> {
+async function loadMember({ radio }: SwarmConfig): Promise<void> {
   if (!process.env.NODE_COMPILE_CACHE) return;
   restCompilers();
   await import('../robot/action.ts');
+  await transportOf(radio).load(radio);
 }
 
 function print(value: object): void {
@@ -105,7 +101,7 @@ function document(config: SwarmConfig): object {
     timing: { profile: config.timingProfile, ...config.timing },
     leaveMs: config.leaveMs,
     recoveryMs: recoveryMs(config),
-    radio: radioDocument(config),
+    radio: transportOf(config.radio).toJson(config.radio),
     telemetry: telemetryDocument(config),
     broker: config.broker,
     warnings: warningsOf(config),
@@ -150,8 +146,7 @@ function summary(config: SwarmConfig): string {
     ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],
     ['state', shownPath(config.state)],
   ];
-  const width = Math.max(...rows.map(([name]) => name.length));
-  const lines = rows.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`);
+  const lines = alignColumns(rows).map((line) => `  ${line}`);
   const head = `${shownPath(config.file)} is fit for use: swarm ${config.swarm}, zone ${config.zone}`;
   const warnings = warningsOf(config).map((warning) => `warning: ${warning}`);
   return `${[head, ...lines, ...warnings].join('\n')}\n`;
@@ -200,36 +195,7 @@ function robotsText({ roster: { robots }, anonymous }: SwarmConfig): string {
 function boardRows({ boards }: SwarmConfig): [name: string, text: string][] {
   const all = [...boards];
   if (all.every(([, { kind }]) => kind === 'virtual')) return [['boards', 'all virtual']];
-  return all.map(([id, board]) => [`board ${id}`, boardText(board)]);
-}
-
-function boardText(config: BoardConfig): string {
-  if (!isWired(config)) return ownBoardText(config);
-  const { file, board } = config;
-  const by = isShippedBoard(file) ? `the usual wiring (${basename(file)})` : shownPath(file);
-  const { name } = MODELS[board.model];
-  return `${name}${config.kind === 'firmata' ? ` at ${config.port}` : ''}, ${by}`;
-}
-
-function ownBoardText(config: Exclude<BoardConfig, WiredBoardConfig>): string {
-  switch (config.kind) {
-    case 'virtual':
-      return 'virtual';
-    case 'program':
-      return `the program ${config.program.join(' ')}, in ${shownPath(config.folder) || '.'}`;
-    case 'socket':
-      return `the program that connects to ${shownPath(config.path)}`;
-    case 'own':
-      return 'a program that joins by itself';
-    case 'ros2':
-      return `Nav2 through ${config.url}`;
-    case 'plug':
-      return `the ${config.plug} plug ${config.topic}`;
-  }
-}
-
-function radioDocument({ radio }: SwarmConfig): object {
-  return radio.serial === undefined ? { mqtt: shownUrl(radio.mqtt) } : { serial: radio.serial };
+  return all.map(([id, board]) => [`board ${id}`, bodyOf(board).describe(board)]);
 }
 
 function telemetryDocument({ telemetry }: SwarmConfig): object | null {
@@ -244,11 +210,8 @@ function telemetryDocument({ telemetry }: SwarmConfig): object | null {
 }
 
 function radioText({ radio, relays }: SwarmConfig): string {
-  const { serial } = radio;
-  if (serial === undefined) return shownUrl(radio.mqtt);
-  const module = serial.driver === 'transparent' ? ` ${serial.module.kind}` : '';
   const repeated = relays.length > 0 ? `, repeated by ${relays.join(' and ')}` : '';
-  return `${serial.driver}${module} at ${serial.path}, ${serial.baud} baud${repeated}`;
+  return transportOf(radio).describe(radio) + repeated;
 }
 
 function telemetryText({
@@ -324,10 +287,4 @@ function timingName(config: SwarmConfig): string {
   const profile: Readonly<Record<string, number>> = { ...usual };
   const isChanged = Object.entries(timing).some(([key, value]) => profile[key] !== value);
   return isChanged ? `${timingProfile} with changes` : timingProfile;
-}
-
-/** Without the password. */
-function shownUrl(url: string): string {
-  const address = parseBrokerUrl(url);
-  return typeof address === 'string' ? url : address.shown;
 }

@@ -1,9 +1,10 @@
 /** What `roost check` says of a swarm file with several zones: a line each, and what one should know of any. */
 
 import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import type { RadioConfig, SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { transportOf } from '../../../firmware/radio/transports.ts';
 import { allRobots, type Roster } from '../../../src/protocol/index.ts';
+import { alignColumns, formatCount } from '../../../src/runtime/format.ts';
 
 export function zonesSummary(
   zones: readonly SwarmConfig[],
@@ -12,21 +13,16 @@ export function zonesSummary(
   const { file, swarm } = zones[0]!;
   // A robot that travels is in several zones.
   const count = (of: (zone: SwarmConfig) => readonly { readonly id: string }[]): string =>
-    new Set(zones.flatMap(of).map(({ id }) => id)).size.toLocaleString('en');
+    formatCount(new Set(zones.flatMap(of).map(({ id }) => id)).size);
   const robots = count(({ roster }) => allRobots(roster));
   const pads = count(({ roster }) => roster.pads);
   const rows = zones.map(({ zone, roster, radio }) => [
     zone,
     idsText(allRobots(roster).filter(({ visitor }) => !visitor)) + visitorsText(roster),
     idsText(roster.pads),
-    radio.serial === undefined
-      ? shownUrl(radio.mqtt)
-      : `${radio.serial.driver} at ${radio.serial.path}`,
+    radioText(radio),
   ]);
-  const widths = [0, 1, 2].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
-  const lines = rows.map(
-    (row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')}`,
-  );
+  const lines = alignColumns(rows).map((line) => `  ${line}`);
   const warnings = [
     ...sharedKeys(zones),
     ...zones.flatMap((zone) => warningsOf(zone).map((warning) => `zone ${zone.zone}: ${warning}`)),
@@ -61,7 +57,7 @@ function sharedKeys(zones: readonly SwarmConfig[]): string[] {
   ];
 }
 
-function shownUrl(url: string): string {
-  const address = parseBrokerUrl(url);
-  return typeof address === 'string' ? url : address.shown;
+function radioText(radio: RadioConfig): string {
+  const transport = transportOf(radio);
+  return transport.describeBriefly?.(radio) ?? transport.describe(radio);
 }

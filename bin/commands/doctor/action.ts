@@ -15,6 +15,7 @@ import {
   brokerCredentials,
   MONITOR_USER,
 } from '../../../firmware/mqtt/broker-access.ts';
+import { radioBrokerUrl } from '../../../firmware/radio/transports.ts';
 import { memberIds } from '../../../src/protocol/index.ts';
 import { memberHere, runningRow } from '../../../tools/doctor/board/installed.ts';
 import { askProgram, boardRows } from '../../../tools/doctor/board/rows.ts';
@@ -199,7 +200,8 @@ function problemRows(check: string, error: unknown): Row[] {
 /** A broker that serves twice is looked at once. */
 function usesByUrl({ radio, telemetry }: SwarmConfig): Map<string, string[]> {
   const uses = new Map<string, string[]>();
-  if (radio.mqtt !== undefined) uses.set(radio.mqtt, ['radio']);
+  const radioUrl = radioBrokerUrl(radio);
+  if (radioUrl !== undefined) uses.set(radioUrl, ['radio']);
   if (telemetry !== null) {
     uses.set(telemetry.mqtt, [...(uses.get(telemetry.mqtt) ?? []), 'telemetry']);
   }

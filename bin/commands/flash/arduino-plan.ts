@@ -4,9 +4,11 @@
  */
 
 import { realpathSync } from 'node:fs';
+import { bodyOf } from '../../../firmware/body/bodies.ts';
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { radioDevice } from '../../../firmware/radio/transports.ts';
 import { OWN_FIRMWARE } from '../../../hardware/link/identity.ts';
 import { type Image, imageOf } from '../../../tools/flash/arduino/image.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
@@ -63,22 +65,12 @@ function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: Fla
   }
 }
 
-const WITHOUT_ARDUINO = {
-  virtual: 'a body that is only computed',
-  gpio: 'the pins of a computer',
-  program: 'a program of your own',
-  socket: 'a program of your own',
-  own: 'a program of your own',
-  ros2: 'ROS 2',
-  plug: 'a smart plug',
-};
-
 /** What the board file of the member that was named needs; null without one. */
 function needOf({ id, config: file, set }: FlashCommand, path: string): string | null {
   if (id === undefined) return null;
   const config = loadSwarm(file, { set, member: id });
   findMember(config, id);
-  const radio = config.radio.serial?.path.replaceAll('%id', id);
+  const radio = radioDevice(config.radio)?.path.replaceAll('%id', id);
   const where = shownPath(config.file);
   if (radio !== undefined && deviceOf(radio) === deviceOf(path)) {
     throw new FlashError(
@@ -89,7 +81,7 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   const board = config.boards.get(id)!;
   if (board.kind === 'firmata')
     return board.board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
-  const what = WITHOUT_ARDUINO[board.kind];
+  const what = bodyOf(board).label(board);
   throw new FlashError(
     'refused',
     `${id} has no Arduino: its board in ${where} is ${what}; write board: { johnny-five: firmata, port: ... } there, ` +

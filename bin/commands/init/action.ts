@@ -14,7 +14,6 @@ import { say } from '../../terminal/say.ts';
 import { asCalled, onFile, quoted } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import { exampleFile } from './example-file.ts';
-import { ignoreSecrets } from './ignore-secrets.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
   readonly folder: string;
@@ -178,4 +177,20 @@ function nextCommands(swarmFile: string, { board, speed }: Plan): string {
       '',
     ].join('\n'),
   );
+}
+
+const GITIGNORE_HEADER =
+  '# Of Roost: whoever has a key or a password can speak as a member, and state is that of one machine.';
+const GITIGNORE_LINES = ['*.key', '*.master', '*.password', '*.passwd', 'state/', 'mosquitto.db'];
+
+/** Adds what is missing to the .gitignore of the folder. Returns its path, or null when nothing was. */
+function ignoreSecrets(folder: string): string | null {
+  const path = join(folder, '.gitignore');
+  const present = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const known = present.split(/\r?\n/).map((line) => line.trim());
+  const missing = GITIGNORE_LINES.filter((line) => !known.includes(line));
+  if (missing.length === 0) return null;
+  const gap = present === '' ? '' : present.endsWith('\n') ? '\n' : '\n\n';
+  writeFileSync(path, `${gap}${[GITIGNORE_HEADER, ...missing].join('\n')}\n`, { flag: 'a' });
+  return path;
 }

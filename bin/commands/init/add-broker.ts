@@ -5,6 +5,7 @@ import { configError } from '../../../firmware/config/config-error.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { type BrokerAddress, isSecure, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { radioBrokerUrl } from '../../../firmware/radio/transports.ts';
 import { HERE } from '../../../tools/broker/mosquitto/configuration.ts';
 import { swarmFileLines } from '../../../tools/broker/mosquitto/read-me.ts';
 import { setUpMosquitto } from '../../../tools/broker/mosquitto/set-up.ts';
@@ -86,7 +87,7 @@ function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: bool
 }
 
 function urlsOf({ radio, telemetry }: SwarmConfig): string[] {
-  return [radio.mqtt, telemetry?.mqtt].filter((url) => url !== undefined);
+  return [radioBrokerUrl(radio), telemetry?.mqtt].filter((url) => url !== undefined);
 }
 
 function addressOf(url: string): BrokerAddress {

@@ -5,11 +5,13 @@ import { userInfo } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadZones } from '../../../firmware/config/load.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { transportOf } from '../../../firmware/radio/transports.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { Commander } from '../../../monitor/hub/commander.ts';
 import { Shutdown, type ShutdownEnd } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots, type RobotEntry } from '../../../src/protocol/index.ts';
+import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 
@@ -80,7 +82,7 @@ function together(ends: readonly ShutdownEnd[]): ShutdownEnd {
 
 /** The swarm as its topics show it, and a way to ask its members for something. */
 function connect(zones: readonly SwarmConfig[]) {
-  const isSlow = zones.some(({ radio }) => radio.serial !== undefined);
+  const isSlow = zones.some(({ radio }) => transportOf(radio).isSharedChannel);
   const utf8 = new TextEncoder();
   const commander = new Commander({
     swarm: zones[0]!.swarm,
@@ -141,10 +143,10 @@ function report({ stopped, absent, left }: ShutdownEnd, tookMs: number, json: bo
       EXIT.timeout,
     );
   }
-  const count = stopped.length === 1 ? '1 member has' : `${stopped.length} members have`;
+  const count = plural(stopped.length, 'member has', 'members have');
   say(
     stopped.length === 0
       ? 'nothing was running'
-      : `${count} stopped, in ${(tookMs / 1000).toFixed(1)} s`,
+      : `${count} stopped, in ${formatSeconds(tookMs, 1)}`,
   );
 }

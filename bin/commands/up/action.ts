@@ -2,11 +2,12 @@
 
 import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
+import { bodyOf } from '../../../firmware/body/bodies.ts';
 import { loadZones } from '../../../firmware/config/load.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { transportOf } from '../../../firmware/radio/transports.ts';
 import { telemetryUrl } from '../../../firmware/telemetry/telemetry-url.ts';
-import { socketPathProblem } from '../../../hardware/program/socket-path.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
@@ -59,7 +60,8 @@ async function heard(file: string, zones: readonly SwarmConfig[], given: readonl
   if (zones.some(({ telemetry }) => telemetry !== null)) return { set: given, zones, ears: [] };
   const ear = await startBroker('127.0.0.1', 0);
   const [{ roster, radio }] = zones as [SwarmConfig];
-  const isMute = radio.serial && roster.pads.every(({ guard }) => guard === 'robots');
+  const isMute =
+    transportOf(radio).isSharedChannel && roster.pads.every(({ guard }) => guard === 'robots');
   const gateway = isMute ? [`telemetry.gateway=${roster.robots[0]!.id}`] : [];
   const set = [...given, `telemetry.mqtt=${ear.url}`, ...gateway];
   return { set, zones: loadZones(file, { set }), ears: [ear] };
@@ -75,9 +77,9 @@ function nobody(
   zones: readonly SwarmConfig[],
 ): ExitError {
   const isUp = [...leftOut.values()].every((why) => why.startsWith('runs already'));
-  const hasBadSocket = zones
+  const hasConfigError = zones
     .flatMap(({ boards }) => [...boards.values()])
-    .some((board) => board.kind === 'socket' && socketPathProblem(board.path) !== null);
+    .some((board) => bodyOf(board).startProblem?.(board)?.isConfigError);
   const to = (command: string) => `roost ${command}${onFile(file)}`;
   return isUp
     ? new ExitError(
@@ -86,7 +88,7 @@ function nobody(
       )
     : new ExitError(
         'no member can start on this machine',
-        hasBadSocket ? EXIT.config : EXIT.unreachable,
+        hasConfigError ? EXIT.config : EXIT.unreachable,
       );
 }
 

@@ -5,6 +5,7 @@ import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
 import { type Summary, Tally } from '../../../tools/up/tally.ts';
@@ -13,7 +14,6 @@ import { isTerminal } from '../../terminal/full-screen.ts';
 import { say } from '../../terminal/say.ts';
 import { TopScreen } from '../top/screen.ts';
 import { plainLine, WaitLines } from './plain-lines.ts';
-import { summaryText } from './summary-text.ts';
 
 export interface SwarmRun {
   /** All zones of the swarm; they have telemetry. */
@@ -108,4 +108,25 @@ export function endWith(end: SwarmEnd, json = false, more: object = {}): never {
     json ? `${JSON.stringify({ schemaVersion: 1, ...end, ...more })}\n` : `\n${summaryText(end)}`,
   );
   process.exit(end.overlaps ? EXIT.promise : EXIT.done);
+}
+
+function summaryText(summary: Summary): string {
+  const counts = Object.values(summary.entriesByRobot);
+  const share = counts.length > 1 ? ` (${Math.min(...counts)} to ${Math.max(...counts)} each)` : '';
+  const wait =
+    summary.waitP50Ms === null
+      ? ''
+      : `\nwaiting: ${formatSeconds(summary.waitP50Ms, 1)} in the median, ` +
+        `${formatSeconds(summary.waitMaxMs!, 1)} at most`;
+  const verdict =
+    summary.overlaps === null
+      ? ''
+      : summary.overlaps === 0
+        ? 'never two robots on the pad at once; '
+        : `BROKEN: two robots on the pad at once, ${summary.overlaps} times; `;
+  return (
+    `${summary.seconds} s: ${plural(summary.entries, 'charge')}` +
+    `${share}${wait}\n` +
+    `${verdict}${summary.leaders} elections won, ${summary.tokens} tokens minted\n`
+  );
 }

@@ -80,7 +80,7 @@ test('virtual boards need nothing of johnny-five', async () => {
   const file = join(folder, 'opens.mjs');
   writeFileSync(file, script);
   const { stdout } = await promisify(execFile)(process.execPath, [file], { cwd: root });
-  expect(stdout).toBe('opened\nloads ../hardware/robot-body.ts\n');
+  expect(stdout).toBe('opened\nloads ../../hardware/robot-body.ts\n');
 });
 
 function urlOf(path: string): string {

@@ -176,7 +176,7 @@ describe('paths of the administrator that are no paths on the board', () => {
       '  - { id: r4, board: { johnny-five: gpio } }',
     ].join('\n');
     const { of, folder } = swarm({ robots });
-    const boards = join(folder, '../../firmware/boards');
+    const boards = join(folder, '../boards');
     mkdirSync(boards);
     const shipped = join(import.meta.dirname, '../../../hardware/boards/robot-uno.yaml');
     copyFileSync(shipped, join(boards, 'r1.yaml'));

@@ -7,13 +7,16 @@
 import { configError } from '../../../firmware/config/config-error.ts';
 import { ALIKE_ID } from '../../../firmware/config/shared-id.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { type SwarmConfig, VDA_VERSIONS } from '../../../firmware/config/swarm-config.ts';
+import {
+  type PlugBoardConfig,
+  type SwarmConfig,
+  VDA_VERSIONS,
+} from '../../../firmware/config/swarm-config.ts';
 import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/broker-access.ts';
 import { discoveryTopic } from '../../../firmware/telemetry/home-assistant/discovery.ts';
 import { vdaTopics } from '../../../firmware/telemetry/vda5050/topics.ts';
 import { HEARD_BY_MEMBER, SAID_BY_MEMBER, updateTopic } from '../../../firmware/update/topics.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
-import { plugRights, plugUsers } from './plugs.ts';
 
 export interface BrokerUser {
   /** What %id stands for: the member's id, or what the user is for. */
@@ -220,4 +223,41 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
 /** A wildcard stands for a whole level, and a serial number is one, of swarm and member. */
 function everySerial(topic: string): string {
   return topic.replace('/+.+/', '/+/');
+}
+
+/** Null for a pad without one, or with one at another broker. */
+function plugOf({ boards }: SwarmConfig, pad: string): PlugBoardConfig | null {
+  const board = boards.get(pad);
+  return board?.kind === 'plug' && board.broker === null ? board : null;
+}
+
+/** Of the pad. */
+function plugRights(config: SwarmConfig, pad: string): Right[] {
+  const board = plugOf(config, pad);
+  if (board === null) return [];
+  const { plug, topic } = board;
+  return plug === 'shelly'
+    ? [['readwrite', `${topic}/#`]]
+    : [
+        ['write', `cmnd/${topic}/#`],
+        ['read', `stat/${topic}/#`],
+      ];
+}
+
+/** The plugs themselves. */
+function plugUsers(config: SwarmConfig): Omit<BrokerUser, 'name'>[] {
+  return config.roster.pads.flatMap(({ id }) => {
+    const board = plugOf(config, id);
+    if (board === null) return [];
+    const { plug, topic } = board;
+    const rights: Right[] =
+      plug === 'shelly'
+        ? [['readwrite', `${topic}/#`]]
+        : [
+            ['read', `cmnd/${topic}/#`],
+            ['write', `stat/${topic}/#`],
+            ['write', `tele/${topic}/#`],
+          ];
+    return [{ id: `${id}-plug`, who: `the smart plug of pad ${id}`, rights }];
+  });
 }

@@ -1,6 +1,6 @@
 /** What is said when the law keeps a member silent. */
 import { expect, test } from 'vitest';
-import { tellingOfSilence } from '../../../firmware/radio/open-radio.ts';
+import { tellingOfSilence } from '../../../firmware/radio/serial-radio.ts';
 
 test('a member that has used up its air time says so, and not at every frame', () => {
   const notices: string[] = [];

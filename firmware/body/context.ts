@@ -1,0 +1,56 @@
+/** What a member provides to its body, and the ports that the drivers in hardware/ take. */
+
+import type { BodyPorts } from '../../hardware/link/connection.ts';
+import type { ProgramLinkPorts } from '../../hardware/program/link.ts';
+import type { PadMemory } from '../../hardware/program/own-robot.ts';
+import type { Spot } from '../../hardware/program/words.ts';
+import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import type { BodyReport } from '../../src/roles/body.ts';
+import type { Clock } from '../../src/runtime/ports.ts';
+import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
+import { clockAlarm, type Timers } from '../platform/alarm.ts';
+
+export interface BodyGround {
+  readonly config: SwarmConfig;
+  readonly self: MemberIndex;
+  readonly clock: Clock;
+  readonly timers?: Timers;
+  /** Receives messages about the board for the operator. */
+  onNotice(text: string): void;
+  /** Called when a real board starts or stops responding, and before it first responds. */
+  onBoard?(answers: boolean): void;
+  /** Receives the position of a robot that reports one. */
+  onSpot?(spot: Spot): void;
+  /** Receives each line that the user's program writes to stderr. */
+  onStderr?(line: string): void;
+  /** Stores whether the robot may be on a pad, for a program that cannot tell. */
+  readonly memory?: PadMemory;
+  /** Loads the GPIO driver, and rejects with a hint if it is missing. Tests replace it. */
+  readonly needGpio?: () => Promise<unknown>;
+}
+
+const NO_MEMORY: PadMemory = { remembered: null, store: { save: async () => {} } };
+
+export function boardOf({ config, self }: BodyGround): BoardConfig {
+  return config.boards.get(memberId(config.roster, self))!;
+}
+
+export function portsOf<Report>(
+  { clock, timers, onNotice, onStderr = () => {}, onBoard = () => {} }: BodyGround,
+  onReport: (report: Report) => void,
+): BodyPorts<Report> & ProgramLinkPorts {
+  const makeAlarm = (fire: () => void) => clockAlarm(clock, fire, timers);
+  return { clock, makeAlarm, onReport, onNotice, onStderr, onBoard };
+}
+
+/** The ports of a robot that the user's own software drives. */
+export function ownRobotPorts(context: BodyGround, onReport: (report: BodyReport) => void) {
+  const { config, memory = NO_MEMORY } = context;
+  const board = boardOf(context);
+  const leaveMs = 'leaveMs' in board ? board.leaveMs : null;
+  const pads = config.roster.pads.map(({ id }) => id);
+  // A lease must be longer than twice the time to leave (`isTooShort`).
+  const mostLeaveMs = Math.ceil(config.timing.leaseMs / 2) - 1;
+  const onSpot = (spot: Spot) => context.onSpot?.(spot);
+  return { ...portsOf(context, onReport), onSpot, pads, memory, leaveMs, mostLeaveMs };
+}

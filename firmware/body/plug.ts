@@ -1,0 +1,110 @@
+/** The body `board: { plug: MAKE }`: a smart plug switches the pad's charger, over MQTT. */
+
+import { MIN_PLUG_LEASE_MS, MIN_WATTS } from '../../hardware/plug/board.ts';
+import type { Finding } from '../config/finding.ts';
+import { isMapping, membersAt, valueAt } from '../config/path.ts';
+import type { SchemaKit } from '../config/schema-kit.ts';
+import type { PlugBoardConfig, SwarmConfig } from '../config/swarm-config.ts';
+import { radioBrokerUrl, transportIn } from '../radio/transports.ts';
+import type { BodyKind, EntryOf } from './kind.ts';
+
+const schema = ({ z, brokerUrl }: SchemaKit) => ({
+  plug: z
+    .enum(['shelly', 'tasmota'])
+    .optional()
+    .meta({
+      description: 'A smart plug that switches the charger over MQTT, by its make',
+      examples: ['shelly'],
+    }),
+  topic: z
+    .string()
+    .regex(/^[^\s+#]+$/, { error: 'write the topic of the plug without blanks, + and #' })
+    .optional()
+    .meta({
+      description:
+        "The topic that stands in the settings of the plug; %id in it stands for the member's own id",
+      examples: ['plug-barn'],
+    }),
+  outlet: z
+    .int()
+    .min(1)
+    .max(32)
+    .optional()
+    .meta({ description: 'Which outlet of the plug, from 1', examples: [1] }),
+  minWatts: z
+    .number()
+    .positive()
+    .optional()
+    .meta({
+      description: 'From how many watts on the plug takes it that a robot charges',
+      examples: [3],
+    }),
+  broker: brokerUrl('URL of the broker of the plug; without it, that of the radio').optional(),
+});
+
+export const plugBody: BodyKind<PlugBoardConfig, EntryOf<typeof schema>> = {
+  name: 'plug',
+  kinds: ['plug'],
+  options: ['topic', 'outlet', 'minWatts', 'broker'],
+  schema,
+  editorRules: { plug: { required: ['topic'] } },
+  validateEntry({ topic }, selected) {
+    if (selected !== 'plug' || topic !== undefined) return [];
+    const message = 'a plug is known by its topic; add for instance topic: plug-barn';
+    return [{ key: 'topic', message }];
+  },
+  validate: missingBrokers,
+  resolve: ({ plug, topic, outlet = 1, minWatts = MIN_WATTS, broker = null }, { withId }) => {
+    return { kind: 'plug', plug: plug!, topic: withId(topic!), outlet, minWatts, broker };
+  },
+  warnings: (config) => [...sharedOutlets(config), ...shortPlugLease(config)],
+  describe: ({ plug, topic }) => `the ${plug} plug ${topic}`,
+  label: () => 'a smart plug',
+  async openPad(board, context, onReport) {
+    return (await import('./open-plug.ts')).openPlug(board, context, onReport);
+  },
+};
+
+/** A plug needs its own broker if the transport has none. */
+function missingBrokers(swarm: unknown): Finding[] {
+  const { name, brokerUrl } = transportIn(swarm);
+  if (brokerUrl !== undefined) return [];
+  return membersAt(swarm, 'pads').flatMap(({ member, path }) => {
+    const board = valueAt(member, ['board']);
+    if (!isMapping(board) || !('plug' in board) || 'broker' in board) return [];
+    const what = 'the radio of this swarm has no broker, over which the plug could be switched';
+    const mend = 'add the one of the plug, for instance broker: mqtt://localhost:1883';
+    return [{ path: [...path, 'board', 'plug'], also: [['radio', name]], what, mend }];
+  });
+}
+
+/** Two pads on one outlet would switch each other's charger. */
+function sharedOutlets({ roster, boards, radio }: SwarmConfig): Finding[] {
+  const first = new Map<string, string>();
+  return roster.pads.flatMap(({ id }, index) => {
+    const board = boards.get(id);
+    if (board?.kind !== 'plug') return [];
+    const outlet = JSON.stringify([
+      board.broker ?? radioBrokerUrl(radio),
+      board.plug,
+      board.topic,
+      board.outlet,
+    ]);
+    const other = first.get(outlet);
+    if (other === undefined) first.set(outlet, id);
+    if (other === undefined) return [];
+    const what = `${other} and ${id} both switch outlet ${board.outlet} of the plug ${board.topic}`;
+    const mend = 'give each pad its own topic or outlet';
+    return [{ path: ['pads', index, 'board', 'topic'], what, mend }];
+  });
+}
+
+/** Simulated robots draw no power, so they lose nothing when a stall switches the charger off. */
+function shortPlugLease({ roster, boards, timing }: SwarmConfig): Finding[] {
+  const index = roster.pads.findIndex(({ id }) => boards.get(id)?.kind === 'plug');
+  const isSimulated = roster.robots.every(({ id }) => boards.get(id)?.kind === 'virtual');
+  if (index < 0 || isSimulated || timing.leaseMs >= MIN_PLUG_LEASE_MS) return [];
+  const what = `with a lease of ${timing.leaseMs} ms, a Wi-Fi stall switches this plug off during an approach`;
+  const mend = `write timing: wifi, or a timing.leaseMs of at least ${MIN_PLUG_LEASE_MS}`;
+  return [{ path: ['pads', index, 'board', 'plug'], what, mend }];
+}

@@ -1,0 +1,199 @@
+/**
+ * The bodies that the user's own program drives. Roost starts the program (`program`), waits for it
+ * at a Unix socket (`socket`), or runs inside it as a library (`own`).
+ */
+
+import { existsSync } from 'node:fs';
+import { delimiter, join, resolve } from 'node:path';
+import type * as z from 'zod';
+import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
+import { memberId } from '../../src/protocol/index.ts';
+import type { BoardRole } from '../config/default-boards.ts';
+import { homeProblem } from '../config/path.ts';
+import type { SchemaKit } from '../config/schema-kit.ts';
+import { shownPath } from '../config/shown-path.ts';
+import type {
+  OwnBoardConfig,
+  ProgramBoardConfig,
+  SocketBoardConfig,
+} from '../config/swarm-config.ts';
+import { BoardError } from '../platform/board-error.ts';
+import { Trouble } from '../platform/trouble.ts';
+import { type BodyGround, ownRobotPorts, portsOf } from './context.ts';
+import type { BodyKind } from './kind.ts';
+
+interface LeaveEntry {
+  readonly leaveMs?: number;
+}
+
+/** The option `leaveMs`, which only a robot has. */
+export function leaveMsSchema({ z }: SchemaKit, role: BoardRole): z.ZodRawShape {
+  if (role === 'pad') return {};
+  return {
+    leaveMs: z
+      .int()
+      .positive()
+      .optional()
+      .meta({
+        description:
+          'How long the robot takes at most from being told to leave until it is clear of the pad',
+        examples: [4000],
+      }),
+  };
+}
+
+/** Rejects a leading `~`, because no shell expands these values. */
+function rejectHome(context: z.core.ParsePayload<string>): void {
+  const message = homeProblem(context.value);
+  if (message !== null) context.issues.push({ code: 'custom', input: '', message, continue: true });
+}
+
+const COMMON = { options: ['leaveMs'], label: () => 'a program of your own' };
+
+/** Both kinds of connection speak the same protocol (hardware/program). */
+const OPENERS: Pick<BodyKind<ProgramBoardConfig | SocketBoardConfig>, 'openRobot' | 'openPad'> = {
+  async openRobot(board, context, onReport) {
+    const { openProgramRobot } = await import('../../hardware/program/program-robot.ts');
+    const connection = await programConnection(board, context);
+    return withUserErrors(openProgramRobot(connection, ownRobotPorts(context, onReport)));
+  },
+  async openPad(board, context, onReport) {
+    const { openProgramPad } = await import('../../hardware/program/program-pad.ts');
+    const connection = await programConnection(board, context);
+    return withUserErrors(openProgramPad(connection, portsOf(context, onReport)));
+  },
+};
+
+export const programBody: BodyKind<ProgramBoardConfig, LeaveEntry & { program: string[] }> = {
+  name: 'program',
+  kinds: ['program'],
+  ...COMMON,
+  schema(kit, role) {
+    const { z } = kit;
+    const example = role === 'robot' ? ['python3', './drive.py'] : ['./pad.sh'];
+    return {
+      program: z
+        .array(z.string().regex(/\S/, { error: 'write a word, or leave it out' }).check(rejectHome))
+        .min(1)
+        .optional()
+        .meta({
+          description:
+            'Your own program and its arguments: it is started in the folder of the swarm file, and hears and says lines of ' +
+            "JSON. %id stands for the member's own id",
+          examples: [example],
+        }),
+      ...leaveMsSchema(kit, role),
+    };
+  },
+  resolve: ({ program, leaveMs = null }, { withId, folder }) => {
+    return { kind: 'program', program: program.map(withId), folder, leaveMs };
+  },
+  describe: ({ program, folder }) =>
+    `the program ${program.join(' ')}, in ${shownPath(folder) || '.'}`,
+  localWarnings: missingProgram,
+  flashWarning: ({ program }, id) =>
+    `the program of ${id} (${program.join(' ')}) is not sent: bring it to the board yourself, where it counts from /etc/roost`,
+  ...OPENERS,
+};
+
+export const socketBody: BodyKind<SocketBoardConfig, LeaveEntry & { socket: string }> = {
+  name: 'socket',
+  kinds: ['socket'],
+  ...COMMON,
+  schema: (kit, role) => ({
+    socket: kit.z
+      .string()
+      .min(1)
+      .check(rejectHome)
+      .optional()
+      .meta({
+        description:
+          "A Unix socket to which your own program connects; %id in it stands for the member's own id",
+        examples: ['./run/%id.sock'],
+      }),
+    ...leaveMsSchema(kit, role),
+  }),
+  resolve: ({ socket, leaveMs = null }, { withId, folder }) => {
+    return { kind: 'socket', path: resolve(folder, withId(socket)), leaveMs };
+  },
+  describe: ({ path }) => `the program that connects to ${shownPath(path)}`,
+  localWarnings: ({ path }) => [socketPathProblem(path) ?? []].flat(),
+  startProblem({ path }) {
+    const message = socketPathProblem(path);
+    return message === null ? null : { message, isConfigError: true };
+  },
+  ...OPENERS,
+};
+
+export const ownBody: BodyKind<OwnBoardConfig, LeaveEntry> = {
+  name: 'own',
+  kinds: ['own'],
+  ...COMMON,
+  shorthand: true,
+  schema: (kit, role) => ({
+    own: kit.z
+      .literal(true)
+      .optional()
+      .meta({
+        description:
+          'Your own program joins the swarm by itself, with joinSwarm of the package roost',
+        examples: [true],
+      }),
+    ...leaveMsSchema(kit, role),
+  }),
+  resolve: ({ leaveMs = null }) => ({ kind: 'own', leaveMs }),
+  describe: () => 'a program that joins by itself',
+  startProblem: () => ({
+    message: 'a program of its own joins the swarm (board: own): start that',
+    isConfigError: false,
+  }),
+  flashWarning: (_board, id) =>
+    `${id} is a program that joins by itself (board: own): the service of the board will not start it`,
+  openRobot: refuseToOpen,
+  openPad: refuseToOpen,
+};
+
+/** The library passes its own body to the member, so only `roost robot` and `pad` get here. */
+async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyGround): Promise<never> {
+  const id = memberId(config.roster, self);
+  throw new BoardError(
+    `${id} takes part from a program of its own (board: own): start that, or write board: { program: [...] }`,
+  );
+}
+
+async function programConnection(
+  board: ProgramBoardConfig | SocketBoardConfig,
+  { config }: BodyGround,
+) {
+  const { withKeysHidden } = await import('./key-variables.ts');
+  return withKeysHidden(board, config);
+}
+
+/** Marks a failure to open as permanent: restarting the member would not help. */
+async function withUserErrors<Opened>(opening: Promise<Opened>): Promise<Opened> {
+  try {
+    return await opening;
+  } catch (error) {
+    if (error instanceof SocketPathError) throw new Trouble(error.message, 'config');
+    throw new BoardError((error as Error).message, { cause: error });
+  }
+}
+
+function missingProgram(board: ProgramBoardConfig): string[] {
+  const [command = '', ...args] = board.program;
+  const isHere = (path: string): boolean => existsSync(resolve(board.folder, path));
+  const onPath = (process.env.PATH ?? '').split(delimiter).map((each) => join(each, command));
+  if (!(command.includes('/') ? [command] : onPath).some(isHere))
+    return /\s/.test(command)
+      ? [
+          `'${command}' is read as the name of one program; write program: [${[...command.split(/\s+/), ...args].join(', ')}]`,
+        ]
+      : [`the program ${command} does not exist on this machine; install it, or correct its name`];
+  const [script = ''] = args;
+  const isScript = /^[^-].*\.(?:py|[cm]?[jt]s|sh|rb|pl|jar)$/.test(script);
+  return isScript && !isHere(script)
+    ? [
+        `the program ${shownPath(resolve(board.folder, script))} does not exist; copy it there, or correct its path`,
+      ]
+    : [];
+}

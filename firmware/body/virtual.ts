@@ -1,0 +1,68 @@
+/** The body `board: virtual`: a simulated robot or pad. */
+
+import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
+import type { BoardRole } from '../config/default-boards.ts';
+import { FASTEST_BODY } from '../config/defaults.ts';
+import type { SchemaKit } from '../config/schema-kit.ts';
+import type { VirtualBoardConfig } from '../config/swarm-config.ts';
+import { type BodyGround, portsOf } from './context.ts';
+import type { BodyKind } from './kind.ts';
+
+interface VirtualEntry {
+  readonly virtual: { readonly speed?: number; readonly battery?: number };
+}
+
+function schema({ z }: SchemaKit, role: BoardRole) {
+  const speed = z
+    .number()
+    .positive()
+    .max(FASTEST_BODY)
+    .optional()
+    .meta({
+      description: 'Life of the body runs this many times faster than real time; 1 without it',
+      examples: [600],
+    });
+  const battery = z
+    .number()
+    .min(0)
+    .max(100)
+    .meta({ description: 'Charge at the start, in percent', examples: [40] })
+    .optional();
+  return {
+    virtual: z
+      .strictObject(role === 'robot' ? { speed, battery } : { speed })
+      .optional()
+      .meta({ description: 'A body that is only computed', examples: [{ speed: 600 }] }),
+  };
+}
+
+export const virtualBody: BodyKind<VirtualBoardConfig, VirtualEntry> = {
+  name: 'virtual',
+  kinds: ['virtual'],
+  options: [],
+  shorthand: {},
+  isBuiltIn: true,
+  schema,
+  resolve: ({ virtual: { speed = 1, battery = null } }) => {
+    return { kind: 'virtual', speed, batteryPercent: battery };
+  },
+  describe: () => 'virtual',
+  label: () => 'a body that is only computed',
+  async openRobot(board, context, onReport) {
+    const { openVirtualBody } = await import('../../hardware/virtual.ts');
+    const { clock, makeAlarm } = portsOf(context, onReport);
+    return openVirtualBody(modelOptions(board, context), clock, makeAlarm, onReport);
+  },
+  openPad: async () => (await import('../../hardware/virtual.ts')).openVirtualPad(),
+};
+
+/** Robots without a configured charge start at different levels, as real ones would. */
+function modelOptions(
+  { speed, batteryPercent }: VirtualBoardConfig,
+  { config, self }: BodyGround,
+): VirtualBodyOptions {
+  const { requestBelow, chargeTo } = config.charging;
+  const corridors = config.roster.pads.some(({ corridor }) => corridor);
+  const spread = requestBelow + 5 + ((self * 37) % Math.max(1, chargeTo - requestBelow - 5));
+  return { speed, batteryPercent: batteryPercent ?? spread, requestBelow, chargeTo, corridors };
+}

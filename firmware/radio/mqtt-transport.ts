@@ -1,0 +1,33 @@
+/** The transport `radio: { mqtt: URL }`: one topic of a broker carries the frames of a zone. */
+
+import type { RadioConfigs } from '../config/swarm-config.ts';
+import { shownUrl } from '../mqtt/broker-url.ts';
+import type { Transport } from './transport.ts';
+
+export const mqttTransport: Transport<RadioConfigs['mqtt']> = {
+  name: 'mqtt',
+  title: 'MQTT',
+  example: '{ mqtt: "mqtt://localhost:1883" }',
+  isSharedChannel: false,
+  settings: ({ brokerUrl }) => ({
+    schema: brokerUrl('URL of the MQTT broker whose topic is the radio'),
+    resolve: (url: string) => ({ mqtt: url }),
+  }),
+  describe: ({ mqtt }) => shownUrl(mqtt),
+  toJson: ({ mqtt }) => ({ mqtt: shownUrl(mqtt) }),
+  brokerUrl: ({ mqtt }) => mqtt,
+  async load({ mqtt }) {
+    const { openMqttRadio } = await import('./mqtt-radio.ts');
+    return ({ config, id, credentials, listener, platform }) => ({
+      radio: openMqttRadio({
+        url: mqtt,
+        credentials,
+        topic: `roost/${config.swarm}/radio/${config.zone}`,
+        connect: { clientName: `roost-${id}` },
+        listener,
+        openLink: platform?.openLink,
+      }),
+      serial: null,
+    });
+  },
+};

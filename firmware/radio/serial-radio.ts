@@ -1,0 +1,66 @@
+/** Opens the serial radio of a member, paced for the size, timing and repeaters of its swarm. */
+
+import { memberCount } from '../../src/protocol/index.ts';
+import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
+import { reportShareOf } from '../../src/radio/transmit.ts';
+import { longestSilenceMs } from '../config/defaults.ts';
+import { fractionsOf, systemRandom } from '../platform/random.ts';
+import { sharedProfile } from './radio-fit.ts';
+import type { SerialConfig } from './serial/config.ts';
+import { openSerialRadio } from './serial/open.ts';
+import type { OpenedRadio, OpenRadioOptions } from './transport.ts';
+
+const USUAL_FRAME_BYTES = 40;
+const WARN_EVERY_MS = 600_000;
+/** Single frames get lost, so a radio counts as deaf only after missing this many in a row. */
+const DEAF_FRAMES = 10;
+const MIN_DEAF_MS = 60_000;
+
+export function openSerialTransport(serial: SerialConfig, options: OpenRadioOptions): OpenedRadio {
+  const { config, id, listener, timeline, onNotice, platform } = options;
+  const profile = sharedProfile(config)!;
+  // A repeater sends immediately. All other members wait for it.
+  const waits = config.relays.length > 0 && !config.relays.includes(id);
+  const fraction = fractionsOf(platform?.random ?? systemRandom());
+  const radio = openSerialRadio({
+    config: { ...serial, path: serial.path.replaceAll('%id', id) },
+    profile,
+    listener,
+    timeline,
+    fraction,
+    openPort: platform?.openPort,
+    onNotice,
+    onUnsent: tellingOfSilence(options),
+    deafAfterMs: Math.max(MIN_DEAF_MS, DEAF_FRAMES * longestSilenceMs(config.timing)),
+    // A repeater also repeats telemetry reports, which doubles their air time.
+    reportShare: reportShareOf((config.relays.length > 0 ? 2 : 1) * memberCount(config.roster)),
+    ...(waits ? { holdOffMs: (bytes: number) => holdOffMs(profile, bytes, fraction()) } : {}),
+  });
+  return { radio, serial: radio };
+}
+
+/** Wraps `onUnsent` with a rate-limited warning that the legal duty cycle is used up. */
+export function tellingOfSilence({
+  timeline,
+  onNotice,
+  onUnsent,
+}: Pick<OpenRadioOptions, 'timeline' | 'onNotice' | 'onUnsent'>) {
+  let warnedAtMs = Number.NEGATIVE_INFINITY;
+  return (reason: string, bytes: number): void => {
+    onUnsent(reason, bytes);
+    if (reason !== 'duty-cycle' || timeline.nowMs < warnedAtMs + WARN_EVERY_MS) return;
+    warnedAtMs = timeline.nowMs;
+    onNotice(
+      'the air time that the rules of the band allow is used up, so frames are not sent; the swarm is too ' +
+        'busy for its radio, or dutyPercent is less than your country allows',
+    );
+  };
+}
+
+/**
+ * The time that a repeater needs for a frame of `bytes`, plus up to one frame of jitter. Without
+ * the jitter, all members that heard the frame would send at the same moment.
+ */
+function holdOffMs(profile: SharedProfile, bytes: number, fraction: number): number {
+  return endToEndMs(profile, bytes) + fraction * endToEndMs(profile, USUAL_FRAME_BYTES);
+}

@@ -1,0 +1,28 @@
+/** The settings of the serial transport. Only the configuration loader imports this file. */
+
+import { DEFAULT_PROFILE } from '../config/defaults.ts';
+import { isMapping } from '../config/path.ts';
+import type { RadioConfigs } from '../config/swarm-config.ts';
+import { doubtfulSettings } from './serial/misfits.ts';
+import { defaultTimingOf } from './serial/modules.ts';
+import { type SerialFile, serialConfigOf, serialSchema } from './serial/schema.ts';
+import type { TransportSettings } from './transport.ts';
+
+export const serialSettings: TransportSettings<RadioConfigs['serial'], SerialFile> = {
+  schema: serialSchema,
+  paths: [['path']],
+  defaultProfile: (written) =>
+    isMapping(written) ? defaultTimingOf(written as SerialFile) : DEFAULT_PROFILE,
+  warnings: (written) =>
+    doubtfulSettings(written).map(({ key, what, mend }) => {
+      return { path: ['radio', 'serial', key], what, mend };
+    }),
+  resolve(written, resolvePath) {
+    const config = serialConfigOf(written);
+    const { dutyPercent } = written;
+    return {
+      serial: { ...config, path: resolvePath(config.path) },
+      dutyShare: dutyPercent === undefined ? null : dutyPercent / 100,
+    };
+  },
+};

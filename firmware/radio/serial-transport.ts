@@ -1,0 +1,27 @@
+/** The transport `radio: { serial: ... }`: each member has a radio module at a serial port. */
+
+import type { RadioConfigs } from '../config/swarm-config.ts';
+import type { Transport } from './transport.ts';
+
+export const serialTransport: Transport<RadioConfigs['serial']> = {
+  name: 'serial',
+  title: 'a serial radio',
+  example: '{ serial: { driver: transparent, path: /dev/ttyUSB0 } }',
+  isSharedChannel: true,
+  settings: ({ serialSettings }) => serialSettings,
+  describe({ serial }) {
+    const module = serial.driver === 'transparent' ? ` ${serial.module.kind}` : '';
+    return `${serial.driver}${module} at ${serial.path}, ${serial.baud} baud`;
+  },
+  describeBriefly: ({ serial }) => `${serial.driver} at ${serial.path}`,
+  toJson: ({ serial }) => ({ serial }),
+  device: ({ serial }) => ({
+    path: serial.path,
+    setting: ['radio', 'serial', 'path'],
+    standIn: 'ether',
+  }),
+  async load({ serial }) {
+    const { openSerialTransport } = await import('./serial-radio.ts');
+    return (options) => openSerialTransport(serial, options);
+  },
+};

@@ -1,0 +1,103 @@
+/**
+ * The record of a transport, which carries the frames of a zone: its settings below `radio:` in
+ * swarm.yaml, what commands need to know about it, and how a member opens it. The table of all
+ * records is in transports.ts.
+ *
+ * Every member loads every record, so a record imports its implementation only in `load`.
+ */
+
+import type { ZodType } from 'zod';
+import type { Timeline } from '../../src/radio/timeline.ts';
+import type { TimingProfile } from '../../src/radio/timing.ts';
+import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
+import type { Finding } from '../config/finding.ts';
+import type { Path } from '../config/path.ts';
+import type { SchemaKit } from '../config/schema-kit.ts';
+import type { RadioConfigs, SwarmConfig } from '../config/swarm-config.ts';
+import type { Platform } from '../member/platform.ts';
+import type { BrokerCredentials } from '../mqtt/broker-url.ts';
+import type { SerialRadio } from './serial/open.ts';
+
+/** `Config` is `config.radio` of a swarm that uses the transport, as declared in `RadioConfigs`. */
+export interface Transport<Config = RadioConfigs[keyof RadioConfigs]> {
+  /** The transport's key below `radio:`, and in `config.radio`. */
+  readonly name: keyof RadioConfigs;
+  /** The name in messages, as in "over MQTT". */
+  readonly title: string;
+  /** A valid value of `radio:`, for error messages. */
+  readonly example: string;
+  /**
+   * Whether members share one slow channel and have no network. Such a swarm needs the timing
+   * profile of a radio, may have repeaters, and sends telemetry through a gateway.
+   */
+  readonly isSharedChannel: boolean;
+  settings(kit: TransportKit): TransportSettings<Config>;
+  /** One line for `roost check`, without secrets. */
+  describe(radio: Config): string;
+  /** A shorter line for the table of zones. Defaults to `describe`. */
+  describeBriefly?(radio: Config): string;
+  /** The value of `radio` in `roost check --json`, without secrets. */
+  toJson(radio: Config): object;
+  /** The MQTT broker that the transport needs. `doctor` tests it, and `up` starts a local one. */
+  brokerUrl?(radio: Config): string;
+  /** The device that each member needs. `up` and `flash` check that it exists. */
+  device?(radio: Config): RadioDevice;
+  /** Imports the implementation, which then opens synchronously. */
+  load(radio: Config): Promise<RadioOpener>;
+}
+
+export interface TransportKit extends SchemaKit {
+  /** Passed in because the schema of the radio modules imports zod (serial-settings.ts). */
+  readonly serialSettings: TransportSettings<RadioConfigs['serial']>;
+}
+
+/** How the swarm file configures a transport. `Written` is the value below the transport's key. */
+export interface TransportSettings<Config, Written = unknown> {
+  readonly schema: ZodType<Written>;
+  /** The settings that are file paths, relative to the transport's key. */
+  readonly paths?: readonly Path[];
+  /**
+   * The timing profile if the file names none; `lan` without this function. Returns undefined if
+   * `written` is too invalid to tell.
+   */
+  defaultProfile?(written: unknown): TimingProfile | undefined;
+  /** Conflicts with the rest of the swarm file, which may be invalid. */
+  validate?(swarm: unknown): Finding[];
+  /** Valid settings that are probably mistakes. */
+  warnings?(written: Written): Finding[];
+  /** `resolvePath` makes a path in the swarm file absolute. */
+  resolve(written: Written, resolvePath: (path: string) => string): Config;
+}
+
+export interface RadioDevice {
+  /** `%id` stands for the member's id. */
+  readonly path: string;
+  /** The setting that holds `path`. */
+  readonly setting: Path;
+  /** The roost command that simulates the device. */
+  readonly standIn?: string;
+}
+
+/** Never throws: the listener learns why there is no link. */
+export type RadioOpener = (options: OpenRadioOptions) => OpenedRadio;
+
+export interface OpenRadioOptions {
+  readonly config: SwarmConfig;
+  /** The member's id, which replaces `%id`. */
+  readonly id: string;
+  readonly credentials: BrokerCredentials;
+  readonly listener: RadioListener;
+  readonly timeline: Timeline;
+  /** Defaults to the system's. */
+  readonly platform?: Pick<Platform, 'random' | 'openLink' | 'openPort'>;
+  /** Receives messages for the operator. */
+  readonly onNotice: (text: string) => void;
+  /** Called for each frame that will not be sent. */
+  readonly onUnsent: (reason: string, bytes: number) => void;
+}
+
+export interface OpenedRadio {
+  readonly radio: Radio;
+  /** The same radio on a shared channel, where it also carries telemetry reports; else null. */
+  readonly serial: SerialRadio | null;
+}
