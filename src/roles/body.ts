@@ -1,76 +1,86 @@
 /**
- * What passes between a role and the body that it drives: reports one way, commands the other.
+ * The interface between a role and its body (the hardware driver): reports in, commands out.
  *
- * Reports are whole states, so a repeated one does no harm. A robot's body must not skip a change of place or fault.
+ * Each report is a complete state, so duplicates are harmless. A robot's body must report every
+ * change of `place` or `fault`.
  */
 import type { PadIndex } from '../protocol/index.ts';
 
-/** Where a robot's body is, seen from a pad. */
+/** The position of a robot relative to a pad. */
 export type Place = 'away' | 'approaching' | 'docked' | 'leaving';
 
-/** What a robot's body says of itself, in full, at each change. */
+/** The complete state of a robot's body, sent on every change. */
 export interface BodyReport {
   readonly place: Place;
-  /** The pad that it stands on, if it can tell. It matters when the robot has docked without a turn. */
+  /** The pad under the robot, if known. Matters when the robot has docked without a turn. */
   readonly pad?: PadIndex | undefined;
-  /** The body has not said where it is, so `place` is only the cautious guess of its adapter. */
+  /** The body has not reported a position, so `place` is the adapter's conservative guess. */
   readonly isPlaceGuessed?: boolean | undefined;
-  /** 0..100, or null when it is not known. */
+  /** 0..100, or null if unknown. */
   readonly batteryPercent: number | null;
-  /** Charge flows into the battery; null where nothing measures it. */
+  /** Whether current flows into the battery; null without a sensor. */
   readonly charging: boolean | null;
-  /** The battery takes no charge for now, for example while it cools down. */
+  /** The battery temporarily accepts no charge, for example while cooling down. */
   readonly paused?: boolean | undefined;
-  /** Why it cannot drive, in plain words, or null. */
+  /** A human-readable reason why the robot cannot drive, or null. */
   readonly fault: string | null;
-  /** What a person should look at although it can drive, in plain words, or null. */
+  /** A human-readable problem that needs an operator but does not prevent driving, or null. */
   readonly alarm: string | null;
-  /** How long the way from here onto each pad takes, by pad, as far as it knows. */
+  /** Estimated travel time from the current position to each pad, where known. */
   readonly reachMs?: Readonly<Record<PadIndex, number>> | undefined;
-  /** How long it takes at most to be clear of the pad, where that changes from pad to pad or with time. */
+  /** The maximum time to clear the pad, for bodies where this varies by pad or over time. */
   readonly leaveMs?: number | undefined;
 }
 
 /**
- * The state that the role wants, until the next command. The role repeats a command that is not fulfilled: a body
- * that is still carrying it out continues, and one that has refused or given up tries again.
+ * The desired state, valid until the next command. The role repeats an unfulfilled command: a body
+ * that is still executing it continues, and one that has refused or given up retries.
  */
 export type BodyCommand =
-  /** Does its work, away from the pads. */
+  /** Work, away from the pads. */
   | { readonly do: 'work' }
   /**
-   * Will be called to the pad after `ahead` others. Spares the battery; whoever is near by then, and not in the way, saves
-   * everybody time.
+   * Save battery until called to the pad, after `ahead` other robots. Waiting near the pad, without
+   * blocking it, shortens the handover.
    */
   | { readonly do: 'wait'; readonly pad: PadIndex; readonly ahead: number }
   | { readonly do: 'approach'; readonly pad: PadIndex }
-  /** Leaves the pad, or gives up the approach. As the first command after a start: the body may be half-way and not know it. */
+  /**
+   * Leave the pad, or abort the approach. May be the first command after a start, when the body can
+   * be halfway to a pad without knowing it.
+   */
   | { readonly do: 'leave' }
-  /** Motors off, until another command. `resume`: an operator has checked the robot, which may clear a latched fault. */
+  /**
+   * Motors off until the next command. `resume` means that an operator has checked the robot, which
+   * may clear a latched fault.
+   */
   | { readonly do: 'stop'; readonly resume?: true };
 
-/** What a pad's sensors say. */
+/** The state of a pad's sensors. */
 export interface PadReport {
-  /** Something stands on the contacts; null when the pad has no sensor. */
+  /** Whether the contacts are occupied; null if the pad has no sensor. */
   readonly contact: boolean | null;
-  /** The contact is known by the power that flows alone: without power nobody knows of it. */
+  /** Contact is inferred from the power drawn, so it is unknown while power is off. */
   readonly byPower?: boolean | undefined;
-  /** Why the pad is not safe to use, in plain words, or null: no power, and nobody is admitted. */
+  /** A human-readable reason why the pad is unsafe, or null. A fault blocks power and admission. */
   readonly fault: string | null;
-  /** What a person should look at although the pad is safe, in plain words, or null. */
+  /** A human-readable problem that needs an operator but leaves the pad safe, or null. */
   readonly alarm: string | null;
 }
 
 export type PadCommand =
   /**
-   * Power may flow until `untilMs` of the member's clock, and not a moment longer: the pad's hardware keeps
-   * that by itself where it can. It is at most one ordinary lease away, and is given anew in time.
+   * Power may flow until `untilMs` on the member's clock, and no longer. The hardware enforces the
+   * deadline where it can. It is at most one ordinary lease ahead and is refreshed before it
+   * expires.
    */
   | {
       readonly do: 'power';
       readonly on: true;
       readonly untilMs: number;
-      /** When the lease ends, if that is later. For a switch that the controller reaches over the network. */
+      /**
+       * The end of the lease, if later than `untilMs`. Used by switches reached over the network.
+       */
       readonly leaseEndMs?: number;
     }
   | { readonly do: 'power'; readonly on: false };

@@ -1,4 +1,4 @@
-/** A member's knowledge in the terms of telemetry: indices become ids. */
+/** Converts a member's state to its telemetry form, with ids in place of indices. */
 import {
   isMember,
   type Member,
@@ -17,9 +17,11 @@ export interface PadShown {
   readonly holder: string | null;
   readonly queue: readonly (string | null)[];
   readonly occupied: boolean;
-  /** Whether it takes robots, as far as this member knows; only once a person has taken a pad out of service. */
+  /**
+   * Whether the pad admits robots. Present only once an operator has taken a pad out of service.
+   */
   readonly service?: Service;
-  /** Only where it is an acceptor. */
+  /** Present only if this member is an acceptor of the pad. */
   readonly lease?: string | null;
 }
 
@@ -50,7 +52,7 @@ export function describeMember({ facts, leader, pads }: Member): MemberShown {
   };
 }
 
-/** Who belongs to the swarm once that has changed: ranks by id. */
+/** The roster after a membership change: the rank of each robot, by id. */
 function shownRoster(roster: Roster, version: number) {
   const robots = robotMembers(roster).map((robot) => robotAt(roster, robot)!);
   return { version, robots: Object.fromEntries(robots.map(({ id, rank }) => [id, rank])) };

@@ -1,6 +1,8 @@
-/** When a move is overdue: an approach that takes too long, or a departure that has to be repeated. */
+/**
+ * Timeouts for a robot's moves: an overdue approach is aborted, and an overdue leave is repeated.
+ */
 
-/** For the docking itself, however near the pad is. */
+/** Time for the docking maneuver itself, however near the pad is. */
 const DOCKING_MS = 10_000;
 /** The next trip may start much further from the pad than the last ones did. */
 const SHORT_TRIP_FACTOR = 10;
@@ -8,20 +10,20 @@ const LONG_TRIP_FACTOR = 3;
 const UNKNOWN_TRIP_MS = 10 * 60_000;
 /** Timeouts double a derived limit up to this, in case the robot is only slow. */
 const MAX_DOUBLED_MS = 30 * 60_000;
-/** A body with a timeout of its own reports the cause first. */
+/** Lets a body with its own timeout report the cause first. */
 const LEAVE_MARGIN_MS = 500;
 const MAX_REPEAT_MS = 60_000;
 
 export class MoveDeadline {
-  /** Of the move under way; null without one, and while the body waits for a corridor. */
+  /** The deadline of the current move; null without one, and while waiting for a corridor. */
   dueMs: number | null = null;
-  /** How long that move was given. */
+  /** The time allowed for the current move. */
   limitMs = 0;
-  /** Approaches in a row that took too long. */
+  /** Consecutive approaches that timed out. */
   timeouts = 0;
-  /** How often the present `leave` was repeated. */
+  /** How often the current `leave` has been repeated. */
   repeats = 0;
-  /** What was left of the approach's time when the body docked. */
+  /** The approach time that remained when the body docked. */
   private restMs = 0;
   private readonly approachMs: number | undefined;
 
@@ -57,7 +59,7 @@ export class MoveDeadline {
   }
 }
 
-/** `tripMs`: the stated or slowest recent trip, or null. `timeouts`: how many approaches in a row took too long. */
+/** `tripMs` is the reported or slowest recent trip. `timeouts` counts consecutive timeouts. */
 function approachLimitMs(tripMs: number | null, timeouts: number): number {
   const allowedMs =
     tripMs === null
@@ -67,7 +69,7 @@ function approachLimitMs(tripMs: number | null, timeouts: number): number {
   return Math.max(limitMs, Math.min(limitMs * 2 ** timeouts, MAX_DOUBLED_MS));
 }
 
-/** How long a `leave` may take after it was repeated so often. */
+/** The timeout of a `leave` that has been repeated `repeats` times. */
 function leaveLimitMs(leaveMs: number, repeats: number): number {
   const limitMs = leaveMs + LEAVE_MARGIN_MS;
   return Math.max(limitMs, Math.min(limitMs * 2 ** Math.max(0, repeats - 1), MAX_REPEAT_MS));

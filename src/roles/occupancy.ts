@@ -1,17 +1,17 @@
-/** Which pad a robot's body stands on, and which pads it therefore keeps others off. */
+/** Tracks which pad a robot's body is on, and which pads it must therefore announce as blocked. */
 import { isCorridor, type PadIndex, type Roster } from '../protocol/index.ts';
 import type { Sensors } from './sensors.ts';
 
 const NONE: readonly PadIndex[] = [];
 
 export class Occupancy {
-  /** The pad that the body stands on or is leaving; null when it is on none, or cannot tell which. */
+  /** The pad that the body is on or is leaving; null if none or unknown. */
   pad: PadIndex | null = null;
   isOnPad = false;
-  /** A body that starts with a fault may not know where it is. It must not block every pad for that. */
+  /** A body that starts with a fault may not know its position, and must not block every pad. */
   private hasBeenSound = false;
   private saidDocked = false;
-  /** The pad that the body was bound for when it first reported `docked`. A later turn says nothing about it. */
+  /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
   private announced = NONE;
   private readonly pads: readonly PadIndex[];
@@ -20,7 +20,7 @@ export class Occupancy {
     this.pads = roster.pads.map((_, pad) => pad).filter((pad) => !isCorridor(roster, pad));
   }
 
-  /** `boundFor`: the pad that the body was sent to, if it was. */
+  /** `boundFor` is the pad that the body was sent to, if any. */
   look({ raw, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
     const { pads } = this;
     this.hasBeenSound ||= raw.fault === null || raw.place === 'away';
@@ -34,7 +34,10 @@ export class Occupancy {
     this.isOnPad = isOnPad;
   }
 
-  /** The pads to announce, if they differ from the last announcement. `leased`: the pad whose lease the robot has. */
+  /**
+   * The pads to announce, or null if unchanged. `leased` is the pad for which the robot has a
+   * lease.
+   */
   news(leased: PadIndex | null): readonly PadIndex[] | null {
     const { isOnPad, pad, announced } = this;
     const isCovered = !isOnPad || (pad !== null && pad === leased);

@@ -1,8 +1,9 @@
 /**
- * What a person may ask of a member (topic `cmd`): one record for each order, and the one place where it is obeyed.
+ * Operator commands (topic `cmd`): one record for each command, and the code that executes them.
  *
- * A robot obeys what is about itself. What is about a pad is asked of whoever admits to it: its controller, or the robot that
- * leads where robots guard it. That one alone changes who belongs to the swarm. What cannot be done is refused in plain words.
+ * A robot executes commands about itself. Commands about a pad go to the member that admits robots
+ * to it: its controller, or the leader if robots guard the pad. Only the leader changes membership.
+ * A command that cannot be executed is refused with a human-readable reason.
  */
 import {
   isRobot,
@@ -17,24 +18,24 @@ import {
   type Service,
 } from '../protocol/index.ts';
 
-/** Those that a role obeys. */
+/** The commands that a role executes. */
 export type Verb = 'charge' | 'release' | 'hold' | 'resume' | 'drain' | 'lead' | 'member';
-/** With those that end the member: its process obeys them (firmware/telemetry/commands.ts). */
+/** Includes the commands that stop the member, which firmware/telemetry/commands.ts executes. */
 export type OrderName = Verb | 'stop' | 'travel';
 
 interface Order {
-  /** Key of what must be named with it. */
+  /** The key of the command's required argument. */
   readonly needs?: 'change' | 'zone';
 }
 
 interface RoleOrder extends Order {
-  /** What a robot does that is asked. */
+  /** Executes the command for a robot. */
   readonly robot: (robot: OrderedRobot, given: CommandInput) => Answer;
-  /** What is done about a pad. */
+  /** Executes the command for a pad. */
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
 }
 
-/** What the protocol is to be told; null when the order is carried out already; or why it is not. */
+/** An input for the protocol, the reason for a refusal, or null if the command is complete. */
 type Answer = MemberInput | string | null;
 
 export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>> = {
@@ -50,27 +51,27 @@ export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>
 };
 
 const NOT_OF_PADS = 'a pad takes only charge, release, hold, drain and resume: ask the robot';
-/** A controller obeys `charge` itself (pad.ts), so only robots answer this. */
+/** A controller executes `charge` itself (pad.ts), so only robots give this answer. */
 const BARE_CONTACTS = 'only its controller can switch a pad on: send charge there';
 
 export const ORDER_NAMES = Object.keys(ORDERS) as OrderName[];
 export const VERBS = ORDER_NAMES.filter((name): name is Verb => 'robot' in ORDERS[name]);
-/** Those that can be about a pad. */
+/** The commands that can target a pad. */
 export const PAD_ORDERS = ORDER_NAMES.filter((name) => 'pad' in ORDERS[name]);
 
 export interface CommandInput {
   readonly type: 'command';
   readonly verb: Verb;
   readonly ticket: number;
-  /** Of what is asked about a pad. */
+  /** Set if the command targets a pad. */
   readonly pad?: PadIndex | undefined;
-  /** Of `member` alone. */
+  /** Set only for the `member` command. */
   readonly member?: MemberOrder | undefined;
 }
 
-/** A change of who belongs to the swarm, in the terms of people. */
+/** A membership change as an operator specifies it, by robot id. */
 export type MemberOrder =
-  /** `place`: that of its line in the swarm file. */
+  /** `place` is the member index of the robot's entry in the swarm file. */
   | {
       readonly how: 'add';
       readonly id: string;
@@ -80,18 +81,18 @@ export type MemberOrder =
   | { readonly how: 'remove' | 'replace'; readonly id: string }
   | { readonly how: 'rank'; readonly id: string; readonly rank: number };
 
-/** What people want of a robot, until it is done or they want something else. */
+/** Requests that stay in effect until they are fulfilled or overridden. */
 export class StandingOrders {
-  /** It goes to a pad whatever its battery says, until it has been there. */
+  /** An operator has sent the robot to a pad, regardless of its battery level. */
   commanded = false;
-  /** Its charge was interrupted: it goes to a pad again whatever its battery says. */
+  /** A charge was interrupted, so the robot returns to a pad regardless of its battery level. */
   resumes = false;
-  /** It goes to no pad by itself. */
+  /** The robot does not request a pad automatically. */
   held = false;
-  /** Why it is to end; null while it goes on. */
+  /** The reason for shutting down; null while running. */
   stopping: string | null = null;
 
-  /** It neither asks for a pad nor waits for one. */
+  /** Whether the robot must neither request nor wait for a pad. */
   get keepOff(): boolean {
     return this.stopping !== null || (this.held && !this.commanded);
   }
@@ -99,11 +100,11 @@ export class StandingOrders {
 
 export interface OrderedPad {
   readonly member: Member;
-  /** Hands an input to the protocol. */
+  /** Passes an input to the protocol. */
   readonly tell: (input: MemberInput) => void;
 }
 
-/** What orders see and move of a robot. */
+/** The parts of a robot that commands read and change. */
 export interface OrderedRobot extends OrderedPad {
   readonly orders: StandingOrders;
   readonly motion: {
@@ -113,11 +114,11 @@ export interface OrderedRobot extends OrderedPad {
     acknowledgeFault(): void;
   };
   readonly battery: { readonly whyNotCharge: string | null };
-  /** Leaves the pad, or the way to it. */
+  /** Leaves the pad, or aborts the approach. */
   readonly leave: () => void;
 }
 
-/** A robot carries an order out; says why not when it cannot. */
+/** Executes a command on a robot. Returns the reason for a refusal, or null. */
 export function obeyAsRobot(robot: OrderedRobot, given: CommandInput): string | null {
   const { verb, pad } = given;
   return pad === undefined
@@ -125,7 +126,7 @@ export function obeyAsRobot(robot: OrderedRobot, given: CommandInput): string | 
     : obeyAboutPad(robot, verb, pad);
 }
 
-/** As `obeyAsRobot`, about a pad. */
+/** Executes a command that targets a pad. Returns the reason for a refusal, or null. */
 export function obeyAboutPad(asked: OrderedPad, verb: Verb, pad: PadIndex): string | null {
   const order = ORDERS[verb].pad;
   return order ? carryOut(asked, order(asked.member, pad)) : NOT_OF_PADS;
@@ -179,7 +180,7 @@ function takePad(member: Member, pad: PadIndex): Answer {
   return whyNotTakePad(member, pad) ?? { type: 'release', pad };
 }
 
-/** Null when this member can take the pad from whoever has it; else why not. */
+/** Why this member cannot revoke the pad's current lease; null if it can. */
 export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
   if (reason !== null) return reason;
@@ -196,7 +197,7 @@ function drain(member: Member, pad: PadIndex): Answer {
   return isHeld ? `${member.padId(pad)} is on hold already` : answer;
 }
 
-/** The leader adds what it alone knows, the disk that a robot has now, and goes on with the change by itself. */
+/** The leader adds the robot's current disk id, which only it knows, and then runs the change. */
 function changeMembers({ member }: OrderedRobot, { member: order }: CommandInput): Answer {
   if (order === undefined) return 'say which change, of which robot';
   const elsewhere = whyNotLeading(member);
@@ -226,7 +227,7 @@ function changeOf(order: MemberOrder, place: MemberIndex, disk: number): RosterC
   }
 }
 
-/** Null when this member is the one to ask about a pad; else who is. */
+/** Null if this member handles commands for the pad; otherwise a refusal that says where to ask. */
 function whyNotAsk(member: Member, pad: PadIndex): string | null {
   const { roster, self } = member.facts;
   const entry = roster.pads[pad];
@@ -237,7 +238,7 @@ function whyNotAsk(member: Member, pad: PadIndex): string | null {
   return whyNotLeading(member);
 }
 
-/** Null when this robot leads; else whom to ask. */
+/** Null if this robot is the leader; otherwise a refusal that names the leader. */
 function whyNotLeading(member: Member): string | null {
   if (member.isLeading) return null;
   const { roster, self } = member.facts;

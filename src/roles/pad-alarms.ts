@@ -1,25 +1,25 @@
 /**
- * What a person should know of a pad: that it is broken, that something stands on it which was not admitted,
- * or that a robot which was admitted does not come. One at a time, the gravest first; each is told once.
+ * A pad's operator alarms: a fault, contact without a lease, or an admitted robot that never
+ * arrives. Only the most severe alarm is active, and each is reported once.
  */
 import type { MemberIndex } from '../protocol/index.ts';
 import type { PadReport } from './body.ts';
 
-/** A robot that was admitted and does not come in this time is lost, or its contact is. */
+/** Without contact this long after admission, either the robot is lost or the sensor has failed. */
 export const NO_CONTACT_MS = 120_000;
 
 const STRANGER = 'something stands on the pad without a lease';
 const MISSED = 'a robot has the pad and does not come onto its contacts';
 
 export class PadAlarms {
-  /** What was told last, and still is so. */
+  /** The active alarm, which has already been reported. */
   current: string | null = null;
-  /** When it wants to look again though nothing has happened; null for never. */
+  /** When `update` must run again without new input; null for never. */
   nextDeadlineMs: number | null = null;
-  /** Whose lease it is that has no contact, and when that becomes an alarm. */
+  /** The leaseholder that has not made contact, and when that becomes an alarm. */
   private missing: { readonly robot: MemberIndex; readonly alarmAtMs: number } | null = null;
 
-  /** Looks at what the pad says and who has its lease. Returns an alarm that is to be told now, or null. */
+  /** Returns a new alarm to report, or null. `leased` is the robot that holds the lease. */
   look(report: PadReport, leased: MemberIndex | null, nowMs: number): string | null {
     if (leased === null || report.contact !== false) this.missing = null;
     else if (this.missing?.robot !== leased)

@@ -1,4 +1,4 @@
-/** A robot's request for a pad: which one it asks for, how urgently, and what it does while it waits. */
+/** A robot's request for a pad: which pad, with what urgency, and what to do while waiting. */
 import type { Member, MemberInput, PadIndex, Urgency } from '../protocol/index.ts';
 import type { Occupancy } from './occupancy.ts';
 import type { StandingOrders } from './orders.ts';
@@ -11,14 +11,14 @@ export interface RequestParts {
   readonly motion: RobotMotion;
   readonly occupancy: Occupancy;
   readonly orders: StandingOrders;
-  /** Hands an input to the protocol, and takes what follows. */
+  /** Passes an input to the protocol and handles the outputs. */
   readonly tell: (input: MemberInput) => void;
 }
 
 export class PadRequest {
-  /** The pad that the robot asks for, or has its turn at. */
+  /** The pad that the robot has requested or has been granted. */
   pad: PadIndex | null = null;
-  /** Another pad that it waits for as well: it keeps its place in the first queue until its turn comes in either. */
+  /** A second requested pad. The robot stays in both queues until either grants its turn. */
   private other: PadIndex | null = null;
   private urgency: Urgency = 0;
   private readonly parts: RequestParts;
@@ -27,7 +27,10 @@ export class PadRequest {
     this.parts = parts;
   }
 
-  /** Asks for a pad if the battery calls for one, or a person. `kept`: it still has its turn there. Returns whether it asks. */
+  /**
+   * Requests a pad if the battery or an operator calls for it, and returns whether it did. `kept`
+   * is a pad at which the robot still has its turn.
+   */
   begin(nowMs: number, kept: PadIndex | null = null): boolean {
     const { battery, orders, member, motion } = this.parts;
     if (orders.keepOff || battery.isUnknown) return false;
@@ -43,7 +46,7 @@ export class PadRequest {
     return true;
   }
 
-  /** The pad that the body stands on, if it is known and the robot could charge there. */
+  /** The pad under the body, if it is known and the robot could charge there. */
   claimablePad(nowMs: number): PadIndex | null {
     const { motion, orders, battery, member, occupancy } = this.parts;
     const { pad } = occupancy;
@@ -52,7 +55,7 @@ export class PadRequest {
     return battery.planner.keepsOff(pad, nowMs) ? null : pad;
   }
 
-  /** Asks for the pad that the body already stands on, and for no other. */
+  /** Requests only the pad that the body is already on. */
   claim(pad: PadIndex): void {
     this.dropOther();
     if (this.pad === pad) return;
@@ -62,7 +65,7 @@ export class PadRequest {
     this.ask();
   }
 
-  /** Keeps the request up to date. Returns false when it should be given up. */
+  /** Updates the pending request. Returns false if it should be withdrawn. */
   wait(nowMs: number): boolean {
     const { battery, orders, member } = this.parts;
     if (orders.keepOff || battery.isUnknown) return false;
@@ -77,7 +80,7 @@ export class PadRequest {
     return true;
   }
 
-  /** Its turn has come, wherever it came first. */
+  /** Makes the pad that granted the turn the current one. */
   granted(pad: PadIndex): void {
     if (pad === this.other) this.swap();
   }
@@ -100,7 +103,7 @@ export class PadRequest {
       if (pad !== null) this.parts.tell({ type: 'want', pad, urgency });
   }
 
-  /** The pad that it waits for has broken. Returns whether it waits for another. */
+  /** Drops an unusable pad in favor of the second request. Returns false if there is none. */
   private move(): boolean {
     if (this.other === null) return false;
     this.swap();
@@ -112,11 +115,11 @@ export class PadRequest {
     [this.pad, this.other] = [this.other, this.pad];
   }
 
-  /** A robot that has asked early works on until the battery is low, or it is time to come near. */
+  /** A robot that requested early keeps working until its battery is low or it must move closer. */
   private getReady(nowMs: number): void {
     const { battery, member, motion, orders } = this.parts;
     const pad = this.pad!;
-    // Between two visits it is not clear for a moment who is next.
+    // Between two visits, the queue position is briefly unknown.
     if (motion.waitsFor(pad) && !member.pads[pad]!.view.inside) return;
     if (orders.commanded || !battery.isPlenty || battery.shouldComeNear(member, pad, nowMs))
       motion.wait(pad, member.lines.before(pad));

@@ -1,9 +1,9 @@
 /**
- * A pad controller: the acceptor of its pad, the hand on its relay, and the eye on its contacts.
+ * The pad controller role: it is the pad's acceptor, switches its relay and monitors its contacts.
  *
- * Power flows only under a live lease, and only into a robot that is there. Something that stands on
- * the contacts without a lease gets no power and keeps everybody else off (protocol.md, "Admission"). So does a
- * pad that is not safe to use. Only an operator can have the pad power a flat robot, for a limited time.
+ * Power flows only under a live lease, and only to a robot that is present. An object on the
+ * contacts without a lease gets no power and blocks admission (protocol.md, "Admission"), as does a
+ * pad fault. The one exception: an operator can power a flat robot for a limited time.
  */
 import {
   type Durable,
@@ -16,11 +16,10 @@ import {
   type PadIndex,
   padOf,
 } from '../protocol/index.ts';
-import type { PadReport } from './body.ts';
+import type { PadCommand, PadReport } from './body.ts';
 import { describeMember, type MemberShown } from './describe.ts';
 import { type CommandInput, obeyAboutPad } from './orders.ts';
 import { PadAlarms } from './pad-alarms.ts';
-import { PadPower } from './pad-power.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
 
 type Lease = (Output & { readonly do: 'lease' })['lease'];
@@ -28,15 +27,54 @@ type Lease = (Output & { readonly do: 'lease' })['lease'];
 /** Long enough for a flat battery to take some charge, and for the robot's computer to boot. */
 export const WAKE_MS = 10 * 60_000;
 
+/** Like a lease, a power command is refreshed after this fraction of its duration. */
+const REFRESH_AFTER = 1 / 3;
+
+/**
+ * Produces the relay's power commands. Each covers at most one ordinary lease and is refreshed in
+ * time, so if the controller dies or freezes, power ends as quickly under a docked lease as under
+ * any other.
+ */
+class PadPower {
+  /** When the command must be refreshed; null if it already lasts until `endMs`. */
+  refreshAtMs: number | null = null;
+  /** Until when power may flow; null while power is off. */
+  private endMs: number | null = null;
+  private readonly maxGrantMs: number;
+
+  constructor(maxGrantMs: number) {
+    this.maxGrantMs = maxGrantMs;
+  }
+
+  get isOn(): boolean {
+    return this.endMs !== null;
+  }
+
+  /**
+   * Allows power until `endMs`, or switches it off for null. Returns the command to send, if any.
+   */
+  update(endMs: number | null, nowMs: number): PadCommand | null {
+    const isDue = this.refreshAtMs !== null && nowMs >= this.refreshAtMs;
+    if (endMs === this.endMs && !isDue) return null;
+    this.endMs = endMs;
+    this.refreshAtMs = null;
+    if (endMs === null) return { do: 'power', on: false };
+    const untilMs = nowMs + this.maxGrantMs;
+    if (endMs <= untilMs) return { do: 'power', on: true, untilMs: endMs };
+    this.refreshAtMs = nowMs + REFRESH_AFTER * this.maxGrantMs;
+    return { do: 'power', on: true, untilMs, leaseEndMs: endMs };
+  }
+}
+
 export class PadController implements Role {
   private readonly member: Member;
   private readonly pad: PadIndex;
   private report: PadReport;
   private lease: Lease = null;
-  /** Until when an operator wants power for a flat robot; null otherwise. */
+  /** The end of an operator's request to power a flat robot; null without one. */
   private wakeUntilMs: number | null = null;
   private readonly power: PadPower;
-  /** Of the step that is under way, or was last. */
+  /** The time of the current or most recent step. */
   private nowMs = 0;
   private readonly alarms = new PadAlarms();
   private stopped = false;
@@ -116,7 +154,7 @@ export class PadController implements Role {
     this.tellContact();
   }
 
-  /** Carries out what a person asks about the pad; says why not when it cannot. */
+  /** Executes an operator command. Returns the reason for a refusal, or null. */
   private obey({ verb, pad }: CommandInput): string | null {
     if (pad !== undefined && pad !== this.pad) return 'that is another pad: ask it';
     if (this.stopped) return 'the pad is stopping';
@@ -129,7 +167,7 @@ export class PadController implements Role {
     return obeyAboutPad({ member: this.member, tell }, verb, this.pad);
   }
 
-  /** Powers a flat robot that an operator has put on the pad; says why not when it cannot. */
+  /** Powers a flat robot that an operator has put on the pad. Returns why not, or null. */
   private wake(): string | null {
     const { member, pad, lease, report } = this;
     const { roster } = member.facts;
@@ -170,7 +208,7 @@ export class PadController implements Role {
     switch (output.do) {
       case 'lease':
         if (!this.stopped) this.lease = output.lease;
-        // The relay follows before any frame that was put out later leaves.
+        // Switch the relay before any later frame is sent.
         this.switchPower();
         break;
       case 'named':
@@ -194,7 +232,7 @@ export class PadController implements Role {
   }
 
   private watch(): void {
-    // The operator knows what stands on the pad.
+    // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
     const report = this.wakeUntilMs === null ? this.report : { ...this.report, contact: null };
     const reason = this.alarms.look(report, this.lease?.robot ?? null, this.nowMs);
     if (reason !== null) this.outputs.push({ do: 'event', event: { event: 'alarm', reason } });

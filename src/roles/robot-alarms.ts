@@ -1,17 +1,17 @@
 /**
- * What a person should know of a robot. Several things may be amiss at once; each is told when it begins, and shown,
- * the gravest first, while it lasts.
+ * A robot's operator alarms. Several can be active at once. Each is reported when it is raised, and
+ * the robot's state shows the most severe one.
  */
 import type { BodyReport } from './body.ts';
 import type { GaugeProblem } from './charging/gauge.ts';
 
-/** In the order of their weight. */
+/** Most severe first. */
 const CAUSES = [
-  /** It cannot drive. */
+  /** The robot cannot drive. */
   'fault',
-  /** It keeps others off a pad. */
+  /** The robot blocks a pad. */
   'blocks',
-  /** Its body says so; it can drive. */
+  /** The body reports an alarm, but can drive. */
   'body',
   'battery',
   'charge',
@@ -22,7 +22,7 @@ const CAUSES = [
 
 type Cause = (typeof CAUSES)[number];
 
-/** A gauge that is silent comes as an alarm of the body (sensors.ts). */
+/** A silent gauge is reported as an alarm of the body instead (sensors.ts). */
 const OF_GAUGE: Readonly<Record<GaugeProblem | 'frozen', string | null>> = {
   silent: null,
   biased: 'jumps up on the charger and falls back afterwards, so charges end by an estimate',
@@ -35,13 +35,13 @@ export class RobotAlarms {
   private readonly robot: string;
   private readonly tell: (reason: string) => void;
 
-  /** `robot` is its id; each reason is told once, as it begins. */
+  /** `robot` is the robot's id. `emit` is called once for each new alarm. */
   constructor(robot: string, tell: (reason: string) => void) {
     this.robot = robot;
     this.tell = tell;
   }
 
-  /** The gravest that does not keep it from driving, or null. */
+  /** The most severe alarm other than a fault, or null. */
   get shown(): string | null {
     const cause = CAUSES.find((each) => each !== 'fault' && this.reasons.has(each));
     return cause === undefined ? null : this.reasons.get(cause)!;
@@ -52,7 +52,10 @@ export class RobotAlarms {
     this.set('body', alarm);
   }
 
-  /** It stands still with an empty battery, and `what` becomes of it. Told once, until `recovered`. */
+  /**
+   * The robot has parked with a critical battery; `what` says what it does next. Reported once
+   * until `recovered`.
+   */
   parked(percent: number | null, what: string): void {
     if (this.reasons.has('battery')) return;
     const level = percent === null ? 'is critical' : `at ${Math.floor(percent)} %`;
@@ -84,7 +87,7 @@ export class RobotAlarms {
     this.set('dock', `${this.robot} did not reach ${pad} within ${seconds} s, and was called off`);
   }
 
-  /** `pad`: null when the robot cannot tell which one it stands on. */
+  /** `pad` is null if the robot cannot tell which pad it is on. */
   hasNoTurn(pad: string | null): void {
     if (this.reasons.has('blocks')) return;
     this.set(
@@ -97,7 +100,7 @@ export class RobotAlarms {
     this.set('blocks', `${this.robot} was told to leave, and still blocks ${pad ?? 'a pad'}`);
   }
 
-  /** The robot has left, or has got the turn. */
+  /** The robot has left the pad, or has been granted the turn. */
   blocksNothing(): void {
     this.set('blocks', null);
   }

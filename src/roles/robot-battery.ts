@@ -1,6 +1,6 @@
 /**
- * A robot's battery as its role sees it: the body's last word on it, what was learned of it, and the alarms that follow
- * from both.
+ * The robot role's view of its battery. Combines the latest report, the planner's estimates and the
+ * pads' queues into charging decisions and battery alarms.
  */
 import {
   isCorridor,
@@ -16,29 +16,27 @@ import { ChargePlanner } from './charging/charge-planner.ts';
 import type { Activity } from './charging/consumption.ts';
 import type { Gauge } from './charging/gauge.ts';
 import type { Others } from './charging/how-far.ts';
-import { type Charging, SETTLE_MS } from './charging/levels.ts';
-import { goalOf } from './charging/make-room.ts';
-import { isCritical, isGaugeLost } from './charging/parking.ts';
-import { type Need, POLICIES, type Policy } from './charging/policy.ts';
-import { MOST_URGENT, urgencyOf } from './charging/urgency.ts';
+import { goalOf } from './charging/how-far.ts';
+import { type Charging, isCritical, isGaugeLost, SETTLE_MS, urgencyOf } from './charging/levels.ts';
+import { MOST_URGENT, type Need, POLICIES, type Policy } from './charging/policy.ts';
 import { choosePad, type PadOffer, weightOf } from './charging/which-pad.ts';
 import type { RobotAlarms } from './robot-alarms.ts';
 import type { Phase } from './role.ts';
 
-/** So many places further ahead it must stand before another request is worth its frames. */
+/** A second request is worth its frames only if it gains this many queue positions. */
 const GAIN = 2;
-/** A level that rises by this much without a pad shows that the request rested on a dip. */
+/** A rise of this much without charging shows that the request was caused by a dip. */
 const RECOVERED_PERCENT = 5;
 /** A gauge that sags under every load would otherwise keep the robot from ever charging. */
 const MAX_WITHDRAWALS = 3;
 /** A gauge is frozen when work that usually takes this much has not moved it. */
 const FROZEN_PERCENT = 30;
-/** Bounds of that time, in multiples of `settleMs`: ten minutes and four hours by default. */
+/** Bounds on that time, in multiples of `settleMs`: ten minutes and four hours by default. */
 const FROZEN_SETTLES = { least: 200, most: 4800 } as const;
 
 export class RobotBattery implements Need {
   readonly planner: ChargePlanner;
-  /** Below the level at which it must stand still. */
+  /** The level is so low that the robot must park. */
   isCritical = false;
   /** When the gauge will count as frozen unless it moves; infinite for never. */
   frozenAtMs = Number.POSITIVE_INFINITY;
@@ -64,12 +62,12 @@ export class RobotBattery implements Need {
     return this.report.batteryPercent;
   }
 
-  /** Nobody knows how full it is. */
+  /** The gauge is broken, so the level is unknown. */
   get isUnknown(): boolean {
     return isGaugeLost(this.report);
   }
 
-  /** Why a person may not send it to a pad, in plain words; null when it may go. */
+  /** Why a `charge` command must be refused; null if it is allowed. */
   get whyNotCharge(): string | null {
     if (this.isUnknown) return `the robot could not tell when it is full: ${this.report.alarm}`;
     return this.isFull ? 'the battery is full' : null;
@@ -79,12 +77,11 @@ export class RobotBattery implements Need {
     return (this.percent ?? 0) >= this.levels.chargeTo && !this.gauge.lift.isAboutToFall;
   }
 
-  /** So much is left that it need not be spared. */
+  /** The level is above `requestBelow`, so the robot need not save energy. */
   get isPlenty(): boolean {
     return this.percent !== null && this.percent > this.levels.requestBelow;
   }
 
-  /** How urgently it asks for a pad. */
   get urgency(): Urgency {
     return this.policy.urgencyOf(this);
   }
@@ -105,18 +102,18 @@ export class RobotBattery implements Need {
     return this.planner.idleShare;
   }
 
-  /** It waits, has said to be as urgent as `said`, and should say more. */
+  /** Whether a waiting robot should repeat its request, whose last urgency was `said`. */
   isMoreUrgentThan(said: Urgency): boolean {
     const { urgency } = this;
     return urgency > said && (this.policy.looksAhead || urgency === MOST_URGENT);
   }
 
-  /** Frames were heard, perhaps: they tell how long others have the pads. */
+  /** Learns the duration of other robots' turns from the member's view of the pads. */
   overhear({ pads }: Member, nowMs: number): void {
     this.planner.heard.look(pads, nowMs);
   }
 
-  /** The body has said something new while the battery was used for `activity`, at `pad` if at any. */
+  /** Processes a body report. `pad` is the robot's current pad, if any. */
   look(report: BodyReport, activity: Activity, pad: PadIndex | null, nowMs: number): void {
     this.report = report;
     const isLifted = activity !== 'resting' && this.gauge.lift.isMoving(nowMs);
@@ -145,12 +142,12 @@ export class RobotBattery implements Need {
     this.alarms.noteGauge(nowMs >= atMs ? 'frozen' : gauge.problem);
   }
 
-  /** The robot asks for a pad now. */
+  /** Remembers the level at the time of a request, for `shouldWithdraw`. */
   noteRequest(): void {
     this.askedAtPercent = this.percent ?? 0;
   }
 
-  /** Whether the robot takes its request back, because the level has recovered without a charge. */
+  /** Whether to withdraw the request because the level has recovered without charging. */
   withdraws({ lines }: Member): boolean {
     const { percent, askedAtPercent, withdrawals, planner } = this;
     if ((percent ?? 0) < askedAtPercent + RECOVERED_PERCENT || withdrawals >= MAX_WITHDRAWALS)
@@ -160,18 +157,23 @@ export class RobotBattery implements Need {
     return true;
   }
 
-  /** The pad that it calls for; null while it calls for none, or all of them gave nothing lately. `resumes`: at any level. */
+  /**
+   * The pad to request; null if none is needed or all are in backoff. With `resumes`, a pad is
+   * needed at any level.
+   */
   callsFor(member: Member, nowMs: number, resumes: boolean): PadIndex | null {
     const { planner, percent } = this;
     if (resumes) return this.bestPad(member, (each) => planner.keepsOff(each, nowMs));
-    // Whoever has time for the longest queue need not look for the shortest.
+    // If there is time even for the longest queue, skip the search for the shortest.
     if (!planner.mayAsk(percent) || !planner.asks(percent, member.lines.mostAhead)) return null;
     const pad = this.bestPad(member, (each) => planner.keepsOff(each, nowMs));
     if (pad === null) return null;
     return planner.asks(percent, member.lines.ahead(pad)) ? pad : null;
   }
 
-  /** Where to wait: at a pad that is broken only if there is no other. Null when it keeps off all of them. */
+  /**
+   * The best pad to wait for, a faulty one only as a last resort. Null if all pads are excluded.
+   */
   bestPad(member: Member, avoids: (pad: PadIndex) => boolean): PadIndex | null {
     const { roster } = member.facts;
     const pads = member.pads
@@ -194,13 +196,16 @@ export class RobotBattery implements Need {
     };
   }
 
-  /** It is next at the pad that it waits for, and has just the time to come near before it is called. */
+  /** Whether the robot is next at `pad` and must move closer now to arrive in time. */
   shouldComeNear({ lines }: Member, pad: PadIndex, nowMs: number): boolean {
     if (lines.before(pad) !== 1) return false;
     return this.planner.shouldComeNear(pad, this.report.reachMs?.[pad], nowMs);
   }
 
-  /** Time alone may change what it calls for, while this robot works or waits for `pad`: some pad is avoided for a while, or it is next. */
+  /**
+   * Whether a decision may change with time alone: a pad is being avoided, or the robot is next at
+   * `pad`.
+   */
   goesByClock(member: Member, pad: PadIndex | null, nowMs: number): boolean {
     if (this.planner.nextTryMs(nowMs) !== null) return true;
     if (pad !== null && this.isPlenty && member.lines.before(pad) === 1) return true;
@@ -209,10 +214,10 @@ export class RobotBattery implements Need {
     );
   }
 
-  /** Another pad where this robot, which waits for `pad`, would be served sooner though it goes behind all others there. */
+  /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
   betterPad(member: Member, pad: PadIndex, nowMs: number): PadIndex | null {
     const ahead = member.lines.before(pad) - GAIN;
-    // Only the first who gains: those behind it look again when it has asked.
+    // Only the first robot that gains switches. Those behind it re-evaluate after its request.
     const gains = ({ index }: PadFacts) => index !== pad && member.lines.ahead(index) === ahead;
     if (ahead < 0 || !member.pads.some(gains)) return null;
     const other = this.bestPad(
@@ -223,7 +228,7 @@ export class RobotBattery implements Need {
     return member.lines.ahead(other) === ahead ? other : null;
   }
 
-  /** The pad that it waits for does not take it any more, or has broken, and there is another. */
+  /** Whether to give up on `pad`: it refuses this robot, or it is faulty and another pad works. */
   shouldMove(member: Member, pad: PadIndex, nowMs: number): boolean {
     if (member.isTurnedAway(pad)) return true;
     if (!member.isOutOfOrder(pad)) return false;
@@ -231,7 +236,7 @@ export class RobotBattery implements Need {
     return other !== null && !member.isOutOfOrder(other);
   }
 
-  /** On the pad: why it should leave, or null while it should stay. */
+  /** Why the docked robot should leave; null while it should stay. */
   reasonToLeave(member: Member, pad: PadIndex, nowMs: number): LeaveReason | null {
     const { planner, percent, gauge } = this;
     planner.noteReach(!member.isRenewalOverdue(pad), nowMs);
@@ -252,13 +257,13 @@ export class RobotBattery implements Need {
     return { ...others, goal: goalOf(this.levels, waiting.length) };
   }
 
-  /** Below the critical level somebody must know where it stands, and `what` becomes of it. */
+  /** Raises the parked alarm if the battery is critical. `what` says what the robot does next. */
   callForHelp(what: string): void {
     if (this.isCritical) this.alarms.parked(this.percent, what);
   }
 }
 
-/** What a body that was last told to do `driven` uses its battery for. */
+/** Classifies the battery's load. `driven` is the last command sent to the body. */
 export function activityOf(
   { place, charging }: BodyReport,
   phase: Phase,

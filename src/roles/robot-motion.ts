@@ -1,36 +1,69 @@
 /**
- * The driving of a robot's body: what it was told last, how its approaches go, and the phase of work that all this is part of.
- * When it may drive to a pad is not decided here.
+ * Commands a robot's body, and tracks the last command, the progress of an approach and the robot's
+ * phase. Whether the robot may drive to a pad is decided in robot-state-machine.ts.
  */
 import type { PadIndex } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
-import { Docking } from './docking.ts';
 import { MoveDeadline } from './move-deadline.ts';
 import type { Phase, RoleOutput } from './role.ts';
 
+/** Missed approaches after which the robot gives up its turn. */
+const MAX_APPROACHES = 3;
+/** Consecutive turns given up in that way after which the robot raises an alarm. */
+const MAX_MISSED_TURNS = 3;
+
+/** Counts missed approaches within a turn, and consecutive turns lost to them. */
+class Docking {
+  /** The body has started the most recently commanded approach. */
+  underWay = false;
+  private approaches = 0;
+  private missedTurns = 0;
+
+  turnBegins(): void {
+    this.approaches = 0;
+  }
+
+  /** Counts an `approach` command. */
+  begin(): void {
+    this.approaches += 1;
+    this.underWay = false;
+  }
+
+  docked(): void {
+    this.missedTurns = 0;
+  }
+
+  /** Decides what follows an approach that missed the pad. */
+  missed(): 'again' | 'give-up' | 'give-up-and-tell' {
+    if (this.approaches < MAX_APPROACHES) return 'again';
+    this.missedTurns += 1;
+    return this.missedTurns >= MAX_MISSED_TURNS ? 'give-up-and-tell' : 'give-up';
+  }
+}
+
 export class RobotMotion {
   phase: Phase = 'working';
-  /** What the robot believes of its body. */
+  /** The body's report after filtering (sensors.ts). */
   report: BodyReport;
-  /** What the body was told last. */
+  /** The last command sent to the body. */
   driven: BodyCommand = { do: 'work' };
-  /** The pad that the body was sent to, until it is clear again. */
+  /** The pad that the body was sent to, until the body is clear again. */
   boundFor: PadIndex | null = null;
   readonly deadline: MoveDeadline;
   /** The body may have missed or forgotten `stop`. */
   private mustRepeatStop = false;
-  /** It neither worked nor was told anything yet in this life. */
+  /** No command has been issued since this member started. */
   private isNew = true;
   /**
-   * It was told to drive to a pad, and has not said since that it moves. Until then an `away` may be older than that, from a host that
-   * is slow, and does not say that it is clear. Null when it has moved.
+   * Set from an `approach` until the body reports movement. In between, an `away` from a slow host
+   * may predate the command, so it does not prove that the body is clear.
    */
   private doubtUntilMs: number | null = null;
   private readonly doubtMs: number;
   private readonly docking = new Docking();
   private readonly emit: (output: RoleOutput) => void;
 
-  /** `doubtMs`: so long after it was told to leave it has left, whatever it said last. */
+  /** `doubtMs` after an aborted approach, a body that still reports `away` counts as clear. */
   constructor(
     report: BodyReport,
     doubtMs: number,
@@ -43,32 +76,32 @@ export class RobotMotion {
     this.emit = emit;
   }
 
-  /** At work or parked: it has nothing to do with a pad. */
+  /** Working or parked, and not involved with any pad. */
   get isFree(): boolean {
     return this.phase === 'working' || this.phase === 'parked';
   }
 
-  /** On a pad, or on the way to it. */
+  /** On a pad, or approaching one. */
   get isAtPad(): boolean {
     return this.phase === 'approaching' || this.phase === 'charging';
   }
 
-  /** It has set out for the pad, and is not there after all. */
+  /** The body started its approach, but reports `away` again. */
   get hasMissed(): boolean {
     return this.report.place === 'away' && this.docking.underWay;
   }
 
-  /** The pad on which a docking is to be expected. A body that is stuck or broken may be carried to any. */
+  /** The pad where docking is expected. A stuck or faulty robot may be carried to any pad. */
   get expectedPad(): PadIndex | null {
     return this.phase === 'fault' || this.deadline.repeats > 0 ? null : this.boundFor;
   }
 
-  /** Off the pads, and not on its way to one. */
+  /** Whether the body is neither on a pad nor approaching one. */
   isClear(nowMs: number): boolean {
     return this.report.place === 'away' && nowMs >= (this.doubtUntilMs ?? nowMs);
   }
 
-  /** When it will be taken for clear though it says nothing new; null when it is already, or has to say so. */
+  /** When the body will count as clear without a new report; null if it is clear or must report. */
   clearAtMs(nowMs: number): number | null {
     const { doubtUntilMs } = this;
     return Number.isFinite(doubtUntilMs) && doubtUntilMs! > nowMs ? doubtUntilMs : null;
@@ -90,13 +123,13 @@ export class RobotMotion {
     this.emit({ do: 'role-event', event: { event: 'body', phase, battery } });
   }
 
-  /** Whoever can work gets away from the pads by itself. */
+  /** A working body moves away from the pads without a separate `leave`. */
   work(): void {
     this.isNew = false;
     if (this.driven.do !== 'work') this.drive({ do: 'work' });
   }
 
-  /** It will be called to the pad after so many others. */
+  /** Tells the body that its turn at `pad` comes after `ahead` other robots. */
   wait(pad: PadIndex, ahead: number): void {
     this.getClear();
     const { driven } = this;
@@ -104,12 +137,12 @@ export class RobotMotion {
       this.drive({ do: 'wait', pad, ahead });
   }
 
-  /** The body knows already that it will be called there. */
+  /** Whether the last command was `wait` for this pad. */
   waitsFor(pad: PadIndex): boolean {
     return this.driven.do === 'wait' && this.driven.pad === pad;
   }
 
-  /** It stands where it is, and spares what is left of its battery. */
+  /** Stops the body to save the remaining charge. */
   park(): void {
     this.getClear();
     this.stop();
@@ -129,12 +162,15 @@ export class RobotMotion {
     this.drive({ do: 'stop', resume: true });
   }
 
-  /** Whoever needs a pad as soon as it starts may have been on its way to one: it must not wait there, where others have to pass. */
+  /**
+   * A robot that needs a pad right after a restart may have been approaching one. It must not wait
+   * there, in the path of other robots.
+   */
   private getClear(): void {
     if (this.isNew) this.drive({ do: 'leave' });
   }
 
-  /** A turn on the pad begins: misses count anew. */
+  /** Resets the count of missed approaches for a new turn. */
   turnBegins(): void {
     this.docking.turnBegins();
   }
@@ -162,12 +198,12 @@ export class RobotMotion {
     this.enterPhase('approaching');
   }
 
-  /** What is to be done about a miss. */
+  /** Decides what follows a missed approach. */
   missed(): ReturnType<Docking['missed']> {
     return this.docking.missed();
   }
 
-  /** Leaves the pad, or the way to it. */
+  /** Leaves the pad, or aborts the approach. */
   leave(nowMs: number): void {
     this.turnBack(nowMs);
     this.enterPhase('leaving');
@@ -179,7 +215,7 @@ export class RobotMotion {
     if (this.doubtUntilMs !== null) this.doubtUntilMs = nowMs + this.doubtMs;
   }
 
-  /** It stands on a pad without a right to. */
+  /** Leaves a pad that the robot has no right to be on. */
   getOff(): void {
     this.enterPhase('leaving');
     this.drive({ do: 'leave' });
@@ -190,14 +226,14 @@ export class RobotMotion {
     this.drive({ do: 'leave' });
   }
 
-  /** The body is off the pads. */
+  /** Called once the body is clear of the pads. */
   cleared(): void {
     this.boundFor = null;
     this.deadline.dueMs = null;
     this.deadline.repeats = 0;
   }
 
-  /** It cannot drive. */
+  /** Stops a body that has reported a fault. */
   fail(nowMs: number): void {
     this.turnBack(nowMs);
     this.enterPhase('fault');

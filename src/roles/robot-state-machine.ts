@@ -1,16 +1,17 @@
 /**
- * What a robot does in each phase of its work: when it asks for a pad, waits, drives there, charges and leaves. It drives to no
- * pad without a lease, and says that it has left only when it has. It does not assume that its body obeys.
+ * The robot's phases: request a pad, wait, approach, charge and leave. The robot never approaches a
+ * pad without a lease, and announces its departure only once it is clear. It does not assume that
+ * the body obeys its commands.
  */
 import type { LeaveReason, PadIndex } from '../protocol/index.ts';
 import { PadRequest, type RequestParts } from './pad-request.ts';
 import type { RobotAlarms } from './robot-alarms.ts';
 import type { RoleOutput } from './role.ts';
 
-/** Phases that one input may lead through: there are no more of them. */
+/** The most phase changes that one input can cause, which is the number of phases. */
 const MAX_ROUNDS = 8;
 
-/** After these the robot comes back whatever its battery says. */
+/** After leaving for these reasons, the robot returns regardless of its battery level. */
 const RESUMED: ReadonlySet<LeaveReason> = new Set([
   'not-renewed',
   'pad-occupied',
@@ -21,24 +22,26 @@ const PLANNED: ReadonlySet<LeaveReason> = new Set(['done', 'released', 'shutdown
 
 interface Parts extends RequestParts {
   readonly alarms: RobotAlarms;
-  /** How long a body that moves or docks by itself is left alone. That is also the time to get the turn. */
+  /**
+   * How long a body may move or dock uncommanded. The robot can claim the turn during this time.
+   */
   readonly graceMs: number;
   readonly emit: (output: RoleOutput) => void;
 }
 
 export class RobotStateMachine {
-  /** Of the step that is under way, or was last. */
+  /** The time of the current or most recent step. */
   nowMs = Number.NEGATIVE_INFINITY;
   private readonly parts: Parts;
   private readonly request: PadRequest;
   private finished = false;
-  /** The protocol says that this robot may be on the pad. */
+  /** The protocol allows this robot on the pad. */
   private inside = false;
-  /** The lease is not renewed any more. */
+  /** The lease is no longer being renewed. */
   private mustLeave = false;
-  /** Why it leaves the pad, until it has. */
+  /** The reason for the departure in progress. */
   private reason: LeaveReason = 'done';
-  /** The body does something that it was not told to, and is sent off at `untilMs`. */
+  /** The body is moving or docked without a command, and will be told to leave at `untilMs`. */
   private stray: { readonly isDocked: boolean; readonly untilMs: number } | null = null;
 
   constructor(parts: Parts) {
@@ -46,12 +49,12 @@ export class RobotStateMachine {
     this.request = new PadRequest(parts);
   }
 
-  /** The pad that it asks for, or is at. */
+  /** The pad that the robot has requested or has been granted. */
   get pad(): PadIndex | null {
     return this.request.pad;
   }
 
-  /** The pad that it waits for, or null. */
+  /** The pad that the robot is waiting for, or null. */
   get awaitedPad(): PadIndex | null {
     return this.isWaiting ? this.pad : null;
   }
@@ -65,13 +68,13 @@ export class RobotStateMachine {
     return phase === 'requesting' || phase === 'waiting';
   }
 
-  /** The protocol knows that others have heard it asking. */
+  /** The protocol reports that other members have heard the request. */
   named(): void {
     const { motion } = this.parts;
     if (motion.phase === 'requesting') motion.enterPhase('waiting');
   }
 
-  /** Its turn has come. */
+  /** The protocol has granted the turn. */
   entered(pad: PadIndex): void {
     const { motion, battery, occupancy } = this.parts;
     const isDocked = motion.report.place === 'docked';
@@ -93,7 +96,7 @@ export class RobotStateMachine {
     this.leave(reason);
   }
 
-  /** Its turn is over, whether or not its body is off the pad. */
+  /** The turn is over, whether or not the body is off the pad. */
   exited(): void {
     const { motion, battery } = this.parts;
     this.inside = false;
@@ -101,7 +104,7 @@ export class RobotStateMachine {
     this.leave('not-renewed');
   }
 
-  /** When it wants to decide anew though nothing happens; null for never. */
+  /** When `decide` must run again without new input; null for never. */
   get dueMs(): number | null {
     const { motion, battery } = this.parts;
     if (this.stray) return this.stray.untilMs;
@@ -111,18 +114,18 @@ export class RobotStateMachine {
     return motion.clearAtMs(this.nowMs) ?? moveMs;
   }
 
-  /** Time alone may change its mind. */
+  /** Whether a decision may change with time alone. */
   get goesByClock(): boolean {
     const { motion, orders, battery, member } = this.parts;
     const isIdle = (motion.isFree || this.isWaiting) && orders.stopping === null;
     return !isIdle || this.dueMs !== null || battery.goesByClock(member, this.pad, this.nowMs);
   }
 
-  /** Does whatever the phase and the latest news call for, until there is no more to do. */
+  /** Runs the current phase, and any that follow from it, until the phase is stable. */
   decide(): void {
     const { member, motion, battery } = this.parts;
     battery.overhear(member, this.nowMs);
-    // Others learn that a pad is clear before they hear what this robot asks for next.
+    // Announce a cleared pad before the next request.
     this.announce();
     for (let rounds = 0; rounds < MAX_ROUNDS && !this.finished; rounds += 1) {
       const before = motion.phase;
@@ -190,7 +193,7 @@ export class RobotStateMachine {
     }
   }
 
-  /** The robot has its turn, and is not on the pad. */
+  /** Supervises a robot that has its turn but is not docked. */
   private approach(): void {
     const { motion, member, alarms, battery } = this.parts;
     const pad = this.pad!;
@@ -207,7 +210,7 @@ export class RobotStateMachine {
 
   private slip(): void {
     const { motion, battery, orders } = this.parts;
-    // A robot that was not sent here was admitted on its own word, so something else may be on the pad.
+    // A robot that claimed the pad was admitted on its own report, so the pad may be occupied.
     if (motion.boundFor === null) {
       this.leave('missed-dock');
       return;
@@ -221,7 +224,7 @@ export class RobotStateMachine {
     }
   }
 
-  /** The body has been told to approach: its time runs from now. */
+  /** Starts the approach timeout. Called when the body receives the command. */
   beginApproach(): void {
     const { motion, battery } = this.parts;
     const tripMs = battery.planner.tripMs(motion.report.reachMs?.[this.pad!]);
@@ -242,13 +245,15 @@ export class RobotStateMachine {
     this.leave('missed-dock');
   }
 
-  /** Deals with a body that docks, or sets out from its work, without a turn. Returns whether it does. */
+  /**
+   * Handles a body that docks or leaves its work without a turn. Returns whether that is the case.
+   */
   private handleStray(): boolean {
     const { motion, battery, occupancy, graceMs } = this.parts;
     const { place } = motion.report;
     const isDocked = place === 'docked';
     const before = this.stray;
-    // A robot that waits may well drive towards the pad.
+    // A waiting robot is allowed to move toward the pad.
     const blocks = isDocked || (place === 'leaving' && occupancy.isOnPad);
     const strays = blocks
       ? motion.isFree || this.isWaiting
@@ -273,15 +278,15 @@ export class RobotStateMachine {
     if (motion.report.place === 'docked') alarms.hasNoTurn(this.padName);
     if (this.inside) this.reason = 'pad-occupied';
     else this.request.cancel();
-    // The robot, or the person who put it there, wants a charge.
+    // Docking shows that the robot, or the operator who put it there, wants a charge.
     orders.resumes = !orders.held && motion.report.place !== 'leaving';
     motion.getOff();
   }
 
-  /** The body has not left in time. One that stays docked without a lease may as well charge. */
+  /** Handles an overdue `leave`. A body that stays docked without a lease may as well charge. */
   private insist(): void {
     const { motion, alarms } = this.parts;
-    // The body may yet turn up on a pad, while the robot still doubts that it is clear.
+    // The body is not yet known to be clear, and may still turn up on a pad.
     if (motion.report.place === 'away') {
       motion.deadline.dueMs = this.nowMs + motion.deadline.limitMs;
       return;
@@ -318,7 +323,7 @@ export class RobotStateMachine {
     tell({ type: 'docked', pad: this.pad! });
   }
 
-  /** Leaves the pad, or the way to it. */
+  /** Leaves the pad, or aborts the approach. */
   leave(reason: LeaveReason): void {
     const { motion, orders } = this.parts;
     if (!motion.isAtPad) return;
@@ -327,7 +332,7 @@ export class RobotStateMachine {
     motion.leave(this.nowMs);
   }
 
-  /** A visit resumes if something outside the robot or something brief ended it, or if the charge had begun. */
+  /** A visit resumes if an external or transient cause ended it, or if charging had begun. */
   private endVisit(reason: LeaveReason): void {
     const { orders, battery } = this.parts;
     const hadBegun = orders.resumes || battery.planner.hasGained;
@@ -354,7 +359,7 @@ export class RobotStateMachine {
     if (motion.isFree) request.begin(this.nowMs, resumes ? pad : null);
   }
 
-  /** Works, unless its battery forbids it. */
+  /** Works, or parks if the battery is critical or its level is unknown. */
   private workOrPark(): void {
     const { motion, battery } = this.parts;
     const phase = battery.isCritical || battery.isUnknown ? 'parked' : 'working';
@@ -363,7 +368,7 @@ export class RobotStateMachine {
     else motion.work();
   }
 
-  /** Nobody wants it on a pad. */
+  /** Continues without a request for a pad. */
   private goOn(): void {
     const { battery, orders } = this.parts;
     const retries = !orders.held && battery.planner.nextTryMs(this.nowMs) !== null;
@@ -371,7 +376,7 @@ export class RobotStateMachine {
     battery.callForHelp(retries ? 'waits to try a pad again' : 'brings itself no further');
   }
 
-  /** The body cannot drive. */
+  /** The body has reported a fault. */
   fail(): void {
     const { motion, battery } = this.parts;
     if (motion.phase === 'approaching') battery.planner.didNotArrive(this.pad!, this.nowMs);
@@ -379,7 +384,7 @@ export class RobotStateMachine {
     motion.fail(this.nowMs);
   }
 
-  /** The body can drive again. A charge that the fault interrupted continues in place. */
+  /** The fault has cleared. A charge that it interrupted continues without undocking. */
   recover(): void {
     const { motion, occupancy, orders } = this.parts;
     const isDocked = motion.report.place === 'docked';
@@ -389,7 +394,7 @@ export class RobotStateMachine {
     else this.left();
   }
 
-  /** The robot ends; a pad that its body still stands on is not released. */
+  /** Stops the role. A pad that the body is still on is not released. */
   finish(): void {
     const { tell, emit, orders } = this.parts;
     if (this.finished) return;

@@ -1,9 +1,9 @@
 /**
- * A robot: it works, asks for a pad when its battery runs low, waits, charges, and leaves.
+ * The robot role: it works, requests a pad when its battery runs low, waits, charges and leaves.
  *
- * The protocol says when it may be on the pad; the body says where it is; charging/ says what its battery calls
- * for. The role only joins the three: it never drives to a pad without a lease, and it says that it has left only
- * when it has.
+ * The protocol decides when the robot may be on a pad, the body reports where it is, and charging/
+ * decides what the battery needs. This class connects the three. It never approaches a pad without
+ * a lease, and announces its departure only once it is clear.
  */
 import {
   type Durable,
@@ -30,7 +30,7 @@ import { Way } from './way.ts';
 export type { Charging } from './charging/levels.ts';
 
 const NOTHING: readonly RoleOutput[] = [];
-/** Time for the token to reach a robot that stands on a free pad. */
+/** Time for the token to reach a robot that is already on a free pad. */
 const CLAIM_BEATS = 8;
 
 export class Robot implements Role {
@@ -44,13 +44,13 @@ export class Robot implements Role {
   private readonly machine: RobotStateMachine;
   private readonly way: Way;
   private readonly waitStatus: WaitStatus;
-  /** What orders see and move of it. */
+  /** The parts that operator commands read and change. */
   private readonly ordered: OrderedRobot;
-  /** Nothing has happened since it decided last, and time alone does not change its mind. */
+  /** Nothing has changed since the last decision, and time alone cannot change it. */
   private isSettled = false;
-  /** What was new of the pads when it decided last. */
+  /** The member's change counter at the last decision. */
   private heeded = 0;
-  /** The body still stands where a former life left it. */
+  /** The body has not been clear of the pads since the previous incarnation. */
   private formerPlace = false;
   private outputs: RoleOutput[] = [];
 
@@ -63,7 +63,7 @@ export class Robot implements Role {
   ) {
     const leaving = {
       ...config,
-      // Asked for whenever a departure is planned: the body may have learned better since.
+      // A getter, read whenever a departure is planned, because the body may update its estimate.
       get undockMs() {
         return motion.report.leaveMs ?? config.undockMs;
       },
@@ -107,7 +107,7 @@ export class Robot implements Role {
     return atMs === never ? null : atMs;
   }
 
-  /** When the last report has to be judged again. */
+  /** When the last report must be evaluated again. */
   private get lookAtMs(): number {
     return Math.min(this.sensors.dueMs, this.battery.frozenAtMs);
   }
@@ -159,7 +159,7 @@ export class Robot implements Role {
   }
 
   private decide(): void {
-    // What it says itself is news as well.
+    // Read before deciding: the robot's own inputs to the protocol count as changes too.
     this.heeded = this.member.news;
     this.isSettled = true;
     this.machine.decide();
@@ -168,7 +168,7 @@ export class Robot implements Role {
     if (this.outputs.length > 0 || this.machine.goesByClock) this.isSettled = false;
   }
 
-  /** A move has its time from when the body hears of it, which a corridor may delay. */
+  /** A move's timeout starts when the body receives the command, which a corridor may delay. */
   private drive(command: BodyCommand, leaveMs: number): void {
     const { machine, motion } = this;
     if (command.do === 'approach') machine.beginApproach();
@@ -176,14 +176,14 @@ export class Robot implements Role {
     this.outputs.push({ do: 'body', command });
   }
 
-  /** Tells the protocol what this robot wants, or has done. */
+  /** Passes one of the robot's own requests or notifications to the protocol. */
   private tell(input: MemberInput): void {
     this.isSettled = false;
     if (input.type === 'stop') this.way.end();
     this.hand(input);
   }
 
-  /** Hands an input to the protocol and takes its notices. */
+  /** Steps the protocol and handles its outputs. */
   private hand(input: MemberInput): void {
     for (const output of this.member.step(input, this.machine.nowMs)) this.take(output);
   }
@@ -211,14 +211,14 @@ export class Robot implements Role {
     }
   }
 
-  /** A body that stands on a pad after a restart has no lease for it: it must get off first. */
+  /** A body that is on a pad after a restart has no lease, so it must leave first. */
   private begin(): void {
     const { report } = this.motion;
     this.look(report);
     if (report.fault) this.machine.fail();
     if (report.place === 'away') return;
     this.formerPlace = true;
-    // The restart has interrupted a charge. A body with a fault may not know where it is.
+    // The restart interrupted a charge, unless the body has a fault and may not know its position.
     this.orders.resumes = report.place === 'docked' && !report.fault;
     if (!report.fault) this.motion.getOff();
   }
@@ -238,7 +238,7 @@ export class Robot implements Role {
     }
   }
 
-  /** Returns what the robot believes of the report. */
+  /** Filters a raw report, passes it to all parts, and returns the filtered report. */
   private look(raw: BodyReport): BodyReport {
     const { motion, machine, sensors, occupancy } = this;
     const { problem } = sensors.gauge;

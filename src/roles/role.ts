@@ -1,10 +1,10 @@
-/** What the one loop needs of a role, whichever it is. */
+/** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
 import type { MemberShown } from './describe.ts';
 import type { CommandInput } from './orders.ts';
 
-/** Where a robot is in its work (event `body`). */
+/** A robot's phase, as reported in the `body` event. */
 export type Phase =
   | 'working'
   | 'parked'
@@ -15,7 +15,7 @@ export type Phase =
   | 'leaving'
   | 'fault';
 
-/** Why a robot that has asked for a pad is not on its way there. */
+/** Why a robot that has requested a pad is not yet approaching it. */
 export type WaitReason =
   | 'queue' // other robots come first, or its turn is about to begin
   | 'joining' // its disk is new, and it waits for others to answer
@@ -30,17 +30,17 @@ export type WaitReason =
 export interface Wait {
   readonly pad: PadIndex;
   readonly reason: WaitReason;
-  /** Among those who wait for this pad, from 1 for the next. */
+  /** The position in the pad's queue; 1 is next. */
   readonly position: number;
-  /** With `pad-starting` and `occupant-silent`: how long that lasts at most. */
+  /** For `pad-starting` and `occupant-silent`: the maximum remaining time. */
   readonly secondsLeft?: number;
 }
 
 export type RoleEvent =
   | { readonly event: 'body'; readonly phase: Phase; readonly battery: number | null }
-  /** The reason or the position is new. */
+  /** The reason or the position has changed. */
   | ({ readonly event: 'waiting' } & Wait)
-  /** An operator has the pad power a flat robot for so many seconds; 0: that is over. */
+  /** An operator powers a flat robot for `seconds`; 0 means that this has ended. */
   | { readonly event: 'wake'; readonly pad: PadIndex; readonly seconds: number };
 
 export type RoleInput =
@@ -65,7 +65,7 @@ export type RoleInput =
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport }
   | CommandInput
-  /** End in order: a robot on the pad leaves first. `now`: do not wait for the body. */
+  /** Graceful stop: a docked robot leaves first. With `now`, do not wait for the body. */
   | { readonly type: 'stop'; readonly reason: string; readonly now: boolean };
 
 export type RoleOutput =
@@ -73,16 +73,16 @@ export type RoleOutput =
   | { readonly do: 'body'; readonly command: BodyCommand }
   | { readonly do: 'pad-body'; readonly command: PadCommand }
   | { readonly do: 'role-event'; readonly event: RoleEvent }
-  /** The answer to a command: null when it is carried out, else why not, in plain words. */
+  /** The reply to a command. `error` is the human-readable reason for a refusal, or null. */
   | { readonly do: 'reply'; readonly ticket: number; readonly error: string | null }
-  /** The role has stopped; the process may end. */
+  /** The role has stopped, and the process may exit. */
   | { readonly do: 'finished' };
 
 export interface Role {
-  /** One input at `nowMs`, and everything that follows from it, in order. */
+  /** Processes one input at `nowMs`, and returns the resulting outputs in order. */
   step(input: RoleInput, nowMs: number): readonly RoleOutput[];
-  /** When the role wants a `tick`; null for never. */
+  /** When the role needs a `tick`; null for never. */
   nextDeadlineMs(): number | null;
-  /** What the role is doing, for telemetry. */
+  /** The role's state, for telemetry. */
   describe(): MemberShown;
 }

@@ -1,20 +1,20 @@
 /**
- * What a robot believes of its body's reports. No decision rests on one reading: a change that the
- * last command does not explain has to last before it counts.
+ * Debounces the reports of a robot's body. No decision rests on a single reading: a change that the
+ * last command does not explain must persist before it is accepted.
  */
 import type { BodyCommand, BodyReport, Place } from './body.ts';
 import { Gauge } from './charging/gauge.ts';
 
-/** Shares of `settleMs`. A contact bounces for less time than a battery sags. */
+/** Fractions of `settleMs`. Contact bounce is shorter than battery sag. */
 const SIGNAL_SHARE = 1 / 3;
-/** Every hand-over of a pad waits for this one. */
+/** Kept short, because every pad handover waits for this delay. */
 const CLEAR_SHARE = 1 / 6;
-/** After this many false `docked` in a row, one reading no longer keeps other robots off the pads. */
+/** After this many consecutive false `docked` readings, a single one no longer blocks the pads. */
 const FALSE_DOCKINGS = 3;
 
 const GAUGE_SILENT = 'the battery gauge has stopped reporting';
 
-/** A value whose changes count after a delay. */
+/** A value whose changes take effect after a delay. */
 class Debounced<Value> {
   value: Value;
   /** Infinite while the reading agrees with `value`. */
@@ -32,18 +32,18 @@ class Debounced<Value> {
 }
 
 export class Sensors {
-  /** As the body has reported it. */
+  /** The latest unfiltered report. */
   raw: BodyReport;
   believed: BodyReport;
   readonly gauge: Gauge;
-  /** When `update` has to be called again with the same report; infinite for never. */
+  /** When `update` must be called again with the same report; infinite for never. */
   dueMs = Number.POSITIVE_INFINITY;
   /** The body is on a pad or still leaving it. One that approaches again may dock anywhere. */
   wasDocked: boolean;
   private readonly place: Debounced<Place>;
   private readonly charging: Debounced<boolean | null>;
   private falseDockings = 0;
-  /** An `away` that was believed at once may turn out to be a bounce until then. */
+  /** Until this time, an `away` that was accepted immediately may turn out to be a bounce. */
   private mayBounceUntilMs = Number.NEGATIVE_INFINITY;
   private readonly settleMs: number;
 
@@ -57,17 +57,17 @@ export class Sensors {
     this.settleMs = settleMs;
   }
 
-  /** The dock signal keeps coming on for a moment while the robot is away. */
+  /** The dock signal keeps flickering on while the robot is away. */
   get isDockErratic(): boolean {
     return this.falseDockings >= FALSE_DOCKINGS;
   }
 
-  /** Others must keep off at the first sign, before the robot itself acts on it. */
+  /** True at the first sign of docking: other robots must keep off before this one acts on it. */
   get mayBeDocked(): boolean {
     return this.believed.place === 'docked' || (this.raw.place === 'docked' && !this.isDockErratic);
   }
 
-  /** `driven`: the last command. `isLeaseEnding`: there is no time left to confirm a departure. */
+  /** `driven` is the last command. With `isLeaseEnding`, a departure is not debounced. */
   update(
     report: BodyReport,
     driven: BodyCommand['do'],
@@ -76,10 +76,10 @@ export class Sensors {
   ): void {
     const { gauge, place, charging, settleMs } = this;
     const wasInDoubt = this.raw.place === 'docked' && place.value !== 'docked';
-    // A body that sets out again has been away, however briefly.
+    // A body that starts a new approach has been away, however briefly.
     if (this.raw.place === 'away' && report.place === 'approaching') this.wasDocked = false;
     this.raw = report;
-    // A body that skips `leaving` has left the contacts all the same.
+    // A body that skips `leaving` has still left the contacts.
     if (driven === 'leave' && place.value === 'docked' && report.place === 'away')
       place.update('leaving', 0, nowMs);
     place.update(
@@ -91,7 +91,7 @@ export class Sensors {
     if (isDocked) this.falseDockings = 0;
     else if (wasInDoubt && report.place !== 'docked') this.falseDockings += 1;
     if (this.wasDocked || wasInDoubt) this.mayBounceUntilMs = nowMs + CLEAR_SHARE * settleMs;
-    // `leaving` confirms a `docked` that was still in doubt, and refutes an `away` just before it.
+    // `leaving` confirms an unconfirmed `docked`, and refutes an `away` just before it.
     const isOnContacts =
       report.place === 'leaving' && (wasInDoubt || nowMs < this.mayBounceUntilMs);
     this.wasDocked = isDocked || isOnContacts || (this.wasDocked && place.value === 'leaving');

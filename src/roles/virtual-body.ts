@@ -1,11 +1,11 @@
 /**
- * A robot's body as arithmetic: a battery that drains at work and fills on the pad, and the time that
- * driving takes. It never ticks: its state at any moment follows from the last change, and it knows
- * when the next one comes.
+ * A simulated robot body: a battery that drains at work and charges on the pad, plus travel times.
+ * It needs no ticks. The state at any time is computed from the last change, and `nextChangeMs`
+ * gives the time of the next one.
  */
 import type { BodyCommand, BodyReport, Place } from './body.ts';
 
-/** How long things take a body at its own pace. */
+/** A body's durations at real-time speed. */
 export interface BodyPace {
   /** From `chargeTo` down to `requestBelow`, at work. */
   readonly workMs: number;
@@ -13,25 +13,25 @@ export interface BodyPace {
   readonly chargeMs: number;
   /** From work to the pad. */
   readonly driveMs: number;
-  /** From where it waits to the pad; `driveMs`, as without it, where it waits at work. */
+  /** From the waiting position to the pad. Defaults to `driveMs`: the robot waits at work. */
   readonly nearMs?: number;
-  /** What a resting body draws, of what a working one does. */
+  /** Consumption at rest, as a fraction of consumption at work. */
   readonly restShare: number;
 }
 
 export interface VirtualBodyOptions {
-  /** How many times faster than real its time runs. */
+  /** The speed-up relative to real time. */
   readonly speed: number;
-  /** 0..100, at the start. */
+  /** The initial level, 0..100. */
   readonly batteryPercent: number;
-  /** The levels that `pace` speaks of. */
+  /** The levels that `pace` refers to. */
   readonly requestBelow: number;
   readonly chargeTo: number;
-  /** It can tell whether charge flows. */
+  /** The body reports whether charging current flows. */
   readonly measures?: boolean;
-  /** The last part of the way to its pads leads through corridors. */
+  /** The last part of the route to the pads leads through corridors. */
   readonly corridors?: boolean;
-  /** `USUAL_PACE` without it. */
+  /** Defaults to `USUAL_PACE`. */
   readonly pace?: BodyPace;
 }
 
@@ -44,13 +44,13 @@ export const USUAL_PACE: BodyPace = {
 };
 /** From full contact until clear of the pad. */
 const UNDOCK_MS = 500;
-/** Through the corridors, where there are some. */
+/** The time to drive through the corridors, if there are any. */
 const CORRIDOR_MS = 10_000;
 const ROUNDING = 1e-6;
-/** A change is told of this much too late, so that rounding never makes it too early. */
+/** A change is scheduled this much late, so that rounding never makes it early. */
 const HAIR_MS = 1e-3;
 
-/** How long a body of this speed takes to be clear of the pad, and of the corridors that lead there. */
+/** The time to clear the pad and its corridors at this speed. */
 export function virtualUndockMs(speed: number, corridors = false): number {
   return (corridors ? UNDOCK_MS + CORRIDOR_MS : UNDOCK_MS) / speed;
 }
@@ -65,19 +65,19 @@ export class VirtualBody {
   private readonly corridorMs: number;
   readonly undockMs: number;
   private place: Place = 'away';
-  /** It was told to approach, and nobody has looked since. */
+  /** An approach has started since the last call of `reportsSince`. */
   private hasSetOut = false;
-  /** How long the drive to the pad takes from where it was at `sinceMs`. */
+  /** The travel time to the pad from the position at `sinceMs`. */
   private farMs: number;
   private task: 'work' | 'wait' | 'stop' = 'work';
-  /** The pad that it stands on gives charge. */
+  /** The pad under the body supplies power. */
   private powered = true;
   private percent: number;
   private sinceMs: number;
   private worked = 0;
-  /** When the drive that is under way ends; null at rest. */
+  /** When the current drive ends; null at rest. */
   private arrivesAtMs: number | null = null;
-  /** When the body that leaves is off the contacts; infinite while it has stopped on them. */
+  /** When a leaving body is off the contacts; infinite if it has stopped on them. */
   private offContactsAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: VirtualBodyOptions, nowMs: number) {
@@ -107,7 +107,10 @@ export class VirtualBody {
     };
   }
 
-  /** What there is to tell, in order, after `told`: whoever turned round at once has set out all the same. */
+  /**
+   * The reports that follow `previous`, in order. Even an approach that was aborted immediately is
+   * reported.
+   */
   news(told: BodyReport, nowMs: number): BodyReport[] {
     const report = this.report(nowMs);
     const turned = this.hasSetOut && told.place === 'away' && report.place === 'away';
@@ -115,32 +118,31 @@ export class VirtualBody {
     return turned ? [{ ...report, place: 'approaching' }, report] : [report];
   }
 
-  /** How long it has worked, in milliseconds of the clock that drives it. */
+  /** The total working time, in milliseconds of the caller's clock. */
   workedMs(nowMs: number): number {
     this.advance(nowMs);
     return this.worked;
   }
 
-  /** Whether the pad gives charge from now on, as long as the body stands on it. */
+  /** Sets whether the pad charges the body while it is docked. */
   setPower(on: boolean, nowMs: number): void {
     this.advance(nowMs);
     this.powered = on;
   }
 
-  /** Whether it touches the contacts of a pad. */
   isOnContacts(nowMs: number): boolean {
     this.advance(nowMs);
     return this.place === 'docked' || (this.place === 'leaving' && nowMs < this.offContactsAtMs);
   }
 
-  /** It has come to the pad, and finds no contacts: it drives out again. */
+  /** Simulates an approach that misses the contacts: the body drives out again. */
   miss(nowMs: number): void {
     this.place = 'leaving';
     this.arrivesAtMs = nowMs + this.corridorMs;
     this.offContactsAtMs = nowMs;
   }
 
-  /** A person sets it on a pad. */
+  /** Simulates an operator putting the robot on a pad. */
   putOnPad(nowMs: number): void {
     this.advance(nowMs);
     this.place = 'docked';
@@ -166,7 +168,7 @@ export class VirtualBody {
     if (nowMs < this.offContactsAtMs) this.offContactsAtMs = Number.POSITIVE_INFINITY;
   }
 
-  /** Out of a corridor it takes as long as it has driven into it. */
+  /** Backing out of a corridor takes as long as the drive into it did. */
   private turnRound(nowMs: number): void {
     const leftMs = Math.max(0, (this.arrivesAtMs ?? nowMs) - nowMs);
     const deepMs = this.corridorMs - leftMs;
@@ -184,7 +186,7 @@ export class VirtualBody {
     if (touches) this.offContactsAtMs = this.arrivesAtMs - this.corridorMs;
   }
 
-  /** When its report will next differ, unless it is commanded before. */
+  /** When the report will next change, unless a command arrives first. */
   nextChangeMs(nowMs: number): number {
     this.advance(nowMs);
     const rate = this.ratePerMs();
@@ -201,7 +203,7 @@ export class VirtualBody {
     return -this.drainPerMs * (this.resting || this.place === 'docked' ? this.restShare : 1);
   }
 
-  /** Its work leads it away from the pads, and a wait near them. */
+  /** Working moves the body away from the pads, and waiting moves it closer. */
   private move(forMs: number): void {
     if (this.task === 'wait') this.farMs = Math.max(this.nearMs, this.farMs - forMs);
     if (this.task !== 'work') return;

@@ -1,6 +1,6 @@
 /**
- * Why a robot waits, worked out from what it overhears of the pads' acceptors. It only informs people:
- * no decision of the robot depends on it.
+ * Infers why a robot is waiting from what it overhears of the pads' acceptors. The result is for
+ * operators only: no decision of the robot depends on it.
  */
 import {
   controllerOf,
@@ -28,10 +28,10 @@ const OF_REFUSALS: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   draining: 'pad-out-of-service',
 };
 
-/** Reasons that end by themselves. */
+/** Reasons that expire after a known time. */
 const TIMED: ReadonlySet<WaitReason> = new Set(['pad-starting', 'occupant-silent']);
 
-/** What only robots say that could admit. */
+/** Message kinds sent only by robots that can act as acceptors. */
 const OF_VOTERS: ReadonlySet<MessageKind> = new Set([
   'admit',
   'refuse',
@@ -51,13 +51,15 @@ interface Refusal {
 }
 
 export class WaitStatus {
-  /** Null while the robot does not wait. */
+  /** Null while the robot is not waiting. */
   private wait: Wait | null = null;
   private sinceMs = 0;
   private wasDocked = false;
-  /** By member: when it was last heard as an acceptor or a voter, or in any way if it is a controller. */
+  /**
+   * By member: when it was last heard as an acceptor or voter. For a controller, any frame counts.
+   */
   private readonly heardAtMs: number[] = [];
-  /** By pad: the last answer, if it was a refusal that lasts. */
+  /** By pad: the last answer, if it was a refusal with a lasting cause. */
   private readonly refusals: (Refusal | null)[] = [];
   private readonly member: Member;
   private readonly timing: Timing;
@@ -82,7 +84,7 @@ export class WaitStatus {
     const isOver = kind === 'exit' && this.refusals[message.pad]?.reason === 'occupant-silent';
     if (kind === 'admit' || isOver) this.refusals[message.pad] = null;
     if (kind !== 'refuse') return;
-    // A pad that is drained still serves others.
+    // A draining pad still serves other robots.
     if (message.reason === 'draining' && message.robot !== this.member.facts.self) return;
     const isOverdue = message.reason === 'occupied' && message.attempt === 0;
     const reason = isOverdue ? 'occupant-silent' : OF_REFUSALS[message.reason];
@@ -90,7 +92,7 @@ export class WaitStatus {
     this.refusals[message.pad] = reason ? { reason, untilMs: nowMs + lastsMs } : null;
   }
 
-  /** `pad`: the pad or corridor that the robot waits for, or null. Reports each change. */
+  /** `pad` is the pad or corridor that the robot is waiting for, or null. Emits each change. */
   update(pad: PadIndex | null, nowMs: number): void {
     const before = this.wait;
     if (pad === null) {
@@ -117,12 +119,12 @@ export class WaitStatus {
     return member.isJoining(pad) ? 'joining' : 'queue';
   }
 
-  /** Too few of the pad's acceptors were heard lately for a robot to be admitted. */
+  /** Whether too few of the pad's acceptors were heard recently to admit a robot. */
   private isSilent(pad: PadIndex, nowMs: number): boolean {
     const { member, timing } = this;
     const { roster, self, votes } = member.facts;
     const usualMs = SILENT_BEATS * timing.beatMs + 12 * memberCount(roster) * timing.staggerMs;
-    // While a robot is on the pad, its acceptors speak only at renewals, or when two are missing.
+    // While the pad is occupied, acceptors send only at renewals, or after two missed ones.
     const { docked, inside } = member.pads[pad]!.view;
     const isDocked = docked !== null || this.refusals[pad]?.reason === 'occupant-silent';
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;

@@ -1,10 +1,11 @@
 /**
- * The corridors on a robot's way, each of which has room for one robot.
+ * Acquires and releases the corridors on a robot's route. Each has room for one robot.
  *
- * A corridor is guarded as a pad is: by a token, acceptors and leases. A robot has its pad before it asks for the corridors that
- * lead there; it asks for these in the order of their names, one after the other, and drives when it has them all. On the pad it
- * has none of them, and asks again before it leaves. So whoever waits has only what comes before that in the order, and whoever
- * drives waits for nobody: there is no deadlock (protocol.md, "Admission").
+ * A corridor is guarded like a pad, by a token, acceptors and leases. A robot first gets its pad,
+ * then requests the corridors one by one in name order, and drives once it holds them all. It
+ * releases them when docked, and requests them again before leaving. A waiting robot therefore
+ * holds only resources earlier in the order, and a driving robot waits for none, so there is no
+ * deadlock (protocol.md, "Admission").
  */
 import {
   corridorsTo,
@@ -18,31 +19,31 @@ import type { BodyCommand, Place } from './body.ts';
 
 interface Parts {
   readonly roster: Roster;
-  /** Where the body is, by its last word. */
+  /** The body's last reported position. */
   readonly place: () => Place;
-  /** Hands an input to the protocol; what follows comes to `take`. */
+  /** Passes an input to the protocol. The outputs arrive at `handleOutput`. */
   readonly tell: (input: MemberInput) => void;
   /** Commands the body. */
   readonly drive: (command: BodyCommand) => void;
-  /** Gives up the approach that is under way. */
+  /** Aborts the current approach. */
   readonly turnRound: () => void;
 }
 
 export class Way {
   private readonly parts: Parts;
-  /** Of the pad that it is at or bound for. After a start it may stand on any. */
+  /** The corridors to the current or target pad. After a start, the robot may be on any pad. */
   private corridors: readonly PadIndex[];
-  /** Those that it may be in. */
+  /** The corridors that the robot holds. */
   private readonly had = new Set<PadIndex>();
-  /** Those of them whose lease is not renewed. */
+  /** The held corridors whose lease is no longer being renewed. */
   private readonly ending = new Set<PadIndex>();
-  /** The corridor that it waits for. */
+  /** The corridor that the robot is waiting for. */
   asked: PadIndex | null = null;
-  /** Told to the body as soon as it has all that it needs. */
+  /** The command to send once all required corridors are held. */
   private waiting: BodyCommand | null = null;
-  /** Where the body was told to go, until it says that it moves, or is there. */
+  /** The commanded destination, until the body reports that it is moving or has arrived. */
   private bound: Place | null = null;
-  /** The body was told to drive to a pad, and nothing else since. */
+  /** The last command sent to the body was `approach`. */
   private drivesIn = false;
   private ended = false;
 
@@ -52,8 +53,9 @@ export class Way {
   }
 
   /**
-   * A command for the body: at once, unless it leads into a corridor. Whoever has no lease any more does not turn round there either: its
-   * process was frozen, and the body may have come to the pad meanwhile.
+   * Sends a command to the body, deferring it if it leads into a corridor. Aborting an approach
+   * without a lease is deferred too: the process was frozen, and the body may have reached the pad
+   * meanwhile.
    */
   command(command: BodyCommand): void {
     const { roster, place, drive } = this.parts;
@@ -71,12 +73,12 @@ export class Way {
     }
   }
 
-  /** The body stands on this pad, perhaps not the one it was sent to; null when it cannot tell which. */
+  /** The body is on `pad`, which may not be the one it was sent to; null if unknown. */
   standsOn(pad: PadIndex | null): void {
     this.corridors = corridorsTo(this.parts.roster, pad);
   }
 
-  /** Takes what the protocol says of corridors. Returns whether it was that. */
+  /** Handles a protocol output if it concerns a corridor. Returns whether it did. */
   take(output: Output): boolean {
     if (!('pad' in output) || !isCorridor(this.parts.roster, output.pad)) return false;
     const { pad } = output;
@@ -97,7 +99,7 @@ export class Way {
     return true;
   }
 
-  /** Asks for what the body needs now, and gives back what it does not. To be called at the end of each step. */
+  /** Requests missing corridors and releases unneeded ones. Call at the end of each step. */
   settle(): void {
     if (this.ended) return;
     const place = this.parts.place();
@@ -111,7 +113,7 @@ export class Way {
     if (missing === null) this.setOut();
   }
 
-  /** The process ends. What the body may still be in is not given back: its lease runs out. */
+  /** Called on shutdown. Corridors that the body may still be in are left to expire. */
   end(): void {
     this.waiting = null;
     this.settle();
@@ -122,7 +124,7 @@ export class Way {
     return this.bound !== null || isMoving(this.parts.place());
   }
 
-  /** Nobody waits for a thing while it has one that comes later. */
+  /** Deadlock avoidance: never wait for a corridor while holding a later one. */
   private keepOrder(needed: readonly PadIndex[], missing: PadIndex): void {
     for (const pad of needed.slice(needed.indexOf(missing)))
       if (this.had.has(pad)) this.giveBack(pad);

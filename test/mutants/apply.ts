@@ -1,6 +1,6 @@
 /**
- * Breaks one rule of the core for the length of a process: the source is changed as it is loaded, and
- * nowhere else. The process must not have loaded the file before.
+ * Applies a mutant for the lifetime of a process. The source is changed in memory as it is loaded,
+ * so the process must not have loaded the file before.
  */
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -9,8 +9,8 @@ import type { Mutant } from './mutant.ts';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
- * From now on the mutant's file is loaded with its change.
- * @throws Error at the import of the file when what is to be replaced is not in it exactly once
+ * Registers a load hook that applies the mutant. Importing the file then throws unless it contains
+ * `find` exactly once.
  */
 export function register(mutant: Mutant): void {
   registerHooks({

@@ -1,6 +1,6 @@
 /**
- * The ground on which mutants are hunted unless they need another one: five robots that often meet at one
- * pad, every fault, and time for a storm and for what must follow its heal.
+ * The default scenario for hunting mutants: five robots that compete for one pad, all faults, and
+ * enough time for a storm and the recovery after it.
  */
 
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
@@ -18,7 +18,7 @@ const GROUND: Partial<Scenario> = {
 
 const BAD_DRIFT = 0.15;
 
-/** The scenario in which a mutant is looked for under one seed. */
+/** The scenario in which a mutant is hunted with this seed. */
 export function groundOf({ parts, badClocks = false }: Hunt, seed: number): Scenario {
   const clocks: Partial<Scenario> = badClocks
     ? { timing: { ...LAN_TIMING, drift: BAD_DRIFT }, drift: BAD_DRIFT }

@@ -1,4 +1,4 @@
-/** The hunt itself; it loads the core, which is broken by now. */
+/** The search behind hunt.ts. It loads the core, so import it only after applying the mutant. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { shrink, withoutChance } from '../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
@@ -7,9 +7,8 @@ import type { PromiseName, Scenario } from '../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../sim/scenario/write.ts';
 import type { Failure } from '../../sim/world/failure.ts';
 import { groundOf } from './ground.ts';
-import type { Caught } from './hunt.ts';
 import { leastDecisions } from './least.ts';
-import type { Hunt, Mutant } from './mutant.ts';
+import type { Caught, Hunt, Mutant } from './mutant.ts';
 
 const crypto = nodeCrypto;
 

@@ -1,16 +1,18 @@
-/** The fewest decisions that make a run fail, by trying all smaller choices: what a shrunk run is measured by. */
+/**
+ * Finds the minimal failing subset of decisions by brute force, to measure the shrinker against.
+ */
 
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** So many runs may be tried; more would take minutes. */
+/** The maximum number of runs. More would take minutes. */
 const MOST_TRIED = 120;
 const MOST_MS = 5000;
 
 /**
- * The smallest number of `decisions` that break `promise`, if it is below `length`; `length` when none is;
- * null when there are too many choices to try them all.
+ * The smallest number of `decisions` that violate `promise`, at most the length of the shrunk
+ * script. Null if there are too many subsets to try.
  */
 export function leastDecisions(
   shrunk: Scenario,

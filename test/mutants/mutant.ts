@@ -1,42 +1,46 @@
 /**
- * A mutant: one rule of protocol.md broken by a small change of the source, to show that the checks would
- * notice if it were. None of them ever ships (see apply.ts).
+ * A mutant is a small source change that breaks one rule of protocol.md, to show that the checks
+ * would notice. Mutants are applied only in memory (apply.ts).
  *
- * Nothing here may load the core: a mutant is applied before its file is loaded.
+ * This file must not load the core, because a mutant is applied before its file is loaded.
  */
 import type { FaultName } from '../../sim/faults/faults.ts';
 import type { PromiseName, Scenario } from '../../sim/scenario/scenario.ts';
 
 export interface Mutant {
   readonly name: string;
-  /** The rule that is broken: the section of protocol.md, in plain words. */
+  /** The broken rule, and its section in protocol.md. */
   readonly rule: string;
-  /** What the rule is there for; `cost` for the figures of section 10. */
+  /** The invariant that the rule protects; `cost` for the figures of section 10. */
   readonly endangers: PromiseName | 'cost';
-  /** From the root of the checkout. */
+  /** Relative to the repository root. */
   readonly file: string;
-  /** Stands exactly once in the file. */
+  /** Must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
-  /** Null when a test finds it, or only exhaustive search (test/sim/explore/mutants.test.ts). */
+  /**
+   * Null if a named test finds it, or only exhaustive search (test/sim/explore/mutants.test.ts).
+   */
   readonly hunt: Hunt | null;
-  /** The test that fails under it: its file, and a part of its name. */
+  /** The test that must fail: its file, and part of its name. */
   readonly test?: readonly [file: string, name: string];
 }
 
-/** Where the mutant shows itself in the simulator. */
+/** How to expose the mutant in the simulator. */
 export interface Hunt {
-  /** One of the seeds from 1 to this one breaks a promise, whichever. */
+  /** At least one seed from 1 to this value must violate some invariant. */
   readonly withinSeeds: number;
-  /** What differs from the common hunting ground (ground.ts). */
+  /** Overrides of the default scenario (hunt-scenario.ts). */
   readonly parts: Partial<Scenario>;
-  /** Clocks are so bad, and the profile's bound so wide, that the drift matters in every lease. */
+  /**
+   * Uses so much clock drift, with a matching bound in the timing, that it matters in every lease.
+   */
   readonly badClocks?: boolean;
-  /** More REQUEST frames per entry than this break the cost of section 10. */
+  /** More REQUEST frames per entry than this violate the cost bound of section 10. */
   readonly mostRequests?: number;
 }
 
-/** Found by one of so many seeds. */
+/** A hunt that must succeed within this many seeds. */
 export function within(withinSeeds: number, parts: Partial<Scenario> = {}): Hunt {
   return { withinSeeds, parts };
 }
@@ -44,13 +48,13 @@ export function within(withinSeeds: number, parts: Partial<Scenario> = {}): Hunt
 /** All robots are acceptors. */
 export const PASSIVE: Partial<Scenario> = { guard: 'robots' };
 
-/** Bodies so slow that it matters whether they leave in time; each robot comes early, and often. */
+/** Bodies slow enough that leaving in time matters. Each robot charges early and often. */
 export const SLOW_BODIES: Partial<Scenario> = {
   speed: 30,
   charging: { requestBelow: 5, chargeTo: 95, criticalBelow: 2 },
 };
 
-/** Batteries that last for ever: nobody runs empty, is rescued, and starts again with nothing amiss. */
+/** Batteries that never run empty, so no robot is rescued and restarted with a clean state. */
 export const HARDY: Partial<Scenario> = {
   charging: { requestBelow: 80, chargeTo: 95, criticalBelow: 10 },
   forMs: 180_000,
@@ -59,4 +63,25 @@ export const HARDY: Partial<Scenario> = {
 /** Only these faults. */
 export function only(...faults: FaultName[]): Partial<Scenario> {
   return { faults };
+}
+
+/** The result of a hunt, which hunt.ts prints as JSON. */
+export interface Caught {
+  readonly mutant: string;
+  /** Null if no seed caught the mutant. */
+  readonly seed: number | null;
+  /** `S1` .. `L3`, `crash` or `cost`. */
+  readonly promise: string | null;
+  readonly atMs: number;
+  readonly what: string;
+  /** The number of random decisions in the run. `length` is the number left after shrinking. */
+  readonly decisions: number;
+  readonly length: number;
+  /** The size of the minimal failing subset, by brute force; null if there are too many subsets. */
+  readonly least: number | null;
+  readonly tried: number;
+  readonly huntMs: number;
+  readonly shrinkMs: number;
+  /** The shrunk run as a scenario file. */
+  readonly text: string | null;
 }

@@ -14,7 +14,7 @@ import { run } from '../bin/run-roost.ts';
 import { WHOLE } from '../support/whole.ts';
 import { MUTANTS } from './catalogue.ts';
 import { groundOf } from './ground.ts';
-import type { Caught } from './hunt.ts';
+import type { Caught } from './mutant.ts';
 
 const PROGRAM = join(import.meta.dirname, 'hunt.ts');
 const AT_ONCE = 2;

@@ -1,6 +1,6 @@
 /**
- * Pads at which a turn failed, and for how long a robot keeps off each. The pause grows with every failure, so
- * that a dead pad or a blocked way is retried now and then.
+ * Per-pad exponential backoff after a failed turn. The delay is capped, so a dead pad or a blocked
+ * route is still retried periodically.
  */
 import type { PadIndex } from '../../protocol/index.ts';
 
@@ -11,17 +11,17 @@ interface Failed {
 
 export type BackOff = ReadonlyMap<PadIndex, Failed>;
 
-/** Stands for all pads when the robot itself is the cause. */
+/** The key for a backoff from all pads, used when the robot itself caused the failure. */
 export const EVERY_PAD: PadIndex = -1;
 
 export const NO_BACK_OFF: BackOff = new Map();
 
-/** The first time it keeps off for as long as it took to notice, then twice as long, at most so many times. */
+/** The first delay equals the time to detect the failure. It then doubles, up to this factor. */
 const MOST_TIMES = 8;
-/** Somebody may have mended it within this. */
+/** The maximum delay: an operator may have fixed the pad by then. */
 const LONGEST_MS = 30 * 60_000;
 
-/** The turn has failed, which took `noticedMs` to notice. */
+/** Records a failed turn whose failure took `noticedMs` to detect. */
 export function padFailed(
   known: BackOff,
   pad: PadIndex,
@@ -33,7 +33,7 @@ export function padFailed(
   return new Map(known).set(pad, { times, untilMs: nowMs + forMs });
 }
 
-/** The pad gives charge: whatever was wrong is over. */
+/** Clears the backoff, because the pad has delivered charge. */
 export function padWorks(known: BackOff, pad: PadIndex): BackOff {
   if (!known.has(pad) && !known.has(EVERY_PAD)) return known;
   const rest = new Map(known);
@@ -47,7 +47,7 @@ export function isKeptOff(known: BackOff, pad: PadIndex, nowMs: number): boolean
   return lasts(pad) || lasts(EVERY_PAD);
 }
 
-/** When it may try the next of these pads again; null when it keeps off none of them. */
+/** When the earliest active backoff expires; null if none is active. */
 export function nextTryMs(known: BackOff, nowMs: number): number | null {
   const ends = [...known.values()].map(({ untilMs }) => untilMs).filter((endMs) => endMs > nowMs);
   return ends.length === 0 ? null : Math.min(...ends);

@@ -1,8 +1,9 @@
 /**
- * All that one robot has learned of its battery, of the way to the pad and of the pads themselves, and what follows
- * from it: when to ask, which pad to ask for, and how far to charge.
+ * Holds what one robot has learned about its battery, its travel times and the pads, and derives
+ * when to request a pad and how far to charge.
  *
- * It only thinks. What is done stands in robot-state-machine.ts; the single rules stand in the files beside this one.
+ * The planner only advises: robot-state-machine.ts acts. The individual rules are in the other
+ * files of this folder.
  */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
@@ -25,39 +26,49 @@ import {
   untilCriticalMs,
   untilEmptyMs,
 } from './consumption.ts';
-import { givesUpAtMs, howFar, type Others, type Verdict } from './how-far.ts';
-import { addTime, fade, idleShareOf, NEVER_IDLE } from './idle-share.ts';
+import { givesUpAtMs, howFar, type Others, patienceMs, type Verdict } from './how-far.ts';
 import { type Charging, midpointOf } from './levels.ts';
-import { HeardTurns } from './turns.ts';
-import { learnTime, longestMs, UNKNOWN_TIME, type UsualTime, usualMs } from './usual-time.ts';
+import { addTime, fade, idleShareOf, NEVER_IDLE } from './policy.ts';
+import {
+  HeardTurns,
+  learnTime,
+  longestMs,
+  UNKNOWN_TIME,
+  type UsualTime,
+  usualMs,
+} from './usual-time.ts';
 import { beginVisit, gainOf, goOn, PROOF_PERCENT, paused, type Visit } from './visit.ts';
-import { expectedWaitMs, visitMs } from './wait.ts';
-import { asksForPad } from './when-to-ask.ts';
-import { patienceMs } from './when-to-leave.ts';
+import { asksForPad, expectedWaitMs, visitMs } from './when-to-ask.ts';
 
-/** So much longer than usual the way is taken to be: a pad that stands empty costs others more than this robot a few minutes of work. */
+/**
+ * Safety factor on the travel time. An idle pad costs the swarm more than a few minutes of lost
+ * work cost this robot.
+ */
 const MARGIN = 1.5;
-/** What is left of the slowest trip after each faster one. */
+/** Decay factor applied to the slowest trip on every later trip. */
 const SLOWEST_FADES = 0.9;
-/** The first trips may all have begun beside the pad, so until then none counts as shorter than `FIRST_TRIPS_MS`. */
+/**
+ * The first trips may all have started next to the pad, so until this many are known, the estimate
+ * is at least `FIRST_TRIPS_MS`.
+ */
 const FIRST_TRIPS = 3;
 const FIRST_TRIPS_MS = 12_000;
-/** The first pause after a failed turn is as long as that turn, up to this. */
+/** The first backoff after a failed turn equals the length of that turn, up to this limit. */
 const FIRST_PAUSE_MS = 120_000;
 
 export class ChargePlanner {
-  /** When the verdict may change though nothing happens; null away from the pad. */
+  /** When the verdict may change without new input; null while not docked. */
   verdictDueMs: number | null = null;
   private readonly levels: Charging;
   private consumption: Consumption = NOTHING_LEARNED;
   private travel = UNKNOWN_TIME;
-  /** The same, when it was called from work and not from near the pad. */
+  /** Like `travel`, but only for trips that started at work rather than near the pad. */
   private travelFromWork = UNKNOWN_TIME;
   private slowestTripMs = 0;
-  /** By pad. */
+  /** Travel time by pad. */
   private readonly ways = new Map<PadIndex, UsualTime>();
   private turns = UNKNOWN_TIME;
-  /** Turns of others. */
+  /** Turn durations overheard on the radio. */
   readonly heard = new HeardTurns();
   private backOff: BackOff = NO_BACK_OFF;
   private visit: Visit | null = null;
@@ -66,7 +77,7 @@ export class ChargePlanner {
   private turnSinceMs: number | null = null;
   private leftAt: number | null = null;
   private idleness = NEVER_IDLE;
-  /** When the pad's controller was last found not to answer; null while it does. */
+  /** When the pad's controller was last found unreachable; null while it responds. */
   private outOfReachAtMs: number | null = null;
   private lookedAtMs: number | null = null;
 
@@ -74,7 +85,7 @@ export class ChargePlanner {
     this.levels = levels;
   }
 
-  /** The body has reported something new, while it was busy with `activity`. */
+  /** Learns from a body report. `activity` is what the battery was being used for. */
   look(report: BodyReport, activity: Activity, nowMs: number): void {
     this.consumption = learnConsumption(this.consumption, nowMs, report.batteryPercent, activity);
     const tookMs = nowMs - (this.lookedAtMs ?? nowMs);
@@ -83,7 +94,7 @@ export class ChargePlanner {
     if (this.visit) this.visit = goOn(this.visit, nowMs, report);
   }
 
-  /** Its turn has come: it may drive to the pad, from its work or from where it waited, unless it `isThere`. */
+  /** The turn was granted. No trip is measured if the robot is already docked (`isThere`). */
   turnBegins(nowMs: number, fromWork: boolean, isThere = false): void {
     this.turnSinceMs = nowMs;
     this.setOutAtMs = isThere ? null : nowMs;
@@ -102,14 +113,14 @@ export class ChargePlanner {
     this.visit = beginVisit(nowMs, report);
   }
 
-  /** It is off the contacts, or about to leave them. */
+  /** The robot is off the contacts, or about to leave them. */
   undocked(): void {
     this.visit = null;
     this.verdictDueMs = null;
     this.outOfReachAtMs = null;
   }
 
-  /** Its turn is over; the pad is free for others. */
+  /** The turn is over, and the pad is free for other robots. */
   turnEnds(percent: number | null, nowMs: number): void {
     if (this.turnSinceMs !== null && this.setOutAtMs === null)
       this.turns = learnTime(this.turns, nowMs - this.turnSinceMs);
@@ -119,7 +130,7 @@ export class ChargePlanner {
     this.idleness = fade(this.idleness);
   }
 
-  /** Until the battery is empty, if it waits; null while it does not know. */
+  /** Time until the battery is empty if the robot has to wait; null if unknown. */
   emptyMs(percent: number | null): number | null {
     return percent === null ? null : untilEmptyMs(this.consumption, percent, this.levels);
   }
@@ -128,19 +139,19 @@ export class ChargePlanner {
     return idleShareOf(this.idleness);
   }
 
-  /** How long one robot has the pad, as a rule; null while nothing is known of it. */
+  /** Typical time for which one robot occupies a pad; null if unknown. */
   get visitMs(): number | null {
     const { consumption, levels } = this;
     const learnedMs = usualMs(this.turns) ?? usualMs(this.heard.usual);
     return visitMs(learnedMs, gainPerMs(consumption), longestMs(this.travel), levels);
   }
 
-  /** With more it asks for no pad, however long the queues are. */
+  /** Above the midpoint the robot never requests a pad, however long the queues are. */
   mayAsk(percent: number | null): boolean {
     return percent !== null && percent <= midpointOf(this.levels);
   }
 
-  /** Whether the battery calls for a pad; `ahead` robots would come before this one. */
+  /** Whether to request a pad now, with `ahead` robots before this one. */
   asks(percent: number | null, ahead: number): boolean {
     if (percent === null) return false;
     const travelMs = longestMs(this.travel);
@@ -153,8 +164,9 @@ export class ChargePlanner {
   }
 
   /**
-   * How long the way to this pad will take once it is called there; null while that is not known. `reachMs`: how far it is now,
-   * where the body knows: it comes nearer while the robots `ahead` have their visits.
+   * Expected travel time to the pad once the turn is granted; null if unknown. `reachMs` is the
+   * body's estimate from its current position. The robot can move closer while the robots `ahead`
+   * charge.
    */
   wayMs(pad: PadIndex, ahead: number, reachMs: number | undefined): number | null {
     if (reachMs === undefined) return usualMs(this.ways.get(pad) ?? UNKNOWN_TIME);
@@ -162,8 +174,8 @@ export class ChargePlanner {
   }
 
   /**
-   * The robot on this pad, after which it is this one's turn, may leave before this one could be there, if it set out only then.
-   * `reachMs`: how far the pad is, where the body knows.
+   * Whether the next robot in the queue should move closer now, because the current occupant may
+   * leave before it could arrive. `reachMs` is the body's travel estimate, if any.
    */
   shouldComeNear(pad: PadIndex, reachMs: number | undefined, nowMs: number): boolean {
     const sinceMs = this.heard.sinceMs(pad);
@@ -173,7 +185,7 @@ export class ChargePlanner {
     return nowMs + MARGIN * wayMs >= sinceMs + visitMs;
   }
 
-  /** The longest trip to expect, from what the body states and what was learned; null while neither is known. */
+  /** The longest expected trip, from the body's estimate and past trips; null without either. */
   tripMs(reachMs: number | undefined): number | null {
     const { slowestTripMs, travel } = this;
     if (reachMs !== undefined) return Math.max(reachMs, slowestTripMs);
@@ -181,12 +193,12 @@ export class ChargePlanner {
     return Math.max(slowestTripMs, travel.samples < FIRST_TRIPS ? FIRST_TRIPS_MS : 0);
   }
 
-  /** Percent per millisecond that the robot draws at work; null while that is not known. */
+  /** Discharge rate at work, in percent per millisecond; null if unknown. */
   get drawPerMs(): number | null {
     return drawPerMs(this.consumption);
   }
 
-  /** Whether it keeps off this pad for a while, after a turn that failed. */
+  /** Whether the robot is avoiding this pad after a failed turn. */
   keepsOff(pad: PadIndex, nowMs: number): boolean {
     return isKeptOff(this.backOff, pad, nowMs);
   }
@@ -195,19 +207,21 @@ export class ChargePlanner {
     return nextTryMs(this.backOff, nowMs);
   }
 
-  /** This visit has charged the battery. */
+  /** Whether the current visit has charged the battery. */
   get hasGained(): boolean {
     return this.visit !== null && gainOf(this.visit) >= PROOF_PERCENT;
   }
 
-  /** Time in which the pad's controller does not answer is not held against the pad. */
+  /**
+   * Time during which the pad's controller is unreachable does not count toward charge timeouts.
+   */
   noteReach(isInReach: boolean, nowMs: number): void {
     if (this.visit && this.outOfReachAtMs !== null)
       this.visit = paused(this.visit, this.outOfReachAtMs, nowMs);
     this.outOfReachAtMs = isInReach ? null : nowMs;
   }
 
-  /** What to do on the pad now. */
+  /** Decides whether to stay on the pad, and updates `verdictDueMs`. */
   verdict(percent: number | null, others: Others, nowMs: number, isSaturated = false): Verdict {
     const { visit, levels } = this;
     if (!visit) return 'stay';
@@ -218,21 +232,24 @@ export class ChargePlanner {
     return howFar(onPad, nowMs);
   }
 
-  /** The pad has shown in this visit that it works: whatever was wrong with it is over. */
+  /** Clears the pad's backoff if this visit has charged the battery. Returns whether it has. */
   noteProof(pad: PadIndex): boolean {
     if (!this.hasGained) return false;
     this.backOff = padWorks(this.backOff, pad);
     return true;
   }
 
-  /** Nothing more flowed in this visit. A battery that pauses would do so on any pad. */
+  /**
+   * Backs off after charging stalled. A paused battery would pause anywhere, so it affects all
+   * pads.
+   */
   gaveNothing(pad: PadIndex, verdict: 'no-charge' | 'no-gain' | 'paused', nowMs: number): void {
     const { dry, flat } = patienceMs(gainPerMs(this.consumption));
     const where = verdict === 'paused' && this.visit?.isPaused ? EVERY_PAD : pad;
     this.backOff = padFailed(this.backOff, where, verdict === 'no-gain' ? flat : dry, nowMs);
   }
 
-  /** The robot has not reached the pad in this turn. */
+  /** Backs off because the robot did not reach the pad in this turn. */
   didNotArrive(pad: PadIndex, nowMs: number): void {
     const spentMs = Math.min(nowMs - (this.turnSinceMs ?? nowMs), FIRST_PAUSE_MS);
     this.backOff = padFailed(this.backOff, pad, spentMs, nowMs);

@@ -1,18 +1,20 @@
 /**
- * A gauge that goes by voltage reads too high on the charger. That cannot be told from a
- * recalibration until the reading falls back after undocking, so the first such charge ends early.
- * Later charges subtract what was measured then.
+ * Estimates the bias of a voltage-based gauge, which reads too high on the charger. The bias looks
+ * like a recalibration until the reading falls back after undocking, so the first such charge ends
+ * early. Later charges subtract the measured bias.
  */
 
-/** A rise or fall of this many points is too fast for a battery, within the times below. */
+/** A change of this many percentage points within the times below is too fast to be real. */
 export const JUMP = 10;
-/** In multiples of `settleMs`: a filtered gauge needs a while to rise, and to begin and end its fall. */
+/**
+ * In multiples of `settleMs`: a filtered gauge needs time to rise, and to start and end its fall.
+ */
 const RISE_SETTLES = 3;
 const FALL_SETTLES = 5;
-/** A gradual fall has less time, or a battery that drains quickly would pass for one. */
+/** A gradual fall gets a shorter window, or a fast discharge would be mistaken for one. */
 const RAMP_SETTLES = 2;
 const MEASURE_SETTLES = 20;
-/** A battery does not leave the pad with less than it came with, give or take this. */
+/** A battery never leaves the pad with less than it arrived with, within this tolerance. */
 const NOISE = 5;
 
 interface Docking {
@@ -21,7 +23,7 @@ interface Docking {
   peak: number;
   /** When the reading first rose. */
   roseAtMs: number | null;
-  /** What it has gained too quickly. */
+  /** The part of the gain that was too fast to be real. */
   rise: number;
   hasJumped: boolean;
   undockedAtMs: number | null;
@@ -34,7 +36,7 @@ function dockingFrom(from: number): Docking {
 }
 
 export class ChargerLift {
-  /** By how much the charger lifts the reading; 0 for a gauge that has not shown this. */
+  /** The bias in percentage points; 0 if the gauge has shown none. */
   points = 0;
   private docking: Docking | null = null;
   private readonly settleMs: number;
@@ -43,12 +45,12 @@ export class ChargerLift {
     this.settleMs = settleMs;
   }
 
-  /** The level that a reading stands for. */
+  /** The battery level for a reading, corrected for the bias. */
   levelOf(reading: number): number {
     const { docking, points } = this;
     if (points === 0 || docking?.undockedAtMs !== null) return reading;
     const { from, peak, rise, hasJumped } = docking;
-    // A lift that has shrunk or gone would otherwise hide the charge, and so never be unlearned.
+    // A bias that has shrunk or vanished would otherwise hide the charge and never be unlearned.
     const lift = hasJumped || rise < JUMP ? Math.min(points, rise) : points;
     return Math.max(from, peak - lift);
   }
@@ -60,7 +62,7 @@ export class ChargerLift {
     return docking.rise >= JUMP && !docking.hasFallen;
   }
 
-  /** The reading may be following the charger, so it says nothing about rates. */
+  /** Whether the reading may be following the charger's voltage, and so is useless for rates. */
   isMoving(nowMs: number): boolean {
     const { docking, settleMs } = this;
     if (!docking) return false;
@@ -70,7 +72,7 @@ export class ChargerLift {
       : hasFallen;
   }
 
-  /** The believed reading has gone from `before` to `reading`, which may be the same. */
+  /** The accepted reading has changed from `before` to `reading`. The two may be equal. */
   update(before: number, reading: number, isDocked: boolean, nowMs: number): void {
     if (isDocked) this.noteOnPad(before, reading, nowMs);
     else if (this.docking) this.noteAfterwards(this.docking, before, reading, nowMs);
@@ -78,7 +80,7 @@ export class ChargerLift {
 
   private noteOnPad(before: number, reading: number, nowMs: number): void {
     if (this.docking?.undockedAtMs !== null) this.docking = dockingFrom(before);
-    // The charger has gone off, so the reading is the level again.
+    // The charger has switched off, so the reading is the true level again.
     else if (this.points > 0 && before - reading >= JUMP) this.docking = dockingFrom(reading);
     const { docking } = this;
     const step = reading - docking.peak;
@@ -99,12 +101,12 @@ export class ChargerLift {
       return;
     }
     const fall = peak - reading;
-    // A gauge that rises gradually also falls gradually; a sudden drop is another battery.
+    // A gauge that rises gradually also falls gradually; a sudden drop means a battery swap.
     const isAlike = hasJumped || before - reading < JUMP;
     const isQuick =
       before - reading >= JUMP || nowMs - docking.undockedAtMs <= RAMP_SETTLES * this.settleMs;
     if (!isAlike || reading <= from - NOISE) {
-      // It has fallen below where it began, so the fall was real.
+      // The reading is below its level at docking, so the fall was real.
       if (hasFallen && before - reading < JUMP && isQuick) this.points = 0;
       this.docking = null;
     } else if ((hasFallen || isQuick) && rise >= JUMP && fall >= Math.max(JUMP, rise / 2)) {

@@ -1,10 +1,10 @@
 /**
- * What this robot draws while it works and while it rests, and what a pad gives it: learned from its own reports,
- * since no two robots and no two batteries are alike.
+ * The robot's discharge rates at work and at rest, and its charge rate on a pad. They are learned
+ * from its own reports, because robots and batteries differ.
  */
 import { atMostPerMsOf, lookAtGauge, lookAway, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
 
-/** What the battery is doing; null while that is mixed, as on the way to a pad. */
+/** What the battery is used for; null while the load is mixed, as on the way to a pad. */
 export type Activity = 'working' | 'resting' | 'charging' | null;
 
 export interface Consumption {
@@ -19,7 +19,7 @@ export const NOTHING_LEARNED: Consumption = {
   charging: UNKNOWN_RATE,
 };
 
-/** What is known after another report. */
+/** Updates the rates with one report. Returns the same object if nothing changed. */
 export function learnConsumption(
   known: Consumption,
   atMs: number,
@@ -38,12 +38,12 @@ export function learnConsumption(
   return isNews ? { working, resting, charging } : known;
 }
 
-/** Percent per millisecond that the pad gives, or null while that is not known. */
+/** Charge rate in percent per millisecond; null if unknown. */
 export function gainPerMs({ charging }: Consumption): number | null {
   return perMsOf(charging);
 }
 
-/** Percent per millisecond that the robot draws at work, or null while that is not known. */
+/** Discharge rate at work in percent per millisecond; null if unknown. */
 export function drawPerMs({ working }: Consumption): number | null {
   return perMsOf(working);
 }
@@ -58,9 +58,11 @@ export function untilEmptyMs(
 }
 
 /**
- * How long until the battery is critical, if the robot works on until it has to ask, and rests from then on. Null
- * while it does not know what it draws at work. At rest it is taken to draw as much as it may do by what was seen: a
- * robot that rests seldom would take hours to learn more, and one that has never rested may draw as much as at work.
+ * Time until the battery is critical if the robot works down to `requestBelow` and then rests. Null
+ * while the rate at work is unknown.
+ *
+ * The resting rate is taken as the upper bound seen so far: a robot that rarely rests would need
+ * hours to learn it, and one that has never rested may draw as much as at work.
  */
 export function untilCriticalMs(
   { working, resting }: Consumption,

@@ -1,32 +1,31 @@
 /**
- * The battery level that a robot believes, from readings that sag, spike, vanish, or rise with the
- * charger's voltage. All durations are multiples of `settleMs`, so they scale with a fast simulation.
+ * Filters battery readings that sag, spike, vanish, or rise with the charger's voltage. All
+ * durations are multiples of `settleMs`, so they scale with a fast simulation.
  */
 import { ChargerLift, JUMP } from './charger-lift.ts';
 
-/** What is wrong with a gauge. */
 export type GaugeProblem = 'silent' | 'biased' | 'erratic';
 
-/** No battery moves this many points between two readings, so such a step has to last. */
+/** No battery moves this many points between two readings, so such a step must persist to count. */
 const STEP = 5;
-/** A gauge is erratic after this many jumps that did not last, within `ERRATIC_SETTLES`. */
+/** A gauge is erratic after this many transient jumps within `ERRATIC_SETTLES`. */
 const ERRATIC_JUMPS = 5;
 const ERRATIC_SETTLES = 200;
 const FULL = 100;
 
 interface Doubt {
   readonly sinceMs: number;
-  /** Of the reading from the believed one; null for a missing reading. */
+  /** The new reading minus the accepted one; null for a missing reading. */
   readonly step: number | null;
 }
 
 export class Gauge {
-  /** When the believed level changed last. */
+  /** When the accepted reading last changed. */
   changedAtMs = Number.NEGATIVE_INFINITY;
   readonly lift: ChargerLift;
   private reading: number | null;
   private doubt: Doubt | null = null;
-  /** Since when a gauge that once worked has had no reading, in a body without a fault. */
+  /** When a previously working gauge stopped reporting. Null while the body has a fault. */
   private missingSinceMs: number | null = null;
   private hasWorked: boolean;
   private isSilent = false;
@@ -44,7 +43,7 @@ export class Gauge {
     return this.reading === null ? null : this.lift.levelOf(this.reading);
   }
 
-  /** The charger holds the reading at its top, so the gauge shows no further charge. */
+  /** The charger holds the reading at its maximum, so the gauge shows no further charge. */
   get isSaturated(): boolean {
     return this.lift.points > 0 && (this.reading ?? 0) >= FULL;
   }
@@ -55,7 +54,7 @@ export class Gauge {
     return this.jumpsAtMs.length >= ERRATIC_JUMPS ? 'erratic' : null;
   }
 
-  /** When `update` has to be called again with the same reading; infinite for never. */
+  /** When `update` must be called again with the same reading; infinite for never. */
   get dueMs(): number {
     const { doubt, missingSinceMs, isSilent, settleMs } = this;
     const sinceMs = doubt?.sinceMs ?? (isSilent ? null : missingSinceMs);

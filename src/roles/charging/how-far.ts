@@ -1,43 +1,43 @@
 /**
- * How far a robot charges: up to what the swarm's file says; less when the battery is full though the gauge says
- * less, when another robot is about to run empty and this one has enough, and when nothing flows.
+ * Decides when a docked robot stops charging. The target is `chargeTo`. The robot leaves earlier if
+ * the battery is full below that reading, if other robots need the pad and it has enough, or if
+ * charging has stalled, so that it neither stays on a dead pad nor blocks a working one.
  */
 import { type Charging, midpointOf } from './levels.ts';
 import { gainOf, PROOF_PERCENT, type Visit } from './visit.ts';
-import { driesUpAtMs, MAX_PAUSE_MS } from './when-to-leave.ts';
 
 export type Verdict =
   | 'stay'
-  /** As much as it wants. */
+  /** The target level is reached. */
   | 'full'
-  /** It has enough, and more than this does not go in. */
+  /** The level is sufficient and has stopped rising. */
   | 'flat'
-  /** It has enough, and another robot is about to run empty. */
+  /** The level is sufficient, and another robot is about to run empty. */
   | 'give-way'
-  /** The charge has stopped early, and the pad is not to blame. */
+  /** Charging stopped early, through no fault of the pad. */
   | 'paused'
-  /** The pad gives nothing. */
+  /** The pad delivers no charge. */
   | 'no-charge'
-  /** A sensor says that charge flows, and the gauge stands still all the same. */
+  /** A sensor reports charging current, but the gauge does not rise. */
   | 'no-gain';
 
 export interface OnPad extends Others {
   readonly percent: number | null;
   readonly visit: Visit;
   readonly levels: Charging;
-  /** Percent per millisecond that a pad usually gives; null while that is not known. */
+  /** The learned charge rate in percent per millisecond; null if unknown. */
   readonly gainPerMs: number | null;
-  /** The gauge is at its top, and shows no further charge. */
+  /** The gauge is at its maximum and shows no further charge. */
   readonly isSaturated?: boolean;
 }
 
-/** What those who wait for this pad change. */
+/** Demand from the robots that are waiting for this pad. */
 export interface Others {
-  /** One of them is about to run empty. */
+  /** A waiting robot is about to run empty. */
   readonly urgentWaits: boolean;
-  /** Any robot waits. */
+  /** At least one robot is waiting. */
   readonly isWanted?: boolean;
-  /** With so much, in percent, this robot leaves for them; `chargeTo` without it. */
+  /** The level in percent at which this robot leaves. Defaults to `chargeTo`. */
   readonly goal?: number;
 }
 
@@ -55,7 +55,9 @@ export function howFar(onPad: OnPad, nowMs: number): Verdict {
   return hasGained ? 'paused' : 'no-charge';
 }
 
-/** When the robot leaves if nothing more flows. It waits out a pause while nobody needs the pad. */
+/**
+ * When the robot leaves if charging makes no progress. It waits out a pause if no robot is queued.
+ */
 export function givesUpAtMs(onPad: OnPad): number {
   const {
     percent,
@@ -68,4 +70,67 @@ export function givesUpAtMs(onPad: OnPad): number {
   } = onPad;
   const atMs = driesUpAtMs(visit, gainPerMs, isSaturated ? goal - (percent ?? goal) : 0);
   return visit.isPaused && !isWanted ? atMs + MAX_PAUSE_MS : atMs;
+}
+
+/** A queue of up to this length does not lower the target level. */
+const FEW = 1;
+/** With this many more robots waiting, the target level reaches the midpoint. */
+const MANY = 4;
+
+/**
+ * The target level in percent while `waiting` robots are queued. Partial charges shorten the queue,
+ * but robots also return sooner, so the target never falls below the midpoint.
+ */
+export function goalOf(levels: Charging, waiting: number): number {
+  const { chargeTo } = levels;
+  const share = Math.min(Math.max(waiting - FEW, 0) / MANY, 1);
+  return chargeTo - share * (chargeTo - midpointOf(levels));
+}
+
+/** The timeout when a sensor reports no current: the usual time to charge this many percent. */
+const DRY_PERCENT = 2;
+/** The timeout when only the gauge shows progress. Gauges lag, and may dip as a charger starts. */
+const FLAT_PERCENT = 5;
+/** A relay, a charger and a filter settle within this time, however fast the battery charges. */
+const LEAST_MS = 5000;
+/**
+ * Used until the charge rate is known. Chargers that test the battery first take less than this.
+ */
+const DRY_UNLEARNED_MS = 60_000;
+/** A third of a typical 30-minute visit, in which a working gauge will have moved. */
+const FLAT_UNLEARNED_MS = 600_000;
+
+/** A typical visit, for a saturated gauge that shows no progress. */
+const BLIND_UNLEARNED_MS = 30 * 60_000;
+/** A hot battery has cooled down after this time. */
+export const MAX_PAUSE_MS = 30 * 60_000;
+
+/** A longer timeout could only come from a wrongly learned rate. */
+const MOST_MS = 3_600_000;
+
+/** How long a sensor may report no current (`dry`), and the gauge may stay unchanged (`flat`). */
+export function patienceMs(gainPerMs: number | null): {
+  readonly dry: number;
+  readonly flat: number;
+} {
+  if (gainPerMs === null || gainPerMs <= 0)
+    return { dry: DRY_UNLEARNED_MS, flat: FLAT_UNLEARNED_MS };
+  const wait = (percent: number): number =>
+    Math.min(Math.max(percent / gainPerMs, LEAST_MS), MOST_MS);
+  return { dry: wait(DRY_PERCENT), flat: wait(FLAT_PERCENT) };
+}
+
+/**
+ * When charging counts as stalled unless it progresses; infinite if nothing measures progress.
+ * `blindPercent` is the remaining charge that a saturated gauge cannot show.
+ */
+export function driesUpAtMs(visit: Visit, gainPerMs: number | null, blindPercent = 0): number {
+  const { gainedAtMs, dryAtMs, mostPercent } = visit;
+  const { dry, flat: usual } = patienceMs(gainPerMs);
+  const blindMs = gainPerMs ? blindPercent / gainPerMs : BLIND_UNLEARNED_MS;
+  const flat = blindPercent > 0 ? Math.max(usual, blindMs) : usual;
+  // A robot without a gauge stays until an operator ends the visit.
+  const flatAtMs = mostPercent === null ? Number.POSITIVE_INFINITY : gainedAtMs + flat;
+  // A trickle may be below the sensor's threshold, so a rising gauge also counts as progress.
+  return dryAtMs === null ? flatAtMs : Math.min(flatAtMs, Math.max(dryAtMs, gainedAtMs) + dry);
 }

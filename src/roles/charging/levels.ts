@@ -1,25 +1,56 @@
-import type { PolicyName } from './policy.ts';
+/** The battery thresholds of a swarm, and what they mean for a robot's urgency and parking. */
+import type { Urgency } from '../../protocol/index.ts';
+import type { BodyReport } from '../body.ts';
+import { MOST_URGENT, type PolicyName } from './policy.ts';
 
-/** The battery levels of a swarm, in percent (`charging` in swarm.yaml), and what follows from them. */
+/** A swarm's charging settings (`charging` in swarm.yaml). Levels are in percent. */
 export interface Charging {
-  /** At or below this a robot asks for a pad. */
+  /** At or below this level a robot requests a pad. */
   readonly requestBelow: number;
-  /** With so much it leaves the pad. */
+  /** At this level a robot leaves the pad. */
   readonly chargeTo: number;
-  /** Whose turn is next; `level` without it. */
+  /** The queueing policy. Defaults to `level`. */
   readonly policy?: PolicyName | undefined;
-  /** At or below this it parks, wherever it is, and calls. */
+  /** At or below this level a robot parks where it is and raises an alarm. */
   readonly criticalBelow: number;
-  /** The longest approach to a pad. Without it the limit follows from the stated or learned travel time. */
+  /** The approach timeout. By default it is derived from the reported or learned travel time. */
   readonly approachMs?: number | undefined;
-  /** How long a surprising reading must last before it is believed; `SETTLE_MS` without it. */
+  /** How long an unexpected reading must persist to be accepted. Defaults to `SETTLE_MS`. */
   readonly settleMs?: number | undefined;
 }
 
-/** Longer than a battery sags when motors start, and than a contact bounces. */
+/** Longer than contact bounce, and than the voltage sag when motors start. */
 export const SETTLE_MS = 3000;
 
-/** Enough to work with for a good while, though not full: half of what a visit usually gives. */
+/** The level after half a normal charge: not full, but enough to work for a while. */
 export function midpointOf({ requestBelow, chargeTo }: Charging): number {
   return (requestBelow + chargeTo) / 2;
+}
+
+/**
+ * Maps the range from `requestBelow` down to `criticalBelow` to four urgency classes. A robot with
+ * an unknown level is not urgent: it requests a pad only on an operator's command.
+ */
+export function urgencyOf(percent: number | null, levels: Charging): Urgency {
+  const { requestBelow, criticalBelow } = levels;
+  const share = ((percent ?? requestBelow) - criticalBelow) / (requestBelow - criticalBelow);
+  if (share <= 0) return MOST_URGENT;
+  return share > 2 / 3 ? 0 : share > 1 / 3 ? 1 : 2;
+}
+
+/** Hysteresis: a parked robot's battery recovers slightly, which does not make it fit to work. */
+const RECOVERED_PERCENT = 2;
+
+/**
+ * Whether the body reports a broken battery sensor. The robot then parks, because it cannot tell
+ * how close to critical it is. Without an alarm, the first reading may just be pending.
+ */
+export function isGaugeLost({ batteryPercent, alarm }: BodyReport): boolean {
+  return batteryPercent === null && alarm !== null;
+}
+
+/** Whether the robot must park. `was` is the previous result, which a missing reading keeps. */
+export function isCritical(percent: number | null, levels: Charging, was: boolean): boolean {
+  if (percent === null) return was;
+  return percent <= levels.criticalBelow + (was ? RECOVERED_PERCENT : 0);
 }

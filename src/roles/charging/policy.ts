@@ -1,37 +1,40 @@
 /**
- * Whose turn is next: how urgently a robot asks for a pad, by the policy of its swarm. The queue lets the more urgent past the less
- * urgent, and each only so often (L2), so robots that follow different policies endanger nobody.
+ * Queueing policies: each one computes the urgency of a robot's request. The queue lets urgent
+ * robots overtake, but only a bounded number of times (L2), so mixing policies in a swarm is safe.
  */
 import type { Urgency } from '../../protocol/index.ts';
-import { MOST_URGENT } from './urgency.ts';
 
-/** What a robot knows of its own case; each policy asks only for what it goes by. */
+/** The urgency of a robot that is about to run empty. */
+export const MOST_URGENT: Urgency = 3;
+
+/** The inputs of a policy. Each policy reads only the fields that it needs. */
 export interface Need {
-  /** As its level alone says. */
+  /** The urgency from the battery level alone. */
   readonly byLevel: Urgency;
-  /** Until its battery is empty, if it waits; null while it does not know. */
+  /** Time until the battery is empty if the robot has to wait; null if unknown. */
   readonly emptyMs: number | null;
-  /** How long one robot has the pad, as a rule; null while it does not know. */
+  /** Typical time for which one robot occupies a pad; null if unknown. */
   readonly visitMs: number | null;
-  /** The part of its time lately, from 0 to 1, for which it stood waiting and did not work. */
+  /** The fraction of recent time, from 0 to 1, that the robot spent waiting instead of working. */
   readonly idleShare: number;
 }
 
 export interface Policy {
   readonly urgencyOf: (need: Need) => Urgency;
-  /**
-   * Robots look ahead for the whole swarm: they say so whenever they become more urgent, and charge less while many wait.
-   */
+  /** Robots announce every increase in urgency, and charge less while the queue is long. */
   readonly looksAhead: boolean;
 }
 
-/** Who has time for fewer visits of others than this, for the classes 3, 2 and 1. */
+/** Thresholds for urgency 3, 2 and 1: remaining battery time, measured in visits. */
 const VISITS_LEFT = [3, 6, 12] as const;
 
-/** Who stood idle for more than so much of its time, for the classes 1 and 2. */
+/** Thresholds for urgency 1 and 2: the fraction of time spent idle. */
 const IDLE_SHARES = [0.1, 0.2] as const;
 
-/** Who would run empty first goes first. Visits are the measure, since they are the same for all robots at a pad. */
+/**
+ * Prefers the robot that would run empty first. The unit is visits, which are the same for all
+ * robots at a pad.
+ */
 function byTimeLeft({ byLevel, emptyMs, visitMs }: Need): Urgency {
   if (byLevel === MOST_URGENT || emptyMs === null || visitMs === null) return byLevel;
   const [soon, later, late] = VISITS_LEFT;
@@ -41,7 +44,7 @@ function byTimeLeft({ byLevel, emptyMs, visitMs }: Need): Urgency {
   return visits < late ? 1 : 0;
 }
 
-/** Who was kept from its work most goes first, but for those who are about to run empty. */
+/** Prefers the robot that has lost the most working time, unless another is about to run empty. */
 function byShare(need: Need): Urgency {
   if (byTimeLeft(need) === MOST_URGENT) return MOST_URGENT;
   const [some, much] = IDLE_SHARES;
@@ -59,3 +62,29 @@ export const POLICIES = {
 export type PolicyName = keyof typeof POLICIES;
 
 export const POLICY_NAMES = Object.keys(POLICIES) as PolicyName[];
+
+/** Idle and busy time, weighted toward recent visits: the input of the `fair` policy. */
+export interface Idleness {
+  readonly idleMs: number;
+  readonly busyMs: number;
+}
+
+export const NEVER_IDLE: Idleness = { idleMs: 0, busyMs: 0 };
+
+/** The weight of a visit relative to the one after it. */
+const FADES = 1 / 2;
+
+export function addTime({ idleMs, busyMs }: Idleness, tookMs: number, idle: boolean): Idleness {
+  return idle ? { idleMs: idleMs + tookMs, busyMs } : { idleMs, busyMs: busyMs + tookMs };
+}
+
+/** Called at the end of each visit. */
+export function fade({ idleMs, busyMs }: Idleness): Idleness {
+  return { idleMs: FADES * idleMs, busyMs: FADES * busyMs };
+}
+
+/** From 0 to 1. */
+export function idleShareOf({ idleMs, busyMs }: Idleness): number {
+  const allMs = idleMs + busyMs;
+  return allMs > 0 ? idleMs / allMs : 0;
+}

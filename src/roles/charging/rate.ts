@@ -1,24 +1,25 @@
 /**
- * How fast a gauge moves, learned from looking at it: percent per millisecond, in one direction.
+ * Estimates how fast a gauge moves in one direction, in percent per millisecond.
  *
- * Gauges tell whole percents, now and then a wrong one, and another battery may be put in. So time is taken from one
- * change of the gauge to a later one, jumps are left out, and no single look moves what is known by much.
+ * Gauges report whole percents, occasionally wrong ones, and batteries get swapped. So time is
+ * measured between changes of the reading, jumps are ignored, and the effect of one sample is
+ * bounded.
  */
 
 interface Sighting {
   readonly atMs: number;
   readonly percent: number;
-  /** The gauge had just changed: then it showed exactly this. */
+  /** The reading had just changed, so `percent` was exact at `atMs`. */
   readonly isEdge: boolean;
 }
 
 export interface Rate {
-  /** From where the next sample is measured. */
+  /** The start of the next sample. */
   readonly from: Sighting | null;
   readonly lastPercent: number;
   readonly perMs: number;
   readonly samples: number;
-  /** It is no faster than this, though how fast is not known: the gauge stood nearly still for so long. */
+  /** An upper bound on the rate, from periods in which the gauge barely moved. */
   readonly atMostPerMs: number;
 }
 
@@ -30,20 +31,20 @@ export const UNKNOWN_RATE: Rate = {
   atMostPerMs: Number.POSITIVE_INFINITY,
 };
 
-/** A sample spans so much, so that a percent more or less matters little. */
+/** The minimum span of a sample, so that an error of one percent matters little. */
 const SPAN_PERCENT = 2;
-/** No battery moves by so much from one look to the next: it was changed, or the gauge is wrong. */
+/** A step of this size between two readings means a battery swap or a wrong reading. */
 const JUMP_PERCENT = 5;
-/** Against its direction a noisy gauge may go by less than this. */
+/** Noise may move the gauge against the expected direction by less than this. */
 const WRONG_WAY_PERCENT = 2;
-/** After so many samples the rate is known. */
+/** The number of samples after which the rate counts as known. */
 const ENOUGH_SAMPLES = 3;
-/** What a new sample weighs, once the rate is known. */
+/** The weight of a new sample, once the rate is known. */
 const WEIGHT = 0.25;
-/** A sample counts as at most so many times the known rate, and at least as that part of it. */
+/** A sample is clamped to within this factor of the known rate. */
 const FACTOR = 3;
 
-/** What is known after another look; `direction` is 1 where the percents should rise, -1 where they should fall. */
+/** Adds a reading. `direction` is 1 if the level should be rising, -1 if it should be falling. */
 export function lookAtGauge(rate: Rate, atMs: number, percent: number, direction: 1 | -1): Rate {
   const { from, lastPercent } = rate;
   if (!from) return { ...rate, from: { atMs, percent, isEdge: false }, lastPercent: percent };
@@ -58,23 +59,23 @@ export function lookAtGauge(rate: Rate, atMs: number, percent: number, direction
   return tookMs > 0 ? withSample(anew, moved / tookMs) : anew;
 }
 
-/** From now on the battery is used for something else. */
+/** Ends the current sample, because the battery is now used for another activity. */
 export function lookAway(rate: Rate, atMs: number): Rate {
   const { from, lastPercent } = rate;
   if (!from) return rate;
-  // A whole percent may stand before its change at the one end, or just after it at the other.
+  // Readings are whole percents, so the true change may be up to one percent larger.
   const moved = Math.abs(lastPercent - from.percent) + 1;
   const tookMs = atMs - from.atMs;
   const atMostPerMs = tookMs > 0 ? Math.min(rate.atMostPerMs, moved / tookMs) : rate.atMostPerMs;
   return { ...rate, from: null, atMostPerMs };
 }
 
-/** Percent per millisecond, or null while too little is known. */
+/** Percent per millisecond; null until there are enough samples. */
 export function perMsOf({ perMs, samples }: Rate): number | null {
   return samples < ENOUGH_SAMPLES ? null : perMs;
 }
 
-/** Percent per millisecond that it does not exceed, as far as is known; infinite while nothing is. */
+/** The rate if known, otherwise its upper bound, which starts out infinite. */
 export function atMostPerMsOf(rate: Rate): number {
   return perMsOf(rate) ?? rate.atMostPerMs;
 }

@@ -1,7 +1,9 @@
 /**
- * How long something usually takes, and how long at most if nothing is amiss: mean and mean deviation of what was
- * seen, in the way in which TCP learns its time-outs (Jacobson 1988).
+ * Estimates of typical and worst-case durations from a smoothed mean and mean deviation, as TCP
+ * estimates its timeouts (Jacobson 1988).
  */
+
+import { type Fence, isSame, type PadFacts, type PadIndex } from '../../protocol/index.ts';
 
 export interface UsualTime {
   readonly meanMs: number;
@@ -13,9 +15,9 @@ export const UNKNOWN_TIME: UsualTime = { meanMs: 0, deviationMs: 0, samples: 0 }
 
 const MEAN_WEIGHT = 1 / 4;
 const DEVIATION_WEIGHT = 1 / 4;
-/** So many deviations above the mean nearly everything is over. */
+/** Nearly all samples lie below the mean plus this many deviations. */
 const DEVIATIONS = 2;
-/** A time counts as at most so many times the longest that is to be expected: a freeze is no habit. */
+/** A sample is capped at this multiple of the upper estimate, so a freeze does not distort it. */
 const MOST = 2;
 
 export function learnTime(known: UsualTime, tookMs: number): UsualTime {
@@ -30,12 +32,42 @@ export function learnTime(known: UsualTime, tookMs: number): UsualTime {
   };
 }
 
-/** Null while nothing is known. */
+/** The mean; null without samples. */
 export function usualMs({ meanMs, samples }: UsualTime): number | null {
   return samples === 0 ? null : meanMs;
 }
 
-/** How long it takes at most, as a rule; null while nothing is known. */
+/** The upper estimate; null without samples. */
 export function longestMs({ meanMs, deviationMs, samples }: UsualTime): number | null {
   return samples === 0 ? null : meanMs + DEVIATIONS * deviationMs;
+}
+
+interface Turn {
+  readonly fence: Fence;
+  readonly sinceMs: number;
+}
+
+/** Learns turn durations by overhearing, because a robot that has just started has had no turn. */
+export class HeardTurns {
+  usual: UsualTime = UNKNOWN_TIME;
+  /** The current turn at each pad, if its start was overheard. */
+  private readonly turns: (Turn | null)[] = [];
+
+  /** When the current turn at this pad began; null if the pad is free or the start was missed. */
+  sinceMs(pad: PadIndex): number | null {
+    return this.turns[pad]?.sinceMs ?? null;
+  }
+
+  look(pads: readonly PadFacts[], nowMs: number): void {
+    for (const { index: pad, view } of pads) {
+      const turn = this.turns[pad];
+      const { inside } = view;
+      if (turn === undefined) this.turns[pad] = null;
+      else if (turn && !(inside && isSame(inside, turn.fence))) {
+        this.usual = learnTime(this.usual, nowMs - turn.sinceMs);
+        this.turns[pad] = null;
+      }
+      if (inside && turn !== undefined) this.turns[pad] ??= { fence: inside, sinceMs: nowMs };
+    }
+  }
 }

@@ -1,24 +1,22 @@
-/**
- * One visit to a pad, as the gauge shows it: what it gave so far, and since when nothing has come.
- */
+/** Tracks one visit to a pad: how much charge it has delivered, and when progress last occurred. */
 
 export interface Visit {
   readonly sinceMs: number;
   readonly firstPercent: number | null;
-  /** The highest so far, and when that was first seen. */
+  /** The highest level so far, first seen at `gainedAtMs`. */
   readonly mostPercent: number | null;
   readonly gainedAtMs: number;
-  /** Since when a sensor says that no charge flows; null while it flows, or nothing measures it. */
+  /** Since when a sensor has reported no current; null while current flows, or without a sensor. */
   readonly dryAtMs: number | null;
-  /** A sensor said at some time that charge flows. */
+  /** A sensor has reported charging current at some point in this visit. */
   readonly flowed: boolean;
-  /** The body's alarm, and the highest level when it began. */
+  /** The body's alarm, and the highest level at the time it was raised. */
   readonly alarm: { readonly text: string; readonly percent: number } | null;
-  /** The body gives a reason of its own why nothing may flow. */
+  /** The body reports a cause, a pause or an alarm, that explains a lack of current. */
   readonly isPaused: boolean;
 }
 
-/** A visit that has given so much has shown that the pad works. */
+/** A gain of this many percent proves that the pad works. */
 export const PROOF_PERCENT = 2;
 
 interface Shown {
@@ -43,7 +41,7 @@ export function beginVisit(atMs: number, shown: Shown): Visit {
   return goOn(visit, atMs, shown);
 }
 
-/** The visit after another report. */
+/** Updates the visit with one report. */
 export function goOn(visit: Visit, atMs: number, shown: Shown): Visit {
   const { batteryPercent, charging, paused = false, alarm: text = null } = shown;
   const gained = batteryPercent !== null && batteryPercent > (visit.mostPercent ?? -1);
@@ -51,10 +49,10 @@ export function goOn(visit: Visit, atMs: number, shown: Shown): Visit {
   const percent = mostPercent ?? 0;
   const began = text === null ? null : { text, percent };
   const alarm = visit.alarm?.text === text ? visit.alarm : began;
-  // An alarm under which the battery has gained is about something else.
+  // If the battery has gained while the alarm was active, the alarm is unrelated to charging.
   const isExcuse = alarm !== null && charging !== true && percent - alarm.percent < PROOF_PERCENT;
   const isPaused = paused || isExcuse;
-  // The charger gets its full time to start again after a pause.
+  // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
   return {
@@ -69,7 +67,7 @@ export function goOn(visit: Visit, atMs: number, shown: Shown): Visit {
   };
 }
 
-/** The visit as if the time between the two moments had not passed. */
+/** Excludes the interval from `fromMs` to `toMs` from the visit's timeouts. */
 export function paused(visit: Visit, fromMs: number, toMs: number): Visit {
   const later = (atMs: number): number => Math.min(toMs, atMs + toMs - fromMs);
   const { gainedAtMs, dryAtMs } = visit;
@@ -80,7 +78,7 @@ export function paused(visit: Visit, fromMs: number, toMs: number): Visit {
   };
 }
 
-/** What the pad has given, in percent. */
+/** The charge gained during the visit, in percent. */
 export function gainOf({ firstPercent, mostPercent }: Visit): number {
   return (mostPercent ?? 0) - (firstPercent ?? 0);
 }

@@ -1,25 +1,27 @@
 /**
- * When a robot asks for a pad: at the level that the swarm's file says, and before that when the queue is so long, or
- * the pad so far, that it would become critical on the way.
+ * Decides when a robot requests a pad: at `requestBelow`, or earlier if the expected wait and
+ * travel time would otherwise take its battery to the critical level.
  */
 import { type Charging, midpointOf } from './levels.ts';
 
-/** What a robot foresees, in milliseconds; null for what it does not know. */
+/** Expected durations in milliseconds; null where unknown. */
 export interface Forecast {
-  /** Until its battery is critical. */
+  /** Until the battery is critical. */
   readonly criticalMs: number | null;
-  /** Until it is its turn, if it asks now. */
+  /** Until the turn is granted, if the robot requests it now. */
   readonly waitMs: number | null;
-  /** From there to the pad. */
+  /** From the grant until docking. */
   readonly travelMs: number | null;
 }
 
-/** So much more time than it foresees a robot wants to have: others become urgent, and dockings miss. */
+/** Safety factor on the forecast: other robots may become urgent, and docking may fail. */
 const MARGIN = 1.25;
-/** After a visit so much must be used up before it asks early again, or it would turn round at the pad. */
+/**
+ * Percent to use after a visit before the next early request, or the robot would return at once.
+ */
 const USED_SINCE_VISIT = 5;
 
-/** `leftAt`: with how much it left a pad last; null when it has not been on one. */
+/** `leftAt` is the level at the end of the last visit; null before the first visit. */
 export function asksForPad(
   percent: number,
   levels: Charging,
@@ -32,4 +34,25 @@ export function asksForPad(
   const { criticalMs, waitMs, travelMs } = forecast;
   if (criticalMs === null || waitMs === null || travelMs === null) return false;
   return criticalMs < MARGIN * (waitMs + travelMs);
+}
+
+/**
+ * How long one robot occupies a pad: the learned duration, or else an estimate from the charge rate
+ * and the travel time. Null if neither is known.
+ */
+export function visitMs(
+  learnedMs: number | null,
+  gainPerMs: number | null,
+  travelMs: number | null,
+  levels: Charging,
+): number | null {
+  if (learnedMs !== null) return learnedMs;
+  if (gainPerMs === null || gainPerMs <= 0) return null;
+  return (levels.chargeTo - levels.requestBelow) / gainPerMs + (travelMs ?? 0);
+}
+
+/** `ahead` counts the waiting robots and the occupant, which may have just arrived. */
+export function expectedWaitMs(ahead: number, visit: number | null): number | null {
+  if (ahead === 0) return 0;
+  return visit === null ? null : ahead * visit;
 }

@@ -36,7 +36,7 @@ export const DOCKED: readonly Mutant[] = [
     name: 'power-for-the-docked-lease',
     rule: 'a command to the relay covers one ordinary lease at most',
     endangers: 'S6',
-    file: 'src/roles/pad-power.ts',
+    file: 'src/roles/pad.ts',
     find: 'if (endMs <= untilMs) return',
     replace: 'if (endMs > 0) return',
     hunt: within(3, { ...SLOW, ...only() }),

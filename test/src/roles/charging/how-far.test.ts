@@ -1,8 +1,13 @@
 /** How far a robot charges: to its level, or less where more is not to be had or others need it more. */
 import { describe, expect, it } from 'vitest';
-import { howFar, type OnPad } from '../../../../src/roles/charging/how-far.ts';
+import {
+  driesUpAtMs,
+  goalOf,
+  howFar,
+  type OnPad,
+  patienceMs,
+} from '../../../../src/roles/charging/how-far.ts';
 import { beginVisit, goOn, type Visit } from '../../../../src/roles/charging/visit.ts';
-import { driesUpAtMs, patienceMs } from '../../../../src/roles/charging/when-to-leave.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 const MINUTE_MS = 60_000;
@@ -173,4 +178,10 @@ describe('a visit', () => {
     const visit = visitOf({ atMs: 0, percent: null }, { atMs: 10, percent: 50 });
     expect([visit.firstPercent, visit.mostPercent, visit.gainedAtMs]).toEqual([50, 50, 10]);
   });
+});
+
+it('the more robots wait, the less each charges, and never less than enough', () => {
+  const levels = { requestBelow: 30, chargeTo: 90, criticalBelow: 10 };
+  const goals = [0, 1, 2, 3, 4, 5, 50].map((waiting) => goalOf(levels, waiting));
+  expect(goals).toEqual([90, 90, 82.5, 75, 67.5, 60, 60]);
 });

@@ -1,6 +1,10 @@
 /** Whose turn is next, as each policy sees it. */
 import { describe, expect, it, test } from 'vitest';
 import {
+  addTime,
+  fade,
+  idleShareOf,
+  NEVER_IDLE,
   type Need,
   POLICIES,
   POLICY_NAMES,
@@ -56,4 +60,18 @@ describe('fair: who was kept from its work most', () => {
 
 test('every policy has a name that a swarm file may say', () => {
   expect(POLICY_NAMES).toEqual(['level', 'fifo', 'urgency', 'fair']);
+});
+
+describe('the share of its time that a robot stood idle', () => {
+  it('is 0 at first, and then what it is', () => {
+    expect(idleShareOf(NEVER_IDLE)).toBe(0);
+    const known = addTime(addTime(NEVER_IDLE, 30, true), 90, false);
+    expect(idleShareOf(known)).toBe(0.25);
+  });
+
+  it('forgets older visits', () => {
+    const waited = fade(addTime(NEVER_IDLE, 100, true));
+    expect(idleShareOf(addTime(waited, 50, false))).toBe(0.5);
+    expect(idleShareOf(addTime(fade(waited), 75, false))).toBe(0.25);
+  });
 });

@@ -1,11 +1,14 @@
 /** How long something takes: in the middle, at most, and not by a single odd case. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { PadFacts } from '../../../../src/protocol/index.ts';
 import {
+  HeardTurns,
   learnTime,
   longestMs,
   UNKNOWN_TIME,
   usualMs,
 } from '../../../../src/roles/charging/usual-time.ts';
+import { fence } from '../../protocol/stage.ts';
 
 const seen = (...times: number[]) => times.reduce(learnTime, UNKNOWN_TIME);
 
@@ -34,4 +37,32 @@ it('what has become slower is learned within a few', () => {
   expect(usualMs(seen(...new Array(10).fill(1000), ...new Array(15).fill(3000)))).toBeGreaterThan(
     2900,
   );
+});
+
+describe('how long a turn takes', () => {
+  const at = (counter: number | null): PadFacts[] => {
+    const inside = counter === null ? null : fence(1, counter);
+    const view = { fence: fence(1, 9), holder: 0, queue: [], inside, docked: null };
+    return [{ index: 0, view, service: 'open', acceptor: null }];
+  };
+
+  it('is learned from those of others, from when they came until they were gone', () => {
+    const heard = new HeardTurns();
+    heard.look(at(null), 0);
+    heard.look(at(5), 100);
+    // A renewal.
+    heard.look(at(5), 300);
+    expect(usualMs(heard.usual)).toBeNull();
+    heard.look(at(7), 500);
+    expect(usualMs(heard.usual)).toBe(400);
+    heard.look(at(null), 900);
+    expect(usualMs(heard.usual)).toBe(400);
+  });
+
+  it('is not learned from a turn whose beginning nobody heard', () => {
+    const heard = new HeardTurns();
+    heard.look(at(5), 100);
+    heard.look(at(7), 500);
+    expect(usualMs(heard.usual)).toBeNull();
+  });
 });

@@ -1,8 +1,12 @@
 /** When a robot asks: at its level always, and earlier only where it would otherwise come too late. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { expectedWaitMs, visitMs } from '../../../../src/roles/charging/wait.ts';
-import { asksForPad, type Forecast } from '../../../../src/roles/charging/when-to-ask.ts';
+import {
+  asksForPad,
+  expectedWaitMs,
+  type Forecast,
+  visitMs,
+} from '../../../../src/roles/charging/when-to-ask.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 const MINUTE_MS = 60_000;

@@ -1,7 +1,6 @@
 /** When a robot may not go on, and how urgent it is. */
 import { describe, expect, it } from 'vitest';
-import { isCritical, isGaugeLost } from '../../../../src/roles/charging/parking.ts';
-import { urgencyOf } from '../../../../src/roles/charging/urgency.ts';
+import { isCritical, isGaugeLost, urgencyOf } from '../../../../src/roles/charging/levels.ts';
 import { AWAY } from '../stage.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
