@@ -1,10 +1,11 @@
 /**
- * A pad's body on a board: joins the machine that decides (pad/pad-machine.ts) to the devices, which come and go
- * with the board.
+ * The body of a pad on a real board. Connects the pure state machine (pad/pad-machine.ts) to the
+ * devices, which are reopened whenever the link comes up.
  */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { PadCommand, PadReport } from '../src/roles/body.ts';
+import { errorMessage } from '../src/runtime/format.ts';
 import type { Alarm, PadBody } from '../src/runtime/ports.ts';
 import type { PadBoard } from './board/board.ts';
 import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './link/board-link.ts';
@@ -14,12 +15,12 @@ import { openBoardLink } from './link/open.ts';
 import { openPadDevices, type PadDevices } from './pad/devices.ts';
 import { type PadInput, PadMachine, type PadOutput } from './pad/pad-machine.ts';
 
-/** A board that is there has answered by then: an Uno starts for two seconds after its port was opened. */
+/** A connected board responds within this time. An Uno boots for 2 s after its port is opened. */
 const PATIENCE_MS = 4000;
 
 /**
- * Resolves when the board has told its inputs, or after some seconds with a report that has a fault; it goes on
- * trying then.
+ * Resolves when the board has reported its inputs, or after a timeout with a fault in the report.
+ * The body keeps reconnecting in that case.
  */
 export async function openPadBody(
   connection: Connection,
@@ -37,14 +38,14 @@ export async function openPadBody(
   return body;
 }
 
-/** The dead-man holds the relay. */
+/** The dead-man guards the relay's pin. */
 export function padPlan({ model, deadMan, relay }: PadBoard): LinkPlan {
   const safe = relay.closed === 'high' ? 'low' : 'high';
   return { model, deadMan, guarded: [{ pin: relay.pin, safe }] };
 }
 
 class BoardPad implements PadBody, LinkListener {
-  /** Resolves when its report makes sense. */
+  /** Resolves when the first report is available. */
   readonly known: Promise<void>;
   private readonly board: PadBoard;
   private readonly ports: BodyPorts<PadReport>;
@@ -105,8 +106,8 @@ class BoardPad implements PadBody, LinkListener {
     try {
       this.devices = openPadDevices(live, this.board, this.ports, () => this.look());
     } catch (error) {
-      // Another model than the board file says: it has fewer pins.
-      const text = error instanceof Error ? error.message : String(error);
+      // The board is a different model than its file says, with fewer pins.
+      const text = errorMessage(error);
       this.onDown(`the board can't be set up as its board file says: ${text}`);
       return;
     }
@@ -125,7 +126,7 @@ class BoardPad implements PadBody, LinkListener {
     this.step({ type: 'trip' });
   }
 
-  /** Asks the devices, and does what follows. */
+  /** Reads the devices and steps the machine. */
   private look(): void {
     const { devices } = this;
     this.step(devices ? { type: 'readings', readings: devices.readings() } : { type: 'tick' });
@@ -133,7 +134,7 @@ class BoardPad implements PadBody, LinkListener {
 
   private step(input: PadInput): void {
     this.inputs.push(input);
-    // What follows from a step may come back at once as an input: it waits until the step is carried out.
+    // An output may synchronously cause another input, which waits until this step is complete.
     if (this.isStepping) return;
     this.isStepping = true;
     for (let next = this.inputs.shift(); next !== undefined; next = this.inputs.shift()) {
@@ -163,7 +164,7 @@ class BoardPad implements PadBody, LinkListener {
         devices?.led?.show(output.pattern);
         break;
       case 'report':
-        // Not from within: a report is an input of its own.
+        // Deferred, so that the role receives the report as a separate input.
         this.tellAlarm.set(this.ports.clock.nowMs());
         break;
     }

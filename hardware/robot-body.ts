@@ -1,12 +1,13 @@
 /**
- * A robot's body on a board: joins the motion (robot/motion.ts) and the battery gauge, which are arithmetic, to
- * the devices, which come and go with the board.
+ * The body of a robot on a real board. Connects the pure motion logic (robot/motion.ts) and the
+ * battery gauge to the devices, which are reopened whenever the link comes up.
  *
- * It drives only onto the pad and off it. `work` means that the motors are off as far as this is concerned: the
- * robot's own work is driven by somebody else, who must keep his hands off while `place` is not `away`.
+ * It drives only onto and off the pad; during `work` it leaves the motors off. Whatever drives the
+ * robot at work must not move it unless `place` is `away`.
  */
 
 import type { BodyCommand, BodyReport } from '../src/roles/body.ts';
+import { errorMessage } from '../src/runtime/format.ts';
 import type { Alarm, Body } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
 import type { BatteryPlaces } from './drivers/battery.ts';
@@ -21,15 +22,15 @@ import { openRobotDevices, type RobotDevices } from './robot/devices.ts';
 import { type Drive, Motion } from './robot/motion.ts';
 import { ledPattern } from './robot/phase.ts';
 
-/** A board that is there has answered by then: an Uno starts for two seconds after its port was opened. */
+/** A connected board responds within this time. An Uno boots for 2 s after its port is opened. */
 const PATIENCE_MS = 4000;
-/** The first reading of a sensor that works comes long before. */
+/** A working battery sensor delivers its first reading well within this time. */
 const FIRST_READING_MS = 1500;
 const BATTERY_EVERY_MS = 200;
 
 /**
- * Resolves when the board has told where the robot is, or after some seconds with a report that has a fault; it goes
- * on trying then.
+ * Resolves when the board has reported the robot's position, or after a timeout with a fault in the
+ * report. The body keeps reconnecting in that case.
  */
 export async function openRobotBody(
   connection: Connection,
@@ -48,7 +49,7 @@ export async function openRobotBody(
   return body;
 }
 
-/** The dead-man of the firmware holds the motors. */
+/** The firmware's dead-man guards the motor pins. */
 export function robotPlan({ model, deadMan, drive }: RobotBoard): LinkPlan {
   const guarded = deadMan.kind === 'firmware' ? guardedMotorPins(drive) : [];
   return { model, deadMan, guarded };
@@ -56,7 +57,7 @@ export function robotPlan({ model, deadMan, drive }: RobotBoard): LinkPlan {
 
 class RobotBody implements Body {
   readonly undockMs: number;
-  /** Resolves when its report makes sense. */
+  /** Resolves when the first report is available. */
   readonly known: Promise<void>;
   private readonly board: RobotBoard;
   private readonly ports: BodyPorts<BodyReport>;
@@ -71,9 +72,9 @@ class RobotBody implements Body {
   private link: BoardLink | null = null;
   private devices: RobotDevices | null = null;
   private gauge: BatteryGauge | null = null;
-  /** The contact has told its first level. */
+  /** The dock contact has reported its first level. */
   private isPlaced = false;
-  /** As it was written to the motors. */
+  /** The last value written to the motors. */
   private written: Drive = 'off';
   private commanded: BodyCommand['do'] | null = null;
   /** Null until the first report is known. */
@@ -108,7 +109,7 @@ class RobotBody implements Body {
 
   report(): BodyReport {
     const { place, fault } = this.motion;
-    // What it held when the board was lost is no news of the battery.
+    // The battery state is unknown while the board is lost.
     const battery = this.gauge?.state() ?? { percent: null, charging: null, alarm: null };
     return {
       place,
@@ -139,8 +140,8 @@ class RobotBody implements Body {
     try {
       this.devices = openRobotDevices(live, board, ports, () => this.look(), places);
     } catch (error) {
-      // Another model than the board file says: it has fewer pins.
-      const text = error instanceof Error ? error.message : String(error);
+      // The board is a different model than its file says, with fewer pins.
+      const text = errorMessage(error);
       this.onDown(`the board cannot be set up as its board file says: ${text}`);
       return;
     }
@@ -161,7 +162,7 @@ class RobotBody implements Body {
     this.apply();
   }
 
-  /** Asks the devices, and does what follows. */
+  /** Reads the devices and updates the motion. */
   private look(): void {
     const { devices, motion } = this;
     const nowMs = this.ports.clock.nowMs();
@@ -194,7 +195,7 @@ class RobotBody implements Body {
     this.apply();
   }
 
-  /** Makes the devices do what the motion says. */
+  /** Applies the motion's state to the devices, and queues a report. */
   private apply(): void {
     if (!this.isOpen) return;
     const { motion, devices } = this;
@@ -208,7 +209,7 @@ class RobotBody implements Body {
         this.grantAlarm.set(null);
       } else {
         this.gauge?.driving();
-        // First the grant: what is written without one is not heard.
+        // Grant first: the firmware ignores writes without a grant.
         this.grant();
         devices.motors.set(drive);
       }

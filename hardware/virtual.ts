@@ -1,6 +1,6 @@
 /**
- * Boards that are only computed: the bodies of the demo, and of members that are tried out without
- * hardware. A virtual body wakes up only when its state changes.
+ * Simulated bodies, for the demo and for trying out members without hardware. A virtual body wakes
+ * up only when its state changes.
  */
 
 import type { BodyReport, PadReport } from '../src/roles/body.ts';
@@ -8,8 +8,7 @@ import { VirtualBody, type VirtualBodyOptions } from '../src/roles/virtual-body.
 import type { Alarm, Body, Clock, PadBody } from '../src/runtime/ports.ts';
 
 /**
- * A robot's virtual body on the given clock. `makeAlarm` makes the alarm that it waits with;
- * `onReport` hears each change of its report.
+ * Runs a virtual robot body on the given clock. `onReport` is called on each change of its report.
  */
 export function openVirtualBody(
   options: VirtualBodyOptions,
@@ -29,7 +28,7 @@ export function runVirtualBody(
   makeAlarm: (ring: () => void) => Alarm,
   onReport: (report: BodyReport) => void,
 ): Body {
-  // As it began, and not a hair later, when a whole percent is gone.
+  // Use `beganMs`: an instant later, the rounded level would already be one percent lower.
   let told = model.report(beganMs);
   const look = (): void => {
     const news = model.news(told, clock.nowMs());
@@ -42,14 +41,14 @@ export function runVirtualBody(
     }
   };
   const alarm = makeAlarm(look);
-  // Not from within: whoever hears a report may not be ready before this returns.
+  // Deferred: the caller may not be ready for a report before this returns.
   alarm.set(clock.nowMs());
   return {
     undockMs: model.undockMs,
     report: () => told,
     command(command) {
       model.command(command, clock.nowMs());
-      // Not from within the command: a report is an input of its own.
+      // Deferred, so that the role receives the report as a separate input.
       alarm.set(clock.nowMs());
     },
     async close() {
@@ -58,7 +57,7 @@ export function runVirtualBody(
   };
 }
 
-/** A virtual pad: a relay that nobody sees, and no contact sensor. */
+/** A virtual pad, with no real relay and no contact sensor. */
 export function openVirtualPad(): PadBody {
   const report: PadReport = { contact: null, fault: null, alarm: null };
   return {

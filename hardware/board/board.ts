@@ -1,42 +1,42 @@
 /**
- * A board as data: which pin leads to what, how it is calibrated, and in which order things are to happen. One
- * board file says it (docs/start/hardware.md); drivers, virtual boards and the wiring pages all go by it.
+ * The resolved description of a board: pin assignments, calibration and timing. It comes from a
+ * board file (docs/start/hardware.md), and drivers, virtual boards and wiring pages all use it.
  *
- * Everything here is complete: what a file leaves out has its default by now.
+ * All defaults have been applied (complete.ts).
  */
 
 /**
- * A pin by the name that is printed on the board: `D2` to `D13` and `A0` to `A5` of an Arduino, `GPIO2` to
- * `GPIO27` (BCM numbers) of a Raspberry Pi.
+ * A pin name as printed on the board: `D2` to `D13` and `A0` to `A5` on an Arduino, `GPIO2` to
+ * `GPIO27` (BCM numbers) on a Raspberry Pi.
  */
 export type Pin = string;
 
 export type BoardModel = 'uno' | 'nano' | 'pi';
 
-/** The level that a pin has, read or written, when what it leads to is closed, lit or on. */
+/** The logic level of a pin. In a setting, the level that means closed, lit or on. */
 export type Level = 'low' | 'high';
 
-/** A contact that opens and closes. */
+/** A switch contact on a digital input. */
 export interface ContactBoard {
   readonly pin: Pin;
-  /** The level while it is closed. */
+  /** The pin's level while the contact is closed. */
   readonly closed: Level;
   readonly pullUp: boolean;
-  /** A change counts when it has lasted so long. */
+  /** How long a change must persist to be accepted. */
   readonly debounceMs: number;
 }
 
-/** Volts behind a divider of two resistors at an analog pin. */
+/** A resistive voltage divider on an analog pin. */
 export interface DividerBoard {
   readonly kind: 'divider';
   readonly pin: Pin;
-  /** Volts of the battery for each volt at the pin: (R1 + R2) / R2, corrected by calibration. */
+  /** Battery volts per volt at the pin: (R1 + R2) / R2, corrected by calibration. */
   readonly ratio: number;
-  /** Volts at the pin that read as full scale: the supply of an Arduino. */
+  /** The pin voltage that reads as full scale: the Arduino's supply. */
   readonly referenceVolts: number;
 }
 
-/** An INA219 on the I2C bus: volts of the bus and amps through its shunt (TI SBOS448). */
+/** An INA219 on the I2C bus, which measures bus voltage and shunt current (TI SBOS448). */
 export interface Ina219Board {
   readonly kind: 'ina219';
   /** 0x40 to 0x4f. */
@@ -44,18 +44,18 @@ export interface Ina219Board {
   readonly shuntOhms: number;
 }
 
-/** An INA219 behind the kernel's ina2xx driver: what a Raspberry Pi reads as files (hwmon sysfs). */
+/** An INA219 behind the kernel's ina2xx driver, read through hwmon sysfs on a Raspberry Pi. */
 export interface HwmonBoard {
   readonly kind: 'hwmon';
-  /** Name of the chip, as `/sys/class/hwmon/hwmonN/name` says it. */
+  /** The chip's name in `/sys/class/hwmon/hwmonN/name`. */
   readonly chip: string;
 }
 
-/** A sensor that gives a voltage in proportion to the current, as an ACS712 does. */
+/** A sensor whose output voltage is proportional to the current, such as an ACS712. */
 export interface AnalogCurrentBoard {
   readonly kind: 'analog';
   readonly pin: Pin;
-  /** Volts at the pin that stand for no current. */
+  /** The pin voltage at zero current. */
   readonly zeroVolts: number;
   readonly voltsPerAmp: number;
   readonly referenceVolts: number;
@@ -66,25 +66,25 @@ export type CurrentBoard = Ina219Board | HwmonBoard | AnalogCurrentBoard;
 
 export interface BatteryBoard {
   readonly volts: DividerBoard | Ina219Board | HwmonBoard;
-  /** Amps into the battery and out of it, for coulomb counting; null where nothing measures them. */
+  /** The battery current, for coulomb counting; null without a sensor. */
   readonly current: CurrentBoard | null;
-  /** Resting volts of the empty and of the full battery, and what it holds. */
+  /** Resting voltages of the empty and the full battery, and its capacity. */
   readonly emptyVolts: number;
   readonly fullVolts: number;
   readonly capacityAh: number;
-  /** A reading beyond these is a fault of the sensor and no reading. */
+  /** A reading outside this range is a sensor fault. */
   readonly lowestVolts: number;
   readonly highestVolts: number;
 }
 
 export interface MotorBoard {
-  /** Speed, by pulse width; null for a motor that is only switched (Raspberry Pi). */
+  /** The PWM speed pin; null for a motor that is only switched on and off (Raspberry Pi). */
   readonly pwm: Pin | null;
   /** High for forward. */
   readonly direction: Pin;
-  /** The complement of `direction`, for bridges that want both; null for those that don't. */
+  /** The complement of `direction`, for H-bridges with two inputs; otherwise null. */
   readonly brake: Pin | null;
-  /** The motor is mounted the other way round. */
+  /** The motor is mounted in the opposite direction. */
   readonly reversed: boolean;
 }
 
@@ -94,15 +94,15 @@ export interface DriveBoard {
   readonly right: MotorBoard;
   /** 1 to 100 percent of full power. */
   readonly speedPercent: number;
-  /** An approach without contact in this time has missed. */
+  /** An approach that makes no contact within this time has missed. */
   readonly approachMs: number;
-  /** From full contact until clear of the pad, at most: the protocol plans with it. */
+  /** The maximum time from full contact until clear of the pad. The protocol relies on it. */
   readonly leaveMs: number;
-  /** It drives on so long after the contact has opened, within `leaveMs`. */
+  /** How long the robot keeps reversing after the contact opens. Part of `leaveMs`. */
   readonly clearMs: number;
-  /** Of both motors together; null where nothing measures it. */
+  /** The combined current of both motors; null without a sensor. */
   readonly current: AnalogCurrentBoard | null;
-  /** More than this for 200 ms stops the motors. */
+  /** A higher current for 200 ms stops the motors. */
   readonly limitAmps: number;
 }
 
@@ -112,9 +112,11 @@ export interface LedBoard {
 }
 
 /**
- * What switches off by itself when this process dies, freezes or loses the board. `firmware`: Roost's own
- * firmware on the Arduino opens the outputs. `pulse`: a pin that is toggled feeds a retriggerable timer, which
- * does it in hardware. `none`: nothing does (never for a pad).
+ * The dead-man switch, which turns outputs off when this process dies, freezes or loses the board.
+ *
+ * - `firmware`: Roost's firmware on the Arduino turns them off.
+ * - `pulse`: a toggling pin feeds a retriggerable hardware timer.
+ * - `none`: no protection. Not allowed for a pad.
  */
 export type DeadManBoard =
   | { readonly kind: 'firmware'; readonly timeoutMs: number }
@@ -132,9 +134,9 @@ export interface RobotBoard {
 
 export interface RelayBoard {
   readonly pin: Pin;
-  /** The level that closes it: wire it so that it is open without one. */
+  /** The level that closes the relay. Wire the relay so that it is open without a signal. */
   readonly closed: Level;
-  /** A second contact of the relay, or the voltage behind it; null where nothing tells. */
+  /** An auxiliary relay contact, or the switched voltage; null without feedback. */
   readonly feedback: ContactBoard | null;
   /** The feedback follows the relay within this time. */
   readonly settleMs: number;
@@ -143,11 +145,11 @@ export interface RelayBoard {
 export interface PadBoard {
   readonly model: BoardModel;
   readonly relay: RelayBoard;
-  /** Something stands on the pad; null where nothing tells. */
+  /** Detects an object on the pad; null without a sensor. */
   readonly contact: ContactBoard | null;
-  /** Into the robot; null where nothing measures it. */
+  /** The current into the robot; null without a sensor. */
   readonly current: CurrentBoard | null;
-  /** Less than this while power flows is an alarm, more than `maxAmps` a fault. */
+  /** While power is on, a lower current is an alarm. A current above `maxAmps` is a fault. */
   readonly minAmps: number;
   readonly maxAmps: number;
   readonly led: LedBoard | null;

@@ -1,4 +1,4 @@
-/** From what a board file says to the whole board: what it leaves out has its default here, and only here. */
+/** Resolves a parsed board file into a complete board. All defaults are defined here. */
 
 import type {
   AnalogCurrentBoard,
@@ -36,9 +36,9 @@ export const DEFAULTS = {
   padTimeoutMs: 2000,
 } as const;
 
-/** Cells are ruined long before, and a broken wire reads less. */
+/** A fraction of `emptyVolts`. Cells are ruined well above it, and a broken wire reads below it. */
 const LOWEST_OF_EMPTY = 0.7;
-/** Chargers go a little beyond the resting volts of a full battery. */
+/** A multiple of `fullVolts`. Chargers slightly exceed the resting voltage of a full battery. */
 const HIGHEST_OF_FULL = 1.15;
 
 export function robotBoardOf(file: RobotFile): RobotBoard {
@@ -99,7 +99,7 @@ function tenths(volts: number): number {
   return Math.round(volts * 10) / 10;
 }
 
-/** One of the three is there: the schema counts. */
+/** The schema guarantees that exactly one of the three sensors is present. */
 function voltsOf({ divider, ina219, hwmon }: RobotFile['battery']['volts']): BatteryBoard['volts'] {
   if (divider !== undefined) {
     const { pin, ratio, referenceVolts = DEFAULTS.referenceVolts } = divider;

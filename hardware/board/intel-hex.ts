@@ -1,17 +1,17 @@
 /**
- * Intel HEX, the form in which firmware comes: lines that say "these bytes belong at that address", each with a
- * checksum, up to a line that says it is all.
+ * Parses Intel HEX firmware images: checksummed records of addresses and bytes, up to an
+ * end-of-file record.
  */
 
-/** Flash of an ATmega328P. */
+/** The flash size of an ATmega328P. */
 export const FLASH_BYTES = 32_768;
 
 const DATA = 0;
 const END = 1;
-/** Kinds that only matter beyond 64 KB, or say where a PC would start. */
+/** Record types for extended addresses (beyond 64 KB) and start addresses. */
 const ADDRESSES = [2, 3, 4, 5];
 
-/** The flash as the chip has it after flashing: what the file leaves out reads as 0xFF. */
+/** The flash contents after programming. Bytes that the file omits read as 0xFF. */
 export function flashOf(hex: string): Uint8Array {
   const flash = new Uint8Array(FLASH_BYTES).fill(0xff);
   let line = 0;
@@ -40,7 +40,7 @@ export function flashOf(hex: string): Uint8Array {
   throw new Error('the firmware has no last line (:00000001FF): the file was cut off');
 }
 
-/** Count, address, kind, data and checksum of one line. */
+/** The bytes of one record: count, address, type, data and checksum. */
 function recordOf(text: string, line: number): Uint8Array {
   if (!/^:(?:[0-9a-f]{2}){5,}$/i.test(text)) {
     throw new Error(`line ${line} of the firmware is no Intel HEX: ${text.slice(0, 20)}`);

@@ -1,17 +1,13 @@
 /**
- * What is wrong with the pins of a board: names that it does not have, work that a pin cannot do, pins that two
- * things claim, and pins that would switch something on while the board starts.
- *
- * It looks at the plain value and skips what isn't of the right type, so that these problems are told together
- * with those of the shape.
+ * Validates the pins in a board file. It finds unknown pins, pins that lack a needed capability,
+ * pins assigned twice, and pins that would switch something on while the board boots.
  */
 
-import type { BoardModel, Pin } from './board.ts';
-import { busPlaces, closingLevel, type PinPlace, pinPlaces } from './pin-places.ts';
+import type { BoardModel, Level, Pin } from './board.ts';
 import { isModel, MODELS, type PinUse, pinsFor } from './pins.ts';
-import { at, type BoardFinding, type BoardPath, textAt } from './sense-finding.ts';
+import { at, type BoardFinding, type BoardPath, isThere, textAt } from './sense-finding.ts';
 
-/** The one of the names that was probably meant, or null. */
+/** Returns the name that was probably meant, or null. */
 export type Nearest = (name: string, names: readonly string[]) => string | null;
 
 export function pinSense(value: unknown, nearest: Nearest): BoardFinding[] {
@@ -54,7 +50,7 @@ function claimsIn(value: unknown, model: BoardModel | null): Claim[] {
   return [...bus, ...pins];
 }
 
-/** Devices on the bus share it; all else has its pins to itself. */
+/** I2C devices share the bus pins. Every other use is exclusive. */
 function claimedTwice(claims: readonly Claim[]): BoardFinding[] {
   const first = new Map<Pin, Claim>();
   const findings: BoardFinding[] = [];
@@ -105,7 +101,7 @@ function freePins(use: PinUse, { model, used }: Judge): string {
   return free.length === 0 ? 'free a pin that can do this' : `take one of ${free.join(', ')}`;
 }
 
-/** Work that no pin of the board can do: a Raspberry Pi only switches and reads. */
+/** A capability that no pin of the board has: a Raspberry Pi has only digital I/O. */
 function unfitBoard(path: BoardPath, use: PinUse): BoardFinding {
   if (use === 'pwm') {
     const what = 'the pins of a Raspberry Pi have no pulse width (pwm)';
@@ -119,7 +115,7 @@ function unfitBoard(path: BoardPath, use: PinUse): BoardFinding {
   return { path: sensor, atKey: true, what: 'a Raspberry Pi measures no volts', mend };
 }
 
-/** Between power and program, nothing may be on. */
+/** No output may be active between power-on and the start of the program. */
 function startSense(value: unknown, judge: Judge): BoardFinding[] {
   const { name, pins } = MODELS[judge.model];
   const pulled = (path: BoardPath) => pins.get(textAt(value, path) ?? '')?.atStart;
@@ -143,7 +139,7 @@ function startSense(value: unknown, judge: Judge): BoardFinding[] {
     const direction = ['drive', side, 'direction'];
     const brake = ['drive', side, 'brake'];
     const levels = [pulled(direction), pulled(brake)];
-    // With a pulse width, the motor stands still until there are pulses.
+    // A motor with PWM stays off until it receives pulses.
     const isSwitched = textAt(value, ['drive', side, 'pwm']) === null;
     if (!isSwitched || levels.includes(undefined) || levels[0] === levels[1]) continue;
     const names = `${textAt(value, direction)} and ${textAt(value, brake)}`;
@@ -151,4 +147,51 @@ function startSense(value: unknown, judge: Judge): BoardFinding[] {
     refuse(brake, what, (pin) => pins.get(pin)!.atStart === levels[0]);
   }
   return findings;
+}
+
+interface PinPlace {
+  readonly path: BoardPath;
+  readonly use: PinUse;
+}
+
+/** Every setting that can name a pin, for a robot or a pad. A given file has only some of them. */
+function pinPlaces(value: unknown): PinPlace[] {
+  const contact = (...path: string[]): PinPlace => {
+    const closed = at(value, [...path, 'closed']) ?? 'low';
+    const isPulledUp = at(value, [...path, 'pullUp']) ?? closed === 'low';
+    return { path: [...path, 'pin'], use: isPulledUp === true ? 'pull-up' : 'input' };
+  };
+  const analog = (...path: string[]): PinPlace => ({ path: [...path, 'pin'], use: 'analog' });
+  const output = (...path: string[]): PinPlace => ({ path, use: 'output' });
+  const motor = (side: string): PinPlace[] => [
+    { path: ['drive', side, 'pwm'], use: 'pwm' },
+    output('drive', side, 'direction'),
+    output('drive', side, 'brake'),
+  ];
+  return [
+    analog('battery', 'volts', 'divider'),
+    analog('battery', 'current', 'analog'),
+    contact('dock'),
+    ...motor('left'),
+    ...motor('right'),
+    analog('drive', 'current', 'analog'),
+    output('relay', 'pin'),
+    contact('relay', 'feedback'),
+    contact('contact'),
+    analog('current', 'analog'),
+    output('led', 'pin'),
+    output('deadMan', 'pulse', 'pin'),
+  ];
+}
+
+/** The settings in this file that name a device on the I2C bus. */
+function busPlaces(value: unknown): BoardPath[] {
+  const holders = [['battery', 'volts'], ['battery', 'current'], ['current']];
+  const places = holders.flatMap((path) => ['ina219', 'hwmon'].map((key) => [...path, key]));
+  return places.filter((path) => isThere(value, path));
+}
+
+/** The level that closes the relay. */
+function closingLevel(value: unknown): Level {
+  return at(value, ['relay', 'closed']) === 'low' ? 'low' : 'high';
 }

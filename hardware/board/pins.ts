@@ -1,8 +1,9 @@
 /**
- * What each pin of each board can do, so that a wrong wire is told by the configuration and not by smoke.
+ * The capabilities of each pin on each board model, so that validation catches wiring mistakes
+ * before they damage hardware.
  *
- * Uno and Nano are one chip (ATmega328P datasheet, section 1; the Nano has two pins more, which only measure). The
- * pins of a Raspberry Pi switch and read, and do nothing else.
+ * Uno and Nano use the same chip (ATmega328P datasheet, section 1); the Nano has two more,
+ * analog-only pins. A Raspberry Pi has only digital I/O.
  */
 
 import type { BoardModel, Pin } from './board.ts';
@@ -10,13 +11,13 @@ import type { BoardModel, Pin } from './board.ts';
 /** What a pin is used for. */
 export type PinUse = 'input' | 'pull-up' | 'output' | 'pwm' | 'analog';
 
-/** What a pin does from the moment of power until the program sets it. */
+/** The state of a pin from power-on until the program configures it. */
 type AtStart =
-  /** Nothing: what it leads to decides. */
+  /** High impedance: the attached circuit determines the level. */
   | 'floats'
   | 'pulled-low'
   | 'pulled-high'
-  /** The boot loader or the system uses it. */
+  /** The boot loader or the operating system drives the pin. */
   | 'driven';
 
 interface PinKind {
@@ -34,7 +35,7 @@ function named<T>(prefix: string, from: number, to: number, kind: (pin: Pin, num
   });
 }
 
-/** The boot loader blinks the light of the board, which is at D13, at every reset. */
+/** The boot loader blinks the on-board LED at D13 on every reset. */
 const arduinoDigital = named('D', 2, 13, (pin): PinKind => {
   const uses = PWM.has(pin) ? [...DIGITAL, 'pwm' as const] : DIGITAL;
   return { uses, atStart: pin === 'D13' ? 'driven' : 'floats' };
@@ -45,19 +46,19 @@ const arduinoAnalog = (last: number) =>
     return { uses: number > 5 ? ['analog'] : [...DIGITAL, 'analog'], atStart: 'floats' };
   });
 
-/** Pulls at power-on: BCM2835 ARM Peripherals, table 6-31. GPIO14 talks while a serial console is on. */
+/** Power-on pulls: BCM2835 ARM Peripherals, table 6-31. A serial console transmits on GPIO14. */
 const raspberry = named('GPIO', 2, 27, (_pin, number): PinKind => {
   const pulled = number <= 8 ? 'pulled-high' : 'pulled-low';
   return { uses: DIGITAL, atStart: number === 14 ? 'driven' : pulled };
 });
 
 interface Model {
-  /** As one would say it. */
+  /** The name for messages, with its article. */
   readonly name: string;
   readonly pins: ReadonlyMap<Pin, PinKind>;
-  /** All pins, said shortly. */
+  /** A summary of all pins, for messages. */
   readonly range: string;
-  /** Pins that have another duty, and which. */
+  /** Reserved pins, and what each is reserved for. */
   readonly taken: Readonly<Record<Pin, string>>;
   /** Data and clock of the I2C bus. */
   readonly i2c: readonly [sda: Pin, scl: Pin];
@@ -100,7 +101,7 @@ export function isArduino(model: BoardModel): boolean {
   return model !== 'pi';
 }
 
-/** All pins of a board that can be used so, in the order of the board. */
+/** The pins of a model that support `use`, in board order. */
 export function pinsFor(model: BoardModel, use: PinUse): Pin[] {
   const pins = [...MODELS[model].pins];
   return pins.flatMap(([pin, { uses }]) => (uses.includes(use) ? [pin] : []));

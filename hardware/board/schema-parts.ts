@@ -1,4 +1,4 @@
-/** The parts that board files are made of: contacts, sensors, motors, lights, and what switches off by itself. */
+/** Schemas for the parts of a board file: contacts, sensors, motors, LEDs and the dead-man. */
 
 import * as z from 'zod';
 
@@ -7,7 +7,7 @@ interface Range {
   readonly to: number;
 }
 
-/** Which pins there are follows from the model, so sense.ts judges the name. */
+/** Valid pin names depend on the model, so validate-pins.ts checks them. */
 export function pin(description: string, example: string) {
   return z
     .string()
@@ -31,7 +31,7 @@ function positive(description: string, example: number, most: number) {
     .meta({ description, examples: [example] });
 }
 
-/** Exactly one of several settings: the JSON Schema says it by counting. */
+/** The JSON Schema form of "exactly one of these keys". */
 const ONE = { minProperties: 1, maxProperties: 1 };
 
 function isOne(value: object): boolean {
@@ -301,7 +301,7 @@ export function deadManOf(example: object) {
     .strictObject({
       firmware: z
         .strictObject({
-          // At least two grants, which come every 250 ms; no pad may have power longer than 2 s by itself.
+          // The minimum covers two grants, 250 ms apart. A pad must lose power within 2 s.
           timeoutMs: milliseconds(
             'The outputs are switched off after so long without a word',
             2000,

@@ -1,6 +1,6 @@
 /**
- * The shape of a board file, once for all uses: checking, the words of the messages (descriptions and examples),
- * and the JSON Schema that editors complete from. What a file leaves out has its default in complete.ts.
+ * The schema of a board file. It drives validation, error messages (descriptions and examples) and
+ * the JSON Schema for editors. Defaults are in complete.ts.
  */
 
 import * as z from 'zod';
@@ -19,7 +19,7 @@ import {
 const ROBOT_EXAMPLE = { firmware: { timeoutMs: 1000 } };
 const PAD_EXAMPLE = { firmware: { timeoutMs: 2000 } };
 
-/** A robot may do without: its motors run on until it hits something, and a person sees it. */
+/** Optional for a robot: its motors would keep running, but an operator would notice. */
 const robotDeadMan = z
   .union([z.enum(['none', 'firmware']), deadManOf(ROBOT_EXAMPLE)])
   .optional()
@@ -30,7 +30,7 @@ const robotDeadMan = z
     examples: ['firmware', ROBOT_EXAMPLE],
   });
 
-/** The word alone is checked here and not by an enum, since a pad without one deserves more words. */
+/** A custom check instead of an enum, so that `none` gets an explanation. */
 const padDeadManWord = z
   .string()
   .check((context) => {

@@ -1,18 +1,18 @@
-/** What is wrong with a board although its shape is right; and how its plain value is looked at. */
+/** The result type of board validation, and accessors for the unvalidated value of a board file. */
 
 export type BoardPath = readonly string[];
 
 export interface BoardFinding {
   readonly path: BoardPath;
-  /** Point at the key itself and not at its value. */
+  /** Point at the key instead of its value. */
   readonly atKey?: boolean;
-  /** Other settings that play a part. */
+  /** Other settings involved. */
   readonly also?: readonly BoardPath[];
   readonly what: string;
   readonly mend: string;
 }
 
-/** What stands at a path of a plain value, or undefined. */
+/** The value at a path, or undefined. */
 export function at(value: unknown, path: BoardPath): unknown {
   let part = value;
   for (const key of path) {
@@ -22,20 +22,20 @@ export function at(value: unknown, path: BoardPath): unknown {
   return part;
 }
 
-/** The text at a path, or null. */
+/** The string at a path, or null. */
 export function textAt(value: unknown, path: BoardPath): string | null {
   const text = at(value, path);
   return typeof text === 'string' ? text : null;
 }
 
-/** The number at a path; `absent` where there is nothing; null where there is something else. */
+/** The number at a path; `absent` if the setting is missing; null if it is not a finite number. */
 export function numberAt(value: unknown, path: BoardPath, absent: number | null): number | null {
   const number = at(value, path);
   if (number === undefined) return absent;
   return typeof number === 'number' && Number.isFinite(number) ? number : null;
 }
 
-/** Whether there is something, and not nothing in so many words. */
+/** Whether the setting is present and not null. */
 export function isThere(value: unknown, path: BoardPath): boolean {
   return (at(value, path) ?? null) !== null;
 }

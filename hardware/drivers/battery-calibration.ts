@@ -1,17 +1,17 @@
 /**
- * Corrects a divider's ratio by what a voltmeter says.
+ * Corrects a voltage divider's ratio from a voltmeter reading.
  *
- * Two 5 % resistors and a supply that is not quite 5 V make readings some percent wrong, all by the same
- * factor. So one reading of a voltmeter at the battery mends it, provided that both look at the same battery at the
- * same moment and that it holds enough volts to measure the factor well.
+ * Resistor tolerance (5 %) and an inexact 5 V supply scale all readings by the same factor. One
+ * measurement therefore corrects it, provided that both readings are taken from the same battery at
+ * the same time and the voltage is high enough to be accurate.
  */
 
 export interface DividerCalibration {
-  /** What the board file has now. */
+  /** The current ratio in the board file. */
   readonly ratio: number;
-  /** What the robot reads with that ratio. */
+  /** The robot's reading with that ratio. */
   readonly readVolts: number;
-  /** What the voltmeter says. */
+  /** The voltmeter's reading. */
   readonly measuredVolts: number;
 }
 
@@ -19,12 +19,12 @@ export type CalibrationResult =
   | { readonly ok: true; readonly ratio: number }
   | { readonly ok: false; readonly problem: string };
 
-/** Resistors and supply together are rarely off by more: a greater factor is a mistake in wiring or typing. */
+/** Tolerances rarely add up to more. A larger factor means a wiring mistake or a typo. */
 const MOST_FACTOR = 1.3;
-/** Below, one step of the converter is too much of the reading. */
+/** Below this voltage, one ADC step is too large a part of the reading. */
 const LEAST_VOLTS = 1;
 
-/** The ratio that makes the reading what the voltmeter says, to four places. */
+/** The ratio that makes the reading match the voltmeter, to four decimals. */
 export function calibratedRatio({
   ratio,
   readVolts,

@@ -1,14 +1,14 @@
 /**
- * Charge from volts at rest.
+ * Converts between resting voltage and state of charge.
  *
- * The volts of a lithium-ion cell hardly fall through the middle of its charge and steeply near both ends, so a straight
- * line from empty to full would call a battery that is a fifth full nearly half full. The curve here lies between
- * those of the usual cathodes (nickel-manganese-cobalt below it, cobalt oxide above), stretched between the two
- * voltages that the board file names: lithium cells with 4.1 to 4.2 V at the top lie within some ten percent
- * of it. Lithium iron phosphate is flatter still: it wants a current sensor.
+ * A lithium-ion discharge curve is flat in the middle and steep near both ends, so a linear model
+ * would show a battery at 20 % as nearly half full. This curve lies between those of the common
+ * cathodes (NMC below, cobalt oxide above), scaled to the two voltages in the board file. Cells
+ * that charge to 4.1 or 4.2 V are within about ten points of it. LiFePO4 is flatter still, and
+ * needs a current sensor.
  */
 
-/** What the curve is stretched between: resting volts. */
+/** The resting voltages to which the curve is scaled. */
 export interface CurveEnds {
   readonly emptyVolts: number;
   readonly fullVolts: number;
@@ -16,7 +16,7 @@ export interface CurveEnds {
 
 interface CurvePoint {
   readonly percent: number;
-  /** Of the way from empty to full volts. */
+  /** The fraction of the range from `emptyVolts` to `fullVolts`. */
   readonly share: number;
 }
 
@@ -35,13 +35,13 @@ const CURVE: readonly CurvePoint[] = [
   { percent: 100, share: 1 },
 ];
 
-/** 0..100 of a battery that shows these volts at rest. */
+/** The state of charge, 0..100, for a resting voltage. */
 export function percentOfVolts(volts: number, ends: CurveEnds): number {
   const share = (volts - ends.emptyVolts) / (ends.fullVolts - ends.emptyVolts);
   return between(share, 'share', 'percent');
 }
 
-/** The resting volts of a battery with this charge. */
+/** The resting voltage for a state of charge. */
 export function voltsOfPercent(percent: number, ends: CurveEnds): number {
   const share = between(percent, 'percent', 'share');
   return ends.emptyVolts + share * (ends.fullVolts - ends.emptyVolts);

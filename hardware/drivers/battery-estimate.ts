@@ -1,13 +1,12 @@
 /**
- * How much charge a battery holds, from what it shows.
+ * Estimates the state of charge from voltage and current.
  *
- * Two witnesses, each wrong in its own way. Volts tell the charge of a battery at rest, but sag under load and rise
- * while it charges. Counted amps are right from one minute to the next, but drift. So the count carries the
- * estimate, and the volts pull it slowly towards what they say: hardly under load, more at rest, and quickly
- * where they leave no doubt, which is at both ends, or when they are far from what was counted.
+ * Voltage is accurate at rest, but sags under load and rises while charging. Coulomb counting is
+ * accurate over minutes, but drifts. So the count drives the estimate, and the voltage corrects it:
+ * very slowly under load, faster at rest, and quickly at both ends or when the two are far apart.
  *
- * Without amps there are only the volts. They are then not listened to while the motors run here; a load that
- * is not known of, and the charger itself, make the estimate too low or too high.
+ * Without a current sensor only the voltage is used, and it is ignored while Roost runs the motors.
+ * Other loads then make the estimate too low, and the charger too high.
  */
 
 import type { BatteryBoard } from '../board/board.ts';
@@ -17,37 +16,40 @@ import { CoulombCounter, LONGEST_GAP_MS } from './coulomb.ts';
 
 export interface BatterySample {
   readonly volts: number;
-  /** Positive into the battery; null where nothing measures it. */
+  /** Positive into the battery; null without a sensor. */
   readonly amps: number | null;
   readonly atMs: number;
 }
 
 type Battery = Pick<BatteryBoard, 'emptyVolts' | 'fullVolts' | 'capacityAh'>;
 
-/** Less than this share of the capacity in an hour is rest: 0.11 A of 2.2 Ah. */
+/** A current below this C-rate counts as rest: 0.11 A for 2.2 Ah. */
 const REST_PER_AH = 0.05;
-/** The volts of a battery that was under load need so long to settle. */
+/** The time for the voltage to settle after a load. */
 const SETTLE_MS = 30_000;
-/** How fast the volts pull: the time in which about two thirds of a difference are gone. */
+/** Time constants of the voltage correction. */
 const PULL_MS = {
-  /** At rest; the volts still creep for minutes. */
+  /** At rest. The voltage still creeps for minutes. */
   rest: 120_000,
-  /** With the inner resistance taken off, which is known to some tens of percent. */
+  /** Under load, compensated by an internal resistance that may be tens of percent off. */
   load: 1_800_000,
-  /** Volts of an empty battery are steep: they can hardly be misread. */
+  /** Near empty, where the curve is steep and hard to misread. */
   empty: 10_000,
-  /** The volts say something quite different: the count has lost its thread, whatever the reason. */
+  /** The voltage disagrees so much that the count must be wrong. */
   lost: 30_000,
-  /** Without amps: only smooths the steps of the converter. */
+  /** Without a current sensor. Only smooths the ADC steps. */
   voltsOnly: 3_000,
 } as const;
-/** Curve, resistance and sensor together are hardly wrong by more. */
+/** The errors of curve, resistance and sensor rarely add up to more than this. */
 const LOST_PERCENT = 20;
-/** A larger change is not smoothed. The role recognizes a sag or a charger by the step, and would believe a ramp. */
+/**
+ * A larger change is not smoothed: the role recognizes a sag or a charger by its step, and would
+ * accept a ramp as real.
+ */
 const STEP_PERCENT = 8;
-/** At least the full volts and hardly a current for so long: the charger has ended. */
+/** Charging has ended after this long at full voltage with almost no current. */
 const CHARGE_END_MS = 10_000;
-/** Motors that have just stopped leave the volts sagging for a moment. */
+/** The voltage keeps sagging for this long after the motors stop. */
 const SAG_MS = 2000;
 
 export class BatteryEstimate {
@@ -71,7 +73,7 @@ export class BatteryEstimate {
     return this.charge;
   }
 
-  /** `driving`: the motors ran since the sample before. Samples that are not newer are left out. */
+  /** `driving` means that the motors ran since the previous sample. Stale samples are ignored. */
   note(sample: BatterySample, driving: boolean): void {
     const { volts, amps, atMs } = sample;
     if (atMs <= this.lastMs) return;
@@ -96,7 +98,7 @@ export class BatteryEstimate {
     const flow = this.counter.note(amps, atMs);
     const restingVolts = this.resistance.restingVolts({ volts, amps, atMs });
     const shown = percentOfVolts(restingVolts, this.battery);
-    // After a gap the count has lost its thread, and only the volts can say where it goes on.
+    // After a gap the count is invalid, so restart from the voltage.
     if (this.charge === null || flow.gap) {
       this.charge = shown;
       this.restSinceMs = null;

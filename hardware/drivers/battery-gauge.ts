@@ -1,9 +1,8 @@
 /**
- * The battery as the role sees it: whole percent, whether charge flows, and what is wrong with the sensor.
+ * The battery state for the role: level in whole percent, charging flag and sensor alarm.
  *
- * Put together from the watch, which throws out what no battery says, and the estimate, which makes
- * charge out of the rest. The percent that is told lags half a percent behind, so that a converter
- * between two counts does not flood the radio with reports.
+ * `BatteryWatch` discards implausible readings, and `BatteryEstimate` turns the rest into a level.
+ * Half a percent of hysteresis keeps ADC noise from flooding the radio with reports.
  */
 
 import type { BatteryBoard } from '../board/board.ts';
@@ -12,23 +11,23 @@ import type { BatteryReading } from './battery-sense.ts';
 import { BatteryWatch } from './battery-watch.ts';
 
 export interface BatteryState {
-  /** Whole percent, or null while the sensor gives no sense. */
+  /** Whole percent; null while the sensor has no valid reading. */
   readonly percent: number | null;
-  /** Charge flows into the battery; null where nothing measures it, or not yet. */
+  /** Whether current flows into the battery; null without a current reading. */
   readonly charging: boolean | null;
-  /** What is wrong with the sensor, or null. */
+  /** The sensor's fault, or null. */
   readonly alarm: string | null;
 }
 
-/** A told percent changes when the estimate is so far beyond it. */
+/** Hysteresis: the reported level changes once the estimate is this far outside it. */
 const LAG_PERCENT = 0.5;
-/** The estimate comes this close to both ends in finite time. */
+/** The estimate approaches 0 and 100 asymptotically, so within this margin it has arrived. */
 const END_PERCENT = 0.05;
-/** Of the capacity in an hour: 44 mA of 2.2 Ah; what a charger gives at its end is not charging. */
+/** The charging threshold as a C-rate: 44 mA for 2.2 Ah. A final trickle does not count. */
 const CHARGING_PER_AH = 0.02;
-/** No sensor tells less from its own offset. */
+/** No sensor can distinguish a smaller current from its own offset. */
 const LEAST_CHARGING_AMPS = 0.02;
-/** Amps are smoothed over this time before they are judged. */
+/** The time constant for smoothing the current. */
 const AMPS_MS = 1000;
 
 export class BatteryGauge {
@@ -42,7 +41,7 @@ export class BatteryGauge {
   private lastMs = Number.NEGATIVE_INFINITY;
   /** The motors ran since the last reading. */
   private drove = false;
-  /** Of a sensor beside the volts, which go on alone. */
+  /** A driver's fault. If only the current sensor has failed, the voltage is still used. */
   private driverFault: string | null = null;
 
   constructor(battery: BatteryBoard, nowMs: number) {
@@ -60,12 +59,12 @@ export class BatteryGauge {
     };
   }
 
-  /** The motors run, or have since the last reading. */
+  /** Records that the motors have run since the last reading. */
   driving(): void {
     this.drove = true;
   }
 
-  /** The newest reading, or null when there are no volts; `fault`: what the sensors' drivers know of. */
+  /** Processes the latest reading (null without a voltage) and the drivers' fault. */
   note(reading: BatteryReading | null, fault: string | null, nowMs: number): void {
     this.driverFault = fault;
     if (reading === null || reading.atMs <= this.readMs) {
@@ -91,7 +90,7 @@ export class BatteryGauge {
     const part = this.meanAmps === null ? 1 : 1 - Math.exp(-sinceMs / AMPS_MS);
     const before = this.meanAmps ?? 0;
     this.meanAmps = before + part * (amps - before);
-    // Between half the threshold and the threshold it stays as it was, so that noise does not flap it.
+    // Hysteresis down to half the threshold, so that noise does not toggle the flag.
     if (this.meanAmps > this.chargingAmps) this.isCharging = true;
     else if (this.meanAmps < this.chargingAmps / 2) this.isCharging = false;
   }

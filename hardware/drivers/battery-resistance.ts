@@ -1,9 +1,9 @@
 /**
- * The inner resistance of the battery, learned from steps of the current.
+ * Learns the battery's internal resistance, which grows with age, from steps in the current.
  *
- * A battery under load shows fewer volts than it has at rest, and more while it charges: by current times
- * inner resistance. When the current changes quickly, the volts change by just that, while the charge stays
- * what it was; so each start of the motors tells the resistance, which grows as the battery ages.
+ * The terminal voltage differs from the resting voltage by current times resistance. In a fast
+ * step, such as a motor start, the charge stays the same, so the voltage change gives the
+ * resistance.
  */
 
 export interface LoadPoint {
@@ -13,15 +13,15 @@ export interface LoadPoint {
   readonly atMs: number;
 }
 
-/** A step is over within this time; a slower change may be charge. */
+/** The maximum duration of a step. In a slower change, the charge may have changed too. */
 const STEP_MS = 600;
-/** Of the capacity: the current must change by so much (0.2: 0.44 A of 2.2 Ah) to tell anything. */
+/** The smallest usable step, as a C-rate: 0.44 A for 2.2 Ah. */
 const LEAST_STEP_PER_AH = 0.2;
-/** How much one step counts against what was learned before. */
+/** The weight of one step in the moving average. */
 const WEIGHT = 0.2;
-/** Ohms times Ah, for each volt: two cells of 2.2 Ah have about 0.1 ohm in series. */
+/** Typical ohms times Ah per volt: two 2.2 Ah cells in series have about 0.1 ohm. */
 const TYPICAL = 0.025;
-/** What is learned stays within these multiples of the typical one. */
+/** The learned resistance stays within these multiples of the typical value. */
 const LOWEST = 0.2;
 const HIGHEST = 6;
 
@@ -41,7 +41,7 @@ export class BatteryResistance {
     return this.learnedOhms;
   }
 
-  /** The volts that the battery would show without its load. */
+  /** The voltage that the battery would have without its load. */
   restingVolts(point: LoadPoint): number {
     return point.volts - point.amps * this.learnedOhms;
   }
@@ -53,7 +53,7 @@ export class BatteryResistance {
     const stepAmps = point.amps - before.amps;
     if (Math.abs(stepAmps) < this.leastStepAmps) return;
     const ohms = (point.volts - before.volts) / stepAmps;
-    // Volts and amps are not read at the same instant: a step that was seen by one of them only tells nonsense.
+    // Voltage and current are not sampled together, so discard a step that only one of them saw.
     if (ohms < this.typicalOhms * LOWEST || ohms > this.typicalOhms * HIGHEST) return;
     this.learnedOhms += WEIGHT * (ohms - this.learnedOhms);
   }

@@ -1,20 +1,20 @@
 /**
- * Tells a broken battery sensor from an empty battery.
+ * Distinguishes a broken battery sensor from an empty battery, whose readings are low but
+ * plausible. A sensor is broken if its reading:
  *
- * An empty battery is a plausible reading, only low. A sensor that is broken does what no battery does: it shows
- * volts that the battery cannot have (a wire off reads about 0), jumps by half the battery's span from one reading to
- * the next (a loose wire), or shows the very same count while the motors run or charge flows (stuck: the
- * last bit of a real converter never keeps still then). A wire that hangs in the air and happens to float at
- * plausible volts cannot be told by looking at volts alone.
+ * - is outside the battery's range (a disconnected wire reads about 0 V),
+ * - keeps jumping by half the battery's span (a loose wire), or
+ * - has exactly the same raw value while current flows (a working ADC's last bit never does).
  *
- * What a sensor that was broken says is trusted again after a calm time.
+ * A floating wire that happens to read a plausible voltage cannot be detected. A broken sensor is
+ * trusted again after a period without symptoms.
  */
 
 import type { BatteryBoard } from '../board/board.ts';
 
 export interface WatchedReading {
   readonly volts: number;
-  /** What the converter gave, before any arithmetic. */
+  /** The raw ADC value. */
   readonly raw: number;
   readonly amps: number | null;
   readonly atMs: number;
@@ -25,25 +25,25 @@ type Battery = Pick<
   'emptyVolts' | 'fullVolts' | 'lowestVolts' | 'highestVolts' | 'capacityAh'
 >;
 
-/** A spike is none yet. */
+/** How long a reading must stay out of range, so that a spike is not a fault. */
 const OUTSIDE_MS = 1000;
-/** No reading at all. */
+/** How long without a reading counts as a fault. */
 const SILENT_MS = 3000;
-/** Between two looks; over more, this process itself was held up, and has missed what the sensor said. */
+/** A longer gap between polls means that this process stalled, so it does not count as silence. */
 const LONGEST_LOOK_MS = 500;
-/** Of the way from empty to full volts: starting motors make a tired battery sag by less. */
+/** A fraction of the span from empty to full. Even a worn battery sags less when motors start. */
 const JUMP_SHARE = 0.5;
 const JUMPS = 3;
 const JUMPS_WITHIN_MS = 10_000;
-/** A reading that has just jumped is not used. */
+/** Readings are ignored for this long after a jump. */
 const AFTER_JUMP_MS = 500;
-/** An approach or two of motors that run while the count stays the same. */
+/** Driving time with an unchanged raw value that means a stuck sensor: one or two approaches. */
 const FROZEN_DRIVEN_MS = 8000;
-/** Of the capacity, in or out. */
+/** The same limit as a fraction of the capacity, charged or discharged. */
 const FROZEN_SHARE = 0.03;
-/** A reading counts for no more driving or charge than this. */
+/** One reading accounts for at most this much driving or charging time. */
 const LONGEST_STEP_MS = 2000;
-/** What was broken must be well for so long. */
+/** A fault clears after this long without symptoms. */
 const CALM_MS = 10_000;
 const HOUR_MS = 3_600_000;
 
@@ -64,12 +64,12 @@ export class BatteryWatch {
     this.lookedMs = nowMs;
   }
 
-  /** What is wrong with the sensor, in plain words, or null. */
+  /** The sensor's fault as a message, or null. */
   get fault(): string | null {
     return this.told;
   }
 
-  /** True when the reading can be used. `driving`: the motors ran since the one before. */
+  /** Returns whether the reading is usable. `driving`: the motors ran since the previous one. */
   note(reading: WatchedReading, driving: boolean): boolean {
     const { last } = this;
     if (last !== null && reading.atMs <= last.atMs) return false;
@@ -86,7 +86,7 @@ export class BatteryWatch {
     return this.told === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
   }
 
-  /** There is no reading: `reason` where the sensor's driver knows why. */
+  /** Records a poll without a reading. `reason` is the driver's fault, if it has one. */
   missing(reason: string | null, nowMs: number): void {
     this.silentMs += Math.min(nowMs - this.lookedMs, LONGEST_LOOK_MS);
     this.lookedMs = nowMs;
@@ -128,7 +128,7 @@ export class BatteryWatch {
   private lookForFrost(before: WatchedReading, reading: WatchedReading, driving: boolean): void {
     const { fullVolts, capacityAh } = this.battery;
     const { raw, volts, amps, atMs } = reading;
-    // At its full volts a battery is charged at constant volts, and these may well stand still.
+    // A full battery is charged at constant voltage, so its reading may legitimately stay constant.
     if (raw !== before.raw || volts >= fullVolts) {
       this.sameDrivenMs = 0;
       this.sameFlowedAh = 0;
@@ -147,7 +147,7 @@ export class BatteryWatch {
   }
 
   private tell(what: string, atMs: number): void {
-    // The first word stays while it lasts: the numbers in it would change with each reading.
+    // Keep the first message while the fault lasts, or its numbers would change with each reading.
     this.told ??= what;
     this.symptomMs = atMs;
   }

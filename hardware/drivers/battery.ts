@@ -1,6 +1,6 @@
 /**
- * The battery's sensors as the board file names them, as one: volts and amps of the same moment. One chip
- * that measures both is asked once.
+ * Opens the battery sensors named in the board file and combines their voltage and current
+ * readings. A chip that measures both is opened once.
  */
 
 import type { BatteryBoard, CurrentBoard } from '../board/board.ts';
@@ -13,7 +13,7 @@ import { type HwmonPlace, openHwmon, SYSTEM_HWMON } from './hwmon.ts';
 import { type Ina219, openIna219 } from './ina219.ts';
 
 export interface BatteryPlaces {
-  /** In place of this machine's own, for tests. */
+  /** Replaces the system's hwmon files in tests. */
   readonly hwmon?: HwmonPlace;
 }
 
@@ -23,7 +23,7 @@ export function openBattery(
   ports: DriverPorts,
   { hwmon = SYSTEM_HWMON }: BatteryPlaces = {},
 ): BatterySense {
-  // Whoever asks looks from time to time, and wants no call for each sample.
+  // The caller polls, so it needs no callback for each sample.
   const quiet = (): void => {};
   const openChip = (board: CurrentBoard & { kind: 'ina219' | 'hwmon' }): Ina219 =>
     board.kind === 'ina219'
@@ -48,7 +48,7 @@ export function openBattery(
     reading() {
       const reading = volts.volts();
       if (reading === null || current === null) return reading && { ...reading, amps: null };
-      // Volts alone still tell the charge, only less well.
+      // If the current sensor fails, the voltage alone still gives a less accurate level.
       return { ...reading, amps: current.amps() };
     },
     close() {

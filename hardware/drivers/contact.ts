@@ -1,9 +1,9 @@
 /**
- * A contact at a digital pin: of a dock, of a pad, or the second contact of a relay.
+ * A debounced contact on a digital pin: a dock contact, a pad contact or a relay's feedback.
  *
- * johnny-five's Switch and Button tell an edge only when the pin has been quiet for some milliseconds, so a
- * contact that never stops chattering is never heard of. This reads the pin through the IO plugin, where each
- * edge arrives, and has its own rule (debounce.ts) on the clock that it is given.
+ * johnny-five's Switch and Button report an edge only after a quiet period, so they never report a
+ * contact that chatters continuously. This driver gets every edge from the IO plugin and debounces
+ * on the injected clock (debounce.ts).
  */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
@@ -18,16 +18,16 @@ export interface DriverPorts {
 }
 
 export interface Contact {
-  /** Null until the board has told its level. */
+  /** The debounced state; null until the board has reported the level. */
   readonly closed: boolean | null;
-  /** Closed without a break for the time of the debouncing; false at the first sign of opening. */
+  /** Closed continuously for the debounce time. False at the first sign of opening. */
   readonly steady: boolean;
-  /** How often it has opened, bounces and all. */
+  /** The number of openings, including bounces. */
   readonly openings: number;
   close(): void;
 }
 
-/** `onChange` is called when any of the contact's answers may have changed. */
+/** `onChange` is called whenever a property of the contact may have changed. */
 export function openContact(
   { io }: Pick<LiveBoard, 'io'>,
   board: ContactBoard,
@@ -58,7 +58,7 @@ export function openContact(
   if (!board.pullUp) io.pinMode(pin, io.MODES.INPUT);
   else if (io.pins[pin]?.supportedModes.includes(io.MODES.PULLUP)) io.pinMode(pin, io.MODES.PULLUP);
   else {
-    // Before Firmata 2.5, a pull-up is what is written to an input.
+    // Before Firmata 2.5, a pull-up is enabled by writing high to the input.
     io.pinMode(pin, io.MODES.INPUT);
     io.digitalWrite(pin, io.HIGH);
   }

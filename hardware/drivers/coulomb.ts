@@ -1,21 +1,20 @@
 /**
- * Counts charge: amps times time, as percent of what the battery holds.
+ * Coulomb counting: integrates the current into a percentage of the battery's capacity.
  *
- * Exact over minutes and adrift over days, since every small error of the sensor adds up; so somebody else must
- * correct it (battery-estimate.ts). What is not known is not counted: a long time between two readings, or
- * one that comes late, adds nothing.
+ * Sensor errors accumulate, so battery-estimate.ts corrects the drift. Long gaps between readings
+ * and out-of-order readings add nothing.
  */
 
-/** Between two readings; over more, the current may have been anything. */
+/** Across a longer gap between two readings, the current is unknown. */
 export const LONGEST_GAP_MS = 2000;
 const HOUR_MS = 3_600_000;
 
 export interface Flow {
   /** Percent of the capacity, positive into the battery. */
   readonly percent: number;
-  /** Time that it was counted over. */
+  /** The integration interval. */
   readonly overMs: number;
-  /** The time since the last reading was too long to be counted. */
+  /** The interval since the last reading was too long to integrate. */
   readonly gap: boolean;
 }
 
@@ -29,7 +28,7 @@ export class CoulombCounter {
     this.capacityAh = capacityAh;
   }
 
-  /** What has flowed since the reading before; a reading that is not newer than that adds nothing. */
+  /** The charge since the previous reading. A reading that is not newer adds nothing. */
   note(amps: number, atMs: number): Flow {
     const { last } = this;
     if (last !== null && atMs <= last.atMs) return NOTHING;

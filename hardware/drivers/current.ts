@@ -1,8 +1,6 @@
 /**
- * Amps, from whatever measures them.
- *
- * The sensor here gives a voltage in proportion to the current, as an ACS712 does: noisy by some tens of
- * milliamps, so readings are averaged over a few samples. INA219 (ina219.ts) and hwmon (hwmon.ts) have the same
+ * The current sensor interface, and the driver for analog sensors such as the ACS712. Their noise
+ * is tens of milliamps, so a few samples are averaged. ina219.ts and hwmon.ts implement the same
  * interface.
  */
 
@@ -12,22 +10,22 @@ import { analogChannel } from '../link/pins.ts';
 import type { DriverPorts } from './contact.ts';
 
 export interface CurrentSense {
-  /** Null until it has measured, and while it gives no sense. */
+  /** Null before the first sample, and while the samples are invalid. */
   amps(): number | null;
-  /** Why it gives no sense, in plain words, or null. */
+  /** The sensor's fault as a message, or null. */
   readonly fault: string | null;
   close(): void;
 }
 
-/** 150 ms at the sampling that the link asks for. */
+/** 150 ms at the link's sampling rate. */
 const AVERAGED = 3;
 const FULL_SCALE = 1023;
-/** An ACS712 that is well reaches neither end of the range: there, a wire is off, or the current is beyond measure. */
+/** A working ACS712 stays clear of both rails. A rail means a loose wire or an overload. */
 const LOW_EDGE = 3;
 const HIGH_EDGE = FULL_SCALE - 3;
 /**
- * Samples come many times a second; when none came for so long, the last one says nothing any more. A board
- * that does not answer at all is found lost before.
+ * Samples arrive many times a second, so one this old is stale. The link detects a completely
+ * silent board sooner.
  */
 const STALE_MS = 2000;
 
@@ -65,7 +63,7 @@ export function openAnalogCurrent(
   return {
     amps() {
       const average = mean(samples);
-      // One sample at an edge makes an average of anything.
+      // One sample at a rail makes the average meaningless.
       const atEdge = samples.some((sample) => sample < LOW_EDGE || sample > HIGH_EDGE);
       if (average === null || atEdge || trouble() !== null) return null;
       return ampsOf(average, board);
@@ -79,7 +77,7 @@ export function openAnalogCurrent(
   };
 }
 
-/** Amps for a sample of the converter, 0 to 1023. */
+/** Converts an ADC sample, 0 to 1023, to amps. */
 export function ampsOf(
   sample: number,
   board: Pick<AnalogCurrentBoard, 'zeroVolts' | 'voltsPerAmp' | 'referenceVolts'>,

@@ -1,10 +1,9 @@
 /**
- * Makes sense of a contact that bounces. A contact that closes or opens does so many times within some
- * milliseconds, and one that is dirty never stops.
+ * Debounces a contact. A clean contact bounces for a few milliseconds; a dirty one may never stop.
  *
- * There are two answers. `closed` follows a change when it has lasted: for whoever must not be misled. `steady`
- * is true only while it has been closed without a break for so long, and false at the first sign of opening: for
- * whoever lets current through it.
+ * `closed` follows a change once it has persisted, which suits position sensing. `steady` is true
+ * only after the contact has been closed for the debounce time, and false at the first sign of
+ * opening, which suits switching power.
  */
 
 export class Debounce {
@@ -17,11 +16,11 @@ export class Debounce {
     this.debounceMs = debounceMs;
   }
 
-  /** What the pin says at this moment; true when that is a change. */
+  /** Records the pin's state. Returns whether it has changed. */
   read(closed: boolean, nowMs: number): boolean {
     this.settle(nowMs);
     if (closed === this.raw) return false;
-    // The first reading counts at once: there is nothing to be misled from.
+    // The first reading is accepted immediately, because there is no earlier state.
     if (this.raw === null) this.settled = closed;
     this.raw = closed;
     this.rawSinceMs = nowMs;
@@ -38,7 +37,7 @@ export class Debounce {
     return this.raw === true && nowMs - this.rawSinceMs >= this.debounceMs;
   }
 
-  /** When an answer may change without a further reading; null when it won't. */
+  /** When `closed` or `steady` may change without another reading; null for never. */
   nextMs(nowMs: number): number | null {
     if (this.raw === null) return null;
     const dueMs = this.rawSinceMs + this.debounceMs;

@@ -1,9 +1,9 @@
 /**
- * Volts of the battery behind a divider of two resistors at an analog pin.
+ * Measures the battery voltage through a resistive divider on an analog pin, with a median filter
+ * against spikes.
  *
- * Samples are taken from the IO plugin as they come, and not from johnny-five's Sensor: that one repeats its last
- * value for ever when none come any more, on a clock of its own, so a sensor that has died would
- * look like one that keeps very still. The middle one of some samples is told, which no single spike moves.
+ * Samples come straight from the IO plugin. johnny-five's Sensor keeps repeating its last value
+ * when samples stop, so a dead sensor would look like a very stable one.
  */
 
 import type { DividerBoard } from '../board/board.ts';
@@ -12,7 +12,7 @@ import { analogChannel } from '../link/pins.ts';
 import type { VoltsSense } from './battery-sense.ts';
 import type { DriverPorts } from './contact.ts';
 
-/** A quarter of a second (link/safe-firmata.ts). */
+/** A quarter of a second at the sampling rate in hardware/link/safe-firmata.ts. */
 const SAMPLES = 5;
 const FULL_SCALE = 1023;
 
@@ -38,7 +38,7 @@ export function openDivider(
     volts() {
       if (samples.length < SAMPLES) return null;
       const volts = voltsOf(median(samples), board);
-      // A change of any one sample shows that the converter lives, though the median may keep still.
+      // `raw` is the latest sample, which shows a working ADC even while the median is constant.
       return { volts, raw: samples[samples.length - 1]!, atMs: sampledMs };
     },
     close() {
@@ -47,7 +47,7 @@ export function openDivider(
   };
 }
 
-/** Volts of the battery for a sample of the converter, 0 to 1023. */
+/** Converts an ADC sample, 0 to 1023, to the battery voltage. */
 export function voltsOf(
   sample: number,
   { ratio, referenceVolts }: Pick<DividerBoard, 'ratio' | 'referenceVolts'>,

@@ -1,4 +1,4 @@
-/** Both motors together, and which of their pins the dead-man is to hold. */
+/** Drives both motors together, and lists the pins that the dead-man must guard. */
 
 import type { DriveBoard, MotorBoard, Pin } from '../board/board.ts';
 import type { GuardedPin, LiveBoard } from '../link/board-link.ts';
@@ -8,13 +8,13 @@ import { openMotor } from './motor.ts';
 export type Wheels = 'left' | 'right' | 'both';
 
 export interface DriveMotors {
-  /** Writes both motors. */
+  /** Sets both motors, at the configured speed. */
   set(drive: Drive): void;
-  /** Writes one of them, or both, with a speed of its own. */
+  /** Sets one or both motors, at the given speed. */
   turn(wheels: Wheels, drive: Drive, speedPercent: number): void;
 }
 
-/** Both motors are off afterwards. */
+/** Both motors start switched off. */
 export function openDrive(
   live: Pick<LiveBoard, 'board' | 'io'>,
   { left, right, speedPercent }: DriveBoard,
@@ -34,7 +34,7 @@ export function openDrive(
   return { set: (drive) => turn('both', drive, speedPercent), turn };
 }
 
-/** Without these a motor turns nowhere: its pulse, or both switched pins where there is none. */
+/** The pins that power the motors: the PWM pin, or both bridge inputs of a motor without one. */
 export function guardedMotorPins({ left, right }: DriveBoard): GuardedPin[] {
   return [...poweringPins(left), ...poweringPins(right)].map((pin) => ({ pin, safe: 'low' }));
 }

@@ -1,7 +1,7 @@
 /**
- * Volts and amps of an INA219 that the kernel reads (driver ina2xx), from its files: what a Raspberry Pi has in
- * place of an analog input. `name` says which chip a folder is of; `in1_input` is the bus in millivolts and
- * `curr1_input` the current in milliamps, for the shunt that the kernel was told of.
+ * Reads an INA219 through the kernel's ina2xx driver, because a Raspberry Pi has no analog inputs.
+ * In each hwmon folder, `name` identifies the chip, `in1_input` is the bus voltage in mV, and
+ * `curr1_input` is the current in mA for the shunt configured in the kernel.
  */
 
 import { readdir, readFile } from 'node:fs/promises';
@@ -11,7 +11,7 @@ import type { VoltsReading } from './battery-sense.ts';
 import type { DriverPorts } from './contact.ts';
 import type { Ina219 } from './ina219.ts';
 
-/** Where the kernel shows its sensors, and how they are read; in place of this machine's own for tests. */
+/** Access to the hwmon files. Tests replace it. */
 export interface HwmonPlace {
   readonly folder: string;
   list(folder: string): Promise<string[]>;
@@ -24,12 +24,12 @@ export const SYSTEM_HWMON: HwmonPlace = {
   read: (path) => readFile(path, 'utf8'),
 };
 
-/** Reading a file makes the kernel ask the chip: some tenths of a millisecond. */
+/** Each read makes the kernel query the chip, which takes a fraction of a millisecond. */
 const READ_EVERY_MS = 200;
-/** Where there is no chip, nobody plugs one in many times a second. */
+/** A missing chip is polled less often. */
 const RETRY_MS = 1000;
 
-/** `onReading` is called after each reading, and when the chip has gone. */
+/** `onReading` is called after each reading, and when the chip disappears. */
 export function openHwmon(
   { chip }: HwmonBoard,
   { clock, makeAlarm }: DriverPorts,
@@ -38,7 +38,7 @@ export function openHwmon(
 ): Ina219 {
   let latest: (VoltsReading & { readonly amps: number }) | null = null;
   let fault: string | null = null;
-  /** The chip's own folder; the number in its name may be another one after a restart. */
+  /** The chip's folder. Its number may change when the device restarts. */
   let place: string | null = null;
   let isOpen = true;
 
@@ -59,7 +59,7 @@ export function openHwmon(
     onReading();
   }
 
-  /** A reading, or why there is none. */
+  /** Returns a reading, or an error message. */
   async function readChip(): Promise<(VoltsReading & { readonly amps: number }) | string> {
     place ??= await findChip(hwmon, chip);
     if (place === null) {
@@ -104,6 +104,6 @@ async function readNumber(hwmon: HwmonPlace, path: string): Promise<number | nul
 function said(error: unknown): string {
   const { code, path } = error as NodeJS.ErrnoException;
   if (code === undefined) throw error;
-  // An absent chip is EIO or ENXIO: the kernel has asked it in vain.
+  // An absent chip gives EIO or ENXIO.
   return `${path ?? 'the sensor'} cannot be read (${code}): look at the INA219's wires`;
 }

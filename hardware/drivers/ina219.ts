@@ -1,14 +1,13 @@
 /**
- * Volts and amps from an INA219 on the board's I2C bus (TI SBOS448). johnny-five has no class for it, so this
- * asks for its registers by the IO plugin.
+ * Reads voltage and current from an INA219 on the board's I2C bus (TI SBOS448). johnny-five has no
+ * class for it, so the registers are read through the IO plugin.
  *
- * The chip's own current register is not used: it needs a calibration that a moment without supply makes the chip
- * forget, after which it reads 0 A for ever. The volts across the shunt need none.
+ * The current is computed from the shunt voltage. The chip's current register needs a calibration
+ * that is lost in a brief power dip, after which it always reads 0 A.
  *
- * One question is on its way at a time. Firmata's answers carry no number, so an answer that comes too late
- * could be taken for the next one; after a question without an answer the bus therefore keeps silent for a
- * while. An absent chip shows in three ways: an empty answer (Firmata 2.5), a text about too few
- * bytes with the bytes of some former answer (2.3, 2.4), or no answer at all.
+ * Only one request is in flight. Firmata's replies have no id, so after a timeout the driver pauses
+ * to avoid matching a late reply to the next request. An absent chip gives an empty reply (Firmata
+ * 2.5), a "too few bytes" string with stale data (2.3, 2.4), or no reply.
  */
 
 import type { Ina219Board } from '../board/board.ts';
@@ -20,7 +19,7 @@ import type { CurrentSense } from './current.ts';
 
 export interface Ina219 extends VoltsSense, CurrentSense {}
 
-/** What of an IO plugin only boards with an I2C bus have. */
+/** An IO plugin with an I2C bus. */
 interface I2cIo extends Io {
   i2cConfig(options: Record<string, never>): unknown;
   i2cWrite(address: number, register: number, bytes: readonly number[]): unknown;
@@ -30,7 +29,7 @@ interface I2cIo extends Io {
     count: number,
     callback: (bytes: readonly number[]) => void,
   ): unknown;
-  /** Forgets who waits for answers of this address. */
+  /** Drops the pending callbacks for this address. */
   i2cStop?(address: number): unknown;
 }
 
@@ -42,17 +41,17 @@ const BUS_STEP_VOLTS = 4e-3;
 /** The lowest bits of the bus register are flags. */
 const BUS_FLAG_BITS = 3;
 
-/** Both registers, 84 bytes there and back: 7 ms of a line of 57600 baud. */
+/** Reading both registers takes 84 bytes in total: 7 ms at 57600 baud. */
 const READ_EVERY_MS = 100;
-/** An answer takes some milliseconds; twenty times that is too late. */
+/** The reply timeout, about twenty times the usual round trip. */
 const ANSWER_MS = 300;
-/** Silence after a miss, so that a late answer meets nobody who waits. */
+/** The pause after a timeout, so that a late reply finds no pending request. */
 const SILENCE_MS = 300;
-/** In a row. */
+/** Consecutive failed requests after which the chip counts as absent. */
 const MOST_MISSES = 3;
 const TOO_FEW = /too few bytes/i;
 
-/** `onReading` is called after each reading, and when the chip has gone. */
+/** `onReading` is called after each reading, and when the chip disappears. */
 export function openIna219(
   { io }: Pick<LiveBoard, 'io'>,
   { address, shuntOhms }: Ina219Board,
@@ -63,7 +62,7 @@ export function openIna219(
   let latest: (VoltsReading & { readonly amps: number }) | null = null;
   let fault: string | null = null;
   let misses = 0;
-  /** Grows with each question: who has asked an older one no longer waits. */
+  /** Incremented for each request, so that replies to older ones are ignored. */
   let question = 0;
   let waits = false;
 
@@ -115,7 +114,7 @@ export function openIna219(
     if (misses < MOST_MISSES) return;
     latest = null;
     fault = `no INA219 answers at address ${hex(address)}: look at its wires and address`;
-    // One that was without supply has forgotten it.
+    // A chip that lost power has also lost its configuration.
     configure();
     onReading();
   }

@@ -1,11 +1,11 @@
 /**
- * What a status LED says: one pattern for each thing that a person who looks at a robot or a pad wants to know.
- * They can be told apart at a glance, and the fault is the only one that is uneven.
+ * The blink patterns of the status LED of a robot or a pad. They are distinguishable at a glance,
+ * and only the fault pattern is irregular.
  */
 
 export type LedPattern = 'dark' | 'slow' | 'double' | 'fast' | 'solid' | 'fault';
 
-/** Milliseconds lit, dark, lit, dark, ... and again from the start. */
+/** Alternating on and off times in milliseconds, repeated in a loop. */
 type Beats = readonly number[];
 
 const DOT_MS = 150;
@@ -19,7 +19,7 @@ const dash = [DASH_MS, GAP_MS];
 /** SOS in Morse code, with a pause in place of the last gap. */
 const sos: Beats = [dot, dot, dot, dash, dash, dash, dot, dot, [DOT_MS, PAUSE_MS]].flat();
 
-/** Null for one that never changes. */
+/** Null for a constant pattern. */
 export const LED_BEATS: Readonly<Record<LedPattern, Beats | null>> = {
   dark: null,
   slow: [100, 1900],
@@ -29,7 +29,7 @@ export const LED_BEATS: Readonly<Record<LedPattern, Beats | null>> = {
   fault: sos,
 };
 
-/** What the phases of a robot and of a pad look like. */
+/** The pattern for each phase of a robot or a pad. */
 export const LED_OF_PHASE = {
   working: 'slow',
   free: 'slow',
@@ -43,7 +43,9 @@ export const LED_OF_PHASE = {
   fault: 'fault',
 } as const satisfies Readonly<Record<string, LedPattern>>;
 
-/** Whether the LED is lit `sinceMs` after the pattern has begun, and how long that stays so; null: for ever. */
+/**
+ * The LED's state `sinceMs` into the pattern, and how long it lasts (null for a constant pattern).
+ */
 export function ledAt(
   pattern: LedPattern,
   sinceMs: number,
@@ -56,6 +58,6 @@ export function ledAt(
     if (leftMs < ms) return { lit: index % 2 === 0, forMs: ms - leftMs };
     leftMs -= ms;
   }
-  // The remainder is below the sum, so only rounding comes here.
+  // Reached only through rounding, because the remainder is less than the sum.
   return { lit: false, forMs: 1 };
 }

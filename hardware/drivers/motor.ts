@@ -1,9 +1,9 @@
 /**
- * One motor behind an H-bridge: forward, backward, off.
+ * One motor behind an H-bridge: forward, backward or off.
  *
- * With a pulse-width pin it is johnny-five's Motor. Without one (a Raspberry Pi) both pins of the bridge are
- * switched, and both low is off. Every call writes the pins, also when nothing seems to change: after the
- * dead-man has switched off, what was written last is not what is.
+ * With a PWM pin this wraps johnny-five's Motor. Without one (Raspberry Pi) it switches both bridge
+ * inputs, and both low means off. Every call writes the pins, even if nothing seems to change,
+ * because the dead-man may have turned them off.
  */
 
 import five from 'johnny-five';
@@ -12,7 +12,7 @@ import type { LiveBoard } from '../link/board-link.ts';
 import { componentPin, devicePin } from '../link/pins.ts';
 
 export interface Motor {
-  /** As fast as it was opened for, or with so many percent; one that is only switched knows full speed alone. */
+  /** Defaults to the configured speed. A motor without PWM always runs at full speed. */
   forward(speedPercent?: number): void;
   backward(speedPercent?: number): void;
   off(): void;
@@ -20,7 +20,7 @@ export interface Motor {
 
 const FULL_SPEED = 255;
 
-/** The motor is off afterwards. */
+/** The motor starts switched off. */
 export function openMotor(
   live: Pick<LiveBoard, 'board' | 'io'>,
   motor: MotorBoard,
@@ -36,7 +36,7 @@ function pulsed({ board }: Pick<LiveBoard, 'board'>, motor: MotorBoard, percent:
   const device = new five.Motor({
     board,
     pins: motor.brake === null ? pins : { ...pins, cdir: componentPin(motor.brake) },
-    // Otherwise it takes less than 12 percent for standing still.
+    // By default, johnny-five treats speeds below 12 percent as stopped.
     threshold: 0,
   } as unknown as five.MotorOption);
   const pulse = (speedPercent: number): number => Math.round((FULL_SPEED * speedPercent) / 100);
@@ -55,7 +55,7 @@ function switched({ io }: Pick<LiveBoard, 'io'>, { direction, brake }: MotorBoar
   const forwardPin = devicePin(direction);
   const backwardPin = devicePin(brake);
   const put = (on: number | null, off: readonly number[]): void => {
-    // Low first: both high is a short brake, and the battery's worst moment in some bridges.
+    // Write low first: both inputs high is a short brake, a heavy load in some bridges.
     for (const pin of off) io.digitalWrite(pin, io.LOW);
     if (on !== null) io.digitalWrite(on, io.HIGH);
   };

@@ -1,17 +1,20 @@
 /**
- * Compares what a relay was told with what its feedback says, once it has had its time to move.
+ * Compares a relay's feedback with its last command, after the settling time.
  *
- * Its time begins when the board has got the command, and is over when the board has told what it saw by then: both
- * are asked for. A clock alone would call a relay broken whenever this process, or the line, is slow.
+ * The settling time starts when the board confirms the command, and ends when the board answers a
+ * second query. A plain timer would report a broken relay whenever this process or the serial line
+ * is slow.
  */
 
-/** `welded`: closed although it was told to open. `silent`: not seen to close although it was told to. */
+/**
+ * `welded`: still closed after an open command. `silent`: not seen closed after a close command.
+ */
 export type RelayTrouble = 'welded' | 'silent';
 
-/** `sent`: nobody knows whether the board has it. `moving`: it has. `settled`: what is seen counts. */
+/** `sent`: not yet confirmed. `moving`: confirmed by the board. `settled`: feedback is valid. */
 type Stage = 'sent' | 'moving' | 'settled';
 
-/** An answer that has not come by then was lost on the line. */
+/** A query without an answer after this time was lost, and is repeated. */
 const ASK_AGAIN_MS = 1000;
 
 export class RelayWatch {
@@ -19,7 +22,7 @@ export class RelayWatch {
   private readonly hasFeedback: boolean;
   private closed = false;
   private stage: Stage | null = null;
-  /** Counts the stages, so that an answer to an earlier one is none to this one. */
+  /** Incremented at each stage, so that answers from earlier stages are ignored. */
   private question = 0;
   private askAtMs = 0;
   private seen: boolean | null = null;
@@ -34,18 +37,18 @@ export class RelayWatch {
   }
 
   command(closed: boolean, nowMs: number): void {
-    // A command that is repeated gives the relay no more time.
+    // A repeated command does not restart the settling time.
     if (this.stage !== null && closed === this.closed) return;
     this.closed = closed;
     this.enter('sent', nowMs);
   }
 
-  /** What the feedback says; null while nothing is known. */
+  /** Records the feedback; null while it is unknown. */
   see(closed: boolean | null): void {
     this.seen = closed;
   }
 
-  /** The board is to be asked now: the name of the question, to be given back with its answer. */
+  /** If the board must be queried now, returns the id to pass to `answered`; otherwise null. */
   ask(nowMs: number): number | null {
     if (this.stage === null || this.stage === 'settled' || nowMs < this.askAtMs) return null;
     this.askAtMs = nowMs + ASK_AGAIN_MS;
@@ -58,7 +61,7 @@ export class RelayWatch {
     else if (this.stage === 'moving') this.enter('settled', nowMs);
   }
 
-  /** Told to open, had its time, and nothing says that it did not. */
+  /** The relay was commanded open and has settled, and its feedback, if any, confirms this. */
   get mayClose(): boolean {
     if (this.closed || this.stage !== 'settled') return false;
     return !this.hasFeedback || this.seen === false;
@@ -70,7 +73,7 @@ export class RelayWatch {
     return this.seen ? 'welded' : 'silent';
   }
 
-  /** When the board is to be asked next; null when it is not. */
+  /** When the next query is due; null for none. */
   nextMs(): number | null {
     return this.stage === null || this.stage === 'settled' ? null : this.askAtMs;
   }

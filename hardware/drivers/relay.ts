@@ -1,10 +1,9 @@
 /**
- * The relay of a pad, over johnny-five's Relay, with the contact that tells whether it obeys.
+ * A pad's relay, based on johnny-five's Relay, with its feedback contact.
  *
- * The Relay of johnny-five believes what it has last been told; a relay does not. Its contacts weld
- * together under a short circuit, and then power flows for ever; its coil or its wire breaks, and then none ever does.
- * So the feedback is compared with the command once the relay has had its time, and nothing is closed
- * before it was seen open.
+ * johnny-five assumes that a relay obeys. In practice a short circuit can weld the contacts closed,
+ * and a broken coil or wire keeps them open. So the feedback is compared with the command after the
+ * settling time, and the relay is never closed before it was seen open.
  */
 
 import five from 'johnny-five';
@@ -18,17 +17,17 @@ export interface Relay {
   /** Does nothing unless `mayClose`. */
   close(): void;
   open(): void;
-  /** It is open and has been seen to be, as far as anything tells. */
+  /** The relay is open and settled, and its feedback, if any, confirms this. */
   readonly mayClose: boolean;
   readonly commandedClosed: boolean;
-  /** What the feedback says; null where there is none, or none yet. */
+  /** The feedback contact's state; null without one, or before its first reading. */
   readonly feedback: boolean | null;
   readonly trouble: RelayTrouble | null;
-  /** Opens it and lets go. */
+  /** Opens the relay and releases its timer and listeners. */
   end(): void;
 }
 
-/** Opens it. `onChange` is called when any of its answers may have changed. */
+/** The relay starts open. `onChange` is called whenever one of its properties may have changed. */
 export function openRelay(
   live: Pick<LiveBoard, 'board' | 'io'>,
   board: RelayBoard,
@@ -39,7 +38,7 @@ export function openRelay(
   const relay = new five.Relay({
     board: live.board,
     pin: componentPin(board.pin),
-    // To johnny-five a relay that closes at low is one that is closed at rest.
+    // johnny-five models an active-low relay as normally closed.
     type: board.closed === 'high' ? 'NO' : 'NC',
   });
   const pin = devicePin(board.pin);
@@ -53,7 +52,7 @@ export function openRelay(
     ask();
     onChange();
   }
-  /** Asks as long as an answer is wanted: on a board without a line it is there at once. */
+  /** Sends the queries that are due. Local GPIO has no serial line, so it answers immediately. */
   function ask(): void {
     for (;;) {
       const question = watch.ask(clock.nowMs());
@@ -79,7 +78,7 @@ export function openRelay(
 
   put(false);
   if (live.io.pins[pin]?.mode !== live.io.MODES.OUTPUT) {
-    // The Relay never says that its pin is an output, and pinMode may put it low: open it once more.
+    // johnny-five's Relay never sets the pin mode, and `pinMode` may drive the pin low: open again.
     live.io.pinMode(pin, live.io.MODES.OUTPUT);
     relay.open();
   }

@@ -1,9 +1,8 @@
 /**
- * A status LED.
+ * A status LED, driven directly through the IO plugin.
  *
- * Not over johnny-five's Led: on a pin without pulse width its `isAnode` throws at the first on(), and its
- * blinking belongs to the system's clock and goes on when the board is gone. An LED is one pin, and the IO plugin
- * writes that; the blinking is timed here.
+ * johnny-five's Led is not used: on a pin without PWM its `isAnode` throws at the first on(), and
+ * its blinking uses the system clock and continues after the board is gone.
  */
 
 import type { LedBoard } from '../board/board.ts';
@@ -13,9 +12,9 @@ import type { DriverPorts } from './contact.ts';
 import { type LedPattern, ledAt } from './led-patterns.ts';
 
 export interface StatusLed {
-  /** A pattern that is shown already goes on without a break. */
+  /** Showing the current pattern again does not restart it. */
   show(pattern: LedPattern): void;
-  /** Leaves it dark. */
+  /** Turns the LED off. */
   close(): void;
 }
 

@@ -1,33 +1,32 @@
 /**
- * What is used of the package @iiot2k/gpiox, which drives the GPIO of a Raspberry Pi through the character
- * device of the kernel (/dev/gpiochipN, version 2 of its interface).
+ * Types and loader for @iiot2k/gpiox, which drives a Raspberry Pi's GPIO through the kernel's
+ * character device (/dev/gpiochipN, interface version 2).
  *
- * It is an optional dependency: prebuilt for arm and arm64 only, and npm leaves it out elsewhere. Facts that
- * shape the rest of this folder, all seen in version 2.1.4:
- * - an input with its pull-up is active low to the package: 1 means that the pin is pulled to ground;
- * - an output starts with the level that it is requested with, so nothing flickers;
- * - a callback of `watch_gpio` is told the level of the last edge, also for the edges before it that came while
- *   JavaScript was busy, and its thread ends for good when a signal interrupts it: so an edge is only a hint to
- *   read the pin, and pins are looked at now and then without any;
- * - a pin that is watched keeps the process alive until `deinit_gpio`;
- * - a failed call returns false or undefined, and `error_text` has two words for why;
- * - it opens /dev/gpiochip4 (the header of a Pi 5 before Linux 6.6.45), and where that is missing
- *   /dev/gpiochip0;
- * - loading it prints its version to stdout.
+ * The package is optional and prebuilt only for arm and arm64. This folder relies on the following
+ * behavior, observed in version 2.1.4:
+ * - An input with a pull-up is active low: 1 means that the pin is pulled to ground.
+ * - An output starts at the level that it is requested with, so there is no glitch.
+ * - The `watch_gpio` callback gets the level of the last edge, even for earlier edges that came
+ *   while JavaScript was busy, and its thread exits permanently if a signal interrupts it. So an
+ *   edge is only a hint to read the pin, and pins are also polled.
+ * - A watched pin keeps the process alive until `deinit_gpio`.
+ * - A failed call returns false or undefined, and `error_text` gives a two-word reason.
+ * - The package opens /dev/gpiochip4 (a Pi 5 before Linux 6.6.45), or else /dev/gpiochip0.
+ * - Loading the package prints its version to stdout.
  */
 
 import { gpioMissing } from './trouble.ts';
 
-/** Numbers of pins are BCM numbers, 2 to 27. */
+/** Pins are BCM numbers, 2 to 27. */
 export interface GpioBinding {
   readonly GPIO_MODE_INPUT_NOPULL: number;
   readonly GPIO_MODE_INPUT_PULLDOWN: number;
   readonly GPIO_MODE_INPUT_PULLUP: number;
   readonly GPIO_MODE_OUTPUT: number;
   readonly GPIO_EDGE_BOTH: number;
-  /** Requests an output, with its first level. */
+  /** Requests an output with its initial level. */
   init_gpio(pin: number, mode: number, level: number): boolean;
-  /** Requests an input; undefined when that failed. A `debounceUs` of 0 lets every edge through. */
+  /** Requests an input; undefined on failure. A `debounceUs` of 0 reports every edge. */
   watch_gpio(
     pin: number,
     mode: number,
@@ -35,7 +34,7 @@ export interface GpioBinding {
     edge: number,
     onEdge: () => void,
   ): number | undefined;
-  /** Gives a pin back; also one that was never requested. */
+  /** Releases a pin. Safe for a pin that was never requested. */
   deinit_gpio(pin: number): boolean;
   /** undefined when the pin could not be read. */
   get_gpio_num(pin: number): number | undefined;
@@ -43,7 +42,7 @@ export interface GpioBinding {
   error_text(): string;
 }
 
-/** Rejects with what to type where the package is not there. `load` is given by tests. */
+/** Rejects with installation instructions if the package is missing. Tests replace `load`. */
 export async function loadGpioBinding(
   load: () => Promise<{ default?: unknown }> = loadPackage,
 ): Promise<GpioBinding> {
@@ -53,12 +52,12 @@ export async function loadGpioBinding(
   } catch (error) {
     throw gpioMissing(error);
   }
-  // On a machine that is not ARM the package gives an empty object.
+  // On other architectures than ARM, the package exports an empty object.
   if (!isBinding(loaded)) throw gpioMissing(null);
   return loaded;
 }
 
-/** By a name that the type checker does not look up: on most machines there is no such package. */
+/** Typed as `string` so that TypeScript does not resolve it: most machines lack the package. */
 const PACKAGE: string = '@iiot2k/gpiox';
 
 function loadPackage(): Promise<{ default?: unknown }> {

@@ -1,14 +1,14 @@
 /**
- * The pins of a Raspberry Pi as an IO plugin of johnny-five, numbered as GPIO2 to GPIO27 are (BCM).
+ * A johnny-five IO plugin for the Raspberry Pi's pins GPIO2 to GPIO27 (BCM numbers).
  *
- * It does what johnny-five's components expect of a board with Firmata: a pin that is written without a mode
- * becomes an output (Relay never sets one), a high level written to an input switches its pull-up on and a
- * low one off (Switch and Button do so), and a pin that is read reports its level soon, and then each
- * change. An edge makes it look at the pins, and so does time, since an edge may be lost.
+ * It mimics what johnny-five's components expect of Firmata. Writing a pin without a mode makes it
+ * an output (Relay never sets one). Writing high or low to an input switches its pull-up (Switch
+ * and Button do this). A pin that is read reports its level soon, and then every change. Inputs are
+ * read on each edge, and also polled because edges can be lost.
  *
- * When this process ends, outputs go back to their resting level, as far as software can do that: not after
- * kill -9, a frozen process or a crash of the kernel. Raspberry Pi OS then leaves an output as it was
- * (dtparam=strict_gpiod makes it an input), so only the pulse dead-man's timer switches off in every case.
+ * On exit, outputs return to their resting level, but not after kill -9, a freeze or a kernel
+ * crash. Raspberry Pi OS then leaves an output as it was (dtparam=strict_gpiod makes it an input),
+ * so only the pulse dead-man's timer switches off in every case.
  */
 
 import { EventEmitter } from 'node:events';
@@ -21,16 +21,16 @@ export interface GpioOptions {
   readonly binding: GpioBinding;
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Calls back at the end of this process; the result takes that back. In place of `process` for tests. */
+  /** Registers an exit handler, and returns a function that removes it. Tests replace it. */
   atExit?(act: () => void): () => void;
 }
 
 export const FIRST_PIN = 2;
 export const LAST_PIN = 27;
-/** Without any edge: 20 looks a second cost nothing, and a lost edge is found before it matters. */
+/** Polling 20 times a second is cheap, and finds a lost edge before it matters. */
 const LOOK_EVERY_MS = 50;
 
-/** Numbers as in firmata-io, so that they mean the same to every component; PULLDOWN is our own. */
+/** The same numbers as in firmata-io, which components rely on. PULLDOWN is an extension. */
 const MODES = {
   INPUT: 0x00,
   OUTPUT: 0x01,
@@ -49,15 +49,15 @@ const PULLS: Readonly<Record<number, Pull>> = {
 interface Pin {
   readonly supportedModes: readonly number[];
   readonly analogChannel: 127;
-  /** 0 or 1 while the pin reports. */
+  /** 1 while the pin's level is being reported. */
   report: 0 | 1;
   mode?: number;
   value: Value | null;
 }
 
 /**
- * Emits `digital-read-PIN` with the level, and once `trouble` with plain words when a pin fails: from then on
- * nothing does anything but close().
+ * Emits `digital-read-PIN` with the level. If a pin fails, emits `trouble` once with a message, and
+ * then ignores everything but close().
  */
 export class GpioIo extends EventEmitter {
   readonly name = 'GPIO';
@@ -72,7 +72,7 @@ export class GpioIo extends EventEmitter {
   private readonly lines = new Map<number, GpioLine>();
   private readonly alarm: Alarm;
   private readonly forgetExit: () => void;
-  /** In plain words, until it is told. */
+  /** The error message that has yet to be emitted. */
   private trouble: string | null = null;
   private isOver = false;
 
@@ -129,9 +129,9 @@ export class GpioIo extends EventEmitter {
     if (this.isOver) return;
     if (line.state.is === 'free') this.pins[pin]!.mode = MODES.INPUT;
     if (!this.settle(line, line.listen())) return;
-    // The new listener is told the level even if the others know it.
+    // The new listener needs the level even if it has not changed.
     Object.assign(this.pins[pin]!, { report: 1, value: null });
-    // Not from within: whoever reads may not be ready before this returns.
+    // Deferred: the caller may not be ready before this returns.
     this.lookSoon();
   }
 
@@ -147,7 +147,7 @@ export class GpioIo extends EventEmitter {
     throw cannot(`GPIO${pin}`);
   }
 
-  /** Outputs to their resting level, pins given back. */
+  /** Returns outputs to their resting level and releases all pins. */
   close(): Promise<void> {
     this.isOver = true;
     this.trouble = null;
@@ -187,7 +187,10 @@ export class GpioIo extends EventEmitter {
     if (!this.isOver) this.alarm.set(this.options.clock.nowMs() + LOOK_EVERY_MS);
   }
 
-  /** Whether it went well; otherwise it is over, and soon says so: whoever wrote a pin does not expect it at once. */
+  /**
+   * Returns `ok`. A failure disables the plugin and is emitted asynchronously, because the caller
+   * does not expect an event from within a write.
+   */
   private settle(line: GpioLine, well: boolean): boolean {
     if (well || this.isOver) return well;
     this.isOver = true;

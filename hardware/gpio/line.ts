@@ -1,12 +1,13 @@
 /**
- * One pin of the GPIO, with real levels: 1 is 3.3 V whatever the package calls it.
+ * One GPIO pin, with physical levels: 1 is 3.3 V, whatever the package reports.
  *
- * An output is requested by its first write and not by its mode, so that it starts with the level that is
- * meant: a relay that closes at low would otherwise close for a moment. The first level of an output is its
- * resting level, to which it goes back at the end; the drivers begin with everything off.
+ * An output is requested on its first write, not when its mode is set, so that it starts at the
+ * intended level. An active-low relay would otherwise close briefly. That first level is the
+ * resting level, which is restored at the end; drivers start with everything off.
  *
- * An input is requested when it is first read: until then its pull may still be chosen. To request it anew at once
- * is what the package does badly: the thread that watched it before may live on, or take the new one's edges.
+ * An input is requested on its first read, so that its pull can be chosen until then. The package
+ * handles a quick second request badly: the old watcher thread may survive or take the new one's
+ * edges.
  */
 
 import type { GpioBinding } from './binding.ts';
@@ -16,23 +17,23 @@ export type Value = 0 | 1;
 
 export type LineState =
   | { readonly is: 'free' }
-  /** Meant to be an input, but not read yet. */
+  /** Configured as an input, but not read yet. */
   | { readonly is: 'future input'; readonly pull: Pull }
-  /** Meant to be an output, but not written yet. */
+  /** Configured as an output, but not written yet. */
   | { readonly is: 'future output' }
   | { readonly is: 'input'; readonly pull: Pull }
   | { readonly is: 'output'; readonly value: Value; readonly resting: Value };
 
 const FREE: LineState = { is: 'free' };
 
-/** Each call says whether it went well; if not, the package's error text says why. */
+/** Methods return whether they succeeded. On failure, the package's `error_text` says why. */
 export class GpioLine {
   readonly pin: number;
   private readonly binding: GpioBinding;
   private readonly onEdge: () => void;
   private now: LineState = FREE;
 
-  /** `onEdge`: an input may have changed. It may also come late, or not at all. */
+  /** `onEdge` signals that an input may have changed. It can be late or missing. */
   constructor(pin: number, binding: GpioBinding, onEdge: () => void) {
     this.pin = pin;
     this.binding = binding;
@@ -43,7 +44,7 @@ export class GpioLine {
     return this.now;
   }
 
-  /** An output is one no longer; otherwise this takes effect when the pin is listened to. */
+  /** Takes effect immediately for a pin that is in use, otherwise at `listen`. */
   input(pull: Pull): boolean {
     const { now } = this;
     if (now.is === 'output' || (now.is === 'input' && now.pull !== pull)) return this.watch(pull);
@@ -51,7 +52,7 @@ export class GpioLine {
     return true;
   }
 
-  /** Edges are told, and the level can be read. */
+  /** Starts reporting edges, and makes the level readable. */
   listen(): boolean {
     const { now } = this;
     if (now.is === 'free') return this.watch('none');
@@ -89,12 +90,12 @@ export class GpioLine {
     return now.pull === 'up' ? ((1 - active) as Value) : active;
   }
 
-  /** An output goes to its resting level. */
+  /** Returns an output to its resting level. */
   rest(): void {
     if (this.now.is === 'output') this.write(this.now.resting);
   }
 
-  /** Gives the pin back. Nobody drives it then, but kernels of Raspberry Pi OS keep an output's last level. */
+  /** Releases the pin. Raspberry Pi OS kernels keep an output at its last level. */
   free(): void {
     if (this.now.is === 'input' || this.now.is === 'output') this.binding.deinit_gpio(this.pin);
     this.now = FREE;

@@ -1,8 +1,8 @@
-/** Why the GPIO pins cannot be used, in words that say what to mend. */
+/** Error messages for unusable GPIO pins, each with a suggested fix. */
 
 import { accessSync, constants } from 'node:fs';
 
-/** What the machine lets this process do with a path. */
+/** This process's access to a path. */
 export type Access = 'fine' | 'absent' | 'denied';
 
 export function gpioMissing(error: unknown): Error {
@@ -17,10 +17,12 @@ function isNotFound(error: Error): boolean {
   return 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND';
 }
 
-/** Where the header's pins are; the package tries them in this order (the first is a Pi 5 of old). */
+/**
+ * The GPIO devices, in the order that the package tries them. The first is a Pi 5 on older kernels.
+ */
 const CHIPS = ['/dev/gpiochip4', '/dev/gpiochip0'] as const;
 
-/** `detail` is the text that the package gives after a call that failed. */
+/** `detail` is the package's `error_text` after a failed call. */
 export function describeGpioTrouble(
   pinName: string,
   detail: string,

@@ -1,45 +1,46 @@
 /**
- * The link to a board, whatever the wire: it is up or down, and a body needs to know no more.
+ * The interface of a link to a board, independent of the transport. A link is either up or down,
+ * and keeps reconnecting until it is closed.
  *
- * Up means: the board answers, it is the right one, its dead-man is armed and nothing is switched on. Every
- * device is set up anew at each `onUp`, because a board forgets everything at a reset. Down means: whatever
- * was on is to be believed off, since the dead-man sees to that, and nothing that is written arrives. The
- * link tries again by itself until it is closed.
+ * Up: the board responds, has the right firmware, its dead-man is armed and all outputs are off. A
+ * board loses its configuration on reset, so devices are set up again at every `onUp`.
+ *
+ * Down: writes are lost, and all outputs count as off because the dead-man turns them off.
  */
 
 import type { Board } from 'johnny-five';
 import type { BoardModel, DeadManBoard, Level, Pin } from '../board/board.ts';
 import type { Io } from './io.ts';
 
-/** An output that the dead-man of the firmware holds, and the level at which it does no harm. */
+/** An output that the firmware's dead-man guards, and its safe level. */
 export interface GuardedPin {
   readonly pin: Pin;
   readonly safe: Level;
 }
 
-/** What a body wants of its board. */
+/** What a body requires of its board. */
 export interface LinkPlan {
   readonly model: BoardModel;
   readonly deadMan: DeadManBoard;
-  /** Armed before the link is up, where `deadMan` is of the kind `firmware`. */
+  /** Armed before the link comes up, if `deadMan` is of kind `firmware`. */
   readonly guarded: readonly GuardedPin[];
 }
 
 export interface LinkListener {
-  /** Set up every device anew, outputs off. Never called from within a call of the link. */
+  /** Set up every device again, with outputs off. Never called synchronously from a link method. */
   onUp(live: LiveBoard): void;
   /**
-   * Why the board is not there, in plain words with the mend: after each onUp, and before the first one
-   * when it does not come; not twice in a row for one reason.
+   * The board is unavailable; `reason` includes a suggested fix. Called when the link goes down and
+   * when a connection attempt fails, but not twice in a row with the same reason.
    */
   onDown(reason: string): void;
-  /** The dead-man has opened the outputs; they stay off until they are written anew after a grant. */
+  /** The dead-man has turned the outputs off. They stay off until rewritten after a new grant. */
   onTrip(state: DeadManState): void;
 }
 
-/** A board that is up. After onDown nothing of it does anything. */
+/** A connected board. After `onDown`, all its operations have no effect. */
 export interface LiveBoard {
-  /** For the components of johnny-five; pass it to every one of them, with `componentPin`. */
+  /** Pass this to every johnny-five component, with pins from `componentPin`. */
   readonly board: Board;
   readonly io: Io;
   /** Such as `RoostFirmata 1.0` or `GPIO of this machine`. */
@@ -47,35 +48,35 @@ export interface LiveBoard {
   readonly deadMan: DeadMan;
 }
 
-/** Switches off by itself what is not granted any more. */
+/** Turns outputs off when their grant expires. */
 export interface DeadMan {
   readonly kind: DeadManBoard['kind'];
-  /** What was outside its safe level may be so for `forMs` from now on, and no longer; 0 for off at once. */
+  /** Allows outputs to be active for `forMs` from now. 0 turns them off immediately. */
   grant(forMs: number): void;
-  /** What the firmware said last; null where nothing tells. */
+  /** The firmware's last reported state; null if there is none. */
   state(): DeadManState | null;
 }
 
-/** As the firmware tells it (hardware/link/dead-man-frames.ts). */
+/** The dead-man's state as reported by the firmware (dead-man-frames.ts). */
 export interface DeadManState {
   readonly armed: boolean;
-  /** It has switched off because a grant ran out, and was granted nothing since. */
+  /** A grant has expired, and no new one has arrived since. */
   readonly tripped: boolean;
   readonly granted: boolean;
   readonly beat: number;
   readonly remainingMs: number;
   readonly trips: number;
-  /** Why the board started: flags of MCUSR (1 power-on, 2 reset button, 4 brown-out, 8 watchdog). */
+  /** The reset cause as MCUSR flags: 1 power-on, 2 reset button, 4 brown-out, 8 watchdog. */
   readonly resetCause: number;
   readonly guardedPins: number;
   readonly timeoutMs: number;
 }
 
 export interface BoardLink {
-  /** The board while it is up. */
+  /** The board while the link is up. */
   readonly live: LiveBoard | null;
-  /** Why it is down; null while it is up, and until the first try has failed. */
+  /** Why the link is down; null while it is up, and until the first attempt has failed. */
   readonly downReason: string | null;
-  /** Outputs off where the board still listens, port given back, no timer left. */
+  /** Turns outputs off if the board still responds, releases the port and cancels all timers. */
   close(): Promise<void>;
 }

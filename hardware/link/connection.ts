@@ -1,6 +1,6 @@
 /**
- * How a body reaches its board, and what it is given for that: the clock, an alarm, and somebody who
- * listens. The serial port and the GPIO of the machine are arguments too, so that tests put their own.
+ * How a body connects to its board, and the dependencies it needs: clock, timers and listeners.
+ * Tests can also inject the serial port and the GPIO.
  */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
@@ -8,25 +8,25 @@ import type { Io } from './io.ts';
 import type { SerialStream } from './serial-stream.ts';
 
 export type Connection =
-  /** An Arduino that speaks Firmata, at a serial port such as /dev/ttyACM0. */
+  /** An Arduino running Firmata, on a serial port such as /dev/ttyACM0. */
   | { readonly kind: 'firmata'; readonly port: string }
-  /** The pins of the Raspberry Pi that this process runs on. */
+  /** The GPIO pins of the Raspberry Pi that runs this process. */
   | { readonly kind: 'gpio' };
 
 export interface LinkPorts {
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Something that a person should know, in plain words; once for each change. */
+  /** Receives a message for the operator, once per change. */
   onNotice(text: string): void;
-  /** In place of the serial ports of this machine: an open stream; rejects in plain words. */
+  /** Replaces the system's serial ports. Rejects with a user-facing message. */
   openPort?(path: string): Promise<SerialStream>;
-  /** In place of the GPIO of this machine; rejects in plain words. */
+  /** Replaces the system's GPIO. Rejects with a user-facing message. */
   openGpio?(): Promise<Io>;
 }
 
 export interface BodyPorts<Report> extends LinkPorts {
-  /** Hears each change of the report, never from within a call of the body. */
+  /** Called on each change of the report, never synchronously from a method of the body. */
   onReport(report: Report): void;
-  /** The board began to answer, or is lost; whatever else is wrong with the body. May be told twice. */
+  /** Whether the board responds, regardless of other faults. May repeat a value. */
   onBoard?(answers: boolean): void;
 }

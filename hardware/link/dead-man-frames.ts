@@ -1,6 +1,6 @@
 /**
- * The dead-man of Roost's own firmware on the wire: a sysex 0x0B of Firmata with a word and its numbers, each
- * byte below 0x80, numbers of 14 bits with the lower 7 first.
+ * The wire format of the dead-man in Roost's firmware: Firmata sysex 0x0B, a subcommand and its
+ * arguments. Every byte is below 0x80, and 14-bit numbers have their low 7 bits first.
  */
 
 import type { DeadManState } from './board-link.ts';
@@ -10,19 +10,19 @@ const ARM = 0x01;
 const GRANT = 0x02;
 const QUERY = 0x03;
 
-/** The most that 14 bits hold. */
+/** The largest 14-bit value. */
 export const LONGEST_MS = 0x3fff;
 /** Flags, beat, remaining (2), trips (2), cause, pins, timeout (2). */
 const STATE_BYTES = 10;
 
 export type Sysex = readonly number[];
 
-/** Guards a pin, and puts it at its safe level: 0 or 1. */
+/** Guards a pin and sets it to its safe level. */
 export function armFrame(pin: number, safe: 0 | 1, timeoutMs: number): Sysex {
   return [FIRMATA.roost, ARM, pin, safe, ...low14(timeoutMs)];
 }
 
-/** `beat` counts up from one grant to the next, modulo 128. */
+/** `beat` is the grant's sequence number, modulo 128. */
 export function grantFrame(beat: number, forMs: number): Sysex {
   return [FIRMATA.roost, GRANT, beat & 0x7f, ...low14(forMs)];
 }
@@ -31,7 +31,7 @@ export function queryFrame(): Sysex {
   return [FIRMATA.roost, QUERY];
 }
 
-/** The state in a message with its first and last byte; null when it is none. */
+/** Parses a complete sysex message, including its delimiters; null if it is not a state report. */
 export function readState(message: Uint8Array): DeadManState | null {
   const [start, command, word, ...rest] = message;
   if (start !== FIRMATA.startSysex || command !== FIRMATA.roost || word !== QUERY) return null;

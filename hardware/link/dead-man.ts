@@ -1,6 +1,6 @@
 /**
- * What switches off by itself when this process dies, freezes or loses the board: by the firmware of the board, by
- * a timer outside of it that wants pulses, or not at all.
+ * Dead-man implementations, which turn outputs off when this process dies, freezes or loses the
+ * board: the board's firmware, an external timer fed by pulses, or none.
  */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
@@ -9,7 +9,7 @@ import { grantFrame, LONGEST_MS, type Sysex } from './dead-man-frames.ts';
 import type { Io } from './io.ts';
 import { devicePin } from './pins.ts';
 
-/** Roost's firmware: it counts the time of each grant down itself. */
+/** Roost's firmware counts down each grant on the board. */
 export class FirmwareDeadMan implements DeadMan {
   readonly kind = 'firmware';
   private readonly send: (message: Sysex) => void;
@@ -29,7 +29,7 @@ export class FirmwareDeadMan implements DeadMan {
     return this.told;
   }
 
-  /** The firmware has told its state; true when it says for the first time that it has switched off. */
+  /** Records the firmware's state. Returns whether it shows a new trip. */
   hear(state: DeadManState): boolean {
     const before = this.told;
     this.told = state;
@@ -43,7 +43,7 @@ export interface PulsePorts {
   makeAlarm(ring: () => void): Alarm;
 }
 
-/** A pin that changes its level as long as something is granted; a timer outside switches off when it stops. */
+/** Toggles a pin while a grant lasts. An external timer cuts the power when the pulses stop. */
 export class PulseDeadMan implements DeadMan {
   readonly kind = 'pulse';
   private readonly write: (value: number) => void;
@@ -103,7 +103,7 @@ export class PulseDeadMan implements DeadMan {
   }
 }
 
-/** A robot that runs StandardFirmata: what is on stays on. */
+/** For a robot running StandardFirmata: outputs that are on stay on. */
 export const NO_DEAD_MAN: DeadMan = {
   kind: 'none',
   grant() {},

@@ -1,9 +1,9 @@
-/** What is used of firmata-io 2.3.0, which has no types of its own. */
+/** Types for the parts of firmata-io 2.3.0 that Roost uses. The package has none. */
 
 declare module 'firmata-io' {
   import { EventEmitter } from 'node:events';
 
-  /** What Firmata takes for a serial port. */
+  /** The serial port interface that Firmata expects. */
   export interface Transport extends EventEmitter {
     write(bytes: Uint8Array, done?: () => void): unknown;
   }
@@ -17,7 +17,7 @@ declare module 'firmata-io' {
   }
 
   interface FirmataOptions {
-    /** When it asks for the version by itself, once. */
+    /** The delay after which Firmata queries the version once. */
     reportVersionTimeout?: number;
     samplingInterval?: number;
   }
@@ -40,13 +40,13 @@ declare module 'firmata-io' {
     readonly version: { major?: number; minor?: number };
     readonly firmware: { name?: string; version?: { major: number; minor: number } };
     pins: FirmataPin[];
-    /** The levels of each port of eight pins, as it would write them next. */
+    /** The cached output levels of each 8-pin port. */
     readonly ports: number[];
     analogPins: number[];
     buffer: number[];
     pinMode(pin: number, mode: number): void;
     digitalWrite(pin: number, value: number, enqueue?: boolean): void;
-    /** Keeps the level in `ports` and gives the port. */
+    /** Updates the level in `ports`, and returns the port number. */
     updateDigitalPort(pin: number, value: number): number;
     writeDigitalPort(port: number): void;
     digitalRead(pin: number, callback: (value: number) => void): void;
@@ -57,7 +57,7 @@ declare module 'firmata-io' {
     setSamplingInterval(intervalMs: number): void;
     sysexCommand(message: readonly number[]): this;
     reset(): void;
-    /** One table for all boards of the process. */
+    /** Shared by all boards in the process. */
     static SYSEX_RESPONSE: Record<number, ((board: Firmata) => void) | undefined>;
   }
 

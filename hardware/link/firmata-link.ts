@@ -1,19 +1,21 @@
 /**
- * Keeps a board at a serial port going: opens the port, lets a session begin, and after any trouble begins anew,
- * with a growing wait in between. A board that was reset gets a new session on the same port at once.
+ * The link to a Firmata board on a serial port. It opens the port, starts a session, and reconnects
+ * with backoff after any failure. A board that was reset immediately gets a new session on the same
+ * open port.
  */
 
+import { errorMessage } from '../../src/runtime/format.ts';
 import { allSent } from '../serial/all-sent.ts';
+import { openPort } from '../serial/open-port.ts';
 import { describePortTrouble, unplugged } from '../serial/port-trouble.ts';
-import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
+import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { FirmataSession } from './firmata-session.ts';
 import { Line } from './line.ts';
-import { Retry } from './retry.ts';
+import { ReconnectingLink } from './reconnecting-link.ts';
 import type { SerialStream } from './serial-stream.ts';
-import { openSystemPort } from './system-port.ts';
 
-/** One opening of the port. */
+/** The state of the port from one open to its close. */
 interface Life {
   readonly stream: SerialStream;
   line: Line | null;
@@ -21,73 +23,47 @@ interface Life {
   over: boolean;
 }
 
-/** A port that is stuck gives its last bytes no more than this. */
+/** How long to wait for a stuck port to send its last bytes. */
 const CLOSE_WITHIN_MS = 1000;
 
-export class FirmataLink implements BoardLink {
+/** The baud rate of StandardFirmata and of Roost's firmware. */
+const BAUD = 57_600;
+
+export class FirmataLink extends ReconnectingLink {
   private readonly port: string;
-  private readonly plan: LinkPlan;
-  private readonly ports: LinkPorts;
-  private readonly listener: LinkListener;
-  private readonly retry: Retry;
   private life: Life | null = null;
-  private liveBoard: LiveBoard | null = null;
-  private reason: string | null = null;
-  private closing: Promise<void> | null = null;
-  /** Ports that are still being given back. */
+  /** Resolves when all earlier connections have released the port. */
   private leaving: Promise<void> = Promise.resolve();
-  private opening: Promise<void> = Promise.resolve();
 
   constructor(port: string, plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
+    super(plan, ports, listener);
     this.port = port;
-    this.plan = plan;
-    this.ports = ports;
-    this.listener = listener;
-    this.retry = new Retry(ports.clock, ports.makeAlarm, () => this.start());
     this.start();
   }
 
-  get live(): LiveBoard | null {
-    return this.liveBoard;
-  }
-
-  get downReason(): string | null {
-    return this.reason;
-  }
-
-  close(): Promise<void> {
-    this.closing ??= this.letGo();
-    return this.closing;
-  }
-
-  private async letGo(): Promise<void> {
-    this.retry.stop();
+  protected override async shutDown(): Promise<void> {
     if (this.life !== null) this.bury(this.life);
     this.liveBoard = null;
     await this.opening;
     await this.leaving;
   }
 
-  private start(): void {
-    this.opening = this.open();
-  }
-
-  private async open(): Promise<void> {
-    // A port that is still being given back can't be opened.
+  protected override async open(): Promise<void> {
+    // The port cannot be opened while it is still being released.
     await this.leaving;
-    if (this.closing !== null) return;
+    if (this.isClosing) return;
     let stream: SerialStream;
     try {
       stream = await (this.ports.openPort ?? openSystemPort)(this.port);
     } catch (error) {
-      this.fail(error instanceof Error ? error.message : String(error));
+      this.fail(errorMessage(error));
       return;
     }
     const life: Life = { stream, line: null, session: null, over: false };
     stream.on('data', (bytes) => life.line?.take(bytes));
     stream.on('close', () => this.end(life, unplugged(this.port)));
     stream.on('error', (error) => void this.broke(life, error));
-    if (this.closing !== null) {
+    if (this.isClosing) {
       this.bury(life);
       return;
     }
@@ -118,19 +94,15 @@ export class FirmataLink implements BoardLink {
 
   private rise(life: Life, live: LiveBoard): void {
     if (life.over) return;
-    this.liveBoard = live;
-    this.reason = null;
-    this.retry.well();
-    this.ports.onNotice(`the board at ${this.port} is there: ${live.firmware}`);
-    this.listener.onUp(live);
+    this.reportUp(live, `the board at ${this.port} is there: ${live.firmware}`);
   }
 
-  /** The board is there but has forgotten everything. */
+  /** The board was reset: it is still connected, but has lost its configuration. */
   private anew(life: Life, reason: string): void {
     if (life.over) return;
-    // First of all the next life: whoever is told may close the link.
+    // Start the new session first, because the listener may close the link.
     this.begin(life);
-    this.tellDown(reason);
+    this.reportDown(reason);
   }
 
   private async broke(life: Life, error: Error | null | undefined): Promise<void> {
@@ -146,21 +118,12 @@ export class FirmataLink implements BoardLink {
   }
 
   private fail(reason: string): void {
-    if (this.closing !== null) return;
+    if (this.isClosing) return;
     this.retry.again();
-    this.tellDown(reason);
+    this.reportDown(reason);
   }
 
-  private tellDown(reason: string): void {
-    const wasUp = this.liveBoard !== null;
-    this.liveBoard = null;
-    if (!wasUp && reason === this.reason) return;
-    this.reason = reason;
-    this.ports.onNotice(reason);
-    this.listener.onDown(reason);
-  }
-
-  /** Nothing of this life is heard any more, and its port is given back. */
+  /** Stops all events from this connection and releases its port. */
   private bury(life: Life): void {
     if (life.over) return;
     life.session?.close();
@@ -190,8 +153,13 @@ export class FirmataLink implements BoardLink {
         done();
       });
       alarm.set(clock.nowMs() + CLOSE_WITHIN_MS);
-      // Otherwise the last bytes, which switch off, would be thrown away.
+      // Closing earlier would discard the last bytes, which turn the outputs off.
       void allSent(stream).then(close);
     });
   }
+}
+
+/** Rejects with a user-facing message. */
+function openSystemPort(path: string): Promise<SerialStream> {
+  return openPort(path, BAUD);
 }

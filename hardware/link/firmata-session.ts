@@ -1,9 +1,9 @@
 /**
- * One life of a board with Firmata, from the first question to the last answer.
+ * One session with a Firmata board, from handshake to loss.
  *
- * It asks who is there, checks that it is the right firmware, learns the pins, arms the dead-man, and is up. It
- * ends at the first sign that the board is not what it was: it does not answer, it began anew, or the line is
- * so disturbed that its inputs can't be believed.
+ * The session identifies the firmware, checks it, reads the pin capabilities, arms the dead-man and
+ * comes up. It ends as soon as the board stops responding, resets, or sends so much garbage that
+ * its inputs cannot be trusted.
  */
 
 import type { Board } from 'johnny-five';
@@ -27,15 +27,15 @@ export interface SessionOptions {
   readonly ports: Pick<LinkPorts, 'clock' | 'makeAlarm'>;
   onUp(live: LiveBoard): void;
   onTrip(state: DeadManState): void;
-  /** Called once. `again`: the board is there, and wants a new life at once on the same port. */
+  /** Called once. With `again`, the board is still connected and needs a new session now. */
   onEnd(reason: string, again: boolean): void;
 }
 
 const ASK_EVERY_MS = 500;
-/** An Uno needs 2 s to start; boot loaders of old Nanos some more. */
+/** An Uno takes 2 s to boot, and the boot loaders of old Nanos take longer. */
 const ANSWER_WITHIN_MS = 6000;
 const SET_UP_WITHIN_MS = 3000;
-/** An answer to a question of the beginning may come so late; later it is no answer. */
+/** A reply to a handshake query may arrive this late. A later firmware report means a reset. */
 const LATE_ANSWER_MS = 1000;
 const ARDUINO_PINS = 20;
 
@@ -48,13 +48,13 @@ export class FirmataSession {
   private readonly heartbeat: Heartbeat;
   private phase: Phase = 'asking';
   private phaseSinceMs: number;
-  /** So long it has waited in this phase, wait by wait: a process that stood still blames nobody. */
+  /** Time in this phase, summed per timer, so that a frozen process does not blame the board. */
   private waitedMs = 0;
   private protocol: Identity['protocol'] | null = null;
   private identity: Identity | null = null;
   private board: Board | null = null;
   private deadMan: FirmwareDeadMan | PulseDeadMan | null = null;
-  /** Firmware reports that were asked for and have not come. */
+  /** Firmware queries that are still unanswered. */
   private reportsAsked = 0;
 
   constructor(options: SessionOptions) {
@@ -71,11 +71,11 @@ export class FirmataSession {
     line.onMessage = (message) => this.hear(message);
     line.onTrouble = (text) => this.end(`the board at ${port} says what makes no sense (${text})`);
     this.alarm = ports.makeAlarm(() => this.tick());
-    // Not from within: whoever made this does not hold it yet.
+    // Deferred: the caller has no reference to this session yet.
     this.alarm.set(this.phaseSinceMs);
   }
 
-  /** Lets the dead-man open the outputs; from then on nothing is said or heard. */
+  /** Revokes the dead-man's grant, then stops sending and receiving. */
   close(): void {
     this.deadMan?.grant(0);
     this.leave();
@@ -156,7 +156,7 @@ export class FirmataSession {
       this.heartbeat.answered();
     }
     const firmware = readFirmware(message);
-    // Firmata itself does not listen for the firmware before it knows the version.
+    // firmata-io also ignores the firmware report until it knows the protocol version.
     if (firmware !== null && this.protocol !== null)
       this.hearFirmware({ ...firmware, protocol: this.protocol });
     const state = readState(message);
@@ -175,11 +175,11 @@ export class FirmataSession {
     }
     const isLate = ports.clock.nowMs() - this.phaseSinceMs < LATE_ANSWER_MS;
     if (this.phase !== 'up' || (this.reportsAsked >= 0 && isLate)) return;
-    // Nobody has asked: it says so when it starts.
+    // A board sends an unrequested firmware report when it boots.
     this.end(`the board at ${port} was reset and is set up anew`, true);
   }
 
-  /** Firmata knows the pins. */
+  /** Called when firmata-io has read the pin capabilities. */
   private learned(): void {
     if (this.phase !== 'learning') return;
     const { port, plan, ports, line } = this.options;
@@ -188,7 +188,7 @@ export class FirmataSession {
       this.end(`the board at ${port} has ${length} pins, and a board of model ${plan.model} more`);
       return;
     }
-    // Whatever an earlier process has left on is off, and nothing reports that nobody has asked for.
+    // Turn off the outputs and reports that an earlier process may have left on.
     this.firmata.reset();
     const { deadMan } = plan;
     if (deadMan.kind === 'firmware') {
@@ -207,7 +207,7 @@ export class FirmataSession {
     for (const { pin, safe } of plan.guarded) {
       const number = devicePin(pin);
       line.sysex(armFrame(number, levelValue(safe), plan.deadMan.timeoutMs));
-      // It has become an output at its safe level, and needs no pinMode, which could move it.
+      // Arming made the pin an output at its safe level. `pinMode` could change that level.
       this.firmata.pins[number]!.mode = this.firmata.MODES.OUTPUT;
     }
     line.sysex(queryFrame());

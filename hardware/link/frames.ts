@@ -1,10 +1,10 @@
 /**
- * Cuts what comes from a board into whole messages of the Firmata protocol, and drops what is none.
+ * Splits a board's byte stream into complete Firmata messages, and drops everything else.
  *
- * firmata-io trusts the line: a message cut short makes it read beyond a buffer or throw out of its data
- * handler, and noise makes it tell of pins that nobody moved. So only messages of a known kind and a possible
- * length get as far as that, and the bytes that are left over are counted: they are how a disturbed
- * line, a wrong speed or another program on the board shows.
+ * firmata-io trusts its input: a truncated message makes it overrun a buffer or throw from its data
+ * handler, and noise makes it report false pin changes. So only messages of a known type and a
+ * valid length are passed on. Dropped bytes are counted, because they reveal a noisy line, a wrong
+ * baud rate or the wrong firmware.
  */
 
 export const FIRMATA = {
@@ -24,7 +24,7 @@ export const FIRMATA = {
   roost: 0x0b,
 } as const;
 
-/** The fewest data bytes that a sysex must have. Nobody here listens to others, so they are left out. */
+/** The minimum number of data bytes for each sysex type. Other types are ignored. */
 const SYSEX_AT_LEAST: Readonly<Record<number, number>> = {
   [FIRMATA.queryFirmware]: 2,
   [FIRMATA.capabilityResponse]: 1,
@@ -35,7 +35,7 @@ const SYSEX_AT_LEAST: Readonly<Record<number, number>> = {
   [FIRMATA.roost]: 1,
 };
 
-/** The capabilities of a board with 128 pins fit in. */
+/** Enough for the capability response of a board with 128 pins. */
 const LONGEST_SYSEX = 4096;
 
 export class Frames {
@@ -43,12 +43,12 @@ export class Frames {
   private held: number[] = [];
   private garbage = 0;
 
-  /** `onMessage` gets each message with its first and last byte. */
+  /** `onMessage` receives each complete message, including its delimiters. */
   constructor(onMessage: (message: Uint8Array) => void) {
     this.onMessage = onMessage;
   }
 
-  /** Bytes so far that belonged to no message. */
+  /** The total number of bytes that belonged to no message. */
   get garbageBytes(): number {
     return this.garbage;
   }
@@ -69,7 +69,7 @@ export class Frames {
       held.push(byte);
       this.finishSysex();
     } else if (!isData) {
-      // The message before was cut short, and another one begins.
+      // The previous message was truncated, and this byte may start a new one.
       this.drop();
       this.takeByte(byte);
     } else {

@@ -1,15 +1,16 @@
 /**
- * The link to the pins of this machine itself: there is no line that could break, but the package may be missing, a
- * pin taken, and the dead-man is one of pulses.
+ * The link to this machine's own GPIO pins. There is no cable to fail, but the package may be
+ * missing or a pin may be in use. Only the pulse dead-man is available.
  */
 
 import type { Board } from 'johnny-five';
-import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
+import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
 import type { Io } from './io.ts';
 import { forgetBoard, makeBoard } from './johnny-five-board.ts';
-import { Retry } from './retry.ts';
+import { ReconnectingLink } from './reconnecting-link.ts';
 
 interface Life {
   readonly io: Io;
@@ -17,58 +18,30 @@ interface Life {
   deadMan: PulseDeadMan | null;
 }
 
-export class GpioLink implements BoardLink {
-  private readonly plan: LinkPlan;
-  private readonly ports: LinkPorts;
-  private readonly listener: LinkListener;
-  private readonly retry: Retry;
+export class GpioLink extends ReconnectingLink {
   private life: Life | null = null;
-  private liveBoard: LiveBoard | null = null;
-  private reason: string | null = null;
-  private closing: Promise<void> | null = null;
-  private opening: Promise<void> = Promise.resolve();
 
   constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
-    this.plan = plan;
-    this.ports = ports;
-    this.listener = listener;
-    this.retry = new Retry(ports.clock, ports.makeAlarm, () => this.start());
+    super(plan, ports, listener);
     this.start();
   }
 
-  get live(): LiveBoard | null {
-    return this.liveBoard;
-  }
-
-  get downReason(): string | null {
-    return this.reason;
-  }
-
-  close(): Promise<void> {
-    this.closing ??= this.letGo();
-    return this.closing;
-  }
-
-  private async letGo(): Promise<void> {
-    this.retry.stop();
+  protected override async shutDown(): Promise<void> {
     await this.opening;
+    this.liveBoard = null;
     await this.bury();
   }
 
-  private start(): void {
-    this.opening = this.open();
-  }
-
-  private async open(): Promise<void> {
+  protected override async open(): Promise<void> {
     let io: Io;
     try {
       io = await (this.ports.openGpio ?? (() => openSystemGpio(this.ports)))();
     } catch (error) {
-      await this.fail(textOf(error));
+      await this.fail(errorMessage(error));
       return;
     }
     const life: Life = { io, board: null, deadMan: null };
-    if (this.closing !== null) {
+    if (this.isClosing) {
       await io.close?.();
       return;
     }
@@ -87,7 +60,7 @@ export class GpioLink implements BoardLink {
         (text) => void this.fail(text),
       );
     } catch (error) {
-      await this.fail(textOf(error));
+      await this.fail(errorMessage(error));
     }
   }
 
@@ -99,29 +72,20 @@ export class GpioLink implements BoardLink {
       firmware: 'GPIO of this machine',
       deadMan: life.deadMan ?? NO_DEAD_MAN,
     };
-    this.liveBoard = live;
-    this.reason = null;
-    this.retry.well();
-    this.ports.onNotice('the GPIO of this machine is ready');
-    this.listener.onUp(live);
+    this.reportUp(live, 'the GPIO of this machine is ready');
   }
 
   private async fail(reason: string): Promise<void> {
-    const wasUp = this.liveBoard !== null;
     const buried = this.bury();
-    if (this.closing === null && (wasUp || reason !== this.reason)) {
-      this.reason = reason;
-      this.ports.onNotice(reason);
-      this.listener.onDown(reason);
-    }
+    if (this.isClosing) this.liveBoard = null;
+    else this.reportDown(reason);
     await buried;
-    if (this.closing === null) this.retry.again();
+    if (!this.isClosing) this.retry.again();
   }
 
   private async bury(): Promise<void> {
     const { life } = this;
     this.life = null;
-    this.liveBoard = null;
     if (life === null) return;
     life.deadMan?.end();
     if (life.board !== null) forgetBoard(life.board);
@@ -133,8 +97,4 @@ export class GpioLink implements BoardLink {
 async function openSystemGpio({ clock, makeAlarm }: LinkPorts): Promise<Io> {
   const { openGpio } = await import('./gpio.ts');
   return openGpio({ clock, makeAlarm });
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,11 +1,11 @@
-/** The GPIO of this machine for the link: loads the optional package and puts the IO plugin on it. */
+/** Loads the optional GPIO package and wraps it in the IO plugin. Imported lazily by the link. */
 
 import { type GpioBinding, loadGpioBinding } from '../gpio/binding.ts';
 import { GpioIo, type GpioOptions } from '../gpio/gpio-io.ts';
 
 /**
- * Rejects with what to mend when the package is not there. Takes no pin yet: whether they can be had shows
- * when they are used, and the plugin then emits `trouble` with plain words.
+ * Rejects with a suggested fix if the package is missing. No pin is requested yet: an unavailable
+ * pin shows on first use, when the plugin emits `trouble`.
  */
 export async function openGpio(
   options: Omit<GpioOptions, 'binding'>,

@@ -1,22 +1,22 @@
-/** How long and how often a dead-man is granted something: the same in service and on the bench. */
+/** The length and frequency of dead-man grants, shared by the bodies and `roost bench`. */
 
 import type { DeadManBoard } from '../board/board.ts';
 
-/** While something is on. */
+/** The grant interval while an output is on. */
 export const GRANT_EVERY_MS = 250;
-/** What keeps the motors of a robot on. */
+/** The length of a grant for a robot's motors. */
 export const MOTOR_GRANT_MS = 500;
-/** Where no firmware counts it down: two grants and some patience. */
+/** The length of a pulse dead-man's grant: two grant intervals plus a margin. */
 const PULSE_GRANT_MS = 600;
-/** A dead-man of a shorter time is granted several times within it. */
+/** A dead-man with a short timeout gets at least this many grants per timeout. */
 const GRANTS_WITHIN_TIMEOUT = 4;
 
-/** The most that is granted at once to the relay of a pad. */
+/** The longest single grant for a pad's relay. */
 export function relayGrantMs(deadMan: DeadManBoard): number {
   return deadMan.kind === 'firmware' ? deadMan.timeoutMs : PULSE_GRANT_MS;
 }
 
-/** How often motors that turn are granted. */
+/** The grant interval while the motors run. */
 export function motorGrantEveryMs(deadMan: DeadManBoard): number {
   if (deadMan.kind !== 'firmware') return GRANT_EVERY_MS;
   return Math.min(GRANT_EVERY_MS, deadMan.timeoutMs / GRANTS_WITHIN_TIMEOUT);

@@ -1,19 +1,18 @@
 /**
- * Asks a board something small a few times each second, because a serial line says nothing when the other end
- * is dead.
+ * Pings a board several times a second, because a serial line does not signal a dead peer.
  *
- * Questions in a row without an answer are counted, and not the time: when this process has been frozen, the
- * answers wait in the port, and a clock would call the board dead before they are read. The levels of the inputs are
- * asked for again each second, since a message that was lost or garbled is never repeated by itself.
+ * It counts unanswered pings rather than time: after this process was frozen, replies are still
+ * queued in the port, and a timeout would fire before they are read. Input levels are requested
+ * again every second, because the board never repeats a lost or garbled message.
  */
 
 import type { SafeFirmata } from './safe-firmata.ts';
 
 export const BEAT_MS = 300;
-/** 1.5 s. */
+/** Unanswered pings after which the board counts as lost: 1.5 s. */
 const UNANSWERED = 5;
 const REFRESH_BEATS = 3;
-/** More of this between two beats is no hiccup: what the inputs say can't be believed. */
+/** With more garbage than this between two pings, the inputs cannot be trusted. */
 const GARBAGE_BYTES = 24;
 const PINS_PER_PORT = 8;
 
@@ -31,7 +30,7 @@ export class Heartbeat {
     this.ask = ask;
   }
 
-  /** Garbage until now was noise of the beginning. */
+  /** Starts counting. Earlier garbage is start-up noise. */
   begin(garbageBytes: number): void {
     this.garbageSeen = garbageBytes;
   }

@@ -1,22 +1,24 @@
-/** Which firmware a board must have, and what to say when it has another one. */
+/** Identifies a board's firmware, and explains why an unsuitable one cannot be used. */
 
 import type { LinkPlan } from './board-link.ts';
 import { FIRMATA } from './frames.ts';
 
-/** As the board tells of itself. */
+/** The firmware's name and version, as reported by the board. */
 export interface Identity {
   readonly name: string;
   readonly major: number;
   readonly minor: number;
-  /** Of the protocol. */
+  /** The Firmata protocol version. */
   readonly protocol: { readonly major: number; readonly minor: number };
 }
 
 export const OWN_FIRMWARE = 'RoostFirmata';
-/** Versions of our own with the same first number understand each other. */
+/** Versions of Roost's firmware with the same major number are compatible. */
 const OWN_MAJOR = 1;
 
-/** Name and version in a firmware report with its first and last byte; null when it is none. */
+/**
+ * Parses a complete sysex message, including its delimiters; null if it is not a firmware report.
+ */
 export function readFirmware(message: Uint8Array): Omit<Identity, 'protocol'> | null {
   const [start, command, major = 0, minor = 0, ...rest] = message;
   if (start !== FIRMATA.startSysex || command !== FIRMATA.queryFirmware) return null;
@@ -26,7 +28,7 @@ export function readFirmware(message: Uint8Array): Omit<Identity, 'protocol'> | 
   return { name, major, minor };
 }
 
-/** Why a board with this firmware can't be used, with the mend; null when it can. */
+/** Why this firmware cannot be used, with a suggested fix; null if it can. */
 export function misfit(identity: Identity, plan: LinkPlan, port: string): string | null {
   const { protocol } = identity;
   const found = `the board at ${port} runs ${describe(identity)}`;
@@ -46,12 +48,12 @@ export function describe({ name, major, minor }: Identity): string {
   return `${printable(short) || 'a firmware without a name'} ${major}.${minor}`;
 }
 
-/** How Roost's firmware gets onto a board (docs/start/arduino.md). */
+/** The hint for installing Roost's firmware (docs/start/arduino.md). */
 export function flashing(port: string): string {
   return `put Roost's firmware on it: roost flash --arduino ${port}`;
 }
 
-/** A name that came over a line may be anything. */
+/** A name received from the board may contain arbitrary bytes. */
 function printable(text: string): string {
   return text.replace(/[^\x20-\x7e]/g, '').slice(0, 40);
 }

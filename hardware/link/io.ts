@@ -1,9 +1,9 @@
 /**
- * What the drivers need of an IO plugin of johnny-five: firmata-io's Firmata is one, the GPIO plugin
- * another, and test/hardware/fake-io.ts a third.
+ * The part of a johnny-five IO plugin that the drivers use. It is implemented by firmata-io's
+ * Firmata, the GPIO plugin and test/hardware/fake-io.ts.
  *
- * Pins are numbers here: 8 for D8, 14 to 19 for A0 to A5 used as digital pins, 17 for GPIO17. Analog reads
- * count channels: 0 for A0.
+ * Pins are numbers: 8 for D8, 14 to 19 for A0 to A5 used as digital pins, 17 for GPIO17. Analog
+ * reads use channel numbers: 0 for A0.
  */
 
 import type { EventEmitter } from 'node:events';
@@ -13,7 +13,7 @@ export interface IoModes {
   readonly OUTPUT: number;
   readonly ANALOG: number;
   readonly PWM: number;
-  /** An input with its pull-up; boards before Firmata 2.5 don't know it. */
+  /** An input with a pull-up. Not supported before Firmata 2.5. */
   readonly PULLUP: number;
 }
 
@@ -32,17 +32,17 @@ export interface Io extends EventEmitter {
   readonly LOW: 0;
   readonly pins: readonly IoPin[];
   pinMode(pin: number, mode: number): void;
-  /** On an input: switches its pull-up. */
+  /** Writing to an input switches its pull-up. */
   digitalWrite(pin: number, value: number): void;
-  /** Calls back with the level at once or soon, and then at least at each change. */
+  /** Calls back with the level immediately or soon, and then at least on every change. */
   digitalRead(pin: number, callback: (value: number) => void): void;
   analogRead(channel: number, callback: (value: number) => void): void;
   pwmWrite(pin: number, value: number): void;
   /**
-   * Calls back when the board has answered: by then it has done all that it was told before, and has told all that it
-   * had seen. Left out where nothing can be on its way, as with the GPIO of this machine.
+   * A round trip: when it calls back, the board has executed all earlier commands and reported all
+   * earlier input. Absent if nothing can be in flight, as with local GPIO.
    */
   queryPinState?(pin: number, callback: () => void): void;
-  /** Outputs off and everything given back, where the plugin can do that. */
+  /** Turns outputs off and releases all resources, if the plugin supports that. */
   close?(): Promise<void>;
 }

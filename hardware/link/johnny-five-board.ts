@@ -1,14 +1,14 @@
 /**
- * A Board of johnny-five over an IO plugin that is ready.
+ * Creates and disposes of a johnny-five Board on a ready IO plugin.
  *
- * The Board is told to leave the process alone: without `sigint: false` it would end the process by its own
- * listener for SIGINT, before the member has written its state, and without `repl: false` it would read the terminal.
+ * Without `sigint: false`, the Board would exit the process on SIGINT before the member has saved
+ * its state. Without `repl: false`, it would read from the terminal.
  */
 
 import five, { type Board } from 'johnny-five';
 import type { Io } from './io.ts';
 
-/** @types/johnny-five does not know all that a Board has. */
+/** @types/johnny-five lacks some options and members of Board. */
 interface BoardOptions {
   readonly io: Io;
   readonly repl: false;
@@ -18,7 +18,7 @@ interface BoardOptions {
 
 interface BoardInside {
   timer: ReturnType<typeof setTimeout> | null;
-  /** Each component, with what it holds. */
+  /** Every component created on this board. */
   readonly register: { board: unknown; io: unknown }[];
   removeAllListeners(): void;
 }
@@ -31,7 +31,7 @@ interface BoardClass {
 
 const JohnnyFive = five.Board as unknown as BoardClass;
 
-/** `onReady` is called once, not from within; `onError` whenever the Board says so. */
+/** `onReady` is called once, asynchronously. `onError` is called for each `error` event. */
 export function makeBoard(io: Io, onReady: () => void, onError: (text: string) => void): Board {
   const board = new JohnnyFive({ io, repl: false, sigint: false, debug: false });
   board.on('ready', onReady);
@@ -40,8 +40,8 @@ export function makeBoard(io: Io, onReady: () => void, onError: (text: string) =
 }
 
 /**
- * johnny-five keeps every Board and every component in tables of its own for ever, and with them the plugin: 14 kB for
- * each life of a board, and a board with a bad cable has thousands a day. So they are taken apart.
+ * Unlinks a Board from johnny-five's global tables, which otherwise keep every Board, component and
+ * plugin forever. That would leak 14 kB per connection, and a bad cable causes thousands a day.
  */
 export function forgetBoard(board: Board): void {
   const inside = board as unknown as BoardInside;
@@ -49,9 +49,9 @@ export function forgetBoard(board: Board): void {
   inside.removeAllListeners();
   const index = JohnnyFive.cache.indexOf(board);
   if (index >= 0) JohnnyFive.cache.splice(index, 1);
-  // A table by board, filled again as it is asked.
+  // A per-board cache that is refilled on demand.
   JohnnyFive.Pins.normalize.clear();
-  // The drivers are still to be told, and may switch off what they hold.
+  // Deferred: the drivers have not been notified yet, and may still turn their outputs off.
   setImmediate(() => {
     for (const component of inside.register.splice(0)) {
       component.board = DEAD;
@@ -60,7 +60,7 @@ export function forgetBoard(board: Board): void {
   });
 }
 
-/** In place of a board and of its plugin, for whoever writes to a component that is gone: nothing happens. */
+/** A no-op replacement for the board and the plugin, so that a disposed component does nothing. */
 const DEAD: unknown = new Proxy(() => {}, {
   get: (_, name) => (name === Symbol.toPrimitive ? () => 0 : DEAD),
   apply: () => undefined,

@@ -1,18 +1,18 @@
 /**
- * One life of the line to a board, in the shape in which firmata-io takes a serial port.
+ * The transport that firmata-io sees during one session.
  *
- * firmata-io never lets go of a port, and whoever still holds its board may write to it long after. So each life
- * has a line of its own, and cutting it ends everything that was built on it: nothing comes, and what is written
- * goes nowhere.
+ * firmata-io never releases its port, and stale references may write to it much later. So each
+ * session has its own line. Once the line is cut, nothing is received and writes are discarded.
  */
 
 import { EventEmitter } from 'node:events';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { FIRMATA, Frames } from './frames.ts';
 
 export class Line extends EventEmitter {
-  /** Hears each whole message before firmata-io does; what it throws is trouble of the line. */
+  /** Receives each complete message before firmata-io. An exception counts as a line error. */
   onMessage: (message: Uint8Array) => void = () => {};
-  /** The answer made no sense to firmata-io. */
+  /** Called when handling a message has thrown. */
   onTrouble: (reason: string) => void = () => {};
   private readonly put: (bytes: Uint8Array) => void;
   private readonly frames: Frames;
@@ -28,12 +28,12 @@ export class Line extends EventEmitter {
     return this.frames.garbageBytes;
   }
 
-  /** Bytes have come from the port. */
+  /** Processes bytes from the port. */
   take(bytes: Uint8Array): void {
     if (!this.isCut) this.frames.take(bytes);
   }
 
-  /** As firmata-io calls it. */
+  /** Called by firmata-io. */
   write(bytes: Uint8Array, done?: () => void): void {
     if (!this.isCut) this.put(bytes);
     done?.();
@@ -54,7 +54,7 @@ export class Line extends EventEmitter {
       this.onMessage(message);
       if (!this.isCut) this.emit('data', message);
     } catch (error) {
-      const text = error instanceof Error ? error.message : String(error);
+      const text = errorMessage(error);
       this.onTrouble(text);
     }
   }

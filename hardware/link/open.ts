@@ -1,9 +1,9 @@
-/** Opens the link to a board. Nothing of johnny-five is loaded before, so that virtual boards do without it. */
+/** Opens the link to a board. johnny-five is imported lazily, so virtual boards never load it. */
 
 import type { BoardLink, LinkListener, LinkPlan } from './board-link.ts';
 import type { Connection, LinkPorts } from './connection.ts';
 
-/** Resolves at once, whether the board is there or not: the listener hears. */
+/** Resolves without waiting for the board. The listener is notified when the link comes up. */
 export async function openBoardLink(
   connection: Connection,
   plan: LinkPlan,

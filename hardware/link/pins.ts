@@ -1,4 +1,4 @@
-/** Names of pins, as they are printed on the board, as the numbers that johnny-five's IO plugins take. */
+/** Converts pin names, as printed on the board, to the numbers that johnny-five uses. */
 
 import type { Level, Pin } from '../board/board.ts';
 
@@ -12,8 +12,8 @@ export function devicePin(pin: Pin): number {
 }
 
 /**
- * What johnny-five's components want as `pin`. Theirs are other rules: on an Uno they take 14 for A0, and
- * that for pin 0; only `A0` by its name becomes the digital pin 14.
+ * The `pin` option for johnny-five's components. On an Uno they interpret 14 as A0 and then as pin
+ * 0; only the name `A0` maps to digital pin 14.
  */
 export function componentPin(pin: Pin): number | string {
   const { letters, number } = parts(pin);

@@ -1,4 +1,4 @@
-/** When to try again what has failed: soon at first, then less often, so that a board that comes back is there soon. */
+/** Retries with capped exponential backoff, so a peer that returns is reconnected quickly. */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
 
@@ -6,7 +6,7 @@ const FIRST_MS = 250;
 
 export interface RetryPace {
   readonly longestMs: number;
-  /** What lasted so long is worth a quick retry. */
+  /** A connection that lasted this long resets the backoff. */
   readonly settledMs: number;
 }
 
@@ -30,12 +30,12 @@ export class Retry {
     this.alarm = makeAlarm(act);
   }
 
-  /** It works. */
+  /** Records a successful attempt. */
   well(): void {
     this.upSinceMs = this.clock.nowMs();
   }
 
-  /** It does not, or not any more: `act` is called in a while. */
+  /** Schedules `act` after the current backoff, following a failure. */
   again(): void {
     const nowMs = this.clock.nowMs();
     if (this.upSinceMs !== null && nowMs - this.upSinceMs >= this.pace.settledMs)
@@ -45,7 +45,7 @@ export class Retry {
     this.waitMs = Math.min(this.waitMs * 2, this.pace.longestMs);
   }
 
-  /** `act` is called at once, though not from within. */
+  /** Schedules `act` immediately, but asynchronously. */
   now(): void {
     this.alarm.set(this.clock.nowMs());
   }

@@ -1,11 +1,10 @@
 /**
- * firmata-io's Firmata, without what is dangerous in it.
+ * firmata-io's Firmata, with its unsafe behavior overridden.
  *
- * Its digitalWrite sends the levels of eight pins at once, as it remembers them. So blinking an LED would write the
- * relay beside it anew, with a level from before the dead-man has opened it; and it takes the level that an
- * input has for the level that was written to it, which is its pull-up: a contact that closes would lose its
- * pull-up as soon as a neighbour is written. Here an output is written alone (Firmata 2.5 and later), and where
- * the board is too old for that, inputs keep the pull-ups that they were given.
+ * Its digitalWrite sends the cached levels of eight pins at once. Blinking an LED would therefore
+ * close a neighboring relay that the dead-man has opened. It also confuses an input's level with
+ * its pull-up setting, so a closed contact loses its pull-up when a neighbor is written. This class
+ * writes single pins (Firmata 2.5 and later), and preserves the pull-ups on older boards.
  */
 
 import firmataIo, { type Transport } from 'firmata-io';
@@ -13,7 +12,7 @@ import { FIRMATA } from './frames.ts';
 
 const { Firmata } = firmataIo;
 
-/** 20 samples a second of each analog pin that is read. */
+/** 20 samples per second for each analog pin in use. */
 const SAMPLING_MS = 50;
 const PINS_PER_PORT = 8;
 
@@ -22,11 +21,11 @@ export class SafeFirmata extends Firmata {
 
   constructor(transport: Transport) {
     super(transport, { samplingInterval: SAMPLING_MS });
-    // Whoever opens the board asks, and more than once; nothing of this may be left after the end.
+    // The session queries the version itself, and this timer must not outlive the session.
     clearTimeout(this.reportVersionTimeoutId);
   }
 
-  /** Firmwares forget the interval too. */
+  /** A reset also clears the board's sampling interval. */
   override reset(): void {
     super.reset();
     this.setSamplingInterval(SAMPLING_MS);
@@ -48,8 +47,9 @@ export class SafeFirmata extends Firmata {
   }
 
   /**
-   * Firmata before 2.5 tells changes alone, and takes all inputs to be low at the start: one that is low then is never told. A
-   * board that has answered twice since, and said nothing of the pin, has looked at it: so it is low.
+   * Firmata before 2.5 reports only changes and assumes that inputs start low, so it never reports
+   * an input that is low from the start. After two round trips without a report, the pin must be
+   * low.
    */
   override digitalRead(pin: number, callback: (value: number) => void): void {
     super.digitalRead(pin, callback);

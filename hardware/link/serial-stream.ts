@@ -1,13 +1,13 @@
 /**
- * An open serial port as a stream: what the link needs of the package serialport's SerialPort, so that
- * an emulated Arduino can stand in its place.
+ * The part of serialport's SerialPort that the link uses, so that an emulated Arduino can replace
+ * it.
  */
 
 export interface SerialStream {
-  /** False once it is closed or unplugged; left out where nothing tells. */
+  /** False once closed or unplugged; absent if the stream cannot tell. */
   readonly isOpen?: boolean;
   write(bytes: Uint8Array, done?: (error?: Error | null) => void): unknown;
-  /** Calls back when everything that was written has left. */
+  /** Calls back when all written bytes have been transmitted. */
   drain?(done: (error?: Error | null) => void): unknown;
   on(event: 'data', listener: (bytes: Uint8Array) => void): unknown;
   /** `close` comes with an error when the port was unplugged. */

@@ -1,4 +1,4 @@
-/** The devices of a pad on a board that is up: set up with the relay open, and read together. */
+/** Opens a pad's devices on a connected board, with the relay open, and reads them together. */
 
 import type { CurrentBoard, PadBoard } from '../board/board.ts';
 import { type Contact, type DriverPorts, openContact } from '../drivers/contact.ts';
@@ -15,18 +15,18 @@ export interface PadDevices {
   readonly relay: Relay;
   readonly led: StatusLed | null;
   readings(): PadReadings;
-  /** Relay open, LED dark. */
+  /** Opens the relay and turns the LED off. */
   close(): void;
 }
 
-/** `onChange` is called when any reading may have changed, also before this returns. */
+/** `onChange` is called whenever a reading may have changed, possibly before this returns. */
 export function openPadDevices(
   live: LiveBoard,
   board: PadBoard,
   ports: DriverPorts,
   onChange: () => void,
 ): PadDevices {
-  // First of all the relay: everything else can wait until it is open.
+  // The relay comes first, so that it opens as early as possible.
   const relay = openRelay(live, board.relay, ports, onChange);
   const contact = board.contact && openContact(live, board.contact, ports, onChange);
   const current = board.current && openCurrent(live, board.current, ports, onChange);

@@ -1,9 +1,9 @@
 /**
- * Tells a contact that flaps from one that bounces. Each robot that docks bounces for some milliseconds; a
- * loose wire, a dirty contact or a robot that is not quite in place opens again and again, under power, with an arc.
+ * Distinguishes a flapping contact from normal bounce. Docking bounces for a few milliseconds. A
+ * loose wire, dirt or a misaligned robot opens the contact repeatedly, which arcs under power.
  */
 
-/** More breaks of a closed contact than this in the window, or more edges of any kind, are flapping. */
+/** The contact is flapping if the window has more breaks of a steady contact, or more edges. */
 const MOST_BREAKS = 5;
 const MOST_EDGES = 200;
 const WINDOW_MS = 10_000;
@@ -14,25 +14,25 @@ export class FlapWatch {
   private readonly breaksMs: number[] = [];
   private readonly edgesMs: number[] = [];
 
-  /** The board was set up anew, and counts from 0 again. */
+  /** The board was set up again, and its count of openings restarts at 0. */
   begin(): void {
     this.wasSteady = false;
     this.openings = 0;
   }
 
-  /** `steady` and `openings` as the contact says them (hardware/drivers/contact.ts). */
+  /** Records `steady` and `openings` from the contact (hardware/drivers/contact.ts). */
   see(steady: boolean, openings: number, nowMs: number): void {
     if (this.wasSteady && !steady) this.breaksMs.push(nowMs);
     this.wasSteady = steady;
     const more = openings - this.openings;
     this.openings = openings;
     for (let i = 0; i < Math.min(more, MOST_EDGES + 1); i++) this.edgesMs.push(nowMs);
-    // What is beyond the limits changes nothing.
+    // Entries beyond the limits cannot change the result.
     this.breaksMs.splice(0, this.breaksMs.length - MOST_BREAKS - 1);
     this.edgesMs.splice(0, this.edgesMs.length - MOST_EDGES - 1);
   }
 
-  /** It flaps: within the window up to now there was too much. */
+  /** Whether a limit was exceeded in the window that ends now. */
   flaps(nowMs: number): boolean {
     const sinceMs = nowMs - WINDOW_MS;
     return (
@@ -41,7 +41,7 @@ export class FlapWatch {
     );
   }
 
-  /** When the oldest thing that counts leaves the window, while it flaps. */
+  /** While flapping: when the oldest entry leaves the window. */
   nextMs(nowMs: number): number | null {
     if (!this.flaps(nowMs)) return null;
     const sinceMs = nowMs - WINDOW_MS;

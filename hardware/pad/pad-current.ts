@@ -1,16 +1,17 @@
 /**
- * What the current through a pad says: too much, too little, or some where there should be none.
+ * Classifies a pad's current: too high, too low, or leaking through an open relay.
  *
- * Each has its patience, because a charger that is switched on draws a peak, and a sensor near zero is noise.
+ * Each condition must persist for its own delay, because a charger draws an inrush peak and a
+ * sensor is noisy near zero.
  */
 
 export type CurrentVerdict = 'over' | 'under' | 'leak';
 
 const OVER_MS = 100;
-/** A charger takes some seconds to find out what it charges. */
+/** A charger takes several seconds to detect its battery. */
 const UNDER_MS = 10_000;
 const LEAK_MS = 2000;
-/** An ACS712 is off by so much when it was not set to zero. */
+/** The offset of an uncalibrated ACS712. */
 const LEAST_LEAK_AMPS = 0.3;
 
 export interface CurrentLimits {
@@ -27,12 +28,12 @@ export class PadCurrent {
     this.limits = limits;
   }
 
-  /** The board was set up anew: what was measured before says nothing. */
+  /** The board was set up again, so earlier measurements are discarded. */
   begin(): void {
     this.verdictNow = null;
   }
 
-  /** `closed`: the relay was told to be. Null amps: nothing is known. */
+  /** `closed` is the relay's commanded state. `amps` is null if unknown. */
   see(amps: number | null, closed: boolean, nowMs: number): void {
     const verdict = this.judge(amps, closed);
     if (verdict === this.verdictNow) return;
@@ -40,7 +41,7 @@ export class PadCurrent {
     this.sinceMs = nowMs;
   }
 
-  /** What has lasted long enough to be believed. */
+  /** The current condition, if it has persisted long enough. */
   verdict(nowMs: number): CurrentVerdict | null {
     return this.verdictNow !== null && nowMs >= this.dueMs() ? this.verdictNow : null;
   }
@@ -55,7 +56,7 @@ export class PadCurrent {
     return this.sinceMs + (this.verdictNow === null ? 0 : patienceMs[this.verdictNow]);
   }
 
-  /** A sensor that is mounted the other way round measures as well. */
+  /** Uses the magnitude, so the sensor may be wired in either direction. */
   private judge(measured: number | null, closed: boolean): CurrentVerdict | null {
     if (measured === null) return null;
     const amps = Math.abs(measured);

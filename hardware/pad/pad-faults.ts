@@ -1,12 +1,13 @@
 /**
- * Faults of a pad and how long each one lasts.
+ * A pad's active faults and their expiry.
  *
- * Some are there as long as what causes them can be seen, and a while longer, so that a pad does not go in and
- * out of service each second. Others can only be seen while power flows: they end the power, and are forgotten after
- * a wait that doubles with each time, so that a dead pad is tried seldom and one that was mended comes back by itself.
+ * Some last while their cause is observed, plus a hold time that keeps the pad from flapping in and
+ * out of service. Others are observable only under power. They cut the power and expire after a
+ * delay that doubles each time, so a dead pad is rarely retried and a repaired one recovers
+ * automatically.
  */
 
-/** The first one that is there is the one that is told. */
+/** In order of priority: the first active fault is reported. */
 export const PAD_FAULTS = [
   'no-dead-man',
   'lost',
@@ -27,7 +28,7 @@ const LONGEST_WAIT_MS = 3_600_000;
 
 interface Entry {
   text: string;
-  /** Positive infinity while its cause is there. */
+  /** Infinite while the cause is present. */
   untilMs: number;
 }
 
@@ -35,7 +36,7 @@ export class PadFaults {
   private readonly entries = new Map<PadFault, Entry>();
   private readonly waits = new Map<PadFault, number>();
 
-  /** Its cause is there, or is not, and then it lasts for `calmMs` more. */
+  /** Sets a fault while `text` is not null. Once cleared, the fault lasts for another `calmMs`. */
   set(fault: PadFault, text: string | null, nowMs: number, calmMs = 0): void {
     const entry = this.entries.get(fault);
     if (text !== null) this.entries.set(fault, { text, untilMs: Number.POSITIVE_INFINITY });
@@ -44,24 +45,24 @@ export class PadFaults {
     this.forgetOver(nowMs);
   }
 
-  /** It was seen once, and is there for a while that grows from time to time. */
+  /** Sets a fault for a period that doubles with each occurrence. */
   strike(fault: PadFault, text: string, nowMs: number): void {
     const waitMs = this.waits.get(fault) ?? FIRST_WAIT_MS;
     this.waits.set(fault, Math.min(waitMs * 2, LONGEST_WAIT_MS));
     this.entries.set(fault, { text, untilMs: nowMs + waitMs });
   }
 
-  /** Nothing is known of it any more: it is judged anew from its cause. */
+  /** Removes a fault immediately, so that it is evaluated from scratch. */
   forget(fault: PadFault): void {
     this.entries.delete(fault);
   }
 
-  /** Power has flown well for a while: the next fault is a new one. */
+  /** Resets the doubling, after power has flowed without a fault for a while. */
   forgive(): void {
     this.waits.clear();
   }
 
-  /** What is wrong, in plain words, or null. */
+  /** The message of the highest-priority fault, or null. */
   text(nowMs: number): string | null {
     this.forgetOver(nowMs);
     for (const fault of PAD_FAULTS) {
@@ -75,7 +76,7 @@ export class PadFaults {
     return this.entries.has(fault);
   }
 
-  /** When the next one is over by itself; null for none. */
+  /** When the next fault expires; null if none will. */
   nextMs(): number | null {
     let nextMs = Number.POSITIVE_INFINITY;
     for (const { untilMs } of this.entries.values()) nextMs = Math.min(nextMs, untilMs);

@@ -1,11 +1,10 @@
 /**
- * Decides about the power of a pad, without a board and without a clock: readings, commands and the time go in;
- * the relay, grants for the dead-man, the LED and the report come out.
+ * The pure state machine that controls a pad's power. Its inputs are readings, commands and the
+ * time; its outputs are the relay, dead-man grants, the LED and the report.
  *
- * Power flows only while the role's command lasts, the contact is closed without a break, and nothing is wrong.
- * Each of these is looked at here at every step, so losing one opens the relay at once, whatever the role
- * thinks. What is granted to the dead-man ends with the command: a process that stands still in that moment
- * changes nothing.
+ * Power flows only while the role's command lasts, the contact is steadily closed and there is no
+ * fault. Every step checks all three, so losing one opens the relay immediately, independent of the
+ * role. No grant outlasts the command, so power ends on time even if this process freezes.
  */
 
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
@@ -18,21 +17,21 @@ import { PadFaults } from './pad-faults.ts';
 import { PAD_WORDS } from './pad-words.ts';
 
 export interface PadReadings {
-  /** Null where the pad has no contact. */
+  /** Null if the pad has no contact. */
   readonly contact: {
-    /** Debounced; null until the board has told. */
+    /** Debounced; null until the board has reported it. */
     readonly closed: boolean | null;
     /** False at the first sign of opening. */
     readonly steady: boolean;
     readonly openings: number;
   } | null;
   readonly relay: { readonly mayClose: boolean; readonly trouble: RelayTrouble | null };
-  /** Pins whose level the board has not told yet. */
+  /** Pins whose level the board has not reported yet. */
   readonly unread: readonly string[];
-  /** Null where nothing measures, or gives no sense. */
+  /** Null without a sensor or a valid reading. */
   readonly amps: number | null;
   readonly currentTrouble: string | null;
-  /** The dead-man says that it has switched off, and was granted nothing since. */
+  /** The dead-man has tripped, and has received no grant since. */
   readonly tripped: boolean;
 }
 
@@ -40,7 +39,7 @@ export type PadInput =
   | { readonly type: 'up'; readonly readings: PadReadings }
   | { readonly type: 'down'; readonly reason: string }
   | { readonly type: 'readings'; readonly readings: PadReadings }
-  /** The dead-man has just switched off by itself. */
+  /** The dead-man has just tripped. */
   | { readonly type: 'trip' }
   | { readonly type: 'command'; readonly command: PadCommand }
   | { readonly type: 'tick' };
@@ -54,22 +53,22 @@ export type PadOutput =
 export interface PadMachineOptions extends CurrentLimits {
   readonly hasDeadMan: boolean;
   readonly hasContact: boolean;
-  /** The most that is granted at once. */
+  /** The longest single grant. */
   readonly grantMs: number;
 }
 
 const SEEN_BY_BOARD = ['unread', 'welded', 'leak', 'sensor'] as const;
-/** A board tells its inputs within some milliseconds. */
+/** A board reports its inputs within milliseconds, so this is a generous timeout. */
 const READ_WITHIN_MS = 1000;
-/** The board's clock may run so much ahead at the end of a command. */
+/** How far the board's clock may be ahead at the end of a command. */
 const END_SLACK_MS = 100;
 const WELDED_CALM_MS = 10_000;
 const FLAPPING_CALM_MS = 10_000;
 const SENSOR_CALM_MS = 1000;
 const TRIPPED_CALM_MS = 1000;
-/** How often it looks whether a dead-man that has tripped is well again. */
+/** The polling interval for the recovery of a tripped dead-man. */
 const LOOK_EVERY_MS = 250;
-/** Power that has flown so long without a fault has flown well. */
+/** After this long with power and no fault, the faults' backoff is reset. */
 const WELL_MS = 60_000;
 
 export class PadMachine {
@@ -114,7 +113,7 @@ export class PadMachine {
     return outputs;
   }
 
-  /** When it wants a tick at the latest, though nothing happens; null for never. */
+  /** When the next tick is due without new input; null for never. */
   nextMs(nowMs: number): number | null {
     const isUp = this.readings !== null;
     const times = [
@@ -129,7 +128,9 @@ export class PadMachine {
     return times.length === 0 ? null : Math.min(...times);
   }
 
-  /** What was granted has run out, so the power is off; if it should not be, this process stood still. */
+  /**
+   * An expired grant means that the power is off. If it is still wanted, this process was frozen.
+   */
   private lookAtGrant(nowMs: number): void {
     if (this.closedSinceMs === null || nowMs < this.grantedUntilMs) return;
     if (this.isWanted(nowMs)) this.trip(nowMs);
@@ -150,7 +151,7 @@ export class PadMachine {
         this.readings = null;
         this.closedSinceMs = null;
         this.faults.set('lost', input.reason, nowMs);
-        // A board that hangs looks like a relay that does not open. When it is back, they are looked at anew.
+        // A hung board can look like a welded relay, so evaluate these again when it is back.
         for (const fault of SEEN_BY_BOARD) this.faults.forget(fault);
         break;
       case 'readings':
@@ -171,7 +172,7 @@ export class PadMachine {
     const untilMs = command.on ? command.untilMs : null;
     if (untilMs === this.untilMs) return;
     this.untilMs = untilMs;
-    // The dead-man is to know of a shorter end too.
+    // Send a new grant now, in case the end has moved earlier.
     this.nextGrantMs = nowMs;
   }
 
@@ -181,7 +182,7 @@ export class PadMachine {
     } else if (this.isWanted(nowMs + END_SLACK_MS)) {
       this.trip(nowMs);
     } else {
-      // At the end of a command the dead-man is meant to be as quick as we are.
+      // At the end of a command the dead-man is expected to trip, so this is not a fault.
       this.untilMs = null;
       this.open();
     }
@@ -205,7 +206,7 @@ export class PadMachine {
     faults.set('tripped', isWell ? null : PAD_WORDS.tripped, nowMs, TRIPPED_CALM_MS);
   }
 
-  /** The board is not there before it has told its inputs. */
+  /** The board counts as lost until it has reported its inputs. */
   private judgeInputs({ unread }: PadReadings, nowMs: number): void {
     const isRead = unread.length === 0;
     if (isRead || nowMs - this.upMs >= READ_WITHIN_MS) this.faults.set('lost', null, nowMs);
@@ -230,12 +231,12 @@ export class PadMachine {
 
   private judgeCurrent({ amps, currentTrouble }: PadReadings, nowMs: number): void {
     const { faults, current } = this;
-    // Without the sensor that it is meant to have, nobody would see a short circuit.
+    // If the configured sensor fails, a short circuit would go undetected.
     faults.set('sensor', currentTrouble, nowMs, SENSOR_CALM_MS);
     const isClosed = this.closedSinceMs !== null;
     current.see(amps, isClosed, nowMs);
     const verdict = current.verdict(nowMs);
-    // What was said first stays: the noise of the sensor is no news.
+    // Keep the first message, so that sensor noise does not cause new reports.
     if (verdict !== 'leak' || amps === null || faults.has('welded')) this.leakText = null;
     else this.leakText ??= PAD_WORDS.leak(amps);
     faults.set('leak', this.leakText, nowMs, WELDED_CALM_MS);
@@ -279,7 +280,7 @@ export class PadMachine {
     this.outputs.push({ do: 'grant', forMs });
   }
 
-  /** The relay, and the dead-man too: one of them may not listen. */
+  /** Opens the relay and also revokes the grant, in case one of the two fails. */
   private open(): void {
     this.closedSinceMs = null;
     if (this.readings === null) return;

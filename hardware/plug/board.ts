@@ -1,16 +1,16 @@
-/** What the swarm file says of a pad whose charger hangs on a smart plug. */
+/** The swarm file's settings for a pad whose charger is powered through a smart plug. */
 
 export interface PlugBoard {
   readonly plug: 'shelly' | 'tasmota';
-  /** As it stands in the settings of the plug. */
+  /** The MQTT topic configured in the plug. */
   readonly topic: string;
-  /** Counted from 1. */
+  /** Starts at 1. */
   readonly outlet: number;
-  /** From here on a robot charges. */
+  /** At or above this power, a robot counts as charging. */
   readonly minWatts: number;
 }
 
-/** More than a charger takes that has nothing to charge. */
+/** More than an idle charger draws. */
 export const MIN_WATTS = 3;
 
 /** A shorter lease leaves no room for a Wi-Fi stall or for a late timer in the plug. */

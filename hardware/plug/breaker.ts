@@ -2,25 +2,25 @@
  * A circuit breaker for a plug that does not stay on.
  *
  * Every renewal closes the relay, which would defeat the plug's own protection against heat and
- * overload. Tasmota gives no reason for an overheating, so it looks like a power cut. One trip
- * without a reason is therefore retried, and any other starts a cool-down that doubles each time.
- * The record belongs to the plug, and outlasts leases and robots.
+ * overload. Tasmota gives no reason when it overheats, so that looks like a power cut. One
+ * unexplained trip is therefore retried, and any other starts a cool-down that doubles each time.
+ * The trip history belongs to the plug, and outlasts leases and robots.
  */
 
 /**
- * An open relay is a trip once so many polls have confirmed it. Until then the answer may be
+ * An open relay is a trip once this many polls have confirmed it. Until then the answer may be
  * older than the last command to switch on.
  */
 const CONFIRM_POLLS = 5;
 /**
- * A renewal that is already under way closes the relay before any poll can confirm the trip. So
- * many openings in a row, each within the gap of the last, are a trip as well.
+ * A renewal in flight closes the relay before any poll can confirm the trip. So this many
+ * consecutive openings, each within `DROP_GAP_MS` of the last, also count as a trip.
  */
 const MAX_DROPS = 3;
 const DROP_GAP_MS = 60_000;
 const FIRST_COOL_DOWN_MS = 10 * 60_000;
 const MAX_COOL_DOWN_MS = 6 * 3_600_000;
-/** So much time with a closed relay clears the record. Idle time proves nothing. */
+/** This much time with a closed relay clears the trip history. Idle time proves nothing. */
 const HEALTHY_MS = 3_600_000;
 
 const DROPPED =
@@ -72,7 +72,10 @@ export class Breaker {
     this.closedUntilMs = isOn ? timerEndMs : 0;
   }
 
-  /** A poll interval has ended. Returns whether the breaker has tripped, and the plug must be switched off. */
+  /**
+   * Ends a poll interval. Returns whether the breaker has tripped and the plug must be switched
+   * off.
+   */
   poll(intervalMs: number, nowMs: number): boolean {
     const { doubt, heardOn } = this;
     this.heardOn = null;

@@ -1,19 +1,19 @@
-/** What the makes of plugs differ in: what is said to them over MQTT, and what their answers mean. */
+/** The vendor-specific part of a smart plug: its MQTT commands, and how to parse its replies. */
 
 export interface Message {
   readonly topic: string;
   readonly text: string;
 }
 
-/** What an answer says; nothing is said of what is left out. */
+/** The contents of one reply. Absent fields are unchanged. */
 export interface PlugNews {
   /** The relay is closed. */
   readonly on?: boolean;
-  /** Null where nothing measures. */
+  /** Null if the plug has no power meter. */
   readonly watts?: number | null;
-  /** Its timer will switch it off after so long, counted from when that was set; null: it will not. */
+  /** The length of the plug's auto-off timer, from when it was set; null if none is running. */
   readonly timerMs?: number | null;
-  /** The settings that Roost needs are there. */
+  /** The plug has the settings that Roost needs. */
   readonly isSetUp?: boolean;
   /** Why the plug cannot be used at present; null if it can. */
   readonly fault?: string | null;
@@ -22,26 +22,26 @@ export interface PlugNews {
 }
 
 export interface Dialect {
-  /** Where the plug answers. */
+  /** The topics on which the plug replies. */
   readonly topics: readonly string[];
   /** How late the plug's timer can be at worst. */
   readonly timerLagMs: number;
-  /** Off after a power cut, whatever it did before. */
+  /** Configures the plug to stay off after a power cut. */
   setUp(): readonly Message[];
-  /** Where the relay stands, and what flows. */
+  /** Queries the relay's state and the power. */
   ask(): readonly Message[];
-  /** On, and off again after so long by the plug's own timer, which is set anew. For lengths of `timerMs`. */
+  /** Switches on and restarts the plug's auto-off timer. `forMs` must come from `timerMs`. */
   grant(forMs: number): readonly Message[];
-  /** What its timer is to be set to, to end within `forMs`. */
+  /** The longest supported timer that ends within `forMs`. */
   timerMs(forMs: number): number;
   off(): readonly Message[];
-  /** Null for what is no answer to any of this. */
+  /** Parses a reply; null for an unrelated message. */
   hear(text: string): PlugNews | null;
 }
 
 export const OVERLOAD = 'the load is too high';
 
-/** What a text in JSON says; an empty object for anything else. */
+/** Parses a JSON object. Anything else gives an empty object. */
 export function fieldsOf(text: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text);

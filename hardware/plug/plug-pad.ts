@@ -1,9 +1,10 @@
 /**
- * A pad whose charger hangs on a smart plug.
+ * The body of a pad whose charger is powered through a smart plug.
  *
  * The plug's own timer is the dead-man. Each renewal sets it to end shortly before the lease, so
- * the charger stays on through an outage and is off in time even if this process dies. A plug sees
- * a robot only by what it draws, so the contact is closed while a robot charges, and unknown otherwise.
+ * the charger stays on through an outage and is off in time even if this process dies. A plug
+ * detects a robot only by its power draw, so the contact is closed while a robot charges, and
+ * unknown otherwise.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -16,14 +17,14 @@ import { shelly } from './shelly.ts';
 import { tasmota } from './tasmota.ts';
 
 export interface PlugBroker {
-  /** Now, or never. */
+  /** Sends immediately or drops the message. Nothing is queued. */
   send(message: Message): void;
   close(): Promise<void>;
 }
 
 export interface BrokerListener {
   onUp(): void;
-  /** With the reason in plain words. */
+  /** `reason` is a user-facing message. */
   onDown(reason: string): void;
   onMessage(text: string): void;
 }
@@ -33,36 +34,41 @@ export interface PlugPorts {
   makeAlarm(ring: () => void): Alarm;
   /** The plug's timer is never longer. Power that is allowed for longer is refreshed. */
   readonly maxTimerMs: number;
-  /** Hears each change of the report, never from within a call of the pad. */
+  /** Called on each change of the report, never synchronously from a method of the pad. */
   onReport(report: PadReport): void;
-  /** The plug began to answer, or is lost. May be told twice. */
+  /** Whether the plug responds. May repeat a value. */
   readonly onBoard?: ((answers: boolean) => void) | undefined;
-  /** Tells nothing from within the opening. */
+  /** Must not call the listener before returning. */
   openBroker(topics: readonly string[], listener: BrokerListener): PlugBroker;
 }
 
-/** A plug that is there has answered by then. */
+/** A reachable plug responds within this time. */
 const PATIENCE_MS = 4000;
 const ASK_EVERY_MS = 1000;
 const NOT_YET = 'the plug has not answered yet';
-/** Three questions without an answer. */
+/** Three unanswered polls. */
 const SILENT_MS = 3500;
-/** A Wi-Fi stall is shorter. A plug that is silent this long is a fault while off, and an alarm while on. */
+/** Longer than a Wi-Fi stall. This much silence is a fault while off, and an alarm while on. */
 const OUTAGE_MS = 10_000;
 /** The timer starts when the message arrives, so it is shorter than the lease by this share. */
 const DELAY_SHARE = 1 / 20;
 const MIN_DELAY_MS = 200;
-/** How often a timer is restarted that is too short for the whole time. */
+/** How often the timer is restarted if it cannot cover the whole lease. */
 const REFRESH_MS = 10_000;
 /** The command to switch off needs time to arrive as well. */
 const OFF_EARLY_MS = 30;
 /** A robot that has arrived and draws no power for this long is an alarm. */
 const NO_LOAD_MS = 60_000;
-/** The same before any sign of its arrival: power is on from admission, and the way may be long. */
+/**
+ * The same limit before any sign of arrival: power is on from admission, and the trip may be long.
+ */
 const NO_ARRIVAL_MS = 30 * 60_000;
 const DIALECTS = { shelly, tasmota };
 
-/** Resolves when the plug has answered, or after some seconds with a report that has a fault; it goes on trying then. */
+/**
+ * Resolves when the plug has responded, or after a timeout with a fault in the report. The pad
+ * keeps trying in that case.
+ */
 export async function openPlugPad(board: PlugBoard, ports: PlugPorts): Promise<PadBody> {
   const pad = new PlugPad(board, ports);
   await pad.known;
@@ -87,7 +93,7 @@ class PlugPad implements PadBody {
   private isAssumedOccupied = false;
   private plugFault: string | null = null;
   private isSetUp = false;
-  /** So long it was silent, question by question: a process that stood still blames nobody. */
+  /** Silent time, summed per poll, so that a frozen process does not blame the plug. */
   private silentMs = 0;
   /** Until when power is wanted; null while it is not. */
   private untilMs: number | null = null;
@@ -97,7 +103,9 @@ class PlugPad implements PadBody {
   private watts: number | null = null;
   /** The robot has the docked lease, or has drawn power. */
   private hasArrived = false;
-  /** Since when it is on and nobody draws; since when it is on and should not be. */
+  /**
+   * Since when the plug has been on without a load, and since when on although it should be off.
+   */
   private idleSinceMs: number | null = null;
   private strayFromMs: number | null = null;
   private told: PadReport;
@@ -180,7 +188,7 @@ class PlugPad implements PadBody {
     this.silentMs = 0;
     if (!this.isTimed) {
       this.isSetUp = false;
-      // Whatever it did while nobody could say anything.
+      // The plug may have been switched on while it was unreachable.
       this.off();
     }
     this.ask();
@@ -234,14 +242,14 @@ class PlugPad implements PadBody {
   private lose(reason: string): void {
     if (this.lost === null) this.lostAtMs = this.ports.clock.nowMs();
     this.lost = reason;
-    // A closed contact keeps the next robot out from the end of the lease until the fault is reported.
+    // A closed contact blocks the next robot from the end of the lease until the fault is reported.
     if (this.isTimed) this.isAssumedOccupied = true;
     else this.isSetUp = false;
     this.ports.onBoard?.(false);
     this.look();
   }
 
-  /** Switches as it is to be now, and sees to it that it looks again in time. */
+  /** Brings the plug into the desired state, and schedules the next update. */
   private look(): void {
     if (!this.isOpen) return;
     const nowMs = this.ports.clock.nowMs();
@@ -262,7 +270,7 @@ class PlugPad implements PadBody {
       this.breaker.retryAtMs,
     ].filter((atMs) => atMs > nowMs);
     this.switchAlarm.set(dues.length === 0 ? null : Math.min(...dues));
-    // Not from within: a report is an input of its own.
+    // Deferred, so that the role receives the report as a separate input.
     this.tellAlarm.set(nowMs);
   }
 
@@ -276,7 +284,8 @@ class PlugPad implements PadBody {
     const forMs = this.dialect.timerMs(Math.min(delayedMs, laggedMs));
     const isCapped = untilMs - nowMs > maxTimerMs + REFRESH_MS;
     const againMs = Math.min((2 * forMs) / 3, isCapped ? REFRESH_MS : forMs);
-    // What is nearly over ends with the last grant. And a timer of no length is none.
+    // If too little time remains for a timer, the last grant covers it. Zero would disable the
+    // timer.
     this.grantAgainMs = forMs > 0 ? nowMs + againMs : untilMs;
     if (forMs <= 0) return;
     this.grantedUntilMs = nowMs + forMs;
@@ -284,7 +293,7 @@ class PlugPad implements PadBody {
     this.say(this.dialect.grant(forMs));
   }
 
-  /** A button, or a message that was long on its way, may have switched it on. */
+  /** Tracks idle and unwanted power. The button or a delayed message may switch the plug on. */
   private watch(mayFlow: boolean, nowMs: number): void {
     const isStray = this.isOn && !mayFlow && this.lost === null;
     const isIdle = mayFlow && this.isOn && this.watts !== null && !this.draws;

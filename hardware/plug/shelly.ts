@@ -1,8 +1,8 @@
 /**
- * Shelly plugs of the second generation and later: JSON-RPC over MQTT, on `<topic>/rpc`.
+ * Shelly Gen2 and later plugs: JSON-RPC over MQTT, on `<topic>/rpc`.
  *
- * `toggle_after` of Switch.Set is the dead-man. Answers come where the question says, here below the plug's own topic, so that
- * the rights for that are all that a broker has to give.
+ * `toggle_after` in Switch.Set is the dead-man. Requests direct their replies to a subtopic of the
+ * plug's topic, so the broker has to grant access to only that tree.
  */
 
 import { type Dialect, fieldsOf, type Message, OVERLOAD, type PlugNews } from './dialect.ts';
@@ -11,10 +11,13 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const SET_UP = 'set-up';
 const STATUS = 'status';
-/** A person at the button gets no more than this out of it. */
+/** The auto-off time when the plug is switched on with its button. */
 const BUTTON_SECONDS = 60;
 const STEP_MS = 100;
-/** Errors that the plug can measure while its relay is open. An overload may be reported until the relay closes again. */
+/**
+ * Errors that the plug can measure while its relay is open. An overload may be reported until the
+ * relay closes again.
+ */
 const CONDITIONS = new Map([
   ['overtemp', 'it is too hot'],
   ['overvoltage', 'the mains voltage is too high'],
@@ -50,7 +53,7 @@ export function shelly(topic: string, outlet: number): Dialect {
     };
   }
 
-  /** Of a whole status, or of what has changed in it. */
+  /** Parses a full status (`isWhole`) or a change notification. */
   function statusNews(status: unknown, isWhole: boolean): PlugNews | null {
     if (typeof status !== 'object' || status === null) return null;
     const { output, apower, timer_duration: seconds, errors } = status as Fields;

@@ -1,20 +1,21 @@
 /**
- * Plugs with Tasmota: commands on `cmnd/<topic>/...`, answers on `stat/<topic>/...`.
+ * Tasmota plugs: commands on `cmnd/<topic>/...`, replies on `stat/<topic>/...`.
  *
- * PulseTime is the dead-man: it runs anew with each `Power ON`, and by itself when it is set. It is set before each of them, since
- * somebody may have taken it away, as messages of their own, in this order: a Backlog would still go on after a later `Power OFF`.
- * `Power` is never asked without a value, which stops that timer (Tasmota issue 9325).
+ * PulseTime is the dead-man. It restarts on each `Power ON`, and when it is set. It is set before
+ * every `Power ON`, because another client may have cleared it. The two are separate messages,
+ * because a Backlog would keep running after a later `Power OFF`. `Power` is never sent without a
+ * value, which stops the timer (Tasmota issue 9325).
  *
- * The answers `Unknown` and `Error` are ignored: Tasmota publishes them for anybody's command, also
- * one from its console. A missing timer or outlet shows in the answers that should have named it.
+ * The replies `Unknown` and `Error` are ignored: Tasmota publishes them for any client's command,
+ * including its console. A missing timer or outlet shows in the replies that should have named it.
  */
 
 import { type Dialect, fieldsOf, OVERLOAD, type PlugNews } from './dialect.ts';
 
-/** PulseTime counts tenths of a second up to here, and from here on whole seconds, with 100 more. */
+/** PulseTime counts tenths of a second up to this value. Above it, it is seconds plus 100. */
 const MOST_TENTHS = 111;
 const SECONDS_FROM = 100;
-/** The plug writes each new PulseTime into its flash memory, which wears out: so that it is nearly always the same. */
+/** Timers are rounded down to these values, because each new PulseTime wears the plug's flash. */
 const SHORT_MS = [
   200, 500, 1000, 1500, 2000, 3000, 5000, 7000, 10_000, 15_000, 20_000, 30_000, 45_000,
 ];
@@ -22,7 +23,10 @@ const SHORT_MS = [
 const LONG_FROM_MS = 60_000;
 const LONG_STEP_MS = 10_000;
 const MAX_MS = 64_800_000;
-/** The main loop polls the timer, and a connection to a hung broker blocks it for MqttTimeout, 4 s by default. */
+/**
+ * Tasmota's main loop polls the timer, and a hung broker blocks that loop for MqttTimeout (4 s by
+ * default).
+ */
 const TIMER_LAG_MS = 4500;
 /** StateText can rename both states. An unknown text counts as on, which is the safe side. */
 const OFF = /^(off|0|false)$/i;
@@ -36,7 +40,7 @@ export function tasmota(topic: string, outlet: number): Dialect {
   const noTimer = `the plug does not answer PulseTime${outlet}: it needs Tasmota 8 or later, and a timer for this outlet`;
   const noOutlet = `the plug has no outlet ${outlet}: check outlet in the swarm file, and the plug's template`;
   let hasTimer = false;
-  /** From the answer to the set-up until the status that follows it. */
+  /** Set from the reply to the set-up until the status that follows it. */
   let startsOff: boolean | null = null;
 
   function statusNews(state: Fields): PlugNews {
@@ -92,12 +96,12 @@ function msOf(pulse: number): number {
 type Fields = Readonly<Record<string, unknown>>;
 
 function relayNews(fields: Fields, outlet: number): PlugNews | null {
-  // With one relay it has no number, unless an option wants it.
+  // A plug with one relay omits the number, unless configured otherwise.
   const power = fields[`POWER${outlet}`] ?? (outlet === 1 ? fields.POWER : undefined);
   return typeof power === 'string' ? { on: !OFF.test(power) } : null;
 }
 
-/** One number, or one for each outlet. */
+/** `Power` is a number, or an array with one number per outlet. */
 function wattsOf({ ENERGY: energy }: Fields, outlet: number): number | null {
   const power = (energy as Fields | undefined)?.Power;
   const watts = Array.isArray(power) ? power[outlet - 1] : power;

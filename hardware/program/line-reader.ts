@@ -1,9 +1,9 @@
-/** Cuts what comes from a program into lines of text, however its bytes arrive; and how much waits on either way. */
+/** Splits a program's output into lines, and defines the buffer limits for both directions. */
 
-/** A program that writes no end of a line must not fill the memory. */
+/** A program that never writes a newline must not exhaust the memory. */
 export const MOST_LINE_BYTES = 64 * 1024;
 
-/** What a program doesn't read is lost: by then it has hung long ago. */
+/** Further input is dropped. A program that leaves this much unread has long been hung. */
 export const MOST_UNREAD_BYTES = 1024 * 1024;
 
 export class LineReader {
@@ -14,7 +14,10 @@ export class LineReader {
   private bytes = 0;
   private isTooLong = false;
 
-  /** `onLine` hears each line without its end; empty ones are none. `onSkipped` gets the size of each piece of a line that is too long. */
+  /**
+   * `onLine` receives each non-empty line, trimmed. `onSkipped` receives the size of each chunk of
+   * an overlong line.
+   */
   constructor(
     onLine: (line: string) => void,
     onTooLong: () => void,
@@ -35,7 +38,7 @@ export class LineReader {
     this.add(chunk.subarray(from));
   }
 
-  /** What comes next is of another program, or of none. What had no end yet is a line as well. */
+  /** Ends the current line, even without a newline, as when the program has exited. */
   end(): void {
     const { parts, isTooLong } = this;
     this.parts = [];

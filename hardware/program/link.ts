@@ -1,11 +1,9 @@
-/** How lines reach a program of the user's own: Roost starts it, or it connects by itself. */
+/** The interface of a link to a user's program, which either Roost starts or connects by socket. */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
-import { ProcessLink } from './process-link.ts';
-import { SocketLink } from './socket-link.ts';
 
 export type ProgramConnection =
-  /** A program with its arguments, started in this folder. */
+  /** A command with its arguments, run in `folder`. */
   | {
       readonly kind: 'program';
       readonly program: readonly string[];
@@ -13,44 +11,33 @@ export type ProgramConnection =
       /** Environment variables that the program must not inherit, in addition to Roost's own. */
       readonly hiddenVariables?: readonly string[];
     }
-  /** Path of a Unix socket. */
+  /** The path of a Unix socket. */
   | { readonly kind: 'socket'; readonly path: string };
 
 export interface ProgramLinkPorts {
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Something that a person should know, in plain words. */
+  /** Receives a message for the operator. */
   onNotice(text: string): void;
   /** A line that the program has written to stderr, for the log. */
   onStderr?(line: string): void;
 }
 
 export interface ProgramLinkListener {
-  /** There is a program to talk with. */
+  /** A program has started or connected. */
   onUp(): void;
   onBytes(chunk: Uint8Array): void;
-  /** It is gone; another one will come. */
+  /** The program has exited or disconnected. The link waits for the next one. */
   onDown(reason: string): void;
 }
 
 export interface ProgramLink {
-  /** Why there is no program yet. */
+  /** The fault message to show until a program responds. */
   readonly waitsFor: string;
   write(text: string): void;
   /** The program has sent a report. */
   answered(): void;
-  /** The program has not answered for long. */
+  /** The program has missed its response timeout. */
   hung(): void;
   close(): Promise<void>;
-}
-
-/** Rejects with SocketPathError when the socket can't be opened. The listener hears nothing before this has resolved. */
-export async function openProgramLink(
-  connection: ProgramConnection,
-  ports: ProgramLinkPorts,
-  listener: ProgramLinkListener,
-): Promise<ProgramLink> {
-  return connection.kind === 'program'
-    ? new ProcessLink(connection, ports, listener)
-    : await SocketLink.open(connection.path, ports, listener);
 }

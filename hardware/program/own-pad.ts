@@ -1,8 +1,9 @@
 /**
- * A pad that a program of the user's own switches, however the two are joined (as own-robot.ts).
+ * The body of a pad that a user's program switches, over JSON lines or in the same process.
  *
- * The program is told to switch off by itself when the lease ends. Roost tells it all the same, and as soon as the contact opens, so
- * that a program which only does as it is told is safe while Roost lives.
+ * Each power command tells the program to switch off when the lease ends. Roost also sends an
+ * explicit off at that time, and as soon as the contact opens, so a program without its own timer
+ * is safe while Roost is running.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -14,7 +15,7 @@ import type { BadField, PadOrder, PadWords } from './words.ts';
 export interface OwnPadPorts {
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Hears each change of the report, never from within a call. */
+  /** Called on each change of the report, never synchronously from a method of the pad. */
   onReport(report: PadReport): void;
 }
 
@@ -27,14 +28,14 @@ export class OwnPad implements PadBody {
   /** The last valid value. */
   private contact: boolean | null = null;
   private lostBy: string | null;
-  /** Until when power may flow, as the role says. */
+  /** Until when the role allows power. */
   private untilMs = Number.NEGATIVE_INFINITY;
-  /** As the program was told last. */
+  /** The deadline that was last sent to the program; null for off. */
   private toldUntilMs: number | null = null;
   private told: PadReport;
   private isOpen = true;
 
-  /** `say` takes an order to the program. `why` nothing is known of the pad yet. */
+  /** `send` sends a command to the program. `why` is the fault until the first report. */
   constructor(ports: OwnPadPorts, say: (order: PadOrder) => void, why: string) {
     this.ports = ports;
     this.say = say;
@@ -62,7 +63,7 @@ export class OwnPad implements PadBody {
     this.switch();
   }
 
-  /** A new program does not know what the one before has left switched on. */
+  /** Switches off: a new program does not know what its predecessor left on. */
   begin(): void {
     this.toldUntilMs = null;
     this.say({ do: 'power', on: false });
@@ -76,7 +77,7 @@ export class OwnPad implements PadBody {
     this.change();
   }
 
-  /** What was last known to stand there stands there still. */
+  /** The program is unreachable. An occupied pad stays occupied. */
   lost(reason: string): void {
     this.lostBy = reason;
     this.change();

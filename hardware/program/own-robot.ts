@@ -1,8 +1,9 @@
 /**
- * The body of a robot that a program of the user's own drives, however the two are joined: by lines of JSON
- * (program-robot.ts), or within one process.
+ * The body of a robot that a user's program drives, over JSON lines (program-robot.ts) or in the
+ * same process.
  *
- * While the program is gone the robot has a fault and stays where it was last known to be, so nobody is let onto its pad.
+ * While the program is unreachable, the robot has a fault and keeps its last known position, so no
+ * other robot is admitted to its pad.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -13,9 +14,9 @@ import { joinProblems, Reported } from './reported.ts';
 import { CROSSING_MS, RobotPlace } from './robot-place.ts';
 import { type BadField, type RobotOrder, type RobotWords, type Spot, shown } from './words.ts';
 
-/** What outlasts this process: whether the robot may stand on a pad. */
+/** Persistent storage for whether the robot may be on a pad. */
 export interface PadMemory {
-  /** As it was saved last; null when nothing ever was. */
+  /** The last saved value; null if nothing was ever saved. */
   readonly remembered: Uint8Array | null;
   readonly store: Store;
 }
@@ -23,18 +24,18 @@ export interface PadMemory {
 export interface OwnRobotPorts {
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Hears each change of the report, never from within a call. */
+  /** Called on each change of the report, never synchronously from a method of the body. */
   onReport(report: BodyReport): void;
-  /** Hears where the robot is, as often as it says so. */
+  /** Called whenever the robot reports its coordinates. */
   readonly onSpot?: ((spot: Spot) => void) | undefined;
   /** The ids of the pads, in the order of the roster. */
   readonly pads: readonly string[];
   readonly memory: PadMemory;
-  /** From the swarm file; null: the program says it. */
+  /** From the swarm file; null if the program reports it. */
   readonly leaveMs: number | null;
   /** The longest time to leave that the leases allow. */
   readonly mostLeaveMs: number;
-  /** How long what the program says may be older than the last order; 0 within one process. */
+  /** How long a report may still predate the last command; 0 within one process. */
   readonly crossingMs?: number;
 }
 
@@ -47,13 +48,13 @@ export class OwnRobot implements Body {
   private reported = new Reported<RobotWords>();
   /** A battery above 1 proves that the program reports percent. */
   private reportsPercent = false;
-  /** Why nothing can be heard of the robot. */
+  /** Why the program is unreachable; null while it responds. */
   private lostBy: string | null;
   /** The role's last command. A role starts at `work` without sending it. */
   private desired: BodyCommand = { do: 'work' };
   /** The running program has been sent `desired`. */
   private isSent = false;
-  /** An approach that waits for the disk, and the place that it starts from. */
+  /** An approach that is waiting for the disk write, and the dock state before it. */
   private pendingApproach: { readonly from: Place } | null = null;
   /** The id that the program has given for the pad under the robot. */
   private padId: string | null = null;
@@ -63,7 +64,7 @@ export class OwnRobot implements Body {
   private readonly reports: ReportQueue;
   private isOpen = true;
 
-  /** `say` takes an order to the program. `why` nothing is known of the robot yet. */
+  /** `send` sends a command to the program. `why` is the fault until the first report. */
   constructor(ports: OwnRobotPorts, say: (order: RobotOrder) => void, why: string) {
     this.ports = ports;
     this.say = say;
@@ -107,7 +108,7 @@ export class OwnRobot implements Body {
     const isRepeated = isDeepStrictEqual(command, this.desired);
     if (isRepeated && command.do === 'approach' && this.place.place === 'approaching') return;
     this.cancelPendingApproach();
-    // `resume` is an event, so a restarted program does not hear it again.
+    // `resume` is a one-time event, so it is not repeated to a restarted program.
     this.desired = command.do === 'stop' ? { do: 'stop' } : command;
     if (!isRepeated || command.do === 'leave' || this.place.place !== 'away') this.isSent = false;
     if (command.do === 'stop') {
@@ -138,7 +139,7 @@ export class OwnRobot implements Body {
     this.change();
   }
 
-  /** The program can't be heard any more. `hasEnded`: another one will take its place, and know less. */
+  /** The program is unreachable. With `hasEnded`, its successor will start without its state. */
   lost(reason: string, hasEnded: boolean): void {
     this.lostBy = reason;
     this.isSent = false;
@@ -156,13 +157,13 @@ export class OwnRobot implements Body {
   }
 
   private hearPlace(said: Place): void {
-    // The program has not been told to approach yet, so this is no missed docking.
+    // The approach has not been sent yet, so this is not a missed docking.
     if (said === 'away' && this.pendingApproach !== null) return;
     this.place.hear(said);
     this.isPlaceGuessed = false;
     const isAway = this.place.place === 'away';
     if (isAway) this.padId = null;
-    // A robot that has docked by itself must be remembered too.
+    // Also persist a docking that was not commanded.
     if (this.remembersPad === isAway) this.remember(!isAway);
   }
 
@@ -171,11 +172,11 @@ export class OwnRobot implements Body {
     this.pendingApproach = pending;
     this.padId = null;
     this.place.approach(this.ports.clock.nowMs());
-    // It does not drive before it is certain to be remembered.
+    // The robot must not drive until the approach is on disk.
     this.remember(true, () => {
       if (!this.isOpen || this.pendingApproach !== pending) return;
       this.pendingApproach = null;
-      // Lines can cross only from now on, however long the disk took.
+      // The crossing window starts now, however long the write took.
       if (this.place.place === 'approaching') this.place.approach(this.ports.clock.nowMs());
       this.say({ do: 'approach', pad: this.ports.pads[pad]! });
     });
@@ -211,7 +212,7 @@ export class OwnRobot implements Body {
 
   private remember(isAtPad: boolean, then = () => {}): void {
     this.remembersPad = isAtPad;
-    // Only a store that is closed gives up.
+    // Saving fails only if the store is closed.
     this.ports.memory.store.save(Uint8Array.of(isAtPad ? 1 : 0)).then(then, () => {});
   }
 
@@ -245,13 +246,13 @@ export class OwnRobot implements Body {
     const dues = [this.place.askAtMs, this.reported.nextProblemAtMs(nowMs)].filter(
       (ms) => ms !== null,
     );
-    // Set before delivery: a command in reply to a report sets the alarm again.
+    // Set before delivery: a command in reply to a report sets the timer again.
     if (this.isOpen) this.alarm.set(dues.length === 0 ? null : Math.min(...dues));
     this.reports.add(this.report());
     this.reports.deliver((report) => this.ports.onReport(report));
   }
 
-  /** Reports are told from the alarm, and not from within a call. */
+  /** Queues a report. It is delivered from the timer, never synchronously. */
   private change(): void {
     if (!this.isOpen) return;
     this.reports.add(this.report());

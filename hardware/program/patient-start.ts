@@ -1,12 +1,12 @@
-/** Waits for the first word of a program, though not for long: its member is to start all the same. */
+/** Waits for a program's first report, with a timeout so that the member starts regardless. */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
 
-/** Python with a library or two takes a second or two to start on a small computer. */
+/** Python with a few libraries takes a second or two to start on a small computer. */
 const PATIENCE_MS = 4000;
 
 export class PatientStart {
-  /** Resolves with the first word, or without it. */
+  /** Resolves on the first report, or on timeout. */
   readonly over: Promise<void>;
   private readonly alarm: Alarm;
   private end = () => {};

@@ -1,8 +1,9 @@
 /**
- * Runs a program of the user's own, and starts it again when it has ended: soon at first, then less and less often.
+ * Runs a user's program as a child process, and restarts it with exponential backoff.
  *
- * It has a process group of its own, so that Ctrl-C ends Roost first, and the robot leaves its pad in order; and so that nothing
- * which the program has started drives on after it. When its input ends, Roost is gone.
+ * The child has its own process group, for two reasons: Ctrl-C reaches only Roost, so the robot can
+ * leave its pad gracefully, and the program's own children can be killed with it. End of input
+ * tells the program that Roost has exited.
  */
 
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
@@ -19,7 +20,7 @@ import type {
 import { StderrLog } from './stderr-log.ts';
 
 const PACE = { longestMs: 60_000, settledMs: 10_000 };
-/** Time to switch motors off and end, once its input has ended. */
+/** Time for the program to stop its motors and exit after its input has closed. */
 const END_WITHIN_MS = 2000;
 
 type Child = ChildProcessByStdio<Writable, Readable, Readable>;
@@ -49,7 +50,7 @@ export class ProcessLink implements ProgramLink {
     this.retry = new Retry(ports.clock, ports.makeAlarm, () => this.start(), PACE);
     this.patience = ports.makeAlarm(() => this.kill());
     this.stderr = new StderrLog(ports);
-    // Not from within: whoever listens may not be ready before this returns.
+    // Deferred: the listener may not be ready before this returns.
     this.retry.now();
   }
 
@@ -98,14 +99,14 @@ export class ProcessLink implements ProgramLink {
     this.child = child;
     this.hasHung = false;
     const log = this.stderr.newReader();
-    // What goes wrong with its input shows as its end.
+    // A broken stdin is handled when the program exits.
     child.stdin.on('error', () => {});
     child.stdout.on('data', (chunk: Uint8Array) => this.listener.onBytes(chunk));
     child.stderr.on('data', (chunk: Uint8Array) => log.hear(chunk));
     child.stderr.once('end', () => log.end());
     child.once('error', (error: NodeJS.ErrnoException) => this.ended(child, this.whyNot(error)));
     child.once('exit', (code, signal) => {
-      // What it has started must not drive on, nor hold its output open.
+      // The program's children must not keep driving, or hold its output open.
       killGroup(child);
       const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
       const why = this.hasHung ? 'did not answer, and was ended' : `has ended (${how})`;
@@ -147,11 +148,11 @@ function killGroup({ pid }: Child): void {
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
-    // All of it has ended.
+    // The whole group has already exited.
   }
 }
 
-/** Without the secrets and the service of Roost itself; Python is not to keep its lines back. */
+/** Omits Roost's secrets and systemd variables, and turns off Python's output buffering. */
 function environment(hidden: readonly string[]): NodeJS.ProcessEnv {
   const own = /^(?:ROOST_|NOTIFY_SOCKET$|WATCHDOG_)/;
   const others = Object.entries(process.env).filter(

@@ -1,4 +1,4 @@
-/** A pad that a program of the user's own switches, over lines of JSON. */
+/** Opens the body of a pad that a user's program switches, over JSON lines. */
 
 import type { PadBody } from '../../src/runtime/ports.ts';
 import type { ProgramConnection, ProgramLinkPorts } from './link.ts';
@@ -9,11 +9,11 @@ import { readPadLine } from './read-report.ts';
 import type { PadOrder, PadWords } from './words.ts';
 
 export interface ProgramPadPorts extends OwnPadPorts, ProgramLinkPorts {
-  /** The program began to answer, or is lost. */
+  /** Whether the program responds. */
   onBoard?(answers: boolean): void;
 }
 
-/** As `openProgramRobot`, for a pad. */
+/** Like `openProgramRobot`, for a pad. */
 export async function openProgramPad(
   connection: ProgramConnection,
   ports: ProgramPadPorts,

@@ -1,4 +1,4 @@
-/** A robot that a program of the user's own drives, over lines of JSON. */
+/** Opens the body of a robot that a user's program drives, over JSON lines. */
 
 import type { Body } from '../../src/runtime/ports.ts';
 import type { ProgramConnection, ProgramLinkPorts } from './link.ts';
@@ -9,13 +9,13 @@ import { readRobotLine } from './read-report.ts';
 import type { RobotOrder, RobotWords } from './words.ts';
 
 export interface ProgramRobotPorts extends OwnRobotPorts, ProgramLinkPorts {
-  /** The program began to answer, or is lost. */
+  /** Whether the program responds. */
   onBoard?(answers: boolean): void;
 }
 
 /**
- * Resolves when the program has said something, or after some seconds with a report that has a fault. Rejects in plain words
- * when no program can ever be reached.
+ * Resolves on the program's first report, or after a timeout with a fault in the report. Rejects
+ * with a user-facing message if no program could ever connect.
  */
 export async function openProgramRobot(
   connection: ProgramConnection,

@@ -1,27 +1,29 @@
-/** A program of the user's own to talk with, through all its lives: link and session in one. */
+/** Communicates with a user's program across its restarts: one link, and a session for each run. */
 
-import {
-  openProgramLink,
-  type ProgramConnection,
-  type ProgramLink,
-  type ProgramLinkPorts,
+import type {
+  ProgramConnection,
+  ProgramLink,
+  ProgramLinkListener,
+  ProgramLinkPorts,
 } from './link.ts';
+import { ProcessLink } from './process-link.ts';
 import { Session, wrongText } from './session.ts';
+import { SocketLink } from './socket-link.ts';
 import { StaleField } from './stale-field.ts';
 import type { BadField, Reading, Wrong } from './words.ts';
 
 export interface ProgramListener<Words> {
-  /** A new life of it begins: it was asked for everything. */
+  /** A new run has started, and was asked for a full report. */
   onUp?(): void;
   /** `bad` are the fields that are invalid or stale. */
   onWords(words: Words, line: string, bad: readonly BadField[]): void;
-  /** Told to a person by itself; `line` is null when it was too long to keep. */
+  /** Invalid output, which is also logged. `line` is null if it was too long to keep. */
   onWrong?(wrong: Wrong, line: string | null): void;
-  /** `hasEnded`: another program will take its place. Otherwise it has hung, and may yet answer. */
+  /** With `hasEnded`, the program has exited. Otherwise it is hung, and may still respond. */
   onLost(reason: string, hasEnded: boolean): void;
 }
 
-/** So many mistakes are told in a minute. */
+/** The maximum number of logged errors per minute. */
 const MOST_TOLD = 5;
 const TOLD_FOR_MS = 60_000;
 
@@ -46,7 +48,10 @@ export class Program<Order extends { readonly do: string }, Words extends object
     this.listener = listener;
   }
 
-  /** `read` says what its lines mean (read-report.ts). Rejects in plain words when it can never be reached. */
+  /**
+   * `read` parses a line (read-report.ts). Rejects with a user-facing message if no program could
+   * ever connect.
+   */
   static async open<Order extends { readonly do: string }, Words extends object>(
     connection: ProgramConnection,
     read: (line: string) => Reading<Words>,
@@ -62,12 +67,12 @@ export class Program<Order extends { readonly do: string }, Words extends object
     return program;
   }
 
-  /** Why there is nothing to hear yet. */
+  /** The fault message to show until a program responds. */
   get waitsFor(): string {
     return this.link!.waitsFor;
   }
 
-  /** Lost when there is no program. */
+  /** The command is dropped if no program is running. */
   say(order: Order): void {
     this.session?.say(order);
   }
@@ -118,7 +123,7 @@ export class Program<Order extends { readonly do: string }, Words extends object
     this.listener.onLost(reason, true);
   }
 
-  /** A program that writes nonsense all day must not fill the log. */
+  /** Rate-limited, so that a program that keeps writing invalid output cannot fill the log. */
   private tell(text: string): void {
     const nowMs = this.ports.clock.nowMs();
     if (nowMs - this.toldSinceMs >= TOLD_FOR_MS) {
@@ -130,4 +135,18 @@ export class Program<Order extends { readonly do: string }, Words extends object
     if (this.told === MOST_TOLD + 1)
       this.ports.onNotice('it goes on writing what Roost cannot read');
   }
+}
+
+/**
+ * Rejects with SocketPathError if the socket cannot be opened. The listener is not called before
+ * this resolves.
+ */
+async function openProgramLink(
+  connection: ProgramConnection,
+  ports: ProgramLinkPorts,
+  listener: ProgramLinkListener,
+): Promise<ProgramLink> {
+  return connection.kind === 'program'
+    ? new ProcessLink(connection, ports, listener)
+    : await SocketLink.open(connection.path, ports, listener);
 }

@@ -15,7 +15,7 @@ import {
   shown,
 } from './words.ts';
 
-/** With `mend` the field is bad, and `value` is the part of it that still counts, if any. */
+/** With `fix`, the field is invalid, and `value` is the part of it that is still usable, if any. */
 interface Verdict {
   readonly value?: unknown;
   readonly mend?: string;
@@ -35,7 +35,7 @@ const place: Rule = (value) => {
   const word = typeof value === 'string' ? value.trim().toLowerCase() : '';
   if (PLACES.includes(word)) return { value: word };
   const mend = `write one of: ${PLACES.join(', ')}, in quotes`;
-  // No other robot may be sent to a pad that this one probably stands on.
+  // No other robot may be sent to a pad that this one is probably on.
   return /^(?:dock|charging)$/.test(word) ? { value: 'docked', mend } : { mend };
 };
 
@@ -59,7 +59,7 @@ const flag: Rule = (value) => {
   return { mend: 'write true, false or null', isMeasured: Number.isNaN(value) };
 };
 
-/** Anything that does not clearly mean "all is well" counts as a problem. */
+/** Any value that does not clearly mean "no problem" counts as a problem. */
 const problem =
   (what: string): Rule =>
   (value) => {

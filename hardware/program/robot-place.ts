@@ -1,37 +1,35 @@
 /**
- * Where a robot is, by what its program says and by what it was told.
+ * Tracks a robot's dock state from its program's reports and the commands sent to it. Pure.
  *
- * Its word counts, with two exceptions. What it said before it heard an order is old: the lines have crossed. And a program
- * that was started anew while its robot was on a pad may not know that: the robot is `away` only once it was told to leave,
- * and says so after that.
- *
- * Pure: orders, words and the time go in; `place` comes out.
+ * Reports are trusted, with two exceptions. A report that crossed a command in transit is stale.
+ * And a program that restarted while the robot was on a pad may not know that, so the robot is
+ * `away` only if the program reports it after a `leave`.
  */
 
 import type { Place } from '../../src/roles/body.ts';
 
-/** Longer than a line is on its way, and the program busy with another one. */
+/** Longer than a line's transit time plus the program's time to handle the previous one. */
 export const CROSSING_MS = 300;
 
 export class RobotPlace {
-  /** `docked` before anything is known: it may stand on a pad. */
+  /** Initially `docked`, because the robot may be on a pad. */
   place: Place = 'docked';
-  /** It may stand on a pad whatever its program says. */
+  /** The robot may be on a pad, whatever its program reports. */
   private inDoubt: boolean;
   private told: 'approaching' | 'leaving' | null = null;
   private crossingUntilMs: number | null = null;
-  /** The last place that was ignored because it may have crossed an order. */
+  /** The last state that was ignored because it may have crossed a command. */
   ignored: Place | null = null;
 
   private readonly crossingMs: number;
 
-  /** `wasAtPad`: a former life left it there, or on the way. */
+  /** `wasAtPad` means that the previous incarnation left the robot on or near a pad. */
   constructor(wasAtPad: boolean, crossingMs: number) {
     this.inDoubt = wasAtPad;
     this.crossingMs = crossingMs;
   }
 
-  /** When the program is to be asked again, since what it has said may have crossed an order. */
+  /** When to poll the program again, because its last report may have crossed a command. */
   get askAtMs(): number | null {
     return this.ignored !== null ? this.crossingUntilMs : null;
   }
@@ -40,24 +38,24 @@ export class RobotPlace {
     this.order('approaching', nowMs);
   }
 
-  /** A repeated command changes nothing: a robot that has refused the first is still docked. */
+  /** A repeated command changes nothing: a robot that refused the first is still docked. */
   leave(nowMs: number): void {
     if (this.told !== 'leaving') this.order('leaving', nowMs);
   }
 
-  /** The approach was called off before the program heard of it. */
+  /** The approach was cancelled before it was sent to the program. */
   cancelApproach(placeBefore: Place): void {
     if (this.place === 'approaching') this.place = placeBefore;
     this.told = null;
     this.crossingUntilMs = null;
   }
 
-  /** The lines that crossed are in; what comes next is said with the order in mind. */
+  /** Ends the crossing window once it has expired. Later reports reflect the command. */
   tick(nowMs: number): void {
     if (this.crossingUntilMs !== null && nowMs >= this.crossingUntilMs) this.crossingUntilMs = null;
   }
 
-  /** The program has ended, and another one will know less. */
+  /** The program has exited, and its successor will start without its state. */
   lost(): void {
     this.ignored = null;
     this.crossingUntilMs = null;
@@ -89,7 +87,7 @@ export class RobotPlace {
   }
 }
 
-/** Whether only a program that has heard the order would say this. */
+/** Whether only a program that has received the command would report this. */
 function follows(said: Place, told: 'approaching' | 'leaving' | null): boolean {
   return said === told || (told === 'approaching' && said === 'docked');
 }

@@ -1,8 +1,8 @@
 /**
- * The talk with one program, for as long as it runs: orders go out as lines, and what it says comes in, checked.
+ * The session with one run of a program: sends commands as JSON lines, and validates its output.
  *
- * The program is polled. Only a report counts as an answer, since a thread may keep printing while
- * the main loop hangs and would not hear that it must leave.
+ * The program is polled. Only a report counts as an answer, because a thread may keep printing
+ * while the main loop hangs and would miss a `leave`.
  */
 
 import type { Alarm, Clock } from '../../src/runtime/ports.ts';
@@ -17,13 +17,16 @@ export const ANSWER_WITHIN_MS = 4000;
 export const START_WITHIN_MS = 60_000;
 /** A program that prints while it loads gets longer. Its member has a fault meanwhile. */
 export const MAX_START_MS = 600_000;
-/** Looks are counted, and not the time: whoever stood still itself, and its program with it, has missed one, and blames nobody. */
+/**
+ * Timeouts count checks instead of time, so a pause of the whole machine does not blame the
+ * program.
+ */
 const LOOK_EVERY_MS = 1000;
 
 export interface SessionPorts {
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Puts text on its way to the program. */
+  /** Sends text to the program. */
   write(text: string): void;
 }
 
@@ -34,13 +37,13 @@ export interface SessionListener<Words> {
   onWords(words: Words, line: string, bad: readonly BadField[]): void;
   /** A bad field, or a line that is not a report. `line` is null if it was too long to keep. */
   onWrong(wrong: Wrong, line: string | null): void;
-  /** Keys that this version does not know, and ignores; each once. */
+  /** A key that this version does not know and ignores. Called once per key. */
   onUnknown?(key: string): void;
-  /** It has not answered for so long, or it does again. */
+  /** The program has missed its timeout, or responds again. */
   onHung(isHung: boolean): void;
 }
 
-/** `read` says what a line means: that of a robot or that of a pad (read-report.ts). */
+/** `read` parses a line as a robot's or a pad's report (read-report.ts). */
 export class Session<Order extends { readonly do: string }, Words> {
   private readonly read: (line: string) => Reading<Words>;
   private readonly ports: SessionPorts;
@@ -48,10 +51,13 @@ export class Session<Order extends { readonly do: string }, Words> {
   private readonly lines: LineReader;
   private readonly alarm: Alarm;
   private readonly told = new Set<string>();
-  /** How often it has looked for an answer in vain; null while none is missing. */
+  /** Checks without an answer since the last poll; null if no answer is pending. */
   private looked: number | null = null;
   private hasReported = false;
-  /** The value of `looked` at the last line that was not a report; null if none came since the poll. */
+  /**
+   * The value of `missedChecks` at the last line that was not a report; null if none since the
+   * poll.
+   */
   private noiseAtLook: number | null = null;
   private isHung = false;
   private isOpen = true;
@@ -76,12 +82,12 @@ export class Session<Order extends { readonly do: string }, Words> {
     if (this.isOpen) this.ports.write(`${JSON.stringify(order)}\n`);
   }
 
-  /** Bytes have come from the program. */
+  /** Processes bytes from the program. */
   hear(chunk: Uint8Array): void {
     if (this.isOpen) this.lines.hear(chunk);
   }
 
-  /** The program has ended, or nobody wants to hear it any more. */
+  /** Ends the session, because the program has exited or the body is closing. */
   close(): void {
     if (!this.isOpen) return;
     this.lines.end();
@@ -162,7 +168,7 @@ export class Session<Order extends { readonly do: string }, Words> {
   }
 }
 
-/** `it wrote Motor ready: no JSON object; write ...`. */
+/** For example: `it wrote Motor ready: no JSON object; write ...`. */
 export function wrongText({ what, mend }: Wrong, line: string | null): string {
   return line === null ? `it wrote ${what}; ${mend}` : `it wrote ${shown(line)}: ${what}; ${mend}`;
 }

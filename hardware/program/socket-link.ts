@@ -1,6 +1,6 @@
 /**
- * A Unix socket to which a program of the user's own connects, whenever it runs. One at a time: another one is turned away for as
- * long as the first answers.
+ * A Unix socket to which a user's program connects. Only one program is served at a time: a second
+ * one is refused as long as the first responds.
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
@@ -14,7 +14,7 @@ export class SocketLink implements ProgramLink {
   private readonly listener: ProgramLinkListener;
   private readonly closeServer: () => Promise<void>;
   private socket: Socket | null = null;
-  /** Whoever is connected has sent a report, and has not hung since. */
+  /** The connected program has sent a report, and has not hung since. */
   private answers = false;
 
   private constructor(
@@ -32,7 +32,7 @@ export class SocketLink implements ProgramLink {
     server.on('error', ({ message }) => ports.onNotice(`${path}: ${message}`));
   }
 
-  /** Makes the folder of the socket. Rejects with SocketPathError. */
+  /** Creates the socket's folder. Rejects with SocketPathError. */
   static async open(
     path: string,
     ports: ProgramLinkPorts,
@@ -51,7 +51,7 @@ export class SocketLink implements ProgramLink {
     this.answers = true;
   }
 
-  /** It may go on: Roost has not started it, and can't start it anew. */
+  /** The connection stays open: Roost did not start the program, and cannot restart it. */
   hung(): void {
     this.answers = false;
   }

@@ -22,7 +22,7 @@ export class SocketPathError extends Error {
   override readonly name = 'SocketPathError';
 }
 
-/** What fits into the address of a Unix socket. */
+/** The longest path that fits into a Unix socket address. */
 const MAX_PATH_BYTES = 107;
 const FIX = 'set socket in the swarm file to an unused path, such as ./run/%id.sock';
 

@@ -1,62 +1,63 @@
 /**
- * What Roost and a program of the user's own say to each other: one JSON object a line, both ways (docs/start/own-robot.md).
+ * The messages between Roost and a user's program: one JSON object per line, in both directions
+ * (docs/start/own-robot.md).
  */
 
 import type { Place } from '../../src/roles/body.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
-/** To a robot. */
+/** A command to a robot. */
 export type RobotOrder =
   | { readonly do: 'work' }
-  /** It will be called to the pad, after so many others. */
+  /** The robot will be called to `pad` after `ahead` other robots. */
   | { readonly do: 'wait'; readonly pad: string; readonly ahead: number }
   | { readonly do: 'approach'; readonly pad: string }
   | { readonly do: 'leave' }
   /** `resume`: an operator has checked the robot, so the program may clear a latched fault. */
   | { readonly do: 'stop'; readonly resume?: true }
-  /** Say everything anew. */
+  /** Requests a full report. */
   | { readonly do: 'report' };
 
-/** To a pad. */
+/** A command to a pad. */
 export type PadOrder =
   | { readonly do: 'power'; readonly on: true; readonly forMs: number }
   | { readonly do: 'power'; readonly on: false }
   | { readonly do: 'report' };
 
-/** From a robot, whole or in part: what is left out stays as it was. */
+/** A full or partial report from a robot. Omitted fields keep their values. */
 export interface RobotWords {
   readonly place?: Place;
-  /** Id of the pad that it stands on. Forgotten once it is away. */
+  /** The id of the pad under the robot. Cleared once the robot is away. */
   readonly pad?: string | null;
-  /** Percent; null: it is not measured. */
+  /** In percent; null if not measured. */
   readonly battery?: number | null;
   readonly charging?: boolean | null;
-  /** The battery takes no charge for now, for example while it cools down. */
+  /** The battery temporarily accepts no charge, for example while cooling down. */
   readonly paused?: boolean | null;
-  /** Why it cannot drive. */
+  /** Why the robot cannot drive. */
   readonly fault?: string | null;
-  /** What a person should look at. */
+  /** A problem that needs an operator. */
   readonly alarm?: string | null;
-  /** At most, from `leave` to clear of the pad. */
+  /** The maximum time from `leave` until clear of the pad. */
   readonly leaveMs?: number | null;
-  /** How far each pad is, by its id. */
+  /** The travel time to each pad, by pad id. */
   readonly reachMs?: Readonly<Record<string, number>> | null;
-  /** Where it is, in metres: for the map of the monitor alone. */
+  /** The robot's coordinates, used only for the monitor's map. */
   readonly at?: Spot | null;
 }
 
-/** Metres to the right, and up, on the map of the pads. */
+/** Meters to the right and up, on the map of the pads. */
 export type Spot = readonly [x: number, y: number];
 
-/** From a pad, whole or in part. */
+/** A full or partial report from a pad. */
 export interface PadWords {
-  /** Something stands there; null without a sensor. */
+  /** Whether the pad is occupied; null without a sensor. */
   readonly contact?: boolean | null;
   readonly fault?: string | null;
   readonly alarm?: string | null;
 }
 
-/** What is wrong with a line, and how to mend it, in plain words. */
+/** A user-facing description of an invalid line, and how to fix it. */
 export interface Wrong {
   readonly what: string;
   readonly mend: string;
@@ -76,7 +77,7 @@ export interface Report<Words> {
   readonly wrong?: undefined;
 }
 
-/** `wrong`: the line is not a report. */
+/** A parsed line: a report, or the reason why the line is not one. */
 export type Reading<Words> = Report<Words> | { readonly wrong: Wrong };
 
 /** The monitor keeps this much of an alarm or a fault. */
@@ -89,7 +90,7 @@ export function shortened(text: string): string {
 
 const SHOWN = 100;
 
-/** Text of somebody else's making, as it may stand in a log. */
+/** Escapes and truncates untrusted text for the log. */
 export function shown(text: string): string {
   const clean = plainLine(text);
   return clean.length > SHOWN ? `${clean.slice(0, SHOWN)}...` : clean;

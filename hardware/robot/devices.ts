@@ -1,4 +1,4 @@
-/** The devices of a robot on a board that is up: opened anew each time, motors off, and let go together. */
+/** Opens a robot's devices on a connected board, with the motors off, and closes them together. */
 
 import type { RobotBoard } from '../board/board.ts';
 import { type BatteryPlaces, openBattery } from '../drivers/battery.ts';
@@ -14,14 +14,14 @@ export interface RobotDevices {
   readonly motors: DriveMotors;
   readonly dock: Contact;
   readonly battery: BatterySense;
-  /** What the motors draw; null where nothing measures it. */
+  /** The motor current; null without a sensor. */
   readonly draw: CurrentSense | null;
   readonly led: StatusLed | null;
-  /** Motors off, as far as the board still listens. */
+  /** Turns the motors off, if the board still responds. */
   close(): void;
 }
 
-/** `onChange`: the dock contact, or what the motors draw, may have changed. */
+/** `onChange` is called whenever the dock contact or the motor current may have changed. */
 export function openRobotDevices(
   live: LiveBoard,
   board: RobotBoard,
@@ -29,7 +29,7 @@ export function openRobotDevices(
   onChange: () => void,
   places: BatteryPlaces,
 ): RobotDevices {
-  // Before all else: whatever they did when the board was lost, they do no more.
+  // The motors come first, in case they were still running when the board was lost.
   const motors = openDrive(live, board.drive);
   const { current } = board.drive;
   const draw = current === null ? null : openAnalogCurrent(live, current, ports, onChange);

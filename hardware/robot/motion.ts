@@ -1,13 +1,11 @@
 /**
- * How a robot drives onto its pad and off it: which way the motors turn, and where it is.
+ * The pure state machine that drives a robot onto and off its pad. Its inputs are commands, the
+ * dock contact, the motor current and the time; its outputs are `drive`, `place` and `fault`.
  *
- * A straight line with one sensor: the dock contact. An approach drives forward until the contact closes, and has
- * missed when that takes too long. Leaving drives backward until the contact has opened and a moment more.
- * Everything that goes wrong ends with the motors off. It says `away` only when it is clear of the pad as far as
- * the contact can tell; after anything that leaves doubt it says `leaving` or `approaching` until it has
- * backed off.
- *
- * Pure: commands, contact, amps and the time go in; `drive`, `place` and `fault` come out.
+ * The robot moves in a straight line. An approach drives forward until the contact closes, and has
+ * missed if it times out. A departure reverses until shortly after the contact opens. Every failure
+ * turns the motors off. `away` is reported only when the contact shows that the robot is clear; in
+ * doubt the state stays `leaving` or `approaching` until the robot has backed off.
  */
 
 import type { BodyCommand, Place } from '../../src/roles/body.ts';
@@ -18,13 +16,13 @@ export type Drive = 'off' | 'forward' | 'backward';
 export type MotionLimits = Pick<DriveBoard, 'approachMs' | 'leaveMs' | 'clearMs' | 'limitAmps'>;
 
 type Move =
-  /** `push`: it stood on the pad, and only follows a contact that it has lost. */
+  /** `push` is a short move to regain a contact that was lost while docked. */
   | { readonly kind: 'approach'; readonly untilMs: number; readonly push: boolean }
   | {
       readonly kind: 'leave';
       readonly untilMs: number;
       readonly openSinceMs: number | null;
-      /** A push was in vain: clear of the pad, it stands still until somebody has looked. */
+      /** A push failed, so after backing off the robot stays still until an operator intervenes. */
       readonly taken: boolean;
       /** The robot was `away` and backs off only as a precaution after a start. */
       readonly wasAway: boolean;
@@ -35,20 +33,20 @@ type FaultKind = 'board' | 'stuck' | 'current' | 'dead-man' | 'taken';
 interface Fault {
   readonly kind: FaultKind;
   readonly text: string;
-  /** When it may try again by itself; null: not by itself. */
+  /** When the fault clears automatically; null for never. */
   readonly untilMs: number | null;
 }
 
-/** Motors that start draw much for a moment. */
+/** How long an overcurrent must last, because starting motors draw an inrush current. */
 export const OVER_CURRENT_MS = 200;
-/** After a fault of the motors the robot rests, twice as long each time, before it is allowed another try. */
+/** The pause before a retry after a motor fault. It doubles each time. */
 export const FAULT_REST_MS = 30_000;
 export const LONGEST_FAULT_REST_MS = 480_000;
-/** Contact lost while it stands on the pad: pushes forward so often before it gives the docking up. */
+/** How often the robot pushes forward to regain contact before it gives up. */
 export const MOST_NUDGES = 3;
-/** A contact that opens for a shorter time has only flickered, and the motors stay off. */
+/** A shorter opening of the contact is only flicker, and the motors stay off. */
 export const FLICKER_MS = 800;
-/** Whoever sets a robot down onto a pad has taken his hands away by then. */
+/** Time for an operator who sets the robot on a pad to take their hands away. */
 export const SET_DOWN_MS = 3000;
 const TAKEN: Fault = {
   kind: 'taken',
@@ -60,26 +58,32 @@ export class Motion {
   private readonly limits: MotionLimits;
   private move: Move | null = null;
   private where: Place = 'docked';
-  /** It has been up once, so `where` comes from the contact. */
+  /** The board has been up at least once, so `where` is based on the contact. */
   private isPlaced = false;
-  /** Nothing was commanded yet, and its contact is open: it may have been on its way to the pad when it was switched off. */
+  /**
+   * The contact is open and nothing was commanded yet. The robot may have been switched off during
+   * an approach.
+   */
   private mayBeHalfWay = false;
   private isClosed: boolean | null = null;
   private trouble: Fault | null = null;
-  /** Commanded onto the pad, and nothing else since. */
+  /** The robot was commanded onto the pad, and no other command has followed. */
   private stays = false;
   /** The last command was `stop`: nothing starts the motors. */
   private halted = false;
   /** The contact closed while the robot was away with its motors off, so a person put it on the pad. */
   private isSetDown = false;
-  /** It was told to stop where it was set down, so it may be charging there. */
+  /** The robot was told to stop where it was set down, so it may be charging there. */
   private staysSetDown = false;
-  /** The contact opened during `stop`. The robot may be in a person's hands, so an approach is only a push. */
+  /**
+   * The contact opened during `stop`. An operator may be holding the robot, so an approach is only
+   * a push.
+   */
   private hasLostContact = false;
   private nudges = 0;
-  /** When it pushes forward, unless the contact closes again before. */
+  /** When to push forward, unless the contact closes again first. */
   private pushAtMs: number | null = null;
-  /** A robot that was set down and stopped counts as lifted off from then on, unless the contact closes again. */
+  /** When a robot that was set down and stopped counts as lifted off, unless the contact closes. */
   private takenAtMs: number | null = null;
   private overSinceMs: number | null = null;
   private restMs = FAULT_REST_MS;
@@ -93,7 +97,7 @@ export class Motion {
     return this.move.kind === 'approach' ? 'forward' : 'backward';
   }
 
-  /** `docked` before the board has been up: where it is not known, it may stand on a pad. */
+  /** `docked` until the board has been up, because the robot may be on a pad. */
   get place(): Place {
     return this.where;
   }
@@ -102,7 +106,7 @@ export class Motion {
     return this.trouble?.text ?? null;
   }
 
-  /** The board answers, and this is what the dock contact says. */
+  /** The board has connected. `closed` is the state of the dock contact. */
   boardUp(closed: boolean): void {
     this.halt();
     this.trouble = null;
@@ -112,12 +116,12 @@ export class Motion {
       this.where = 'away';
       this.mayBeHalfWay = true;
     }
-    // Moved while nobody looked: perhaps by a hair only.
+    // Moved while the board was down, but perhaps only slightly.
     else if (this.where === 'docked') this.where = 'leaving';
     this.isPlaced = true;
   }
 
-  /** Motors off, as far as anything listens; the place is the last one that was known. */
+  /** Stops the motors, and keeps the last known dock state. */
   boardDown(reason: string): void {
     this.halt();
     this.isClosed = null;
@@ -147,7 +151,7 @@ export class Motion {
         break;
       case 'work':
       case 'wait':
-        // The user's own work drives elsewhere; here they only must not leave it half on a pad.
+        // The user's program drives at work. Only make sure that the robot is not left half docked.
         if (this.isApproaching) this.leave(nowMs);
         this.stays = false;
         break;
@@ -177,7 +181,7 @@ export class Motion {
     } else if (was) this.slipOff(nowMs);
   }
 
-  /** What the motors draw, where that is measured; the sign depends on how the sensor is wired. */
+  /** Records the motor current. Its sign depends on the sensor's wiring, and is ignored. */
   amps(amps: number, nowMs: number): void {
     const draws = Math.abs(amps);
     if (this.move === null || draws <= this.limits.limitAmps) {
@@ -194,7 +198,7 @@ export class Motion {
     );
   }
 
-  /** The board has switched the motors off by itself, since it was not granted in time. */
+  /** The dead-man has stopped the motors, because no grant arrived in time. */
   tripped(timeoutMs: number, nowMs: number): void {
     if (this.move === null) return;
     this.fail(
@@ -219,7 +223,7 @@ export class Motion {
     }
   }
 
-  /** When `tick` is to be called next; null: not before another input. */
+  /** When `tick` is next due without new input; null for never. */
   nextMs(): number | null {
     const { move, trouble } = this;
     const dues: number[] = [];
@@ -251,7 +255,7 @@ export class Motion {
     this.backOff(nowMs);
   }
 
-  /** Only some centimetres: the robot may hang in somebody's hands, or stand on a table. */
+  /** Moves only a few centimeters: the robot may be in an operator's hands, or on a table. */
   private push(nowMs: number): void {
     this.pushAtMs = null;
     this.nudges += 1;
@@ -304,7 +308,7 @@ export class Motion {
     );
   }
 
-  /** The contact has opened although the motors stand still. */
+  /** The contact has opened while the motors are off. */
   private slipOff(nowMs: number): void {
     if (this.trouble?.kind === 'stuck') {
       this.trouble = null;
@@ -315,7 +319,7 @@ export class Motion {
     } else {
       this.hasLostContact = this.halted;
       if (this.staysSetDown) this.takenAtMs = nowMs + FLICKER_MS;
-      // A robot that drove onto the pad may have slipped by a hair. One that was set down was picked up again.
+      // A robot that drove onto the pad may only have slipped. One that was set down was picked up.
       this.where = this.halted && !this.isSetDown ? 'leaving' : 'away';
     }
   }

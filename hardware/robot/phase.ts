@@ -1,4 +1,6 @@
-/** What a robot's LED shows: the body knows its commands and where it is, and no more of the protocol. */
+/**
+ * Selects a robot's LED pattern. The body knows only its commands and dock state, not the phase.
+ */
 
 import type { BodyCommand, Place } from '../../src/roles/body.ts';
 import { LED_OF_PHASE, type LedPattern } from '../drivers/led-patterns.ts';

@@ -1,4 +1,7 @@
-/** Translates sensor_msgs/msg/BatteryState. Each field is read by itself: a bad one hides no other. */
+/**
+ * Translates sensor_msgs/msg/BatteryState. Fields are read independently, so a bad one hides no
+ * other.
+ */
 
 import type { BodyReport } from '../../src/roles/body.ts';
 
@@ -8,11 +11,11 @@ export const UNREAD: BatteryReading = { batteryPercent: null, charging: null };
 
 /** A full battery is 1, but many drivers send 100, and some send a little more than either. */
 const MAX_SHARE = 1.5;
-/** Of `power_supply_status`. */
+/** Values of `power_supply_status`. */
 const [CHARGING, DISCHARGING, NOT_CHARGING, FULL] = [1, 2, 3, 4];
-/** Of `power_supply_health`: overheated, cold. */
+/** Values of `power_supply_health`: overheated, cold. */
 const BAD_TEMPERATURE: readonly unknown[] = [2, 6];
-/** From here on, "not charging" is usually a charge limit, which is not a pause. */
+/** At or above this level, "not charging" is usually a charge limit, which is not a pause. */
 const LOWEST_CHARGE_LIMIT_PERCENT = 80;
 
 export class BatteryReader {

@@ -16,7 +16,7 @@ export interface Pose {
 }
 
 export interface Ros2Board {
-  /** Of rosbridge: ws: or wss:. */
+  /** The rosbridge URL: ws: or wss:. */
   readonly url: string;
   /** The prefix of Nav2's actions and of topics: empty, or like `/r3`. */
   readonly namespace: string;
@@ -30,7 +30,7 @@ export interface Ros2Board {
   readonly dockType?: string;
   /** Where the robot goes after it leaves a pad. */
   readonly waitingPose?: Pose;
-  /** Whether a charging battery proves that the robot is on a pad. Without it, only at one of `dockPoses`. */
+  /** Whether charging proves that the robot is on a pad. By default, only at one of `dockPoses`. */
   readonly detectDocking?: boolean | undefined;
   /** The robot docks in reverse. */
   readonly backwards: boolean;

@@ -5,7 +5,8 @@
  * failed departure is an alarm; the role decides when to try again. Nav2 forgets a docking when it
  * restarts, so Roost remembers that the robot may be in a dock, and backs it out if Nav2 refuses.
  *
- * Pure: commands, answers and the time go in; requests, `place`, `fault` and `alarm` come out.
+ * The class is pure. Its inputs are commands, Nav2's answers and the time; its outputs are
+ * requests, `place`, `fault` and `alarm`.
  */
 
 import type { BodyCommand, Place } from '../../src/roles/body.ts';
@@ -38,7 +39,7 @@ export type Request =
   | { readonly do: 'cancel-all'; readonly scope: 'docking' | 'driving' }
   | { readonly do: 'remember'; readonly zone: Exclude<Zone, 'unknown'> };
 
-/** What the connection knows. */
+/** The state of the rosbridge connection. */
 export interface LinkState {
   /** A new goal can be sent: no cancellation that could hit it is in flight. */
   readonly isReady: boolean;
@@ -197,7 +198,7 @@ export class Nav2Motion {
     return this.remember() ?? this.startGoal(nowMs);
   }
 
-  /** When `next` is due although nothing happens; null for never. */
+  /** When `next` is due without new input; null for never. */
   nextMs(): number | null {
     return this.goal?.answerByMs ?? null;
   }

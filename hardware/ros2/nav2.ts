@@ -12,7 +12,7 @@ export interface Failure {
   readonly code: number | null;
 }
 
-/** `idle`: Nav2 knows of no dock that the robot stands in, and has not moved it. */
+/** `idle`: Nav2 does not consider the robot docked, and has not moved it. */
 export type Outcome = 'done' | 'idle' | Failure;
 
 /** How far a docking has come: on the way to the staging pose, at that pose, or past it. */
@@ -30,10 +30,10 @@ export const MAX_STAGING_MS = 1_000_000;
 /** Nav2's default. An undocking that is aborted at `leaveMs` would leave the robot in the dock. */
 const MIN_UNDOCKING_MS = 30_000;
 
-/** Of action_msgs/msg/GoalStatus. */
+/** Values of action_msgs/msg/GoalStatus. */
 const SUCCEEDED = 4;
 const CANCELED = 5;
-/** Of the feedback of DockRobot. */
+/** Values of `state` in DockRobot's feedback. */
 const INITIAL_PERCEPTION = 2;
 const CONTROLLING = 3;
 const DOCK_NOT_VALID = 902;

@@ -30,23 +30,23 @@ import { openWebSocket } from './web-socket.ts';
 export interface Ros2Ports {
   readonly clock: Clock;
   makeAlarm(ring: () => void): Alarm;
-  /** Hears each change of the report, never from within a call of the body. */
+  /** Called on each change of the report, never synchronously from a method of the body. */
   onReport(report: BodyReport): void;
-  /** Hears where the robot is, as often as it says so. */
+  /** Called whenever the robot reports its coordinates. */
   readonly onSpot?: ((spot: Spot) => void) | undefined;
-  /** rosbridge began to answer, or is lost. May be told twice. */
+  /** Whether rosbridge responds. May repeat a value. */
   readonly onBoard?: ((answers: boolean) => void) | undefined;
   /** The ids of the pads, in the order of the roster. */
   readonly pads: readonly string[];
   /** Whether the robot may be in a dock. */
   readonly memory: PadMemory;
-  /** In place of a WebSocket. */
+  /** Replaces the WebSocket in tests. */
   readonly openSocket?: OpenSocket;
 }
 
-/** A robot that runs has told its battery by then. */
+/** A running robot publishes its battery state within this time. */
 const FIRST_BATTERY_TIMEOUT_MS = 4000;
-/** Batteries are told every second or so, and every minute by the laziest. */
+/** Most drivers publish the battery state every second, and the slowest every minute. */
 const BATTERY_SILENT_MS = 90_000;
 /** Time for Nav2 to stop the robot when this process ends. */
 const STOP_MS = 1000;
@@ -55,13 +55,16 @@ const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging'] as const;
 /** Less than the distance to the staging pose, from where a person may have carried the robot. */
 const AT_DOCK_METERS = 0.5;
 const BATTERY_STATE = 'sensor_msgs/msg/BatteryState';
-/** Where Nav2's localisation has the robot on its map. */
+/** The robot's pose on its map, from Nav2's localization. */
 const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceStamped' } as const;
-/** What Roost tells the robot, for the program that drives it at work. */
+/**
+ * The topic on which Roost publishes its commands, for the program that drives the robot at work.
+ */
 const TOLD = { topic: 'roost', type: 'std_msgs/msg/String' } as const;
 
 /**
- * Resolves when the battery is known, or after some seconds with a report that has a fault; it goes on trying then.
+ * Resolves when the battery is known, or after a timeout with a fault in the report. The body keeps
+ * reconnecting in that case.
  */
 export async function openRos2Body(board: Ros2Board, ports: Ros2Ports): Promise<Body> {
   const body = new Ros2Body(board, ports);
@@ -71,7 +74,7 @@ export async function openRos2Body(board: Ros2Board, ports: Ros2Ports): Promise<
 
 class Ros2Body implements Body {
   readonly undockMs: number;
-  /** Resolves when its report makes sense. */
+  /** Resolves when the first report is available. */
   readonly known: Promise<void>;
   private readonly board: Ros2Board;
   private readonly ports: Ros2Ports;
@@ -94,7 +97,7 @@ class Ros2Body implements Body {
   /** Null until the first report is known. */
   private reports: ReportQueue | null = null;
   private nowKnown: (() => void) | null = null;
-  /** While it closes: resolves when Nav2 has let go of the robot. */
+  /** Set while closing. Called when Nav2 has ended its goal. */
   private nowStopped: (() => void) | null = null;
   private isOpen = true;
 
@@ -161,7 +164,7 @@ class Ros2Body implements Body {
     for (const alarm of [this.lookAlarm, this.tellAlarm, this.batteryAlarm]) alarm.set(null);
     this.becomeKnown();
     if (this.bridge.isBusy) {
-      // rosbridge forgets what it has not read yet when a connection ends.
+      // rosbridge discards unread messages when a connection closes, so wait for the cancellation.
       const stopped = new Promise<void>((resolve) => {
         this.nowStopped = resolve;
       });
@@ -200,7 +203,7 @@ class Ros2Body implements Body {
   private detectDocking(): void {
     const charge = this.chargeDetector.update(this.battery.charging, this.ports.clock.nowMs());
     if (charge === 'no') return;
-    // Elsewhere it may be on a cable, which it must not drive off with.
+    // Away from a dock, the robot may be charging on a cable, and must not drive off.
     const isElsewhere = this.motion.place === 'away' && this.padAtPosition() === null;
     if (isElsewhere && !this.board.detectDocking) return;
     const before = this.motion.place;
@@ -237,7 +240,7 @@ class Ros2Body implements Body {
     this.look();
   }
 
-  /** In the robot's namespace, unless it is written in full. */
+  /** Resolves a relative name in the robot's namespace. */
   private named(topic: string): string {
     return topic.startsWith('/') ? topic : `${this.board.namespace}/${topic}`;
   }
@@ -247,7 +250,7 @@ class Ros2Body implements Body {
     return `no messages arrive on ${topic}: check the robot's battery driver, or set battery to the right topic`;
   }
 
-  /** Carries out what is due, and queues a report. */
+  /** Executes the requests that are due, and queues a report. */
   private look(): void {
     if (!this.isOpen) return;
     const { clock } = this.ports;
@@ -259,7 +262,7 @@ class Ros2Body implements Body {
     if (this.motion.place !== 'docked') this.foundOn = null;
     this.lookAlarm.set(this.motion.nextMs());
     this.reports?.add(this.report());
-    // Not from within: a report is an input of its own.
+    // Deferred, so that the role receives the report as a separate input.
     this.tellAlarm.set(clock.nowMs());
   }
 

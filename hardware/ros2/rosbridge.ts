@@ -15,11 +15,11 @@ export interface Socket {
   close(): void;
 }
 
-/** None is called from within the opening. */
+/** No method is called before `OpenSocket` returns. */
 export interface SocketListener {
   onOpen(): void;
   onText(text: string): void;
-  /** It could not be opened, or is closed; why, in plain words. Called once. */
+  /** The socket has closed or could not be opened. Called once, with a user-facing message. */
   onClosed(reason: string): void;
 }
 
@@ -31,7 +31,7 @@ export interface Goal {
   readonly args: Readonly<Record<string, unknown>>;
 }
 
-/** `failure`: why there is no result, in plain words. */
+/** `failure` is a user-facing reason why there is no result. */
 export type GoalEnd =
   | { readonly status: number; readonly values: unknown }
   | { readonly failure: string };
@@ -46,12 +46,12 @@ export interface RosbridgeOptions {
   /** The type of each topic to publish, by name. These topics are latched. */
   readonly spoken: ReadonlyMap<string, string>;
   onUp(): void;
-  /** With the reason in plain words; also for each failed attempt to connect. */
+  /** Also called for each failed attempt to connect. `reason` is a user-facing message. */
   onDown(reason: string): void;
   /** `isReady` may have become true. */
   onReady(): void;
   onFeedback(values: unknown): void;
-  /** Of the goal that was sent last. */
+  /** The most recent goal has ended. */
   onEnd(end: GoalEnd): void;
 }
 

@@ -1,4 +1,4 @@
-/** A WebSocket to rosbridge. A silent one is noticed: a robot's computer may hang, or be out of reach. */
+/** A WebSocket to rosbridge, with pings to detect a robot computer that is hung or unreachable. */
 
 import { WebSocket } from 'ws';
 import type { OpenSocket } from './rosbridge.ts';

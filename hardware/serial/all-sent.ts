@@ -1,21 +1,20 @@
 /**
- * Waits until all that was written to a port has left it, so that closing the port throws nothing away.
+ * Waits until a port has transmitted everything written to it, so that closing loses nothing.
  *
- * The `drain` of the package serialport waits for the one write that the system has in hand; what is queued
- * behind it in the stream is written later, and lost when the port is closed by then. These are the last
- * bytes of all: those which switch motors and relays off.
+ * serialport's `drain` waits only for the write that the OS is handling. Writes still queued in the
+ * stream are lost on close, and those last bytes are the ones that turn motors and relays off.
  */
 
-/** What it needs of an open port; `drain` is left out where a write is done when it has left. */
+/** An open port. `drain` is absent if a completed write has already been transmitted. */
 export interface Outlet {
   write(bytes: Uint8Array, done: (error?: Error | null) => void): unknown;
   drain?(done: (error?: Error | null) => void): unknown;
 }
 
-/** Never resolves for a port that is stuck: whoever waits sets a limit. */
+/** Never resolves for a stuck port, so the caller needs a timeout. */
 export function allSent(port: Outlet): Promise<void> {
   return new Promise((resolve) => {
-    // Writes are done in order: an empty one is done after all others.
+    // Writes complete in order, so this empty one completes last.
     port.write(Buffer.alloc(0), () => {
       if (port.drain) port.drain(() => resolve());
       else resolve();

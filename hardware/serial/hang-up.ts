@@ -1,14 +1,14 @@
 /**
- * Reads a port so that an unplug ends it.
+ * Makes reads from an unplugged serial port fail.
  *
- * A port that has been unplugged gives zero bytes at each read. The package serialport takes that for
- * nothing yet and asks again at once, without end, until the memory is used up
- * (github.com/serialport/bindings-cpp, issue 162). So an open port gets another read from here.
+ * An unplugged port returns zero bytes on every read. serialport treats that as "no data yet" and
+ * retries in a tight loop until memory runs out (github.com/serialport/bindings-cpp, issue 162).
+ * This module replaces the port's `read`.
  */
 
 import { read } from 'node:fs';
 
-/** What an open port of the package has on Linux and macOS. */
+/** The internals of an open serialport binding on Linux and macOS. */
 interface UnixPort {
   fd: number | null;
   readonly poller: {
@@ -22,15 +22,15 @@ interface Read {
   bytesRead: number;
 }
 
-/** Not an error to the package: the port was closed by us. */
+/** `canceled` tells serialport that the port was closed on purpose. */
 class PortClosed extends Error {
   readonly canceled = true;
 }
 
-/** Nothing to read just now. */
+/** Error codes that mean "try again". */
 const LATER = ['EAGAIN', 'EWOULDBLOCK', 'EINTR'];
 
-/** To be called before the first read. Where the system is another one, nothing is changed. */
+/** Call before the first read. Does nothing on other operating systems. */
 export function endReadsOnHangUp(port: object | undefined): void {
   if (port === undefined || !isUnixPort(port)) return;
   port.read = async (buffer, offset, length) => {
@@ -47,7 +47,7 @@ function isUnixPort(port: object): port is UnixPort {
   return 'fd' in port && 'poller' in port && 'read' in port;
 }
 
-/** How many bytes came; null for none yet, zero for none ever. */
+/** The number of bytes read: null for no data yet, zero for a hang-up. */
 function readOnce(
   { fd }: UnixPort,
   buffer: Buffer,
@@ -67,7 +67,7 @@ function readOnce(
   });
 }
 
-/** Rejects when the port is closed, or the system says that it is gone. */
+/** Rejects if the port is closed or disconnected. */
 function readable({ fd, poller }: UnixPort): Promise<void> {
   return new Promise((resolve, reject) => {
     if (fd === null) reject(new PortClosed('the port is closed'));

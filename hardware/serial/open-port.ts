@@ -1,14 +1,14 @@
 /**
- * Opens a serial port of this machine for this process alone, through the package serialport, which is loaded when the first
- * one is opened.
+ * Opens a serial port exclusively. The serialport package is loaded on first use.
  *
- * The lock on a port belongs to the open file and not to a process: whoever starts a program while a port is open gives it
- * a copy until that program has really begun, and on a busy machine the lock outlives the port by so much. So a port that is
- * locked although nobody is seen to have it is tried again for a moment.
+ * The lock belongs to the open file, not to a process. A child forked while the port is open holds
+ * a copy until it calls exec, so on a busy machine the lock can briefly outlive its owner. A locked
+ * port without a visible holder is therefore retried for a short time.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SerialPort } from 'serialport';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { endReadsOnHangUp } from './hang-up.ts';
 import { holderOf } from './port-holder.ts';
 import { describePortTrouble, isLocked } from './port-trouble.ts';
@@ -16,7 +16,7 @@ import { describePortTrouble, isLocked } from './port-trouble.ts';
 const PATIENCE_MS = 2000;
 const TRY_EVERY_MS = 50;
 
-/** Rejects in plain words. */
+/** Rejects with a user-facing message. */
 export async function openPort(path: string, baudRate: number): Promise<SerialPort> {
   const untilMs = performance.now() + PATIENCE_MS;
   for (;;) {
@@ -29,7 +29,7 @@ export async function openPort(path: string, baudRate: number): Promise<SerialPo
   }
 }
 
-/** An open port, or the text of the error. */
+/** Returns the open port, or the error message. */
 async function openOnce(path: string, baudRate: number): Promise<SerialPort | string> {
   try {
     const { SerialPort } = await import('serialport');
@@ -40,6 +40,6 @@ async function openOnce(path: string, baudRate: number): Promise<SerialPort | st
     endReadsOnHangUp(port.port);
     return port;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }

@@ -1,8 +1,9 @@
 /**
- * Who else has a serial port open: a question to /proc, which is answered for one's own processes, and for all to root.
+ * Finds another process that has a serial port open, by searching /proc. Only root can see the
+ * processes of other users.
  *
- * Names of ports do not tell: a container has a /dev of its own. So devices are compared, and for ports that are only
- * software, of which each container has its own numbers, also where they stand.
+ * Paths cannot be compared, because a container has its own /dev. Device numbers are compared
+ * instead, and for ptys, which each container numbers separately, also the file system.
  */
 
 import type { BigIntStats } from 'node:fs';
@@ -10,16 +11,16 @@ import { readdir, readFile, readlink, stat } from 'node:fs/promises';
 
 export interface PortHolder {
   readonly pid: number;
-  /** Its command line. */
+  /** The process's command line. */
   readonly command: string;
 }
 
 const SHOWN = 100;
-/** Of ptys (Linux, devices.txt). */
+/** The major device numbers of ptys (Linux, devices.txt). */
 const FIRST_PTY = 136n;
 const LAST_PTY = 143n;
 
-/** Null when nobody has, or it can't be told. */
+/** Null if no holder is found. */
 export async function holderOf(path: string): Promise<PortHolder | null> {
   const device = await deviceAt(path);
   if (device === null) return null;
@@ -39,7 +40,7 @@ async function holds(pid: string, device: BigIntStats): Promise<boolean> {
   for (const fd of await listed(folder)) {
     const place = `${folder}/${fd}`;
     const target = await readlink(place).catch(() => '');
-    // Whoever makes ports that are only software is the other end of them.
+    // A process that has ptmx open is the pty's other end, not a competitor.
     if (target.endsWith('/ptmx') && isPty(device)) return false;
     if (isHolder || !target.startsWith('/dev/')) continue;
     const other = await deviceAt(place);
@@ -57,13 +58,13 @@ function isSame(one: BigIntStats, other: BigIntStats): boolean {
   return one.rdev === other.rdev && (!isPty(one) || one.dev === other.dev);
 }
 
-/** Null when it is none, or gone. */
+/** Null if the path is missing or not a character device. */
 async function deviceAt(path: string): Promise<BigIntStats | null> {
   const found = await stat(path, { bigint: true }).catch(() => null);
   return found?.isCharacterDevice() ? found : null;
 }
 
-/** Processes end meanwhile, and those of others do not tell. */
+/** Ignores errors: processes exit during the search, and those of other users are unreadable. */
 async function listed(folder: string): Promise<string[]> {
   return readdir(folder).catch(() => []);
 }

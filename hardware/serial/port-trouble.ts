@@ -1,28 +1,28 @@
-/** Why a serial port cannot be used, in words that say what to mend. */
+/** Error messages for unusable serial ports, each with a suggested fix. */
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { holderOf, type PortHolder } from './port-holder.ts';
 
-/** Where the words look for what is there; tests give their own. */
+/** The system queries behind the messages. Tests replace them. */
 export interface PortSurroundings {
-  /** Paths of ports that could be meant. */
+  /** The paths of the available serial ports. */
   ports(): Promise<string[]>;
-  /** Name of the group that the port belongs to; null when it can't be told. */
+  /** The name of the port's group; null if unknown. */
   groupOf(path: string): Promise<string | null>;
-  /** Who else has it open; null when it can't be told. */
+  /** The process that has the port open; null if unknown. */
   holderOf(path: string): Promise<PortHolder | null>;
 }
 
-/** Whether another one keeps the port for itself, by the text that opening gave. */
+/** Whether an error from opening a port means that another process has locked it. */
 export function isLocked(error: string): boolean {
   return /cannot lock|EBUSY|device or resource busy/i.test(error);
 }
 
-/** Few enough to read. */
+/** The maximum number of ports listed in a message. */
 const SHOWN_PORTS = 6;
 
-/** `error` is the text that opening, reading or writing gave. */
+/** `error` is the message from opening, reading or writing the port. */
 export async function describePortTrouble(
   path: string,
   error: string,
@@ -61,7 +61,7 @@ function noPort(path: string, ports: readonly string[]): string {
   return `${none}is it plugged in? There are: ${ports.slice(0, SHOWN_PORTS).join(', ')}${more}`;
 }
 
-/** Names of serial ports that may have a module: USB adapters, and the UART of small boards. */
+/** Serial ports that may have a device attached: USB adapters, and the UARTs of small boards. */
 const PORT_NAME = /^(tty(USB|ACM|AMA|THS|mxc)\d+|serial\d+)$/;
 
 const BY_ID = '/dev/serial/by-id';
@@ -69,7 +69,7 @@ const BY_ID = '/dev/serial/by-id';
 const machine: PortSurroundings = {
   holderOf,
   async ports() {
-    // Names by id stay the same when ports are plugged in another order.
+    // Names in by-id do not depend on the order in which devices were plugged in.
     const byId = await listed(BY_ID);
     if (byId.length > 0) return byId;
     return (await listed('/dev')).filter((path) => PORT_NAME.test(path.slice('/dev/'.length)));

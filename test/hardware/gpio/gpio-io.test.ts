@@ -3,7 +3,8 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { Level } from '../../../hardware/board/board.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { HandTime } from '../hand-time.ts';
-import { type GpioWorld, openGpioWorld } from './world.ts';
+import { openGpioWorld } from './open-world.ts';
+import type { GpioWorld } from './world.ts';
 
 const RELAY = 17;
 const CONTACT = 22;

@@ -9,7 +9,8 @@ import type { PadUnderTest } from '../../contracts/pad-body.ts';
 import { PAD_PI } from '../pad/boards.ts';
 import { PadWorld } from '../pad/stage.ts';
 import { ChipTime } from './chip-time.ts';
-import { type GpioWorld, openGpioWorld } from './world.ts';
+import { openGpioWorld } from './open-world.ts';
+import type { GpioWorld } from './world.ts';
 
 export const RELAY = 17;
 export const PULSE = 23;

@@ -16,7 +16,8 @@ import type { Body } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
 import { shippedBoard } from '../robot/stage.ts';
 import { ChipTime } from './chip-time.ts';
-import { type GpioWorld, openGpioWorld } from './world.ts';
+import { openGpioWorld } from './open-world.ts';
+import type { GpioWorld } from './world.ts';
 
 const TICK_MS = 4;
 /** The last bits of an INA219 are never at rest. */

@@ -1,9 +1,4 @@
-/**
- * The world around the pins of a Raspberry Pi: what it puts on them, and what a process puts on them.
- *
- * In an ordinary run a fake of the package @iiot2k/gpiox stands between the two. Where the GPIO chip of
- * arm64/gpio-chip.c is preloaded (scripts/gpio-arm64), it is the package itself, on that chip.
- */
+/** The outside of a Raspberry Pi's pins: tests drive inputs and observe outputs through it. */
 
 import type { Level } from '../../../hardware/board/board.ts';
 import type { GpioBinding } from '../../../hardware/gpio/binding.ts';
@@ -27,14 +22,4 @@ export interface GpioWorld {
   level(pin: number): Level | null;
   /** Nothing of it is left for the next test. */
   dispose(): void;
-}
-
-export async function openGpioWorld(): Promise<GpioWorld> {
-  const { GPIO_CHIP_PINS, GPIO_CHIP_LOG } = process.env;
-  if (GPIO_CHIP_PINS === undefined || GPIO_CHIP_LOG === undefined) {
-    const { FakeGpiox } = await import('./fake-gpiox.ts');
-    return new FakeGpiox();
-  }
-  const { PreloadedChip } = await import('./arm64/preloaded-chip.ts');
-  return PreloadedChip.open(GPIO_CHIP_PINS, GPIO_CHIP_LOG);
 }

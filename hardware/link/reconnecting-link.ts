@@ -1,0 +1,74 @@
+/**
+ * The state that all board links share: up or down, the retry timer, and closing exactly once.
+ * Subclasses open and release their own transport.
+ */
+
+import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
+import type { LinkPorts } from './connection.ts';
+import { Retry } from './retry.ts';
+
+export abstract class ReconnectingLink implements BoardLink {
+  protected readonly plan: LinkPlan;
+  protected readonly ports: LinkPorts;
+  protected readonly listener: LinkListener;
+  protected readonly retry: Retry;
+  protected liveBoard: LiveBoard | null = null;
+  /** The most recent connection attempt. */
+  protected opening: Promise<void> = Promise.resolve();
+  private closing: Promise<void> | null = null;
+  private reason: string | null = null;
+
+  /** A subclass calls `start` at the end of its constructor, once its own fields are set. */
+  constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
+    this.plan = plan;
+    this.ports = ports;
+    this.listener = listener;
+    this.retry = new Retry(ports.clock, ports.makeAlarm, () => this.start());
+  }
+
+  get live(): LiveBoard | null {
+    return this.liveBoard;
+  }
+
+  get downReason(): string | null {
+    return this.reason;
+  }
+
+  close(): Promise<void> {
+    this.retry.stop();
+    this.closing ??= this.shutDown();
+    return this.closing;
+  }
+
+  /** Makes one connection attempt. Reports a failure instead of rejecting. */
+  protected abstract open(): Promise<void>;
+
+  /** Releases the transport for good, including an attempt that is still in progress. */
+  protected abstract shutDown(): Promise<void>;
+
+  protected get isClosing(): boolean {
+    return this.closing !== null;
+  }
+
+  protected start(): void {
+    this.opening = this.open();
+  }
+
+  protected reportUp(live: LiveBoard, notice: string): void {
+    this.liveBoard = live;
+    this.reason = null;
+    this.retry.well();
+    this.ports.onNotice(notice);
+    this.listener.onUp(live);
+  }
+
+  /** Stays silent if the link was already down for the same reason. */
+  protected reportDown(reason: string): void {
+    const wasUp = this.liveBoard !== null;
+    this.liveBoard = null;
+    if (!wasUp && reason === this.reason) return;
+    this.reason = reason;
+    this.ports.onNotice(reason);
+    this.listener.onDown(reason);
+  }
+}
