@@ -9,6 +9,7 @@
 import { memberCount, type Roster, requestNumber } from '../../src/protocol/index.ts';
 import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
+import { formatPercent } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
@@ -131,18 +132,14 @@ function airWarning(serial: SerialConfig, dutyShare: number | null): string | nu
   if (place === null)
     return dutyShare === null ? (kind.unknownBandWarning?.(serial) ?? null) : null;
   const { mhz, share } = place;
-  const allowed = `at ${Number(mhz.toFixed(3))} MHz a transmitter may use ${percent(share)} of the time in Europe`;
+  const allowed = `at ${Number(mhz.toFixed(3))} MHz a transmitter may use ${formatPercent(share, 2)} of the time in Europe`;
   const better = kind.bandHint === undefined ? '' : `${kind.bandHint}, `;
   if (dutyShare !== null)
     return dutyShare <= share
       ? null
-      : `${allowed}, and dutyPercent says ${percent(dutyShare)}; ${better}or see that your country allows it`;
+      : `${allowed}, and dutyPercent says ${formatPercent(dutyShare, 2)}; ${better}or see that your country allows it`;
   if (share >= PLENTY) return null;
   return `${allowed}, and members keep to that; ${better}or write what your country allows as dutyPercent`;
-}
-
-function percent(share: number): string {
-  return `${Number((share * 100).toFixed(2))} %`;
 }
 
 /** The time for all members to prove their liveness to each other when all start at once. */

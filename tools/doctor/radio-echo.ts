@@ -12,6 +12,7 @@ import { realTimeline } from '../../firmware/platform/timeline.ts';
 import { longestSilenceMs, openRadio } from '../../firmware/radio/open-radio.ts';
 import { eaterOf } from '../../firmware/radio/serial/deaf-watch.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
+import { formatSeconds } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import { modelRow } from './board/model.ts';
 import { failed, ok, type Row, warn } from './row.ts';
@@ -71,7 +72,7 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   if (eater !== null) return warn('radio', 'the module answers, but nobody was heard', eater);
   return warn(
     'radio',
-    `the module answers, but nobody was heard in ${(longestListeningMs(config) / 1000).toFixed(0)} s${noted}`,
+    `the module answers, but nobody was heard in ${formatSeconds(longestListeningMs(config), 0)}${noted}`,
     'start another member; then compare channel, speed and antenna',
   );
 }

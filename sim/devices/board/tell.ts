@@ -1,4 +1,5 @@
 /** The events of `roost board`, and their output as text or as JSON lines. */
+import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import type { Change } from './physics/world.ts';
 
 export interface BoardStatistics {
@@ -178,14 +179,14 @@ function standing(at: 'outside' | 'pad' | 'beside', pad: string | null): string 
 
 export function statisticsText(statistics: Statistics): string {
   const { elapsedMs, missedMs, bumps } = statistics;
-  const lines = [`${(elapsedMs / 1000).toFixed(1)} s, ${counted(bumps, 'bump')}`];
+  const lines = [`${formatSeconds(elapsedMs, 1)}, ${plural(bumps, 'bump')}`];
   if (missedMs >= 1)
     lines.push(`held up for ${missedMs.toFixed(0)} ms that the boards have missed`);
   for (const { id, percent, chargedAh, drainedAh } of statistics.robots) {
     lines.push(`${id} at ${percent} %, ${ampHours(chargedAh)} in, ${ampHours(drainedAh)} out`);
   }
   for (const { id, closures, closedMs } of statistics.pads) {
-    lines.push(`${id} closed its relay ${times(closures)}, for ${(closedMs / 1000).toFixed(1)} s`);
+    lines.push(`${id} closed its relay ${times(closures)}, for ${formatSeconds(closedMs, 1)}`);
   }
   for (const board of statistics.boards) {
     const { id, opened, resets, bytesFromHost, bytesToHost, overruns } = board;
@@ -200,4 +201,3 @@ export function statisticsText(statistics: Statistics): string {
 
 const ampHours = (value: number) => `${value.toFixed(3)} Ah`;
 const times = (count: number) => (count === 1 ? 'once' : `${count} times`);
-const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? '' : 's'}`;

@@ -2,11 +2,11 @@
  * The bench that `roost ether` runs: one ether, and a pty for each member. It also executes the
  * commands typed while it runs.
  */
+import { execFile } from 'node:child_process';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { type Command, HELP, parseCommand } from './commands.ts';
 import { Ether } from './ether.ts';
-import { hostSpeed } from './host-speed.ts';
 import { type Commands, type Family, makeModule } from './modules/make.ts';
 import { EtherPort } from './port.ts';
 import type { Statistics } from './tally.ts';
@@ -147,4 +147,22 @@ export class EtherBench {
     if (port === undefined) throw new Error(`the port of ${name} is gone`);
     return port;
   }
+}
+
+const LOOK_MS = 2000;
+
+/**
+ * The baud rate that a program has set on a pty, read with `stty`. A pty stores the rate but
+ * ignores it.
+ *
+ * Null if the rate is unknown: the program has locked the port (unless the ether runs as root), the
+ * port is still being set up and shows 0, or the rate is non-standard.
+ */
+function hostSpeed(device: string): Promise<number | null> {
+  return new Promise((resolve) => {
+    execFile('stty', ['-F', device, 'speed'], { timeout: LOOK_MS }, (error, stdout) => {
+      const text = stdout.trim();
+      resolve(error === null && /^[1-9]\d*$/.test(text) ? Number(text) : null);
+    });
+  });
 }

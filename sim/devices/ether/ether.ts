@@ -5,13 +5,14 @@
  *
  * The ether is independent of ptys. port.ts connects the two.
  */
+
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { Air } from '../../air/air.ts';
+import type { Fate, Mishap } from '../../air/fate.ts';
 import type { LossReason, Transmission, UnsentReason } from '../../air/transmission.ts';
 import { CALM, type Weather } from '../../air/weather.ts';
-import { Chance } from '../../world/chance.ts';
-import { HashFate } from './fate.ts';
+import { Chance, hashOfText } from '../../world/chance.ts';
 import type { ModulePorts, Packet, RadioModule } from './module.ts';
 import { moduleAir } from './module-air.ts';
 import type { Family } from './modules/make.ts';
@@ -254,5 +255,22 @@ export class Ether {
     this.tally.unsent(reason);
     this.options.onEvent?.({ event: 'unsent', from, reason });
     if (station.isPlugged) station.module.onUnsent(packet, reason);
+  }
+}
+
+/** Decides delivery outcomes by hashing the seed and the subject of each decision. */
+class HashFate implements Fate {
+  private readonly seed: number;
+
+  constructor(seed: number) {
+    this.seed = seed;
+  }
+
+  strikes(mishap: Mishap, transmission: Transmission, to: number, probability: number): boolean {
+    return this.fraction(`whether ${mishap}`, transmission, to) < probability;
+  }
+
+  fraction(purpose: string, { number }: Transmission, to: number): number {
+    return hashOfText(this.seed, `${purpose} ${number} ${to}`) / 2 ** 32;
   }
 }

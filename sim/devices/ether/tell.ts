@@ -1,4 +1,5 @@
 /** The events of `roost ether`, and their output as text or as JSON lines. */
+import { formatSeconds } from '../../../src/runtime/format.ts';
 import type { EtherEvent } from './ether.ts';
 import type { Statistics } from './tally.ts';
 
@@ -52,7 +53,7 @@ export function textLine(happening: Happening, atMs: number, names: readonly str
 export function statisticsText(statistics: Statistics): string {
   const { frames, bytes, collisions, heard, lost, unsent, overrunBytes } = statistics;
   const lines = [
-    `${frames} frames with ${bytes} bytes in ${(statistics.elapsedMs / 1000).toFixed(1)} s`,
+    `${frames} frames with ${bytes} bytes in ${formatSeconds(statistics.elapsedMs, 1)}`,
     `${collisions} collisions`,
     `${heard} copies heard${reasons(', lost: ', lost)}`,
     `air time share ${(100 * statistics.airShare).toFixed(1)} %`,

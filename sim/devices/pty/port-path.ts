@@ -2,10 +2,12 @@
  * The path of a virtual port: a symlink to a pty, at the location that the swarm file specifies. An
  * existing entry is replaced only if it is such a link, left by a process that has exited.
  */
+
 import { createHash } from 'node:crypto';
 import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { dirname, resolve } from 'node:path';
+import { errorMessage } from '../../../src/runtime/format.ts';
 
 /** A port cannot be created. The message names the path, the problem and the fix. */
 export class PortError extends Error {
@@ -40,7 +42,9 @@ export class PortPath {
       symlinkSync(device, next);
       renameSync(next, this.path);
     } catch (error) {
-      throw new PortError(`${this.path} cannot be made: ${reasonOf(error)}; choose another path`);
+      throw new PortError(
+        `${this.path} cannot be made: ${errorMessage(error)}; choose another path`,
+      );
     }
     this.device = device;
   }
@@ -97,7 +101,7 @@ function lockFor(path: string): Promise<Server> {
   return new Promise((taken, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       const isTaken = error.code === 'EADDRINUSE';
-      const what = isTaken ? 'another ether or board has it' : reasonOf(error);
+      const what = isTaken ? 'another ether or board has it' : errorMessage(error);
       reject(new PortError(`${path} cannot be made: ${what}; end that one, or use another path`));
     });
     server.listen(`\0roost-port-${name}`, () => {
@@ -106,8 +110,4 @@ function lockFor(path: string): Promise<Server> {
       taken(server);
     });
   });
-}
-
-function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -19,8 +19,7 @@ import type { Idle } from './idle.ts';
 import type { Output } from './outputs.ts';
 import type { Place, Port } from './pins.ts';
 import { SelfProgramming } from './self-programming.ts';
-import { Timer } from './timer.ts';
-import { TIMERS } from './timers.ts';
+import { TIMERS, Timer } from './timer.ts';
 import { Usart } from './usart.ts';
 import { Watchdog } from './watchdog.ts';
 

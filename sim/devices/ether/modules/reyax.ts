@@ -8,7 +8,6 @@
  */
 import type { UnsentReason } from '../../../air/transmission.ts';
 import type { ModulePorts, Packet, RadioModule } from '../module.ts';
-import { LineReader } from './lines.ts';
 import { bytesOf, numberIn, textOf } from './text.ts';
 
 const VERSION = 'RYLR998_REYAX_V1.2.2';
@@ -238,4 +237,39 @@ function ranged(
   change: (value: number) => Partial<Settings>,
 ): Partial<Settings> | number {
   return value === null ? ERROR.unknown : change(value);
+}
+
+const CARRIAGE_RETURN = 0x0d;
+const LINE_FEED = 0x0a;
+
+/** Splits a byte stream into lines. An overlong line is reported once and dropped. */
+class LineReader {
+  private readonly maxBytes: number;
+  private line: number[] = [];
+  private isTooLong = false;
+
+  constructor(maxBytes: number) {
+    this.maxBytes = maxBytes;
+  }
+
+  /** Calls `onLine` with each complete line, without its terminator. Null for an overlong line. */
+  push(bytes: Uint8Array, onLine: (line: Uint8Array | null) => void): void {
+    for (const byte of bytes) {
+      if (byte === LINE_FEED) this.end(onLine);
+      else if (this.line.length < this.maxBytes) this.line.push(byte);
+      else this.isTooLong = true;
+    }
+  }
+
+  clear(): void {
+    this.line = [];
+    this.isTooLong = false;
+  }
+
+  private end(onLine: (line: Uint8Array | null) => void): void {
+    const { line, isTooLong } = this;
+    this.clear();
+    if (line.at(-1) === CARRIAGE_RETURN) line.pop();
+    onLine(isTooLong ? null : Uint8Array.from(line));
+  }
 }

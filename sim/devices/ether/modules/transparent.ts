@@ -5,8 +5,9 @@
  * Some accept commands on the same UART. A `Commander` (hc12.ts, sik.ts) watches the input before
  * it is split into packets, and consumes it in command mode.
  */
+import { uartMs } from '../../../../src/radio/airtime.ts';
 import type { ModulePorts, Packet, RadioModule } from '../module.ts';
-import { Packetiser } from './packetiser.ts';
+import { SILENCE_BYTES } from '../module-air.ts';
 
 /** A modem's settings, and the command interpreter that changes them. */
 export interface Commander {
@@ -90,4 +91,58 @@ export function plainCommander(baud: number): Commander {
     watch() {},
     command() {},
   };
+}
+
+interface PacketiserOptions {
+  readonly ports: Pick<ModulePorts, 'timeline' | 'hostSilentAtMs'>;
+  readonly packetBytes: number;
+  /** The UART's baud rate, read for each packet. */
+  readonly baud: () => number;
+  readonly onPacket: (bytes: Uint8Array) => void;
+}
+
+/**
+ * Splits a transparent modem's input into packets: after about three byte times of silence (E32
+ * manual, 6.2), or when a packet is full. A single short write therefore becomes one packet.
+ */
+class Packetiser {
+  private readonly options: PacketiserOptions;
+  private waiting: number[] = [];
+
+  constructor(options: PacketiserOptions) {
+    this.options = options;
+  }
+
+  push(bytes: Uint8Array): void {
+    const { packetBytes } = this.options;
+    for (const byte of bytes) {
+      this.waiting.push(byte);
+      if (this.waiting.length === packetBytes) this.flush();
+    }
+    if (this.waiting.length > 0) this.listen();
+  }
+
+  /** Drops the buffered bytes. */
+  clear(): void {
+    this.waiting = [];
+  }
+
+  /** Ends the packet as soon as the UART has been silent for long enough. */
+  private listen(): void {
+    const { ports, baud } = this.options;
+    const { timeline } = ports;
+    const silentMs = uartMs(baud(), SILENCE_BYTES);
+    timeline.at(ports.hostSilentAtMs() + silentMs, () => {
+      if (this.waiting.length === 0) return;
+      // More bytes may have been written meanwhile, and still be in transit on the UART.
+      if (ports.hostSilentAtMs() + silentMs > timeline.nowMs) this.listen();
+      else this.flush();
+    });
+  }
+
+  private flush(): void {
+    const bytes = Uint8Array.from(this.waiting);
+    this.waiting = [];
+    this.options.onPacket(bytes);
+  }
 }
