@@ -1,5 +1,7 @@
 /** Describes trace events as text that follows the member's name. */
+
 import { nOf } from '../src/protocol/index.ts';
+import { formatSeconds } from '../src/runtime/format.ts';
 import { exitText, readWait, waitText } from '../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../src/runtime/trace.ts';
 import { fenceOf, numberOf, textOf, textsOf } from './fields.ts';
@@ -145,7 +147,7 @@ function fence(record: TraceRecord): string {
 
 function until(record: TraceRecord): string {
   const untilMs = numberOf(record, 'until');
-  return untilMs === null ? '' : `, until ${(untilMs / 1000).toFixed(3)} s`;
+  return untilMs === null ? '' : `, until ${formatSeconds(untilMs, 3)}`;
 }
 
 function then(queue: readonly string[]): string {

@@ -90,7 +90,7 @@ export interface Copy {
 /** Each delivery of a frame: receiver, latency and outcome. */
 export function copiesOf(data: Data, frame: number): Copy[] {
   const { arrivals, frames, fates } = data.model;
-  return [...data.arrivalsOf(frame)].map((arrival) => {
+  return [...data.arrivalsOf(frame)].map((arrival): Copy => {
     const { group, name, help } = fates[arrivals.fate[arrival]!]!;
     return {
       to: receiverOf(data, arrival),

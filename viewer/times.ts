@@ -5,6 +5,7 @@
  * The offset from UTC is an argument, so that tests give the same output in any time zone. A null
  * offset means virtual time.
  */
+import { formatSeconds } from '../src/runtime/format.ts';
 import { lengthOf, type Span } from './span.ts';
 
 export type Precision = 'day' | 'minute' | 'second' | 'millisecond';
@@ -38,7 +39,7 @@ export function dayAndTime(atMs: number, precision: Precision, offsetMs: number)
 export function timeText(atMs: number, offsetMs: number | null, stepMs = 1): string {
   if (offsetMs !== null) return clockTime(atMs, precisionOf(stepMs), offsetMs);
   const digits = stepMs >= SECOND_MS ? 0 : Math.min(6, Math.ceil(3 - Math.log10(stepMs)));
-  return `${(atMs / SECOND_MS).toFixed(digits)} s`;
+  return formatSeconds(atMs, digits);
 }
 
 /** `12.3 s to 14.5 s (2.2 s)`. Wall-clock times include the date. */

@@ -3,15 +3,13 @@
  * is full or the file breaks, the hub continues without a history, warns, and retries.
  */
 
+import type { DatabaseSync } from 'node:sqlite';
+import { errorMessage } from '../../src/runtime/format.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';
 import type { HistoryCommand, HistoryEvent, HistoryFrame, HistoryMark } from '../view/wire.ts';
-import { Alarms } from './alarms.ts';
-import { markOf } from './marks.ts';
-import { damageOf, LOG_BYTES, type OpenedFile, openFile } from './open.ts';
+import { damageOf, isFull, LOG_BYTES, type OpenedFile, openFile, openStandIn } from './open.ts';
 import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
-import { Samples } from './samples.ts';
-import { isFull, openStandIn } from './stand-in.ts';
 import { Stays } from './stays.ts';
 import { oldestMs, trimStep, usedBytes } from './trim.ts';
 
@@ -219,7 +217,7 @@ export class History {
         error = again;
       }
     }
-    const why = error instanceof Error ? error.message : String(error);
+    const why = errorMessage(error);
     const text = `the history cannot be written: ${why}; make room at ${path} (it is tried again every 30 s)`;
     if (this.trouble === null) onTrouble(text);
     this.trouble = text;
@@ -233,4 +231,93 @@ function highest(database: OpenedFile['database'], table: 'events' | 'commands')
     top: number | null;
   };
   return top ?? 0;
+}
+
+/**
+ * The timeline mark for an election, a new leader or a minted token; null for other events. A
+ * `leader` event counts only if it comes from the leader itself.
+ */
+function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | null {
+  const epoch = Number.isSafeInteger(what.epoch) ? (what.epoch as number) : null;
+  const mark = (kind: HistoryMark['what'], text: string): HistoryMark => ({
+    atMs,
+    what: kind,
+    from,
+    pad,
+    epoch,
+    text,
+  });
+  switch (event) {
+    case 'election':
+      return mark('election', `${from} calls an election`);
+    case 'leader':
+      return what.leader === from ? mark('leader', `${from} leads epoch ${epoch ?? '?'}`) : null;
+    case 'mint': {
+      const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
+      return mark('mint', `${from} mints a token for ${pad ?? 'a pad'}${why}`);
+    }
+    default:
+      return null;
+  }
+}
+
+const INSERT_ALARM =
+  'INSERT INTO alarms (at_ms, alarm, kind, severity, zone, member, pad, text, mend) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)';
+const END_ALARM = 'UPDATE alarms SET until_ms = ? WHERE alarm = ? AND until_ms IS NULL';
+
+/** Records one row per alarm, by comparing successive lists of active alarms. */
+class Alarms {
+  private readonly rows: RowQueue;
+  private lasting: ReadonlySet<string> = new Set();
+
+  constructor(rows: RowQueue) {
+    this.rows = rows;
+  }
+
+  /** Closes alarms that a previous hub process left open, at the last time that process wrote. */
+  begin(database: DatabaseSync): void {
+    database.exec(
+      `UPDATE alarms SET until_ms = max(at_ms, coalesce((SELECT max(at_ms) FROM figures), at_ms))
+       WHERE until_ms IS NULL`,
+    );
+    this.lasting = new Set();
+  }
+
+  take(alarms: readonly AlarmView[], atMs: number): void {
+    const now = new Set<string>();
+    for (const alarm of alarms) {
+      now.add(alarm.id);
+      if (this.lasting.has(alarm.id)) continue;
+      const { id, kind, severity, sinceMs, zone, member, pad, text, mend } = alarm;
+      this.rows.add(INSERT_ALARM, sinceMs, id, kind, severity, zone, member, pad, text, mend);
+    }
+    for (const id of this.lasting) if (!now.has(id)) this.rows.add(END_ALARM, atMs, id);
+    this.lasting = now;
+  }
+}
+
+const SAMPLE_UNCHANGED_MS = 30_000;
+const SAMPLE_CHANGED_MS = 10_000;
+const MAX_SAMPLED_ROBOTS = 20_000;
+
+/**
+ * Throttles battery samples per robot: one every 30 s, or every 10 s if the percentage has changed.
+ * Charts stay complete, and a robot that reports ten times a second costs no more than others.
+ */
+class Samples {
+  private readonly last = new Map<string, { readonly atMs: number; readonly percent: number }>();
+
+  /** Whether to write this sample. `percent` is an integer. */
+  isWorth(robot: string, percent: number, atMs: number): boolean {
+    const last = this.last.get(robot);
+    if (!last && this.last.size >= MAX_SAMPLED_ROBOTS) return false;
+    if (last) {
+      const sinceMs = atMs - last.atMs;
+      // A negative interval means that the clock was set back: start over.
+      const soon = last.percent === percent ? SAMPLE_UNCHANGED_MS : SAMPLE_CHANGED_MS;
+      if (sinceMs >= 0 && sinceMs < soon) return false;
+    }
+    this.last.set(robot, { atMs, percent });
+    return true;
+  }
 }

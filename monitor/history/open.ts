@@ -131,3 +131,23 @@ function removeOldest(path: string): void {
 function pragma(database: DatabaseSync, name: string): unknown {
   return Object.values(database.prepare(`PRAGMA ${name}`).get() ?? {})[0];
 }
+
+/** Small, because no rows are written. */
+const FALLBACK_BYTES = 1024 * 1024;
+/** A full disk can cause either of these result codes. */
+const SQLITE_IOERR = 10;
+const SQLITE_FULL = 13;
+
+/** An empty in-memory history that answers queries while the disk has no room for a file. */
+export function openStandIn(): DatabaseSync {
+  return openFile(IN_MEMORY, FALLBACK_BYTES, 0).database;
+}
+
+/** A full disk is worth retrying, unlike a wrong path. */
+export function isFull(error: unknown): boolean {
+  const { code, errcode = 0 } = error as { code?: string; errcode?: number };
+  return (
+    ['ENOSPC', 'EDQUOT'].includes(code ?? '') ||
+    [SQLITE_IOERR, SQLITE_FULL].includes(errcode & 0xff)
+  );
+}

@@ -2,9 +2,9 @@
  * Validators for single values. Each returns the value, or `undefined` if its type is wrong. One
  * invalid known field discards the whole message, because a partial message would look complete.
  */
+import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { Spot } from '../view/told.ts';
 import type { JsonFields } from './json.ts';
-import { plainText } from './text.ts';
 import { isId } from './topic.ts';
 
 export type Reader<Value> = (value: unknown) => Value | undefined;
@@ -116,4 +116,13 @@ export function fields<Shape extends object>(
     }
     return required.every((name) => name in result) ? (result as Shape) : undefined;
   };
+}
+
+const MAX_CHARACTERS = 300;
+
+/** Truncates a member's text and makes it safe to display. */
+function plainText(text: string): string {
+  // Truncate first, so that a long text costs no more than a short one.
+  const short = text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS - 1)}…` : text;
+  return plainLine(short);
 }

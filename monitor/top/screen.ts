@@ -3,14 +3,15 @@
  * queues, then as many robots as fit. On a small screen the robot list scrolls, and alarms keep
  * their space.
  */
-import type { MemberView, SwarmView } from '../view/view.ts';
-import { count as howMany, span } from '../view/words.ts';
+
+import { plural } from '../../src/runtime/format.ts';
+import { compareIds } from '../view/order.ts';
+import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
+import { phaseWord, span } from '../view/words.ts';
 import { cut, few, lineOf, type Paint, type Part, type Size } from './fit.ts';
-import { helpLines } from './help.ts';
-import type { Look } from './look.ts';
+import type { Look, Sort } from './look.ts';
 import { alarmLine, padLine } from './pad-lines.ts';
 import { headLine, robotLine } from './robot-lines.ts';
-import { chosenRobots } from './robots.ts';
 
 export interface Screen {
   readonly lines: readonly string[];
@@ -83,9 +84,9 @@ function countsText({ robots, pads, zones }: SwarmView, zone: string | null): st
   const silent = members.filter(({ online, looked }) => online === false && !looked).length;
   const count = Object.keys(zones).length;
   return [
-    howMany(inZone(robots).length, 'robot'),
-    howMany(inZone(pads).filter(({ corridor }) => !corridor).length, 'pad'),
-    ...(zone === null && count > 1 ? [howMany(count, 'zone')] : []),
+    plural(inZone(robots).length, 'robot'),
+    plural(inZone(pads).filter(({ corridor }) => !corridor).length, 'pad'),
+    ...(zone === null && count > 1 ? [plural(count, 'zone')] : []),
     ...(silent > 0 ? [`${silent} silent`] : []),
   ].join(', ');
 }
@@ -106,10 +107,61 @@ interface Shown {
 function footLine(look: Look, { robots, from, shown }: Shown, width: number, paint: Paint): string {
   if (look.typing) return cut(`search: ${look.search}_`, width);
   const range =
-    shown < robots
-      ? `${from + 1} to ${from + shown} of ${robots} robots`
-      : `${robots} ${robots === 1 ? 'robot' : 'robots'}`;
+    shown < robots ? `${from + 1} to ${from + shown} of ${robots} robots` : plural(robots, 'robot');
   const search = look.search === '' ? '' : ` with "${look.search}"`;
   const text = ` ${range}${search}, by ${SORT_WORDS[look.sort]}   q ends  s sorts  / searches  z zones  ? helps`;
   return paint('faint', cut(text, width));
+}
+
+const HELP = [
+  ' q, Ctrl-C     ends',
+  ' arrows, PgUp, PgDn, Home, End   other robots',
+  ' s             another order: by turn, name, battery, what they do',
+  ' /             search in all words of a line; Enter keeps it, Esc ends it',
+  ' z             another zone, and all',
+  ' ? or h        this page; any key leaves it',
+  '',
+  ' TURN          the pad that it is on, or whose turn it is there: 1. is next',
+  ' WAITED        since it asked for a pad',
+  ' TURN IN       what it takes yet, by how long robots charged there lately',
+  '               or why the robot cannot go: "p1 unreachable", "no majority"',
+  ' CHARGES       how often it charged since this began',
+  ' a grey robot  this is old; nothing newer has come yet',
+];
+
+/** The keys of `roost top`, and what its columns mean. */
+function helpLines({ width, height }: Size, paint: Paint): string[] {
+  const lines = HELP.map((line) => cut(line, width));
+  return [paint('title', cut(' roost top', width)), '', ...lines].slice(0, height);
+}
+
+/** The robots that match the search and the zone, in the selected order. */
+function chosenRobots(view: SwarmView, look: Look): RobotView[] {
+  const wanted = look.search.toLowerCase();
+  return Object.values(view.robots)
+    .filter(({ zone }) => look.zone === null || zone === look.zone)
+    .filter(({ id, phase, zone }) =>
+      `${id} ${phaseWord(phase)} ${zone ?? ''}`.toLowerCase().includes(wanted),
+    )
+    .sort((a, b) => compare(look.sort, a, b) || compareIds(a.id, b.id));
+}
+
+function compare(sort: Sort, a: RobotView, b: RobotView): number {
+  switch (sort) {
+    case 'name':
+      return 0;
+    case 'battery':
+      return (a.battery ?? 101) - (b.battery ?? 101);
+    case 'phase':
+      return (a.phase ?? '~').localeCompare(b.phase ?? '~');
+    case 'queue':
+      return turn(a) - turn(b);
+  }
+}
+
+/** Sort key: robots on a pad, then waiting robots in queue order, then the rest. */
+function turn({ pad, wait }: RobotView): number {
+  if (pad !== null) return 0;
+  if (wait === null) return Number.MAX_SAFE_INTEGER;
+  return wait.place ?? Number.MAX_SAFE_INTEGER - 1;
 }

@@ -12,6 +12,7 @@ import { HostileInput } from './fold/hostile-input.ts';
 import { Roll } from './fold/roll.ts';
 import { settle } from './fold/settle.ts';
 import { showPad, showRobot, showZone } from './fold/show.ts';
+import type { Situation } from './fold/situation.ts';
 import { lookForCrowd } from './fold/stays.ts';
 import { takeEvent } from './fold/take-event.ts';
 import { takeAvailability, takeState, unsettlePadsOf } from './fold/take-state.ts';
@@ -253,7 +254,7 @@ export class SwarmFold {
     const { broker, hostile, options } = this;
     const thrownAway = hostile.lately(nowMs);
     const leaderGraceMs = options.leaderGraceMs ?? LEADER_GRACE_MS;
-    const situation = {
+    const situation: Situation = {
       ...{ ...options, roll, thrownAway, leaderGraceMs, nowMs },
       ...{ broker, brokerLostAtMs: this.brokerLostAtMs },
     };

@@ -1,6 +1,7 @@
 /** Short formats for durations, counts and phases, shared by the page and the terminal. */
 
 // The page may not import `src` itself.
+export { errorMessage, plural } from '../../src/runtime/format.ts';
 export { waitText } from '../../src/runtime/reason-text.ts';
 
 /** `45 s`, `3:20`, `2 h 05`, `3 d 4 h`. */
@@ -16,11 +17,6 @@ export function span(ms: number): string {
 
 function two(value: number): string {
   return String(value).padStart(2, '0');
-}
-
-/** `1 robot`, `12 robots` */
-export function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }
 
 const PHASES: Readonly<Record<string, string>> = {

@@ -1,4 +1,5 @@
 /** Plain-text tables for terminals and for code blocks in the docs. */
+import { alignColumns } from '../../src/runtime/format.ts';
 
 export type Cell = string | number | null;
 
@@ -6,17 +7,7 @@ export type Cell = string | number | null;
 export function columns(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
   const isNumber = head.map((_, column) => rows.some((row) => typeof row[column] === 'number'));
   const lines = [head, ...rows.map((row) => row.map(cellText))];
-  const widths = head.map((_, column) => Math.max(...lines.map((line) => line[column]!.length)));
-  return lines
-    .map((line) =>
-      line
-        .map((cell, column) =>
-          isNumber[column] ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!),
-        )
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
+  return alignColumns(lines, (column) => isNumber[column]!).join('\n');
 }
 
 function cellText(cell: Cell): string {

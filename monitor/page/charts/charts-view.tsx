@@ -6,7 +6,7 @@
  */
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { lengthOf, middleOf, panned, type Span, zoomed } from '../../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
 import type { Store } from '../store.ts';
@@ -22,7 +22,6 @@ import { batteryPlot, framesPlot, type Plot, radioPlot, waitPlot } from './plots
 import { RobotPicker } from './robot-picker.tsx';
 import { batteriesOf, lowestOf, MOST_LINES } from './robots.ts';
 import { LIVE_EVERY_MS, useSeries } from './use-series.ts';
-import { useTheme } from './use-theme.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -191,4 +190,16 @@ function spreadNote(asked: number, robots: number): string {
   return asked === robots
     ? `Lowest, median and highest of ${robots} robots.`
     : `Lowest, median and highest of ${asked} robots, evenly chosen of ${robots}.`;
+}
+
+/** The name of the current theme, for canvases, which do not follow the style sheet. */
+function useTheme(): string {
+  const root = document.documentElement;
+  const [theme, setTheme] = useState(root.dataset.theme ?? '');
+  useLayoutEffect(() => {
+    const observer = new MutationObserver(() => setTheme(root.dataset.theme ?? ''));
+    observer.observe(root, { attributeFilter: ['data-theme'] });
+    return () => observer.disconnect();
+  }, [root]);
+  return theme;
 }

@@ -2,9 +2,11 @@
  * Fetches a series from the hub's history. While the chart follows the present, only new points are
  * fetched, every ten seconds: a large swarm has hundreds of thousands of values a day.
  */
+
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
 import type { SeriesAnswer, SeriesName } from '../../view/wire.ts';
+import { errorMessage } from '../../view/words.ts';
 import type { Store } from '../store.ts';
 import { appended, type Columns, held, NOTHING } from './columns.ts';
 
@@ -60,7 +62,7 @@ export function useSeries(
         setProblem(null);
       },
       (error: unknown) => {
-        if (!dropped) setProblem(error instanceof Error ? error.message : String(error));
+        if (!dropped) setProblem(errorMessage(error));
       },
     );
     return () => {

@@ -4,7 +4,7 @@
  */
 import { useSignal } from '@preact/signals';
 import type { AlarmView, SwarmView } from '../../view/view.ts';
-import { count } from '../../view/words.ts';
+import { plural } from '../../view/words.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
 import { clock } from '../times.ts';
@@ -127,10 +127,10 @@ export function summaryOf(view: SwarmView, isLive: boolean): string {
   const alarms = alarmsOf(view, 'critical').length;
   const warnings = alarmsOf(view, 'warning').length;
   const wrong = [
-    alarms > 0 || warnings === 0 ? (alarms === 0 ? 'No alarms' : count(alarms, 'alarm')) : null,
-    warnings > 0 ? `${count(warnings, 'warning')} below` : null,
+    alarms > 0 || warnings === 0 ? (alarms === 0 ? 'No alarms' : plural(alarms, 'alarm')) : null,
+    warnings > 0 ? `${plural(warnings, 'warning')} below` : null,
   ];
-  const what = `${count(robots, 'robot')}, ${count(pads, 'pad')}`;
+  const what = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}`;
   if (!isLive) return `${what}.`;
   return `${what}. ${wrong.filter((part) => part !== null).join(', ')}.`;
 }

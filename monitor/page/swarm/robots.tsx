@@ -7,7 +7,7 @@
 import { type ReadonlySignal, useSignal } from '@preact/signals';
 import { queuePlaceOf } from '../../view/order.ts';
 import type { RobotView } from '../../view/view.ts';
-import { count } from '../../view/words.ts';
+import { plural } from '../../view/words.ts';
 import { lookup } from '../lookup.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
@@ -82,7 +82,7 @@ export function Robots({ store, zone, text, phase }: Props) {
         <table class="robots">
           <caption class={isCut ? '' : 'visually-hidden'}>
             {isCut && `${page.count} of `}
-            {count(all, 'robot')}
+            {plural(all, 'robot')}
           </caption>
           <thead>
             <tr>

@@ -2,12 +2,15 @@
  * The main view, ordered by what an operator asks first: critical alarms, then pads and their
  * queues, then robots. Protocol internals have a separate view.
  */
+
 import { useSignal } from '@preact/signals';
+import type { FiguresView } from '../../view/view.ts';
+import { span } from '../../view/words.ts';
 import type { Access } from '../access.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Alarms, Summary } from './alarms.tsx';
-import { Figures } from './figures.tsx';
+import { Facts } from './facts.tsx';
 import { FilterBar } from './filter-bar.tsx';
 import { SwarmMap } from './map.tsx';
 import { MemberPanel } from './member-panel.tsx';
@@ -47,4 +50,25 @@ export function SwarmView({ store, access, member }: Props) {
       {member !== null && <MemberPanel key={member} id={member} store={store} access={access} />}
     </>
   );
+}
+
+/** Recent statistics for operators: the number of charging sessions, and wait times. */
+function Figures({ store }: { readonly store: Store }) {
+  const figures = useView(store, (view) => view?.figures ?? null);
+  if (figures === null) return null;
+  return (
+    <section aria-labelledby="figures-title">
+      <h2 id="figures-title">Last ten minutes</h2>
+      <Facts class="facts" facts={factsOf(figures)} />
+    </section>
+  );
+}
+
+function factsOf({ entries, waitP50Ms, waitP99Ms }: FiguresView) {
+  const wait = (ms: number | null) => (ms === null ? 'nobody waited' : span(ms));
+  return [
+    ['Charges begun', `${entries}`],
+    ['Half of them waited less than', wait(waitP50Ms)],
+    ['99 % waited less than', wait(waitP99Ms)],
+  ] as const;
 }

@@ -5,20 +5,21 @@
  * It follows the present, merging in live events, until the user navigates. Only the displayed
  * range is fetched, and the position is stored in the URL.
  */
+
 import { useComputed } from '@preact/signals';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Look } from '../../../viewer/acts.ts';
 import { Data } from '../../../viewer/data.ts';
 import { lengthOf, middleOf, type Span } from '../../../viewer/span.ts';
 import { localOffsetMs } from '../../../viewer/times.ts';
 import { Viewer } from '../../../viewer/viewer.tsx';
-import type { AroundAnswer, TimelineAnswer } from '../../view/wire.ts';
+import type { AroundAnswer, HistoryEvent, TimelineAnswer } from '../../view/wire.ts';
+import type { Store } from '../store.ts';
 import type { ViewProps } from '../view-props.ts';
 import { hashOf, lookingAt, type Place, placeOf } from './address.ts';
 import { type Choice, groundOf } from './ground.ts';
 import { HistoryBegins } from './history-begins.tsx';
 import { withAlarms, withEvents } from './live.ts';
-import { Pending } from './pending.tsx';
 import { modelOf } from './picture.ts';
 import { endingAt, rounded, withinHistory } from './span.ts';
 import '../../../viewer/colours.css';
@@ -27,7 +28,6 @@ import '../../../viewer/transcript.css';
 import './timeline.css';
 import { PRESETS, TimelineTools } from './timeline-tools.tsx';
 import { type Asked, useAnswer } from './use-answer.ts';
-import { useLiveEvents } from './use-live-events.ts';
 
 /** Frames are fetched only for ranges up to this length. */
 const CLOSE_MS = 60_000;
@@ -182,4 +182,53 @@ function usePlace(): [Place, (next: Place) => void] {
     return () => window.clearTimeout(timer);
   }, [place]);
   return [place, setPlace];
+}
+
+/**
+ * A loading or error notice for a history request; null once there is a response and no error.
+ * `older` means that the previous response is still shown.
+ */
+function Pending({
+  asked: { answer, problem, again },
+  older,
+}: {
+  readonly asked: Asked<unknown>;
+  readonly older: boolean;
+}) {
+  if (problem !== null) {
+    return (
+      <span class="tl-problem" role="alert">
+        The history could not be read: {problem}.{' '}
+        {older && answer !== null && 'What is shown is older. '}
+        <button type="button" onClick={again}>
+          Try again
+        </button>
+      </span>
+    );
+  }
+  return answer === null ? <span class="tl-note">Loading the history...</span> : null;
+}
+
+const MOST = 2000;
+/** Longer than the timeline's longest polling interval. */
+const KEPT_MS = 90_000;
+
+/**
+ * Buffers recent live events, which the hub's last response may not include yet.
+ *
+ * New events do not trigger a render: a busy swarm has hundreds a second, and the timeline
+ * re-renders every second anyway.
+ */
+function useLiveEvents(store: Store): { readonly current: readonly HistoryEvent[] } {
+  const events = useRef<readonly HistoryEvent[]>([]);
+  useEffect(
+    () =>
+      store.onEvents((came) => {
+        const oldestMs = (came.at(-1)?.atMs ?? 0) - KEPT_MS;
+        const kept = [...events.current, ...came].filter(({ atMs }) => atMs >= oldestMs);
+        events.current = kept.slice(-MOST);
+      }),
+    [store],
+  );
+  return events;
 }

@@ -4,7 +4,9 @@
  * Dragging and zooming change the query many times a second, so requests are debounced. Responses
  * to superseded requests are dropped.
  */
+
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { errorMessage } from '../../view/words.ts';
 import type { Store } from '../store.ts';
 
 export interface Asked<T> {
@@ -38,7 +40,7 @@ export function useAnswer<T>(store: Store, path: string | null): Asked<T> {
           if (!dropped) setState({ answer, problem: null, loading: false });
         },
         (error: unknown) => {
-          const problem = error instanceof Error ? error.message : String(error);
+          const problem = errorMessage(error);
           if (!dropped) setState((before) => ({ ...before, problem, loading: false }));
         },
       );

@@ -2,14 +2,17 @@
  * Runs Roost's real code in the simulator for comparison with the baselines. Setting a robot's
  * battery level makes it request or leave the pad.
  */
+
 import type { BodyReport } from '../../../src/roles/body.ts';
+import { frameNameOf } from '../../../src/runtime/frame-name.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
+import type { Frame } from '../../../src/wire/frame.ts';
 import { scenarioWith } from '../../scenario/defaults.ts';
 import type { Carrier, SimulatedBody } from '../../world/body.ts';
 import { Swarm } from '../../world/swarm.ts';
 import type { SwarmOptions } from '../../world/swarm-options.ts';
+import type { MessageObserver } from './message-observer.ts';
 import type { World } from './processes.ts';
-import { watchMessages } from './roost-messages.ts';
 
 /** A body that moves instantly and whose battery level is set from outside. */
 interface ToldBody extends SimulatedBody {
@@ -91,4 +94,39 @@ function toldBody(carrier: Carrier): ToldBody {
       report = { ...report, place: 'away' };
     },
   };
+}
+
+/** Reports the messages of Roost's members to a `MessageObserver`. */
+function watchMessages(swarm: Swarm, observer: MessageObserver): void {
+  swarm.watchTaken = true;
+  swarm.observers.push({
+    onSay: ({ index }, { kind }, frame) =>
+      observer.onSay(index, kind, frameNameOf(`${index}`, frame)),
+    onTake: ({ index }, frame) => {
+      if (isFor(frame.message, index, swarm.options))
+        observer.onTake(index, frameNameOf(`${frame.source}`, frame));
+    },
+  });
+}
+
+/** All members overhear every frame, but most messages are addressed to one of them. */
+function isFor(
+  message: Frame['message'],
+  station: number,
+  { robots, guard }: SwarmOptions,
+): boolean {
+  switch (message.kind) {
+    case 'token':
+      return station === message.to;
+    case 'vote':
+      return station === message.candidate;
+    case 'admit':
+    case 'refuse':
+      return station === message.robot;
+    case 'enter':
+    case 'exit':
+      return guard === 'robots' || station === robots + message.pad;
+    default:
+      return station < robots;
+  }
 }

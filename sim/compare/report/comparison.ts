@@ -7,11 +7,9 @@ import { documentOf } from '../../report/document.ts';
 import { escaped } from '../../report/html.ts';
 import type { Medium } from '../baselines/medium.ts';
 import { ELECTION_STRIKES, type ElectionRow, type ExclusionRow, STRIKES } from '../rows.ts';
-import { barsHtml } from './bars.ts';
-import { dataTableHtml } from './data-table.ts';
 import { faultsTableHtml, type OutcomeWords, type Struck } from './faults-table.ts';
 import { type Compared, ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
-import { panelsHtml } from './panels.ts';
+import { barsHtml, dataTableHtml, panelsHtml } from './panels.ts';
 
 export interface ComparisonInput {
   readonly title: string;

@@ -1,9 +1,4 @@
-/**
- * Small multiples: one chart per algorithm over the group size, with the other algorithms as faint
- * lines behind it. This avoids eight colours and a legend for them.
- *
- * X coordinates are percentages, so that a panel can stretch while its text keeps its size.
- */
+/** Renders one metric of a comparison: as panels over the group size, as bars, or as a table. */
 import { escaped } from '../../report/html.ts';
 import { axisOf, robotsAxis } from './axis.ts';
 import type { Compared, Metric } from './metrics.ts';
@@ -19,7 +14,14 @@ const LABEL_ROOM = 8;
 /** In percent of the width, and in pixels from the top. */
 type Point = readonly [x: number, y: number];
 
-/** @param rows Of one profile, with several group sizes in ascending order. */
+/**
+ * Small multiples: one chart per algorithm over the group size, with the other algorithms as faint
+ * lines behind it. This avoids eight colours and a legend for them.
+ *
+ * X coordinates are percentages, so that a panel can stretch while its text keeps its size.
+ *
+ * @param rows Of one profile, with several group sizes in ascending order.
+ */
 export function panelsHtml<Row extends Compared>(
   { series, scale, text, formula }: Metric<Row>,
   rows: readonly Row[],
@@ -90,4 +92,56 @@ function lineOf(points: readonly (Point | null)[]): string {
 
 function dotOf(point: Point | null): string {
   return point ? `<circle cx="${point[0]}%" cy="${point[1]}" r="3.2"/>` : '';
+}
+
+/**
+ * A bar chart for a single group size. It is an HTML table, so it needs no separate data table.
+ *
+ * @param rows One for each algorithm.
+ */
+export function barsHtml<Row extends Compared>(
+  { title, series, text }: Metric<Row>,
+  rows: readonly Row[],
+): string {
+  const [own, ...others] = series;
+  const most = Math.max(...rows.map((row) => own.of(row) ?? 0));
+  const words = (value: number | null): string => (value === null ? '–' : escaped(text(value)));
+  const body = rows.map((row) => {
+    const value = own.of(row);
+    const percent = value === null || most === 0 ? 0 : Math.round((1000 * value) / most) / 10;
+    return `<tr><th scope="row">${escaped(row.algorithm)}</th>
+<td class="number">${words(value)}</td>
+<td class="bar"><svg height="12" aria-hidden="true"><rect width="${percent}%" height="12" rx="2"/></svg></td>${others.map(({ of }) => `<td class="number">${words(of(row))}</td>`).join('')}</tr>`;
+  });
+  const heads = others.map(({ label }) => `<th scope="col">${escaped(label)}</th>`);
+  return `<div class="scroll" tabindex="0" role="group" aria-label="${escaped(title)}"><table class="bars">
+<thead><tr><th scope="col">Algorithm</th><th scope="col" colspan="2">${escaped(own.label)}</th>${heads.join('')}</tr></thead>
+<tbody>${body.join('\n')}</tbody></table></div>`;
+}
+
+/**
+ * A chart's data as a table, for screen readers and for exact values.
+ *
+ * @param rows Of one profile, by ascending group size.
+ */
+export function dataTableHtml<Row extends Compared>(
+  { title, series, text }: Metric<Row>,
+  rows: readonly Row[],
+): string {
+  const robots = [...new Set(rows.map((row) => row.robots))];
+  const lines = [...Map.groupBy(rows, ({ algorithm }) => algorithm)].flatMap(([algorithm, own]) =>
+    series.map(({ label, of }) => {
+      const cells = robots.map((count) => {
+        const row = own.find((one) => one.robots === count);
+        const value = row ? of(row) : null;
+        return `<td>${value === null ? '–' : escaped(text(value))}</td>`;
+      });
+      return `<tr><th scope="row">${escaped(algorithm)}</th><td>${escaped(label)}</td>${cells.join('')}</tr>`;
+    }),
+  );
+  const heads = robots.map((count) => `<th scope="col">${count} robots</th>`);
+  return `<details class="table"><summary>${escaped(title)} as a table</summary>
+<div class="scroll" tabindex="0" role="group" aria-label="${escaped(title)} as a table"><table>
+<thead><tr><th scope="col">Algorithm</th><th scope="col">What</th>${heads.join('')}</tr></thead>
+<tbody>${lines.join('\n')}</tbody></table></div></details>`;
 }
