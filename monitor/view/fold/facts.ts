@@ -1,6 +1,6 @@
 /**
- * The fold's internal state: one mutable record per member, pad and zone, which show.ts converts to
- * views. Times are on the hub's clock, except those named `mono`, which are on the member's.
+ * The fold's internal state: one mutable record per member, pad and zone, from which the views are
+ * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { FrameCounts, MemberKind, PadOverheard, Spot } from '../told.ts';
