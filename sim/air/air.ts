@@ -1,8 +1,8 @@
 /**
- * The virtual air: moves bytes between numbered stations as a radio of the given kind would, with all that
- * goes wrong on the way. It knows nothing of what the bytes mean.
+ * The simulated radio medium. It moves opaque bytes between numbered stations as a radio with the
+ * given profile would, including losses and corruption.
  *
- * In calm air one event of the timeline delivers a frame to all its receivers.
+ * Without bad weather, a single scheduled event delivers a frame to all its receivers.
  */
 
 import type { RadioProfile, SwitchedProfile } from '../../src/radio/profile.ts';
@@ -19,7 +19,7 @@ export type { AirListener, LossReason, Transmission, UnsentReason } from './tran
 
 export interface AirOptions {
   readonly profile: RadioProfile;
-  /** They are numbered from 0. */
+  /** Number of stations, which are numbered from 0. */
   readonly stations: number;
   readonly timeline: Timeline;
   readonly fate: Fate;
@@ -35,13 +35,13 @@ export class Air {
   private readonly listener: AirListener;
   private readonly links: Links;
   private readonly copies: Copies;
-  /** Null where every link is for itself. */
+  /** Null on a switched medium, where links are independent. */
   private readonly channel: Channel | null;
   private readonly stalls: Stalls | null;
   /** By station: when its latest frame arrives on a switched medium. */
   private readonly arrivalsMs: Float64Array;
   private sent = 0;
-  /** Every frame takes so much longer than usual. */
+  /** Extra delay for every frame. */
   slowMs = 0;
 
   constructor(given: AirOptions) {
@@ -70,7 +70,7 @@ export class Air {
     this.arrivalsMs = new Float64Array(stations);
   }
 
-  /** May be changed, or replaced, at any time; counts for all copies that arrive from then on. */
+  /** May be changed or replaced at any time, and applies to all copies that arrive afterwards. */
   get weather(): Weather {
     return this.copies.weather;
   }
@@ -79,7 +79,7 @@ export class Air {
     this.copies.weather = weather;
   }
 
-  /** Hands a frame to the station's modem. The bytes must stay as they are from now on. */
+  /** Hands a frame to the station's modem. The caller must not modify `bytes` afterwards. */
   send(from: number, bytes: Uint8Array): void {
     this.check(from);
     const { profile, channel, stalls } = this;
@@ -111,12 +111,12 @@ export class Air {
     this.links.setLink(from, to, up);
   }
 
-  /** Whether the one station hears the other at all. */
+  /** Whether `to` can hear `from` at all. */
   reaches(from: number, to: number): boolean {
     return this.links.states[from * this.stations + to] === LINK.up;
   }
 
-  /** Gain of a directed path; 0 at first, that is the profile's usual power; -Infinity: never heard. */
+  /** Sets the gain of a directed link: 0 is the profile's power, -Infinity is out of range. */
   setGain(from: number, to: number, gainDb: number): void {
     this.check(from);
     this.check(to);
@@ -124,8 +124,8 @@ export class Air {
   }
 
   /**
-   * The station's power fails: what it is sending breaks off, what waits in its modem is gone, and it
-   * hears nothing of what is on the air just now. It may send again at once, as after a restart.
+   * The station loses power. Its transmission breaks off, its modem's queue is lost, and it misses
+   * the frames now on the air. It may send again immediately, as after a restart.
    */
   stationDown(station: number): void {
     this.check(station);
@@ -134,13 +134,13 @@ export class Air {
     this.channel?.stationDown(station);
   }
 
-  /** A fault: the station may send no more in the present window. Nothing, for a radio without duty cycle. */
+  /** Uses up the station's air time for the current window, if the radio has a duty cycle. */
   exhaustDutyCycle(station: number): void {
     this.check(station);
     this.channel?.exhaustDutyCycle(station);
   }
 
-  /** The end of that fault: the station has its whole budget again. */
+  /** Restores the station's full air-time budget. */
   refillDutyCycle(station: number): void {
     this.check(station);
     this.channel?.refillDutyCycle(station);
@@ -193,7 +193,7 @@ export class Air {
     }
   }
 
-  /** A wrong number would quietly be about another link. */
+  /** An out-of-range number would silently index another link. */
   private check(station: number): void {
     if (!(Number.isInteger(station) && station >= 0 && station < this.stations)) {
       throw new RangeError(`no station ${station}: this air has 0 to ${this.stations - 1}`);

@@ -1,8 +1,10 @@
-/** The burst state of every directed link: good or bad, turning frame by frame (weather.ts, `Burst`). */
+/**
+ * The burst state of every directed link: good or bad, updated per frame (`Burst` in weather.ts).
+ */
 import type { Burst } from './weather.ts';
 
 export class BurstLinks {
-  /** 1 where the link is bad, by sender times stations plus receiver. All start good. */
+  /** 1 for a bad link, indexed by `sender * stations + receiver`. All links start good. */
   private readonly bad: Uint8Array;
 
   constructor(stations: number) {
@@ -10,8 +12,8 @@ export class BurstLinks {
   }
 
   /**
-   * Lets the link turn or stay before its next frame, and returns the probability that it loses it.
-   * `fraction` is the chance of this turn, in [0, 1).
+   * Advances the link's state and returns the probability that it loses its next frame. `fraction`
+   * is the random draw for the transition, in [0, 1).
    */
   lossOfNext(link: number, burst: Burst, fraction: number): number {
     const wasBad = this.bad[link] === 1;

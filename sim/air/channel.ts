@@ -1,6 +1,6 @@
 /**
- * A channel that all stations share: modems take turns or don't, and every receiver gets what the overlap of
- * the signals leaves to it (reception.ts).
+ * A channel that all stations share. Modems transmit with or without listening first, and
+ * reception.ts decides what each receiver gets from overlapping signals.
  */
 
 import { uartMs } from '../../src/radio/airtime.ts';
@@ -10,7 +10,6 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import type { Copies } from './copies.ts';
 import type { Fate } from './fate.ts';
 import { type Links, milliwatts } from './links.ts';
-import { Outlets } from './outlets.ts';
 import { type Flight, MARK, MARK_REASONS, Reception } from './reception.ts';
 import type { AirListener, Sending, Transmission, UnsentReason } from './transmission.ts';
 import { type ChannelPort, Transmitter } from './transmitter.ts';
@@ -31,9 +30,9 @@ export class Channel implements ChannelPort {
   private readonly outlets: Outlets;
   private readonly dutyCycle: DutyCycle | null;
   private readonly transmitters: readonly Transmitter[];
-  /** By station: what it has on the air. */
+  /** By station: its current transmission. */
   private readonly onAir: (Flight | null)[];
-  /** By station: when its power failed last; what its modem held then is gone. */
+  /** By station: time of the last power loss, which emptied its modem. */
   private readonly downMs: Float64Array;
 
   constructor(options: ChannelOptions) {
@@ -106,7 +105,9 @@ export class Channel implements ChannelPort {
     this.reportLosses(flight);
   }
 
-  /** Each receiver that got the frame passes it to its computer; all whose UART is free at the same time. */
+  /**
+   * Passes the frame over each receiver's UART. One event serves all receivers whose UART is free.
+   */
   private handOver(flight: Flight): void {
     const { profile, stations, timeline } = this.options;
     const { marks, transmission } = flight;
@@ -150,5 +151,34 @@ export class Channel implements ChannelPort {
       const reason = MARK_REASONS[marks[to]!]!;
       if (reason !== null) listener.onLost(to, transmission, reason);
     }
+  }
+}
+
+/**
+ * The receive side of the modems. Each passes frames one at a time over its UART, which may be
+ * slower than the air, and has a limited buffer.
+ */
+class Outlets {
+  /** By station: when its UART has drained. */
+  private readonly freeMs: Float64Array;
+  private readonly roomMs: number;
+
+  /** `roomMs`: time that the UART needs for a full buffer. */
+  constructor(stations: number, roomMs: number) {
+    this.freeMs = new Float64Array(stations);
+    this.roomMs = roomMs;
+  }
+
+  /** Returns when a frame that is ready at `readyMs` has crossed the UART; null on overrun. */
+  pass(station: number, readyMs: number, uartMs: number): number | null {
+    const startMs = Math.max(readyMs, this.freeMs[station]!);
+    if (startMs + uartMs - readyMs > this.roomMs) return null;
+    this.freeMs[station] = startMs + uartMs;
+    return startMs + uartMs;
+  }
+
+  /** Empties the station's buffer after a power loss. */
+  forget(station: number): void {
+    this.freeMs[station] = 0;
   }
 }

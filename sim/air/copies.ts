@@ -1,10 +1,7 @@
-/**
- * What the weather does to each copy of a frame that has reached its receiver: lost, damaged, late, twice.
- */
+/** Applies the weather to each received copy of a frame: loss, corruption, delay, duplication. */
 
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { BurstLinks } from './burst.ts';
-import { cutShort, flipBit, glue } from './damage.ts';
 import type { Fate, Mishap } from './fate.ts';
 import type { AirListener, Transmission } from './transmission.ts';
 import { isCalm, type Weather } from './weather.ts';
@@ -24,7 +21,7 @@ export class Copies {
   private readonly fate: Fate;
   private readonly listener: AirListener;
   private burst: BurstLinks | null = null;
-  /** By station: what its modem holds back until the next frame. */
+  /** By station: bytes that its modem holds back until the next frame. */
   private readonly held: (Uint8Array | null)[];
   private heldCount = 0;
 
@@ -37,12 +34,12 @@ export class Copies {
     this.held = Array.from({ length: stations }, () => null);
   }
 
-  /** Whether copies may go straight to the listener, past `deliver`. */
+  /** Whether copies may bypass `deliver` and go straight to the listener. */
   areSafe(): boolean {
     return this.heldCount === 0 && isCalm(this.weather);
   }
 
-  /** Hands one copy to its receiver, or to the bad luck that the weather has for it. */
+  /** Delivers one copy to its receiver, subject to the weather. */
   deliver(to: number, transmission: Transmission): void {
     const { weather } = this;
     if (this.strikes('lose', transmission, to, this.lossOf(transmission, to))) {
@@ -66,7 +63,7 @@ export class Copies {
     this.hear(to, bytes, transmission);
   }
 
-  /** The station's power fails: what its modem held back is gone. */
+  /** Drops the bytes that the station's modem has held back. */
   forget(station: number): void {
     if (this.held[station] !== null) this.heldCount -= 1;
     this.held[station] = null;
@@ -127,4 +124,25 @@ export class Copies {
   ): boolean {
     return probability > 0 && this.fate.strikes(mishap, transmission, to, probability);
   }
+}
+
+/** A copy with one bit inverted, selected by `fraction` in [0, 1). Empty input stays empty. */
+function flipBit(bytes: Uint8Array, fraction: number): Uint8Array {
+  const damaged = bytes.slice();
+  const bit = Math.floor(fraction * bytes.length * 8);
+  if (bit < bytes.length * 8) damaged[bit >> 3]! ^= 1 << (bit & 7);
+  return damaged;
+}
+
+/** A prefix that lacks at least one byte, as after losing the signal mid-frame. */
+function cutShort(bytes: Uint8Array, fraction: number): Uint8Array {
+  return bytes.slice(0, Math.floor(fraction * bytes.length));
+}
+
+/** Joins two frames, as a modem without framing does when it misses the gap between them. */
+function glue(first: Uint8Array, second: Uint8Array): Uint8Array {
+  const glued = new Uint8Array(first.length + second.length);
+  glued.set(first);
+  glued.set(second, first.length);
+  return glued;
 }

@@ -1,10 +1,10 @@
-/** Who hears whom: a directed matrix of gains and of cut links. */
+/** Connectivity between stations: a directed matrix of gains and cut links. */
 
 /** State of a link, in `Links.states`. */
 export const LINK = { up: 0, cut: 1, faded: 2 } as const;
 
 export class Links {
-  /** One of LINK, by sender times stations plus receiver. */
+  /** A `LINK` value, indexed by `sender * stations + receiver`. */
   readonly states: Uint8Array;
   /** Power of the sender's signal at the receiver, milliwatts; 0 over a cut link. Same index. */
   readonly powersMw: Float64Array;
@@ -46,7 +46,7 @@ export class Links {
   }
 }
 
-/** Decibels over a milliwatt as milliwatts; and so any ratio of powers in decibels as a number. */
+/** Converts dBm to milliwatts, or any ratio in decibels to a factor. */
 export function milliwatts(dbm: number): number {
   return 10 ** (dbm / 10);
 }

@@ -1,15 +1,16 @@
 /**
- * Who gets what when transmissions overlap, decided for each receiver from the powers that reach it.
+ * Decides for each receiver which of several overlapping transmissions it gets.
  *
- * A receiver locks on the first frame whose beginning it hears, and leaves it for a stronger one only before the
- * preamble is over (ns-3's LrWpanPhy locks for good, LoRaSim's gateways never; a module has one demodulator).
- * The frame is good if at every moment it is stronger, by the capture ratio, than all others together, which
- * are added in milliwatts. A receiver that sends at any moment of the frame is deaf for it.
+ * A receiver locks on to the first frame whose start it hears, and switches to a stronger one only
+ * during the preamble. (A module has one demodulator; ns-3's LrWpanPhy never switches, and
+ * LoRaSim's gateways never lock.) The frame is received if it always exceeds the sum of all other
+ * signals, in milliwatts, by the capture ratio. A station that transmits during any part of the
+ * frame misses it.
  */
 import { LINK, type Links } from './links.ts';
 import type { LossReason, Transmission } from './transmission.ts';
 
-/** What a receiver makes of a frame, in `Flight.marks`; the first three are the states of links. */
+/** The outcome of a frame at one receiver, in `Flight.marks`. The first three are link states. */
 export const MARK = {
   heard: LINK.up,
   cut: LINK.cut,
@@ -18,7 +19,7 @@ export const MARK = {
   collision: 4,
   broken: 5,
   overrun: 6,
-  /** Comes later than to the others. */
+  /** Delivered later than to the other receivers. */
   later: 7,
   /** The sender itself. */
   self: 8,
@@ -37,16 +38,16 @@ export const MARK_REASONS: readonly (LossReason | null)[] = [
   null,
 ];
 
-/** A transmission on the air and what each station has of it. */
+/** A transmission on the air, with its outcome at each station. */
 export interface Flight {
   transmission: Transmission;
   /** One of MARK for each station; final after `end` or `breakOff`. */
   readonly marks: Uint8Array;
-  /** The most interference that each station had at once meanwhile, milliwatts. */
+  /** By station: the peak interference during the frame, in milliwatts. */
   readonly peaksMw: Float64Array;
 }
 
-/** Of a station that listens to nobody. */
+/** The lock of a station that is not receiving. */
 const NOBODY = -1;
 
 export class Reception {
@@ -111,7 +112,7 @@ export class Reception {
     }
   }
 
-  /** The sender falls silent in the middle: nobody gets the frame, and it disturbs nobody any more. */
+  /** The sender stops mid-frame: no station gets the frame, and it no longer interferes. */
   breakOff(flight: Flight): void {
     this.remove(flight);
     const { marks } = flight;
@@ -120,13 +121,13 @@ export class Reception {
     }
   }
 
-  /** The station hears nothing of what is on the air just now: it sends itself, or was switched off. */
+  /** The station misses all frames now on the air, because it is sending or has lost power. */
   forget(station: number): void {
     this.locks[station] = NOBODY;
     for (const flight of this.active) markDeaf(flight, station);
   }
 
-  /** Gives back a flight whose marks nobody needs any more. */
+  /** Returns a finished flight to the pool. */
   release(flight: Flight): void {
     this.spare.push(flight);
   }
@@ -153,7 +154,7 @@ export class Reception {
     }
   }
 
-  /** A frame begins while others are on the air: only now can the interference of any of them rise. */
+  /** A frame begins while others are on the air. Only then can interference rise. */
   private overlap(flight: Flight): void {
     for (let to = 0; to < this.stations; to += 1) {
       const sumMw = this.powerMw(to);
@@ -167,7 +168,7 @@ export class Reception {
     }
   }
 
-  /** Whether a receiver takes up a frame that begins now. */
+  /** Whether a receiver locks on to a frame that begins now. */
   private isTurnedTo({ transmission }: Flight, to: number, sumMw: number): boolean {
     const locked = this.lockedOn(to);
     if (locked === null) return true;

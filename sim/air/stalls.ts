@@ -78,7 +78,7 @@ export class Stalls {
   private stallOf(station: number, period: number): Omit<Connection, 'held'> {
     const { fate, pattern } = this.options;
     const { everyMs, minMs, maxMs } = pattern;
-    // Fate names its draws by frame. A frame without bytes is named by its number alone.
+    // Draws are named by frame. A frame without bytes is named by its number alone.
     const name = { number: period, from: station, bytes: NO_BYTES, startMs: 0, endMs: 0 };
     const forMs = minMs + fate.fraction('stall length', name, station) * (maxMs - minMs);
     const offsetMs = fate.fraction('stall start', name, station) * (everyMs - forMs);

@@ -1,16 +1,16 @@
-/** Counts what goes on the air. */
+/** Counts frames, bytes and air time. */
 import { frameAirMs, type RadioProfile } from '../../src/radio/profile.ts';
 
 export interface Traffic {
   readonly frames: number;
   readonly bytes: number;
-  /** Time on a channel that all share; 0 where there is none. */
+  /** Time on a shared channel; 0 on a switched medium. */
   readonly airMs: number;
 }
 
 export const NO_TRAFFIC: Traffic = { frames: 0, bytes: 0, airMs: 0 };
 
-/** With one frame more, sent `copies` times. */
+/** Adds one frame that is sent `copies` times. */
 export function withFrame(
   { frames, bytes, airMs }: Traffic,
   radio: RadioProfile,

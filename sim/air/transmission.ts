@@ -1,12 +1,12 @@
-/** A frame on the air, and what can become of it: heard, lost on the way, or never sent. */
+/** A frame on the air, and its possible outcomes: received, lost or never sent. */
 
 export interface Transmission {
   /** Counts the frames that were handed to this air, from 0. */
   readonly number: number;
-  /** Station that sends. */
+  /** The sending station. */
   readonly from: number;
   readonly bytes: Uint8Array;
-  /** When it is on the air; both NaN while it still waits in its sender's modem. */
+  /** Time on the air; both are NaN while the frame waits in its sender's modem. */
   readonly startMs: number;
   readonly endMs: number;
 }
@@ -20,10 +20,14 @@ export interface Sending extends Transmission {
 /**
  * Why one receiver did not get a frame.
  *
- * cut: the link is down. faded: the signal is too weak there. deaf: the receiver was sending, or was switched
- * off meanwhile. collision: drowned by others, or the receiver was busy with another frame. broken: the sender's
- * power failed in the middle. overrun: the receiver's modem had no room left. struck: bad luck, by the weather.
- * merged: held back by the modem and glued in front of the next frame, which arrives as one with it.
+ * - cut: the link is down.
+ * - faded: the signal is too weak.
+ * - deaf: the receiver was sending or was switched off.
+ * - collision: other signals drowned it, or the receiver was locked on to another frame.
+ * - broken: the sender lost power mid-frame.
+ * - overrun: the receiver's modem buffer was full.
+ * - struck: random loss (`Weather`).
+ * - merged: the modem held it back and prepended it to the next frame.
  */
 export type LossReason =
   | 'cut'
@@ -38,11 +42,11 @@ export type LossReason =
 /** Why a frame never went on the air. */
 export type UnsentReason = 'too-long' | 'queue-full' | 'duty-cycle' | 'channel-busy' | 'power-off';
 
-/** Who is told about all that happens on the air. It may send from within any call. */
+/** Receives all events of the air. Its callbacks may send frames. */
 export interface AirListener {
   /**
-   * `bytes` is the very same object (`transmission.bytes`) for everybody who got it unharmed, so that the
-   * listener need open it once; any other object was damaged on the way.
+   * For an intact copy, `bytes` is the same object as `transmission.bytes`, so the listener needs
+   * to decode it only once. Any other object was corrupted on the way.
    */
   onHear(to: number, bytes: Uint8Array, transmission: Transmission): void;
   onLost(to: number, transmission: Transmission, reason: LossReason): void;

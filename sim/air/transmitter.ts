@@ -1,6 +1,6 @@
 /**
- * The sending half of one station's modem: one frame at a time comes over the UART, waits for the channel and
- * goes on the air; a few more wait in a queue.
+ * The transmit side of one station's modem. One frame at a time crosses the UART, waits for the
+ * channel and goes on the air. A few more can wait in a queue.
  */
 import type { DutyCycle } from '../../src/radio/duty-cycle.ts';
 import {
@@ -35,7 +35,7 @@ export interface TransmitterOptions {
 export class Transmitter {
   private readonly options: TransmitterOptions;
   private readonly queue: Sending[] = [];
-  /** What the modem is busy with, from its first byte on the UART to its last bit on the air. */
+  /** The frame in progress, from its first byte on the UART to its last bit on the air. */
   private current: Sending | null = null;
 
   constructor(options: TransmitterOptions) {
@@ -50,14 +50,14 @@ export class Transmitter {
     else channel.unsent(sending, 'queue-full');
   }
 
-  /** The present frame has left the air, or will never reach it. */
+  /** The current frame has been sent or abandoned. */
   finished(): void {
     this.current = null;
     const next = this.queue.shift();
     if (next !== undefined) this.load(next);
   }
 
-  /** All that waits is gone; what is on the air already is the channel's business. */
+  /** Drops all waiting frames. The channel handles a frame that is already on the air. */
   powerOff(): void {
     const { current } = this;
     const waiting = this.queue.splice(0);
@@ -73,7 +73,7 @@ export class Transmitter {
     this.later(sending, waitMs, () => this.approach(sending, 0));
   }
 
-  /** Waits for the channel, for the first time or again. */
+  /** Backs off before each attempt to get the channel. */
   private approach(sending: Sending, tries: number): void {
     const { fate, profile, station } = this.options;
     const rule = profile.listenBeforeTalk;
@@ -114,7 +114,7 @@ export class Transmitter {
     channel.begin(sending);
   }
 
-  /** Goes on with the frame after a while, unless the power failed meanwhile. */
+  /** Continues with the frame after `waitMs`, unless the power fails first. */
   private later(sending: Sending, waitMs: number, act: () => void): void {
     const { timeline } = this.options;
     if (waitMs === 0) {

@@ -1,35 +1,36 @@
-/** How bad the air is, besides what follows from who sends when: shares of the copies of frames, 0 to 1. */
+/** "Weather": random impairments of the air, as probabilities per copy of a frame. */
 
 export interface Weather {
-  /** Share of copies lost for themselves, one by one. */
+  /** Share of copies that are lost independently. */
   loss: number;
   /** Share that a repeater sends a second time, by up to `lateMs` later. */
   duplication: number;
-  /** Share that comes late, and by how much at most (milliseconds): frames overtake each other. */
+  /** Share that is delayed by up to `lateMs`, which reorders frames. */
   late: number;
   lateMs: number;
   /** Share with one bit flipped. */
   flips: number;
   /** Share of which the receiver gets a prefix only. */
   cuts: number;
-  /** Share that the receiver's modem glues in front of the next frame. */
+  /** Share that the receiver's modem prepends to the next frame. */
   merges: number;
-  /** Losses in bursts, on each directed link for itself; null: none. */
+  /** Burst losses, independent for each directed link; null for none. */
   burst: Burst | null;
 }
 
 /**
- * Gilbert's model (E. N. Gilbert, "Capacity of a burst-noise channel", 1960; E. O. Elliott, 1963): a link is good
- * or bad, and may turn before each frame. In the good state only `Weather.loss` takes frames.
+ * The Gilbert-Elliott model (E. N. Gilbert, "Capacity of a burst-noise channel", 1960; E. O.
+ * Elliott, 1963): a link is good or bad, and may change state before each frame. In the good state
+ * only `Weather.loss` applies.
  *
- * In the long run a share begin / (begin + end) of the frames meets a bad link, in runs of 1 / end frames.
+ * In the long run, begin / (begin + end) of the frames meet a bad link, in runs of 1 / end frames.
  */
 export interface Burst {
-  /** Probability for each frame that a good link turns bad before it. */
+  /** Probability per frame that a good link turns bad. */
   readonly begin: number;
-  /** That a bad link turns good again. */
+  /** Probability per frame that a bad link turns good. */
   readonly end: number;
-  /** That a bad link loses the frame. */
+  /** Probability that a bad link loses a frame. */
   readonly loss: number;
 }
 
@@ -44,7 +45,7 @@ export const CALM: Readonly<Weather> = {
   burst: null,
 };
 
-/** Whether every copy gets through unharmed and in time. */
+/** Whether every copy arrives intact and on time. */
 export function isCalm(weather: Weather): boolean {
   return (
     weather.loss === 0 &&

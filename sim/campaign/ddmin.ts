@@ -1,6 +1,6 @@
 /**
- * Delta debugging: of a long list that makes something fail, a part that still does and of which no
- * single item can be spared. It tries big pieces first, so a short cause is found in few trials.
+ * Delta debugging: reduces a failing list to a failing subset from which no single item can be
+ * removed. It tries large chunks first, so a short cause takes few trials.
  */
 
 /**
@@ -27,7 +27,7 @@ export function ddmin<T>(items: readonly T[], fails: (subset: T[]) => boolean): 
   return rest;
 }
 
-/** One of the pieces that fails alone, or else what fails without one of them. */
+/** A failing chunk or, if there is none, a failing complement of a chunk. */
 function smallerPart<T>(
   items: readonly T[],
   pieces: number,
@@ -40,7 +40,7 @@ function smallerPart<T>(
     const part = items.slice(bounds[piece], bounds[piece + 1]);
     if (part.length < items.length && fails(part)) return { part, pieces: 2 };
   }
-  // With two pieces, what is left without one is the other one.
+  // With two chunks, each complement is the other chunk.
   if (pieces === 2) return null;
   for (let piece = 0; piece < pieces; piece += 1) {
     const part = [...items.slice(0, bounds[piece]), ...items.slice(bounds[piece + 1])];

@@ -1,25 +1,25 @@
-/** How robots and pads fared in one run or in many: what their owner asks, beside whether the promises were kept. */
+/** Per-robot and per-pad statistics of one or more runs: waits, battery levels and utilization. */
 import type { FleetLedger } from './ledger.ts';
 
 /** Times are virtual milliseconds. */
 export interface RobotFigures {
   readonly zone: string;
   readonly id: string;
-  /** From asking for a pad until its turn. */
+  /** From the request until the robot's turn. */
   readonly longestWaitMs: number;
-  /** In percent; null where nothing told it. */
+  /** In percent; null if no level was reported. */
   readonly lowestBattery: number | null;
   readonly workedMs: number;
-  /** Of so much time. */
+  /** Total observed time. */
   readonly ofMs: number;
-  /** The part of its time that it worked. */
+  /** `workedMs / ofMs`. */
   readonly workShare: number;
 }
 
 export interface PadFigures {
   readonly zone: string;
   readonly id: string;
-  /** For so long some robot had it. */
+  /** Time during which some robot had the pad. */
   readonly busyMs: number;
   readonly ofMs: number;
   readonly busyShare: number;
@@ -32,7 +32,7 @@ export interface FleetFigures {
 
 export const NO_FLEET: FleetFigures = { robots: [], pads: [] };
 
-/** Of one run, at its end. */
+/** The figures of one finished run. */
 export function fleetFigures(ledgers: readonly FleetLedger[]): FleetFigures {
   return {
     robots: ledgers.flatMap((ledger) => {
@@ -46,7 +46,7 @@ export function fleetFigures(ledgers: readonly FleetLedger[]): FleetFigures {
           longestWaitMs: Math.round(longestWaitMs),
           lowestBattery,
           workedMs: Math.round(workedMs[robot]!),
-          // A spare place, or a robot that was never switched on, has no time to work in.
+          // A spare slot, or a robot that never started, has no observed time.
           ofMs: swarm.robots[robot]!.body ? ofMs : 0,
         }),
       );
@@ -69,7 +69,7 @@ export function fleetWorkShare({ robots }: FleetFigures): number | null {
   return ofMs === 0 ? null : robots.reduce((sum, robot) => sum + robot.workedMs, 0) / ofMs;
 }
 
-/** Robots and pads of the same name count as one. */
+/** Merges robots and pads by zone and id. */
 export function mergedFleets(one: FleetFigures, other: FleetFigures): FleetFigures {
   return {
     robots: mergedBy(one.robots, other.robots, (a, b) =>
@@ -99,7 +99,7 @@ function lower(one: number | null, other: number | null): number | null {
   return one === null || other === null ? (one ?? other) : Math.min(one, other);
 }
 
-/** In the order of zones and ids, whichever run had them first. */
+/** The result is sorted by zone and id. */
 function mergedBy<Figures extends { readonly zone: string; readonly id: string }>(
   one: readonly Figures[],
   other: readonly Figures[],
@@ -114,5 +114,5 @@ function mergedBy<Figures extends { readonly zone: string; readonly id: string }
   return [...found].sort(([a], [b]) => NAMES.compare(a, b)).map(([, figures]) => figures);
 }
 
-/** r2 before r10. */
+/** Sorts r2 before r10. */
 const NAMES = new Intl.Collator('en', { numeric: true });

@@ -1,6 +1,6 @@
 /**
- * What a run did for its robots and pads: how long robots waited, how far their batteries fell, how much they worked, and for how long
- * somebody had each pad. It only listens: a run is the same with it and without.
+ * Collects a run's waits, lowest battery levels, work times and pad usage. It only observes, so a
+ * run is the same with or without it.
  */
 import { isCorridor, type PadIndex } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -11,22 +11,22 @@ import type { Swarm } from '../world/swarm.ts';
 
 /** Times in virtual milliseconds. */
 export interface RobotLedger {
-  /** From asking for a pad until its turn, or until the end of the run. */
+  /** From the request until the robot's turn or the end of the run. */
   longestWaitMs: number;
-  /** In percent; null while it has told none. */
+  /** In percent; null until the robot has reported a level. */
   lowestBattery: number | null;
 }
 
 export class FleetLedger implements Observer {
-  /** Of all visits, from asking for a pad until it was the robot's turn. */
+  /** For every visit, the time from the request until the robot's turn. */
   readonly waitsMs: number[] = [];
   /** Batteries that ran empty away from a pad. */
   ranEmpty = 0;
   readonly swarm: Swarm;
   private readonly robots = new Map<Host, RobotLedger>();
-  /** Since when robots have waited. A crash does not end that. */
+  /** Since when each robot has been waiting. A crash does not end the wait. */
   private readonly askedMs = new Map<Host, number>();
-  /** Who has a pad, and since when. */
+  /** The current turns, by robot. */
   private readonly turns = new Map<Host, { readonly pad: PadIndex; readonly sinceMs: number }>();
   private readonly hadMs: number[];
 
@@ -75,12 +75,12 @@ export class FleetLedger implements Observer {
     });
   }
 
-  /** By robot: how long it has worked. Only for the end of a run: it moves the bodies on. */
+  /** Work time by robot. Call it only at the end of a run, because it advances the bodies. */
   workedMs(): readonly number[] {
     return this.swarm.robots.map(({ body }) => (body instanceof RobotBody ? body.workedMs : 0));
   }
 
-  /** By pad: how long robots had it, from the beginning of a turn to its end. */
+  /** By pad: the total duration of its turns. */
   busyMs(): readonly number[] {
     const busy = [...this.hadMs];
     for (const { pad, sinceMs } of this.turns.values()) busy[pad]! += this.nowMs - sinceMs;
@@ -114,7 +114,6 @@ export class FleetLedger implements Observer {
     this.askedMs.delete(host);
   }
 
-  /** Pads wait for nothing. */
   private noteWait(host: Host): void {
     const robot = this.robots.get(host);
     const sinceMs = this.askedMs.get(host);

@@ -1,6 +1,6 @@
 /**
- * What a campaign mixes: with each seed another size of swarm, kind of pad, pace of bodies and quality of
- * clocks, so that one command meets them all. What the user has given stays.
+ * Varies a campaign's scenario by seed: swarm size, kind of pad, body speed and clock quality.
+ * Settings that the user has given stay fixed.
  */
 import { LAN_TIMING, WIFI_TIMING } from '../../src/radio/timing.ts';
 import type { Charging } from '../../src/roles/charging/levels.ts';
@@ -14,25 +14,25 @@ export type MixedPart = 'robots' | 'pads' | 'guard' | 'speed' | 'timing';
 
 const ROBOTS = { least: 5, most: 9 };
 /**
- * From bodies that seldom meet at the pad to ones that always wait for it, on a local network; on a slower
- * radio they live more slowly.
+ * Body speeds on a LAN, from little contention for the pad to a constant queue. Slower radios scale
+ * them down.
  */
 const SPEEDS = [150, 300, 600, 1200, 2400] as const;
-/** With faults that last, they live slowly beside the repairs, as real ones do. */
+/** With lasting faults, bodies are slow compared with recovery, as real ones are. */
 const SLOW_SPEEDS = [150, 300] as const;
-/** Deadlines and retry pauses of the roles are in real time, so imperfect robots live more slowly too. */
+/** The roles' deadlines and retry pauses are in real time, so imperfect bodies are slower too. */
 const IMPERFECT_SPEEDS = [60, 150, 300, 600] as const;
 /** An approach limit that a campaign sets, in trips. */
 const APPROACH_TRIPS = 10;
 /** Clocks so bad that the drift bound matters in every lease. */
 const BAD_DRIFT = 0.05;
 const BAD_CLOCKS_SHARE = 1 / 3;
-/** Docked leases, in ordinary ones. */
+/** Docked leases, as multiples of the ordinary lease. */
 const DOCKED_LEASES = [2, 3, 5, 10] as const;
-/** Where a pad may be gone for good, there are others. */
+/** Maximum number of pads, for faults that may take one out permanently. */
 const PADS = 3;
 
-/** The scenario of one seed, where all parts in `given` are as the user wants them. */
+/** The scenario for one seed. The settings in `given` keep their values from `base`. */
 export function mixed(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Scenario {
   const chance = new Chance(seed, 'mix');
   const robots = ROBOTS.least + chance.below(ROBOTS.most - ROBOTS.least + 1);
@@ -65,7 +65,7 @@ export function mixed(base: Scenario, seed: number, given: ReadonlySet<MixedPart
   };
 }
 
-/** The derived limit is at least ten seconds, which is hours for a fast body. So half of the seeds set one. */
+/** Half of the seeds set a limit: the derived one, 10 s or more, is hours for a fast body. */
 function withApproachLimit({ charging, bodies }: Scenario, seed: number, speed: number): Charging {
   if (charging.approachMs !== undefined || new Chance(seed, 'mixed approach').happens(0.5))
     return charging;
@@ -73,7 +73,7 @@ function withApproachLimit({ charging, bodies }: Scenario, seed: number, speed: 
   return { ...charging, approachMs: Math.ceil((APPROACH_TRIPS * driveMs) / speed) };
 }
 
-/** Scaled to such quick bodies, the docked lease would be the ordinary one. So half of the seeds get a longer one. */
+/** Half of the seeds get a longer docked lease: scaled to fast bodies, it equals the normal one. */
 function dockedLeaseFor(base: Scenario, seed: number): { dockedLeaseMs?: number } {
   const chance = new Chance(seed, 'mixed docked lease');
   const { leaseMs, dockedLeaseMs } = timingNumbers(base);

@@ -1,5 +1,7 @@
-/** The outcomes of one run or of many, as summaries carry them and as people read them. */
-import { type Interruption, type Outcomes, sumOutcomes } from '../world/outcomes.ts';
+/** Charging outcomes of one or more runs, for summaries and for display. */
+import { formatCount } from '../../src/runtime/format.ts';
+import type { Interruption } from '../world/observer.ts';
+import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 
 export interface OutcomeFigures {
   readonly outcomes: Omit<Outcomes, 'interruptions'>;
@@ -18,7 +20,7 @@ export const NO_OUTCOMES: OutcomeFigures = {
   runsWithoutCharge: 0,
 };
 
-/** Of one run. */
+/** The figures of one run. */
 export function outcomeFigures({ interruptions, ...outcomes }: Outcomes): OutcomeFigures {
   const runsWithoutCharge = outcomes.chargesCompleted === 0 ? 1 : 0;
   return { outcomes, interruptions, runsWithOutcomes: 1, runsWithoutCharge };
@@ -52,7 +54,7 @@ const CAUSES: Readonly<Record<Interruption, string>> = {
   'robot-down': 'the robot crashed or lost power on the pad',
 };
 
-/** Why charges were interrupted, in plain words, the most frequent cause first. */
+/** Descriptions of why charges were interrupted, the most frequent cause first. */
 export function describeCauses({
   interruptions,
 }: OutcomeFigures): [cause: string, count: number][] {
@@ -61,7 +63,7 @@ export function describeCauses({
     .map(([cause, count]) => [CAUSES[cause as Interruption] ?? cause, count]);
 }
 
-/** What makes the runs a poor result even if no promise was broken; null if nothing does. */
+/** Why the runs are a poor result even if no guarantee was violated; null if they are not. */
 export function outcomeWarning(figures: OutcomeFigures): string | null {
   const { runsWithOutcomes: runs, runsWithoutCharge } = figures;
   const { chargesCompleted, chargesInterrupted, ranEmpty } = figures.outcomes;
@@ -72,7 +74,7 @@ export function outcomeWarning(figures: OutcomeFigures): string | null {
     );
   else if (chargesInterrupted > chargesCompleted) warnings.push('most charges were interrupted');
   if (ranEmpty === 1) warnings.push('a robot ran empty');
-  if (ranEmpty > 1) warnings.push(`robots ran empty ${ranEmpty.toLocaleString('en')} times`);
+  if (ranEmpty > 1) warnings.push(`robots ran empty ${formatCount(ranEmpty)} times`);
   return warnings.length === 0 ? null : warnings.join(' and ');
 }
 

@@ -1,4 +1,4 @@
-/** Which seeds of a range a shard runs: every n-th, so that all shards take about as long. */
+/** Splits a seed range into shards. Each takes every n-th seed, so all take about as long. */
 
 export interface Shard {
   /** 1 .. count. */

@@ -1,10 +1,10 @@
 /**
- * Makes a failing run small: of all that chance decided, the fewest decisions that still break the same
- * promise, as a scenario without chance.
+ * Shrinks a failing run to a scripted scenario with the fewest random decisions that still violate
+ * the same guarantee.
  *
- * Decisions have names (ledger.ts), so a subset of them is a run as well. First the whole groups are tried
- * that typical failures don't need (all mishaps of single frames, all faults, all but the last few), then
- * delta debugging halves what is left (ddmin.ts).
+ * Decisions have names (../faults/ledger.ts), so any subset of them is a valid run. The shrinker
+ * first drops whole groups (all frame faults, all other faults, all but the last few), then applies
+ * delta debugging (ddmin.ts).
  */
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { CALM } from '../air/weather.ts';
@@ -15,10 +15,10 @@ import type { Failure } from '../world/failure.ts';
 import { ddmin } from './ddmin.ts';
 
 export interface Shrunk {
-  /** Without chance: its script is all that happens. */
+  /** Has no random faults: its script is complete. */
   readonly scenario: Scenario;
   readonly failure: Failure;
-  /** Decisions of the run before, and runs that were tried. */
+  /** Number of decisions in the original run, and of candidate runs. */
   readonly decisions: number;
   readonly tried: number;
 }
@@ -26,12 +26,12 @@ export interface Shrunk {
 /** A run with fewer decisions may fail a little later than the first one. */
 const LATER_MS = 5000;
 const LATER_SHARE = 0.1;
-/** After so many runs what is left is small enough, or does not get smaller soon. */
+/** After this many candidates the result is small enough, or no longer shrinks quickly. */
 const MOST_TRIED = 200;
 
 /**
- * The smallest scenario that breaks the same promise as `scenario`, or null when that breaks none. The
- * result does not depend on anything but the scenario.
+ * The smallest scenario found that violates the same guarantee as `scenario`, or null if that
+ * violates none. The result depends only on the scenario.
  */
 export function shrink(scenario: Scenario, crypto: Crypto): Shrunk | null {
   const decisions: ScenarioEvent[] = [];
@@ -67,7 +67,7 @@ export function shrink(scenario: Scenario, crypto: Crypto): Shrunk | null {
   return { scenario: best, failure, decisions: decisions.length, tried };
 }
 
-/** What fails is mostly caused by what came last: a short end of the list that fails, or all of it. */
+/** The cause is usually recent. Returns a short failing suffix, or the whole list. */
 function lastOf<T>(items: readonly T[], fails: (subset: readonly T[]) => boolean): T[] {
   for (let count = 1; count < items.length; count *= 2) {
     const end = items.slice(-count);
@@ -76,19 +76,19 @@ function lastOf<T>(items: readonly T[], fails: (subset: readonly T[]) => boolean
   return [...items];
 }
 
-/** Delta debugging of what is known to fail. */
+/** Delta debugging of a list that is known to fail. */
 function fewest<T>(items: readonly T[], fails: (subset: readonly T[]) => boolean): T[] {
   return ddmin(items, (subset) => subset.length === items.length || fails(subset));
 }
 
-/** The same run without chance: a script of all `decisions` that chance has made in it, in their order. */
+/** The same run as a script of its logged `decisions`, without random faults. */
 export function withoutChance(scenario: Scenario, decisions: readonly ScenarioEvent[]): Scenario {
   return scripted(scenario, settled(decisions), scenario.forMs);
 }
 
 /**
- * Weather is chance: what it did to single frames stands in the log. Only how late they came does not, so
- * that is left of it, whenever it changes.
+ * Removes the weather's probabilities, since the log already has their effect on each frame. Only
+ * changes of `lateMs` remain, because the log does not have the delays.
  */
 function settled(decisions: readonly ScenarioEvent[]): ScenarioEvent[] {
   let latestMs = 0;

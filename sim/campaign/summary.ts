@@ -1,6 +1,6 @@
 /**
- * What came out of many runs, as one document that can be added to others: a campaign may be spread over
- * threads, processes or machines, and the parts are merged in any order.
+ * The summary of a campaign. Summaries from several threads, processes or machines can be merged in
+ * any order.
  */
 import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
 import { type RunResult, sumCounts } from '../run/run.ts';
@@ -10,7 +10,7 @@ import { mergedUnchecked, type Unchecked } from './unchecked.ts';
 
 export interface SeedFailure {
   readonly seed: number;
-  /** `S1` .. `L4`, or `crash`. */
+  /** The guarantee's code, such as `S1`, or `crash`. */
   readonly promise: string;
   /** Milliseconds of virtual time. */
   readonly at: number;
@@ -30,9 +30,9 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   readonly entries: number;
   /** By kind. */
   readonly frames: Readonly<Record<string, number>>;
-  /** Of these, what belongs to entries: no beats, renewals, elections or joining. */
+  /** Frames spent on entries: no beats, renewals, elections or joining. */
   readonly entryFrames: number;
-  /** Null when nobody entered. */
+  /** Null without entries. */
   readonly framesPerEntry: number | null;
   readonly deliveries: number;
   readonly cpuSeconds: number;
@@ -40,13 +40,13 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   readonly sometimes: SometimesCounts;
   readonly worstResumptionMs: number;
   readonly worstOvertaking: number;
-  /** Of the one run; null for several. */
+  /** Null unless there is exactly one run. */
   readonly traceHash: string | null;
-  /** Promises that some runs could not have broken. */
+  /** Guarantees that some runs could not have violated. */
   readonly notChecked: readonly Unchecked[];
 }
 
-/** A summary of nothing. */
+/** The summary of zero runs. */
 export function noRuns(commit: string | null): Summary {
   return {
     schemaVersion: 1,
@@ -111,7 +111,7 @@ export function summaryOf(
   };
 }
 
-/** Both together. Summaries of different commits cannot be compared, and are not merged. */
+/** Merges two summaries. The caller must ensure that they are of the same commit. */
 export function merged(one: Summary, other: Summary): Summary {
   if (one.seeds === 0) return other;
   if (other.seeds === 0) return one;

@@ -1,4 +1,4 @@
-/** Which promises a run could not have broken, whatever the code did: who reads that all were kept must know of these. */
+/** Finds the guarantees that a run could not have violated, so that a pass is not overrated. */
 import { servedWithinMs } from '../checks/l1.ts';
 import type { Run } from '../run/run.ts';
 import type { Zone } from '../run/zone.ts';
@@ -7,13 +7,13 @@ import type { Observer } from '../world/observer.ts';
 
 export interface Unchecked {
   readonly promise: string;
-  /** In plain words. */
+  /** The reason, for people. */
   readonly why: string;
   /** In how many runs. */
   readonly runs: number;
 }
 
-/** How often faults stopped, or stayed as they were, with robots left that could be served. */
+/** Counts the heals and settles after which some robots could be served. */
 export class Peaces implements Observer {
   private heals = 0;
   private settled = 0;
@@ -31,7 +31,7 @@ export class Peaces implements Observer {
   }
 }
 
-/** Of one run, at its end; `peaces` by zone. */
+/** The unchecked guarantees of a finished run. `recoveries` is by zone. */
 export function uncheckedIn(run: Run, peaces: readonly Peaces[]): Unchecked[] {
   const { scenario, zones, failure } = run;
   if (failure) return [];
@@ -49,7 +49,7 @@ export function uncheckedIn(run: Run, peaces: readonly Peaces[]): Unchecked[] {
   return found;
 }
 
-/** `peaces`: null where no fault ever came, and each request counts. */
+/** `recoveries` is null for a run without faults, in which every request is checked. */
 function whyNotServed({ swarm, checks }: Zone, peaces: Peaces | null): string | null {
   const tooShort = 'the run was too short for it (a longer one: --for)';
   if (peaces === null) return servedWithinMs(swarm) > swarm.schedule.nowMs ? tooShort : null;
@@ -57,7 +57,7 @@ function whyNotServed({ swarm, checks }: Zone, peaces: Peaces | null): string | 
   return peaces.count === 1 && !checks.served.done ? tooShort : null;
 }
 
-/** The same of several runs is told once. */
+/** Merges equal entries and adds up their runs. */
 export function mergedUnchecked(
   one: readonly Unchecked[],
   other: readonly Unchecked[],

@@ -14,20 +14,20 @@ import { isQuick } from './s1.ts';
 
 type Blockage = 'does not arrive' | 'has no turn' | 'does not leave';
 
-/** Of one life of a robot. */
+/** State for one incarnation of a robot. */
 interface Watch {
   command: BodyCommand['do'] | null;
-  /** The pad whose turn it has, and since when. */
+  /** The pad for which the robot has the turn, and since when. */
   turn: { readonly pad: number; readonly sinceMs: number } | null;
   trips: number;
   slowestTripMs: number;
   turnsWithoutDocking: number;
   blockage: { readonly kind: Blockage; readonly sinceMs: number } | null;
-  /** An alarm has named it since it was last clear of the pads, or charged. */
+  /** An alarm has named the robot since it last charged or was clear of the pads. */
   isNamed: boolean;
 }
 
-/** The approach deadline of docs/run/charging.md, restated so that a change of the role shows. */
+/** The approach deadline of docs/run/charging.md, duplicated to catch changes in the role. */
 const DOCKING_MS = 10_000;
 const TRIP_FACTOR = 10;
 const FIRST_TRIPS = 3;
@@ -35,7 +35,7 @@ const FIRST_TRIPS_MS = 12_000;
 const UNKNOWN_TRIP_MS = 10 * 60_000;
 /** For slow clocks, and for travel times that the role estimates generously. */
 const MARGIN = 2;
-/** A robot that has docked by itself gets this long to obtain the turn. */
+/** A robot that has docked without a command gets this long to obtain the turn. */
 const CLAIM_BEATS = 8;
 const REACTION_MS = 1000;
 
@@ -136,7 +136,7 @@ function blockageOf({ place, onPad }: RobotBody, { command, turn }: Watch): Bloc
   return turn === null ? null : 'does not arrive';
 }
 
-/** An alarm about the battery names the robot too, but no pad. */
+/** A battery alarm also names the robot, but no pad. */
 function namesBlockage({ name }: Host, reason: string): boolean {
   return new RegExp(`\\b${name}\\b`).test(reason) && /\b(pad|p\d+)\b/.test(reason);
 }

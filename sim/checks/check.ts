@@ -1,6 +1,6 @@
 /**
- * A check: one promise of protocol.md section 2, watched at every event of a run. It knows true time and
- * every member's belief, which the members don't.
+ * A check verifies one guarantee of protocol.md section 2 at every event of a run. Unlike the
+ * members, it knows the true time and the state of every member.
  */
 import type { Fence } from '../../src/protocol/index.ts';
 import type { Observer } from '../world/observer.ts';
@@ -9,7 +9,7 @@ export interface Check extends Observer {
   readonly promise: string;
 }
 
-/** A fence as people write it. */
+/** Formats a fence as `(epoch,counter)`. */
 export function show(fence: Fence): string {
   return `(${fence.epoch},${fence.counter})`;
 }

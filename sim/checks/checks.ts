@@ -1,4 +1,4 @@
-/** All the promises of one swarm, watched together. */
+/** Installs all checks on a swarm. */
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
 import { ClosedPads } from './closed.ts';
@@ -29,15 +29,15 @@ export interface Checks {
 }
 
 export interface Demands {
-  /** S1 rests on the bound of the drift; beyond it the other promises must hold all the same. */
+  /** S1 assumes the drift bound. All other guarantees must hold without it. */
   readonly clocksWithinBound: boolean;
-  /** No fault ever comes. */
+  /** The run has no faults. */
   readonly undisturbed: boolean;
   /** Every fault is announced to the observers, so that L4 knows how long outages last. */
   readonly faultsAreNoted?: boolean;
 }
 
-/** Lets all promises be watched from now on. */
+/** Starts checking all guarantees that apply to the swarm. */
 export function watchPromises(swarm: Swarm, demands: Demands): Checks {
   const checks: Checks = {
     exclusion: new MutualExclusion(swarm),
@@ -74,7 +74,7 @@ export function watchPromises(swarm: Swarm, demands: Demands): Checks {
   return checks;
 }
 
-/** What kind of failure a broken promise is. */
+/** Classifies a failure by the code of its guarantee. */
 export function verdictOf(promise: string): 'crash' | 'safety' | 'liveness' {
   if (promise.startsWith('S')) return 'safety';
   return promise.startsWith('L') ? 'liveness' : 'crash';

@@ -1,6 +1,5 @@
 /**
- * S6, its other half: a pad that a person has put on hold admits nobody until it is told to, also when its power has
- * failed meanwhile.
+ * S6, second part: a pad on hold admits no robot until it is resumed, even across a power failure.
  */
 import { type Message, serviceOn } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -11,9 +10,9 @@ import type { Check } from './check.ts';
 export class ClosedPads implements Check {
   readonly promise = 'S6';
   private readonly swarm: Swarm;
-  /** Acceptors that hold a pad in their present life, as `p1/r2`. */
+  /** Acceptors whose current incarnation has a pad on hold, as `p1/r2`. */
   private readonly holding = new Set<string>();
-  /** Those of whom others have heard so: it is on their disks. */
+  /** Acceptors that have announced the hold, which must therefore be on disk. */
   private readonly told = new Set<string>();
 
   constructor(swarm: Swarm) {
@@ -33,7 +32,7 @@ export class ClosedPads implements Check {
 
   onSay(host: Host, message: Message): void {
     if (message.kind !== 'refuse' || message.reason !== 'held') return;
-    // An answer may have waited for the disk, while the pad was opened again.
+    // A refusal may have waited for the disk while the pad was reopened.
     const name = this.nameOf(host, message.pad);
     if (this.holding.has(name)) this.told.add(name);
   }

@@ -1,6 +1,6 @@
 /**
- * S1 for corridors: a robot drives into one only while it believes that it may, and meets nobody there; where one of the two processes
- * could have known better.
+ * S1 for corridors: a robot enters a corridor only with a lease, and meets no other robot there.
+ * Robots whose process was not in control of the body are excused.
  */
 import { corridorsTo } from '../../src/protocol/index.ts';
 import type { Place } from '../../src/roles/body.ts';
@@ -27,10 +27,10 @@ export class FreeCorridors implements Check {
 
   onPlace(host: Host, place: Place, pad: number): void {
     if (place === 'away' || place === 'docked') this.passages.delete(host);
-    // Whoever turns round has been in there.
+    // A robot that turns around is already in the corridor.
     else if (!this.passages.has(host)) {
       const corridors = corridorsTo(this.swarm.roster, pad);
-      // A slow process does not know yet where its body has got to since it commanded it.
+      // A slow process does not know yet how far its body has driven.
       if (isQuick(host) && !isOutOfControl(host)) this.judge(host, corridors);
       this.passages.set(host, { corridors, sinceMs: this.swarm.schedule.nowMs });
     }
@@ -48,13 +48,13 @@ export class FreeCorridors implements Check {
   }
 }
 
-/** The robot wants to leave, and its body is not told so until it has the corridors. */
+/** The robot wants to leave, but holds back the command until it has the corridors. */
 export function waitsForCorridor(swarm: Swarm, host: Host, command: string | null): boolean {
   if (!swarm.options.corridors || command === 'leave') return false;
   return host.role?.describe().phase === 'leaving';
 }
 
-/** Its process has been awake, and in control, all the way. */
+/** The robot's process has been awake and in control for the whole passage. */
 function couldKnow(host: Host, { sinceMs }: Passage): boolean {
   return isQuick(host) && !isOutOfControl(host) && host.awakeSinceMs <= sinceMs;
 }

@@ -1,7 +1,7 @@
 /**
- * Where the order of a pad's fences begins anew. A controller's epochs are on no disk but its own, so
- * once it has issued a token, S3 holds for each of its disks and not across the loss of one. A restored
- * backup may admit an old token before it is told that it is one.
+ * Detects where the order of a pad's fences may restart. A controller's epochs exist only on its
+ * own disk, so once it has issued a token, S3 holds per disk and not across a disk loss. A restored
+ * backup may admit an old token before it learns that it was restored.
  */
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
@@ -11,7 +11,7 @@ export class FenceOrder {
   /** By acceptor: how many disks it had lost when it last admitted. */
   private readonly lostDisks = new Map<Host, number>();
 
-  /** Returns true for an admission that need not be above those before it. */
+  /** Returns true for an admission whose fence need not exceed the earlier ones. */
   beginsAnew(host: Host, event: TraceEvent): boolean {
     if (event.event === 'mint' && !host.isRobot) this.issuers.add(host);
     if (event.event !== 'admit') return false;

@@ -1,6 +1,6 @@
 /**
- * Though some faults last, no pad stands free for long while somebody wants it whom it can serve: a part of L3, with a bound of its
- * own (docs/protocol.md, "Faults that last").
+ * L3 under lasting faults: no pad stays free for long while a robot that it can serve wants it.
+ * This part has a separate bound (docs/protocol.md, "Faults that last").
  */
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/core.ts';
@@ -12,15 +12,15 @@ import type { MutualExclusion } from './s1.ts';
 
 export class NoFreePadWanted implements Check {
   readonly promise = 'L3';
-  /** The longest so far. */
+  /** The longest time that a wanted pad has been free. */
   worstMs = 0;
   private readonly swarm: Swarm;
   private readonly exclusion: MutualExclusion;
   private core: readonly Host[] = [];
   private extraMs = 0;
-  /** By robot: the pad that it asked for last. */
+  /** By robot: the pad that it requested last. */
   private readonly asked = new Map<Host, number>();
-  /** By pad: since when it is free, and wanted. */
+  /** By pad: since when it has been free and wanted. */
   private readonly sinceMs: number[] = [];
 
   constructor(swarm: Swarm, exclusion: MutualExclusion) {
@@ -76,7 +76,7 @@ export function isWaiting({ role }: Host): boolean {
   return phase === 'requesting' || phase === 'waiting';
 }
 
-/** Turns in vain end after so long: those of each robot that the pad does not answer may come first. */
+/** A futile turn ends after this many leases. Each unreachable robot may have one first. */
 const VAIN_LEASES = 2;
 
 export function freeWithinMs({ options: { timing, robots } }: Swarm): number {

@@ -1,6 +1,7 @@
 /**
- * L1: once faults stop, and a robot can talk with a pad's controller or with a majority of the robots
- * that guard it, that robot is admitted. After each heal everybody in the core must have been on a pad within a bound.
+ * L1, eventual admission: once faults stop, a robot that can reach a pad's controller or a majority
+ * of the robots that guard it is admitted. After each heal, every servable robot must be admitted
+ * within a bound.
  */
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -13,25 +14,25 @@ import { afterPauses } from './role-pauses.ts';
 
 export class EverybodyServed implements Check {
   readonly promise = 'L1';
-  /** Nobody waits to be served since the last heal. */
+  /** Every servable robot has been served since the last heal. */
   done = true;
   private readonly swarm: Swarm;
   private unserved = new Set<Host>();
   private heals = 0;
   private entries = 0;
   private handOverMs = 0;
-  /** Robots whose request is not served yet, in a run without faults, and since when. */
+  /** Watched robots with a pending request, and since when. */
   private readonly waiting = new Map<Host, number>();
-  /** Whose every request must be served within the bound. */
+  /** Whether every request of this robot must be served within the bound. */
   private watched: (host: Host) => boolean;
 
-  /** `undisturbed`: no fault ever comes, so all are watched. */
+  /** `undisturbed`: the run has no faults, so all robots are watched. */
   constructor(swarm: Swarm, undisturbed: boolean) {
     this.swarm = swarm;
     this.watched = () => undisturbed;
   }
 
-  /** Once, and from then on at each request. */
+  /** These robots must be served once, and then at every request. */
   onSettle(core: readonly Host[]): void {
     this.onHeal(core);
     this.watched = (host) => core.includes(host);
@@ -67,13 +68,13 @@ export class EverybodyServed implements Check {
     this.done = this.unserved.size === 0;
   }
 
-  /** Where corridors lead to the pad, who is admitted may still wait for these. */
+  /** With corridors, an admitted robot may still be waiting for them. */
   private isServed(event: TraceEvent): boolean {
     if (!this.swarm.options.corridors) return event.event === 'enter';
     return event.event === 'body' && event.phase === 'charging';
   }
 
-  /** Whoever was taken out of the swarm is not served any more. */
+  /** A robot that was removed from the roster need not be served. */
   private forget(name: string): void {
     for (const host of this.unserved)
       if (host.name === name && !this.swarm.members.robots.includes(host))
@@ -81,7 +82,7 @@ export class EverybodyServed implements Check {
     this.done = this.unserved.size === 0;
   }
 
-  /** Its battery is empty: what it asked for is over. */
+  /** A request ends with its process, for example when the battery is empty. */
   onDown(host: Host): void {
     this.waiting.delete(host);
   }
@@ -97,13 +98,13 @@ export class EverybodyServed implements Check {
     schedule.after(boundMs, () => {
       if (this.waiting.get(host) === sinceMs)
         this.swarm.fail('L1', `${host.name} asked, and was not admitted within ${within}`);
-      // Its battery may have run empty meanwhile; that alone is no excuse.
+      // The robot's battery may have run empty, but some robot must have been admitted.
       else if (entries === this.entries)
         this.swarm.fail('L1', `${host.name} asked, and nobody was admitted within ${within}`);
     });
   }
 
-  /** New faults end what the heal had begun. */
+  /** Cancels all deadlines, because new faults begin. */
   interrupt(): void {
     this.done = true;
     this.unserved.clear();
@@ -113,16 +114,16 @@ export class EverybodyServed implements Check {
 }
 
 const MINUTE_MS = 60_000;
-/** Of a body at its own pace: driving there, charging, and driving off. */
+/** Body time for driving to a pad, charging and driving off. */
 const VISIT_MS = 35 * MINUTE_MS;
-/** A battery that is nearly empty takes so much longer than one at `requestBelow`, at most. */
+/** A nearly empty battery takes at most this many times longer than one at `requestBelow`. */
 const FROM_EMPTY = 2;
-/** Elections in vain, time-outs that have grown, quarantines: in leases. */
+/** Allowance in leases for failed elections, grown timeouts and quarantines. */
 const REPAIR_LEASES = 20;
 
 /**
- * How long it may take at most until everybody was served: the repair, then a visit of each, and of so
- * many more as may overtake a request (L2). `handOverMs`: what each visit takes longer without a leader.
+ * The bound for serving all robots: recovery, then one visit per robot and per allowed overtake
+ * (L2). `handOverMs` is the extra time per visit without a leader.
  */
 export function servedWithinMs({ options }: Swarm, handOverMs = 0): number {
   const { speed, timing, robots, maxOvertakes, bodies } = options;

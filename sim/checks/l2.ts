@@ -1,6 +1,7 @@
 /**
- * L2: no request is overtaken more often than the bound, whatever the urgencies. The count travels in the
- * token's queue, so it is held within one token: a newly minted one knows what its voters had heard.
+ * L2, bounded overtaking: no request is overtaken more than `maxOvertakes` times, whatever the
+ * urgencies. The count travels in the token's queue, so the bound applies per token: a newly minted
+ * token knows only what its voters had heard.
  */
 
 import {
@@ -20,22 +21,24 @@ import type { Check } from './check.ts';
 interface Waiting {
   readonly sinceMs: number;
   overtaken: number;
-  /** The token was passed to it: it waits no more. */
+  /** The token was passed to this robot. */
   served: boolean;
 }
 
 export class BoundedOvertaking implements Check {
   readonly promise = 'L2';
-  /** The most overtakings that were seen. */
+  /** The highest count seen so far. */
   worst = 0;
   private readonly swarm: Swarm;
   private readonly waiting: Map<number, Waiting>[];
   private readonly epochs: number[];
   /** By pad: the newest fence under which a token was passed. */
   private readonly passed: Fence[];
-  /** By pad: whose turn was interrupted by an outage or an intruder, until the next pass or entry. */
+  /**
+   * By pad: the robot whose turn an outage or intruder interrupted, until the next pass or entry.
+   */
   private readonly interrupted: (Host | null)[] = [];
-  /** By member: the boot number that it spoke under last. */
+  /** By member: the boot number of its last frame. */
   private readonly boots: number[] = [];
 
   constructor(swarm: Swarm) {
@@ -62,8 +65,8 @@ export class BoundedOvertaking implements Check {
   }
 
   /**
-   * A request dies with the life that made it; that of the next one is new. A member begins a new life when
-   * its process starts, and when it goes on beyond a boot number that others know (join.ts).
+   * A request ends with the incarnation that made it. A new incarnation begins when the process
+   * starts, and when it skips past a boot number that peers already know (src/protocol/join.ts).
    */
   onStart(host: Host): void {
     for (const waiting of this.waiting) waiting.delete(host.index);
@@ -77,9 +80,9 @@ export class BoundedOvertaking implements Check {
     if (message.kind === 'token') this.forgetFormerLives(message);
   }
 
-  /** Whoever passes a token may not have heard of a robot's new life: what the old one asked for is over. */
+  /** Drops requests of earlier incarnations, which the token's sender may still have queued. */
   private forgetFormerLives({ pad, queue, fence }: TokenPass): void {
-    // A copy that comes later, from whoever carries it on, says nothing of lives that have begun since.
+    // A forwarded copy says nothing about incarnations that began after the original.
     if (compareFences(fence, this.passed[pad]!) <= 0) return;
     this.passed[pad] = fence;
     for (const { robot, life } of queue) {
@@ -97,7 +100,7 @@ export class BoundedOvertaking implements Check {
           served: false,
         });
     waiting.get(to)!.served = true;
-    // Whoever is in the queue no more has given up, or was served by a token that got lost.
+    // A robot that left the queue has given up, or was served by a token that got lost.
     for (const robot of waiting.keys())
       if (robot !== to && !queue.includes(robot)) waiting.delete(robot);
   }

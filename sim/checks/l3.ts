@@ -1,7 +1,7 @@
 /**
- * L3: after crashes of leader, holder or both, admissions resume within a bound that follows from the
- * timing profile. After a heal it is the sum of all that may have to be waited for, one after the other.
- * While somebody is on the pad and renews, there is nothing to resume: the time runs from the last renewal.
+ * L3, resumption: after the leader, the holder or both crash, admissions resume within a bound
+ * derived from the timing profile. After a heal, the bound is the sum of all possible waits. While
+ * a docked robot renews its lease, the time counts from the last renewal.
  */
 import {
   dockedLeaseOf,
@@ -20,7 +20,7 @@ import { repeatGapMs } from './role-pauses.ts';
 
 export class Resumption implements Check {
   readonly promise = 'L3';
-  /** The longest that a heal was followed by no admission. */
+  /** The longest time from a heal to the next admission. */
   worstMs = 0;
   private readonly swarm: Swarm;
   private sinceMs: number | null = null;
@@ -35,7 +35,7 @@ export class Resumption implements Check {
     if (core.length > 0) this.await();
   }
 
-  /** With faults that stay it takes longer (free-pads.ts). */
+  /** Lasting faults have a longer bound (sim/checks/free-pads.ts). */
   onSettle(): void {
     this.interrupt();
   }
@@ -48,7 +48,7 @@ export class Resumption implements Check {
     this.sinceMs = null;
   }
 
-  /** An admission must come from now on. */
+  /** Starts the deadline for the next admission. */
   private await(): void {
     const { schedule, options } = this.swarm;
     const sinceMs = schedule.nowMs;
@@ -65,15 +65,16 @@ export class Resumption implements Check {
   }
 }
 
-/** Extra intervals that wrong suspicions may have taught a detector (src/protocol/detector.ts). */
+/** Extra intervals that false suspicions can add to a timeout (src/protocol/detector.ts). */
 const MAX_PATIENCE = 6;
-/** Beats to which failed elections back off (src/protocol/election.ts). */
+/** Maximum back-off after failed elections, in beats (src/protocol/election.ts). */
 const BACK_OFF_BEATS = 16;
 
 /**
- * docs/protocol.md, "Recovery (L3)", with each part at its largest: the rest of a lease, and a quarantine for a docked one;
- * a silent leader and then a silent holder, both watched with all the patience that there is; a back-off
- * and two elections; the wait for members that reconnect; and three visits of frames.
+ * docs/protocol.md, "Recovery (L3)", with every term at its maximum: the rest of a lease and the
+ * quarantine for a docked lease; detection of a silent leader and then a silent holder, both with
+ * the longest timeout; a back-off and two elections; the wait for reconnecting members; and three
+ * exchanges of frames.
  */
 export function resumesWithinMs(timing: Timing, robots: number): number {
   const { beatMs, idleFactor, slotMs, leaseMs, drift } = timing;
@@ -88,7 +89,7 @@ export function resumesWithinMs(timing: Timing, robots: number): number {
   );
 }
 
-/** What each hand-over may take longer where some of the robots get a token only from a controller. */
+/** Extra time per hand-over if some robots can get a token only from a controller. */
 export function controllerDelayMs(swarm: Swarm, core: readonly Host[]): number {
   const { timing } = swarm.options;
   const answersMs = memberCount(swarm.roster) * timing.staggerMs;

@@ -2,38 +2,38 @@
  * L4: charges finish. No outage that the docked lease covers interrupts a charge; a robot whose lease
  * was not renewed asks again; and once faults stop, no robot is interrupted three times in a row.
  */
+
 import { dockedLeaseOf, renewAfterMs } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { reconnectMs } from '../faults/site.ts';
 import type { Host } from '../world/host.ts';
-import type { FaultNote } from '../world/observer.ts';
-import type { Interruption } from '../world/outcomes.ts';
+import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
 const MAX_INTERRUPTIONS = 3;
-/** Events that never disturb a docked robot, and those that do not where its pad has a controller. */
+/** Events that never disturb a docked robot, and those that do not if its pad has a controller. */
 const HARMLESS = ['heal', 'settle', 'back-up', 'lead', 'remove-sensor'];
 const HARMLESS_WITH_CONTROLLER = ['pad-coverage', 'switch-off', 'travel'];
 
 export class ChargesFinish implements Check {
   readonly promise = 'L4';
   private readonly swarm: Swarm;
-  /** Whose charges have to finish: no fault keeps them from it. */
+  /** Whether this robot's charges must finish, because no fault prevents it. */
   private watched: (host: Host) => boolean;
   private readonly streaks = new Map<Host, number>();
-  /** Since the last heal, only faults have come that a docked robot rides out. */
+  /** All faults since the last heal are ones that a docked robot rides out. */
   private isCovered: boolean;
   private readonly faultsAreNoted: boolean;
   /** When docked robots will have renewed after the last outage. */
   private recoveredAtMs = 0;
   private readonly dockedAtMs = new Map<Host, number>();
-  /** Robots that have had the time to get their docked lease while that was so. */
+  /** Robots that have had time to get their docked lease while `isCovered`. */
   private readonly covered = new Set<Host>();
-  /** Robots that have to ask again within the present step. */
+  /** Robots that must request a pad again within the current step. */
   private readonly resuming = new Set<Host>();
 
-  /** `undisturbed`: no fault ever comes, so all are watched. */
+  /** `undisturbed`: the run has no faults, so all robots are watched. */
   constructor(swarm: Swarm, undisturbed: boolean, faultsAreNoted: boolean) {
     this.swarm = swarm;
     this.faultsAreNoted = faultsAreNoted;

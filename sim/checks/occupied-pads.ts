@@ -1,8 +1,8 @@
 /**
  * S8: no robot drives to a pad that is known to be occupied.
  *
- * A pad is known to be occupied when a robot really stands on it, has reported so to its running
- * process, and a frame about it has had the time to arrive. S1 checks what a contact sensor knows.
+ * A pad is known to be occupied when a robot is really on it, the body has reported this to its
+ * running process, and a frame about it has had time to arrive. S1 covers contact sensors.
  */
 import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
 import { isImperfection } from '../faults/faults.ts';
@@ -20,18 +20,18 @@ const LOCAL_FAULTS = ['lose-gauge', 'miss-dock', 'remove-sensor', 'break-pad', '
 const JOIN_BEATS = 3;
 /** A lost announcement is repeated when the next frame of the approaching robot shows the loss. */
 const REPEAT_LEASES = 2;
-/** A robot takes a `docked` within this share of `settleMs` after `away` for a bounce of its signal. */
+/** A robot treats `docked` within this share of `settleMs` after `away` as signal bounce. */
 const BOUNCE_SHARE = 1 / 6;
 
 export class OccupiedPads implements Check {
   readonly promise = 'S8';
   private readonly swarm: Swarm;
-  /** By robot: since when its process knows that it stands on a pad. */
+  /** By robot: since when its process has known that it is on a pad. */
   private readonly dockedAtMs = new Map<Host, number>();
   private readonly commands = new Map<Host, BodyCommand>();
-  /** By robot: the pad that it was sent to, until it gets another command than one call-off. */
+  /** By robot: the pad that it was sent to. Survives one call-off, but no other command. */
   private readonly expected = new Map<Host, number>();
-  /** By robot: the pad that it was last at, and when it got away from it. */
+  /** By robot: the pad that it was last on, and when it left. */
   private readonly lastPads = new Map<Host, { readonly pad: number; awayAtMs: number | null }>();
   /** By robot: until when its dock signal may make it believe that it has arrived. */
   private readonly misledUntilMs = new Map<Host, number>();
@@ -79,30 +79,37 @@ export class OccupiedPads implements Check {
 
   onReport(host: Host, { place, pad }: BodyReport): void {
     const body = robotBodyOf(host)!;
-    const assumed = this.padJustLeft(host, body) ?? this.expected.get(host);
+    // Read before recording: a new docking replaces the pad that was just left.
+    const assumed = this.padJustLeft(host) ?? this.expected.get(host);
+    this.recordLastPad(host, body);
     if (body.onPad === null) {
       this.dockedAtMs.delete(host);
       this.noteFalseDocking(host, place === 'docked');
     } else this.misledUntilMs.delete(host);
     if (body.onPad === null || place !== 'docked' || this.dockedAtMs.has(host)) return;
-    // A robot that cannot name its pad has to assume the one that it was sent to or has just left, for this whole stay.
+    // A robot that cannot identify its pad assumes, for the whole stay, the one that it was sent to
+    // or has just left.
     const isMistaken = pad === undefined && (assumed ?? body.onPad) !== body.onPad;
     this.dockedAtMs.set(host, isMistaken ? Number.POSITIVE_INFINITY : this.swarm.schedule.nowMs);
     this.swarm.schedule.after(this.deliveryMs, () => this.judgeAll());
   }
 
-  /** Notes where the body is, and returns the pad that it left too recently to be sure of it. */
-  private padJustLeft(host: Host, { onPad, place }: RobotBody): number | undefined {
-    const { schedule, options } = this.swarm;
+  private recordLastPad(host: Host, { onPad, place }: RobotBody): void {
     const last = this.lastPads.get(host);
     if (onPad !== null) this.lastPads.set(host, { pad: onPad, awayAtMs: null });
-    else if (last && place === 'away') last.awayAtMs ??= schedule.nowMs;
+    else if (last && place === 'away') last.awayAtMs ??= this.swarm.schedule.nowMs;
+  }
+
+  /** The pad that the body left so recently that a new `docked` looks like signal bounce. */
+  private padJustLeft(host: Host): number | undefined {
+    const { schedule, options } = this.swarm;
+    const last = this.lastPads.get(host);
     if (!last || last.awayAtMs === null) return undefined;
     const isRecent = schedule.nowMs - last.awayAtMs < BOUNCE_SHARE * options.charging.settleMs!;
     return isRecent ? last.pad : undefined;
   }
 
-  /** A robot that believes to have arrived has no approach to call off, until it knows better. */
+  /** A robot that wrongly believes that it has arrived has no approach to call off. */
   private noteFalseDocking(host: Host, isDocked: boolean): void {
     const { schedule, options } = this.swarm;
     if (isDocked) this.misledUntilMs.set(host, Number.POSITIVE_INFINITY);
@@ -110,7 +117,7 @@ export class OccupiedPads implements Check {
       this.misledUntilMs.set(host, schedule.nowMs + options.charging.settleMs! / 2);
   }
 
-  /** The robot's own frame, and the answer of an acceptor. */
+  /** Time for the robot's frame and an acceptor's answer. */
   private get deliveryMs(): number {
     const { swarm } = this;
     return swarm.options.timing.beatMs + longestStallMs(swarm);

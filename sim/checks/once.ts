@@ -1,8 +1,9 @@
 /**
- * A member takes each frame once in its life: what was recorded, or came doubled, has had its effect (S4 for
- * frames, protocol.md section 1; wire.md's replay guard). HELLO and WELCOME carry nonces instead.
+ * S4 for frames: an incarnation accepts each frame at most once, so replays and duplicates have no
+ * effect (protocol.md section 1, and the replay guard in wire.md). HELLO and WELCOME use nonces
+ * instead.
  *
- * Watched only where frames can come twice: it costs something at every frame that is heard.
+ * Enabled only if frames can repeat, because it adds work to every delivery.
  */
 import { frameName } from '../../src/runtime/frame-name.ts';
 import type { Frame } from '../../src/wire/frame.ts';
@@ -10,10 +11,10 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
-/** Frames that one member is known to have taken, at least: the newest. */
+/** The check remembers at least this many of each member's newest frames. */
 const KEPT = 8192;
 
-/** Sequence numbers of frames, by the source and the boot that they are of. */
+/** Sequence numbers of frames, by source and boot. */
 class Frames {
   count = 0;
   private readonly sequences = new Map<number, Set<number>>();
@@ -22,7 +23,7 @@ class Frames {
     return this.sequences.get((source << 16) | boot)?.has(sequence) ?? false;
   }
 
-  /** False when it was there already. */
+  /** Returns false if the frame was already in the set. */
   add({ source, boot, sequence }: Frame): boolean {
     const life = (source << 16) | boot;
     let known = this.sequences.get(life);
@@ -39,7 +40,7 @@ class Frames {
 export class TakenOnce implements Check {
   readonly promise = 'S4';
   private readonly swarm: Swarm;
-  /** By member: two generations, the older of which is forgotten when the newer is full. */
+  /** By member: two generations. The older one is dropped when the newer one is full. */
   private readonly taken = new Map<Host, readonly [newer: Frames, older: Frames]>();
 
   constructor(swarm: Swarm) {
@@ -57,7 +58,7 @@ export class TakenOnce implements Check {
     if (newer.count >= KEPT) this.taken.set(host, [new Frames(), newer]);
   }
 
-  /** The next life knows nothing of it: there the proof of life keeps recordings out. */
+  /** The next incarnation starts afresh, and relies on the proof of life to reject replays. */
   onDown(host: Host): void {
     this.taken.delete(host);
   }

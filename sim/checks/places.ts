@@ -1,6 +1,6 @@
 /**
- * S5 where robots draw their places: whoever speaks at a place does so from the disk that got it. So no two disks ever vote
- * at one place, whatever the epoch.
+ * S5 for identical robots: every frame from a slot comes from the disk that the slot was granted
+ * to. Two disks therefore never vote from one slot, in any epoch.
  */
 import type { Message } from '../../src/protocol/index.ts';
 import type { Frame } from '../../src/wire/frame.ts';
@@ -11,7 +11,7 @@ import type { Check } from './check.ts';
 export class OneDiskAPlace implements Check {
   readonly promise = 'S5';
   private readonly swarm: Swarm;
-  /** By place: who spoke there first, and from which disk. */
+  /** By slot: the first host that sent from it, and that host's disk. */
   private readonly owners = new Map<number, { readonly name: string; readonly disk: number }>();
 
   constructor(swarm: Swarm) {

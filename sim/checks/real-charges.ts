@@ -16,7 +16,7 @@ import { controllerDelayMs } from './l3.ts';
 import { afterPauses } from './role-pauses.ts';
 import { isQuick } from './s1.ts';
 
-/** Visits in a row that the robot calls done although they left its battery low. */
+/** Consecutive visits that a robot reports as done although its battery is still low. */
 const MAX_HOPS = 4;
 
 export class RealCharges implements Check {
@@ -24,9 +24,9 @@ export class RealCharges implements Check {
   private readonly swarm: Swarm;
   private uncharged = new Set<Host>();
   private readonly hops = new Map<Host, number>();
-  /** By robot: since when it reports a pause. */
+  /** By robot: since when it has been reporting a pause. */
   private readonly pausedAtMs = new Map<Host, number>();
-  /** Robots whose gauge has misread since their turn began, so that they may believe to be full. */
+  /** Robots whose gauge has misread during this turn, so that they may believe they are full. */
   private readonly misled = new Set<Host>();
   /** Robots that set off during a reported pause, before their charge was complete. */
   private readonly leftPaused = new Set<Host>();
@@ -36,12 +36,12 @@ export class RealCharges implements Check {
     this.swarm = swarm;
   }
 
-  /** Everybody has been charged since the last heal. */
+  /** Every servable robot has been charged since the last heal. */
   get done(): boolean {
     return this.uncharged.size === 0;
   }
 
-  /** New faults end what the heal had begun. */
+  /** Cancels the deadline, because new faults begin. */
   interrupt(): void {
     this.uncharged.clear();
   }
@@ -101,7 +101,7 @@ export class RealCharges implements Check {
     if (event.reason === 'done') this.judgeDone(host, wasPaused);
   }
 
-  /** A robot also enters `leaving` after a fault or a call-off, which is no decision about its charge. */
+  /** A robot also enters `leaving` after a fault or a call-off, which does not count. */
   private notePhase(host: Host, phase: string): void {
     const wasCharging = this.charging.delete(host);
     if (phase === 'charging') this.charging.add(host);

@@ -1,4 +1,4 @@
-/** What was seen under the newest keys: enough to notice a repetition, and bounded however long a run is. */
+/** A map of the newest keys only: enough to detect repetitions, with bounded memory. */
 const KEPT = 4096;
 
 export class Recent<T> {

@@ -1,7 +1,7 @@
 /**
- * Two waits of a robot's role are in real time, however fast its body lives: the pause before it
- * retries a pad, and a first charge that its gauge cannot show. Defects start them, and a heal does
- * not end them. So the bounds of L1 and L6 count from their end.
+ * Two waits of the robot role run in real time, however fast the body is: the pause before retrying
+ * a pad, and a first charge that the gauge cannot show. Defects start them and a heal does not end
+ * them, so the bounds of L1 and L6 count from their end.
  */
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -9,20 +9,20 @@ import type { Swarm } from '../world/swarm.ts';
 
 /** Neither wait is longer than this. */
 const MAX_WAIT_MS = 30 * 60_000;
-/** A robot that needs a pad asks within this time, unless it pauses. */
+/** A robot that needs a pad requests one within this time, unless it is pausing. */
 const POLL_BEATS = 10;
 
 /** The longest gap between two commands to leave (docs/run/supervision.md). */
 const MAX_REPEAT_MS = 60_000;
 
-/** How long a robot that has refused to leave may block the pads before it is told again. */
+/** How long a robot that has refused to leave may block a pad until the command is repeated. */
 export function repeatGapMs({ options, robots }: Swarm): number {
   const hasRefused = (host: Host): boolean =>
     host.role?.describe().phase === 'leaving' && robotBodyOf(host)?.place === 'docked';
   return options.imperfectBodies && robots.some(hasRefused) ? MAX_REPEAT_MS : 0;
 }
 
-/** Calls `judge` once `boundMs` have passed since now, and since the end of the waits that are pending now. */
+/** Calls `judge` after `boundMs`, counted from the end of any pending waits. */
 export function afterPauses(swarm: Swarm, boundMs: number, judge: () => void): void {
   const { schedule, options } = swarm;
   if (!options.imperfectBodies) {
@@ -44,7 +44,7 @@ export function afterPauses(swarm: Swarm, boundMs: number, judge: () => void): v
   schedule.after(pollMs, poll);
 }
 
-/** It needs a pad and does not ask, or it stays on one with a full battery. */
+/** The robot needs a pad but does not request one, or stays on a pad with a full battery. */
 function isWaitingOut({ options: { charging } }: Swarm, host: Host): boolean {
   const percent = robotBodyOf(host)?.batteryPercent ?? null;
   const phase = host.role?.describe().phase;

@@ -1,7 +1,9 @@
 /**
- * S1, mutual exclusion: at no instant do two robots believe that they may occupy the same pad. Nor does
- * one come onto a pad while another body stands on it whose process could have known better, or whose
- * contacts the pad's controller feels; nor does a restart free a pad that its robot still stands on.
+ * S1, mutual exclusion: at no instant do two robots believe that they may occupy the same pad.
+ *
+ * In addition, no robot is admitted while another body is on the pad, provided that the other
+ * robot's process is in control or the pad's sensor detects it. A restart does not free a pad that
+ * its robot is still on.
  */
 import { type Fence, isSame } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -14,11 +16,11 @@ interface Belief {
   readonly host: Host;
   readonly life: number;
   readonly fence: Fence;
-  /** Local time of its robot: its clock may yet change. */
+  /** On the robot's local clock, whose rate may still change. */
   readonly untilLocalMs: number;
 }
 
-/** A process that has just started or thawed needs so long to drive its body off, beside undocking. */
+/** Reaction time after a start or resume, in addition to undocking. */
 const REACTION_MS = 100;
 
 export class MutualExclusion implements Check {
@@ -59,7 +61,7 @@ export class MutualExclusion implements Check {
 
   onThaw(host: Host): void {
     const pad = host.body?.onPad;
-    // Behind a corridor it stays where it is until it has that: nobody can come beside it.
+    // Behind a corridor the robot waits on the pad until it has the corridor. No robot can join it.
     if (pad == null || this.swarm.options.corridors) return;
     const { life, awakeSinceMs } = host;
     this.swarm.schedule.after(graceMs(host), () => {
@@ -73,7 +75,7 @@ export class MutualExclusion implements Check {
     });
   }
 
-  /** Who believes now that it may be on the pad. */
+  /** The robots that currently believe that they may be on the pad. */
   occupants(pad: number): Host[] {
     return [...this.beliefs[pad]!.values()].filter(isHeld).map((belief) => belief.host);
   }
@@ -87,12 +89,12 @@ export class MutualExclusion implements Check {
     }
   }
 
-  /** A controller that acts at once knows what stands on its contacts. */
+  /** A responsive controller knows whether its contacts are occupied. */
   private lookAtContacts(acceptor: Host, pad: number, robot: number): void {
     if (acceptor.isRobot || !isQuick(acceptor) || this.swarm.sensorless.has(acceptor.index)) return;
     if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
     const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
-    // A robot that has docked without a turn may get it where it stands.
+    // A robot that has docked without a turn may be admitted where it is.
     if (other && !(other.index === robot && isOutOfControl(other)))
       this.swarm.fail(
         'S1',
@@ -100,7 +102,7 @@ export class MutualExclusion implements Check {
       );
   }
 
-  /** The lease of a former life may end early only when its body is off the pad. */
+  /** The lease of an earlier incarnation may end early only if its body is off the pad. */
   private lookAtRestarted(acceptor: Host, pad: number, robot: number, fence: Fence): void {
     const host = this.swarm.memberAt(robot);
     const last = this.entered.get(robot);
@@ -112,17 +114,17 @@ export class MutualExclusion implements Check {
   }
 }
 
-/** Awake, and not so slow that nothing can be expected of it. */
+/** The process is awake and has no backlog. */
 export function isQuick(host: Host): boolean {
   return host.awake && !host.behind;
 }
 
-/** Its body is on or near a pad against the will of its process. S8 says what holds then. */
+/** The body is on or near a pad against its process's commands. S8 applies instead. */
 export function isOutOfControl(host: Host): boolean {
   return robotBodyOf(host)?.isOutOfControl ?? false;
 }
 
-/** How long a body may stand on the pad after its process has started or thawed. */
+/** How long a body may stay on the pad after its process has started or thawed. */
 function graceMs({ body, clock }: Host): number {
   return ((body?.undockMs ?? 0) + REACTION_MS) / clock.rate;
 }

@@ -1,6 +1,7 @@
 /**
- * S2: an epoch has at most one leader. For each pad it has at most one token of that leader, and one of each
- * disk of the pad's controller. A token that was doubled shows when two robots act under the same fence: each pass and each entry takes a new one.
+ * S2, epoch uniqueness: an epoch has at most one leader. Per pad, it has at most one token from
+ * that leader and one from each disk of the pad's controller. Every pass and entry takes a new
+ * fence, so a duplicated token shows as two robots using the same fence.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { type Fence, isControllerFence, isSame, type Message } from '../../src/protocol/index.ts';
@@ -18,9 +19,9 @@ export class OneOfAnEpoch implements Check {
   private readonly swarm: Swarm;
   private readonly leaders = new Recent<Host>();
   private readonly mints = new Recent<Host>();
-  /** By controller: the last token that it has sent, and how many disks it had lost by then. */
+  /** By controller: the last token that it sent, and how many disks it had lost by then. */
   private readonly issued = new Map<Host, { readonly fence: Fence; readonly lostDisks: number }>();
-  /** By fence: who has asked or passed with it, and how. */
+  /** By fence: the member that first used it, and in which message. */
   private readonly users = new Recent<{ readonly host: Host; readonly message: Message }>();
 
   constructor(swarm: Swarm) {
@@ -48,7 +49,7 @@ export class OneOfAnEpoch implements Check {
     this.mints.set(key, host);
   }
 
-  /** A controller's token exists once it is sent: a crash may come before its save. */
+  /** A controller's token counts only once it is sent, because a crash may prevent its save. */
   private noteIssued(host: Host, fence: Fence): void {
     const { lostDisks } = host;
     const before = this.issued.get(host);
@@ -64,7 +65,7 @@ export class OneOfAnEpoch implements Check {
     if (!host.isRobot) this.noteIssued(host, fence);
     const key = (fence.epoch * COUNTERS + fence.counter) * this.swarm.roster.pads.length + pad;
     const before = this.users.get(key);
-    // Others may carry a TOKEN on, word for word: that uses nothing.
+    // Forwarding an unchanged TOKEN does not use its fence.
     if (before?.host === host || (before && isDeepStrictEqual(before.message, message))) return;
     if (before)
       this.swarm.fail('S2', `${before.host.name} and ${host.name} both use fence ${show(fence)}`);

@@ -1,6 +1,6 @@
 /**
- * S3: the fences that an acceptor admits strictly increase, across its own restarts too: so whatever it has
- * told others it admitted is on its disk when it starts again.
+ * S3, monotonic fences: the fences that an acceptor admits strictly increase, even across its
+ * restarts. Every admission that it has announced must therefore be on disk when it restarts.
  */
 
 import {
@@ -18,9 +18,9 @@ import { type Check, show } from './check.ts';
 import { FenceOrder } from './fence-order.ts';
 
 interface Admitted {
-  /** Admitted in the present life. */
+  /** The last admission of the current incarnation. */
   latest: Fence | null;
-  /** Heard by others: no restart may go back behind it. */
+  /** The last announced admission, which no restart may forget. */
   heard: Fence | null;
 }
 
@@ -45,7 +45,8 @@ export class RisingFences implements Check {
           this.swarm.fail('S3', `${host.name} admits ${show(event.fence)} after ${show(last)}`);
       known.latest = event.fence;
     }
-    // A robot on a passive pad hears its own admission when that is on disk; it may have been let in by enough others before.
+    // On a passive pad, a robot's own admission counts once it is on disk. The other robots may
+    // have formed a quorum before that.
     if (
       event.event === 'enter' &&
       compareFences(ceilingOf(host.disk.stored(this.swarm.crypto), event.pad), event.fence) >= 0
@@ -56,7 +57,7 @@ export class RisingFences implements Check {
   onSay(host: Host, message: Message): void {
     if (message.kind === 'admit') this.hear(host, message.pad, message.fence);
     if (message.kind !== 'change' || !message.made || !('disk' in message.change)) return;
-    // Its disk is not that of which anything was heard (S5).
+    // The member has a new disk, to which its earlier admissions do not apply (S5).
     const newcomer = this.swarm.hosts[message.change.place];
     if (newcomer)
       for (const pad of this.swarm.roster.pads.keys()) this.of(newcomer, pad).heard = null;
@@ -76,7 +77,7 @@ export class RisingFences implements Check {
     });
   }
 
-  /** What nobody has heard is no promise: the power may fail before it is on disk. */
+  /** An admission that was never announced may be lost with the power. */
   onDown(host: Host): void {
     this.swarm.roster.pads.forEach((_, pad) => {
       this.of(host, pad).latest = null;

@@ -1,8 +1,8 @@
 /**
- * S4: a frame of an older epoch changes nothing that a newer epoch has settled. What can be seen of it: no
- * robot enters a pad with a fence that is not above that of the last entry; and nobody who has spoken of a
- * newer token goes back to an older one, be it to hold it, pass it on, ask with it, or admit it. Only a docked
- * robot goes on renewing the lease that it has.
+ * S4: a frame of an older epoch changes nothing that a newer epoch has settled. Two consequences
+ * are checked. Each entry to a pad has a higher fence than the previous one. A member that has
+ * mentioned a newer token never holds, passes, uses or admits an older one, except to renew a
+ * docked lease.
  */
 import {
   compareFences,
@@ -16,7 +16,7 @@ import type { Swarm } from '../world/swarm.ts';
 import { type Check, show } from './check.ts';
 import { FenceOrder } from './fence-order.ts';
 
-/** The newest token epochs that one member has spoken of in this life, as a robot and as an acceptor. */
+/** The newest token epochs that an incarnation has mentioned, as a robot and as an acceptor. */
 interface Spoken {
   token: number;
   admission: number;
@@ -77,7 +77,10 @@ export class SettledEpochs implements Check {
     );
   }
 
-  /** An answer that waits for the disk leaves later than what is said meanwhile: hence two of a kind. */
+  /**
+   * The roles are tracked separately, because later frames can overtake an answer that is being
+   * saved.
+   */
   private speak(
     host: Host,
     { kind, pad, fence }: Extract<Message, { kind: 'token' | 'hold' | 'enter' | 'admit' }>,

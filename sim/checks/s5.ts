@@ -1,9 +1,10 @@
 /**
- * S5: a member that restarts remembers its promises, so it votes once in an epoch, and never speaks in two
- * lives under one boot number; one whose disk was lost votes and admits no more.
+ * S5, durable votes: a restarted member remembers its votes and admissions. It votes once per epoch
+ * and never reuses a boot number. A member that has lost its disk neither votes nor admits.
  *
- * A disk that was lost before its member had joined held no promise: on a slow radio joining takes seconds,
- * and whoever loses its disk in them is a new member afterwards, as the protocol means it (docs/protocol.md, "Starting again").
+ * A disk that is lost before its member has joined held no votes. Joining takes seconds on a slow
+ * radio, and a member that loses its disk meanwhile is a new member afterwards (docs/protocol.md,
+ * "Starting again").
  */
 import type { Message, MessageKind } from '../../src/protocol/index.ts';
 import type { Frame } from '../../src/wire/frame.ts';
@@ -12,23 +13,23 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { Recent } from './recent.ts';
 
-/** What a robot says that binds its disk. */
+/** Messages that commit a robot to what is on its disk. */
 const PROMISES: ReadonlySet<MessageKind> = new Set(['admit', 'vote', 'claim']);
 
-/** Of one member, that are told apart. */
+/** How many disks of one member the check distinguishes. */
 const MOST_DISKS = 64;
 
 export class KeptPromises implements Check {
   readonly promise = 'S5';
   private readonly swarm: Swarm;
-  /** Who has voted or admitted with the disk that it began with. */
+  /** Members that have voted or admitted with their original disk. */
   private readonly bound = new Set<number>();
-  /** Who has gone on under a higher boot number, and with which disk: a restored member knows by then what it is. */
+  /** By member: `lostDisks` when it last raised its boot number, and so learned of a restore. */
   private readonly told = new Map<Host, number>();
   private readonly ballots = new Recent<number>();
-  /** By member: the numbers of the disks that it has voted with. */
+  /** By member: the ids of the disks that it has voted with. */
   private readonly disks: number[][] = [];
-  /** By member: the boot number and the life that it spoke in last. */
+  /** By member: the boot number and incarnation of its last frame. */
   private readonly boots: { readonly boot: number; readonly life: number }[] = [];
 
   constructor(swarm: Swarm) {
@@ -56,14 +57,16 @@ export class KeptPromises implements Check {
     this.ballots.set(key, choice);
   }
 
-  /** A change that it has agreed to makes it a member with the disk that it has now. */
+  /** Whether the host has agreed to a roster change that accepts its current disk. */
   private isTakenIn(host: Host): boolean {
     const durable = host.disk.stored(this.swarm.crypto);
     const change = durable?.agreed?.change;
     return change?.place === host.index && 'disk' in change && change.disk === durable!.disk;
   }
 
-  /** Which of its disks it votes with: a new one has promised nothing, and is counted apart from the old one (`isQuorum`). */
+  /**
+   * Index of the host's current disk. A new disk has no votes and counts separately (`isQuorum`).
+   */
   private diskOf(host: Host): number {
     const disk = host.disk.stored(this.swarm.crypto)?.disk ?? 0;
     const known = this.disks[host.index] ?? [];

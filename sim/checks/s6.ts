@@ -1,7 +1,9 @@
 /**
- * S6: a pad's controller gives power only under a live lease and not beyond its end; one that knows that the pad is not
- * safe to use gives none, and admits nobody. Watched at the commands themselves, since the relay obeys them even when
- * the process that gave them is dead. The one exception is an operator's command to wake a flat robot.
+ * S6: a pad's controller supplies power only under a live lease, and not beyond its end. A
+ * controller that knows its pad to be unsafe supplies none and admits no robot. The exception is an
+ * operator's command to wake a robot with an empty battery.
+ *
+ * The check watches the commands, because the relay obeys them even after the process has died.
  */
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
 import type { Verb } from '../../src/roles/orders.ts';
@@ -11,17 +13,17 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
-/** What one controller knows and has said in this life. */
+/** What the current incarnation of a controller knows and has commanded. */
 interface Known {
   leased: boolean;
-  /** By its own clock: until when an operator has allowed power without a lease. */
+  /** On the controller's clock: until when an operator has allowed power without a lease. */
   wakeUntilMs: number;
   fault: string | null;
   /** By the controller's own clock; null while power is off. */
   untilMs: number | null;
 }
 
-/** Sums of leases and times round. */
+/** Tolerance for rounding in sums of leases and times. */
 const ROUNDING_MS = 1e-3;
 
 export class PowerUnderLease implements Check {
@@ -81,7 +83,7 @@ export class PowerUnderLease implements Check {
     this.known.delete(host);
   }
 
-  /** All outputs of a step are carried out at one instant: what is wrong after that, is wrong. */
+  /** Checks a condition after the current step, whose outputs all happen at one instant. */
   private soon(host: Host, what: string, isWrong: (known: Known) => boolean): void {
     const known = this.of(host);
     this.swarm.schedule.after(0, () => {

@@ -1,7 +1,8 @@
 /**
- * S7: the roster changes one step at a time. All who go by a version go by the same one; it was made when a majority
- * of the robots before it and one of those after it had agreed on disk; and who does not know of it leads nobody
- * afterwards, nor comes onto a pad that robots guard once there is a later one.
+ * S7: the roster changes one step at a time, and all members agree on each version. A version is
+ * committed only when majorities of both the old and the new roster have saved their agreement. A
+ * member that has missed a version leads no later epoch. Once there is a further version, it enters
+ * no passive pad either.
  */
 import {
   type MemberIndex,
@@ -19,11 +20,11 @@ import type { Check } from './check.ts';
 export class OneChangeAtATime implements Check {
   readonly promise = 'S7';
   private readonly swarm: Swarm;
-  /** By version: the change, once somebody has said that it was made. */
+  /** By version: the change, once it has been announced as committed. */
   private readonly made: string[] = [];
-  /** By version and change: who has agreed to it. */
+  /** By version and change: the members that have agreed. */
   private readonly agreeing = new Map<string, Set<MemberIndex>>();
-  /** By member: the version that it goes by in this life. */
+  /** By member: the version that its current incarnation uses. */
   private readonly versions = new Map<Host, number>();
 
   constructor(swarm: Swarm) {
@@ -65,7 +66,7 @@ export class OneChangeAtATime implements Check {
       );
   }
 
-  /** All disks are open to the check: whoever says that it agrees has written it down. */
+  /** Reads the agreement from the disk, where it must be before the member announces it. */
   private noteAgreed(host: Host): void {
     const durable = host.disk.stored(this.swarm.crypto);
     if (!durable?.agreed) return;
@@ -91,7 +92,7 @@ export class OneChangeAtATime implements Check {
     }
   }
 
-  /** A later epoch than that of a change has the votes of somebody who agreed to it. */
+  /** Any epoch after that of a change has the vote of a member that agreed to the change. */
   private lookAtLeader(host: Host, epoch: number): void {
     const { versions, version: newest } = this.swarm.members;
     if (epoch <= versions[newest]!.epoch) return;

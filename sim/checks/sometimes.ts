@@ -1,6 +1,6 @@
 /**
- * Rare states that a campaign must have visited, or it has proved little ("sometimes" assertions, as
- * Antithesis and FoundationDB use them). Counted, never judged: the campaign says which were missed.
+ * Counts rare states that a campaign must reach to be meaningful ("sometimes" assertions, as in
+ * Antithesis and FoundationDB). They never fail a run: the campaign reports which were missed.
  */
 import type { Message } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -8,7 +8,7 @@ import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 
-/** The states, each with what it means in plain words. */
+/** The states and their descriptions. */
 export const SOMETIMES = {
   'mint-beside-holder': 'a token was minted while the holder of the old one was alive',
   'stale-refused': 'a pad refused a fence that was too old',
@@ -48,7 +48,7 @@ export const SOMETIMES = {
 export type SometimesName = keyof typeof SOMETIMES;
 export type SometimesCounts = Record<SometimesName, number>;
 
-/** After a thaw a robot's first news are counted as its thaw's for so long. */
+/** A robot's events within this time after a thaw are attributed to the thaw. */
 const THAW_MS = 1000;
 
 export class Sometimes implements Observer {
@@ -56,7 +56,7 @@ export class Sometimes implements Observer {
     Object.keys(SOMETIMES).map((name) => [name, 0]),
   ) as SometimesCounts;
   private readonly swarm: Swarm;
-  /** By pad: who had the token last, and in which of its lives. */
+  /** By pad: the last holder of the token, and its incarnation. */
   private readonly holders: ({ readonly host: Host; readonly life: number } | null)[];
   private readonly minters = new Map<Host, number>();
   private readonly claims = new Map<number, Host>();
@@ -159,7 +159,7 @@ export class Sometimes implements Observer {
     if (reason === 'died') this.count('died-on-pad');
   }
 
-  /** The counts so far, with what members dropped. */
+  /** The counts so far, including dropped frames. */
   total(): SometimesCounts {
     const dropped = (reason: string): number =>
       this.swarm.hosts.reduce((sum, host) => sum + (host.dropped()[reason] ?? 0), 0);

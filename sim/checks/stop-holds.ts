@@ -1,6 +1,6 @@
 /**
- * S9: a robot that must stand still is told `stop`, and nothing else until the cause is gone. The
- * causes are a drive fault, a battery level that is unknown, and a critical one outside a queue.
+ * S9: a robot that must not move gets `stop`, and no other command until the cause is gone. The
+ * causes are a drive fault, an unknown battery level, and a critical level outside a queue.
  */
 import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
@@ -11,7 +11,7 @@ import { waitsForCorridor } from './corridors.ts';
 import { isQuick } from './s1.ts';
 
 interface Knowledge {
-  /** The last command of this life. */
+  /** The last command of this incarnation. */
   command: BodyCommand['do'] | null;
   /** Since when each cause has been reported without a break; null while it is not. */
   faultSinceMs: number | null;
@@ -87,7 +87,7 @@ export class StopHolds implements Check {
     const hasLasted = (sinceMs: number | null, forMs: number): boolean =>
       sinceMs !== null && schedule.nowMs > Math.max(sinceMs, host.awakeSinceMs) + forMs;
     if (hasLasted(known.faultSinceMs, 0)) return 'it has a drive fault';
-    // It has to clear the pad before it parks.
+    // The robot has to clear the pad before it parks.
     if (known.command === 'leave' || waitsForCorridor(this.swarm, host, known.command)) return null;
     const settledMs = SETTLE_MARGIN * options.charging.settleMs!;
     if (hasLasted(known.unknownSinceMs, settledMs)) return 'its battery level is unknown';

@@ -1,14 +1,10 @@
-/**
- * What may happen next in the model, as one integer, and in words. The words have a loose form, too,
- * without numbers that depend on what came before: a shorter path is found by doing the same things
- * again in a world in which not all of the others happened.
- */
-import { type Fence, memberId, type Roster } from '../../src/protocol/index.ts';
-import type { Said } from './locals.ts';
+/** The transitions of the model, each packed into one integer, and the formatting of messages. */
+import { type Fence, type Message, memberId, type Roster } from '../../src/protocol/index.ts';
 
 /**
- * `tick` to `release` happen to a member, `pass` leads to a time. A frame is heard by all others but
- * those of a mask (`deliver`), by all with a double to follow (`double`), or by one alone (`late`).
+ * `tick` to `release` apply to one member, and `pass` advances the time. A frame reaches all other
+ * members except those in a mask (`deliver`), all with a duplicate to follow (`double`), or one
+ * member only (`late`).
  */
 export const ACTION = {
   tick: 0,
@@ -27,12 +23,12 @@ export const ACTION = {
 const KIND_BITS = 4;
 const MASK_BITS = 7;
 
-/** Of a member or a time. */
+/** Packs an action on a member or a time. */
 export function actionOf(kind: number, part: number): number {
   return (part << KIND_BITS) | kind;
 }
 
-/** Of a message, with a mask of members: who misses it, or with `late` who hears it. */
+/** Packs a delivery. `mask` has the members that miss the message or, for `late`, receive it. */
 export function frameAction(kind: number, message: number, mask: number): number {
   return (((message << MASK_BITS) | mask) << KIND_BITS) | kind;
 }
@@ -57,7 +53,7 @@ export function maskOfAction(action: number): number {
 /** Stands for all members but the sender. */
 export const ALL = 7;
 
-/** A frame in flight to `ALL`, or a copy that one member has not heard when the others did. */
+/** Packs a frame in flight to `ALL`, or a copy for one member that missed it. */
 export function copyCode(message: number, to: number): number {
   return (message << 3) | to;
 }
@@ -70,8 +66,8 @@ export function receiverOf(copy: number): number {
   return copy & 7;
 }
 
-/** `TOKEN (1,3) for r2`: what matters of a message. */
-export function messageText(message: Said['message'], roster: Roster): string {
+/** The relevant fields of a message, such as `TOKEN (1,3) for r2`. */
+export function messageText(message: Message, roster: Roster): string {
   const words = [message.kind.toUpperCase()];
   if ('epoch' in message) words.push(`epoch ${message.epoch}`);
   if ('fence' in message) words.push(fenceText(message.fence));
@@ -82,7 +78,7 @@ export function messageText(message: Said['message'], roster: Roster): string {
   return words.join(' ');
 }
 
-export function addresseeOf(message: Said['message']): number | null {
+export function addresseeOf(message: Message): number | null {
   switch (message.kind) {
     case 'token':
       return message.to;

@@ -1,39 +1,38 @@
 /**
- * How far the search goes: budgets for everything that the world may do to the swarm. What is within
- * them happens in every order at every moment.
+ * The bounds of a search: a budget for each kind of fault or input. The search covers every order
+ * and timing within the budgets.
  */
 
 export interface Bounds {
   /** 1 to 6. */
   readonly robots: number;
   readonly guard: 'controller' | 'robots';
-  /** How often a robot asks for the pad, whichever robot it is, 0 to 127. */
+  /** Requests for the pad by all robots together, 0 to 127. */
   readonly requests: number;
-  /** How often a member does not hear what others hear, 0 to 127: it hears it later, or never. */
+  /** Copies that one member misses, 0 to 127. A missed copy arrives later or never. */
   readonly losses: number;
   /** Frames that are heard twice, 0 to 127. */
   readonly duplicates: number;
-  /** Members that crash, 0 to 127. A crashed member starts again with its disk, at any time or never. */
+  /** Crashes, 0 to 127. A crashed member restarts with its disk at any time, or never. */
   readonly crashes: number;
-  /** How often time passes to a deadline that somebody waits for, 0 to 127. */
+  /** How often time advances to a member's deadline, 0 to 127. */
   readonly timeOuts: number;
-  /** How often time passes a deadline of a member that sleeps through it, 0 to 127. */
+  /** How often a member sleeps through one of its deadlines, 0 to 127. */
   readonly freezes: number;
-  /** How often a person takes the pad from whoever has it, 0 to 127. */
+  /** How often an operator releases the pad, 0 to 127. */
   readonly releases: number;
   /** How long a lease lasts, in milliseconds; the leader beats every 300 ms. */
   readonly leaseMs: number;
-  /** With it a robot docks as soon as it is admitted, and asks for a lease of this length. */
+  /** If set, a robot docks as soon as it is admitted, and asks for a lease of this length. */
   readonly dockedLeaseMs?: number;
   /** The search starts where the controller and a leader have each made a token in the same epoch. */
   readonly start?: 'two-tokens';
 }
 
 export const MOST_ROBOTS = 6;
-/** Of every budget. */
+/** The maximum of every budget. */
 export const MOST = 127;
 
-/** What holds for a bound that nothing else is said of. */
 export const DEFAULT_BOUNDS: Bounds = {
   robots: 3,
   guard: 'controller',
@@ -48,7 +47,7 @@ export const DEFAULT_BOUNDS: Bounds = {
   leaseMs: 2410,
 };
 
-/** Places of the budgets in the two integers that hold what is left of them. */
+/** Units of the 7-bit budgets within the two integers that hold what is left of them. */
 export const TIME_OUT = 1;
 export const LOSS = 1 << 7;
 export const DUPLICATE = 1 << 14;
@@ -57,7 +56,7 @@ export const FREEZE = 1;
 export const REQUEST = 1 << 7;
 export const RELEASE = 1 << 14;
 
-/** How much is left of a budget of the first integer (`TIME_OUT` to `CRASH`) or of the second (`FREEZE` to `RELEASE`). */
+/** The rest of a budget: `TIME_OUT` to `CRASH` are in the first word, the others in the second. */
 export function left(word: number, budget: number): number {
   return (word >> (31 - Math.clz32(budget))) & MOST;
 }

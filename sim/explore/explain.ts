@@ -1,6 +1,6 @@
 /**
- * A path in words: what happened at each step, and what the members said because of it. And the other
- * way round: the same things done again in a world where not all of the others happened.
+ * Describes a path through the model as text: each step, and the messages that it caused. Also
+ * labels steps, so that they can be matched in a path from which other steps were removed.
  */
 import { memberId } from '../../src/protocol/index.ts';
 import {
@@ -16,13 +16,13 @@ import {
 } from './actions.ts';
 import { AT, type SwarmModel } from './swarm-model.ts';
 
-/** One thing that may happen in a state. */
+/** One transition out of a state. */
 export interface Choice {
   readonly action: number;
   readonly next: Int32Array;
 }
 
-/** Everything that may happen next, in the order of the model. */
+/** All transitions out of a state, in the model's order. */
 export function choicesIn(model: SwarmModel, state: Int32Array): Choice[] {
   const choices: Choice[] = [];
   model.successors(state, (action, next, length) => {
@@ -41,8 +41,8 @@ export function stepBy(model: SwarmModel, state: Int32Array, action: number): In
 }
 
 /**
- * The path as readable lines, one for each step, the promise that it breaks last.
- * @throws RangeError when the path is not one of this model
+ * One line for each step of the path, followed by the violated guarantee.
+ * @throws RangeError if the path is not valid in this model
  */
 export function explain(model: SwarmModel, path: readonly number[]): string[] {
   const lines: string[] = [];
@@ -57,7 +57,7 @@ export function explain(model: SwarmModel, path: readonly number[]): string[] {
   return promise === null ? lines : [...lines, promise];
 }
 
-/** `deliver TOKEN (1,3) for r2 from r1 to r2, r3`: an action in words. */
+/** Describes an action, such as `deliver TOKEN (1,3) for r2 from r1 to r2, r3`. */
 export function describe(model: SwarmModel, state: Int32Array, action: number): string {
   const kind = kindOf(action);
   if (kind === ACTION.pass) return describePass(model, state, partOf(action));
@@ -99,7 +99,7 @@ function describePass(model: SwarmModel, state: Int32Array, target: number): str
   return `time-out: ${round(atMs - nowMs)} ms pass, until ${waiting.join(', ')}${sleep}`;
 }
 
-/** What is in flight now and was not before. */
+/** Describes the frames that a step has sent. */
 function effect(model: SwarmModel, before: Int32Array, after: Int32Array): string {
   const first = AT.members + model.members;
   const known = [...before.subarray(first)];
@@ -116,8 +116,8 @@ function effect(model: SwarmModel, before: Int32Array, after: Int32Array): strin
 }
 
 /**
- * What an action is about, without numbers that depend on what came before: the same words mean the
- * same thing in another run of the model.
+ * A label for an action, without the numbers that depend on earlier steps. Equal labels mean the
+ * same action in another run of the model.
  */
 export function labelOf(model: SwarmModel, state: Int32Array, action: number): string {
   const kind = kindOf(action);

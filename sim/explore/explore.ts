@@ -1,4 +1,4 @@
-/** Searches rounds one after the other, and gathers what they found. */
+/** Runs one round of the model search and collects its result. */
 import { explain } from './explain.ts';
 import type { Round } from './rounds.ts';
 import { type Progress, search } from './search.ts';
@@ -6,7 +6,7 @@ import { calmSwarm } from './warm-up.ts';
 
 export interface Broken {
   readonly promise: string;
-  /** The shortest path to it, one line a step. */
+  /** The shortest path to the violation, one line per step. */
   readonly path: readonly string[];
 }
 
@@ -23,12 +23,12 @@ export interface Searched {
 }
 
 export interface ExploreOptions {
-  /** Of a round: then it is given up, and is not complete. */
+  /** Per round. A round that reaches this limit is abandoned as incomplete. */
   readonly maxStates: number;
   readonly onProgress?: (round: Round, progress: Progress) => void;
 }
 
-/** Searches one round. The first violation ends it: longer paths say little more. */
+/** Searches one round, up to its first violation: longer paths add little. */
 export function searchRound(round: Round, options: ExploreOptions): Searched {
   const model = calmSwarm(round.bounds);
   const result = search(model, {
@@ -47,7 +47,7 @@ export function searchRound(round: Round, options: ExploreOptions): Searched {
     complete: result.complete || violations.length > 0,
     violations: violations.map(({ promise, path }) => ({
       promise,
-      // The last line is the promise itself.
+      // The last line is the violated guarantee.
       path: explain(model, path).slice(0, path.length),
     })),
   };

@@ -1,7 +1,7 @@
 /**
- * The set of states that were met: 64 bits of each, in one open-addressing table of plain
- * integers. Two states with the same 64 bits would be taken for one: among n states that
- * happens with a chance of about n * n / 2^65 (3e-6 for ten million), as in TLC and SPIN.
+ * The set of visited states, as 64-bit fingerprints in an open-addressing table of integers. As in
+ * TLC and SPIN, two states with the same fingerprint count as one. Among n states that has a
+ * probability of about n * n / 2^65 (3e-6 for ten million).
  */
 
 const MIN_SLOTS = 1 << 16;
@@ -13,7 +13,7 @@ export class Fingerprints {
   #slots = MIN_SLOTS;
   #table = new Int32Array(2 * MIN_SLOTS);
   #size = 0;
-  /** Fingerprints that are to be added, two integers each, and how many of these integers were read. */
+  /** Pending fingerprints, two integers each, and how many of these integers were consumed. */
   readonly #noted: number[] = [];
   #read = 0;
   #touched = 0;
@@ -23,7 +23,7 @@ export class Fingerprints {
     return this.#size;
   }
 
-  /** Notes the fingerprint of the first `length` integers of `state`, for `addNoted`. */
+  /** Queues the fingerprint of the first `length` integers of `state` for `addNoted`. */
   note(state: Int32Array, length: number): void {
     let low = LOW.seed;
     let high = HIGH.seed;
@@ -37,8 +37,8 @@ export class Fingerprints {
   }
 
   /**
-   * Looks at the slots of all that is noted. The table is far larger than the caches: like this the memory brings the slots
-   * at the same time, and `addNoted` need not wait for one after the other.
+   * Prefetches the slots of all pending fingerprints. The table is far larger than the caches, and
+   * this lets the loads overlap instead of stalling `addNoted` one by one.
    */
   fetch(): void {
     const mask = this.#slots - 1;
@@ -47,8 +47,8 @@ export class Fingerprints {
   }
 
   /**
-   * Adds the oldest fingerprint that is noted.
-   * @returns true when it was not there before
+   * Adds the oldest pending fingerprint.
+   * @returns true if it is new
    */
   addNoted(): boolean {
     const low = this.#noted[this.#read]!;
@@ -93,8 +93,8 @@ function insert(table: Int32Array, slots: number, low: number, high: number): bo
 }
 
 /**
- * MurmurHash3 (Appleby, 2011; 32-bit variant, public domain) over 32-bit words, with the
- * multipliers as parameters: two sets of them give two hashes that know nothing of each other.
+ * MurmurHash3 (Appleby, 2011; 32-bit variant, public domain) over 32-bit words. The multipliers are
+ * parameters, and two sets of them give two independent hashes.
  */
 interface Hash {
   readonly seed: number;
@@ -105,12 +105,12 @@ interface Hash {
 const LOW: Hash = { seed: 0x2f0b4c47, once: 0xcc9e2d51, again: 0x1b873593 };
 const HIGH: Hash = { seed: 0x6c8e9cf5, once: 0x9e3779b1, again: 0x85ebca77 };
 
-/** 32 bits of `length` integers, those from `first` on. */
+/** A 32-bit hash of `length` integers, starting at `first`. */
 export function hashLow(state: Int32Array, length: number, first = 0): number {
   return hash(state, first, length, LOW);
 }
 
-/** Another 32 bits, which know nothing of the first. */
+/** A second, independent 32-bit hash. */
 export function hashHigh(state: Int32Array, length: number, first = 0): number {
   return hash(state, first, length, HIGH);
 }

@@ -1,6 +1,6 @@
 /**
- * A table from three integers to one, in flat memory: the memo of steps that were taken before is
- * asked at every transition, and an object per entry would be most of the search's cost.
+ * A hash table from three integers to one, in flat memory. The search looks up its memo at every
+ * transition, and an object per entry would dominate the cost.
  */
 
 const MIN_SLOTS = 1 << 12;
@@ -30,7 +30,7 @@ export class IntegerTable {
     if (this.#size > this.#slots * MAX_LOAD) this.#grow();
   }
 
-  /** Where the key is, or the free place where it would be. */
+  /** The offset of the key, or of the free slot where it belongs. */
   #find(first: number, second: number, third: number): number {
     const table = this.#table;
     const mask = this.#slots - 1;
@@ -55,7 +55,7 @@ export class IntegerTable {
   }
 }
 
-/** Keys that differ in the third integer alone stand side by side: whoever asks for one will ask for the others. */
+/** Omits the third integer, so that keys which are looked up together are adjacent. */
 function mix(first: number, second: number): number {
   let value = Math.imul(first, 0x9e3779b1) ^ Math.imul(second, 0x85ebca77);
   value = Math.imul(value ^ (value >>> 15), 0x27d4eb2f);

@@ -1,6 +1,6 @@
 /**
- * The states of one depth of a breadth-first search, packed behind one another in chunks of
- * plain integers. Two levels are alive at a time; their chunks are used again and again.
+ * The states at one depth of a breadth-first search, packed into chunks of integers. Two levels
+ * exist at a time, and their chunks are reused.
  */
 
 const CHUNK_LENGTH = 1 << 20;
@@ -44,8 +44,8 @@ export class Level {
   }
 
   /**
-   * Calls `visit` for each state in the order of arrival, until it returns false. The array is
-   * the caller's only during the call.
+   * Calls `visit` for each state in insertion order, until it returns false. The array is valid
+   * only during the call.
    */
   eachState(visit: (state: Int32Array) => boolean): void {
     for (let index = 0, seen = 0; index < this.#used; index += 1) {

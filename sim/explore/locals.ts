@@ -1,9 +1,9 @@
 /**
- * The members of the search: each distinct state of the real `Member`, with its disk and what its
- * link believes, has a number, and each distinct step is taken once and remembered by numbers.
+ * The local states of the search. Each distinct state of a real `Member`, with its disk and link,
+ * is interned as a number. Each distinct step runs once and is memoized.
  *
- * A step depends on nothing but the member's state, the input and the time. So the global search,
- * which meets the same step in very many surroundings, works on integers only.
+ * A step depends only on the member's state, the input and the time, so the global search, which
+ * meets the same step in many global states, works on integers only.
  */
 import {
   type Durable,
@@ -27,43 +27,43 @@ import { Values } from './values.ts';
 /** One member between two steps. */
 interface Local {
   readonly self: MemberIndex;
-  /** The state of its present life; null while it is down. */
+  /** The state of the current incarnation; null while the member is down. */
   readonly life: Int32Array | null;
-  /** What a restart finds: the state that was last put out to be saved. */
+  /** The last persisted state, which a restart loads. */
   readonly disk: Durable;
-  /** The body stands on the pad, where a former life left it. */
+  /** An earlier incarnation has left the body on the pad. */
   readonly onPad: boolean;
 }
 
-/** What a step did beside changing its member, by numbers. */
+/** The side effects of a step, as interned numbers. */
 export interface Effects {
   /** The messages that go out on the air, in order. */
   readonly sends: readonly number[];
-  /** What the promises must know; equal facts have equal numbers, and 0 is none. */
+  /** The interned facts for the invariants; 0 for none. */
   readonly facts: number;
 }
 
-/** A frame without its tag and number: who says what, in which life. */
+/** A frame without its tag and sequence number. */
 export interface Said {
   readonly from: MemberIndex;
   readonly boot: number;
   readonly message: Message;
 }
 
-/** Inputs of a step: the actions of a member (actions.ts), and from here on the numbers of messages. */
+/** Inputs below this are member actions (actions.ts). The rest are message numbers plus this. */
 export const FIRST_MESSAGE = 8;
 
 const PAD = 0;
 
 /** What a member can do in a local state. */
 export const CAN = {
-  /** It is up. */
+  /** The member is running. */
   live: 1,
   want: 2,
   leave: 4,
-  /** A former life left its body on the pad. */
+  /** An earlier incarnation has left the body on the pad. */
   sayOffPad: 8,
-  /** Take the pad from whoever is on it. */
+  /** The member can release the pad for an operator. */
   release: 16,
 } as const;
 
@@ -72,27 +72,27 @@ export class Locals {
   readonly #values = new Values();
   readonly #said = new Values();
   readonly #facts = new Values();
-  /** By member: the life that takes its steps, put into one state after the other. */
+  /** By member: the one object that is restored to each state to take a step. */
   readonly #lives: Restorable<Life>[] = [];
   readonly #locals: Local[] = [];
   readonly #ids = new IntegerTable();
   readonly #memo = new IntegerTable();
   readonly #effects = new Values();
 
-  /** By local state, what is asked of it again and again: what its member can do (`CAN`); */
+  /** By local state: what the member can do (`CAN`). */
   readonly can: number[] = [];
-  /** its deadlines, the earliest first; */
+  /** By local state: the deadlines, earliest first. */
   readonly deadlinesMs: (readonly number[])[] = [];
-  /** the first of them, infinity without one; */
+  /** By local state: the earliest deadline, or infinity. */
   readonly earliestMs: number[] = [];
-  /** until when the robot believes that it may occupy the pad, minus infinity when it does not; */
+  /** By local state: until when the robot believes that it may occupy the pad, or -infinity. */
   readonly untilMs: number[] = [];
-  /** and the epoch of the token that it holds, 0 for none. */
+  /** By local state: the epoch of the token that the robot holds, or 0. */
   readonly tokenEpoch: number[] = [];
 
-  /** By step: the local state to which it led, */
+  /** By step: the resulting local state. */
   readonly to: number[] = [];
-  /** and the number of its `effects`, 0 for none. */
+  /** By step: the number of its `effects`, or 0. */
   readonly did: number[] = [];
 
   constructor(configs: readonly MemberConfig[]) {
@@ -110,7 +110,7 @@ export class Locals {
     return life && this.#lives[self]!.restore(life).member;
   }
 
-  /** The name of a timer that rings at this very moment. */
+  /** The name of a timer that is due exactly at `atMs`. */
   timerAt(local: number, atMs: number): string | undefined {
     const timers = this.member(local)?.layers.context.timers;
     return timers?.due(atMs).find((name) => timers.get(name) === atMs);
@@ -133,7 +133,7 @@ export class Locals {
     return this.#effects.at(did) as Effects;
   }
 
-  /** The step of a member; `time` is a number that stands for `nowMs`. */
+  /** Returns the number of a member's step. `time` is the interned number of `nowMs`. */
   step(local: number, input: number, time: number, nowMs: number): number {
     const known = this.#memo.get(local, time, input);
     if (known >= 0) return known;
@@ -168,7 +168,7 @@ export class Locals {
     };
   }
 
-  /** A new life. The first one of each member stays, to be put into the states of all. */
+  /** Starts an incarnation. Each member's first one is kept for restoring all later states. */
   #born(self: MemberIndex, disk: Durable, onPad: boolean): Restorable<Life> {
     const member = new Member(this.#configs[self]!, disk, seedOf(self, disk));
     const born = new Restorable(this.#values, new Life(self, member, disk, onPad));
@@ -187,7 +187,7 @@ export class Locals {
     return this.#intern({ self, life: null, disk, onPad }, null, key, key.length);
   }
 
-  /** The number of a local state; the first `width` integers of `key` tell it from all others. */
+  /** Interns a local state, which the first `width` integers of `key` identify. */
   #intern(local: Local, member: Member | null, key: Int32Array, width: number): number {
     const low = hashLow(key, width);
     const high = hashHigh(key, width);
@@ -198,7 +198,7 @@ export class Locals {
     return this.#locals.push({ ...local, life: local.life?.slice() ?? null }) - 1;
   }
 
-  /** Works out what will be asked of a new local state. */
+  /** Precomputes the lookup tables for a new local state. */
   #foresee(member: Member | null, { self, onPad }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
@@ -218,20 +218,20 @@ export class Locals {
     this.earliestMs.push(deadlinesMs[0] ?? Number.POSITIVE_INFINITY);
     this.untilMs.push(turn?.entry?.untilMs ?? Number.NEGATIVE_INFINITY);
     const fence = turn?.token.held?.fence ?? NO_FENCE;
-    // A controller's token is another than the leader's of the same epoch.
+    // Negated, to distinguish a controller's token from the leader's of the same epoch.
     this.tokenEpoch.push(isControllerFence(fence) ? -fence.epoch : fence.epoch);
   }
 }
 
-/** A member from its start to its crash, with what the driver does around it. */
+/** One incarnation of a member, with a minimal driver and link. */
 class Life {
   readonly self: MemberIndex;
   readonly member: Member;
   disk: Durable;
   onPad: boolean;
   /**
-   * By peer: the boot that its link believes, 0 for none. The real link also drops a frame that comes
-   * twice; here it gets through, so the core is held to its promises without that help.
+   * By peer: the boot number that the link has accepted, or 0. Unlike the real link, this one lets
+   * duplicates through, so the core must keep its guarantees without that help.
    */
   readonly believed: number[] = [];
 
@@ -242,12 +242,12 @@ class Life {
     this.onPad = onPad;
   }
 
-  /** What goes out on the air, and what the promises must know. */
+  /** Returns the messages that were sent and the facts for the invariants. */
   step(input: number, said: Said | null, nowMs: number): { sends: Said[]; facts: Fact[] } {
     const sends: Said[] = [];
     const facts: Fact[] = [];
     const { self } = this;
-    // The state may have been met first at a later moment than this one.
+    // The state may have been interned at a later time than this step's.
     this.member.layers.context.now = 0;
     try {
       const first = said ? this.received(said) : this.own(input);
@@ -289,7 +289,7 @@ class Life {
     }
   }
 
-  /** What the link makes of a frame (src/wire/link.ts); null when it drops it. */
+  /** Applies the link's rules (src/wire/link.ts). Returns null for a dropped frame. */
   private received({ from, boot, message }: Said): MemberInput | null {
     const believed = this.believed[from] ?? 0;
     const introduces = message.kind === 'hello' || message.kind === 'welcome';
@@ -300,7 +300,7 @@ class Life {
   }
 }
 
-/** Chance is a function of who starts, and how often it has started before. */
+/** The seed depends only on the member and its boot number. */
 function seedOf(self: MemberIndex, disk: Durable): number {
   return Math.imul(self + 1, 0x9e3779b1) ^ Math.imul(disk.boot + 1, 0x85ebca77);
 }

@@ -1,6 +1,6 @@
 /**
- * What the swarm's promises need to know of the past, as one small integer: each distinct history is
- * kept once, and each step's news leads from one to the next (protocol.md section 2).
+ * The history that the invariants of protocol.md section 2 depend on. Each distinct history is
+ * interned as a small integer, and the facts of a step lead from one history to the next.
  */
 import {
   compareFences,
@@ -10,7 +10,7 @@ import {
   type Output,
 } from '../../src/protocol/index.ts';
 
-/** One thing that a step did and a promise is about. */
+/** An effect of a step that matters to an invariant. */
 export type Fact =
   | { readonly kind: 'led' | 'minted' | 'issued'; readonly by: MemberIndex; readonly epoch: number }
   | { readonly kind: 'admitted' | 'entered'; readonly by: MemberIndex; readonly fence: Fence }
@@ -31,13 +31,13 @@ interface History {
   /** By acceptor: the newest fence that it admitted. */
   readonly admitted: Readonly<Record<MemberIndex, Fence>>;
   readonly entered: Fence | null;
-  /** By `ballotOf` a voter and an epoch. */
+  /** The candidate, by `ballotOf` a voter and an epoch. */
   readonly ballots: Readonly<Record<number, MemberIndex>>;
-  /** The promise that was broken, with what broke it. */
+  /** The violated invariant, with a description. */
   readonly broken: string | null;
 }
 
-/** A whole number, so that the keys of a history stand in one order, whatever came first. */
+/** An integer key, because objects order integer keys regardless of insertion order. */
 function ballotOf(voter: MemberIndex, epoch: number): number {
   return epoch * 64 + voter;
 }
@@ -52,7 +52,7 @@ const NOTHING: History = {
   broken: null,
 };
 
-/** What an output of `by` says about a promise, or null. */
+/** The fact in an output of member `by`, or null. */
 export function factOf(by: MemberIndex, output: Output): Fact | null {
   if (output.do === 'send') {
     const { message } = output;
@@ -89,10 +89,10 @@ export class Histories {
     this.#intern(NOTHING);
   }
 
-  /** The history before anything happened is 0. */
+  /** The empty history. */
   static readonly FIRST = 0;
 
-  /** The promise that was broken in a history, or null. */
+  /** The invariant that a history violates, or null. */
   broken(history: number): string | null {
     return this.#histories[history]!.broken;
   }

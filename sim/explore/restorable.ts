@@ -1,21 +1,21 @@
 /**
- * One object of the real core that is put into one state after the other: what makes it possible to keep a state as a row
- * of integers, and to step it again and again.
+ * Snapshots and restores one object of the real core, so that a state can be stored as a row of
+ * integers and stepped many times.
  *
- * It consists of layers, which are objects of classes, and each of their fields has a place in the row. A step changes few
- * of them, and two states differ in few: only those are numbered, and put back.
+ * The object consists of layers (class instances), and each of their fields has one position in the
+ * row. Steps change few fields, so only the changed ones are interned or restored.
  */
 import { isLayer, isLike, partOf, type Values } from './values.ts';
 
-/** Fields whose objects never change in place: all states share them. Others are compared part by part after each step. */
+/** Fields with immutable values, which states share. Others are deep-compared after each step. */
 const SHARED: ReadonlySet<string> = new Set([
   ...['config', 'durable', 'disk', 'before', 'departed', 'pending', 'leader'],
   ...['fence', 'taken', 'heard', 'lastServed', 'queue', 'inside', 'silence'],
 ]);
 
 /**
- * Fields that say nothing about what comes next: each step overwrites the time, the table of timers only keeps at hand
- * what its entries say (`earliestMs`), and `news` counts for roles alone.
+ * Fields that do not affect future steps: each step overwrites `now`, `earliestMs` is a cache of
+ * the timer table, and only roles read `news`.
  */
 const IGNORED: ReadonlySet<string> = new Set(['config', 'now', 'earliestMs', 'news']);
 
@@ -24,22 +24,22 @@ type Fields = Record<string, unknown>;
 interface Place {
   readonly layer: Fields;
   readonly name: string;
-  /** What stands there never changes in place. */
+  /** The field's value is never mutated. */
   readonly isShared: boolean;
 }
 
 export class Restorable<T extends object> {
   readonly whole: T;
-  /** How many integers, from the first on, tell its states apart. */
+  /** How many leading integers of the row identify a state. */
   readonly width: number;
   readonly #values: Values;
   readonly #places: readonly Place[];
-  /** By place: what was put there last, or found there. */
+  /** By field: the value that was last written or seen. */
   readonly #present: unknown[];
-  /** By place: the number of that; -1 when it has to be put there anew. */
+  /** By field: the number of that value; -1 if it must be restored. */
   readonly #numbers: Int32Array;
   readonly #state: Int32Array;
-  /** The layers that it began with, by the symbols that stand for them in parts of a state, and the other way round. */
+  /** A two-way map between the layers and the symbols that stand for them in interned values. */
   readonly #layers = new Map<unknown, unknown>();
 
   constructor(values: Values, whole: T) {
@@ -47,12 +47,12 @@ export class Restorable<T extends object> {
     this.#values = values;
     const places: Place[] = [];
     for (const layer of layersOf(whole)) {
-      // The same for the same layer of another object that began in the same way.
+      // The same symbol for the corresponding layer of an identically constructed object.
       const symbol = Symbol.for(`layer ${this.#layers.size}`);
       this.#layers.set(layer, symbol).set(symbol, layer);
       for (const [name, value] of Object.entries(layer))
         if (layersOf(value).length === 0) places.push({ layer, name, isShared: SHARED.has(name) });
-        // Which layers know each other is no part of a state: a step that changes it throws.
+        // References between layers are not part of a state, so a step that changes one throws.
         else Object.defineProperty(layer, name, { writable: false });
     }
     const counts = places.filter(({ name }) => !IGNORED.has(name));
@@ -63,7 +63,7 @@ export class Restorable<T extends object> {
     this.#state = new Int32Array(places.length);
   }
 
-  /** The state that it is in now, until it is asked for the next one. */
+  /** The current state. The array is valid until the next call. */
   state(): Int32Array {
     const state = this.#state;
     const places = this.#places;
@@ -81,7 +81,7 @@ export class Restorable<T extends object> {
       ) {
         number = this.#values.numberOf(value, this.#layers);
         present[at] = value;
-        // Whatever else has the same object may change it later.
+        // Another reference to the same object may mutate it later.
         numbers[at] = isFixed ? number : -1;
       }
       state[at] = number;
@@ -89,7 +89,7 @@ export class Restorable<T extends object> {
     return state;
   }
 
-  /** Puts it into a state, of its own or of another object that began with the same layers. */
+  /** Restores a state of this object, or of another one with the same layers. */
   restore(state: Int32Array): T {
     const numbers = this.#numbers;
     for (let at = 0; at < numbers.length; at += 1) {

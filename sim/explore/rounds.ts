@@ -1,6 +1,6 @@
 /**
- * What is searched when nothing else is asked for: the faults of one kind each for itself and deep,
- * and all of them together, not so deep. Every bound here is searched to its end.
+ * The default rounds of the search: each kind of fault alone and deep, then all of them together
+ * and shallower. Every round here runs to completion.
  */
 import { type Bounds, DEFAULT_BOUNDS } from './bounds.ts';
 

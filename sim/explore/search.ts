@@ -1,26 +1,26 @@
 /**
- * Breadth-first search through every state that a model can reach. A state is a row of
- * 32-bit integers. Of a state that was left behind only its fingerprint, its parent and the
- * action that led to it are kept, about 25 bytes; paths are rebuilt from the actions.
+ * Breadth-first search through all reachable states of a model. A state is a row of 32-bit
+ * integers. For an expanded state only its fingerprint, parent and action are kept, about 25 bytes.
+ * Paths are rebuilt from the actions.
  */
 
 import { Fingerprints } from './fingerprints.ts';
 import { Level } from './level.ts';
 
-/** What can be searched. All of it must be deterministic. */
+/** A searchable model. All methods must be deterministic. */
 export interface Model {
   /** The state at the start, packed into 32-bit integers. */
   initial(): Int32Array;
   /**
-   * Calls `emit` for each successor. `action` is a small integer that the model can explain.
-   * `next` may be a scratch array that the model uses again; `length` says how much of it counts.
-   * `state` is the model's during the call only.
+   * Calls `emit` for each successor. `action` is a small integer that the model can describe.
+   * `next` may be a reused scratch array, of which the first `length` integers count. `state` is
+   * valid only during the call.
    */
   successors(
     state: Int32Array,
     emit: (action: number, next: Int32Array, length: number) => void,
   ): void;
-  /** The promise that this state (or the step into it, noted in the state) breaks, or null. */
+  /** The invariant that this state, or the step recorded in it, violates; null if none. */
   violation(state: Int32Array): string | null;
 }
 
@@ -31,26 +31,26 @@ export interface Progress {
 }
 
 export interface SearchLimits {
-  /** States this many steps away from the start are checked, but not left again. */
+  /** States at this depth are checked but not expanded. */
   maxDepth?: number;
   /** The search gives up with this many different states. */
   maxStates?: number;
-  /** Ends with the first violation; otherwise the search goes on around it. */
+  /** Whether to stop at the first violation instead of searching around it. */
   stopAtFirst?: boolean;
-  /** Called every now and then (every 65,536 states that were left). */
+  /** Called after every 65,536 expanded states. */
   onProgress?: (progress: Progress) => void;
 }
 
 export interface SearchResult {
-  /** Different states, the first one included. */
+  /** Distinct states, including the initial one. */
   states: number;
-  /** Steps between them, with those that lead to a state met before. */
+  /** Transitions, including those to visited states. */
   transitions: number;
   /** Steps from the start to the state that is furthest away. */
   depth: number;
-  /** The first violation of each promise, the shortest path first. A state that breaks a promise is not left. */
+  /** The first violation of each invariant, shortest first. Violating states are not expanded. */
   violations: Violation[];
-  /** Whether every state within `maxDepth` was visited: neither `maxStates` nor `stopAtFirst` ended the search. */
+  /** Whether all states within `maxDepth` were visited, without `maxStates` or `stopAtFirst`. */
   complete: boolean;
 }
 
@@ -62,7 +62,7 @@ export interface Violation {
 
 const STATES_PER_PROGRESS = 65_536;
 
-/** So many steps are taken before their ends are looked up. */
+/** Successors are collected in batches of this size before they are looked up. */
 const BATCH = 256;
 
 /** Visits every state within the limits, the nearest first. */
@@ -76,7 +76,7 @@ class Search {
   readonly #met = new Fingerprints();
   readonly #parents = new Integers();
   readonly #actions = new Integers();
-  /** Where steps led to, and by parent and action how; not yet compared with what was met. */
+  /** Successors not yet checked against the visited set, with their parents and actions. */
   readonly #reached = new Level();
   readonly #steps: number[] = [];
   readonly #violations: Violation[] = [];
@@ -115,7 +115,7 @@ class Search {
     };
   }
 
-  /** Takes every step out of the states of this level. States that broke a promise are not among them. */
+  /** Expands all states of the current level, which contains no violating states. */
   #leaveLevel(firstOfLevel: number): void {
     const { maxStates = Number.POSITIVE_INFINITY, onProgress } = this.#limits;
     let parent = firstOfLevel;
@@ -152,7 +152,7 @@ class Search {
     this.#steps.length = 0;
   }
 
-  /** Notes a new state, to which a step led. */
+  /** Records a newly visited state. */
   #meet(parent: number, action: number, state: Int32Array): void {
     const promise = this.#model.violation(state);
     this.#parents.push(parent);
@@ -181,7 +181,7 @@ class Search {
   }
 }
 
-/** Stands in place of the action of a state that is never left. */
+/** Replaces the action of a violating state, which is never expanded. */
 const BROKEN = -0x8000_0000;
 
 const PAGE_BITS = 20;

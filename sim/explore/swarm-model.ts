@@ -1,11 +1,11 @@
 /**
- * The swarm as a model to search: real members (`Locals`), the copies of frames that are in flight, a
- * clock that jumps, and budgets for all that the world may do.
+ * The swarm as a searchable model: real members (`Locals`), frames in flight, a clock that jumps,
+ * and budgets for faults and inputs.
  *
- * A state is a row of integers: the time, two words of budgets, the history that the promises need,
- * one number for each member, and the frames in flight, sorted. A frame is heard at any moment and in
- * any order, by all others at once but those that miss it; they hear it later, or never. A frame that
- * nobody ever hears needs no step of its own: it is in flight for ever.
+ * A state is a row of integers: the time, two words of budgets, the history for the invariants, one
+ * number per member, and the sorted frames in flight. A frame can be delivered at any time and in
+ * any order, to all other members at once except those that miss it and get it later or never. A
+ * total loss needs no step: the frame stays in flight forever.
  */
 import type { MemberConfig, Roster, Timing } from '../../src/protocol/index.ts';
 import { ACTION, ALL, actionOf, copyCode, frameAction, messageOf, receiverOf } from './actions.ts';
@@ -21,18 +21,17 @@ import {
   REQUEST,
   TIME_OUT,
 } from './bounds.ts';
-import { Draft } from './draft.ts';
 import { IntegerTable } from './integer-table.ts';
 import { CAN, FIRST_MESSAGE, Locals } from './locals.ts';
 import { type Fact, Histories } from './promises.ts';
 import type { Model } from './search.ts';
 
-/** Places in a state. */
+/** Offsets within a state. */
 export const AT = { time: 0, budgets: 1, more: 2, history: 3, members: 4 } as const;
 
 /**
- * The times of a brisk network, chosen so that few moments lie between two that matter: a frame is
- * repeated when its receiver is given up, and a request keeps the beat. Safety must not depend on it.
+ * Timing of a fast network, chosen to minimize the number of distinct instants: a retry coincides
+ * with the receiver's timeout, and requests align with the beat. Safety must not depend on it.
  */
 function timingOf({ leaseMs, dockedLeaseMs }: Bounds): Timing {
   const slotMs = 10;
@@ -59,7 +58,7 @@ export class SwarmModel implements Model {
   readonly #historySteps = new IntegerTable();
   readonly #timesMs: number[] = [];
   readonly #times = new Map<number, number>();
-  /** By member: its step in what happens next. */
+  /** By member: its step in the transition that is being built. */
   readonly #steps: number[] = [];
   #first: Int32Array = new Int32Array(0);
   readonly #draft: Draft;
@@ -91,7 +90,7 @@ export class SwarmModel implements Model {
     this.#draft = new Draft(AT.members + this.members);
   }
 
-  /** The moment from which the search goes on: the time, each member's local state, the past, and the frames in flight. */
+  /** Sets the initial state: the time, the local states, the history and the frames in flight. */
   startFrom(
     nowMs: number,
     members: readonly number[],
@@ -112,7 +111,7 @@ export class SwarmModel implements Model {
     return this.#timesMs[time]!;
   }
 
-  /** The number of a moment. */
+  /** Interns a time. */
   time(ms: number): number {
     const known = this.#times.get(ms);
     if (known !== undefined) return known;
@@ -143,7 +142,7 @@ export class SwarmModel implements Model {
     if (left(state[AT.budgets]!, TIME_OUT) > 0) this.#timeOuts(state, asleep, emit);
   }
 
-  /** What members, and the bodies of robots, do of themselves. */
+  /** Transitions that a member or its body initiates. */
   #memberSteps(state: Int32Array, asleep: number, emit: Emit): void {
     const nowMs = this.#timesMs[state[AT.time]!]!;
     const crashes = left(state[AT.budgets]!, CRASH);
@@ -168,7 +167,7 @@ export class SwarmModel implements Model {
     }
   }
 
-  /** One member does something, at a cost to the two words of budgets. */
+  /** Emits one member's action, which is charged to the two words of budgets. */
   #act(
     state: Int32Array,
     member: number,
@@ -204,7 +203,7 @@ export class SwarmModel implements Model {
     }
   }
 
-  /** The hearers hear the frame at place `at`, but those who miss it. It is kept for them, and for those who sleep. */
+  /** Delivers the frame at index `at`. Copies remain for members that miss it or are asleep. */
   #hear(
     state: Int32Array,
     message: number,
@@ -214,7 +213,7 @@ export class SwarmModel implements Model {
     emit: Emit,
   ): void {
     const losses = left(state[AT.budgets]!, LOSS);
-    // Every part of the hearers but all of them: counting up through the bits of the mask.
+    // Enumerates the proper subsets of the `hearers` mask.
     for (let missed = 0; missed !== hearers; missed = (missed - hearers) & hearers) {
       const cost = bitCount(missed);
       if (cost > losses) continue;
@@ -242,7 +241,7 @@ export class SwarmModel implements Model {
     return mask;
   }
 
-  /** A mask of the members that wanted to wake before `ms`; at present, those that sleep. */
+  /** A mask of the members with a deadline before `ms`. For the current time, those asleep. */
   #overdue(state: Int32Array, ms: number): number {
     let mask = 0;
     for (let member = 0; member < this.members; member += 1)
@@ -259,7 +258,7 @@ export class SwarmModel implements Model {
         this.#steps[member] = this.locals.step(state[AT.members + member]!, input, time, nowMs);
   }
 
-  /** Begins the next state as this one after the steps of some members, without the frame at place `without`. */
+  /** Starts the next state from the steps of `members`, without the frame at index `without`. */
   #begin(state: Int32Array, without: number, members: number): void {
     const draft = this.#draft;
     draft.begin(state, without);
@@ -284,8 +283,8 @@ export class SwarmModel implements Model {
   }
 
   /**
-   * Time passes, to any deadline that somebody waits for. Each member that has an earlier one sleeps
-   * through it: that is a freeze. It hears nothing and does nothing until the tick that wakes it.
+   * Advances the time to any pending deadline. A member with an earlier deadline sleeps through it,
+   * which counts as a freeze, and neither receives nor acts until its next tick.
    */
   #timeOuts(state: Int32Array, asleep: number, emit: Emit): void {
     const nowMs = this.#timesMs[state[AT.time]!]!;
@@ -311,4 +310,64 @@ function bitCount(mask: number): number {
   let count = 0;
   for (let rest = mask; rest !== 0; rest &= rest - 1) count += 1;
   return count;
+}
+
+/** Builds a successor state in a growable row, keeping the frames in flight sorted. */
+class Draft {
+  /** Where the frames begin in a row. */
+  readonly #first: number;
+  #row = new Int32Array(256);
+  #length = 0;
+
+  constructor(first: number) {
+    this.#first = first;
+  }
+
+  /** The row; only the first `length` integers count, and only until the next change. */
+  get row(): Int32Array {
+    return this.#row;
+  }
+
+  get length(): number {
+    return this.#length;
+  }
+
+  /** Starts from `state` without the frame at index `without` (-1 for none). */
+  begin(state: Int32Array, without: number): void {
+    this.#makeRoom(state.length);
+    let length = 0;
+    for (let at = 0; at < state.length; at += 1)
+      if (at !== without) this.#row[length++] = state[at]!;
+    this.#length = length;
+  }
+
+  at(place: number): number {
+    return this.#row[place]!;
+  }
+
+  set(place: number, value: number): void {
+    this.#row[place] = value;
+  }
+
+  /** Subtracts from a word of budgets. */
+  spend(place: number, amount: number): void {
+    this.#row[place]! -= amount;
+  }
+
+  /** Inserts a frame or a copy among those in flight, in sorted order. */
+  addCopy(copy: number): void {
+    this.#makeRoom(this.#length + 1);
+    const row = this.#row;
+    let at = this.#length;
+    for (; at > this.#first && row[at - 1]! > copy; at -= 1) row[at] = row[at - 1]!;
+    row[at] = copy;
+    this.#length += 1;
+  }
+
+  #makeRoom(length: number): void {
+    if (this.#row.length >= length) return;
+    const larger = new Int32Array(2 * length);
+    larger.set(this.#row);
+    this.#row = larger;
+  }
 }

@@ -1,17 +1,16 @@
 /**
- * Numbers for values: equal ones have the same, whatever they are made of. So a state of the real core
- * is a row of integers, and equal parts of many states are kept once.
+ * Interns values by structural equality. A state of the real core thus becomes a row of integers,
+ * and equal parts of many states are stored once.
  *
- * Maps and sets are put in order of their keys. So two members that differ only in the order in
- * which they learnt things are one; of two timers due at the same instant, the one whose name comes
- * first fires first.
+ * Maps and sets are sorted by key, so members that differ only in insertion order are equal. Of two
+ * timers that are due at the same instant, the one whose name sorts first fires first.
  */
 import { hashHigh, hashLow } from './fingerprints.ts';
 import { IntegerTable } from './integer-table.ts';
 
 /**
- * Objects that stand for themselves, and are no part of a value that they stand in: by object a symbol that is kept in its
- * place, and by symbol the object that takes its place again.
+ * Objects that are referenced by identity instead of being copied into a value. Maps each object to
+ * the symbol that is stored for it, and each symbol back to its object.
  */
 export type Others = ReadonlyMap<unknown, unknown>;
 
@@ -19,16 +18,16 @@ const NOBODY: Others = new Map();
 
 type Fields = Record<string, unknown>;
 
-/** Of two values with as many parts, one would be taken for the other if 64 bits of hash were the same. */
+/** Two values with the same number of parts and the same 64-bit hash are treated as equal. */
 export class Values {
   readonly #values: unknown[] = [];
   readonly #simple = new Map<unknown, number>();
   readonly #objects = new IntegerTable();
-  /** The parts of an object that is being looked up, behind those of what it stands in. */
+  /** A stack of the parts of the objects that are being interned. */
   readonly #row = new Int32Array(1 << 14);
   #length = 0;
 
-  /** The value of a number. It must not be changed: `partOf` makes a copy that may be. */
+  /** The value of a number. Do not mutate it: `cloneValue` makes a mutable copy. */
   at(number: number): unknown {
     return this.#values[number];
   }
@@ -83,15 +82,15 @@ export class Values {
   }
 }
 
-/** A copy of a whole, which may be changed without touching the original. */
+/** A deep copy of an object with all its layers. */
 export function copyOf<T>(whole: T): T {
   const layers = new Map<unknown, unknown>();
   return partOf(whole, layers, layers) as T;
 }
 
 /**
- * A copy of a value that may be changed, with the others in their places. `met`: takes the layers that were copied, where
- * they may know each other.
+ * A mutable deep copy, with `others` swapped for their counterparts. `met` collects the copied
+ * layers, which may reference each other.
  */
 export function partOf(value: unknown, others: Others, met?: Map<unknown, unknown>): unknown {
   if (typeof value === 'symbol') return others.get(value);
@@ -129,12 +128,12 @@ function isPart(value: unknown): boolean {
 
 const PLAIN: ReadonlySet<unknown> = new Set([Object, Array, Map, Set]);
 
-/** An object of a class of our own. */
+/** Whether the value is an instance of one of our classes. */
 export function isLayer(value: object): boolean {
   return !PLAIN.has(value.constructor);
 }
 
-/** Whether a copy is still like what it was made from, and its maps and sets in order. */
+/** Whether a copy still equals its original, including the order of its maps and sets. */
 export function isLike(copy: unknown, value: unknown, others: Others): boolean {
   if (typeof value === 'symbol') return others.get(value) === copy;
   if (typeof copy !== 'object' || typeof value !== 'object' || copy === null || value === null)
@@ -175,7 +174,7 @@ function inOrder<T>(items: T[], order: (a: T, b: T) => number): T[] {
   return items.length < 2 ? items : items.sort(order);
 }
 
-/** Keys are all names, or all numbers. */
+/** Keys are either all strings or all numbers. */
 function byKey(a: unknown, b: unknown): number {
   return (a as string) < (b as string) ? -1 : 1;
 }

@@ -1,9 +1,9 @@
 /**
- * Brings a swarm to the calm from which a search starts: every frame arrives at once and in order,
- * every timer rings in time, until all members follow one leader, the first token exists, and no
- * acceptor is in quarantine any more.
+ * Brings a swarm to the steady state from which a search starts. Frames arrive immediately and in
+ * order, and timers fire on time, until all members follow one leader, the first token exists and
+ * all quarantines have ended.
  *
- * The start itself is not searched: its many steps would use up the depth.
+ * Start-up itself is not searched, because its many steps would use up the depth.
  */
 import type { Member, MemberIndex } from '../../src/protocol/index.ts';
 import { ACTION } from './actions.ts';
@@ -12,13 +12,13 @@ import { FIRST_MESSAGE, type Said } from './locals.ts';
 import type { Fact } from './promises.ts';
 import { SwarmModel } from './swarm-model.ts';
 
-/** A calm swarm is there within a few hundred steps. */
+/** The steady state takes a few hundred steps. */
 const MOST_STEPS = 10_000;
 
-/** By then the introductions are over, and the beat is slow. */
+/** By then the handshakes are over, and the beat has slowed down. */
 const SETTLED_MS = 2415;
 
-/** @returns a model whose search starts in a calm swarm, or where its bounds say */
+/** A model whose search starts in the steady state, or where `bounds.start` specifies. */
 export function calmSwarm(bounds: Bounds): SwarmModel {
   const model = new SwarmModel(bounds);
   const calm = new Calm(model);
@@ -102,7 +102,7 @@ class Calm {
           this.#inFlight.push({ message, to });
   }
 
-  /** Lets the member with the earliest deadline have its tick. */
+  /** Ticks the member with the earliest deadline. */
   #tick(): void {
     const deadlines = this.#members.map((local) => this.#model.locals.earliestMs[local]!);
     const earliestMs = Math.min(...deadlines);

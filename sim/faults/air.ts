@@ -1,13 +1,13 @@
-/** Frames that are lost, late, harmed or recorded, and members that do not hear each other. */
-import type { Mishap } from '../air/fate.ts';
+/** Network faults: lost, late, corrupted and replayed frames, and broken links. */
+
 import { CALM, type Weather } from '../air/weather.ts';
 import { spokenTime } from '../scenario/duration.ts';
-import { LIMITS } from '../scenario/scenario.ts';
 import {
   count,
   everybody,
   lasting,
   late,
+  MAX_REPLAYS,
   member,
   members,
   optional,
@@ -16,7 +16,7 @@ import {
   recorded,
   weather,
 } from '../scenario/words.ts';
-import { event, type FaultKind } from './kind.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
 import { nameOf } from './recorder.ts';
 import { act, beats, later, type Scene, some } from './scene.ts';
 
@@ -82,7 +82,7 @@ export const AIR_EVENTS = {
     whom: recorded('A recorded frame, or the latest ones of a member, are sent again'),
     with: {
       to: receiver('Who hears it, or all'),
-      count: count('count', 'How often, or how many of the latest; 1 without it', LIMITS.replays),
+      count: count('count', 'How often, or how many of the latest; 1 without it', MAX_REPLAYS),
     },
     says(it) {
       const { recorded: name } = it;
@@ -94,23 +94,8 @@ export const AIR_EVENTS = {
   }),
 };
 
-/** Bad luck of one copy of a frame on its way to one receiver, and the weather that brings it. */
-export const MISHAPS: Readonly<
-  Record<
-    Mishap,
-    {
-      readonly words: string;
-      readonly weather: 'loss' | 'duplication' | 'late' | 'flips' | 'cuts' | 'merges';
-    }
-  >
-> = {
-  lose: { words: 'This frame does not arrive', weather: 'loss' },
-  double: { words: 'This frame arrives twice', weather: 'duplication' },
-  delay: { words: 'This frame comes late', weather: 'late' },
-  flip: { words: 'A bit of this frame flips', weather: 'flips' },
-  cut: { words: 'This frame is cut short', weather: 'cuts' },
-  merge: { words: 'This frame runs into the next one', weather: 'merges' },
-};
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof AIR_EVENTS>;
 
 export const AIR_FAULTS = {
   partition: {
@@ -181,21 +166,21 @@ export const AIR_FAULTS = {
     repeats: true,
     needsRecorder: true,
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
 function side({ injector, chance }: Scene): string[] {
   return injector.swarm.processes.filter(() => chance.happens(0.5)).map((host) => host.name);
 }
 
-/** One kind of weather comes on top of what there is, or it clears up. */
-function change(scene: Scene, to: Partial<Weather>): void {
+/** Adds one kind of bad weather to the current weather, or sometimes replaces that. */
+function change(scene: Scene<Injected>, to: Partial<Weather>): void {
   const clears = scene.chance.happens(0.3);
   const base = clears ? CALM : scene.injector.swarm.air.weather;
   act(scene, { do: 'weather', weather: { ...base, ...to }, forMs: null });
 }
 
-/** Old frames, new ones, or one of them many times. */
-function replay(scene: Scene): void {
+/** Replays up to 30 random recorded frames. */
+function replay(scene: Scene<Injected>): void {
   const { injector, chance } = scene;
   const frames = injector.recorder?.frames ?? [];
   if (frames.length === 0) return;

@@ -1,8 +1,17 @@
-/** What the protocol does not tolerate for liveness. What is promised without it must hold all the same. */
+/**
+ * Faults beyond the protocol's assumptions: no majority, or clocks outside the drift bound. The
+ * guarantees that do not depend on the broken assumption must still hold.
+ */
+
 import { majority } from '../../src/protocol/index.ts';
-import { LIMITS } from '../scenario/scenario.ts';
-import type { FaultKind } from './kind.ts';
+import { MAX_DRIFT } from '../scenario/words.ts';
+import type { EventOf, FaultTable } from './kind.ts';
+import type { MACHINE_EVENTS } from './machines.ts';
+import type { PROCESS_EVENTS } from './processes.ts';
 import { act, beats, shuffled, some } from './scene.ts';
+
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof PROCESS_EVENTS & typeof MACHINE_EVENTS>;
 
 export const FAULTS_BEYOND = {
   'majority-down': {
@@ -19,11 +28,11 @@ export const FAULTS_BEYOND = {
     words: 'a clock goes faster or slower than the bound allows',
     strike(scene) {
       const bound = scene.injector.swarm.options.drift;
-      const most = Math.min(LIMITS.drift, 20 * bound + 0.1);
+      const most = Math.min(MAX_DRIFT, 20 * bound + 0.1);
       const rate = scene.chance.between(bound, most) * (scene.chance.happens(0.5) ? 1 : -1);
       act(scene, { do: 'drift', member: some(scene).name, rate });
     },
     isApart: true,
     breaksClocks: true,
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;

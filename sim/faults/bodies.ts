@@ -1,6 +1,9 @@
-/** What goes wrong with bodies: of robots at a pad, and of the pads themselves. */
+/** Hardware faults of pads and of robots at a pad. */
+
 import { controller, lasting, robot } from '../scenario/words.ts';
-import { event, type FaultKind } from './kind.ts';
+import type { AIR_EVENTS } from './air.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
+import type { PROCESS_EVENTS } from './processes.ts';
 import { act, beats, type Scene } from './scene.ts';
 
 export const BODY_EVENTS = {
@@ -44,6 +47,9 @@ export const BODY_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof BODY_EVENTS & typeof AIR_EVENTS & typeof PROCESS_EVENTS>;
+
 export const BODY_FAULTS = {
   'missed-dock': {
     words: 'a robot drives past the contacts of the pad',
@@ -66,7 +72,7 @@ export const BODY_FAULTS = {
     words: 'a pad says that it is not safe to use, and gives no charge',
     strike(scene) {
       const pads = scene.injector.swarm.processes.filter((host) => !host.isRobot);
-      // A pad that the robots guard is bare contacts.
+      // Passive pads are bare contacts and cannot break.
       if (pads.length === 0) return;
       const { name } = scene.chance.pick(pads);
       act(scene, { do: 'break-pad', member: name, forMs: beats(scene, 1, 60) });
@@ -77,22 +83,22 @@ export const BODY_FAULTS = {
     strike: (scene) =>
       act(scene, { do: 'lose-gauge', member: anyRobot(scene), forMs: beats(scene, 1, 60) }),
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
 function anyRobot({ chance, injector }: Scene): string {
   return chance.pick(injector.swarm.robots).name;
 }
 
 /**
- * The worst moment for leases: whoever is on the pad is cut off, and all who admitted it may forget it, in
- * a restart that takes no time. The others will mint, and ask for the pad, while it still charges.
+ * The worst case for leases: the docked robot is cut off while its acceptors restart and may forget
+ * its lease. The other robots mint a token and request the pad while it is still charging.
  */
-function ambush(scene: Scene): void {
+function ambush(scene: Scene<Injected>): void {
   const { swarm } = scene.injector;
   const inside = swarm.robots.find((host) => host.alive && host.body?.onPad != null);
   if (!inside) return;
   act(scene, { do: 'partition', side: [inside.name], forMs: beats(scene, 3, 13) });
-  // Or they don't restart, and the lease alone stands between it and the next robot.
+  // Without the restart, only the lease keeps the next robot out.
   if (scene.chance.happens(0.5)) return;
   for (const host of swarm.processes)
     if (host !== inside && host.alive && (!host.isRobot || swarm.options.guard === 'robots'))

@@ -1,4 +1,4 @@
-/** Who must be served, by what the whole world knows: once faults have stopped, or though some of them last. */
+/** Computes from global state which robots must be served, after a heal or despite faults. */
 import {
   admissionQuorum,
   controllerOf,
@@ -15,13 +15,13 @@ function hasControllers({ roster }: Swarm): boolean {
   return roster.pads.every(({ guard }) => guard === 'controller');
 }
 
-/** Some of these robots can get a token only from a controller, which takes longer. */
+/** Whether some of these robots can get a token only from a controller, which takes longer. */
 export function needsControllers(swarm: Swarm, core: readonly Host[]): boolean {
   const led = ledRobots(swarm);
   return core.some((robot) => !led.includes(robot));
 }
 
-/** The robots that run, when they can make progress: all of them must be served. */
+/** The running robots, which must all be served; none if the swarm cannot make progress. */
 export function coreOf(swarm: Swarm): Host[] {
   const { members, processes } = swarm;
   const running = members.robots.filter((host) => host.alive);
@@ -29,7 +29,7 @@ export function coreOf(swarm: Swarm): Host[] {
   const guards = processes.filter((host) => !host.isRobot);
   const isWay = ({ index }: Host) => isCorridor(swarm.roster, padOf(swarm.roster, index)!);
   const pads = guards.filter((host) => !isWay(host));
-  // One pad that works is enough, behind corridors that all do.
+  // One working pad is enough, but all corridors must work.
   const padsRun =
     guards.filter(isWay).every(({ alive }) => alive) &&
     (pads.length === 0 || pads.some(({ alive }) => alive));
@@ -37,8 +37,8 @@ export function coreOf(swarm: Swarm): Host[] {
 }
 
 /**
- * The robots that a majority can hear, through others too, and who hear them. Somebody among those must hear a majority
- * itself, or nobody could lead.
+ * The robots connected to a possible leader, directly or through other robots. A possible leader
+ * has two-way links to a majority.
  */
 function ledRobots(swarm: Swarm): Host[] {
   const { members } = swarm;
@@ -56,7 +56,7 @@ function ledRobots(swarm: Swarm): Host[] {
 }
 
 /**
- * The robots that some pad can serve, through its controller's token or a leader's. `mayElect`: the
+ * The robots that some pad can serve, with its controller's token or a leader's. `mayElect`: the
  * robots stay in range of each other.
  */
 export function servedAllTheSame(swarm: Swarm, mayElect = true): Host[] {
@@ -73,10 +73,10 @@ export function servedAllTheSame(swarm: Swarm, mayElect = true): Host[] {
   );
 }
 
-/** Whether the pad works, nobody has broken down on it, and the robot and those who admit to it hear each other. */
+/** Whether the pad works, is not blocked, and the robot has two-way links to its acceptors. */
 export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
   const { roster, members, robots } = swarm;
-  // Somebody has to come and carry it away.
+  // A dead robot blocks the pad until a person carries it away.
   if (robots.some(({ alive, body }) => !alive && body?.onPad === pad)) return false;
   if (roster.pads[pad]!.guard === 'robots') {
     const heard = members.robots.filter(
@@ -96,7 +96,7 @@ function isAnswered(swarm: Swarm, robot: Host): boolean {
   return heard.length >= majority(others.length);
 }
 
-/** A pad's controller that runs, and would admit robots. */
+/** Whether a pad's controller is running and would admit robots. */
 export function isFit(swarm: Swarm, { alive, index, role }: Host): boolean {
   const service = role?.describe().pads[padOf(swarm.roster, index)!]?.service ?? 'open';
   return alive && service === 'open' && swarm.padReport(index).fault === null;

@@ -1,14 +1,14 @@
-/** A radio that reaches only as far as the pads: robots at work are cut off from everybody. */
+/** Limits radio coverage to the area around the pads: working robots lose all their links. */
 import { RobotBody } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Cuts } from './cuts.ts';
 
 export class Coverage {
-  /** How many faults limit it at present. */
+  /** Number of active faults that limit the coverage. */
   private limits = 0;
   private isWatching = false;
-  /** Robots that are out of range, each with what reconnects it. */
+  /** Robots that are out of range, each with the function that reconnects it. */
   private readonly away = new Map<Host, () => void>();
   private readonly swarm: Swarm;
   private readonly cuts: Cuts;
@@ -22,7 +22,7 @@ export class Coverage {
     return this.limits > 0;
   }
 
-  /** Returns what ends the limit. */
+  /** Returns the function that lifts the limit. */
   limit(): () => void {
     this.limits += 1;
     if (!this.isWatching) this.watch();
@@ -32,7 +32,7 @@ export class Coverage {
     };
   }
 
-  /** Evaluates something with the links that robots have once they are near the pads. */
+  /** Calls `evaluate` with the links that robots have when they are near the pads. */
   nearPads<Result>(evaluate: () => Result): Result {
     this.apply(false);
     const result = evaluate();

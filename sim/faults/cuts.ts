@@ -1,4 +1,4 @@
-/** Which links are cut, and how often: two faults may cut the same link, and each mends only its own cut. */
+/** Reference-counts cut links, so that two faults can cut the same link and end independently. */
 import type { Air } from '../air/air.ts';
 
 export class Cuts {
@@ -12,7 +12,7 @@ export class Cuts {
     this.counts = new Uint16Array(stations * stations);
   }
 
-  /** Cuts the links that `separates` names; returns what mends exactly these, once. */
+  /** Cuts the links that `separates` selects. Returns an idempotent function that undoes this. */
   cut(separates: (from: number, to: number) => boolean): () => void {
     const links: [number, number][] = [];
     for (let from = 0; from < this.stations; from += 1)

@@ -1,12 +1,11 @@
 /**
- * All faults, and what follows from their records: the names and words of the help, the schema and the manual, and what a script says.
- * A new fault is one more record in the file of its like.
+ * The tables of all faults and script events. Help, schema, documentation and script syntax are
+ * derived from their records. To add a fault, add a record to the file for its category.
  */
+
 import type { Mishap } from '../air/fate.ts';
 import { spokenTime } from '../scenario/duration.ts';
-import type { Scenario } from '../scenario/scenario.ts';
 import {
-  type AnyWord,
   count,
   frame,
   mappingText,
@@ -17,11 +16,13 @@ import {
   writeWords,
 } from '../scenario/words.ts';
 import type { FaultNote } from '../world/observer.ts';
-import { AIR_EVENTS, AIR_FAULTS, MISHAPS } from './air.ts';
+import type { SwarmOptions } from '../world/swarm-options.ts';
+import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
 import { FAULTS_BEYOND } from './beyond.ts';
 import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
+import { type FrameMishap, MISHAPS } from './frames.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
-import type { EventKind, FaultKind, Given } from './kind.ts';
+import type { EventKind, EventOf, FaultKind } from './kind.ts';
 import { LASTING_EVENTS, LASTING_FAULTS } from './lasting.ts';
 import { MACHINE_EVENTS, MACHINE_FAULTS } from './machines.ts';
 import { MEMBERSHIP_EVENTS, MEMBERSHIP_FAULTS } from './membership.ts';
@@ -29,7 +30,7 @@ import { PEOPLE_EVENTS, PEOPLE_FAULTS } from './people.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
 import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
 
-/** What a storm mixes, in the order from which a seed draws. */
+/** The faults that a storm mixes. Seeds draw by position, so the order must not change. */
 const ALL = {
   ...PROCESS_FAULTS,
   ...AIR_FAULTS,
@@ -45,16 +46,16 @@ const ALL = {
 
 export type FaultName = keyof typeof ALL;
 
-export const FAULTS: Readonly<Record<FaultName, FaultKind>> = ALL;
+export const FAULTS: Readonly<Record<FaultName, FaultKind<TimedEvent>>> = ALL;
 
 export const FAULT_NAMES = Object.keys(FAULTS) as FaultName[];
 
-/** Those that `all` stands for: all promises hold under them, and once they stop everybody is served. */
+/** The faults that `all` stands for: every guarantee holds under them. */
 export const ALL_FAULTS = FAULT_NAMES.filter((name) => !FAULTS[name].isApart);
 
 /**
- * The faults that a list of names stands for. Each comes once, and always in the same order: a seed draws
- * from the list, so `crash, loss` and `loss, crash` must be the same run.
+ * Expands a list of names into distinct faults in canonical order. Seeds draw from the result, so
+ * `crash, loss` and `loss, crash` must give the same list.
  */
 export function faultsOf(names: readonly (FaultName | 'all')[]): FaultName[] {
   return FAULT_NAMES.filter(
@@ -80,34 +81,13 @@ const EVENTS = {
   ...LASTING_EVENTS,
 };
 
-type Events = typeof EVENTS;
-
 /**
- * What happens at a time of a script, in virtual milliseconds since the start of the run. `forMs` null: until a `heal`, or to
- * the end; a member that crashed or lost its disk stays down, also after a `heal`.
+ * A script event at a virtual time. A null `forMs` means until a `heal` or the end of the run,
+ * except that a member that crashed or lost its disk stays down after a `heal`.
  */
-export type TimedEvent = {
-  [Name in keyof Events]: { readonly do: Name } & Of<Events[Name]>;
-}[keyof Events];
+export type TimedEvent = EventOf<typeof EVENTS>;
 
-type Of<Kind> = Kind extends {
-  readonly whom: infer Whom extends AnyWord;
-  readonly with: infer With extends Words;
-}
-  ? Given<Whom, With>
-  : never;
-
-/** Bad luck of one copy of a frame on its way to one receiver. */
-export interface FrameMishap {
-  readonly do: Mishap;
-  /** Its name: sender/boot/sequence, as `r2/3/17`. */
-  readonly frame: string;
-  readonly to: string;
-  /** Which of the frame's copies, counted from 1 in the order of sending. */
-  readonly copy: number;
-}
-
-/** What a script lets happen. A run that a seed has drawn can be written down in these: so a failure gets small enough to be read. */
+/** An entry of a script. Any random run can be written as such a list, and then shrunk. */
 export type ScenarioEvent = TimedEvent | FrameMishap;
 export type EventName = ScenarioEvent['do'];
 
@@ -117,12 +97,12 @@ export function isMishap(event: ScenarioEvent): event is FrameMishap {
   return isOfFrame(event.do);
 }
 
-/** A frame has its mishap when it is sent, so that has no time of its own. */
+/** A frame fault occurs when its frame is sent, so it has no time. */
 export function isOfFrame(name: EventName): name is Mishap {
   return Object.hasOwn(MISHAPS, name);
 }
 
-/** The record of an event, whose functions are given that event alone. */
+/** The record of an event. Its functions must be called only with events of that name. */
 export function kindOf(name: TimedEvent['do']): EventKind {
   return EVENTS[name] as unknown as EventKind;
 }
@@ -137,14 +117,14 @@ const OF_MISHAPS = {
   ),
 };
 
-/** The words of an event by their keys in a file, the time first. */
+/** The fields of an event by their keys in a file, the time first. */
 export function wordsOf(name: EventName): Words {
   if (!isOfFrame(name)) return { at: AT, [name]: kindOf(name).whom, ...kindOf(name).with };
   const what = `${MISHAPS[name].words}: sender/boot/sequence, as a trace names it`;
   return { [name]: frame(what), ...OF_MISHAPS };
 }
 
-/** `given` is known to be of the shape of its words. */
+/** Converts an event that has already been validated against its fields. */
 export function readEvent(
   name: EventName,
   given: Readonly<Record<string, unknown>>,
@@ -152,12 +132,12 @@ export function readEvent(
   return { do: name, ...readWords(wordsOf(name), given) } as ScenarioEvent;
 }
 
-/** One event on one line, as a script has it. */
+/** Formats an event as one line of a script. */
 export function eventText(event: ScenarioEvent): string {
   return mappingText(writeWords(wordsOf(event.do), event));
 }
 
-/** Whom the event strikes, with the key and the place where a script names it. */
+/** The members that an event names, each with its key and path in the script. */
 export function namedIn(event: ScenarioEvent) {
   return Object.entries(wordsOf(event.do)).flatMap(([key, { property, shape, names, anyPad }]) => {
     const value = property === null ? null : event[property as keyof ScenarioEvent];
@@ -169,7 +149,7 @@ export function namedIn(event: ScenarioEvent) {
   });
 }
 
-/** What an event is, for traces and reports. */
+/** Describes an event for traces and reports. */
 export function noteOf(event: TimedEvent): FaultNote {
   const what = kindOf(event.do).says(event);
   const forMs = 'forMs' in event ? event.forMs : null;
@@ -181,7 +161,7 @@ export function noteOf(event: TimedEvent): FaultNote {
   };
 }
 
-/** How long an event of this name lasts that has no end of its own; null for one that is over at once. */
+/** What ends an event of this name if it has no duration; null for an instantaneous event. */
 export function lastsUntil(name: string): 'heal' | 'start' | null {
   if (!Object.hasOwn(EVENTS, name)) return null;
   const kind = kindOf(name as TimedEvent['do']);
@@ -189,10 +169,16 @@ export function lastsUntil(name: string): 'heal' | 'start' | null {
   return Object.hasOwn(kind.with, 'for') ? 'heal' : null;
 }
 
-/** Whether something of a scenario does this, be it drawn or written down. */
+/** The parts of a scenario that determine its faults. */
+interface FaultPlan extends Pick<SwarmOptions, 'guard'> {
+  readonly faults: readonly FaultName[];
+  readonly script: readonly ScenarioEvent[];
+}
+
+/** Whether any random fault or scripted event of a scenario matches. */
 function some(
-  { faults, script }: Scenario,
-  ofFault: (kind: FaultKind) => boolean | undefined,
+  { faults, script }: FaultPlan,
+  ofFault: (kind: FaultKind<TimedEvent>) => boolean | undefined,
   ofEvent: (kind: EventKind, event: TimedEvent) => boolean | undefined,
 ): boolean {
   return (
@@ -201,8 +187,8 @@ function some(
   );
 }
 
-/** Clocks leave this bound of their drift. */
-export function breaksClocks(scenario: Scenario, bound: number): boolean {
+/** Whether the scenario takes a clock outside the drift bound. */
+export function breaksClocks(scenario: FaultPlan, bound: number): boolean {
   return some(
     scenario,
     (kind) => kind.breaksClocks,
@@ -215,12 +201,12 @@ export function isImperfection(name: string): boolean {
   return Object.hasOwn(IMPERFECT_EVENTS, name);
 }
 
-export function hasImperfectBodies({ faults, script }: Scenario): boolean {
+export function hasImperfectBodies({ faults, script }: FaultPlan): boolean {
   return faults.includes('bodies') || script.some((event) => isImperfection(event.do));
 }
 
-/** Frames are recorded, and sent again. */
-export function needsRecorder(scenario: Scenario): boolean {
+/** Whether the scenario replays frames. */
+export function needsRecorder(scenario: FaultPlan): boolean {
   return some(
     scenario,
     (kind) => kind.needsRecorder,
@@ -228,8 +214,8 @@ export function needsRecorder(scenario: Scenario): boolean {
   );
 }
 
-/** Frames are sent again, or doubled on their way. */
-export function mayRepeat(scenario: Scenario): boolean {
+/** Whether a member may receive a frame twice. */
+export function mayRepeat(scenario: FaultPlan): boolean {
   return (
     scenario.script.some((event) => event.do === 'double') ||
     some(

@@ -1,13 +1,16 @@
 /** Imperfect robots: they get stuck, ignore commands, move on their own and misreport. */
+
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { choice, count, flag, lasting, pad, points, robot, span } from '../scenario/words.ts';
 import type { RobotBody } from '../world/body.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
-import type { FaultInjector } from './injector.ts';
-import { event, type FaultKind } from './kind.ts';
+import type { BODY_EVENTS } from './bodies.ts';
+import type { FaultEffects } from './effects.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
 import { act, beats, bodyMinutes, later, type Scene } from './scene.ts';
+import type { SITE_EVENTS } from './site.ts';
 
 const target = (help: string) => ({ ...robot(help), property: 'member' as const });
 const onPad = {
@@ -22,7 +25,7 @@ interface Lasting {
 
 /** Gives a robot defects until their time is up, or until a heal. */
 function impair(
-  injector: FaultInjector,
+  injector: FaultEffects,
   it: Lasting,
   defects: Partial<Defects> | ((body: RobotBody) => Partial<Defects>),
 ): void {
@@ -37,7 +40,7 @@ function impair(
   );
 }
 
-function padIndex({ swarm }: FaultInjector, id: string): number {
+function padIndex({ swarm }: FaultEffects, id: string): number {
   return swarm.roster.pads.findIndex((each) => each.id === id);
 }
 
@@ -159,6 +162,9 @@ export const IMPERFECT_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof IMPERFECT_EVENTS & typeof BODY_EVENTS & typeof SITE_EVENTS>;
+
 export const IMPERFECT_FAULTS = {
   bodies: {
     words: 'robots get stuck, ignore commands, dock and leave on their own, and misreport',
@@ -170,9 +176,9 @@ export const IMPERFECT_FAULTS = {
     isApart: true,
     inBodyTime: true,
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
-const STRIKES: readonly ((scene: Scene, member: string) => void)[] = [
+const STRIKES: readonly ((scene: Scene<Injected>, member: string) => void)[] = [
   (scene, member) =>
     act(scene, { do: 'stick', member, both: scene.chance.happens(0.5), forMs: long(scene) }),
   (scene, member) => act(scene, { do: 'ignore-leave', member, count: 1 + scene.chance.below(4) }),
@@ -209,14 +215,14 @@ const STRIKES: readonly ((scene: Scene, member: string) => void)[] = [
   },
 ];
 
-/** Most defects matter only at a pad, so half of the strikes go to a robot that is at one. */
+/** Most defects matter only at a pad, so half of them go to a robot that is at one. */
 function victimOf({ injector, chance }: Scene): string {
   const { robots } = injector.swarm;
   const near = robots.filter((host) => (injector.bodyOf(host)?.place ?? 'away') !== 'away');
   return chance.pick(near.length > 0 && chance.happens(0.5) ? near : robots).name;
 }
 
-/** Approaches and departures are too short to be hit by chance, so this waits for the next one. */
+/** Approaches and departures are too short to be hit at random, so this waits for the next one. */
 function afterNextMove(scene: Scene, strike: (member: string) => void): void {
   const { injector, chance } = scene;
   const { swarm, heals } = injector;
@@ -233,7 +239,7 @@ function afterNextMove(scene: Scene, strike: (member: string) => void): void {
 }
 
 /** Prefers a pad that another robot is heading for. */
-function intrude(scene: Scene, name: 'self-dock' | 'put-on-pad'): void {
+function intrude(scene: Scene<Injected>, name: 'self-dock' | 'put-on-pad'): void {
   const { injector, chance } = scene;
   const { robots, options } = injector.swarm;
   const targetOf = (host: Host): number[] => {
@@ -246,8 +252,12 @@ function intrude(scene: Scene, name: 'self-dock' | 'put-on-pad'): void {
   act(scene, { do: name, member, pad: `p${index + 1}`, named: chance.happens(0.5) });
 }
 
-/** A few pulses, each shorter than the shortest debounce time: a longer lie cannot be detected. */
-function flicker(scene: Scene, name: 'flicker-dock' | 'flicker-charging', member: string): void {
+/** A few pulses, each shorter than the shortest debounce time. Longer ones cannot be filtered. */
+function flicker(
+  scene: Scene<Injected>,
+  name: 'flicker-dock' | 'flicker-charging',
+  member: string,
+): void {
   const { chance } = scene;
   const settleMs = settleOf(scene);
   for (let pulse = chance.below(4); pulse >= 0; pulse -= 1)
@@ -262,7 +272,7 @@ function settleOf({ injector }: Scene): number {
   return injector.swarm.options.charging.settleMs || SETTLE_MS / injector.swarm.options.speed;
 }
 
-/** Long for the body, long for the protocol, or until the heal. */
+/** A duration that is long for the body or for the protocol, or null for "until the heal". */
 function long(scene: Scene): number | null {
   const kind = scene.chance.below(10);
   if (kind === 0) return null;

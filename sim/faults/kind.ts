@@ -1,62 +1,79 @@
 /**
- * What the simulator knows of a fault: one record for each event that a script can name, and one for each fault that a storm mixes from
- * such events. All tables of faults follow from these records (faults.ts).
+ * The record types that define faults: `EventKind` for an event that a script can name, and
+ * `FaultKind` for a random fault that a storm builds from such events. faults.ts has the tables.
  */
+
 import type { Course } from '../scenario/course.ts';
-import type { Scenario } from '../scenario/scenario.ts';
 import type { AnyWord, Said, Words } from '../scenario/words.ts';
-import type { FaultInjector } from './injector.ts';
+import type { SwarmOptions } from '../world/swarm-options.ts';
+import type { FaultEffects } from './effects.ts';
 import type { Scene } from './scene.ts';
 
-/** What is said of an event. Times are virtual milliseconds since the start of the run. */
+/** The field values of an event. Times are virtual milliseconds since the start of the run. */
 export type Given<Whom extends AnyWord, With extends Words> = {
   readonly atMs: number;
 } & Said<{ readonly whom: Whom } & With>;
 
 export interface EventKind<Whom extends AnyWord = AnyWord, With extends Words = Words> {
-  /** Whom it strikes: this stands at the event's own name. */
+  /** The field under the event's own name, such as `r2` in `crash: r2`. */
   readonly whom: Whom;
-  /** What else is said of it. */
+  /** The other fields, by key. */
   readonly with: With;
-  /** What happens, in plain words; for how long is added. */
+  /** Describes the event for reports. The caller appends the duration. */
   says(event: Given<Whom, With>): string;
-  /** Why it cannot happen at this time of a script; otherwise the course takes note of it. */
+  /**
+   * Returns why the event is impossible at this point of a script, or records it and returns null.
+   */
   follow?(event: Given<Whom, With>, course: Course): string | null;
-  /** What to do about that, where it is not a matter of time. */
+  /** The fix for a `validate` error that is not about timing. */
   readonly mend?: string;
-  /** Does it to a swarm. */
-  does(event: Given<Whom, With>, injector: FaultInjector): void;
-  /** Without an end of its own it lasts until its member starts again, and not until a heal. */
+  does(event: Given<Whom, With>, injector: FaultEffects): void;
+  /** Without a duration, the event lasts until its member restarts rather than until a heal. */
   readonly endsWithStart?: true;
-  /** Clocks leave the bound of their drift, on which S1 rests. */
-  breaksClocks?(event: Given<Whom, With>, scenario: Scenario, bound: number): boolean;
+  /** Whether the event takes a clock outside the drift bound, which S1 assumes. */
+  breaksClocks?(
+    event: Given<Whom, With>,
+    swarm: Pick<SwarmOptions, 'guard'>,
+    bound: number,
+  ): boolean;
   /** Members may hear a frame twice. */
   repeats?(event: Given<Whom, With>): boolean;
-  /** Frames have to be recorded for it. */
+  /** The event needs recorded frames. */
   readonly needsRecorder?: true;
 }
 
-/** Infers what the functions of a kind are given. */
+/** Infers the argument types of a record's functions from its fields. */
 export function event<Whom extends AnyWord, With extends Words>(
   kind: EventKind<Whom, With>,
 ): EventKind<Whom, With> {
   return kind;
 }
 
-export interface FaultKind {
-  /** What it means, in plain words: the help, the schema and the manual say them. */
+/** The union of the events in a table of `EventKind` records. */
+export type EventOf<Table> = {
+  [Name in keyof Table]: Table[Name] extends EventKind<infer Whom, infer With>
+    ? { readonly do: Name } & Given<Whom, With>
+    : never;
+}[keyof Table];
+
+/** A table of random faults, by name. */
+export type FaultTable<Injected> = Readonly<Record<string, FaultKind<Injected>>>;
+
+/** `Injected` is the union of the script events that the fault is built from. */
+export interface FaultKind<Injected> {
+  /** Shown in the help, the schema and the documentation. */
   readonly words: string;
-  /** Lets it strike once: whom, how hard and for how long is drawn. */
-  strike(scene: Scene): void;
-  /** `all` stands for what the protocol tolerates, and not for this. */
+  /** Injects the fault once, with a random target, severity and duration. */
+  readonly strike: (scene: Scene<Injected>) => void;
+  /** The fault is not part of `all`. */
   readonly isApart?: true;
-  /** It strikes after a storm has ended, and stays until the next one has. */
+  /** The fault begins after a storm and lasts until the end of the next one. */
   readonly lasts?: true;
-  /** It comes with this share of the others, from a stream of its own: so the storms of old seeds stay what they were. */
+  /** Probability of accompanying another fault. A separate stream keeps existing seeds stable. */
   readonly share?: number;
-  /** It strikes at the pace of the bodies, from a stream of its own, and makes storms last for several charges. */
+  /** The fault follows body time on a separate stream, and makes storms last several charges. */
   readonly inBodyTime?: true;
-  /** Some robots have to be there for it: ones that are no members yet, or that only pass through. */
+  /** The fault needs robots that are not members yet, or visitors. */
   readonly needs?: 'late' | 'visitors';
   readonly breaksClocks?: true;
   readonly repeats?: true;

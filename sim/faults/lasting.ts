@@ -1,11 +1,18 @@
 /**
- * Faults that stay for a whole run: a shed between two robots, Wi-Fi or a card that takes its time, a pad that is off for good, a
- * robot that is stored, and then taken out of the swarm by a person, as the manual says.
+ * Faults that last for a whole run: an obstacle between two robots, slow Wi-Fi or storage, a dead
+ * pad, or a robot that is put into storage and then removed from the swarm.
  */
+
 import { majority, padOf } from '../../src/protocol/index.ts';
 import { everybody } from '../scenario/words.ts';
+import type { AIR_EVENTS } from './air.ts';
+import type { BODY_EVENTS } from './bodies.ts';
 import { isFit } from './core.ts';
-import { event, type FaultKind } from './kind.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
+import type { MACHINE_EVENTS } from './machines.ts';
+import type { MEMBERSHIP_EVENTS } from './membership.ts';
+import type { PEOPLE_EVENTS } from './people.ts';
+import type { PROCESS_EVENTS } from './processes.ts';
 import { act, beats, later, type Scene, some } from './scene.ts';
 
 export const LASTING_EVENTS = {
@@ -29,8 +36,18 @@ export const LASTING_EVENTS = {
   }),
 };
 
-/** So many faults last, at least and at most. */
+/** Minimum and maximum number of lasting faults. */
 const LASTING = [1, 6] as const;
+
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<
+  typeof AIR_EVENTS &
+    typeof BODY_EVENTS &
+    typeof MACHINE_EVENTS &
+    typeof MEMBERSHIP_EVENTS &
+    typeof PEOPLE_EVENTS &
+    typeof PROCESS_EVENTS
+>;
 
 export const LASTING_FAULTS = {
   lasting: {
@@ -44,9 +61,9 @@ export const LASTING_FAULTS = {
     isApart: true,
     lasts: true,
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
-const KINDS: readonly ((scene: Scene) => void)[] = [
+const KINDS: readonly ((scene: Scene<Injected>) => void)[] = [
   (scene) => cutLink(scene, false),
   (scene) => cutLink(scene, true),
   (scene) =>
@@ -69,8 +86,8 @@ const KINDS: readonly ((scene: Scene) => void)[] = [
   losePad,
 ];
 
-/** One member does not hear another, or neither the other. */
-function cutLink(scene: Scene, isMutual: boolean): void {
+/** Cuts the link between two members, in one direction or both. */
+function cutLink(scene: Scene<Injected>, isMutual: boolean): void {
   const one = some(scene);
   const { name: other } = scene.chance.pick(
     scene.injector.swarm.processes.filter((host) => host !== one),
@@ -79,8 +96,8 @@ function cutLink(scene: Scene, isMutual: boolean): void {
   if (isMutual) act(scene, { do: 'deafen', member: other, to: one.name, forMs: null });
 }
 
-/** Those on its two sides do not hear each other; the others hear both. */
-function buildWall(scene: Scene): void {
+/** Separates two random groups. The remaining members still hear both. */
+function buildWall(scene: Scene<Injected>): void {
   const { injector, chance } = scene;
   const sides: [string[], string[], string[]] = [[], [], []];
   for (const { name } of injector.swarm.processes) chance.pick(sides).push(name);
@@ -92,8 +109,8 @@ function buildWall(scene: Scene): void {
     }
 }
 
-/** It is broken for good, or stopped in order and stored. A majority is left. */
-function loseRobot(scene: Scene): void {
+/** Crashes a robot permanently or stops it gracefully. A majority remains. */
+function loseRobot(scene: Scene<Injected>): void {
   const { injector, chance } = scene;
   const { robots } = injector.swarm.members;
   const fit = robots.filter(({ alive, dead, disk }) => alive && !dead && !disk.lost);
@@ -110,8 +127,8 @@ function loseRobot(scene: Scene): void {
     });
 }
 
-/** Its controller is off, or says that it is not safe to use, or a person has put it on hold; another one is left. */
-function losePad(scene: Scene): void {
+/** Takes a pad out of use by a crash, a hardware fault or a hold. Another pad remains. */
+function losePad(scene: Scene<Injected>): void {
   const { chance, injector } = scene;
   const pads = injector.swarm.processes.filter(
     (host) => host.name.startsWith('p') && isFit(injector.swarm, host),
@@ -121,7 +138,8 @@ function losePad(scene: Scene): void {
   const { lease } = role!.describe().pads[padOf(injector.swarm.roster, index)!]!;
   const how = chance.below(3);
   if (how === 0) act(scene, { do: 'crash', member: name, forMs: null, torn: false });
-  // Before it knows what a pad gives, a robot waits there for ten minutes of the clock, which are days of these quick bodies.
+  // Only a free pad breaks. A robot that does not know a pad's charge rate yet would wait there for
+  // ten minutes, which is days for these fast bodies.
   else if (how === 1 && !lease) act(scene, { do: 'break-pad', member: name, forMs: null });
   else act(scene, { do: 'hold-pad', pad: name, forMs: null });
 }

@@ -1,25 +1,25 @@
 /**
- * Who decides what befalls single frames: the seed, or a script. Each mishap has a name that stays the
- * same when others are taken away, so a run can be repeated from the list of its mishaps, or a part of it.
+ * Decides the faults of single frames, from the seed or a script. Each fault has a name that does
+ * not depend on the others, so a run can be repeated from any subset of its faults.
  *
- * What the seed says about a copy of a frame is a hash of (seed, question, sender, boot, sequence,
- * receiver), not the next number of a stream: no decision moves another (FoundationDB's and TigerBeetle's
- * simulators share one stream, and lose this).
+ * A random decision is a hash of (seed, purpose, sender, boot, sequence, receiver) rather than the
+ * next number of a stream, so no decision shifts another. FoundationDB's and TigerBeetle's
+ * simulators share one stream and lack this property.
  */
 import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import { headerOf } from '../../src/wire/frame.ts';
 import type { Fate, Mishap } from '../air/fate.ts';
 import type { Transmission } from '../air/transmission.ts';
 import { hashOfText, settle, stir } from '../world/chance.ts';
-import type { FrameMishap } from './faults.ts';
+import type { FrameMishap } from './frames.ts';
 
 export interface LedgerOptions {
   readonly seed: number;
   /** Ids by roster index. */
   readonly names: readonly string[];
-  /** These mishaps happen, besides what the seed decides. */
+  /** Faults that occur in addition to the random ones. */
   readonly script: readonly FrameMishap[];
-  /** Where each mishap is written down; null for nowhere. */
+  /** Receives each fault that occurs. */
   readonly log: ((mishap: FrameMishap) => void) | null;
 }
 
@@ -27,7 +27,7 @@ export class Ledger implements Fate {
   private readonly options: LedgerOptions;
   private readonly questions = new Map<string, number>();
   private readonly scripted = new Set<string>();
-  /** By the bytes on the air: which frame of that name they are, where they are not the first. */
+  /** The copy number of a transmission that is not the first with its frame name. */
   private readonly copies = new WeakMap<Uint8Array, number>();
   private readonly sent = new Map<string, number>();
 
@@ -40,7 +40,7 @@ export class Ledger implements Fate {
   strikes(mishap: Mishap, transmission: Transmission, to: number, probability: number): boolean {
     const { log, names } = this.options;
     const name = names[to];
-    // Whoever listens in to record frames is no member: what it hears is of no concern.
+    // The replay station is not a member, so what it receives does not matter.
     if (name === undefined) return false;
     const byChance = this.fraction(mishap, transmission, to) < probability;
     if (!byChance && this.scripted.size === 0) return false;
@@ -52,8 +52,9 @@ export class Ledger implements Fate {
   }
 
   /**
-   * These bytes go on the air, and may not be the first of their name: somebody has recorded them, or their
-   * sender has lost its disk and counts anew. All such must be told of, whatever befalls them.
+   * Registers a transmission whose frame name may have been used before: a replay, or a frame from
+   * a sender that lost its disk and counts from the start. Must be called for every such
+   * transmission.
    */
   sendAgain(bytes: Uint8Array): void {
     const { log, names } = this.options;
@@ -77,7 +78,7 @@ export class Ledger implements Fate {
   }
 }
 
-/** `r2/3/17` for a frame of r2 in its boot 3; null for bytes that are none. `names` are by roster index. */
+/** `r2/3/17` for frame 17 of r2's boot 3; null for invalid bytes. `names` are by roster index. */
 export function nameOfFrame(names: readonly string[], bytes: Uint8Array): string | null {
   const header = headerOf(bytes);
   return header && frameNameOf(names[header.source] ?? `#${header.source}`, header);

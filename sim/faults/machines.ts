@@ -1,8 +1,9 @@
-/** Clocks that go wrong, radios that may not send, and machines that do not keep up. */
+/** Machine faults: clock errors, exhausted duty cycles, slow processes and slow disks. */
+
 import { spokenTime } from '../scenario/duration.ts';
-import { LIMITS } from '../scenario/scenario.ts';
-import { lasting, late, member, rate, shift } from '../scenario/words.ts';
-import { event, type FaultKind } from './kind.ts';
+import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/words.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
+import type { PROCESS_EVENTS } from './processes.ts';
 import { act, beats, later, type Scene, shuffled, some } from './scene.ts';
 
 const by = late('How late');
@@ -36,7 +37,7 @@ export const MACHINE_EVENTS = {
   }),
   drift: event({
     whom: member('Its clock goes wrong from now on'),
-    with: { rate: rate('By this fraction; below 0 it is slow', LIMITS.drift) },
+    with: { rate: rate('By this fraction; below 0 it is slow', MAX_DRIFT) },
     says: (it) => `the clock of ${it.member} runs at ${(1 + it.rate).toFixed(4)}`,
     does: (it, injector) =>
       injector.host(it.member)?.changeClock((clock) => clock.setRate(1 + it.rate)),
@@ -60,6 +61,9 @@ export const MACHINE_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof MACHINE_EVENTS & typeof PROCESS_EVENTS>;
+
 export const MACHINE_FAULTS = {
   drift: {
     words: 'a clock begins to go faster or slower, within the bound',
@@ -71,7 +75,8 @@ export const MACHINE_FAULTS = {
   },
   'clock-step': {
     words: 'the clock of a robot jumps ahead',
-    // Only where no lease is granted by that clock, and a sensor sees the body: any other step breaks the drift bound.
+    // Only if that clock grants no leases and a sensor detects the body. Any other step would
+    // violate the drift bound.
     strike(scene) {
       const { injector, chance } = scene;
       if (injector.swarm.options.guard !== 'controller' || injector.swarm.sensorless.size > 0)
@@ -98,9 +103,9 @@ export const MACHINE_FAULTS = {
         forMs: beats(scene, 1, 30),
       }),
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
-function restartStorm(scene: Scene): void {
+function restartStorm(scene: Scene<Injected>): void {
   const { injector, chance } = scene;
   const { processes } = injector.swarm;
   const struck = shuffled(scene, processes).slice(0, 1 + chance.below(processes.length));

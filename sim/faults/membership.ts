@@ -1,10 +1,11 @@
-/** Who belongs to a swarm, and who is there, changes now and then. */
+/** Membership faults: roster changes, and robots that travel to another zone. */
+
 import { majority } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/orders.ts';
 import { choice, lasting, rank, robot } from '../scenario/words.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { event, type FaultKind } from './kind.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
 import { act, beats, type Scene } from './scene.ts';
 
 const HOWS = ['add', 'remove', 'replace', 'rank'] as const;
@@ -15,11 +16,11 @@ export const MEMBERSHIP_EVENTS = {
     whom: robot('Whom a person asks the leader to add, remove, replace or rank'),
     with: {
       how: choice('how', HOWS, 'What is asked', 'remove'),
-      // Without it that of its name.
+      // Default: the number in the robot's name.
       rank: rank('Its rank from now on'),
     },
     says: (it) => `a person asks the leader: ${it.how} ${it.robot}`,
-    // Asks all robots, of which the leader obeys.
+    // The command goes to all robots, and only the leader acts on it.
     does({ robot: id, how, rank }, { swarm }) {
       const given = { id, rank: rank ?? Number(id.slice(1)) };
       const order: MemberOrder =
@@ -42,6 +43,9 @@ export const MEMBERSHIP_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof MEMBERSHIP_EVENTS>;
+
 export const MEMBERSHIP_FAULTS = {
   'change-members': {
     words: 'people add robots to the swarm, take some out, and change ranks and disks',
@@ -61,10 +65,10 @@ export const MEMBERSHIP_FAULTS = {
     isApart: true,
     needs: 'visitors',
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
-/** Somebody new, somebody less, a new disk for one that was lost, or another rank: as people come to think of it. */
-function changeMembers(scene: Scene): void {
+/** Requests a random change: add a robot, remove one, replace a lost disk, or change a rank. */
+function changeMembers(scene: Scene<Injected>): void {
   const { chance, injector } = scene;
   const { robots, members } = injector.swarm;
   const outside = robots.filter((robot) => !members.robots.includes(robot) && !robot.dead);
@@ -79,7 +83,7 @@ function changeMembers(scene: Scene): void {
   else if (what === 3) strike('rank', robot, 1 + chance.below(100));
 }
 
-/** Those that are left are enough, whoever is dead among them. */
+/** Whether enough healthy members would remain without `robot`. */
 function mayLeave({ members }: Swarm, robot: Host): boolean {
   const left = members.robots.filter((other) => other !== robot);
   const fit = left.filter(({ disk, dead }) => !disk.lost && !dead).length;

@@ -1,6 +1,7 @@
-/** What people do with a swarm at work: they take pads, put them out of service, say who leads, and stop everybody for a while. */
+/** Operator actions: releasing, holding and draining pads, choosing a leader, shutting down. */
+
 import { everybody, lasting, pad, robot } from '../scenario/words.ts';
-import { event, type FaultKind } from './kind.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
 import { act, beats, type Scene } from './scene.ts';
 
 export const PEOPLE_EVENTS = {
@@ -45,6 +46,9 @@ export const PEOPLE_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof PEOPLE_EVENTS>;
+
 export const PEOPLE_FAULTS = {
   'release-pad': {
     words: 'a person takes a pad from the robot that is on it',
@@ -64,7 +68,7 @@ export const PEOPLE_FAULTS = {
     },
     isApart: true,
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
 function anyPad({ chance, injector }: Scene): string {
   return `p${chance.below(injector.swarm.options.pads) + 1}`;

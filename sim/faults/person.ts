@@ -1,32 +1,32 @@
 /**
- * A person who keeps the swarm up: puts pads out of service and in again, says who leads, and stops everybody for a
- * while. Commands get lost like all else; what must not be forgotten is said again until it is so.
+ * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
+ * Commands can be lost, so the operator repeats essential ones until they take effect.
  */
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 
-/** Between two looks at whether it is so. */
+/** Interval between two checks of a condition. */
 const LOOK_BEATS = 1;
-/** Robots that are not off their pads by then stay behind. */
+/** A shutdown continues after this time even if robots are still on their pads. */
 const PATIENCE_BEATS = 40;
 
 export class Person {
   private readonly swarm: Swarm;
-  /** Counts the shut-downs and their ends: a later one takes the place of an earlier one. */
+  /** Incremented by each shutdown and restart, which cancels the previous one. */
   private turn = 0;
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
   }
 
-  /** Asks the pad's controller, or all robots where they guard it: the one that leads obeys. */
+  /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
   order(pad: string, verb: 'release' | 'hold' | 'drain' | 'resume'): void {
     const controller = this.swarm.hostOf(pad);
     if (controller) controller.command(verb);
     else for (const robot of this.swarm.robots) robot.command(verb, Number(pad.slice(1)) - 1);
   }
 
-  /** Until every acceptor that runs has heard of it. */
+  /** Repeats `resume` until every running acceptor has opened the pad. */
   resume(pad: string): void {
     const index = Number(pad.slice(1)) - 1;
     const isOpen = () => {
@@ -36,7 +36,7 @@ export class Person {
         const known = role?.describe().pads[index];
         return known !== undefined && (known.service ?? 'open') === 'open';
       };
-      // Where all are down nobody has heard of it.
+      // If all acceptors are down, none has received the command.
       return acceptors.length > 0 && acceptors.every(isOpenTo);
     };
     this.insist(isOpen, () => this.order(pad, 'resume'));
@@ -46,7 +46,7 @@ export class Person {
     this.swarm.hostOf(robot)?.command('lead');
   }
 
-  /** Sends the robot to another zone; what is returned has it come back. */
+  /** Sends the robot to another zone. Returns the function that brings it back. */
   send(robot: Host): () => void {
     const { life } = robot;
     robot.stop('travels to another zone');
@@ -54,7 +54,7 @@ export class Person {
     return () => this.insist(isBack, () => robot.start());
   }
 
-  /** As `roost shutdown` does it: nobody new, off the pads, then the robots, the leader, the pads. */
+  /** Like `roost shutdown`: holds and releases, then stops the robots, the leader and the pads. */
   shutDown(): void {
     const { robots, processes } = this.swarm;
     const turn = this.next();
@@ -72,7 +72,7 @@ export class Person {
     this.await(turn, isOff, () => this.stop(turn, groups));
   }
 
-  /** Starts all that were stopped, also who comes to it only later, and lets those go on that were not. */
+  /** Restarts all stopped members, including those that stop late, and resumes the others. */
   startAgain(): void {
     this.next();
     const { hosts, robots } = this.swarm;
@@ -96,7 +96,7 @@ export class Person {
     return this.turn;
   }
 
-  /** Goes on when it is so, or when patience is over; not at all when something else has begun. */
+  /** Continues once the condition holds or the timeout expires, unless `turn` was cancelled. */
   private await(turn: number, isSo: () => boolean, goOn: () => void): void {
     const untilMs = this.swarm.schedule.nowMs + PATIENCE_BEATS * this.swarm.options.timing.beatMs;
     const look = (): void => {

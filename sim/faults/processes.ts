@@ -1,10 +1,11 @@
-/** Processes that end, stand still, or forget. */
+/** Process faults: crashes, freezes, power loss and lost disks. */
+
 import { majority } from '../../src/protocol/index.ts';
 import { down, flag, lasting, member } from '../scenario/words.ts';
 import type { Host } from '../world/host.ts';
 import { sparePlaces } from '../world/rosters.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { event, type FaultKind } from './kind.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
 import { act, beats, type Scene, some } from './scene.ts';
 
 export const PROCESS_EVENTS = {
@@ -37,6 +38,9 @@ export const PROCESS_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof PROCESS_EVENTS>;
+
 export const PROCESS_FAULTS = {
   crash: {
     words: 'a member stops at once, and starts again after a while',
@@ -65,13 +69,13 @@ export const PROCESS_FAULTS = {
     strike: (scene) =>
       act(scene, { do: 'freeze', member: some(scene).name, forMs: beats(scene, 0.06, 20) }),
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
-/** A write is hit within this time of its beginning. */
+/** The power fails within this time after a write begins. */
 const WRITE_MS = 1;
 
 /** Waits for a write, and cuts the power in the middle of it. */
-function powerLoss(scene: Scene): void {
+function powerLoss(scene: Scene<Injected>): void {
   const { injector, chance, beatMs } = scene;
   const { schedule } = injector.swarm;
   const host = some(scene);
@@ -79,7 +83,7 @@ function powerLoss(scene: Scene): void {
   const torn = chance.happens(0.3);
   const { heals } = injector;
   const untilMs = schedule.nowMs + 20 * beatMs;
-  // A moment of its own: at the very same one a script could not say what comes first.
+  // A distinct instant, because a script cannot order simultaneous events.
   const laterMs = chance.between(0, WRITE_MS);
   host.disk.onWrite = () =>
     schedule.after(laterMs, () => {
@@ -93,11 +97,11 @@ function powerLoss(scene: Scene): void {
     });
 }
 
-/** A majority of the robots keeps its disks; a controller may lose its own at any time. */
+/** A majority of the robots must keep their disks. A controller may lose its disk at any time. */
 export function mayLoseDisk({ injector }: Scene, host: Host): boolean {
   const { members, options, robots: all } = injector.swarm;
   if (options.anonymous && host.isRobot) {
-    // Each lost disk leaves a place behind that nobody can have again.
+    // Each lost disk uses up a slot permanently.
     const lost = all.reduce((sum, { lostDisks }) => sum + lostDisks, 0);
     return lost < sparePlaces(all.length);
   }
@@ -107,7 +111,7 @@ export function mayLoseDisk({ injector }: Scene, host: Host): boolean {
   return fit > majority(robots.length) + (mayChange(injector.swarm) ? 1 : 0);
 }
 
-/** A change that is under way needs a majority of more robots than there are members. */
+/** A pending change may need a majority of a larger roster. */
 function mayChange({ options }: Swarm): boolean {
   return (options.late ?? 0) > 0;
 }

@@ -1,4 +1,4 @@
-/** Somebody who records the frames of a channel and sends them again later, unchanged. */
+/** A replay attacker: records the frames of a channel and later resends them unchanged. */
 import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import { headerOf } from '../../src/wire/frame.ts';
 import { senderOf } from '../scenario/words.ts';
@@ -7,7 +7,7 @@ import type { Swarm } from '../world/swarm.ts';
 const KEPT = 2000;
 
 interface Replay {
-  /** One frame, `count` times; or a member: the last `count` frames that it has sent. */
+  /** A frame name, to send it `count` times, or a member, for its last `count` frames. */
   readonly recorded: string;
   readonly to: string;
   readonly count: number;
@@ -21,11 +21,11 @@ interface Recorded {
 export class Recorder {
   private readonly swarm: Swarm;
   private readonly sendAgain: (bytes: Uint8Array) => void;
-  /** What can be sent again. */
+  /** A ring buffer of the newest frames. */
   readonly frames: Recorded[] = [];
   private next = 0;
 
-  /** `sendAgain` hears of all bytes that are sent again, before they are. */
+  /** `sendAgain` is called before each replay on the air. */
   constructor(swarm: Swarm, sendAgain: (bytes: Uint8Array) => void) {
     this.swarm = swarm;
     this.sendAgain = sendAgain;
@@ -37,7 +37,7 @@ export class Recorder {
     });
   }
 
-  /** Sends what a script or a storm names again, to all or to one; what was never heard is not sent. */
+  /** Replays frames to all members or to one. Frames that were never recorded are skipped. */
   replay({ recorded, to, count }: Replay): void {
     const sender = senderOf(recorded);
     const said = this.inOrder().filter(({ from }) => from === sender);

@@ -1,28 +1,33 @@
-/** What whoever lets faults strike has at hand, and how it draws and does them. Times are in beats. */
+/** The context in which a storm triggers a fault, with helpers that draw its parameters. */
 import type { Chance } from '../world/chance.ts';
 import type { Host } from '../world/host.ts';
-import type { TimedEvent } from './faults.ts';
-import type { FaultInjector } from './injector.ts';
+import type { FaultEffects } from './effects.ts';
 
-export interface Scene {
-  readonly injector: FaultInjector;
+/** `Injected` is the union of the script events that the fault may inject. */
+export interface Scene<Injected = never> {
+  readonly injector: FaultEffects;
   readonly chance: Chance;
   readonly beatMs: number;
+  readonly inject: (event: Injected) => void;
 }
 
-type Act = TimedEvent extends infer One ? (One extends unknown ? Omit<One, 'atMs'> : never) : never;
+type Untimed<Injected> = Injected extends unknown ? Omit<Injected, 'atMs'> : never;
 
-export function act(scene: Scene, what: Act): void {
-  const { injector } = scene;
-  injector.act({ ...what, atMs: injector.swarm.schedule.nowMs } as TimedEvent);
+/** Injects an event at the current time. */
+export function act<Injected>(scene: Scene<Injected>, event: NoInfer<Untimed<Injected>>): void {
+  scene.inject({ ...event, atMs: scene.injector.swarm.schedule.nowMs } as Injected);
 }
 
-export function later(scene: Scene, afterMs: number, what: Act): void {
+/** Injects an event after a delay, unless a heal comes first. */
+export function later<Injected>(
+  scene: Scene<Injected>,
+  afterMs: number,
+  event: NoInfer<Untimed<Injected>>,
+): void {
   const { injector } = scene;
   const { heals } = injector;
-  // What a storm still had in mind is forgotten when it is over.
   injector.swarm.schedule.after(afterMs, () => {
-    if (heals === injector.heals) act(scene, what);
+    if (heals === injector.heals) act(scene, event);
   });
 }
 
@@ -34,14 +39,14 @@ export function beats({ chance, beatMs }: Scene, low: number, high: number): num
   return chance.between(low, high) * beatMs;
 }
 
-/** Minutes as the bodies live them. */
+/** A random duration, given in minutes of body time. */
 export function bodyMinutes({ chance, injector }: Scene, low: number, high: number): number {
   return (chance.between(low, high) * 60_000) / injector.swarm.options.speed;
 }
 
 export function shuffled({ chance }: Scene, hosts: readonly Host[]): Host[] {
   return hosts
-    .map((host) => ({ host, place: chance.uint32() }))
-    .sort((a, b) => a.place - b.place)
+    .map((host) => ({ host, key: chance.uint32() }))
+    .sort((a, b) => a.key - b.key)
     .map(({ host }) => host);
 }

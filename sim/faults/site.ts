@@ -1,9 +1,11 @@
-/** What happens on an ordinary site: the router restarts, the radio covers only the pads, most robots are off, a card is restored. */
+/** Site faults: router restarts, limited coverage, switched-off robots and restored backups. */
+
 import { dockedLeaseOf, majority, RECONNECT_BEATS, type Timing } from '../../src/protocol/index.ts';
 import { controller, down, everybody, lasting, member, robot } from '../scenario/words.ts';
 import { Chance } from '../world/chance.ts';
-import { event, type FaultKind } from './kind.ts';
-import { mayLoseDisk } from './processes.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
+import type { MEMBERSHIP_EVENTS } from './membership.ts';
+import { mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';
 import { act, beats, later, type Scene, shuffled, some } from './scene.ts';
 
 /** After an outage members reconnect one by one, within this time. */
@@ -87,6 +89,9 @@ export const SITE_EVENTS = {
   }),
 };
 
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<typeof SITE_EVENTS & typeof MEMBERSHIP_EVENTS & typeof PROCESS_EVENTS>;
+
 export const SITE_FAULTS = {
   'router-restart': {
     words: 'the network is down for everybody, mostly for a third to half of the docked lease',
@@ -119,13 +124,13 @@ export const SITE_FAULTS = {
     strike: restoreBackup,
     isApart: true,
   },
-} satisfies Readonly<Record<string, FaultKind>>;
+} satisfies FaultTable<Injected>;
 
-/** Of the outages: these outlast the docked lease. */
+/** Share of the outages that outlast the docked lease. */
 const LONG_OUTAGES = 0.2;
 
 /** One at a time: a router that is down cannot restart. */
-function restartRouter(scene: Scene): void {
+function restartRouter(scene: Scene<Injected>): void {
   const { injector, chance } = scene;
   const { schedule, options } = injector.swarm;
   if (schedule.nowMs < injector.routerUpAtMs) return;
@@ -135,8 +140,8 @@ function restartRouter(scene: Scene): void {
   act(scene, { do: 'router-restart', forMs: share * leaseMs });
 }
 
-/** Nobody switches off a robot that charges. */
-function switchMostOff(scene: Scene): void {
+/** Robots that are charging stay on. */
+function switchMostOff(scene: Scene<Injected>): void {
   const { chance, injector } = scene;
   const { robots } = injector.swarm.members;
   const left = 1 + chance.below(Math.max(1, majority(robots.length) - 1));
@@ -147,8 +152,8 @@ function switchMostOff(scene: Scene): void {
     else act(scene, { do: 'travel', robot: name, forMs: null });
 }
 
-/** A copy from the present boot cannot be told from the disk itself, so the member restarts in between. */
-function restoreBackup(scene: Scene): void {
+/** The member restarts in between, because a backup of the current boot is undetectable. */
+function restoreBackup(scene: Scene<Injected>): void {
   const { injector, chance } = scene;
   const { schedule, crypto, processes } = injector.swarm;
   const host = some(scene);

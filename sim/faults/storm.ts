@@ -1,48 +1,51 @@
 /**
- * A storm: faults of the kinds that a scenario names, one after the other as the seed has them; then a
- * heal, after which everybody in the core must be served; then the next storm, until time is up.
+ * Random fault injection. A storm is a seeded sequence of the scenario's faults. It ends with a
+ * heal, after which every servable robot must be served. Storms repeat until the run ends.
  */
+
 import { majority } from '../../src/protocol/index.ts';
 import { Chance } from '../world/chance.ts';
-import { FAULTS, type FaultName } from './faults.ts';
+import { FAULTS, type FaultName, type TimedEvent } from './faults.ts';
 import type { FaultInjector } from './injector.ts';
 import { bodyMinutes, type Scene } from './scene.ts';
 
 export interface StormOptions {
   readonly faults: readonly FaultName[];
   readonly forMs: number;
-  /** Longest time from a heal until everybody is served (checks/l1.ts). */
+  /** Maximum time from a heal until all robots are served (`servedWithinMs`). */
   readonly peaceMs: number;
-  /** Whether everybody has been served since the heal. */
+  /** Whether all robots have been served since the heal. */
   readonly served: () => boolean;
-  /** New faults come: what the heal has begun is over. */
+  /** Cancels the liveness deadlines of the last heal, because new faults begin. */
   readonly interrupt: () => void;
 }
 
-/** In beats: storms last from .. to; gaps between two faults; how long a peace goes on when all is done. */
+/** In beats: a storm's duration, the gap between faults, and the longest pause after recovery. */
 const STORM_BEATS = [60, 300] as const;
 const GAP_BEATS = [0.2, 5] as const;
 const CALM_BEATS = 30;
-/** For faults in body time, in its minutes: what a storm lasts longer, and the gaps between two faults. */
+/**
+ * For faults in body time, in body minutes: a storm's extra duration, and the gap between faults.
+ */
 const STORM_MINUTES = [30, 240] as const;
 const GAP_MINUTES = [0.1, 4] as const;
-/** Whoever was told to stop needs so long. */
+/** Time for a graceful stop to finish. */
 const SETTLING_BEATS = [5, 30] as const;
-/** Share of the storms that a robot does not survive, while there are enough. */
+/** Share of the storms that kill a robot permanently, while enough robots remain. */
 const DEATHS = 0.15;
-/** In some storms faults come thick and fast, in others so rarely that the swarm recovers in between. */
+/** Factors for the gap between faults. With long gaps the swarm recovers in between. */
 const SPREADS = [1, 1, 3, 10] as const;
-/** How often the weather of the peace is a little bad. */
+/** Light frame loss between storms, and its probability. */
 const DRIZZLE = { loss: 0.05, probability: 0.5 };
 
 export class Storms {
   private readonly injector: FaultInjector;
   private readonly options: StormOptions;
   private readonly chance: Chance;
-  private readonly scene: Scene;
-  /** What people do comes on top, from a stream of its own: so the storms of old seeds stay what they were. */
-  private readonly people: Scene;
-  private readonly bodies: Scene;
+  private readonly scene: Scene<TimedEvent>;
+  /** Operator actions draw from a separate stream, which keeps existing seeds stable. */
+  private readonly people: Scene<TimedEvent>;
+  private readonly bodies: Scene<TimedEvent>;
   private readonly ofBodies: readonly FaultName[];
   private readonly drawn: readonly FaultName[];
   private readonly ofPeople: readonly FaultName[];
@@ -55,22 +58,18 @@ export class Storms {
     this.options = options;
     this.chance = new Chance(injector.swarm.seed, 'storm');
     const { seed } = injector.swarm;
-    this.scene = {
-      injector,
-      chance: this.chance,
-      beatMs: injector.swarm.options.timing.beatMs,
-    };
-    this.people = { ...this.scene, chance: new Chance(seed, 'people') };
+    this.scene = injector.contextFor(this.chance);
+    this.people = injector.contextFor(new Chance(seed, 'people'));
     const isOfPeople = (fault: FaultName): boolean => FAULTS[fault].share !== undefined;
     this.ofPeople = options.faults.filter(isOfPeople);
     this.lasting = options.faults.filter((fault) => FAULTS[fault].lasts);
-    this.bodies = { ...this.scene, chance: new Chance(seed, 'bodies') };
+    this.bodies = injector.contextFor(new Chance(seed, 'bodies'));
     this.ofBodies = options.faults.filter((fault) => FAULTS[fault].inBodyTime);
     const apart = [...this.ofPeople, ...this.lasting, ...this.ofBodies];
     this.drawn = options.faults.filter((fault) => !apart.includes(fault));
   }
 
-  /** Storms begin a little after the start. Call once. */
+  /** Schedules the first storm shortly after the start. Call once. */
   begin(): void {
     if (this.options.faults.length === 0) return;
     const { schedule } = this.injector.swarm;
@@ -83,19 +82,19 @@ export class Storms {
     const { forMs, peaceMs } = this.options;
     const longerMs = this.ofBodies.length > 0 ? bodyMinutes(this.bodies, ...STORM_MINUTES) : 0;
     const stormMs = this.beats(STORM_BEATS) + longerMs;
-    // A run that is too short for a storm and a peace still has its storm, for half of the time.
+    // A run that is too short for a storm and a recovery has a storm for half its time.
     const lastEndMs = Math.max(forMs - peaceMs, forMs / 2);
     this.endsAtMs = Math.min(schedule.nowMs + stormMs, lastEndMs);
     if (schedule.nowMs >= this.endsAtMs) return;
     this.options.interrupt();
     this.spread = this.chance.pick(SPREADS);
     this.strike();
-    if (this.ofBodies.length > 0) this.strikeBodies(this.injector.heals);
+    if (this.ofBodies.length > 0) this.strikeBodies(this.injector.effects.heals);
   }
 
   private strikeBodies(heals: number): void {
     const { injector, bodies } = this;
-    if (heals !== injector.heals) return;
+    if (heals !== injector.effects.heals) return;
     FAULTS[bodies.chance.pick(this.ofBodies)].strike(bodies);
     const gapMs = this.spread * bodyMinutes(bodies, ...GAP_MINUTES);
     injector.swarm.schedule.after(gapMs, () => this.strikeBodies(heals));
@@ -125,18 +124,18 @@ export class Storms {
     this.watch();
   }
 
-  /** From now on some things are wrong for good, or until the next heal. */
+  /** Injects the faults that last until the next heal or the end of the run. */
   private last(): void {
     const { injector, people } = this;
     for (const fault of this.lasting) FAULTS[fault].strike(people);
-    const { heals } = injector;
+    const { heals } = injector.effects;
     injector.swarm.schedule.after(this.beats(SETTLING_BEATS), () => {
-      if (heals === injector.heals)
+      if (heals === injector.effects.heals)
         injector.act({ do: 'settle', atMs: injector.swarm.schedule.nowMs });
     });
   }
 
-  /** One robot does not come back: the others must do without it. A majority with its disks is left. */
+  /** Kills one robot permanently, provided that a majority with intact disks remains. */
   private bury(): void {
     const { swarm } = this.injector;
     const { members, options, schedule } = swarm;
@@ -147,7 +146,7 @@ export class Storms {
     this.injector.act({ do: 'crash', atMs: schedule.nowMs, member, forMs: null, torn: false });
   }
 
-  /** The next storm waits until everybody was served. */
+  /** The next storm waits until all robots have been served. */
   private watch(): void {
     const { schedule } = this.injector.swarm;
     const next = this.options.served() ? () => this.blow() : () => this.watch();

@@ -1,6 +1,6 @@
 /**
- * Reads a scenario file: text and options of the command line go in, a complete scenario comes out, or an
- * error with everything that is wrong.
+ * Reads a scenario file and applies command-line options. Returns a complete scenario, or throws an
+ * error that lists every problem.
  */
 
 import { ConfigError, problemText } from '../../firmware/config/config-error.ts';
@@ -20,16 +20,17 @@ import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { type FaultName, faultsOf, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
-import type { Bodies, Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { Bodies } from '../world/swarm-options.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { readScript } from './script.ts';
 import { checkSense, timingIn } from './sense.ts';
 import { stallsIn } from './stalls.ts';
 
-/** One setting from the command line, in place of that of the file. */
+/** A command-line setting that overrides the file's. */
 export interface OptionSetting extends Setting {
   readonly path: readonly [keyof ScenarioFile] | readonly ['stalls' | 'timing', string];
-  /** As the file would have it. */
+  /** In the file's syntax. */
   readonly value: unknown;
 }
 
@@ -52,7 +53,7 @@ export function readScenario(
   return scenario;
 }
 
-/** As `readScenario`, for a text; the messages call it `shown`. */
+/** Like `readScenario`, for a string. Messages use `shown` as the file name. */
 export function parseScenario(
   text: string,
   shown: string,

@@ -1,6 +1,6 @@
 /**
- * The shape of a scenario file, once for all uses: checking, the words of the messages, and the JSON Schema
- * that editors complete from. Timing, charging and queue are those of swarm.yaml.
+ * The schema of a scenario file, used for validation, error messages and the JSON Schema for
+ * editors. Timing, charging and queue are shared with swarm.yaml.
  */
 
 import * as z from 'zod';
@@ -190,7 +190,7 @@ const SCRIPT = {
   examples: [[{ at: '10s', crash: 'r2', for: '3s' }]],
 };
 
-/** All but the single events of the script, which `script.ts` judges by their verbs. */
+/** The file without its script events, which script.ts validates one by one. */
 export const scenarioShape = z.strictObject({
   ...settings,
   script: z.array(z.unknown()).optional().meta(SCRIPT),

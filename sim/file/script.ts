@@ -1,6 +1,6 @@
 /**
- * Reads the script of a scenario: one mapping after the other, each judged by its own verb, so that what is
- * said of a mistake fits what was meant.
+ * Reads the script of a scenario. Each entry is validated against the schema of its own event, so
+ * that error messages fit what the author meant.
  */
 
 import type { Finding } from '../../firmware/config/finding.ts';
@@ -16,12 +16,12 @@ import {
 import { COMPANIONS, VERBS } from './verbs.ts';
 
 export interface ReadScript {
-  /** Null for each that cannot be read. */
+  /** Null for each entry that is invalid. */
   readonly events: readonly (ScenarioEvent | null)[];
   readonly findings: readonly Finding[];
 }
 
-/** `root` is the value of the whole file. What isn't a list is left to the schema of the file. */
+/** `root` is the whole file. A script that is not a list is left to the file's schema. */
 export function readScript(root: unknown): ReadScript {
   const list = valueAt(root, ['script']);
   if (!Array.isArray(list)) return { events: [], findings: [] };
@@ -60,7 +60,7 @@ function verbMissing(value: Readonly<Record<string, unknown>>, path: Path): Find
   return { path: [...path, unknown], atKey: true, what, mend: suggestion(unknown, NAMES) };
 }
 
-/** A mishap of a frame with a time: not a misspelt key, but a misunderstanding. */
+/** Explains that a frame fault has no time, instead of reporting an unknown key. */
 function timeless(finding: Finding): Finding {
   if (finding.path.at(-1) !== 'at') return finding;
   const what = `${pathText(finding.path)} says when, but a frame has its mishap when it is sent`;

@@ -1,6 +1,6 @@
 /**
- * What a scenario file may not say although its shape is right. It looks at the plain value and skips what
- * is of no use by itself, so that these problems are told together with those of the shape.
+ * Semantic validation of a scenario file. It reads the raw value and skips settings that fail the
+ * schema, so that its problems can be reported together with the schema's.
  */
 
 import type * as z from 'zod';
@@ -12,9 +12,13 @@ import { MAX_PADS, type Timing } from '../../src/protocol/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
-import { type Nonsense, nonsenseOfLinks, strangersInScript } from '../scenario/nonsense.ts';
+import {
+  type Nonsense,
+  nonsenseOfLinks,
+  nonsenseOfScript,
+  strangersInScript,
+} from '../scenario/nonsense.ts';
 import type { Members } from '../scenario/scenario.ts';
-import { nonsenseOfScript } from '../scenario/script-nonsense.ts';
 import { undockOf } from '../world/pace.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { validateStalls } from './stalls.ts';
@@ -48,7 +52,7 @@ export function checkSense(value: unknown, script: readonly (ScenarioEvent | nul
   ];
 }
 
-/** The numbers of a `timing`. Those that it leaves open are of the radio's profile. */
+/** Resolves `timing` to numbers. Missing ones come from the radio's profile. */
 export function timingIn(
   timing: ScenarioFile['timing'],
   { radio = DEFAULTS.radio, robots = DEFAULTS.robots, guard = DEFAULTS.guard }: TimingGround,
@@ -60,7 +64,7 @@ export function timingIn(
 
 type TimingGround = Pick<ScenarioFile, 'radio' | 'robots' | 'guard'>;
 
-/** What stands at a key, `absent` where nothing does, and null for what is of no use. */
+/** The value at `key`: `absent` if it is missing, and null if it is invalid. */
 function given<K extends Key>(
   value: unknown,
   key: K,
@@ -113,7 +117,7 @@ function allLate(value: unknown): Nonsense[] {
   return [{ path: ['late'], also: ['robots'], what, mend: `write late: ${robots - 1} or less` }];
 }
 
-/** Who draws a place is nobody whom a person could add, or who has a place elsewhere. */
+/** Identical robots have no names, so they cannot be added later or visit from another zone. */
 function alikeAndNamed(value: unknown): Nonsense[] {
   if (!given(value, 'anonymous', false)) return [];
   const faults = [given(value, 'faults', []) ?? []].flat();

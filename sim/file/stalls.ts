@@ -1,4 +1,4 @@
-/** The `stalls` setting of a scenario file: its schema, its values, and what contradicts what in it. */
+/** The `stalls` setting of a scenario file: schema, conversion and validation. */
 
 import * as z from 'zod';
 import type { Finding } from '../../firmware/config/finding.ts';
@@ -49,7 +49,7 @@ export const stallsSchema = z
 
 type StallsFile = NonNullable<z.output<typeof stallsSchema>>;
 
-/** What the file leaves open is that of the `wifi` radio. Null for no stalls. */
+/** Missing values default to those of the `wifi` radio. Null for no stalls. */
 export function stallsIn(given: StallsFile): StallPattern | null {
   if (given === 'none') return null;
   const { every, for: range } = given;

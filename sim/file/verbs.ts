@@ -1,6 +1,6 @@
 /**
- * The schema of each event of a script, made from its words (sim/scenario/words.ts). An event is a mapping with its name as a key,
- * which says whom it strikes: `{ at: 10s, crash: r2, for: 3s }`.
+ * The schema of each script event, derived from its fields (sim/scenario/words.ts). An event is a
+ * mapping in which the event's name is the key of its target: `{ at: 10s, crash: r2, for: 3s }`.
  */
 
 import * as z from 'zod';
@@ -11,14 +11,14 @@ export const VERBS = Object.fromEntries(
   EVENT_NAMES.map((name) => [name, schemaOfAll(wordsOf(name))]),
 ) as Readonly<Record<EventName, z.ZodObject>>;
 
-/** Keys that go with a verb and are none themselves. */
+/** Keys that accompany an event's name and are not event names themselves. */
 export const COMPANIONS: ReadonlySet<string> = new Set(
   EVENT_NAMES.flatMap((name) => Object.keys(wordsOf(name))).filter(
     (key) => !Object.hasOwn(VERBS, key),
   ),
 );
 
-/** The schema of a word as it stands in a file. */
+/** The schema of a field as it is written in a file. */
 export function schemaOf(word: AnyWord): z.ZodType {
   const { help, example } = word;
   const schema = shaped(word.shape).meta({ description: help, examples: [example] });

@@ -1,4 +1,4 @@
-/** The same week under each policy: who ran empty, how much was worked, and how long robots waited. */
+/** Compares the charging policies over the same week: empty batteries, work time and waits. */
 import type { PolicyName } from '../../src/roles/charging/policy.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
@@ -11,15 +11,15 @@ export interface PolicyRow {
   readonly policy: PolicyName;
   /** How often a battery ran empty away from a pad. */
   readonly ranEmpty: number;
-  /** The part of their time that robots worked: on average, and that of the one which came off worst. */
+  /** The share of their time that robots worked: the mean, and the minimum. */
   readonly workShare: number;
   readonly leastWorkShare: number;
   readonly visits: number;
-  /** From asking until it was a robot's turn. */
+  /** From the request until the robot's turn. */
   readonly waitP50Ms: number;
   readonly waitP99Ms: number;
   readonly longestWaitMs: number;
-  /** A promise that was broken, and how; null while all were kept. */
+  /** The violated guarantee with its description, or null. */
   readonly failure: string | null;
 }
 
@@ -65,7 +65,7 @@ const HEAD = [
 
 const MINUTE_MS = 60_000;
 
-/** A table of all policies: parts of the time in percent, waits in minutes. */
+/** A table of all policies, with shares in percent and waits in minutes. */
 export function policyTable(rows: readonly PolicyRow[]): string {
   const cells = rows.map((row) => [
     row.policy,

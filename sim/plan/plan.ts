@@ -1,16 +1,16 @@
-/** Whether some pads will do for some robots, and what more of either would change. */
+/** Capacity planning: whether the pads are enough for the robots, and the limits of both. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { type Outlook, outlookOf } from './queue.ts';
 
-/** What robots are like, as their owner knows it. */
+/** The battery and travel figures of a robot. */
 export interface RobotLife {
-  /** At work, on a full battery. */
+  /** Work time on a full battery. */
   readonly batteryMs: number;
   /** From empty to full. */
   readonly chargeMs: number;
-  /** To the pad: it is kept for the robot that is on its way. */
+  /** Time to drive to a pad, which is reserved for the robot meanwhile. */
   readonly wayMs: number;
-  /** A robot asks for a pad at this level of its battery, and leaves it at that; in percent. */
+  /** Battery levels in percent at which a robot requests a pad, and leaves it. */
   readonly requestBelow: number;
   readonly chargeTo: number;
 }
@@ -25,15 +25,15 @@ export interface Plan extends Choice {
   readonly robots: number;
   /** The charge left at `requestBelow` lasts for the drive. If not, no number of pads helps. */
   readonly isInReach: boolean;
-  /** So many robots can share these pads. */
+  /** The most robots that can share these pads. */
   readonly mostRobots: number;
-  /** So many pads are enough for these robots; null when all that a zone can have are not. */
+  /** The fewest pads for these robots; null if even a zone's maximum is too few. */
   readonly fewestPads: number | null;
-  /** The same robots with a pad more; null where a zone can have no more. */
+  /** The same robots with one more pad; null at a zone's maximum. */
   readonly onePadMore: Choice | null;
 }
 
-/** Waiting may take so much of a robot's time. */
+/** The largest acceptable share of a robot's time spent waiting. */
 export const MOST_WAITING = 0.05;
 
 export function planOf(robots: number, pads: number, life: RobotLife): Plan {
@@ -67,14 +67,14 @@ function choiceOf(robots: number, pads: number, life: RobotLife): Choice {
   return { pads, ...outlook, isEnough: outlook.waitShare <= MOST_WAITING };
 }
 
-/** Fewer than enough are not enough either: the first number that is follows the last that is not. */
+/** The fewest pads that are enough. `isEnough` is monotonic, so a binary search finds them. */
 function fewest(robots: number, isEnough: (pads: number) => boolean): number | null {
   const most = Math.min(robots, MAX_PADS);
   if (!isEnough(most)) return null;
   return last(0, most, (pads) => pads === 0 || !isEnough(pads)) + 1;
 }
 
-/** The last number up to `to` for which it holds; it holds for `from`, and beyond the last for none. */
+/** Binary search for the last number up to `to` for which `holds` is true. It holds for `from`. */
 function last(from: number, to: number, holds: (tried: number) => boolean): number {
   let [low, high] = [from, to + 1];
   while (high - low > 1) {

@@ -1,41 +1,43 @@
 /**
- * Robots that share pads, as a closed queue: each works, asks, waits for a free pad, charges and works again. Visits take about as long as
- * each other, and a robot asks at any moment of its round, whatever the others do. That is all the chance there is in it.
+ * Models robots that share pads as a closed queue: each works, requests a pad, waits, charges and
+ * works again. Visits have about the same length. The only randomness is that each robot makes its
+ * request at an independent, uniformly distributed point of its cycle.
  *
- * The classic machine-repair queue (M/M/c//N) lets visits differ wildly, from seconds to hours, and tells of two to three times the waits.
+ * The classic machine-repair queue (M/M/c//N) assumes exponential visits, from seconds to hours,
+ * and predicts two to three times the waits.
  */
 
 export interface Fleet {
   readonly robots: number;
   readonly pads: number;
-  /** From leaving a pad until asking for the next. */
+  /** From leaving a pad until the next request. */
   readonly workMs: number;
-  /** For so long one robot keeps a pad from the others. */
+  /** How long one robot occupies a pad. */
   readonly visitMs: number;
 }
 
 export interface Outlook {
-  /** From asking until a pad is free for it, on average; one visit in a hundred waits longer than `longWaitMs`. */
+  /** The mean wait for a pad. One visit in a hundred waits longer than `longWaitMs`. */
   readonly waitMs: number;
   readonly longWaitMs: number;
-  /** The part of its time for which a pad is taken. */
+  /** The share of the time that a pad is occupied. */
   readonly busyShare: number;
-  /** The parts of their time that robots work, and wait. */
+  /** The shares of their time that robots spend working and waiting. */
   readonly workShare: number;
   readonly waitShare: number;
 }
 
 const RARE = 1 / 100;
-/** Waits are added up in steps of this part of a visit. */
+/** Integration steps per visit. */
 const STEPS = 4;
-/** Halvings: to a thousandth of a visit, even in a queue of many. */
+/** Bisection steps: precise to a thousandth of a visit, even in a long queue. */
 const HALVINGS = 20;
-/** Less probable than this is left out. */
+/** Smaller probabilities are ignored. */
 const NEVER = 1e-9;
 
 export function outlookOf({ robots, pads, workMs, visitMs }: Fleet): Outlook {
   const others = robots - 1;
-  /** In visits, as all times below. */
+  /** The cycle without waiting. All times below are in visits. */
   const apart = workMs / visitMs + 1;
   const most = Math.max(0, Math.ceil((others + 1 - pads) / pads));
   const waitIn = (round: number): number => {
@@ -47,7 +49,8 @@ export function outlookOf({ robots, pads, workMs, visitMs }: Fleet): Outlook {
     }
     return sum / STEPS;
   };
-  // Longer rounds have shorter queues, and longer queues make longer rounds. No round is so short that pads give more than they can.
+  // Find the fixed point: longer cycles shorten the queue, and a longer queue lengthens the cycles.
+  // The pads' capacity gives a lower bound.
   const least = Math.max(0, robots / pads - apart);
   const isLonger = (tried: number): boolean => waitIn(apart + tried) > tried;
   const wait = isLonger(least) ? balance(least, most, isLonger) : least;
@@ -74,15 +77,16 @@ function balance(from: number, to: number, isMore: (tried: number) => boolean): 
 }
 
 /**
- * How probable it is that a robot waits longer than `wait`, if each of the others has asked at any moment of the last `round`. It does
- * if, for some number of visits, so many have asked in the time of these before it that all pads are taken for all of them.
+ * The probability that a robot waits longer than `wait`, if each other robot made its request at a
+ * uniformly random time within the last `round`. That happens if, for some number of visits, the
+ * requests during that many visits before its own are enough to keep all pads busy throughout.
  */
 function waitsLonger(wait: number, others: number, pads: number, round: number): number {
   let visits = Math.floor(wait) + 1;
   let width = visits - wait;
   let passed = 0;
   let found = 0;
-  /** By how many have asked so far. */
+  /** The probability of each number of requests so far. */
   let asked = new Float64Array(others + 1);
   asked[0] = 1;
   while (visits * pads <= others && passed < round) {
@@ -104,7 +108,7 @@ function waitsLonger(wait: number, others: number, pads: number, round: number):
   return found;
 }
 
-/** The binomial distribution: how many of `count` come, each with this chance. */
+/** Enumerates the binomial distribution for `count` trials with probability `share`. */
 function spread(count: number, share: number, tell: (came: number, chance: number) => void): void {
   if (share >= 1) {
     tell(count, 1);

@@ -1,11 +1,12 @@
-/** A plan in plain words, with what it takes for granted. */
+/** Formats a capacity plan and its assumptions. */
+import { plural } from '../../src/runtime/format.ts';
 import { columns } from '../compare/columns.ts';
 import { roughTime } from '../scenario/duration.ts';
 import { type Choice, MOST_WAITING, type Plan, type RobotLife, reserveMs } from './plan.ts';
 
 export function planText(plan: Plan): string {
   const { robots, pads, isEnough, busyShare, waitMs, longWaitMs, fewestPads, mostRobots } = plan;
-  const verdict = `${padsText(pads)} will ${isEnough ? '' : 'not '}do for ${robotsText(robots)}`;
+  const verdict = `${plural(pads, 'pad')} will ${isEnough ? '' : 'not '}do for ${plural(robots, 'robot')}`;
   const busy = `${pads === 1 ? 'it' : 'each'} is busy ${percent(busyShare)} of the time`;
   const waits =
     longWaitMs === 0
@@ -15,7 +16,7 @@ export function planText(plan: Plan): string {
     ...(plan.isInReach ? [] : ['The robots do not reach a pad. If they did:']),
     `${verdict}: ${busy}; ${waits}.`,
     ...(isEnough ? [] : [mendText(robots, fewestPads)]),
-    `${padsText(pads)} ${pads === 1 ? 'is' : 'are'} enough for up to ${robotsText(mostRobots)}${moreText(mostRobots - robots)}.`,
+    `${plural(pads, 'pad')} ${pads === 1 ? 'is' : 'are'} enough for up to ${plural(mostRobots, 'robot')}${moreText(mostRobots - robots)}.`,
     '',
     choicesText(plan),
   ].join('\n');
@@ -29,7 +30,7 @@ function moreText(more: number): string {
 function mendText(robots: number, fewestPads: number | null): string {
   return fewestPads === null
     ? 'No zone can have enough pads for them: part the robots, or give them larger batteries or faster chargers.'
-    : `${robotsText(robots)} ${robots === 1 ? 'needs' : 'need'} ${padsText(fewestPads)}.`;
+    : `${plural(robots, 'robot')} ${robots === 1 ? 'needs' : 'need'} ${plural(fewestPads, 'pad')}.`;
 }
 
 function choicesText({ onePadMore, ...plan }: Plan): string {
@@ -61,7 +62,7 @@ export function outOfReachText(life: RobotLife): string {
   );
 }
 
-/** What the answer rests on; `typed` says how the way was given. */
+/** The assumptions of a plan. `distance` is the user's text, if the drive was given that way. */
 export function assumptionsText(life: RobotLife, distance: string | null): string {
   const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo } = life;
   const way = distance === null ? '' : ` for ${distance}`;
@@ -70,14 +71,6 @@ export function assumptionsText(life: RobotLife, distance: string | null): strin
     `${roughTime(wayMs)}${way} to the pad (--drive or --distance). Robots ask for a pad at ${requestBelow} % and charge up to ${chargeTo} %, at any time of the day.`,
     `Pads will do when robots wait for at most ${percent(MOST_WAITING)} of their time.`,
   ].join('\n');
-}
-
-function padsText(pads: number): string {
-  return pads === 1 ? '1 pad' : `${pads} pads`;
-}
-
-function robotsText(robots: number): string {
-  return robots === 1 ? '1 robot' : `${robots} robots`;
 }
 
 function percent(share: number): string {

@@ -1,15 +1,17 @@
 /**
- * A week of a busy fleet: few pads for many robots, a tenth of all frames lost, and every member crashes once a day. It is a scenario
- * like any other, so every promise is watched in it, too.
+ * Week-long scenarios. The busy week has few pads for many robots, 10 % frame loss, and a daily
+ * crash of every member. All guarantees are checked, as in any scenario.
  */
+
 import type { Timing } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
 import type { PolicyName } from '../../src/roles/charging/policy.ts';
 import { CALM } from '../air/weather.ts';
 import type { TimedEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
-import { type Bodies, memberIds, type Scenario } from '../scenario/scenario.ts';
+import { memberIds, type Scenario } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
+import type { Bodies } from '../world/swarm-options.ts';
 import type { RobotLife } from './plan.ts';
 
 const MINUTE_MS = 60_000;
@@ -17,8 +19,8 @@ const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
 /**
- * Robots of a cold store, which cool their load while they wait, too. Some carry three times as much as others. If none ever waited, they
- * would keep three pads busy for nine tenths of the time.
+ * Cold-store robots, which keep cooling their load while they wait. Some carry three times as much
+ * as others. Without waiting, they would keep three pads busy 90 % of the time.
  */
 const FLEET: Bodies = {
   workMs: 8 * HOUR_MS,
@@ -30,8 +32,8 @@ const FLEET: Bodies = {
 const LEVELS = { requestBelow: 20, chargeTo: 90, criticalBelow: 10 };
 
 /**
- * A visit takes half an hour, so nobody minds if a pad stands empty for some minutes after a crash. With beats and leases that fit
- * that, and answers one after the other, a week has a thousandth of the frames.
+ * A visit takes half an hour, so a pad may stay idle for minutes after a crash. Beats and leases on
+ * that scale, and staggered answers, cut the frames of a week by a factor of a thousand.
  */
 const TIMING: Timing = {
   ...LAN_TIMING,
@@ -58,7 +60,7 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
   return { ...scenario, script: [...script, ...crashes(scenario, days)] };
 }
 
-/** A week without faults of robots that are as `roost plan` takes them; each works a fifth longer on a charge than usual, or less. */
+/** A week without faults for the robots of `roost plan`. Their work times vary by 20 %. */
 export function calmWeekOf(life: RobotLife, options: WeekOptions): Scenario {
   const { seed, robots, pads, days } = options;
   const { batteryMs, chargeMs, wayMs: driveMs, requestBelow, chargeTo } = life;
@@ -71,10 +73,10 @@ export function calmWeekOf(life: RobotLife, options: WeekOptions): Scenario {
   });
 }
 
-/** How long a member that has crashed is down: its board starts again by itself, or somebody has to come. */
+/** Downtime after a crash, from an automatic reboot to waiting for a person. */
 const DOWN_MS = [MINUTE_MS, 30 * MINUTE_MS] as const;
 
-/** Each member crashes once on each day, at any time of it. */
+/** Each member crashes once a day, at a random time. */
 function crashes(scenario: Scenario, days: number): TimedEvent[] {
   const chance = new Chance(scenario.seed, 'daily crashes');
   const found = Array.from({ length: days }, (_, day) =>

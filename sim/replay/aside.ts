@@ -1,6 +1,6 @@
 /**
- * What was said beside the protocol, in a trace: the member itself said it, which took a sequence number, or it
- * heard it, which its replay guard has taken note of. What it said stands nowhere, and nothing depends on it.
+ * Service frames in a trace. Sending one uses up a sequence number, and receiving one updates the
+ * replay guard. The trace omits their content, on which nothing depends.
  */
 import type { Roster } from '../../src/protocol/index.ts';
 import { parseFrameName } from '../../src/runtime/frame-name.ts';
@@ -14,12 +14,12 @@ import {
 } from '../../src/wire/aside.ts';
 import type { FrameHeader } from '../../src/wire/frame.ts';
 
-/** Whether the record is of an aside that the member said itself. */
+/** Whether the record is of a service frame that the member sent itself. */
 export function isOwnAside({ event, from, frame }: TraceRecord): boolean {
   return event === 'aside' && typeof frame === 'string' && frame.startsWith(`${from}/`);
 }
 
-/** The record of an aside. `what` is wrong with it, where it is not whole. */
+/** Parses the record of a service frame, or returns what is invalid in it. */
 export function readAside(
   roster: Roster,
   { kind, frame }: TraceRecord,
@@ -28,22 +28,24 @@ export function readAside(
     return { wrong: 'kind: it is nothing that members say beside the protocol' };
   const header = typeof frame === 'string' ? headerOf(roster, frame) : null;
   if (!header) return { wrong: 'frame: it is not a name like r1/2/3 of a member of the swarm' };
-  // The loop looks at nothing but its kind.
+  // The driver reads only the kind.
   return { aside: { kind: kind as AsideKind } as Aside, header };
 }
 
-/** Who speaks without a place in the roster. */
+/** Senders without a roster index. */
 const OUTSIDE: readonly number[] = [ADMINISTRATOR, NEWCOMER];
 
 function headerOf(roster: Roster, name: string): FrameHeader | null {
   const source = OUTSIDE.find((one) => name.startsWith(`#${one}/`));
   if (source === undefined) return parseFrameName(roster, name);
-  // Somebody who has one lends it; what counts of the name is the rest.
+  // Parse the name with a valid index, then put the real source back.
   const header = parseFrameName(roster, `#0${name.slice(name.indexOf('/'))}`);
   return header && { ...header, source };
 }
 
-/** A message of which JSON has turned the byte strings into `{"0": 7, "1": 9}`, with byte strings again. */
+/**
+ * Restores the byte strings of a service message, which JSON has turned into `{"0": 7, "1": 9}`.
+ */
 export function withBytes(message: unknown): unknown {
   if (typeof message !== 'object' || message === null || Array.isArray(message)) return message;
   const { kind } = message as { kind?: unknown };
@@ -53,7 +55,7 @@ export function withBytes(message: unknown): unknown {
   );
 }
 
-/** Null for what is no byte string. */
+/** Null if the value is not a byte string. */
 function bytesOf(value: unknown): Uint8Array | null {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return null;
   const bytes: unknown[] = Object.values(value);

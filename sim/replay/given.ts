@@ -1,6 +1,6 @@
 /**
- * What a record says that a member was given from outside. All other records of a life are what its
- * code did with it.
+ * Extracts a member's external inputs from trace records. All other records of an incarnation are
+ * the outputs that those inputs caused.
  */
 
 import { MAX_ROBOTS, type Message, memberCount, type Roster } from '../../src/protocol/index.ts';
@@ -19,7 +19,7 @@ export type Given =
   | { readonly type: 'input'; readonly input: RoleInput }
   | { readonly type: 'saved'; readonly save: number };
 
-/** Whether the record is of something that came from outside. */
+/** Whether the record is of an external input. */
 export function isGiven(record: TraceRecord): boolean {
   const { event, frame } = record;
   switch (event) {
@@ -37,13 +37,13 @@ export function isGiven(record: TraceRecord): boolean {
   }
 }
 
-/** Counted and told of, but given to nobody: noise, frames of others, and that some speak another wire version. */
+/** Records that are never inputs: noise, foreign frames, and alarms about another wire version. */
 export function isNoise({ event, frame, kind, wire }: TraceRecord): boolean {
   if (event === 'alarm') return wire !== undefined;
   return event === 'drop' && frame === undefined && kind === undefined;
 }
 
-/** Throws TraceError when the record does not say it in full. */
+/** Throws TraceError if the record is incomplete. */
 export function givenOf(roster: Roster, line: Line): Given {
   const { record } = line;
   switch (record.event) {
@@ -53,7 +53,7 @@ export function givenOf(roster: Roster, line: Line): Given {
     case 'input': {
       needNumber(line, 'at');
       const checked = checkInput(record.input);
-      if ('wrong' in checked) throw broken(line, `input.${checked.wrong}`);
+      if (!('value' in checked)) throw broken(line, `input.${checked.wrong}`);
       return { type: 'input', input: checked.value };
     }
     case 'saved':
@@ -67,7 +67,7 @@ export function givenOf(roster: Roster, line: Line): Given {
   }
 }
 
-/** The line with what an older roost did not know of, and so did not write down, in its record. */
+/** Adds to a record the default fields that older releases did not write. */
 export function inFull(line: Line, given: Given): Line {
   if (given.type !== 'input' || !('report' in given.input)) return line;
   const written = line.record.input as { readonly report: object };
@@ -75,14 +75,14 @@ export function inFull(line: Line, given: Given): Line {
   return { ...line, record: { ...line.record, input: { ...written, report } } };
 }
 
-/** Throws TraceError when the record of an aside is not whole. */
+/** Throws TraceError if the record of a service frame is incomplete. */
 export function asideOf(roster: Roster, line: Line) {
   const read = readAside(roster, line.record);
-  if ('wrong' in read) throw broken(line, read.wrong);
+  if (!('header' in read)) throw broken(line, read.wrong);
   return read;
 }
 
-/** No frame that a member has sealed bears it, so none is taken for an echo of one. */
+/** No sealed frame has this tag, so a replayed frame is never mistaken for an echo. */
 const NO_TAG: readonly [number, number] = [-1, -1];
 
 function frameOf(roster: Roster, line: Line): Frame {
@@ -95,7 +95,7 @@ function frameOf(roster: Roster, line: Line): Frame {
   return { ...header, message, tag: NO_TAG };
 }
 
-/** Whether it could have come over the wire: the codec itself decides. */
+/** Whether the value is a valid wire message, as decided by the codec. */
 function isMessage(roster: Roster, value: unknown): value is Message {
   try {
     const message = value as Message;
@@ -109,7 +109,7 @@ function isMessage(roster: Roster, value: unknown): value is Message {
     };
     return decodeBody(message.kind, encodeBody(message), pad, bounds) !== null;
   } catch {
-    // Whatever it is, it has no fields that a message of its kind has.
+    // The value lacks the fields of its message kind.
     return false;
   }
 }

@@ -1,39 +1,40 @@
 /**
- * One life, lived again: the real driver, role and link get what the trace says that they got, at the
- * times that it says, and each record that they give is held against the next one of the trace.
+ * Replays one incarnation of a member. The real driver, role and link receive the recorded inputs
+ * at the recorded times, and each record that they emit is compared with the next one in the trace.
  *
- * The ports are stubs. What comes back from them (the clock, saves that are done, the end) stands in the
- * trace as well.
+ * The ports are stubs. Their results (the clock, completed saves, the close) are in the trace too.
  */
-import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
+
+import { type MemberIndex, memberId, type Roster } from '../../src/protocol/index.ts';
 import { Driver, type DriverPorts } from '../../src/runtime/driver.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
 import { type Life, roleOf } from '../../src/runtime/life.ts';
 import { INDEX_FIELDS, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
 import type { AsideKind } from '../../src/wire/aside.ts';
-import { MAX_FRAME_BYTES } from '../../src/wire/frame.ts';
+import type { Crypto } from '../../src/wire/crypto.ts';
+import { FrameCodec, MAX_FRAME_BYTES } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import { isOwnAside } from './aside.ts';
 import { asideOf, givenOf, inFull } from './given.ts';
 import type { Line } from './line.ts';
-import { unsealedCodec } from './no-key.ts';
 import { asCarried, type Deed, deedOf, isSame } from './same.ts';
 
-/** Where the code does something else than the trace says. */
+/** A point where the code deviates from the trace. */
 export interface Difference {
   readonly line: number;
   readonly member: string;
-  /** What stands there. */
+  /** The record in the trace. */
   readonly expected: Deed;
-  /** What the code did; null when it did nothing any more. */
+  /** The record that the code emitted; null if it emitted none. */
   readonly got: Deed | null;
 }
 
-/** An input from outside, and the records of what followed from it. */
+/** An external input, followed by the records that it caused. */
 export type Batch = readonly [Line, ...Line[]];
 
 export class LifeReplay {
   readonly member: string;
-  /** Inputs that were stepped, and records of what followed that were the same. */
+  /** Inputs replayed, and output records that matched. */
   steps = 0;
   outputs = 0;
   difference: Difference | null = null;
@@ -45,11 +46,11 @@ export class LifeReplay {
   private batch: readonly Line[] = [];
   private goingOn = false;
   private at = 0;
-  /** What stands in the trace after the batch; null where the trace of this life ends. */
+  /** The record after the batch; null at the end of this incarnation's trace. */
   private after: Line | null = null;
   private nowMs = 0;
 
-  /** `places`: of all whose lives the trace has had so far, by their ids. */
+  /** `indices`: the roster indices of all members seen in the trace so far, by id. */
   constructor(life: Life, places: ReadonlyMap<string, MemberIndex>) {
     const { roster, self } = life.config;
     this.life = life;
@@ -71,8 +72,8 @@ export class LifeReplay {
   }
 
   /**
-   * Gives the code the first record of the batch, and compares what follows. `after` is the next record
-   * of this life that came from outside, or null when there is none. Throws TraceError.
+   * Feeds the first record of the batch to the code and compares the rest. `after` is this
+   * incarnation's next input, or null if there is none. Throws TraceError.
    */
   play(batch: Batch, after: Line | null): void {
     if (this.difference) return;
@@ -89,7 +90,7 @@ export class LifeReplay {
       else this.saves[given.save - 1]?.();
       this.goOn();
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       this.differ(this.next ?? after ?? batch.at(-1)!, { event: 'crash', reason });
     }
     if (this.next) this.differ(this.next, null);
@@ -116,13 +117,13 @@ export class LifeReplay {
     this.at += 1;
     if (typeof got.at === 'number') this.steps += 1;
     else if (this.at > 1) this.outputs += 1;
-    // After its end nothing is said any more.
+    // A closed member emits nothing more.
     if (got.event !== 'closed') this.goOn();
   }
 
   /**
-   * With the names that this member has for others: who was not in the roster that it began with is a place to it, while
-   * the trace of a simulated swarm has an id.
+   * Translates ids to this member's view. It knows members outside its initial roster only by
+   * index, whereas the trace of a simulated swarm has their ids.
    */
   private asKnown(deed: Deed): Deed {
     const { roster } = this.life.config;
@@ -138,7 +139,7 @@ export class LifeReplay {
     );
   }
 
-  /** A process that was killed did not come to write all that it did last. */
+  /** A killed process may not have written its last records. */
   private goBeyond(got: Deed): void {
     if (this.after) this.differ(this.after, got);
   }
@@ -149,8 +150,8 @@ export class LifeReplay {
   }
 
   /**
-   * What the owner of a member may do at any moment, also from within what the member asks of it: say something beside
-   * the protocol, or end the member.
+   * Replays what a member's owner may do at any time, even from within a callback: send a service
+   * frame, or close the member.
    */
   private goOn(): void {
     if (this.difference || this.goingOn) return;
@@ -173,7 +174,7 @@ export class LifeReplay {
       alarm: { set: () => {} },
       store: {
         save: () => ({
-          // biome-ignore lint/suspicious/noThenProperty: it is awaited; the trace says when it is done.
+          // biome-ignore lint/suspicious/noThenProperty: a thenable that the trace resolves.
           then: (onDone) => {
             this.saves.push(onDone as () => void);
             goOn();
@@ -192,10 +193,24 @@ export class LifeReplay {
     };
   }
 
-  /** The member looked at its clock just before it wrote the record that comes next. */
+  /** The member read its clock just before it wrote the next record. */
   private clock(): number {
     const at = this.next?.record.at;
     if (typeof at === 'number') this.nowMs = at;
     return this.nowMs;
   }
+}
+
+/**
+ * Stub cryptography with tags of the real length. A trace contains no key, and a member's behaviour
+ * never depends on the bytes of a tag.
+ */
+const noCrypto: Crypto = {
+  hmacSha256: () => new Uint8Array(32),
+  hkdfSha256: (_key, _info, lengthBytes) => new Uint8Array(lengthBytes),
+};
+
+function unsealedCodec(roster: Roster): FrameCodec {
+  const swarmKey = new Uint8Array(32);
+  return new FrameCodec({ crypto: noCrypto, swarmKey, keyId: 1, swarm: '', zone: '', roster });
 }

@@ -1,8 +1,8 @@
-/** One line of a trace, looked at closely enough to be relied on. */
+/** Parses and validates one line of a trace. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { TraceError } from './trace-error.ts';
 
-/** A record, and the line that it stands on. */
+/** A record with its line number. */
 export interface Line {
   readonly number: number;
   readonly record: TraceRecord;
@@ -10,7 +10,7 @@ export interface Line {
 
 const VERSION = 1;
 
-/** Throws TraceError when the text is no record of a trace. */
+/** Throws TraceError if the text is not a trace record. */
 export function readLine(text: string, number: number): Line {
   const value = parsed(text, number);
   if (!isObject(value))
@@ -64,7 +64,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
 
 const SHOWN_CHARACTERS = 60;
 
-/** The beginning of a text, without anything that a terminal would obey. */
+/** The start of a text, without terminal control characters. */
 export function shown(text: string): string {
   if (text === '') return 'an empty line';
   const printable = text.replaceAll(/[^\x20-\x7e]/g, '?');

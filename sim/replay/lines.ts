@@ -1,25 +1,25 @@
-/** A trace as a stream of lines, so that it may be longer than the memory. */
+/** Streams the lines of a trace, which may be larger than memory. */
 import { createReadStream } from 'node:fs';
 import { TraceError } from './trace-error.ts';
 
 export interface TextLine {
   readonly number: number;
   readonly text: string;
-  /** False for a last line that no line break ends: it may have been cut. */
+  /** False for a last line without a line break, which may be truncated. */
   readonly ended: boolean;
 }
 
-/** Far more than the longest record: what is longer is no trace. */
+/** Far longer than any record. */
 export const MOST_LINE_BYTES = 16 * 1024 * 1024;
 const LINE_END = 0x0a;
 const FROM_TRACE = 'give a file that was written by --trace';
 
 /**
- * Without the empty lines that editors leave at the end. Throws TraceError for a file that has no lines or is no text, and
- * the system's error when it cannot be read.
+ * Skips trailing empty lines. Throws TraceError for a file that has no line breaks or is not text,
+ * and the system's error if it cannot be read.
  */
 export async function* linesOf(path: string): AsyncGenerator<TextLine> {
-  /** The first of some empty lines: what follows them decides whether they are at the end. */
+  /** The first of a run of empty lines, held back until it is known not to be trailing. */
   let empty: TextLine | null = null;
   for await (const line of allLinesOf(path)) {
     if (line.text.trim() === '') {
@@ -56,7 +56,7 @@ async function* allLinesOf(path: string): AsyncGenerator<TextLine> {
   if (restBytes > 0) yield { number: number + 1, text: lastOf(rest), ended: false };
 }
 
-/** Of a line that was cut, its last letter may be cut too. */
+/** Decodes leniently, because a truncated line may end within a character. */
 function lastOf(parts: readonly Buffer[]): string {
   return Buffer.concat(parts).toString('utf8');
 }

@@ -1,12 +1,12 @@
-/** Whether the code did what the trace says: two records, without what only tells when and where. */
+/** Compares the records of a trace with those of a replay, ignoring their stamps. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
-/** A record without its stamp: what was done, in which boot. */
+/** A record without its stamp, but with its boot number. */
 export type Deed = Readonly<Record<string, unknown>>;
 
 /**
- * `until` is of the host's clock; the record `lease` before has it on the member's own. `lamport` is of whoever
- * recorded a simulated swarm.
+ * `until` is in host time; the preceding `lease` record has it on the member's clock. `lamport` is
+ * added by the recorder of a simulated swarm.
  */
 const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'seq', 'until', 'lamport']);
 
@@ -14,7 +14,7 @@ export function deedOf(record: TraceRecord): Deed {
   return Object.fromEntries(Object.entries(record).filter(([field]) => !STAMP.has(field)));
 }
 
-/** As JSON would carry it: what a trace has went through it. */
+/** Round-trips a record through JSON, as the recorded one was. */
 export function asCarried(deed: Deed): Deed {
   return JSON.parse(JSON.stringify(deed)) as Deed;
 }

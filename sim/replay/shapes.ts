@@ -1,4 +1,4 @@
-/** The shapes of what a trace gives to the code: anything else must not reach it. */
+/** Schemas for the inputs in a trace, so that malformed data never reaches the replayed code. */
 
 import * as z from 'zod';
 import { type Durable, isRobot, memberCount, type Roster } from '../../src/protocol/index.ts';
@@ -43,7 +43,7 @@ const timing = z.object({
   beatMs: duration,
   idleFactor: duration,
   slotMs: duration,
-  // Traces of before there were radios that share a channel don't say it.
+  // Missing in traces that predate shared-channel radios.
   staggerMs: duration.default(0),
   retryMs: duration,
   leaseMs: duration,
@@ -59,7 +59,7 @@ const bodyReport = z.object({
   batteryPercent: z.number().nullable(),
   paused: z.boolean().optional(),
   fault: z.string().nullable(),
-  // Traces of before bodies told of these don't say them.
+  // Missing in older traces.
   charging: z.boolean().nullable().default(null),
   alarm: z.string().nullable().default(null),
   reachMs: z.record(z.string(), duration).optional(),
@@ -128,7 +128,7 @@ const input = z.discriminatedUnion('type', [
   z.object({ type: z.literal('rest') }),
 ]) satisfies z.ZodType<RoleInput>;
 
-/** The value, or what is wrong with it: `config.timing.leaseMs: expected number, received string`. */
+/** The value, or an error such as `config.timing.leaseMs: expected number, received string`. */
 export type Checked<T> = { readonly value: T } | { readonly wrong: string };
 
 export function checkLife(record: unknown): Checked<Life> {

@@ -1,4 +1,4 @@
-/** A trace that cannot be replayed: where it is wrong, what is wrong, and how to mend it. */
+/** An error in a trace that prevents its replay: the location, the problem and a fix. */
 export class TraceError extends Error {
   override readonly name = 'TraceError';
   /** Counted from 1; null where the trace as a whole is meant. */

@@ -1,6 +1,6 @@
 /**
- * A whole trace: it may have several members, and several lives of each. Lines are taken one by one, and
- * a life is replayed as far as its inputs are known, so that long traces need no memory.
+ * Replays a whole trace, which may have several members with several incarnations each. Each input
+ * is replayed as soon as its records are complete, so memory use does not grow with the trace.
  */
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { Life } from '../../src/runtime/life.ts';
@@ -16,25 +16,25 @@ import { TraceError } from './trace-error.ts';
 
 export interface ReplayResult {
   readonly lives: number;
-  /** Inputs that were stepped. */
+  /** Inputs replayed. */
   readonly steps: number;
-  /** Records of what followed from them, and were the same. */
+  /** Output records that matched. */
   readonly outputs: number;
-  /** The first of each life that has one; what follows it there was not replayed. */
+  /** The first difference of each incarnation. The records after it were not replayed. */
   readonly differences: readonly Difference[];
   readonly members: readonly string[];
-  /** Versions of Roost that the lives were recorded with. */
+  /** The Roost versions that recorded the trace. */
   readonly recordedWith: readonly string[];
-  /** The last line was cut and is left out: its number, or null. */
+  /** The number of the last line if it was truncated and skipped, else null. */
   readonly cutLine: number | null;
 }
 
-/** The simulator writes what happens to the members under this name. */
+/** The sender name of the simulator's own records. */
 const WORLD = 'world';
 
 interface Member {
   readonly replay: LifeReplay;
-  /** The newest input, with what followed it so far. */
+  /** The newest input, with the records that have followed it so far. */
   batch: [Line, ...Line[]] | null;
   lastSeq: number;
 }
@@ -42,7 +42,7 @@ interface Member {
 export class TraceReplay {
   private readonly only: string | null;
   private readonly members = new Map<string, Member>();
-  /** All that have a record in the trace. */
+  /** All members that have a record in the trace. */
   private readonly names = new Set<string>();
   private readonly places = new Map<string, MemberIndex>();
   private readonly replays: LifeReplay[] = [];
@@ -91,7 +91,7 @@ export class TraceReplay {
     };
   }
 
-  /** Whoever is replayed may hear of this one. */
+  /** Remembers a member's index, because the replayed members may refer to it. */
   private note({ record }: Line): void {
     const { self } = (record.config ?? {}) as { readonly self?: unknown };
     if (typeof self === 'number') this.places.set(record.from, self);
@@ -196,7 +196,7 @@ function lifeOf(line: Line): Life {
       `replay it with ${recorder}`,
     );
   const checked = checkLife(record);
-  const wrong = 'wrong' in checked ? checked.wrong : nameProblem(checked.value, from);
+  const wrong = 'value' in checked ? nameProblem(checked.value, from) : checked.wrong;
   if ('value' in checked && wrong === null) return checked.value;
   throw new TraceError(
     number,

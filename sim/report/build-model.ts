@@ -1,5 +1,6 @@
-/** From the records of a run to what the page draws. */
+/** Converts the records of a run into the model that the viewer draws. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
+import { isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
 import { groupOf } from '../../viewer/kinds.ts';
 import type {
   ArrivalColumns,
@@ -12,7 +13,6 @@ import type {
 import { signOf } from '../../viewer/signs.ts';
 import type { Span } from '../../viewer/span.ts';
 import { WordTable } from '../../viewer/word-table.ts';
-import { batteriesOf } from './batteries.ts';
 import { type Cast, castOf } from './cast.ts';
 import { fateOf, HEARD } from './fates.ts';
 import { timesOf } from './faults.ts';
@@ -23,7 +23,7 @@ import { type Stretches, stretchesOf } from './lanes.ts';
 import { messageWords } from './message-words.ts';
 import { type Line, type Transcript, transcriptOf } from './transcript.ts';
 
-/** The model, and what the text around the diagram is made of. */
+/** The model, and the data for the text around the diagram. */
 export interface Built {
   readonly model: Model;
   readonly cast: Cast;
@@ -79,14 +79,14 @@ export function buildModel(input: ReportInput): Built {
   return { model, cast, stretches, transcript };
 }
 
-/** From the start of the run, or of what was kept of it, to the last that is known. */
+/** From the first kept record of the run to the last record or the failure. */
 function wholeOf(records: readonly TraceRecord[], { failure, left }: ReportInput): Span {
   const toMs = Math.max(records.at(-1)?.mono ?? 0, failure?.atMs ?? 0);
   const fromMs = left.allBeforeMs;
   return { fromMs, toMs: Math.max(toMs, fromMs + 1) };
 }
 
-/** To the microsecond: nothing on a radio is quicker. */
+/** Rounds to a microsecond, which is finer than any radio timing. */
 function exact(value: number): number {
   return Math.round(value * 1000) / 1000;
 }
@@ -158,4 +158,30 @@ function happeningColumns(
     happenings: lists,
     sorts: sorts.list.map((name) => ({ name, sign: signOf(name) })),
   };
+}
+
+interface BatteryPoint {
+  readonly atMs: number;
+  /** 0..100. */
+  readonly percent: number;
+}
+
+/** Battery levels by robot, in order of time, from the simulator's samples and robots' reports. */
+function batteriesOf(
+  records: readonly TraceRecord[],
+): ReadonlyMap<string, readonly BatteryPoint[]> {
+  const lines = new Map<string, BatteryPoint[]>();
+  const add = (robot: string | null, atMs: number, percent: number | null): void => {
+    if (robot === null || percent === null) return;
+    const line = lines.get(robot) ?? [];
+    lines.set(robot, line);
+    line.push({ atMs, percent });
+  };
+  for (const record of records) {
+    const { mono: atMs, from, event } = record;
+    if (isOfWorld(record, 'battery'))
+      add(textOf(record, 'robot'), atMs, numberOf(record, 'percent'));
+    else if (from !== WORLD && event === 'body') add(from, atMs, numberOf(record, 'battery'));
+  }
+  return lines;
 }

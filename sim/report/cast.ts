@@ -1,15 +1,15 @@
-/** The members of a report by name and by the index that messages have for them (src/protocol/roster.ts). */
+/** The members of a report, by name and by roster index (src/protocol/roster.ts). */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { textOf, WORLD } from '../../viewer/fields.ts';
 
 export interface Cast {
   readonly robots: readonly string[];
   readonly pads: readonly string[];
-  /** Those who have a line of their own: robots, controllers of pads, and whoever else has spoken. */
+  /** The rows of the diagram: robots, pad controllers and any other senders. */
   readonly members: readonly string[];
   /** The name behind the roster index of a message. */
   nameOf(index: number): string;
-  /** The place among `members`; -1 for the world and for strangers. */
+  /** The index in `members`; -1 for the world and for unknown names. */
   placeOf(name: string | null): number;
 }
 
@@ -24,7 +24,7 @@ export function castOf(
     else if (record.event === 'start') seen.add(textOf(record, 'member') ?? WORLD);
   }
   seen.delete(WORLD);
-  // Pads that nobody speaks for are passive: robots guard them.
+  // Pads without records are passive.
   const members = [...robots, ...pads.filter((pad) => seen.has(pad))];
   members.push(...[...seen].filter((name) => !members.includes(name)));
   const places = new Map(members.map((name, place) => [name, place]));

@@ -1,19 +1,19 @@
 /**
- * A report as one HTML file that needs nothing else, neither a network nor a server.
+ * Wraps a report in one self-contained HTML file.
  *
- * The page may run its own script and use its own style, and load nothing: a policy with their hashes
- * stands in it, so that even a text that was not escaped could do nothing.
+ * Its content security policy allows only its own script and style, by hash, and no requests. Even
+ * text that escaped HTML quoting could do no harm.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { escaped } from './html.ts';
 
-/** The monitor's page has a button for the dark; a report goes by the system. */
+/** The monitor has a dark-mode button; a report follows the system setting instead. */
 const DARK = /:root\[data-theme="dark"\] (\{[^}]*\})/g;
 
 export interface Page {
   readonly title: string;
-  /** What this report has beyond the colours and basics of all. */
+  /** CSS in addition to the shared colours and basics. */
   readonly style: string;
   /** A module without imports; null when the page needs none. */
   readonly script: string | null;
@@ -51,7 +51,7 @@ function pageFile(name: string): string {
   return readFileSync(new URL(`./page/${name}`, import.meta.url), 'utf8');
 }
 
-/** A style of the viewer, as text. */
+/** Reads one of the viewer's style sheets. */
 export function viewerFile(name: string): string {
   return readFileSync(new URL(`../../viewer/${name}`, import.meta.url), 'utf8');
 }

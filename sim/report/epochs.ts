@@ -1,18 +1,18 @@
-/** Who leads in which epoch, and which epoch each member lives in: the two differ while a swarm is split. */
+/** The leader and epoch that each member follows over time. They differ during a partition. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
 
 export interface EpochSpan extends Span {
   readonly member: string;
-  /** Whom the member takes for the leader; itself while it leads. */
+  /** The leader according to this member; the member itself while it leads. */
   readonly leader: string;
   readonly epoch: number;
-  /** Place of the record that began it. */
+  /** Index of the record that began the span. */
   readonly record: number;
 }
 
-/** For each member the leaders that it knew, one after the other; in order of their ends. */
+/** The spans of all members, ordered by their ends. */
 export function epochsOf(records: readonly TraceRecord[], endMs: number): readonly EpochSpan[] {
   const known = new Map<string, Omit<EpochSpan, 'toMs'>>();
   const spans: EpochSpan[] = [];
@@ -36,7 +36,7 @@ export function epochsOf(records: readonly TraceRecord[], endMs: number): readon
   return spans;
 }
 
-/** When somebody believed itself to be the leader. */
+/** The spans in which a member believed itself to be the leader. */
 export function leadershipsOf(spans: readonly EpochSpan[]): readonly EpochSpan[] {
   return spans.filter(({ member, leader }) => member === leader);
 }

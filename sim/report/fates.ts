@@ -1,4 +1,4 @@
-/** Why a frame was lost or refused, in plain words, and how far it came (sim/air/transmission.ts). */
+/** Why a frame was lost (sim/air/transmission.ts), and where its arrow ends. */
 import type { Arrival } from './frames.ts';
 
 interface Reason {
@@ -7,7 +7,6 @@ interface Reason {
   readonly reach: number;
 }
 
-/** Lost where the receiver is. */
 const AT_RECEIVER = 0.84;
 const ON_THE_WAY = 0.5;
 const AT_SENDER = 0.12;
@@ -36,7 +35,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   echo: "the member's own frame, heard back",
 };
 
-/** Fate 0 of every report. */
+/** Delivery outcome 0 of every report. */
 export const HEARD = { name: 'heard', group: 'heard', help: 'it arrived', reach: 1 } as const;
 
 export function fateOf({ group, reason, to }: Pick<Arrival, 'group' | 'reason' | 'to'>) {

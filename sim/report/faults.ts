@@ -1,4 +1,4 @@
-/** What was done to the swarm, and how long it lasted. */
+/** Extracts the injected faults and their durations from a trace. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { isOfWorld, numberOf, textOf, textsOf } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
@@ -7,15 +7,14 @@ import { lastsUntil } from '../faults/faults.ts';
 export interface FaultSpan extends Span {
   readonly fault: string;
   readonly members: readonly string[];
-  /** In plain words. */
   readonly what: string;
   /** Whether it lasts; if not, `toMs` is `fromMs`. */
   readonly lasts: boolean;
-  /** Place of the record that tells of it. */
+  /** Index of the fault's record. */
   readonly record: number;
 }
 
-/** In the order in which they struck. */
+/** In order of injection. */
 export function faultsOf(records: readonly TraceRecord[], endMs: number): readonly FaultSpan[] {
   const heals = timesOf(records, 'heal');
   const starts = timesOf(records, 'start');
@@ -35,7 +34,7 @@ export function faultsOf(records: readonly TraceRecord[], endMs: number): readon
     else if (until === 'start')
       toMs = after(starts.filter((start) => members.includes(textOf(start, 'member') ?? '')));
     else if (until === 'heal') toMs = after(heals);
-    // A heal ends all but the down-time of members; weather ends with the next weather.
+    // A heal ends all faults except downtime. Weather also ends with the next weather.
     if (until !== 'start') toMs = Math.min(toMs, Math.max(fromMs, after(heals)));
     if (fault === 'weather') toMs = Math.min(toMs, after(weathers));
     const what = textOf(record, 'what') ?? fault;

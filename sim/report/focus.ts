@@ -1,6 +1,6 @@
 /**
- * Where to look first: the time before a failure in which it came about, neither so long that frames
- * become a blur nor so short that nothing can be seen.
+ * Chooses the initial view of a report: the time leading up to the failure, with neither too many
+ * frames to read nor too few to explain it.
  */
 
 import type { Span } from '../../viewer/span.ts';
@@ -17,13 +17,13 @@ export interface Evidence {
   readonly healsMs: readonly number[];
 }
 
-/** The arrows of so many frames can be told apart on a screen ... */
+/** The most arrows that are still distinguishable on a screen. */
 const MOST_FRAMES = 120;
-/** ... and so few still make a story. */
+/** The fewest frames that still explain a failure. */
 const FEWEST_FRAMES = 25;
 /** Room after the failure and before the beginning, as a share of the time in between. */
 const MARGIN = 0.12;
-/** Without frames nothing else tells how fast things happen here. */
+/** The default span if there are no frames to give a time scale. */
 const BLIND_MS = 30_000;
 
 export function focusOf({ whole, failure, framesMs, clashes, healsMs }: Evidence): Span {
@@ -38,7 +38,7 @@ export function focusOf({ whole, failure, framesMs, clashes, healsMs }: Evidence
   return { fromMs: Math.max(whole.fromMs, fromMs - marginMs), toMs: atMs + marginMs };
 }
 
-/** When that began which is now wrong, as far as the promise tells. */
+/** When the violated condition began, if the guarantee implies that. */
 function beginningOf(
   { promise, atMs }: Failure,
   clashes: readonly Clash[],

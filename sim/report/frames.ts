@@ -1,6 +1,6 @@
 /**
- * Frames and what became of each copy: an arrow from where it was sent to where it was heard, refused or
- * lost. A frame that is played again later has one arrow more, a long one.
+ * Extracts frames and the outcome of each copy from a trace. Each copy is drawn as an arrow from
+ * its sender to where it was received, refused or lost. A replayed frame has an extra, long arrow.
  */
 import type { Message } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
@@ -9,21 +9,21 @@ import type { FateGroup } from '../../viewer/model.ts';
 import { isSame } from '../replay/same.ts';
 
 export interface SentFrame {
-  /** `r2/3/17`; empty for one that nobody could read. */
+  /** `r2/3/17`; empty for an unreadable frame. */
   readonly name: string;
   readonly sender: string;
   readonly kind: string;
   readonly bytes: number;
   readonly message: Message | null;
-  /** When it was handed to the radio; when it was first heard of, if the trace has no word of the sending. */
+  /** When the frame was handed to the radio or, without a `tx` record, first mentioned. */
   readonly sentMs: number;
   readonly seenSent: boolean;
 }
 
 export interface Arrival {
-  /** Place among the frames. */
+  /** Index into the frames. */
   readonly frame: number;
-  /** Null: it never left its sender. */
+  /** Null if the frame never left its sender. */
   readonly to: string | null;
   readonly atMs: number;
   readonly group: FateGroup;
@@ -31,7 +31,7 @@ export interface Arrival {
   readonly reason: string;
 }
 
-/** What a record is in this picture. */
+/** The frame or arrival that a record describes. */
 export type FrameRef =
   | { readonly is: 'frame'; readonly frame: number }
   | { readonly is: 'arrival'; readonly arrival: number };
@@ -39,7 +39,7 @@ export type FrameRef =
 export interface FrameTable {
   readonly frames: readonly SentFrame[];
   readonly arrivals: readonly Arrival[];
-  /** By the place of a record in the trace; other records have none. */
+  /** By record index, for records about frames only. */
   readonly refs: ReadonlyMap<number, FrameRef>;
 }
 
@@ -51,7 +51,7 @@ export function framesOf(records: readonly TraceRecord[]): FrameTable {
 
   const frameOf = (name: string, record: TraceRecord): number => {
     const known = named.get(name) ?? [];
-    // A disk that was lost makes names come again: the message tells which frame is meant, or else it is the newest.
+    // Names repeat after a disk loss. Match by message, or else take the newest frame.
     const same = (frame: number) => isSame(frames[frame]!.message, record.message);
     const meant = (known.length > 1 ? known.findLast(same) : undefined) ?? known.at(-1);
     if (meant !== undefined) return meant;

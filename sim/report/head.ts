@@ -1,4 +1,5 @@
-/** The words above the diagram: verdict and outcomes, what they mean, how to repeat the run, and its faults. */
+/** The header of a report: verdict, outcomes, explanation, repeat command and faults. */
+import { formatCount, formatSeconds, plural } from '../../src/runtime/format.ts';
 import { describeCauses, formatShare, outcomeWarning } from '../campaign/outcomes.ts';
 import type { Built } from './build-model.ts';
 import { escaped } from './html.ts';
@@ -10,7 +11,7 @@ import { lastBefore, type StoryLine } from './story.ts';
 const STORY_LINES = 9;
 
 export function secondsOf(ms: number): string {
-  return `${(ms / 1000).toFixed(3)} s`;
+  return formatSeconds(ms, 3);
 }
 
 export function headHtml(input: ReportInput, built: Built): string {
@@ -54,8 +55,7 @@ function outcomesHtml({ outcomes: figures, workShare }: ReportInput): string {
     workShare === null ? '' : tile('Time at work', formatShare(workShare)),
   ];
   const causes = describeCauses(figures).map(
-    ([cause, count]) =>
-      `<li><b>${count.toLocaleString('en')}</b> interrupted: ${escaped(cause)}</li>`,
+    ([cause, count]) => `<li><b>${formatCount(count)}</b> interrupted: ${escaped(cause)}</li>`,
   );
   return `<section class="outcomes" aria-label="Outcomes">
 <dl>${tiles.join('')}</dl>
@@ -85,7 +85,7 @@ function leftOutHtml({ framesBeforeMs, allBeforeMs }: LeftOut): string {
 function figuresHtml({ commit, robots, pads, records, summary, scenario }: ReportInput): string {
   const figures: [string, string | number][] = [
     ['Commit', commit ?? 'unknown'],
-    ['Members', `${robots.length} robots, ${pads.length} ${pads.length === 1 ? 'pad' : 'pads'}`],
+    ['Members', `${robots.length} robots, ${plural(pads.length, 'pad')}`],
     ['Records', records.length],
     ...Object.entries(summary),
   ];
@@ -117,7 +117,7 @@ export function storyWords({ who, words, times, others }: StoryLine): string {
   return `${name}${escaped(words)}${times > 1 ? ` (${times} times)` : ''}${more}`;
 }
 
-/** A time that takes the reader to its line; plain where there is none. */
+/** A time as a button that jumps to its transcript line, or as plain text if there is none. */
 export function timeButton(atMs: number, line: number): string {
   const text = secondsOf(atMs);
   if (line < 0) return text;

@@ -1,4 +1,4 @@
-/** Text into HTML, so that whatever a trace says stays text. */
+/** Escapes text for HTML, so that nothing in a trace is interpreted as markup. */
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',

@@ -1,4 +1,4 @@
-/** What a report is made of: the trace of one run, and the words around it. */
+/** The input of a report: the trace of one run and its metadata. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { OutcomeFigures } from '../campaign/outcomes.ts';
 import type { Failure } from '../world/failure.ts';
@@ -12,7 +12,7 @@ export interface ReportInput {
   readonly command: string;
   /** The scenario as YAML. */
   readonly scenario: string;
-  /** Ids, in the order of the roster: messages name members by their place in it. */
+  /** Ids in roster order, because messages name members by index. */
   readonly robots: readonly string[];
   readonly pads: readonly string[];
   /** All members' records and those of the world (`from: "world"`), in order of time. */

@@ -1,6 +1,7 @@
 /**
- * What a report keeps of a run that is too long for one page: all that happened, and the frames of its end. Most records
- * are frames, one for each member that hears them, so a run is shown whole for much longer than it could be otherwise.
+ * Limits the records of a long run to what fits in one report: all events, but only the latest
+ * frames. Most records are frames, one per receiver, so dropping those first keeps far more of the
+ * run.
  */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { eventWords } from '../../viewer/event-words.ts';
@@ -8,9 +9,9 @@ import { WORLD } from '../../viewer/fields.ts';
 
 /** Times in milliseconds; 0: nothing was left out. */
 export interface LeftOut {
-  /** Frames from before are not there. */
+  /** Frames before this time were dropped. */
   readonly framesBeforeMs: number;
-  /** Nor is anything else. */
+  /** All records before this time were dropped. */
   readonly allBeforeMs: number;
 }
 
@@ -36,7 +37,7 @@ export class KeptRecords {
   }
 
   private thin(): void {
-    // A run of weeks has too many happenings, too; half of the page is for frames.
+    // A run of weeks has too many events as well. Reserve half of the limit for frames.
     const told = this.records.filter((record) => !isBulk(record));
     const first = told[told.length - Math.floor(this.most / 2)];
     if (first !== undefined && told[0] !== first) {

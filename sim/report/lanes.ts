@@ -1,4 +1,4 @@
-/** The lanes above the members' lines: faults, and for each pad beliefs, leases and token; and leaders. */
+/** Builds the lanes of the diagram: faults, leaders, and each pad's beliefs, leases and token. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { numberIn } from '../../viewer/hues.ts';
 import { type Bar, type Lane, laneOf } from '../../viewer/model.ts';
@@ -11,13 +11,13 @@ import { livesOf } from './life.ts';
 import { type Belief, beliefsOf, type Clash, clashesOf } from './occupancy.ts';
 import { placesOf, tokenStepsOf, type Wait, waitsOf } from './token.ts';
 
-/** More rows than these would push the rest off the screen; what is left shares the last. */
+/** More rows would push the rest off the screen. Any overflow shares the last row. */
 const MOST_ROWS = 6;
 
-/** Of the holder and the queue behind it only so many are shown. */
+/** How many queue positions are shown, including the holder's. */
 const MOST_PLACES = 10;
 
-/** Everything that lasts, by what it is. */
+/** All time spans of a run, by kind. */
 export interface Stretches {
   readonly faults: readonly FaultSpan[];
   readonly beliefs: readonly Belief[];

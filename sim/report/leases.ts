@@ -1,4 +1,4 @@
-/** The acceptors' side of the pads: which lease each of them has granted, and whom it has refused. */
+/** Extracts from a trace the leases that each acceptor has granted. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { fenceOf, isOfWorld, textOf, WORLD } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
@@ -8,9 +8,9 @@ export interface Lease extends Span {
   readonly acceptor: string;
   readonly robot: string;
   readonly fence: string;
-  /** Why it ended; null while it stands. */
+  /** Why the lease ended; null if it is still live. */
   readonly end: string | null;
-  /** Place of the record that began it. */
+  /** Index of the record that began the lease. */
   readonly record: number;
 }
 
@@ -48,7 +48,7 @@ export function leasesOf(records: readonly TraceRecord[], endMs: number): readon
   return leases;
 }
 
-/** A stretch in which the same acceptors have granted the pad to a robot. */
+/** A span in which the same acceptors have granted the pad to a robot. */
 export interface Grant extends Span {
   readonly pad: string;
   readonly robot: string;
@@ -57,7 +57,7 @@ export interface Grant extends Span {
   readonly record: number;
 }
 
-/** The leases of many acceptors as one: how many of them stand at each time, by robot and fence. */
+/** Merges the leases of all acceptors into counts over time, by robot and fence. */
 export function grantsOf(leases: readonly Lease[]): readonly Grant[] {
   const groups = Map.groupBy(leases, ({ pad, robot, fence }) => `${pad}\n${robot}\n${fence}`);
   return [...groups.values()].flatMap((group) => {

@@ -1,6 +1,6 @@
 /**
- * When each member was down or frozen. It runs at all other times, and before the first record that tells
- * of it: the trace may begin in the middle of a run.
+ * When each member was down or frozen. A member counts as running at all other times, including
+ * before its first record, because the trace may begin in the middle of a run.
  */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { isOfWorld, textOf, textsOf, WORLD } from '../../viewer/fields.ts';
@@ -9,9 +9,9 @@ import type { Span } from '../../viewer/span.ts';
 export interface LifeSpan extends Span {
   readonly member: string;
   readonly state: 'down' | 'frozen';
-  /** Why, where the trace says so. */
+  /** The reason, if the trace has one. */
   readonly reason: string;
-  /** Place of the record that began it; -1 for a member that has not started yet. */
+  /** Index of the record that began the span; -1 for a member that has not started yet. */
   readonly record: number;
 }
 
@@ -46,7 +46,7 @@ export function livesOf(
     if (record.event === 'down') begin(member, 'down', textOf(record, 'reason') ?? 'stopped');
     else if (record.event === 'freeze') begin(member, 'frozen', 'frozen');
     else if (record.event === 'start' || record.event === 'thaw') {
-      // Whoever starts and was not heard of before has been down from the beginning.
+      // A member whose first record is its start has been down since the beginning.
       if (record.event === 'start' && !heardOf.has(member))
         open.set(member, { member, state: 'down', reason: 'not started yet', fromMs, record: -1 });
       heardOf.add(member);

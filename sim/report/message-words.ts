@@ -1,4 +1,4 @@
-/** What a message says, in a few words after its kind, as a person would read it out. */
+/** Describes the content of a protocol message in a phrase that follows its kind. */
 import {
   type Change,
   DOCKED_ATTEMPTS,

@@ -1,8 +1,8 @@
 /**
- * Who believed when that it may be on a pad, and where two beliefs overlap: that is what S1 forbids.
+ * When each robot believed that it may be on a pad, and where two beliefs overlap, violating S1.
  *
- * A belief begins with `enter`, is drawn out by `renew`, and ends with `exit`, at the time that the last
- * of them named, or with the process that had it.
+ * A belief begins with `enter` and is extended by `renew`. It ends with `exit`, with the expiry of
+ * its lease, or with the robot's process.
  */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { fenceOf, isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
@@ -15,7 +15,7 @@ export interface Belief extends Span {
   readonly renewals: number;
   /** `none`: it lasts to the end of the trace, or beyond. */
   readonly end: 'exit' | 'lease over' | 'robot down' | 'none';
-  /** Place of the record that began it. */
+  /** Index of the record that began the belief. */
   readonly record: number;
 }
 
@@ -75,8 +75,8 @@ export function beliefsOf(records: readonly TraceRecord[], endMs: number): reado
 const LAPSED = 'lease over';
 
 /**
- * Where two robots believed in the same pad. A clash may be of no length: S1 is broken at the very
- * instant at which the second comes to believe, and the run ends there.
+ * Where two robots believed that they may be on the same pad. A clash may have zero length, because
+ * the run ends at the instant at which S1 is violated.
  */
 export function clashesOf(beliefs: readonly Belief[]): readonly Clash[] {
   const clashes: Clash[] = [];
@@ -85,7 +85,7 @@ export function clashesOf(beliefs: readonly Belief[]): readonly Clash[] {
     for (const other of ordered.slice(index + 1)) {
       if (other.fromMs > one.toMs) break;
       if (other.pad !== one.pad || other.robot === one.robot) continue;
-      // One that ends as the other begins is a hand-over; one that the trace cuts off is none.
+      // Touching beliefs are a hand-over, unless the end of the trace has cut the first one off.
       if (other.fromMs === one.toMs && one.end !== 'none') continue;
       const toMs = Math.min(one.toMs, other.toMs);
       clashes.push({

@@ -1,9 +1,9 @@
-/** What each promise means for somebody who meets it for the first time (protocol.md section 2). */
+/** Explains each guarantee of protocol.md section 2 to a first-time reader of a report. */
 
 export interface PromiseWords {
   readonly name: string;
   readonly meaning: string;
-  /** Where the diagram shows how it was broken. */
+  /** Where the diagram shows the violation. */
   readonly look: string;
 }
 

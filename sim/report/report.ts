@@ -1,14 +1,11 @@
-/**
- * The report of a simulated run. It shows a person who meets a failure for the first time what happened,
- * when, and between whom.
- */
-import { buildModel } from './build-model.ts';
+/** Renders the HTML report of a simulated run: what happened, when, and between which members. */
+import { type Built, buildModel } from './build-model.ts';
 import { documentOf, viewerFile } from './document.ts';
-import { headHtml } from './head.ts';
+import { headHtml, storyWords, timeButton } from './head.ts';
 import { embeddedJson } from './html.ts';
 import type { ReportInput } from './input.ts';
 import { pageScript } from './script.ts';
-import { tableHtml } from './table.ts';
+import { mainHappenings } from './story.ts';
 
 export type { ReportInput } from './input.ts';
 
@@ -34,4 +31,24 @@ ${tableHtml(built)}
     script: pageScript(),
     body,
   });
+}
+
+/** The transcript has the events beyond this limit. */
+const TABLE_ROWS = 400;
+
+/** The main events as a table: an accessible alternative to the diagram. */
+function tableHtml({ transcript, cast }: Built): string {
+  const { lines, leftOut } = mainHappenings(transcript, cast.members, TABLE_ROWS);
+  const rows = lines.map(
+    (story) =>
+      `<tr><td>${timeButton(story.atMs, story.line)}</td><td>${storyWords(story)}</td></tr>`,
+  );
+  const cut =
+    leftOut === 0
+      ? ''
+      : `<p>The last ${lines.length} of ${lines.length + leftOut}; the transcript has all.</p>`;
+  return `<details class="table"><summary>The main happenings as a table (${lines.length})</summary>
+${cut}<table><caption>Faults, starts and stops, elections, new tokens, entries and exits</caption>
+<thead><tr><th scope="col">Time</th><th scope="col">What happened</th></tr></thead>
+<tbody>${rows.join('\n')}</tbody></table></details>`;
 }

@@ -1,4 +1,4 @@
-/** The viewer as one script, since a page that is opened as a file may load nothing else. */
+/** Bundles the viewer into one script, because a page opened from a file cannot load modules. */
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 

@@ -1,4 +1,4 @@
-/** What happened last before a failure, and what mattered over the whole run, in a few lines of text. */
+/** Summarizes the events before a failure, or the main events of a run, in a few lines. */
 import type { Happening, Transcript } from './transcript.ts';
 
 export interface StoryLine {
@@ -6,15 +6,15 @@ export interface StoryLine {
   /** The name of the member; empty for the world. */
   readonly who: string;
   readonly words: string;
-  /** So many of the same in a row. */
+  /** How many identical events followed each other. */
   readonly times: number;
-  /** Who did the same right after. */
+  /** Other members that did the same immediately afterwards. */
   readonly others: readonly string[];
   /** Line of the transcript. */
   readonly line: number;
 }
 
-/** Beside the main happenings these tell how it came to a failure. */
+/** Events that help to explain a failure, in addition to the main ones. */
 const CLOSE_UP = new Set([
   'admit',
   'readmit',
@@ -27,7 +27,7 @@ const CLOSE_UP = new Set([
   'freeze',
 ]);
 
-/** The last happenings up to a moment, oldest first; what came again and again is one line. */
+/** The last events up to `atMs`, oldest first. Repetitions collapse into one line. */
 export function lastBefore(
   transcript: Transcript,
   members: readonly string[],
@@ -42,7 +42,7 @@ export function lastBefore(
   return lines.slice(-count);
 }
 
-/** The main happenings of the run, oldest first, the last `count` of them. */
+/** The last `count` main events of the run, oldest first. */
 export function mainHappenings(
   transcript: Transcript,
   members: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * Where the token of each pad is, and who waits for it: TOKEN names its queue, and in between the holder's
- * HOLD names whom it has heard asking. Only the newest token counts: that of the highest epoch, and
- * within an epoch a controller's before the leader's.
+ * Tracks the holder and the queue of each pad's token. A TOKEN lists its queue, and between passes
+ * the holder's HOLD lists new requests. Only the newest token counts: that of the highest epoch
+ * and, within an epoch, a controller's rather than the leader's.
  */
 import { type Hold, isControllerFence } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
@@ -18,7 +18,7 @@ export interface TokenStep extends Span {
   readonly record: number;
 }
 
-/** A place of the line at one pad: the holder's is 0, the queue follows. */
+/** A robot's position in the queue of one pad. The holder has position 0. */
 export interface Place extends Span {
   readonly pad: string;
   readonly robot: string;
@@ -27,7 +27,7 @@ export interface Place extends Span {
   readonly record: number;
 }
 
-/** A robot has asked, and is not inside yet. */
+/** A span in which a robot has requested a pad and not yet entered. */
 export interface Wait extends Span {
   readonly pad: string;
   readonly robot: string;
@@ -40,7 +40,7 @@ interface Told extends Omit<TokenStep, 'toMs'> {
   readonly generation: number;
 }
 
-/** For each pad one step after the other, each until the next; in order of time. */
+/** Each pad's token states in order of time, each lasting until the next. */
 export function tokenStepsOf(
   records: readonly TraceRecord[],
   cast: Cast,
@@ -95,7 +95,7 @@ function generationOf(record: TraceRecord): number {
   return 2 * epoch + (isControllerFence({ epoch, counter }) ? 1 : 0);
 }
 
-/** Neighbouring steps in which a robot keeps its place are one. */
+/** Merges consecutive steps in which a robot keeps its position. */
 export function placesOf(steps: readonly TokenStep[]): readonly Place[] {
   return [...Map.groupBy(steps, (step) => step.pad).values()].flatMap((ofPad) => {
     const places: (Omit<Place, 'toMs'> & { toMs: number })[] = [];

@@ -1,4 +1,4 @@
-/** The transcript: a line for each record that tells a person something, in order of time. */
+/** The transcript: one line for each record that is of interest to a reader, in order of time. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { eventWords } from '../../viewer/event-words.ts';
 import { textOf, WORLD } from '../../viewer/fields.ts';
@@ -7,18 +7,18 @@ import type { FrameRef } from './frames.ts';
 
 export interface Happening {
   readonly atMs: number;
-  /** Place among the members, -1 for the world. */
+  /** Index among the members; -1 for the world. */
   readonly member: number;
   readonly sort: string;
   readonly words: string;
-  /** One of those that tell the story of the run without its details. */
+  /** The event belongs in the short summary of the run. */
   readonly main: boolean;
 }
 
 export interface Transcript {
   readonly happenings: readonly Happening[];
   readonly lines: readonly Line[];
-  /** By the place of a record in the trace: its line, or -1. */
+  /** By record index: the record's line, or -1. */
   readonly lineOf: readonly number[];
   /** Records that have no line, since only a replay needs them. */
   readonly leftOut: number;
@@ -77,7 +77,7 @@ export function transcriptOf(
   return { happenings, lines, lineOf, leftOut };
 }
 
-/** Of the world's records those count as a member's that tell of its life. */
+/** The member that a record of the world is about. Faults stay with the world. */
 function memberOf(record: TraceRecord): string | null {
   return record.event === 'fault' ? null : textOf(record, 'member');
 }

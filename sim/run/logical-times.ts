@@ -1,9 +1,9 @@
 /**
- * The Lamport clocks of a swarm that is recorded. Whoever records keeps them, beside the members: no decision of theirs
- * needs one, so their frames carry nothing for it.
+ * The Lamport clocks of a recorded swarm. The recorder keeps them, because the protocol needs none
+ * and its frames carry no timestamp.
  *
- * A member that starts anew goes on from its old time. Its disk hands on what it knew, and others may still hear what
- * it said before.
+ * A restarted member continues from its old time: its disk carries its knowledge forward, and its
+ * earlier frames may still arrive.
  */
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { hear, START, tick } from './lamport.ts';
@@ -12,12 +12,13 @@ export class LogicalTimes {
   /** By member: the time of its latest event. */
   private readonly members = new Map<string, number>();
   /**
-   * By name of a frame: when it was sent. Kept to the end, since somebody may play it again. A lost disk makes names
-   * come again: the later time is right for both frames, as their sender's clock only rises.
+   * By frame name: when the frame was sent. Entries are never dropped, because any frame may be
+   * replayed. If a name repeats after a disk loss, the later time is valid for both frames, since
+   * the sender's clock only increases.
    */
   private readonly frames = new Map<string, number>();
 
-  /** A member's own event. One that names a frame of others has heard it, whether it believed it or not. */
+  /** Stamps a member's event. One that names a frame counts as receiving it, accepted or not. */
   ofEvent(member: string, event: TraceEvent): number {
     const sent = 'frame' in event && event.frame ? this.frames.get(event.frame) : undefined;
     const time = hear(this.members.get(member) ?? START, sent ?? START);
@@ -27,8 +28,9 @@ export class LogicalTimes {
   }
 
   /**
-   * An event of the world. What befalls members comes after all that they did and before all that they do next. What
-   * befalls nobody, the world only sees: it comes after everything so far, and nobody hears of it.
+   * Stamps an event of the world. It is ordered between the earlier and later events of the
+   * `affected` members. An event that affects no member follows everything so far and advances no
+   * clock.
    */
   ofWorld(befallen: readonly string[]): number {
     const before =

@@ -1,4 +1,4 @@
-/** What a run is given besides its scenario. */
+/** The options of a run that are not part of its scenario. */
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { ScenarioEvent } from '../faults/faults.ts';
 import type { Observer } from '../world/observer.ts';
@@ -6,12 +6,14 @@ import type { Swarm } from '../world/swarm.ts';
 
 export interface RunOptions {
   readonly crypto: Crypto;
-  /** Members report each frame that they send, hear or drop, and all else that a replay needs. */
+  /**
+   * Members trace every frame that they send, receive or drop, and all else that a replay needs.
+   */
   readonly traceFrames?: boolean;
-  /** Of Roost, for traces. */
+  /** The Roost version, for traces. */
   readonly version?: string;
-  /** Hears of each decision that chance has made, in order: together they are a script of the run. */
+  /** Receives each random decision, in order. Together they are a script of the run. */
   readonly onDecision?: (event: ScenarioEvent) => void;
-  /** More observers of a swarm. */
+  /** Creates additional observers for each zone's swarm. */
   readonly observe?: (swarm: Swarm) => readonly Observer[];
 }

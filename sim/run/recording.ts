@@ -1,6 +1,6 @@
 /**
- * The trace of a run: what every member reports, and what was done to the world, in order of virtual time
- * (contract.md, "Events and traces"). `t` and `mono` are both virtual milliseconds, `lamport` is logical time.
+ * Records the trace of a run: the events of every member and of the world, in order of virtual
+ * time. `t` and `mono` are both virtual milliseconds, and `lamport` is logical time.
  */
 import { type TraceEvent, type TraceRecord, traceRecord } from '../../src/runtime/trace.ts';
 import { nameOfFrame } from '../faults/ledger.ts';
@@ -10,7 +10,7 @@ import type { FaultNote, Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { LogicalTimes } from './logical-times.ts';
 
-/** How often the trace says what the batteries have: in beats. */
+/** Interval between samples of the battery levels, in beats. */
 const BATTERY_BEATS = 10;
 
 export class Recording implements Observer {
@@ -20,7 +20,7 @@ export class Recording implements Observer {
   private readonly counts = new Map<string, number>();
   private readonly times = new LogicalTimes();
 
-  /** Each record goes to `sink` at once. */
+  /** Each record goes to `sink` immediately. */
   constructor(swarm: Swarm, sink: (record: TraceRecord) => void) {
     this.swarm = swarm;
     this.names = swarm.names;
@@ -69,7 +69,7 @@ export class Recording implements Observer {
       this.tell('fault', { fault, members, what, ...(forMs === null ? {} : { forMs }) }, members);
   }
 
-  /** A promise was broken; the last record of its trace. */
+  /** Records a violation, as the last record of the trace. */
   onBroken(promise: string, what: string): void {
     this.tell('broken', { promise, what });
   }

@@ -1,6 +1,6 @@
 /**
- * A run: one scenario in virtual time, from the start until its time is up or a promise is broken. The
- * same scenario on the same code does the same, event by event.
+ * Runs one scenario in virtual time, until it ends or a guarantee is violated. The same scenario on
+ * the same code gives the same run, event by event.
  */
 import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -21,7 +21,7 @@ export interface RunResult {
   /** Without beats, renewals, elections and joining. */
   readonly entryFrames: number;
   readonly deliveries: number;
-  /** Things that happened in virtual time. */
+  /** Scheduled events that have run. */
   readonly happenings: number;
   readonly sometimes: SometimesCounts;
   /** Longest time from a heal to the next admission (L3), milliseconds. */
@@ -32,35 +32,35 @@ export interface RunResult {
   readonly traceHash: string;
 }
 
-/** More happenings than this at one instant mean that time stands still. */
+/** More events than this at one instant mean that the run is stuck. */
 const STUCK_AFTER = 1_000_000;
 
 export class Run {
   readonly scenario: Scenario;
   readonly zones: readonly Zone[];
 
-  /** `only`: this zone alone, which no other hears. */
+  /** `only` selects a single zone. Zones are independent, so its run is unchanged. */
   constructor(scenario: Scenario, options: RunOptions, only: number | null = null) {
     this.scenario = scenario;
     const numbers = only === null ? [...Array(scenario.zones).keys()] : [only];
     this.zones = numbers.map((number) => makeZone(new Schedule(), scenario, number, options));
   }
 
-  /** The first of all zones. */
+  /** The earliest failure of any zone. */
   get failure(): Failure | null {
     return firstOf(this.zones.map(({ swarm }) => swarm));
   }
 
-  /** How far virtual time has come. */
+  /** The virtual time that all zones have reached. */
   get nowMs(): number {
     return Math.min(...this.zones.map(({ swarm }) => swarm.schedule.nowMs));
   }
 
   /**
-   * Lets virtual time pass until `untilMs`, the end of the scenario, or a failure.
+   * Advances virtual time to `untilMs`, the end of the scenario, or a failure.
    *
-   * Zones do not hear each other, so each goes all the way by itself: in turns, event by event, what one zone remembers
-   * would drive that of the others out of the processor's caches, and a robot would cost several times as much in a large swarm.
+   * Zones are independent, so each runs to the end before the next starts. Interleaving them would
+   * thrash the CPU caches and make each robot of a large swarm several times as expensive.
    */
   advance(untilMs: number = this.scenario.forMs): void {
     if (this.failure) return;
@@ -93,7 +93,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
   };
 }
 
-/** The result of a run from those of its zones, in their order. */
+/** Combines the results of a run's zones, given in order. */
 export function together(zones: readonly RunResult[]): RunResult {
   const sum = (of: (zone: RunResult) => number): number =>
     zones.reduce((total, zone) => total + of(zone), 0);

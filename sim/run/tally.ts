@@ -1,4 +1,4 @@
-/** Counts what a run did: frames by kind, entries, and what was dropped. */
+/** Counts the frames of a run by kind and purpose, and its entries. */
 import type { Message, MessageKind } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -25,9 +25,9 @@ export const APART: ReadonlySet<MessageKind> = new Set<MessageKind>([
 export class Tally implements Observer {
   /** Frames sent, by kind. */
   readonly frames = new Map<MessageKind, number>();
-  /** What belongs to entries: no beats, renewals, elections or joining. */
+  /** Traffic spent on entries: no beats, renewals, elections or joining. */
   forEntries = NO_TRAFFIC;
-  /** All else. */
+  /** All other traffic. */
   upkeep = NO_TRAFFIC;
   entries = 0;
   /** Entries by robot. */

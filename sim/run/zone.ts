@@ -1,4 +1,5 @@
-/** A zone of a run: a swarm, the promises that are watched in it, and what injects its faults. */
+/** Assembles one zone of a run: its swarm, checks and fault injection. */
+
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { CALM, type Weather } from '../air/weather.ts';
@@ -6,16 +7,15 @@ import { type Checks, watchPromises } from '../checks/checks.ts';
 import { servedWithinMs } from '../checks/l1.ts';
 import { TakenOnce } from '../checks/once.ts';
 import { Sometimes } from '../checks/sometimes.ts';
-import { MISHAPS } from '../faults/air.ts';
 import {
   breaksClocks,
-  type FrameMishap,
   hasImperfectBodies,
   isMishap,
   mayRepeat,
   needsRecorder,
   type ScenarioEvent,
 } from '../faults/faults.ts';
+import { type FrameMishap, MISHAPS } from '../faults/frames.ts';
 import { FaultInjector } from '../faults/injector.ts';
 import { Ledger } from '../faults/ledger.ts';
 import { Storms } from '../faults/storm.ts';
@@ -35,10 +35,10 @@ export interface Zone {
   readonly tally: Tally;
 }
 
-/** A save on an SD card or a flash chip takes so long at most. */
+/** Maximum duration of a save on an SD card or a flash chip. */
 const DISK_MS = 3;
 
-/** Mishaps that a script names must be asked for, though the air is calm: this share strikes nobody else. */
+/** A negligible probability that still makes calm air ask for each scripted frame fault. */
 const FLOOR = 2 ** -40;
 
 /** How long a person takes to switch on robots that are all alike. */
@@ -98,12 +98,12 @@ export function makeZone(
   swarm.observers.push(zone.sometimes, zone.digest, zone.tally);
   for (const observer of options.observe?.(swarm) ?? []) swarm.observers.push(observer);
   swarm.observers.push({
-    // It counts its boots anew, and so its frames.
+    // A member without its disk reuses boot numbers, and therefore frame names.
     onSay: (host, _message, _frame, bytes) => host.disk.lost && ledger.sendAgain(bytes),
   });
   injectFaults(zone, ledger, scenario, mishaps, log);
   const { slotMs, beatMs } = timingNumbers(scenario);
-  // Somebody switches them on one after the other, and the first storm comes while they look for their places.
+  // Identical robots start one by one, so the first storm hits during slot allocation.
   swarm.startAll(scenario.anonymous ? SWITCHING_ON_BEATS * beatMs : 2 * slotMs);
   return zone;
 }
@@ -140,7 +140,7 @@ function injectFaults(
   }).begin();
 }
 
-/** Who hears whom, and how well. */
+/** Applies the scenario's gains and hidden terminals. */
 function placeMembers(swarm: Swarm, scenario: Scenario): void {
   const indexOf = (name: string): number => swarm.hostOf(name)!.station;
   for (const { from, to, gainDb } of scenario.gains)
@@ -151,7 +151,7 @@ function placeMembers(swarm: Swarm, scenario: Scenario): void {
         if (from !== to) swarm.air.setGain(indexOf(from), indexOf(to), Number.NEGATIVE_INFINITY);
 }
 
-/** Clear air in which the mishaps of a script can still strike. */
+/** Calm weather in which the frame faults of a script can still occur. */
 function clearAirFor(mishaps: readonly FrameMishap[]): Weather {
   const floors = mishaps.map((mishap) => [MISHAPS[mishap.do].weather, FLOOR]);
   return { ...CALM, ...Object.fromEntries(floors) };

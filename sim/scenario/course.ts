@@ -1,13 +1,11 @@
 /**
- * The course of a script: who is down, frozen, deaf, mute or slow at the time that it has come to, and
- * what can therefore not happen next.
+ * Tracks which members are down, frozen, deaf, mute or slow as a script advances, and rejects
+ * events that are impossible in that state.
  *
- * Whoever lets things happen at random should ask it too, so that what was done can be written down as
- * a script that is read again.
+ * Random events pass through it too, so that every run can be written as a valid script.
  */
 
 import { timeText } from './duration.ts';
-import { type Members, memberIds } from './scenario.ts';
 
 interface Stay {
   readonly fromMs: number;
@@ -22,16 +20,16 @@ interface Beginning {
 }
 
 export class Course {
-  private readonly members: Members | null;
-  /** By member, and by what it is meanwhile, in a word that stands in messages. */
+  private readonly memberIds: readonly string[] | null;
+  /** By member, then by the name of the state as it appears in messages. */
   private readonly stays = new Map<string, Map<string, Stay>>();
 
-  /** Null when the members are not known. */
-  constructor(members: Members | null) {
-    this.members = members;
+  /** `memberIds` is null if the members are unknown. */
+  constructor(memberIds: readonly string[] | null) {
+    this.memberIds = memberIds;
   }
 
-  /** Who is down for a while may be kept from coming back. */
+  /** A permanent crash may replace a temporary one. */
   goDown(beginning: Beginning): string | null {
     const { member, forMs } = beginning;
     const stays = this.stays.get(member);
@@ -42,12 +40,12 @@ export class Course {
     return problem;
   }
 
-  /** As `begin`, of what can only happen to a member that runs. */
+  /** Like `begin`, for a state that only a running member can enter. */
   beginAwake(beginning: Beginning, state: string): string | null {
     return this.standing(beginning, 'down') ?? this.begin(beginning, state);
   }
 
-  /** The member is so from now on, unless it is already. Says why not, or null. */
+  /** Puts the member into `state`. Returns an error message if it is in that state already. */
   begin(beginning: Beginning, state: string): string | null {
     const problem = this.standing(beginning, state);
     if (problem !== null) return problem;
@@ -67,14 +65,14 @@ export class Course {
     return `${member} is ${state} at this time already, from ${timeText(fromMs)} ${until}`;
   }
 
-  /** Some do not hear the others. */
+  /** Validates one side of a partition. */
   separate(side: readonly string[]): string | null {
     if (side.length === 0) return 'nobody is on this side';
-    const isAll = this.members !== null && memberIds(this.members).every((id) => side.includes(id));
+    const isAll = this.memberIds?.every((id) => side.includes(id)) ?? false;
     return isAll ? 'nobody is left on the other side' : null;
   }
 
-  /** Everything ends but what is down for good. */
+  /** Ends every state except a permanent crash. */
   heal(): void {
     for (const stays of this.stays.values()) {
       for (const [state, { untilMs }] of stays) {

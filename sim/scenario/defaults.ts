@@ -1,4 +1,4 @@
-/** What holds when a scenario doesn't say otherwise: a calm day of a small swarm, ten minutes long. */
+/** Scenario defaults: a small swarm without faults, for ten minutes. */
 
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
@@ -7,11 +7,11 @@ import { type RadioName, type Scenario, timingNumbers } from './scenario.ts';
 
 const MINUTE_MS = 60_000;
 
-/** Of robots that people add to a swarm, if they do; and of those that travel, if some do. */
+/** Default numbers of late robots and of visitors, if a fault needs them. */
 const LATE = 2;
 const VISITORS = 2;
 
-/** What doesn't follow from another part. */
+/** The defaults that depend on no other setting. */
 const DEFAULTS = {
   seed: 1,
   robots: 5,
@@ -39,7 +39,7 @@ export function stallsOf(radio: RadioName): StallPattern | null {
   return profile.medium === 'switched' ? (profile.stalls ?? null) : null;
 }
 
-/** A scenario with these parts, and defaults for all others: timing and stalls are those of the radio. */
+/** Completes a scenario with defaults. Timing and stalls default to those of the radio. */
 export function scenarioWith(parts: Partial<Scenario> = {}): Scenario {
   const given: Omit<Scenario, 'late' | 'visitors' | 'timing' | 'drift'> & Partial<Scenario> = {
     ...DEFAULTS,
@@ -47,7 +47,7 @@ export function scenarioWith(parts: Partial<Scenario> = {}): Scenario {
     ...parts,
   };
   const timing = given.timing ?? given.radio;
-  // Somebody must be there who can be added.
+  // At least one robot must be a member from the start.
   const some = (needed: 'late' | 'visitors', most: number, others: number) =>
     given.faults.some((fault) => FAULTS[fault].needs === needed)
       ? Math.max(0, Math.min(most, given.robots - 1 - others))

@@ -1,13 +1,14 @@
 /**
- * Times as a scenario file has them: `500ms`, `12.5s`, `10m`, `2h`. What is written is read back as the
- * very same number, down to its last bit.
+ * Formats durations. The scenario syntax (`500ms`, `12.5s`, `10m`, `2h`) round-trips exactly, down
+ * to the last bit.
  */
 
 import { parseTime } from '../../src/runtime/duration.ts';
+import { formatSeconds } from '../../src/runtime/format.ts';
 
 const UNITS_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const;
 
-/** The shortest text of finite milliseconds that is read back as them. */
+/** The shortest text that parses back to the finite value `ms`. */
 export function timeText(ms: number): string {
   const size = Math.abs(ms);
   if (ms === 0) return '0s';
@@ -20,7 +21,7 @@ export function timeText(ms: number): string {
   return ms < 0 ? `-${best}` : best;
 }
 
-/** Digits without an exponent, which no duration has: 1e-7 becomes 0.0000001. */
+/** Durations have no exponent syntax: 1e-7 becomes 0.0000001. */
 function plain(size: number): string {
   const [digits = '', exponent] = String(size).split('e');
   if (exponent === undefined) return digits;
@@ -32,7 +33,7 @@ function plain(size: number): string {
 
 /** For people: `250 ms`, `12.5 s`. */
 export function spokenTime(ms: number): string {
-  return Math.abs(ms) < 1000 ? `${ms.toFixed(0)} ms` : `${(ms / 1000).toFixed(1)} s`;
+  return Math.abs(ms) < 1000 ? `${ms.toFixed(0)} ms` : formatSeconds(ms, 1);
 }
 
 const ROUGH = [
@@ -40,7 +41,7 @@ const ROUGH = [
   [3_600_000, 'h', 'min', 60_000],
 ] as const;
 
-/** As people say it, and only as exactly: 0.4 s, 12 s, 19 min, 1 h 40 min, 2 d 3 h. */
+/** Rounded for people: 0.4 s, 12 s, 19 min, 1 h 40 min, 2 d 3 h. */
 export function roughTime(ms: number): string {
   if (ms < 9950) return `${Number((ms / 1000).toFixed(1))} s`;
   if (ms < 59_500) return `${Math.round(ms / 1000)} s`;

@@ -1,25 +1,27 @@
 /**
- * What a scenario may not say although each of its words is right: members that it hasn't got, links of a
- * member to itself. `script-nonsense.ts` looks at the order of things.
+ * Semantic validation of a scenario: unknown members, contradictory links, and script events that
+ * are out of order or impossible at their time.
  */
 
-import { namedIn, type ScenarioEvent } from '../faults/faults.ts';
+import { isMishap, kindOf, namedIn, type ScenarioEvent } from '../faults/faults.ts';
+import { Course } from './course.ts';
+import { timeText } from './duration.ts';
 import { type Gain, LIMITS, type Members, memberIds, type Scenario } from './scenario.ts';
 
 export interface Nonsense {
   /** Key and position in the scenario file: `script`, 3, `to`. */
   readonly path: readonly (string | number)[];
-  /** Other keys of the file that play a part. */
+  /** Other keys of the file that contribute to the issue. */
   readonly also: readonly string[];
   readonly what: string;
   readonly mend: string;
 }
 
-/** A name, and the place where it stands. */
+/** A member id and its path in the file. */
 interface Mention {
   readonly path: Nonsense['path'];
   readonly id: string;
-  /** A pad without a controller is meant, too. */
+  /** The id may also name a passive pad. */
   readonly anyPad?: boolean;
 }
 
@@ -60,7 +62,7 @@ function nonsenseOfGain(
   hidden: Scenario['hidden'],
 ): Nonsense[] {
   const path = ['gains', index];
-  const refuse = (what: string, mend: string) => [{ path, also: [], what, mend }];
+  const refuse = (what: string, mend: string): Nonsense[] => [{ path, also: [], what, mend }];
   if (from === to) {
     return refuse(`${from} needs no air to hear itself`, 'name two members');
   }
@@ -74,8 +76,8 @@ function nonsenseOfGain(
   return [];
 }
 
-/** A name that stands in one list twice. */
-export function doubles(ids: readonly string[], path: Nonsense['path']): Nonsense[] {
+/** Reports ids that appear twice in one list. */
+function doubles(ids: readonly string[], path: Nonsense['path']): Nonsense[] {
   return ids.flatMap((id, place) => {
     if (ids.indexOf(id) === place) return [];
     const what = `${id} stands here for the second time`;
@@ -102,4 +104,45 @@ function strangers({ path, id, anyPad }: Mention, members: Members): Nonsense[] 
   const what = `${path.join('.')} names ${id}, and there is no such ${kind}`;
   const raise = number <= LIMITS[`${kind}s`] ? `, or write ${kind}s: ${number}` : '';
   return [{ path, also: [`${kind}s`], what, mend: `name ${all}${raise}` }];
+}
+
+/** Null stands for an unreadable event, or for unknown members or an unknown run length. */
+export function nonsenseOfScript(
+  script: readonly (ScenarioEvent | null)[],
+  members: Members | null,
+  forMs: number | null,
+): Nonsense[] {
+  const found: Nonsense[] = [];
+  const course = new Course(members && memberIds(members));
+  let latestMs = 0;
+  for (const [index, event] of script.entries()) {
+    if (event === null || isMishap(event)) continue;
+    const path = ['script', index];
+    const { do: verb, atMs } = event;
+    if (forMs !== null && atMs >= forMs) {
+      const what = `the run ends at ${timeText(forMs)}, before ${path.join('.')} happens`;
+      const mend = 'let it happen earlier, or make for longer';
+      found.push({ path: [...path, 'at'], also: ['for'], what, mend });
+    }
+    if (atMs < latestMs) {
+      const what = `this is before what stands above it, at ${timeText(latestMs)}`;
+      const mend = 'put what happens in the order of time';
+      found.push({ path: [...path, 'at'], also: [], what, mend });
+      continue;
+    }
+    latestMs = atMs;
+    const struck = namedIn(event).filter(({ key }) => key === verb);
+    found.push(
+      ...doubles(
+        struck.map(({ id }) => id),
+        [...path, verb],
+      ),
+    );
+    const { follow, mend = 'let that end before, or leave one of the two out' } = kindOf(verb);
+    const what = follow?.(event, course) ?? null;
+    if (what !== null) {
+      found.push({ path: [...path, verb], also: [], what, mend });
+    }
+  }
+  return found;
 }

@@ -1,50 +1,51 @@
 /**
- * A scenario: all that decides a simulated run, as plain data. The same scenario on the same code gives
- * the same run, frame by frame; its seed decides whatever is not written down.
+ * A scenario: everything that determines a simulated run, as plain data. The same scenario on the
+ * same code gives the same run, frame by frame. The seed decides whatever the scenario leaves open.
  */
 
 import { MAX_OVERTAKES, MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
 import type { Charging } from '../../src/roles/robot.ts';
-import type { BodyPace } from '../../src/roles/virtual-body.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
+import type { Bodies } from '../world/swarm-options.ts';
+import { MAX_DRIFT, MAX_REPLAYS } from './words.ts';
 
-/** Every radio has a timing profile of its name. */
+/** Every radio has a timing profile of the same name. */
 export type RadioName = TimingProfile;
 
 export interface Scenario {
   /** 0 .. 2^32-1. */
   readonly seed: number;
-  /** Of each zone: r1, r2 ...; their numbers are their ranks. */
+  /** Per zone: r1, r2 ... A robot's number is its rank. */
   readonly robots: number;
-  /** So many of them, the last ones, are no members at the start: somebody has to add them. */
+  /** How many robots, the last ones, are not members until an operator adds them. */
   readonly late: number;
-  /** So many before those only pass through: they charge here, and neither vote nor lead. */
+  /** How many robots before those are visitors, which charge but never vote or lead. */
   readonly visitors: number;
-  /** Of each zone: p1, p2 ... */
+  /** Per zone: p1, p2 ... */
   readonly pads: number;
-  /** Of each zone: w1, w2 ... Each pad is reached through its own and the next, in a ring; 0 for free ground. */
+  /** Per zone: w1, w2 ... Each pad is reached through its own and the next, in a ring. */
   readonly corridors: number;
   /**
-   * Who admits to all pads; with `robots` the pads are no members of their own. Behind corridors pads have controllers, and this is
-   * about the corridors.
+   * Who admits robots to the pads. With `robots` the pads are passive and not members. If there are
+   * corridors, pads always have controllers and this applies to the corridors.
    */
   readonly guard: 'controller' | 'robots';
-  /** The robots are all alike, and draw their places; a few places are spare, for disks that are lost. */
+  /** Robots are identical and get their slots at run time. Spare slots cover lost disks. */
   readonly anonymous: boolean;
   readonly radio: RadioName;
   /** Replaces the stalls of the `wifi` radio; null for none, as on all other radios. */
   readonly stalls: StallPattern | null;
   readonly timing: TimingProfile | Timing;
-  /** So many swarms side by side, which don't hear each other. */
+  /** Number of independent swarms, which do not hear each other. */
   readonly zones: number;
   readonly forMs: number;
-  /** Bodies live so many times faster than real ones. */
+  /** How many times faster than real ones the bodies run. */
   readonly speed: number;
-  /** What robots are like; null for those of every campaign, which live by `USUAL_PACE`, some a little faster. */
+  /** Null for the default bodies, which vary slightly around `USUAL_PACE`. */
   readonly bodies: Bodies | null;
-  /** The rates of the clocks are wrong by up to this fraction. */
+  /** Maximum rate error of the clocks, as a fraction. */
   readonly drift: number;
   readonly charging: Charging;
   /** L2: how often a request may be overtaken. */
@@ -54,25 +55,20 @@ export interface Scenario {
   readonly gains: readonly Gain[];
   /** Members of one list do not hear each other at all. */
   readonly hidden: readonly (readonly string[])[];
-  /** In order of time; mishaps of frames stand anywhere. */
+  /** In order of time. Frame faults may appear anywhere. */
   readonly script: readonly ScenarioEvent[];
-  /** The promise that this run is known to break; null when it must keep all. */
+  /** The guarantee that this run is expected to violate; null if all must hold. */
   readonly expect: { readonly promise: PromiseName } | null;
 }
 
-export interface Bodies extends BodyPace {
-  /** Up to this fraction robots work longer on a charge than `workMs`, or shorter. */
-  readonly differ: number;
-}
-
-/** How much louder (or, below 0, fainter) than usual one member is for another. */
+/** The gain of one directed link; negative for a weaker signal than usual. */
 export interface Gain {
   readonly from: string;
   readonly to: string;
   readonly gainDb: number;
 }
 
-/** The promises of docs/protocol.md. */
+/** The guarantees of docs/protocol.md. */
 export const PROMISES = [
   ...(['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'] as const),
   ...(['L1', 'L2', 'L3', 'L4', 'L5', 'L6'] as const),
@@ -80,7 +76,7 @@ export const PROMISES = [
 
 export type PromiseName = (typeof PROMISES)[number];
 
-/** What the numbers of a scenario may be at most. */
+/** Upper limits of a scenario's numbers. */
 export const LIMITS = {
   seed: 2 ** 32 - 1,
   robots: MAX_ROBOTS,
@@ -88,13 +84,13 @@ export const LIMITS = {
   corridors: MAX_PADS - 1,
   zones: 1000,
   speed: 100_000,
-  drift: 0.5,
+  drift: MAX_DRIFT,
   gainDb: 200,
-  replays: 1000,
+  replays: MAX_REPLAYS,
   overtakes: MAX_OVERTAKES,
 } as const;
 
-/** The numbers behind the name of a profile. */
+/** Resolves the name of a timing profile to its numbers. */
 export function timingNumbers({
   timing,
   robots,
@@ -104,7 +100,7 @@ export function timingNumbers({
   return timingOf(timing, { robots, passive: guard === 'robots', relayed: false });
 }
 
-/** Ids by roster index: visitors and robots that come late have places behind the pads. */
+/** Ids by roster index: visitors and late robots come after the pads. */
 export function placesOf({
   robots,
   pads,
@@ -119,11 +115,11 @@ export function placesOf({
   return [...ids.slice(0, settled), ...ids.slice(robots), ...ids.slice(settled, robots)];
 }
 
-/** What the names of the members follow from. */
+/** The settings that determine the member ids. */
 export type Members = Pick<Scenario, 'robots' | 'pads' | 'guard'> &
   Partial<Pick<Scenario, 'corridors'>>;
 
-/** Ids of all members of a zone: the robots, and the controllers of pads and corridors where they have some. */
+/** Ids of all members of a zone: the robots and the controllers of pads and corridors. */
 export function memberIds({ robots, pads, guard, corridors = 0 }: Members): string[] {
   const isGuarded = guard === 'controller';
   return [
@@ -133,7 +129,7 @@ export function memberIds({ robots, pads, guard, corridors = 0 }: Members): stri
   ];
 }
 
-/** Ids of the pads and corridors of a zone, whoever guards them. */
+/** Ids of the pads and corridors of a zone, with or without a controller. */
 export function placeIds({ pads, corridors = 0 }: Members): string[] {
   return [...numbered('p', pads), ...numbered('w', corridors)];
 }

@@ -1,31 +1,37 @@
 /**
- * The words of a script: what may stand at a key of a scenario file, what is said of it when it is wrong, and what it is in the
- * simulator. Events are put together from them (../faults/events.ts), and whoever reads, writes or judges a script goes by them.
+ * The field types of script events. A field defines the syntax of one key in a scenario file, its
+ * error hint and its conversion. Events (../faults/kind.ts) are composed of fields, which drive
+ * parsing, formatting and validation.
  */
 import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';
 import type { Weather } from '../air/weather.ts';
 import { timeText } from './duration.ts';
 
+/** The largest rate error of a clock, as a fraction. */
+export const MAX_DRIFT = 0.5;
+/** The most frames that one `replay` event sends. */
+export const MAX_REPLAYS = 1000;
+
 export interface Word<Property extends string | null = string | null, Value = unknown> {
-  /** Its name in the simulator; null for a word that says nothing which is not known. */
+  /** The event property that holds the value; null for a field that carries no information. */
   readonly property: Property;
   readonly shape: Shape;
-  /** What it means, for editors and messages. */
+  /** A description for editors and messages. */
   readonly help: string;
   readonly example: unknown;
-  /** What holds without the word; one that has no such value must be there. */
+  /** The default value. A field without one is required. */
   readonly absent?: Value;
-  /** From a file, where it is known to be of this shape. */
-  // biome-ignore lint/suspicious/noExplicitAny: the shape has judged it.
+  /** Converts a value that has been validated against `shape`. */
+  // biome-ignore lint/suspicious/noExplicitAny: the value has been validated.
   read(given: any): Value;
   write(value: Value): Written;
-  /** The members that it names. */
+  /** The members that the value names. */
   names?(value: Value): readonly string[];
-  /** It may name a pad that robots guard, too. */
+  /** The value may also name a passive pad. */
   readonly anyPad?: boolean;
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: each word knows its own values.
+// biome-ignore lint/suspicious/noExplicitAny: each field has its own value type.
 export type AnyWord = Word<string | null, any>;
 export type Words = Readonly<Record<string, AnyWord>>;
 export type Written = string | number | boolean;
@@ -48,11 +54,11 @@ export type Shape =
   | {
       readonly is: 'mapping';
       readonly words: Words;
-      /** What its words lack together, or null. */
+      /** Validates the fields together. Returns an error message, or null. */
       readonly lacks?: (given: Readonly<Record<string, unknown>>) => string | null;
     };
 
-/** What words say together, by their properties. */
+/** The values of a set of fields, by property name. */
 export type Said<Given extends Words> = {
   readonly [Key in keyof Given as Given[Key]['property'] extends string
     ? Given[Key]['property']
@@ -67,7 +73,7 @@ export function readWords(words: Words, given: Readonly<Record<string, unknown>>
   return Object.fromEntries(said);
 }
 
-/** What a file has to say; what holds anyway is left out. */
+/** The key-value pairs for a file, without default values. */
 export function writeWords(words: Words, said: object): (readonly [key: string, text: Written])[] {
   return Object.entries(words).flatMap(([key, word]) => {
     const value = word.property === null ? null : said[word.property as never];
@@ -84,7 +90,7 @@ export function listText(names: readonly string[]): string {
   return `[${names.join(', ')}]`;
 }
 
-/** The same word where it may be left out. */
+/** Makes a field optional, with `absent` as its default. */
 export function optional<Property extends string | null, Value, Absent>(
   word: Word<Property, Value>,
   absent: Absent,
@@ -116,15 +122,15 @@ const PADS = 'name a pad: p1, p2 ...';
 
 export const member = text('member', MEMBER, MEMBERS, 'r2', itself);
 export const robot = text('robot', /^r[1-9]\d?$/, 'name a robot: r1, r2 ...', 'r2', itself);
-/** The process of a pad. */
+/** A pad that has a controller. */
 export const controller = text('member', PAD, PADS, 'p1', itself);
 
-/** The pad, whoever guards it. */
+/** Any pad, with or without a controller. */
 export function pad(help: string): Word<'pad', string> {
   return { ...text('pad', PAD, PADS, 'p1', itself)(help), anyPad: true };
 }
 
-/** At which other member. */
+/** The second member of an event. */
 export const otherMember = text('to', MEMBER, MEMBERS, 'r3', itself);
 export const receiver = text(
   'to',
@@ -136,7 +142,7 @@ export const receiver = text(
 
 const FRAME = 'sender/boot/sequence, for instance r2/3/17';
 
-/** Who sent the frame of this name; a member is itself. */
+/** The sender in a frame name. A member id is returned unchanged. */
 export function senderOf(name: string): string {
   return name.split('/')[0]!;
 }
@@ -206,10 +212,10 @@ const { nonNegative: MOMENT, positive: SPAN, signed: SHIFT } = DURATION_PATTERNS
 export const moment = time('atMs', MOMENT, timeMend, '12.5s');
 export const span = time('forMs', SPAN, spanMend, '3s');
 export const late = time('byMs', SPAN, spanMend, '200ms');
-/** Ahead or back. */
+/** A signed duration. */
 export const shift = time('byMs', SHIFT, shiftMend, '3s');
 
-/** How long something lasts. */
+/** The optional duration of a fault. */
 export const lasting = optional(span('How long; without it until a heal, or to the end'), null);
 export const down = optional(span('How long; without it for good'), null);
 
@@ -220,11 +226,11 @@ function number<Property extends string>(
   [least, most]: readonly [number, number],
   whole = false,
 ): Word<Property, number> {
-  const shape = { is: 'number', whole, least, most } as const;
+  const shape: Shape = { is: 'number', whole, least, most };
   return { property, help, example, shape, read: same<number>, write: same<number> };
 }
 
-/** 1 without it. */
+/** Default: 1. */
 export function count<Property extends string>(property: Property, help: string, most: number) {
   return optional(number(property, help, 2, [1, most], true), 1);
 }

@@ -1,19 +1,19 @@
 /**
- * Writes a scenario as YAML, so that a person likes to read it and reading it gives the same run.
+ * Writes a scenario as readable YAML that reproduces the same run.
  *
- * Everything is written out, defaults too: a committed scenario must not change its meaning when a
- * default does.
+ * Defaults are written too, so a committed scenario keeps its meaning when a default changes.
  */
 
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { eventText, faultNames } from '../faults/faults.ts';
 import type { Failure } from '../world/failure.ts';
+import type { Bodies } from '../world/swarm-options.ts';
 import { stallsOf } from './defaults.ts';
 import { timeText } from './duration.ts';
-import type { Bodies, Gain, Scenario } from './scenario.ts';
+import type { Gain, Scenario } from './scenario.ts';
 import { listText, mappingText } from './words.ts';
 
-/** What a minimised scenario says of the failure that it repeats. */
+/** The failure that a shrunk scenario reproduces. */
 export interface SeedFailure extends Failure {
   readonly seed: number;
   /** Null when it isn't known. */
@@ -22,7 +22,7 @@ export interface SeedFailure extends Failure {
   readonly command: string;
 }
 
-/** The text of a scenario file. `comment`: lines without # that stand at its head. */
+/** The text of a scenario file. `comment` has the header lines, without `#`. */
 export function scenarioText(scenario: Scenario, comment: readonly string[] = []): string {
   const head = comment.flatMap((text) => text.split(/\r\n|[\n\r\u2028\u2029]/));
   const lines = head.map((line) => `# ${printable(line)}`.trimEnd());
@@ -92,7 +92,7 @@ function gainText({ from, to, gainDb }: Gain): string {
   return mappingText(Object.entries({ from, to, gainDb }));
 }
 
-/** Without what a YAML comment cannot hold. */
+/** Replaces characters that a YAML comment cannot contain. */
 function printable(line: string): string {
   return line.replaceAll(/[^\t\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '?');
 }

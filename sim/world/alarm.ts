@@ -1,17 +1,17 @@
-/** An alarm that rings at a time of a clock which runs at a rate of its own, and may be changed meanwhile. */
+/** A timer on a drifting local clock, whose rate or offset may change while the timer is set. */
 import type { DriftingClock } from './clock.ts';
 import type { Schedule } from './schedule.ts';
 
-/** A hair later, so that rounding never makes it ring before the local time has come. */
+/** Added to each deadline so that rounding never fires the timer early. */
 const ROUNDING_MS = 1e-6;
 
 export class Alarm {
   private readonly schedule: Schedule;
   private readonly clock: DriftingClock;
   private readonly ring: () => void;
-  /** Local time; infinite while it is not set. */
+  /** Deadline in local time; infinite while the timer is not set. */
   private atMs = Number.POSITIVE_INFINITY;
-  /** True time of the earliest ring that is scheduled. */
+  /** True time of the earliest scheduled wake-up. */
   private ringsAtMs = Number.POSITIVE_INFINITY;
 
   constructor(schedule: Schedule, clock: DriftingClock, ring: () => void) {
@@ -20,7 +20,7 @@ export class Alarm {
     this.ring = ring;
   }
 
-  /** A ring that comes too early costs less than one that is moved at each step. */
+  /** Keeps an earlier wake-up: waking too early is cheaper than rescheduling at every step. */
   set(dueMs: number | null): void {
     const atMs = dueMs ?? Number.POSITIVE_INFINITY;
     if (atMs === this.atMs) return;
@@ -33,7 +33,7 @@ export class Alarm {
     this.ringsAtMs = Number.POSITIVE_INFINITY;
   }
 
-  /** The clock has another rate, or has jumped: it rings at another true time. */
+  /** Reschedules after the clock has jumped or changed its rate. */
   clockChanged(): void {
     this.ringsAtMs = Number.POSITIVE_INFINITY;
     this.ringAt(this.atMs);

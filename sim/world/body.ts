@@ -1,39 +1,39 @@
 /**
- * A robot's body in the simulated world: it outlives the process, stands where it stands while that is
- * dead or frozen, may have defects, and dies when its battery is empty.
+ * A simulated robot's body. It outlives the member's process, stays in place while the process is
+ * down or frozen, may have defects, and stops when its battery is empty.
  */
 import type { BodyCommand, BodyReport, Place } from '../../src/roles/body.ts';
 import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Who has a body: it hears what the body says of itself. */
+/** The host of a body, which receives the body's reports. */
 export interface Carrier {
   readonly index: number;
   readonly name: string;
   readonly nowMs: number;
   readonly schedule: Schedule;
   onBody(report: BodyReport): void;
-  /** The body came onto the contacts of a pad, or left them. */
+  /** The body has made or broken contact with a pad. */
   onContacts(): void;
-  /** Where corridors lead to the pads: the body sets out for `pad`, drives away from it, or has got there or away. */
+  /** Only with corridors: the body's dock state at `pad` has changed. */
   onPlace(place: Place, pad: number): void;
   /** Whether the contacts of a pad give charge. */
   givesCharge(pad: number): boolean;
-  /** Whether another body stands on the contacts of a pad. */
+  /** Whether another body is on the contacts of a pad. */
   isTaken(pad: number): boolean;
 }
 
-/** What a host needs of a body. One body serves all lives of its host. */
+/** What a host needs from a body. One body serves all incarnations of its host. */
 export interface SimulatedBody {
   readonly undockMs: number;
-  /** The pad whose contacts it touches, or null. */
+  /** The pad whose contacts the body touches, or null. */
   readonly onPad: number | null;
   report(): BodyReport;
   command(command: BodyCommand): void;
-  /** The process has ended: nothing moves any more. */
+  /** Stops all motion, because the process has exited. */
   halt(): void;
-  /** The process runs again. */
+  /** Called when the process has restarted. */
   resume?(): void;
 }
 
@@ -46,11 +46,11 @@ export interface BodyListener {
 }
 
 export interface RobotBodyOptions extends VirtualBodyOptions {
-  /** It may get defects. It then misses a pad on which another body stands, as it always does behind a corridor. */
+  /** The body may get defects. It then misses an occupied pad, as bodies behind a corridor do. */
   readonly imperfect?: boolean;
 }
 
-/** Later by a hair, so that rounding never rings before the time has come. */
+/** Added to each wake-up time so that rounding never wakes the body early. */
 const HAIR_MS = 1e-6;
 const STOP: BodyCommand = { do: 'stop' };
 const WORK: BodyCommand = { do: 'work' };
@@ -59,10 +59,10 @@ export class RobotBody implements SimulatedBody {
   /** The next approach ends beside the pad. */
   missesNext = false;
   defects: Defects = NO_DEFECTS;
-  /** A defect or a person has decided where it is, and not its role. Reset once it is away. */
+  /** A defect or a person, not the role, has moved the body. Reset once the body is away. */
   isOutOfControl = false;
   onPad: number | null = null;
-  /** The pad that it is heading for, or was at last. */
+  /** The pad that the body is heading for or visited last. */
   pad = 0;
   private readonly carrier: Carrier;
   private readonly options: RobotBodyOptions;
@@ -70,15 +70,15 @@ export class RobotBody implements SimulatedBody {
   private model: VirtualBody;
   /** The true state at the last change. */
   private shown: BodyReport;
-  /** What its role was told of that. */
+  /** The last report to the role, including sensor defects. */
   private reported: BodyReport;
   private planned = 0;
-  /** By bodies of it that were carried away. */
+  /** Work time of earlier models, which `putAway` has replaced. */
   private workedBeforeMs = 0;
-  /** What it does, or will do once a defect no longer holds it. */
+  /** The current command, which a defect may be holding back. */
   private goal = WORK;
   private isHeld = false;
-  /** Its process has ended, and no new one has commanded it. */
+  /** The process has exited, and no new process has sent a command yet. */
   private isHalted = false;
   private isSelfDocking = false;
   private namesPad = false;
@@ -122,29 +122,29 @@ export class RobotBody implements SimulatedBody {
     this.look();
   }
 
-  /** The contacts that it stands on give charge from now on, or no more. */
+  /** Switches the power of the contacts under the body. */
   setPower(on: boolean): void {
     this.hasPower = on;
     this.model.setPower(this.takesCharge, this.carrier.nowMs);
     this.carrier.schedule.after(0, () => this.look());
   }
 
-  /** The true level. For onlookers: `report` moves the body on, and with it the rounding of its times. */
+  /** The true level, for observers. `report` would advance the model and change its rounding. */
   get batteryPercent(): number | null {
     return this.shown.batteryPercent;
   }
 
-  /** Where it really is. */
+  /** The true dock state. */
   get place(): Place {
     return this.shown.place;
   }
 
-  /** It is on a pad, on its way there or back, or waits beside one. */
+  /** The body is on a pad, driving to or from one, or waiting beside one. */
   get isNearPad(): boolean {
     return this.shown.place !== 'away' || this.goal.do === 'wait';
   }
 
-  /** How long it has worked, in virtual milliseconds. */
+  /** Total work time in virtual milliseconds. */
   get workedMs(): number {
     return this.workedBeforeMs + this.model.workedMs(this.carrier.nowMs);
   }
@@ -170,7 +170,7 @@ export class RobotBody implements SimulatedBody {
     this.goal = command;
     this.isHalted = false;
     this.steer();
-    // Not from within the command: a report is an input of its own.
+    // Deferred: a report is a separate input and must not arrive during the command.
     this.carrier.schedule.after(0, () => this.look());
   }
 
@@ -180,7 +180,7 @@ export class RobotBody implements SimulatedBody {
     const place = this.truePlace();
     this.isHeld = false;
     if (!defects.driveFault && (defects.stuck !== 'both' || place === 'away')) {
-      // Work and waiting happen away from the pads, so both end a trip that was its own idea.
+      // Work and waiting happen away from the pads, so both cancel a self-docking trip.
       const isCalledAway = goal.do === 'work' || goal.do === 'wait';
       if (this.isSelfDocking && isCalledAway && place === 'approaching')
         model.command({ do: 'leave' }, nowMs);
@@ -208,12 +208,12 @@ export class RobotBody implements SimulatedBody {
     this.model.command(STOP, this.carrier.nowMs);
   }
 
-  /** Imperfect robots and those with a pace of their own go back to work; the usual ones stand until they are told. */
+  /** Imperfect bodies and those with a custom pace resume work. Others wait for a command. */
   resume(): void {
     if ((this.options.pace || this.options.imperfect) && this.onPad === null) this.obey(WORK);
   }
 
-  /** It sets out for a pad on its own, as for rain or a button. */
+  /** Drives to a pad without a command, as real robots do for rain or a button press. */
   selfDock(pad: number, namesPad: boolean): void {
     if (this.truePlace() !== 'away' || this.defects.driveFault) return;
     this.obey({ do: 'approach', pad });
@@ -222,7 +222,7 @@ export class RobotBody implements SimulatedBody {
     this.isOutOfControl = true;
   }
 
-  /** A person sets it on a free pad. */
+  /** A person puts the body on a free pad. */
   putOnPad(pad: number, namesPad: boolean): void {
     if (this.onPad !== null || this.carrier.isTaken(pad)) return;
     this.pad = pad;
@@ -233,14 +233,14 @@ export class RobotBody implements SimulatedBody {
     this.look();
   }
 
-  /** It leaves its pad on its own. */
+  /** Leaves the pad without a command. */
   driveOff(): void {
     if (this.truePlace() !== 'docked' || this.isHeld) return;
     this.isOutOfControl = true;
     this.obey({ do: 'leave' });
   }
 
-  /** A person carries it away from the pad, with another battery. Whoever rests there, rests on. */
+  /** A person carries the body off the pad and swaps its battery. A resting body keeps resting. */
   carryAway(batteryPercent: number): void {
     this.putAway(batteryPercent);
     this.look();
@@ -298,7 +298,7 @@ export class RobotBody implements SimulatedBody {
     this.carrier.onContacts();
   }
 
-  /** Looks again when the report will differ next. */
+  /** Schedules an update for the next change of the report. */
   private plan(): void {
     const changeMs = this.model.nextChangeMs(this.carrier.nowMs);
     if (!Number.isFinite(changeMs)) return;
@@ -310,7 +310,7 @@ export class RobotBody implements SimulatedBody {
   }
 }
 
-/** The body of a robot that has a physical one. */
+/** The host's body if it is a `RobotBody`, else null. */
 export function robotBodyOf({ body }: { readonly body: SimulatedBody | null }): RobotBody | null {
   return body instanceof RobotBody ? body : null;
 }
@@ -328,7 +328,7 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
   );
 }
 
-/** A body that always wants the pad and needs no time on it: what is left is the protocol alone. */
+/** A body that always wants the pad and charges instantly, to measure the protocol alone. */
 export function eagerBody(carrier: Carrier, pauseMs: () => number): SimulatedBody {
   const away: BodyReport = {
     place: 'away',

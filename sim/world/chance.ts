@@ -1,15 +1,15 @@
 /**
- * All that is left to chance in a run, from one seed.
+ * Seeded random streams: the source of all randomness in a run.
  *
- * Each purpose draws from a stream of its own, named by what it is for. So taking one decision out of
- * a run, as the shrinker does, leaves the draws of all others as they were.
+ * Each purpose has its own named stream, so removing one decision from a run, as the shrinker does,
+ * leaves the draws of the other streams unchanged.
  */
 import { nextFraction, nextUint32, type RandomState } from '../../src/protocol/index.ts';
 
 export class Chance {
   private readonly state: RandomState;
 
-  /** `seed` and `purpose` name the stream; the same two give the same draws. */
+  /** The same `seed` and `purpose` give the same draws. */
   constructor(seed: number, purpose: string) {
     this.state = { word: hashOfText(seed, purpose) };
   }
@@ -38,7 +38,7 @@ export class Chance {
   }
 }
 
-/** Stirs one word into a hash of 32 bits (the mixing step of MurmurHash3, Appleby 2011). */
+/** Mixes one word into a 32-bit hash (the mixing step of MurmurHash3, Appleby 2011). */
 export function stir(hash: number, word: number): number {
   let mixed = Math.imul(word, 0xcc9e2d51);
   mixed = Math.imul((mixed << 15) | (mixed >>> 17), 0x1b873593);
@@ -46,7 +46,7 @@ export function stir(hash: number, word: number): number {
   return (Math.imul((turned << 13) | (turned >>> 19), 5) + 0xe6546b64) | 0;
 }
 
-/** Spreads what was stirred over all 32 bits: 0 .. 2^32-1. */
+/** Avalanches a hash over all 32 bits: 0 .. 2^32-1. */
 export function settle(hash: number): number {
   let mixed = hash ^ (hash >>> 16);
   mixed = Math.imul(mixed, 0x85ebca6b);
@@ -55,7 +55,7 @@ export function settle(hash: number): number {
   return (mixed ^ (mixed >>> 16)) >>> 0;
 }
 
-/** A hash of 32 bits of a text, under a seed. */
+/** A seeded 32-bit hash of a string. */
 export function hashOfText(seed: number, text: string): number {
   let hash = stir(0, seed);
   for (let at = 0; at < text.length; at += 1) hash = stir(hash, text.charCodeAt(at));

@@ -1,6 +1,6 @@
 /**
- * A member's clock as its quartz has it: it starts anywhere, runs a little fast or slow, and may change
- * its rate or be set forward. The protocol sees no other time (protocol.md section 1).
+ * A member's local clock. It starts at any offset, runs slightly fast or slow, and may change its
+ * rate or jump. The protocol sees no other time (protocol.md section 1).
  */
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
@@ -18,23 +18,21 @@ export class DriftingClock implements Clock {
     this.localAtMs = offsetMs;
   }
 
-  /** What it shows now. */
   nowMs(): number {
     return this.localAtMs + this.rate * (this.time.nowMs - this.sinceMs);
   }
 
-  /** The true time at which this clock shows `localMs`, if it goes on as it goes now. */
+  /** The true time at which this clock shows `localMs`, at the current rate. */
   trueMs(localMs: number): number {
     return this.sinceMs + (localMs - this.localAtMs) / this.rate;
   }
 
-  /** From now on it runs at another rate. */
   setRate(rate: number): void {
     this.step(0);
     this.rate = rate;
   }
 
-  /** It jumps ahead. */
+  /** Makes the clock jump by `byMs`. */
   step(byMs: number): void {
     this.localAtMs = this.nowMs() + byMs;
     this.sinceMs = this.time.nowMs;

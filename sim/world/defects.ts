@@ -1,4 +1,4 @@
-/** What can be wrong with a simulated robot, and how its sensors then distort the truth. */
+/** Defects of a simulated robot, and how they distort its sensor reports. */
 import type { BodyReport, Place } from '../../src/roles/body.ts';
 
 /** How a paused charge is reported: with `paused`, with an alarm only, or not at all. */
@@ -13,7 +13,7 @@ export interface SensorDefects {
   readonly gaugeFrozenAt: number | null;
   /** Points that are added to every reading. */
   readonly gaugeOffset: number;
-  /** Points that are added while charge flows, as with a gauge that goes by voltage. */
+  /** Points that are added while charge flows, as with a voltage-based gauge. */
   readonly chargerOffset: number;
   readonly dockInverted: boolean;
   readonly chargingInverted: boolean;

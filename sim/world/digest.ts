@@ -1,6 +1,6 @@
 /**
- * The trace hash: one number of 64 bits for everything that a run did, so that two runs are the same or
- * are not. Every frame and every event stirs it, with its time.
+ * The trace hash: a 64-bit digest of every frame and event of a run, with their times. Comparing
+ * two hashes shows whether two runs were identical.
  */
 import type { Message } from '../../src/protocol/index.ts';
 import { isRecord, type TraceEvent } from '../../src/runtime/trace.ts';
@@ -27,7 +27,7 @@ export class Digest implements Observer {
   }
 
   onEvent(host: Host, event: TraceEvent): void {
-    // A run has one hash, whether its frames and steps are traced or not.
+    // The hash must not depend on whether frames and steps are traced.
     if (isRecord(event.event)) return;
     const fence = 'fence' in event && typeof event.fence === 'object' ? event.fence : null;
     let name = event.event.length;

@@ -1,13 +1,13 @@
 /**
- * A member's disk: one state that is replaced as a whole, a little after that was asked for. It works
- * on while the process is frozen, and stops when the power fails; a bad one then leaves the state torn.
+ * A member's simulated disk: one file that is replaced atomically after a write delay. Writes
+ * continue while the process is frozen. A power cut aborts them and may leave the file torn.
  */
 import { type Durable, freshDurable } from '../../src/protocol/index.ts';
 import { decodeDurable, encodeDurable } from '../../src/runtime/durable-file.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Schedule } from './schedule.ts';
 
-/** A member's state as it was saved. Most are replaced before anybody reads them, so their bytes are made when somebody does. */
+/** A saved state, encoded lazily because most states are overwritten before they are read. */
 export class SavedState {
   readonly durable: Durable;
   private readonly crypto: Crypto;
@@ -27,21 +27,21 @@ export class SavedState {
 type Content = Uint8Array | SavedState;
 
 export class Disk {
-  /** It was wiped or torn since the run began: what it promised is forgotten (S5). */
+  /** The disk was wiped or torn during the run, so its votes and admissions are lost (S5). */
   lost = false;
-  /** The last copy that somebody has made of it. */
+  /** The latest backup. */
   backup: Content | null = null;
-  /** The copy was written back, and the member may not have noticed. */
+  /** The backup was restored, and the member may not have noticed. */
   restored = false;
   /** Called once, at the next write. */
   onWrite: (() => void) | null = null;
-  /** What a save takes on a slow disk; null for a usual one. */
+  /** Duration of a save on a slow disk; null for a normal disk. */
   slowMs: number | null = null;
   private readonly schedule: Schedule;
   private freeAtMs = 0;
   private written: Content | null = null;
   private writing: Content[] = [];
-  /** What `stored` made of the bytes last: it is asked at every vote. */
+  /** Cache for `stored`, which the checks call at every vote. */
   private read: { readonly bytes: Uint8Array | null; readonly durable: Durable | null } | null =
     null;
 
@@ -49,7 +49,7 @@ export class Disk {
     this.schedule = schedule;
   }
 
-  /** What a start would read; null for a disk that was never written, or was lost. */
+  /** The file's content; null if the disk was never written or was wiped. */
   get bytes(): Uint8Array | null {
     return this.written && bytesOf(this.written);
   }
@@ -58,7 +58,7 @@ export class Disk {
     this.written = bytes;
   }
 
-  /** What a start makes of it. `number`: that of the disk, if it is a new one; `torn`: it was damaged. */
+  /** Loads the state at a start. `number` identifies a new disk; `torn` reports a damaged file. */
   load(crypto: Crypto, number: number): { readonly durable: Durable; readonly torn: boolean } {
     const { bytes } = this;
     const loaded = bytes && decodeDurable(crypto, bytes);
@@ -68,7 +68,7 @@ export class Disk {
     return { durable: loaded ? { ...fresh, standing: 'outsider' } : fresh, torn };
   }
 
-  /** What is written there now; null where there is nothing, or nothing that can be read. */
+  /** The current state; null if the file is missing or unreadable. */
   stored(crypto: Crypto): Durable | null {
     if (this.written instanceof SavedState) return this.written.durable;
     const { bytes } = this;
@@ -79,7 +79,7 @@ export class Disk {
     return this.read.durable;
   }
 
-  /** Saves after those that were asked for before; `done` is called when it would survive a power cut. */
+  /** Queues a save behind earlier ones. `done` is called once it would survive a power cut. */
   save(content: Content, takesMs: number, done: () => void): void {
     this.freeAtMs = Math.max(this.freeAtMs, this.schedule.nowMs + (this.slowMs ?? takesMs));
     this.writing.push(content);
@@ -94,12 +94,12 @@ export class Disk {
     });
   }
 
-  /** As `save`, for whoever awaits it; `resume` has the process go on, unless it has ended before. */
+  /** An awaitable `save`. `resume` runs the continuation unless the process has exited. */
   saved(content: Content, takesMs: number, resume: (act: () => void) => void): PromiseLike<void> {
     let whenDone = (): void => {};
     this.save(content, takesMs, () => resume(() => whenDone()));
     return {
-      // biome-ignore lint/suspicious/noThenProperty: a save is awaited; virtual time does it by itself.
+      // biome-ignore lint/suspicious/noThenProperty: a thenable that resolves in virtual time.
       then(done) {
         whenDone = done as () => void;
         return undefined as never;
@@ -107,7 +107,7 @@ export class Disk {
     };
   }
 
-  /** The power fails: what was being written is not there, and with `torn` the old state neither. */
+  /** Aborts pending writes. With `torn`, an aborted write also destroys the old state. */
   cutPower(torn: boolean): void {
     const [write] = this.writing;
     this.writing = [];
@@ -118,7 +118,7 @@ export class Disk {
     this.lost = true;
   }
 
-  /** Another file, of which nobody has promised anything. */
+  /** Starts an empty file that does not count as lost, because no peer relies on it yet. */
   renew(): void {
     this.bytes = null;
     this.lost = false;
@@ -128,7 +128,7 @@ export class Disk {
     this.backup = this.written;
   }
 
-  /** Without a copy the disk is empty afterwards. */
+  /** Without a backup the disk is empty afterwards. */
   restore(): void {
     this.written = this.backup;
     this.restored = this.backup !== null;

@@ -1,9 +1,9 @@
-/** The first promise that a run broke. */
+/** The first guarantee that a run violated. */
 export interface Failure {
-  /** `S1` .. `L3`, or `crash` when the code itself failed. */
+  /** The guarantee's code, such as `S1`, or `crash` if the code under test threw. */
   readonly promise: string;
   /** Virtual milliseconds. */
   readonly atMs: number;
-  /** In plain words. */
+  /** A description for people. */
   readonly what: string;
 }

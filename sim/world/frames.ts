@@ -1,6 +1,6 @@
 /**
- * The frames of a zone, opened once for all who hear them: what the bytes say, and whether they are authentic, is the same for
- * everybody with the same keys. What each makes of a frame, its own link says.
+ * Decodes and authenticates each frame once for all receivers in a zone, which share the same keys.
+ * Each receiver's link still decides whether to accept the frame.
  */
 import type { Crypto } from '../../src/wire/crypto.ts';
 import {
@@ -10,16 +10,16 @@ import {
   type FrameCodecOptions,
 } from '../../src/wire/frame.ts';
 
-/** More than are under way at a time; one that comes later is opened again. A power of two. */
+/** A power of two above the number of frames in flight. Evicted frames are decoded again. */
 const KEPT = 256;
 
 export class Frames {
   readonly codec: FrameCodec;
-  /** The newest ones; those in the same place of both belong together. */
+  /** Parallel ring buffers of the newest frames. */
   private readonly bytes: Uint8Array[] = [];
   private readonly frames: Frame[] = [];
   private next = 0;
-  /** Where the last one was found: the next who asks hears the same, mostly. */
+  /** Index of the last hit: the next receiver usually gets the same frame. */
   private latest = 0;
 
   constructor(options: FrameCodecOptions) {
@@ -47,7 +47,7 @@ export class Frames {
   }
 }
 
-/** A frame is sealed, and opened at once: that takes the same tag of the same bytes. */
+/** Caches the last HMAC, because each frame is opened right after it is sealed. */
 function withMemory(crypto: Crypto): Crypto {
   let made: { key: Uint8Array; name: Uint8Array; covered: Uint8Array; tag: Uint8Array } | null =
     null;

@@ -1,7 +1,8 @@
 /**
- * One member of a simulated swarm on its own virtual machine: a clock with a rate of its own, a disk
- * that survives a crash, a body, and the real driver, role and link in between.
+ * The virtual machine of one simulated member. It runs the real driver, role and link on a drifting
+ * clock, a disk that survives crashes, and a simulated body.
  */
+
 import {
   atNewPlace,
   type Durable,
@@ -12,25 +13,28 @@ import {
   memberId,
   padOf,
 } from '../../src/protocol/index.ts';
-import type { BodyReport, PadCommand, Place } from '../../src/roles/body.ts';
+import type { TransmitQueue } from '../../src/radio/transmit.ts';
+import type { BodyReport, PadCommand, PadReport, Place } from '../../src/roles/body.ts';
 import type { MemberOrder, Verb } from '../../src/roles/orders.ts';
+import type { Charging } from '../../src/roles/robot.ts';
 import type { Role } from '../../src/roles/role.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { type Life, roleOf } from '../../src/runtime/life.ts';
-import type { Frame } from '../../src/wire/frame.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { Crypto } from '../../src/wire/crypto.ts';
+import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import { Alarm } from './alarm.ts';
 import type { Carrier, SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import { DriftingClock } from './clock.ts';
 import { Disk, SavedState } from './disk.ts';
-import { HostPlaces } from './places.ts';
+import { HostPlaces, type SlotHost } from './places.ts';
 import type { Schedule } from './schedule.ts';
-import type { Outlet, Surroundings } from './surroundings.ts';
 
-/** What a slow or frozen process finds later: no receive buffer holds more than this. */
+/** Capacity of the receive buffer of a slow or frozen process. */
 const MAX_INBOX = 1000;
-/** As firmware/member/member.ts has it: for frames that are still on their way, and the last save. */
+/** Time for the last frames and the last save, as in firmware/member/member.ts. */
 const LINGER_MS = 150;
 const LINGER_SLOTS = 4;
 
@@ -42,15 +46,60 @@ const AWAY: BodyReport = {
   alarm: null,
 };
 
-export class Host implements Carrier {
-  /** Which machine it is: its number on the air. */
+/** The transmit queue in front of a member's radio module. */
+export type Outlet = Pick<TransmitQueue, 'send'>;
+
+/** What a host needs from its swarm: the radio channel, the pads and the observers. */
+export interface Surroundings {
+  readonly seed: number;
+  readonly schedule: Schedule;
+  readonly crypto: Crypto;
+  readonly codec: FrameCodec;
+  readonly mtuBytes: number;
+  /** Whether to report each frame that a link accepts. */
+  readonly watchTaken: boolean;
+  readonly options: {
+    readonly version: string;
+    readonly charging: Charging;
+    readonly diskMs: number;
+    readonly traceFrames: boolean;
+    /** Robots are identical and get their slots at run time. */
+    readonly anonymous: boolean;
+  };
+  makeBody(host: Host): SimulatedBody;
+  /** The queue that paces the member's frames on a shared radio; null if none is needed. */
+  makeOutlet(host: Host): Outlet | null;
+  padReport(member: number): PadReport;
+  /** A pad's process has received a sensor report. */
+  onPadReport(host: Host, report: PadReport): void;
+  onPadCommand(host: Host, command: PadCommand): void;
+  onClock(host: Host): void;
+  onPlace(host: Host, place: Place, pad: number): void;
+  givesCharge(pad: number): boolean;
+  /** Whether the body of a host other than `host` is on the contacts of a pad. */
+  isTaken(pad: number, host: Host): boolean;
+  transmit(host: Host, bytes: Uint8Array): void;
+  onEvent(host: Host, event: TraceEvent): void;
+  onTake(host: Host, frame: Frame): void;
+  onStart(host: Host): void;
+  onDown(host: Host, reason: string): void;
+  onFreeze(host: Host): void;
+  onThaw(host: Host): void;
+  onEmpty(host: Host): void;
+  onContacts(host: Host): void;
+  onCommand(host: Host, verb: Verb): void;
+  fail(promise: string, what: string): void;
+}
+
+export class Host implements Carrier, SlotHost {
+  /** The machine's station number on the air. */
   readonly station: number;
-  /** Which member it is; one that has no place yet is none. */
+  /** The roster index; outside the roster while the robot has no slot. */
   index: MemberIndex;
   readonly name: string;
   private readonly surroundings: Surroundings;
   config: MemberConfig;
-  /** Null where the configuration gives the places. */
+  /** Null if the configuration assigns the slots. */
   readonly places: HostPlaces | null;
   readonly clock: DriftingClock;
   readonly disk: Disk;
@@ -60,31 +109,31 @@ export class Host implements Carrier {
   driver: Driver | null = null;
   alive = false;
   frozen = false;
-  /** It stays down, whatever would start it. */
+  /** The host stays down: `start` does nothing. */
   dead = false;
-  /** A slow member takes so much longer to come to whatever it has to do. */
+  /** Delay before a slow member handles each input. */
   slowMs = 0;
-  /** When the process started or thawed last: its body may still be where it was before. */
+  /** When the process last started or thawed. Its body may not have reacted yet. */
   awakeSinceMs = 0;
-  /** When this life thawed last; null when it never did. */
+  /** When this incarnation last thawed; null if it never did. */
   thawedAtMs: number | null = null;
-  /** This life found its disk torn. */
+  /** This incarnation found its state file torn. */
   startedTorn = false;
   /** Counts the starts of the process. */
   life = 0;
-  /** How often its disk was lost, or may have been torn. */
+  /** How often the disk was lost or possibly torn. */
   lostDisks = 0;
-  /** What earlier lives have dropped, by reason. */
+  /** Frames dropped by earlier incarnations, by reason. */
   private readonly droppedBefore: Record<string, number> = {};
-  /** Of this life. */
+  /** The transmit queue of this incarnation. */
   outlet: Outlet | null = null;
   private link: Link | null = null;
-  /** The place that the state on the disk is of. */
+  /** The slot to which the state on disk belongs. */
   private stateOf: MemberIndex;
-  /** What it has not come to yet; null for nothing. */
+  /** Inputs not yet handled; null if there are none. */
   private inbox: (() => void)[] | null = null;
   private saves = 0;
-  /** It was told to stop with the whole swarm, and has not been started since. */
+  /** The host was stopped by a swarm shutdown and has not restarted since. */
   retires = false;
   private readonly alarm: Alarm;
 
@@ -122,7 +171,7 @@ export class Host implements Carrier {
     return this.clock.nowMs();
   }
 
-  /** Starts the process with what the disk has. Does nothing while it runs, or has no power. */
+  /** Starts the process from the state on disk, unless it is running or has no power. */
   start(): void {
     if (this.alive || this.dead || this.body?.report().batteryPercent === 0) return;
     this.life += 1;
@@ -140,16 +189,16 @@ export class Host implements Carrier {
     if (!this.isRobot) this.takePart();
     else if (place !== null) this.sit(place, false);
     else {
-      // Nobody's in the roster.
+      // An index outside the roster.
       this.index = memberCount(this.config.roster) + this.station;
       this.body ??= this.surroundings.makeBody(this);
       if (this.body.report().place !== 'away') this.body.command({ do: 'leave' });
     }
   }
 
-  /** The place is this robot's for good: it is a member from now on. `isNew`: it has just got it. */
+  /** Starts the member in its confirmed slot. `isNew`: the slot has just been allocated. */
   sit(place: MemberIndex, isNew: boolean): void {
-    // What it had promised at another place is not for this one.
+    // Votes and admissions from another slot do not apply to this one.
     if (place !== this.stateOf) this.disk.renew();
     this.stateOf = place;
     this.index = place;
@@ -157,7 +206,7 @@ export class Host implements Carrier {
     this.takePart(isNew);
   }
 
-  /** The process is a member, with what the disk has. */
+  /** Creates the role, link and driver from the state on disk. */
   private takePart(isNew = false): void {
     const { surroundings, config, index, name } = this;
     const chance = new Chance(surroundings.seed, `life ${name} ${this.life}`);
@@ -195,7 +244,7 @@ export class Host implements Carrier {
         store: { save: (durable) => this.save(durable, life) },
         radio: {
           mtuBytes: surroundings.mtuBytes,
-          send: (bytes) => surroundings.transmit(this, bytes),
+          send: (bytes) => this.transmit(bytes),
           close: async () => {},
         },
         link,
@@ -228,7 +277,11 @@ export class Host implements Carrier {
     return this.disk.saved(state, takesMs, (act) => this.act(life, act));
   }
 
-  /** Hears an opened frame. */
+  transmit(bytes: Uint8Array): void {
+    this.surroundings.transmit(this, bytes);
+  }
+
+  /** Receives a decoded frame. */
   hear(frame: Frame, bytes: number): void {
     if (this.frozen || this.behind) this.act(this.life, () => this.take(frame, bytes));
     else this.take(frame, bytes);
@@ -244,7 +297,7 @@ export class Host implements Carrier {
     this.driver?.take(received, bytes);
   }
 
-  /** Hears bytes that are no frame of this zone. */
+  /** Receives bytes that are not a valid frame of this zone. */
   hearNoise(reason: string, bytes: number): void {
     this.act(this.life, () => this.driver?.drop(reason, bytes));
   }
@@ -270,7 +323,7 @@ export class Host implements Carrier {
     return this.surroundings.isTaken(pad, this);
   }
 
-  /** A person asks something of it. */
+  /** Delivers an operator's command. */
   command(verb: Verb, pad?: number, member?: MemberOrder): void {
     const input = { type: 'command', verb, ticket: 0, pad, member } as const;
     this.act(this.life, () => {
@@ -279,7 +332,7 @@ export class Host implements Carrier {
     });
   }
 
-  /** What the sensors of the pad say, for a pad's controller. */
+  /** Delivers the current sensor report to a pad's controller. */
   onPadBody(): void {
     const { surroundings } = this;
     const report = surroundings.padReport(this.index);
@@ -289,12 +342,15 @@ export class Host implements Carrier {
     });
   }
 
-  /** It has not come to all that it has to do. */
+  /** The process is slow or has a backlog. */
   get behind(): boolean {
     return this.slowMs > 0 || this.inbox !== null;
   }
 
-  /** Does something in this life, in order: now, late for a slow member, at the thaw, or never. */
+  /**
+   * Runs `what` in order: immediately, late on a slow member, or at the thaw. Does nothing if the
+   * given incarnation has ended.
+   */
   act(life: number, what: () => void): void {
     if (life !== this.life || !this.alive) return;
     if (!this.frozen && !this.behind) {
@@ -314,18 +370,18 @@ export class Host implements Carrier {
     next();
   }
 
-  /** It is told to stop, as one of a swarm that is shut down. */
+  /** Stops the member as part of a swarm shutdown. */
   retire(): void {
     this.retires = true;
     this.stop('the swarm is shut down');
   }
 
-  /** It is told to stop: it leaves the pad first. */
+  /** Stops the member gracefully: a robot leaves the pad first. */
   stop(reason: string): void {
     this.act(this.life, () => this.driver?.feed({ type: 'stop', reason, now: false }));
   }
 
-  /** It has stopped in order: the process is there until its last words are out, and all is on disk. */
+  /** After a graceful stop, the process lingers until its last frames and saves are complete. */
   private end(): void {
     const { life } = this;
     if (this.retires) this.driver?.feed({ type: 'rest' });
@@ -335,7 +391,7 @@ export class Host implements Carrier {
     });
   }
 
-  /** The process ends, and all that it had written down is gone. */
+  /** Kills the process and wipes its disk. */
   loseDisk(): void {
     this.crash('lost disk', false);
     this.disk.wipe();
@@ -343,7 +399,7 @@ export class Host implements Carrier {
     this.lostDisks += 1;
   }
 
-  /** The process ends at once; with `torn` the power failed in the middle of a write. */
+  /** Kills the process. With `torn`, the power failed in the middle of a write. */
   crash(reason: string, torn: boolean): void {
     if (!this.alive) return;
     this.alive = false;
@@ -361,7 +417,7 @@ export class Host implements Carrier {
     this.surroundings.onDown(this, reason);
   }
 
-  /** Frames that it heard and dropped since the run began, by reason. */
+  /** Frames received and dropped since the run began, by reason. */
   dropped(): Record<string, number> {
     const counts = { ...this.droppedBefore };
     if (this.driver) addCounts(counts, this.driver.counts.dropped);
@@ -385,7 +441,7 @@ export class Host implements Carrier {
     for (const what of inbox ?? []) if (life === this.life && this.alive) what();
   }
 
-  /** The clock runs at another rate from now on, or has jumped: its alarms come at other true times. */
+  /** Changes the clock's rate or offset, and reschedules the timers that depend on it. */
   changeClock(change: (clock: DriftingClock) => void): void {
     change(this.clock);
     this.alarm.clockChanged();

@@ -1,4 +1,4 @@
-/** Who belongs to the swarm at present, as the whole world knows it: by the changes of the roster that were made. */
+/** Tracks the true membership of the swarm by observing committed roster changes. */
 import {
   changed,
   isRobotMember,
@@ -14,7 +14,7 @@ import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
 
-/** A version of the roster that was made, and under whose epoch somebody said so first. */
+/** A committed roster version, with the epoch in which it was first announced. */
 export interface MadeVersion {
   readonly roster: Roster;
   readonly change: RosterChange | null;
@@ -26,7 +26,7 @@ export class Members implements Observer {
   readonly versions: MadeVersion[];
   private readonly hosts: readonly Host[];
   private readonly crypto: Crypto;
-  /** Robots that only pass through, and that no majority counts. */
+  /** Visiting robots, which count toward no majority. */
   readonly visitors: readonly Host[];
   private present: readonly Host[];
 
@@ -38,7 +38,7 @@ export class Members implements Observer {
     this.visitors = hosts.filter(({ index }) => robotAt(first, index)?.visitor);
   }
 
-  /** The newest version that was made. */
+  /** The newest committed version. */
   get version(): number {
     return this.versions.length - 1;
   }
@@ -55,11 +55,11 @@ export class Members implements Observer {
     this.versions.push({ roster, change, epoch });
     this.present = this.hosts.filter(({ index }) => isRobotMember(roster, index));
     const host = this.hosts[change.place];
-    // It has been taken in with the disk that it had when it was last heard.
+    // The change names the disk that the robot had when it was last heard, which may be gone.
     if (host && 'disk' in change) host.disk.lost = this.diskOf(host) !== change.disk;
   }
 
-  /** Whether the robots that run can elect a leader, also by the rosters of all changes that somebody has agreed to. */
+  /** Whether the running robots can elect a leader under the current and all pending rosters. */
   get areEnough(): boolean {
     const { roster } = this.versions[this.version]!;
     const rosters = this.hosts.flatMap(({ disk }) => {

@@ -1,5 +1,5 @@
-/** Whoever watches a simulated swarm: checks, counters, traces. All methods are called at once, in order. */
-import type { Message } from '../../src/protocol/index.ts';
+/** Callbacks through which checks, counters and traces watch a swarm. All calls are synchronous. */
+import type { ExitReason, Message } from '../../src/protocol/index.ts';
 import type {
   BodyCommand,
   BodyReport,
@@ -11,28 +11,30 @@ import type { Verb } from '../../src/roles/orders.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from './host.ts';
-import type { Interruption } from './outcomes.ts';
+
+/** Why a robot left a pad too early, or `robot-down` if its process exited there. */
+export type Interruption = Exclude<ExitReason, 'done'> | 'robot-down';
 
 export interface Observer {
-  /** A member's own event, as it stands in a trace. */
+  /** A member has emitted a trace event. */
   onEvent?(host: Host, event: TraceEvent): void;
   /** A member hands a frame to its radio. */
   onSay?(host: Host, message: Message, frame: Frame, bytes: Uint8Array): void;
-  /** A member's link lets a frame through to it (`Swarm.watchTaken`). */
+  /** A member's link has accepted a frame. Only called with `Swarm.watchTaken`. */
   onTake?(host: Host, frame: Frame): void;
-  /** A pad's process has heard what its sensors say. */
+  /** A pad's process has received a sensor report. */
   onPadReport?(host: Host, report: PadReport): void;
-  /** A pad's process has told its relay what to do. */
+  /** A pad's process has commanded its relay. */
   onPadCommand?(host: Host, command: PadCommand): void;
-  /** A robot's process has told its body what to do. */
+  /** A robot's process has commanded its body. */
   onDrive?(host: Host, command: BodyCommand): void;
   /** A body reports to its robot's process, truthfully or not. */
   onReport?(host: Host, report: BodyReport): void;
-  /** Where corridors lead to the pads: a body sets out for one, drives away from it, or has got there or away. */
+  /** Only with corridors: a body's dock state at `pad` has changed. */
   onPlace?(host: Host, place: Place, pad: number): void;
   /** A body has come onto the contacts of a pad. */
   onDock?(host: Host): void;
-  /** A charge is over: completed, or interrupted for this cause. */
+  /** A charge has ended. `cause` is null if it was completed. */
   onChargeEnd?(host: Host, cause: Interruption | null): void;
   /** An operator's command has reached a member. */
   onCommand?(host: Host, verb: Verb): void;
@@ -40,21 +42,54 @@ export interface Observer {
   onDown?(host: Host, reason: string): void;
   onFreeze?(host: Host): void;
   onThaw?(host: Host): void;
-  /** A frame did not arrive, or did not leave; `to` is null for all. */
+  /** A frame was lost. `to` is null if it never left its sender. */
   onLost?(from: number, to: number | null, bytes: Uint8Array, reason: string): void;
-  /** A fault was injected, or ended; in plain words. */
+  /** A fault was injected or has ended. */
   onFault?(fault: FaultNote): void;
-  /** Faults have stopped: these robots must all be served (L1). */
+  /** All faults have ended: these robots must be served (L1). */
   onHeal?(core: readonly Host[]): void;
-  /** What is wrong stays so: these robots can be served all the same, and must be, again and again. */
+  /** The current faults are permanent. These robots must still be served at every request. */
   onSettle?(core: readonly Host[]): void;
 }
 
-/** What was done to the world, for reports. */
+/** An injected fault, as shown in reports. */
 export interface FaultNote {
   readonly fault: string;
   readonly members: readonly string[];
-  /** Null for what doesn't last, or lasts until the heal. */
+  /** Null for a fault that is instantaneous or lasts until the heal. */
   readonly forMs: number | null;
   readonly what: string;
+}
+
+/** Caches observers by callback, because events are frequent and most observers handle few. */
+export class Audience {
+  private readonly observers: readonly Observer[];
+  private readonly listening = new Map<keyof Observer, readonly Observer[]>();
+  /** Length and last element of `observers` when the cache was filled, to detect changes. */
+  private count = 0;
+  private last: Observer | undefined;
+
+  /** The caller may add to or remove from `observers` at any time. */
+  constructor(observers: readonly Observer[]) {
+    this.observers = observers;
+  }
+
+  /** The observers that implement the callback `what`, in order. */
+  of<What extends keyof Observer>(
+    what: What,
+  ): readonly (Observer & Required<Pick<Observer, What>>)[] {
+    const { observers, listening } = this;
+    const last = observers[observers.length - 1];
+    if (observers.length !== this.count || last !== this.last) {
+      this.count = observers.length;
+      this.last = last;
+      listening.clear();
+    }
+    let found = listening.get(what);
+    if (!found) {
+      found = observers.filter((observer) => observer[what]);
+      listening.set(what, found);
+    }
+    return found as readonly (Observer & Required<Pick<Observer, What>>)[];
+  }
 }

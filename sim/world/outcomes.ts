@@ -1,13 +1,11 @@
-/** What a run did for the robots' owner: dockings, charges that were completed or interrupted, and empty batteries. */
-import { type ExitReason, isCorridor } from '../../src/protocol/index.ts';
+/** Counts the outcomes of a run: dockings, completed and interrupted charges, empty batteries. */
+
+import { isCorridor, type Roster } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { RobotBody } from './body.ts';
 import type { Host } from './host.ts';
-import type { Observer } from './observer.ts';
-import type { Swarm } from './swarm.ts';
-
-/** Why a robot left a pad too early, or `robot-down` when its process ended there. */
-export type Interruption = Exclude<ExitReason, 'done'> | 'robot-down';
+import type { Interruption, Observer } from './observer.ts';
+import type { SwarmOptions } from './swarm-options.ts';
 
 export interface Outcomes {
   /** A body came onto the contacts of a pad. */
@@ -36,6 +34,13 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
   };
 }
 
+/** The parts of a swarm that `OutcomeCounter` uses. */
+interface CountedSwarm {
+  readonly roster: Roster;
+  readonly options: SwarmOptions;
+  onChargeEnd(host: Host, cause: Interruption | null): void;
+}
+
 export class OutcomeCounter implements Observer {
   private dockings = 0;
   private chargesCompleted = 0;
@@ -43,9 +48,9 @@ export class OutcomeCounter implements Observer {
   private readonly interruptions: Partial<Record<Interruption, number>> = {};
   /** Robots whose charge has begun and not ended. */
   private readonly charging = new Set<Host>();
-  private readonly swarm: Swarm;
+  private readonly swarm: CountedSwarm;
 
-  constructor(swarm: Swarm) {
+  constructor(swarm: CountedSwarm) {
     this.swarm = swarm;
   }
 
@@ -71,7 +76,7 @@ export class OutcomeCounter implements Observer {
     this.end(host, 'robot-down');
   }
 
-  /** A robot that is full has completed its charge, whatever happens on its way off the pad. */
+  /** A full battery counts as a completed charge, whatever the exit reason. */
   private end(host: Host, given: Interruption | null): void {
     if (!this.charging.delete(host)) return;
     const percent = host.body instanceof RobotBody ? host.body.batteryPercent : null;

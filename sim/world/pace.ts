@@ -1,17 +1,17 @@
-/** How fast the bodies of a simulated swarm are: each has a pace of its own, near the one that the run is given. */
+/** Timing values that depend on the speed of the simulated bodies. */
 import { type Charging, SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 
-/** The slowest body has this share of the pace. */
+/** The slowest body runs at this fraction of the scenario's speed. */
 export const SLOWEST = 0.8;
 
-/** How long before the end of a lease a body must set out to be clear of its pad, and of the corridors that lead there. */
+/** How long a body needs to clear its pad and the corridors that lead to it. */
 export function undockOf(speed: number, corridors: number): number {
   return corridors === 0 ? virtualUndockMs(speed) : virtualUndockMs(speed * SLOWEST, true);
 }
 
-/** The default settle time follows the speed of the bodies. Eager bodies change in no time, so they get none. */
+/** The default settle time scales with the speed. Custom bodies react instantly and get none. */
 export function withSettleTime({ charging, speed, makeBody }: SwarmOptions): Charging {
   return { ...charging, settleMs: charging.settleMs ?? (makeBody ? 0 : SETTLE_MS / speed) };
 }

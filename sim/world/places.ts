@@ -1,8 +1,9 @@
 /**
- * What a simulated member does about places, where robots have no names of their own: a robot seeks one and a pad gives
- * them, each with a book on a disk file of its own.
+ * Slot allocation on a simulated host, for swarms of identical robots. A robot requests a slot and
+ * a pad grants it. Each stores its allocations in a separate file.
  */
 import {
+  type MemberConfig,
   type MemberIndex,
   newBook,
   type PadIndex,
@@ -11,34 +12,57 @@ import {
 import { PlaceDriver } from '../../src/runtime/place-driver.ts';
 import { decodePlaces } from '../../src/runtime/places-file.ts';
 import type { Aside } from '../../src/wire/aside.ts';
+import type { Crypto } from '../../src/wire/crypto.ts';
+import type { FrameCodec } from '../../src/wire/frame.ts';
 import { Alarm } from './alarm.ts';
 import { Chance } from './chance.ts';
+import type { DriftingClock } from './clock.ts';
 import { Disk } from './disk.ts';
-import type { Host } from './host.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { Schedule } from './schedule.ts';
+
+/** The host on which slot allocation runs. */
+export interface SlotHost {
+  readonly name: string;
+  readonly life: number;
+  readonly config: MemberConfig;
+  readonly clock: DriftingClock;
+  act(life: number, what: () => void): void;
+  sit(place: MemberIndex, isNew: boolean): void;
+  transmit(bytes: Uint8Array): void;
+}
+
+/** The parts of the swarm that slot allocation uses. */
+export interface SlotEnvironment {
+  readonly seed: number;
+  readonly schedule: Schedule;
+  readonly crypto: Crypto;
+  readonly codec: FrameCodec;
+  readonly options: { readonly diskMs: number };
+  fail(promise: string, what: string): void;
+}
 
 export class HostPlaces {
-  /** The file of the book. */
+  /** The file that stores the allocations. */
   readonly file: Disk;
-  private readonly host: Host;
-  private readonly surroundings: Surroundings;
+  private readonly host: SlotHost;
+  private readonly surroundings: SlotEnvironment;
   private readonly guard: PadIndex | null;
   private driver: PlaceDriver | null = null;
   private saves = 0;
 
-  constructor(host: Host, surroundings: Surroundings, guard: PadIndex | null) {
+  constructor(host: SlotHost, surroundings: SlotEnvironment, guard: PadIndex | null) {
     this.host = host;
     this.surroundings = surroundings;
     this.guard = guard;
     this.file = new Disk(surroundings.schedule);
   }
 
-  /** The 32 random bits that the disk has. */
+  /** The disk's random 32-bit id. */
   get disk(): number {
     return this.driver?.disk ?? 0;
   }
 
-  /** The process starts. Returns the place that the robot has for good, or null. */
+  /** Called when the process starts. Returns the robot's confirmed slot, or null. */
   start(): MemberIndex | null {
     const { host, surroundings, guard } = this;
     const { schedule, crypto, codec } = surroundings;
@@ -53,7 +77,7 @@ export class HostPlaces {
         ...{ random, crypto, codec, clock: host.clock },
         makeAlarm: (ring) => new Alarm(schedule, host.clock, () => host.act(life, ring)),
         store: { save: (bytes) => this.save(bytes, life) },
-        send: (frame) => surroundings.transmit(host, frame),
+        send: (frame) => host.transmit(frame),
       },
       {
         onSettled: (place) => host.sit(place, true),

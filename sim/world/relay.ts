@@ -1,6 +1,6 @@
 /**
- * The relay of a pad as its hardware keeps it: closed until the time that it was given last, by the pad's own clock,
- * whatever becomes of the process that gave it; and open while the pad is broken.
+ * A pad's electrical relay. The hardware keeps it closed until the last commanded deadline on the
+ * pad's clock, even if the process dies. It is open while the pad is broken.
  */
 import type { PadCommand } from '../../src/roles/body.ts';
 import type { DriftingClock } from './clock.ts';
@@ -13,7 +13,7 @@ export class Relay {
   private untilMs = Number.NEGATIVE_INFINITY;
   private broken = false;
   private shown = false;
-  /** True time of the look that is planned. */
+  /** True time of the next scheduled update. */
   private looksAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(schedule: Schedule, clock: DriftingClock, onChange: (closed: boolean) => void) {
@@ -36,7 +36,7 @@ export class Relay {
     this.look();
   }
 
-  /** The clock has jumped, or goes at another rate. */
+  /** Re-evaluates the state. Call it when the clock has jumped or changed its rate. */
   look(): void {
     const { closed } = this;
     if (closed) this.plan();
@@ -45,17 +45,17 @@ export class Relay {
     this.onChange(closed);
   }
 
-  /** Looks again when its time is over; it may have been given more by then. */
+  /** Schedules an update for the deadline, which may have been extended by then. */
   private plan(): void {
     const { schedule } = this;
     const { nowMs } = schedule;
     const endsAtMs = Math.max(this.clock.trueMs(this.untilMs), nowMs) + HAIR_MS;
-    // A look that comes sooner plans the next one.
+    // An earlier update will schedule the next one.
     if (this.looksAtMs > nowMs && this.looksAtMs <= endsAtMs) return;
     this.looksAtMs = endsAtMs;
     schedule.at(endsAtMs, () => this.look());
   }
 }
 
-/** Later by a hair, so that rounding never makes it look before the time has come. */
+/** Added to the deadline so that rounding never triggers the update early. */
 const HAIR_MS = 1e-6;

@@ -1,9 +1,9 @@
-/** Who belongs to a simulated swarm: robots r1, r2 ..., pads p1, p2 ..., corridors w1, w2 ... */
+/** Builds the roster of a simulated swarm: robots r1 ..., pads p1 ..., corridors w1 ... */
 import { majority, type RobotEntry, type Roster } from '../../src/protocol/index.ts';
 
 /**
- * Where robots draw their places, so many are more than there are robots: each disk that is lost leaves one behind. A
- * majority of the places stays in use.
+ * How many slots stay unused at the start in a swarm of identical robots. Each lost disk uses up
+ * one slot, and a majority of the slots must stay in use.
  */
 export function sparePlaces(places: number): number {
   return Math.ceil((places - majority(places)) / 2);
@@ -33,7 +33,7 @@ export function makeRoster(
   };
 }
 
-/** Each pad has a corridor, and the next one; the first comes after the last. So the pads stand around them in a ring. */
+/** The pads form a ring: each is reached through its own corridor and the next one. */
 function corridorsOf(pad: number, corridors: number): string[] {
   const ids = [pad, pad + 1].map((place) => `w${(place % corridors) + 1}`);
   return [...new Set(ids)];
@@ -43,7 +43,7 @@ function robotEntry(index: number): RobotEntry {
   return { id: `r${index + 1}`, rank: index + 1 };
 }
 
-/** With robots behind all others: `visitor` for those that only pass through, `out` for whom the swarm has still to take in. */
+/** Appends robots to the roster: visitors, or with `out` robots that have yet to be added. */
 export function withLater(roster: Roster, count: number, as: 'visitor' | 'out'): Roster {
   if (count === 0) return roster;
   const { robots, later = [] } = roster;

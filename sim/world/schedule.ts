@@ -1,20 +1,20 @@
 /**
- * Virtual time: what is to happen, in order of time and then of being asked for.
+ * Virtual time: an event queue ordered by time, then by insertion.
  *
- * A binary heap over parallel arrays: an entry costs no object besides the closure that it runs.
+ * The binary heap uses parallel arrays, so an entry allocates nothing but its closure.
  */
 import type { Timeline } from '../../src/radio/timeline.ts';
 
 export class Schedule implements Timeline {
   nowMs = 0;
-  /** What has happened so far: a run that hangs at one instant shows here. */
+  /** Number of events run so far. Used to detect a run that is stuck at one instant. */
   happened = 0;
   private readonly times: number[] = [];
   private readonly orders: number[] = [];
   private readonly acts: (() => void)[] = [];
   private order = 0;
 
-  /** Lets `act` happen at `atMs`, or now when that is past. */
+  /** Schedules `act` for `atMs`, or for now if that time has passed. */
   at(atMs: number, act: () => void): void {
     const { times, orders, acts } = this;
     const timeMs = atMs > this.nowMs ? atMs : this.nowMs;
@@ -23,7 +23,7 @@ export class Schedule implements Timeline {
     times.push(timeMs);
     orders.push(this.order);
     acts.push(act);
-    // A new entry comes after all others of its time.
+    // A new entry comes after all others with the same time.
     while (place > 0) {
       const parent = (place - 1) >> 1;
       if (times[parent]! <= timeMs) break;
@@ -37,7 +37,7 @@ export class Schedule implements Timeline {
     this.at(this.nowMs + delayMs, act);
   }
 
-  /** Lets everything up to `untilMs` happen, or less when `stop` says so. */
+  /** Runs all events up to `untilMs`, or until `stop` returns true. */
   run(untilMs: number, stop: () => boolean = () => false): void {
     while (this.times.length > 0 && this.times[0]! <= untilMs && !stop()) {
       this.nowMs = this.times[0]!;

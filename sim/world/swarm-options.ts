@@ -1,8 +1,9 @@
-/** What a simulated swarm is made of. */
+/** The configuration of a simulated swarm. */
+
 import type { Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import type { Charging } from '../../src/roles/robot.ts';
-import type { Bodies } from '../scenario/scenario.ts';
+import type { BodyPace } from '../../src/roles/virtual-body.ts';
 import type { SimulatedBody } from './body.ts';
 import type { Host } from './host.ts';
 
@@ -10,34 +11,39 @@ export interface SwarmOptions {
   readonly seed: number;
   readonly zone: string;
   readonly robots: number;
-  /** So many of them, the last ones, are no members at the start; 0 without it. */
+  /** How many robots, the last ones, are not members at the start. Default: 0. */
   readonly late?: number;
-  /** So many before those only pass through: they charge, and neither vote nor lead; 0 without it. */
+  /** How many robots before those are visitors, which charge but never vote or lead. Default: 0. */
   readonly visitors?: number;
   readonly pads: number;
-  /** That lead to the pads; none without it. */
+  /** Number of corridors that lead to the pads. Default: 0. */
   readonly corridors?: number;
-  /** Who admits to the pads; to the corridors, where there are some. */
+  /** Who admits robots to the pads or, if there are corridors, to the corridors. */
   readonly guard: 'controller' | 'robots';
-  /** Robots are all alike, and draw their places; some places are spare (`sparePlaces`). */
+  /** Robots are identical and get their slots at run time. Some slots are spare (`spareSlots`). */
   readonly anonymous: boolean;
   readonly radio: RadioProfile;
   readonly timing: Timing;
-  /** Rate errors of clocks, at most this fraction. */
+  /** Maximum rate error of the clocks, as a fraction. */
   readonly drift: number;
-  /** Bodies live so many times faster than real ones. */
+  /** How many times faster than real ones the bodies run. */
   readonly speed: number;
-  /** Null for the usual ones. */
+  /** Null for the default bodies. */
   readonly bodies: Bodies | null;
   /** Bodies may get defects: they collide on a pad, and S8, S9, L5 and L6 are checked. */
   readonly imperfectBodies?: boolean;
   readonly charging: Charging;
   readonly maxOvertakes: number;
-  /** How long a save takes, at most. */
+  /** Maximum duration of a save. */
   readonly diskMs: number;
   readonly traceFrames: boolean;
-  /** Of Roost, for traces. */
+  /** The Roost version, for traces. */
   readonly version: string;
-  /** Null for the virtual body of the product. */
+  /** Null for the standard `RobotBody`. */
   readonly makeBody: ((host: Host) => SimulatedBody) | null;
+}
+
+export interface Bodies extends BodyPace {
+  /** Each robot's work time differs from `workMs` by up to this fraction. */
+  readonly differ: number;
 }

@@ -1,6 +1,6 @@
 /**
- * One zone of a run: members of the real core on virtual machines, one radio channel, their bodies and
- * pads. It moves what happens between them and tells its observers; it judges nothing.
+ * One zone of a run: real members on virtual hosts, with one radio channel, bodies and pads. The
+ * swarm routes events between them and notifies its observers. It checks nothing itself.
  */
 
 import {
@@ -15,6 +15,7 @@ import { withDockedLease } from '../../src/radio/timing.ts';
 import { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { PadCommand, PadReport, Place } from '../../src/roles/body.ts';
 import type { Verb } from '../../src/roles/orders.ts';
+import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { isAside } from '../../src/wire/aside.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
@@ -22,53 +23,50 @@ import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { Air } from '../air/air.ts';
 import type { Fate } from '../air/fate.ts';
 import type { Transmission } from '../air/transmission.ts';
-import { Audience } from './audience.ts';
-import { RobotBody, type SimulatedBody } from './body.ts';
+import { type BodyListener, RobotBody, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import type { Failure } from './failure.ts';
 import { Frames } from './frames.ts';
-import { Host } from './host.ts';
-import { makeBody } from './make-body.ts';
+import { Host, type Outlet, type Surroundings } from './host.ts';
 import { Members } from './members.ts';
-import type { FaultNote, Observer } from './observer.ts';
-import { type Interruption, OutcomeCounter } from './outcomes.ts';
-import { undockOf, withSettleTime } from './pace.ts';
+import { Audience, type FaultNote, type Interruption, type Observer } from './observer.ts';
+import { OutcomeCounter } from './outcomes.ts';
+import { SLOWEST, undockOf, withSettleTime } from './pace.ts';
 import { Relay } from './relay.ts';
 import { makeRoster, sparePlaces, withLater } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
-import type { Outlet } from './surroundings.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 
-/** A robot whose battery is empty is found by a person after this much of its own time. */
+/** Body time until a person finds a robot with an empty battery. */
 const RESCUE_MS = 30 * 60_000;
 
-export class Swarm {
+export class Swarm implements Surroundings {
   readonly options: SwarmOptions;
   readonly schedule: Schedule;
   readonly crypto: Crypto;
   readonly roster: Roster;
   readonly codec: FrameCodec;
   readonly air: Air;
-  /** By roster index. Where robots guard the pads, their places are empty once later ones are taken. */
+  /** By roster index. With late robots or visitors, passive pads have hosts that never run. */
   readonly hosts: readonly Host[];
-  /** Those that run. */
+  /** The hosts that run a process. */
   readonly processes: readonly Host[];
   readonly robots: readonly Host[];
   readonly members: Members;
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
-  /** Tell observers of each frame that a link lets through: there are very many. */
+  /** Whether to notify observers of each accepted frame, which is expensive. */
   watchTaken = false;
-  /** Frames that came to a member, whatever it made of them. */
+  /** Frames delivered to a member, accepted or not. */
   deliveries = 0;
-  /** The first promise that was broken, or that the code itself failed; null while all is well. */
+  /** The first violation or crash; null if there is none. */
   failure: Failure | null = null;
   /** Controllers whose pads have no contact sensor at present. */
   readonly sensorless = new Set<MemberIndex>();
   private readonly frames: Frames;
   private readonly audience = new Audience(this.observers);
   private readonly contacts: boolean[];
-  /** Of pads that have a controller. */
+  /** Only pads with a controller have a relay. */
   private readonly relays: readonly Relay[];
   /** Why a pad is not safe to use, by pad. */
   private readonly padFaults: (string | null)[];
@@ -117,7 +115,7 @@ export class Swarm {
     );
     this.air = new Air({
       profile: options.radio,
-      // One station more: whoever records frames and sends them again.
+      // The extra station replays recorded frames.
       stations: members + 1,
       timeline: schedule,
       fate,
@@ -144,7 +142,7 @@ export class Swarm {
     return this.hosts.map((host) => host.name);
   }
 
-  /** The machine that is this member now; null for a place that nobody has. */
+  /** The host that currently has this roster index; null for an unused slot. */
   memberAt(index: MemberIndex): Host | null {
     const host = this.hosts[index];
     if (host?.index === index) return host;
@@ -155,19 +153,19 @@ export class Swarm {
     return this.hosts.find((host) => host.name === name) ?? null;
   }
 
-  /** The station that belongs to nobody. */
+  /** The extra station that replays recorded frames. */
   get stranger(): number {
     return this.hosts.length;
   }
 
-  /** Starts everybody, some time within `spreadMs`. */
+  /** Starts every process at a random time within `spreadMs`. */
   startAll(spreadMs: number): void {
     const chance = new Chance(this.seed, 'start');
     for (const host of this.processes)
       this.schedule.after(chance.between(0, spreadMs), () => host.start());
   }
 
-  /** A member's radio sends. */
+  /** Sends a member's frame. */
   transmit(host: Host, bytes: Uint8Array): void {
     const frame = this.frames.open(bytes);
     if (typeof frame === 'string') {
@@ -181,7 +179,7 @@ export class Swarm {
     else this.air.send(host.station, bytes);
   }
 
-  /** The queue of the product, in front of a module that all share a channel with. */
+  /** Creates the real transmit queue, which only a shared medium needs. */
   makeOutlet(host: Host): Outlet | null {
     const { radio } = this.options;
     if (radio.medium === 'switched') return null;
@@ -193,7 +191,7 @@ export class Swarm {
         get nowMs() {
           return schedule.nowMs;
         },
-        // What a frozen process has planned, it does after the thaw; a dead one never.
+        // A frozen process runs its timers after the thaw; a dead one never does.
         at: (atMs, act) => schedule.at(atMs, () => host.act(life, act)),
       },
       completion: 'computed',
@@ -218,7 +216,7 @@ export class Swarm {
     else host.hear(frame, bytes.length);
   }
 
-  /** Somebody beside a member sends to it alone, so faintly that nobody else hears it. */
+  /** Delivers bytes to one member only, as a weak transmitter next to it would. */
   whisper(name: string, bytes: Uint8Array): void {
     const host = this.hostOf(name);
     const { nowMs } = this.schedule;
@@ -252,7 +250,7 @@ export class Swarm {
     return { contact, fault: this.padFaults[pad]!, alarm: null };
   }
 
-  /** From now on a pad is not safe to use, for a reason in plain words; null: it is mended. */
+  /** Marks a pad as unsafe for the given reason; null repairs it. */
   setPadFault(host: Host, fault: string | null): void {
     const pad = padOf(this.roster, host.index)!;
     this.padFaults[pad] = fault;
@@ -260,7 +258,7 @@ export class Swarm {
     host.onPadBody();
   }
 
-  /** Passive contacts always do. */
+  /** Passive pads always give charge. */
   givesCharge(pad: number): boolean {
     return this.relays[pad]?.closed ?? true;
   }
@@ -292,7 +290,7 @@ export class Swarm {
     if (pad !== null) this.relays[pad]?.look();
   }
 
-  /** Somebody came onto the contacts of a pad, or left them. */
+  /** A body has made or broken contact with a pad. */
   onContacts(host: Host): void {
     if (host.body?.onPad != null)
       for (const observer of this.audience.of('onDock')) observer.onDock(host);
@@ -304,13 +302,13 @@ export class Swarm {
     });
   }
 
-  /** A battery is empty: the robot stops where it is, until somebody finds it. */
+  /** A battery is empty: the robot stays where it is until a person finds it. */
   onEmpty(host: Host): void {
     host.crash('battery empty', false);
     this.rescue(host, RESCUE_MS / this.options.speed);
   }
 
-  /** Somebody carries the robot away with a fresh battery, and switches it on. */
+  /** A person carries the robot away, gives it a fresh battery and switches it on. */
   rescue(host: Host, afterMs: number): void {
     const { life } = host;
     this.schedule.after(afterMs, () => {
@@ -368,4 +366,30 @@ export class Swarm {
   fail(promise: string, what: string): void {
     this.failure ??= { promise, atMs: this.schedule.nowMs, what };
   }
+}
+
+/** Builds the body of a simulated robot from the options and the seed of its swarm. */
+function makeBody(host: Host, options: SwarmOptions, listener: BodyListener): SimulatedBody {
+  if (options.makeBody) return options.makeBody(host);
+  const model = modelOf(options, new Chance(options.seed, `battery ${host.name}`));
+  return new RobotBody(host, { ...model, imperfect: options.imperfectBodies ?? false }, listener);
+}
+
+function modelOf(options: SwarmOptions, chance: Chance): VirtualBodyOptions {
+  const { speed, bodies, corridors = 0 } = options;
+  const { requestBelow, chargeTo } = options.charging;
+  if (!bodies)
+    return {
+      speed: speed * chance.between(SLOWEST, 1.2),
+      batteryPercent: chance.between(requestBelow, requestBelow + 20),
+      requestBelow,
+      chargeTo,
+      measures: chance.happens(0.5),
+      corridors: corridors > 0,
+    };
+  const { differ, ...pace } = bodies;
+  const workMs = pace.workMs * chance.between(1 - differ, 1 + differ);
+  // Stagger the fleet: each robot starts at a random point between two charges.
+  const batteryPercent = chance.between(requestBelow, chargeTo);
+  return { speed, batteryPercent, requestBelow, chargeTo, pace: { ...pace, workMs } };
 }

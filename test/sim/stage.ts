@@ -1,4 +1,4 @@
-/** A simulated swarm for tests and benchmarks, with whatever body and weather they want. */
+/** A simulated swarm for tests and benchmarks, with configurable bodies and weather. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { CALM, type Weather } from '../../sim/air/weather.ts';
 import { type Checks, watchPromises } from '../../sim/checks/checks.ts';
@@ -17,7 +17,7 @@ export interface Stage {
   readonly schedule: Schedule;
   readonly checks: Checks;
   readonly tally: Tally;
-  /** Lets virtual time pass, or less when a promise is broken. */
+  /** Advances virtual time, stopping early if a guarantee is violated. */
   run(forMs: number): void;
 }
 

@@ -26,7 +26,7 @@ export interface TokenLayerBounds {
 }
 
 export interface RobotBounds {
-  /** How often it asks. */
+  /** How often the robot requests the pad. */
   readonly asks: number;
   /** How urgently. With `either`, a wait may also become urgent later. */
   readonly urgency: 'routine' | 'urgent' | 'either';
@@ -41,7 +41,7 @@ export interface TokenCopy {
 
 interface Local {
   readonly member: Member;
-  /** What it may do of its own accord. */
+  /** The actions that the robot may initiate. */
   readonly may: readonly OwnAct[];
   readonly phase: robot.Phase;
   readonly holds: boolean;
@@ -98,14 +98,14 @@ export class TokenLayer implements Model {
     return this.pack(this.start(), []);
   }
 
-  /** The row of a state that is made of real robots and copies. The robots stay the caller's. */
+  /** Packs real robots and copies into a state row, without keeping references to the robots. */
   pack(members: readonly Member[], copies: readonly TokenCopy[]): Int32Array {
     const locals = members.map((member) => this.#internLocal(member));
     const ids = copies.map((copy) => this.#internCopy(copy)).sort((a, b) => a - b);
     return Int32Array.from([...locals, ...ids]);
   }
 
-  /** What a robot may do of its own accord. */
+  /** The actions that a robot may initiate. */
   mayDo(member: Member): robot.TokenInput[] {
     return this.#ownActs(member).map((own) => OWN_ACTS[own]!);
   }
@@ -119,7 +119,9 @@ export class TokenLayer implements Model {
     }
   }
 
-  /** S1; that there is one token; and L1: when no frame is on its way, nobody waits for ever. */
+  /**
+   * Checks S1, that there is one token, and L1: with no frame in flight, no robot waits forever.
+   */
   violation(state: Int32Array): string | null {
     let tokens = 0;
     const inPhase = { rests: 0, waits: 0, asks: 0, inside: 0 };
@@ -139,7 +141,7 @@ export class TokenLayer implements Model {
     return null;
   }
 
-  /** An action of `successors` in words. */
+  /** Describes an action of `successors`. */
   describe(action: number): string {
     const input = Math.floor(action / this.robots);
     const self = `r${(action % this.robots) + 1}`;
@@ -152,7 +154,7 @@ export class TokenLayer implements Model {
     return `${self} hears ${what} from r${from + 1}`;
   }
 
-  /** Emits the row after one step of one robot; the copy at place `heard`, if any, is used up. */
+  /** Emits the row after one robot's step, consuming the copy at index `heard`, if any. */
   #step(state: Int32Array, self: MemberIndex, input: number, heard: number, emit: Emit): void {
     const step = this.#stepOf(state[self]!, input);
     const next = this.#next;
@@ -236,7 +238,7 @@ export function copiesOf(
   return others.map((to) => ({ to, from, message }));
 }
 
-/** Puts a copy into its place among the sorted copies from `first` on; returns the new length. */
+/** Inserts a copy among the sorted copies from `first` on. Returns the new length. */
 function insert(row: Int32Array, first: number, length: number, copy: number): number {
   let at = length;
   while (at > first && row[at - 1]! > copy) {

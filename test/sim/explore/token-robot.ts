@@ -1,9 +1,9 @@
 /**
- * One robot of the bare token layer: the real handlers of src/protocol, with all that is not the
- * token layer held still, and what of its state decides what it will do.
+ * One robot of the bare token layer: the real handlers of src/protocol with all other layers held
+ * still, and the projection of its state that determines its behaviour.
  *
- * No time-out fires, nobody leads, and an ENTER is admitted at once. So of the frames that a robot
- * sends only REQUEST and TOKEN matter.
+ * No timeout fires, there is no leader, and every ENTER is admitted immediately. Only REQUEST and
+ * TOKEN frames matter.
  */
 import {
   controllerOf,
@@ -23,7 +23,7 @@ import { LAN_TIMING } from '../../../src/radio/timing.ts';
 /** What travels between robots here. */
 export type TokenMessage = Request | TokenPass;
 
-/** What may happen to a robot. `want` is also the wish to have it more urgently. */
+/** A robot's inputs. `want` may also raise the urgency of a pending request. */
 export type TokenInput =
   | { readonly do: 'want'; readonly urgency: Urgency }
   | { readonly do: 'leave' }
@@ -34,10 +34,10 @@ export type Phase = 'rests' | 'waits' | 'asks' | 'inside';
 
 const PAD = 0;
 const BOOT = 1;
-/** Everybody knows the token's epoch: it never changes here. */
+/** The token's epoch never changes here, and all robots know it. */
 const FIRST_FENCE: Fence = { epoch: 1, counter: 0 };
 
-/** A robot at the start: r1 has the token and rests, and everybody knows so. */
+/** A robot in the initial state: r1 is idle and has the token, which all robots know. */
 export function newRobot(robots: number, self: MemberIndex, maxOvertakes: number): Member {
   const all = Array.from({ length: robots }, (_, robot) => robot);
   const roster = {
@@ -66,7 +66,7 @@ export function newRobot(robots: number, self: MemberIndex, maxOvertakes: number
   return member;
 }
 
-/** Does one thing with a robot, in place. Returns what it sends to all others, in order. */
+/** Applies one input to a robot, in place. Returns the messages that it broadcasts, in order. */
 export function act(member: Member, input: TokenInput): TokenMessage[] {
   const { context } = member.layers;
   const pad = padOf(member);
@@ -85,7 +85,7 @@ export function act(member: Member, input: TokenInput): TokenMessage[] {
   return sent;
 }
 
-/** The acceptors, as a stub that admits everybody at once. */
+/** A stub for the acceptors that admits every robot immediately. */
 function admit(member: Member, { fence, attempt }: Enter): void {
   const { context } = member.layers;
   const { leaseMs } = context.timing;

@@ -1,13 +1,13 @@
 /**
- * Random walks through the model, and shrinking of those that break a promise: a walk goes deeper than
- * a search, and ddmin makes what it finds as short as what a search would find.
+ * Random walks through the model, and shrinking of those that violate an invariant. A walk goes
+ * deeper than a search, and ddmin makes its result as short as a search's.
  */
 import { ddmin } from '../../../sim/campaign/ddmin.ts';
 import { kindOf } from '../../../sim/explore/actions.ts';
 import { type Choice, choicesIn, labelOf } from '../../../sim/explore/explain.ts';
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 
-/** One step of a walk: what was done, and by which words it is found again elsewhere. */
+/** One step of a walk: the action, and a label that identifies it in another walk. */
 export interface Stride {
   readonly action: number;
   readonly label: string;
@@ -24,7 +24,7 @@ export interface WalkLimits {
   readonly walks: number;
 }
 
-/** The first of so many random walks that breaks a promise, or null. `fraction` draws from [0, 1). */
+/** The first random walk that violates an invariant, or null. `fraction` draws from [0, 1). */
 export function walkUntilBroken(
   model: SwarmModel,
   limits: WalkLimits,
@@ -46,8 +46,7 @@ export function walkUntilBroken(
 }
 
 /**
- * One of the choices: first of what kind, then which, so that the many frames in flight leave room for
- * what is rare.
+ * Draws a kind of action first, so that the many frames in flight do not crowd out rare actions.
  */
 function drawn(choices: readonly Choice[], fraction: () => number): Choice | undefined {
   const kinds = [...new Set(choices.map(({ action }) => kindOf(action)))];
@@ -57,9 +56,9 @@ function drawn(choices: readonly Choice[], fraction: () => number): Choice | und
 }
 
 /**
- * The steps of a walk again, from the start. A step that is not possible any more is left out; one that
- * is, under other numbers, is taken.
- * @returns the actions that led to a violation of the promise, or null when none was met
+ * Repeats a walk from the start. Steps that are no longer possible are skipped, and steps whose
+ * numbers have changed are matched by label.
+ * @returns the steps that led to the violation, or null if it did not occur
  */
 export function replay(
   model: SwarmModel,
@@ -88,8 +87,7 @@ function same(model: SwarmModel, state: Int32Array, stride: Stride): Choice | un
 }
 
 /**
- * A part of a walk that still breaks its promise, and of which no step, and no two steps together, can
- * be left out.
+ * Shrinks a walk until no step, and no pair of steps, can be removed without losing the failure.
  */
 export function shrinkWalk(model: SwarmModel, { promise, strides }: Walk): Walk {
   const breaks = (subset: readonly Stride[]) => replay(model, subset, promise) !== null;
@@ -103,7 +101,7 @@ export function shrinkWalk(model: SwarmModel, { promise, strides }: Walk): Walk 
   }
 }
 
-/** The first part that lacks two steps and still breaks: some steps only make sense together. */
+/** The first failing subset that lacks two steps: some steps can only be removed together. */
 function withoutTwo(
   strides: readonly Stride[],
   breaks: (subset: readonly Stride[]) => boolean,

@@ -29,7 +29,7 @@ function deedsUnder(faults: readonly FaultName[], radio: RadioName = 'lan', visi
   const injector = new FaultInjector(swarm, { records: true, clearAir: CALM, log: null });
   for (const fault of faults) {
     // A stream for each, so that one kind strikes alike with and without the others.
-    const scene = { injector, chance: new Chance(5, fault), beatMs: timing.beatMs };
+    const scene = injector.contextFor(new Chance(5, fault));
     for (let strike = 1; strike <= STRIKES_COUNT; strike += 1)
       schedule.at(strike * 7 * timing.beatMs, () => FAULTS[fault].strike(scene));
   }

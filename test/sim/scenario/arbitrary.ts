@@ -10,7 +10,11 @@ import {
   type ScenarioEvent,
 } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
-import { nonsenseOfLinks, strangersInScript } from '../../../sim/scenario/nonsense.ts';
+import {
+  nonsenseOfLinks,
+  nonsenseOfScript,
+  strangersInScript,
+} from '../../../sim/scenario/nonsense.ts';
 import {
   LIMITS,
   type Members,
@@ -18,7 +22,6 @@ import {
   PROMISES,
   type Scenario,
 } from '../../../sim/scenario/scenario.ts';
-import { nonsenseOfScript } from '../../../sim/scenario/script-nonsense.ts';
 import { PAUSE_SIGNALS } from '../../../sim/world/defects.ts';
 import { LAN_TIMING, TIMING_PROFILES } from '../../../src/radio/timing.ts';
 import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
