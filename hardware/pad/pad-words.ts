@@ -1,4 +1,4 @@
-/** What a pad says when something is wrong: what, and the mend. */
+/** A pad's fault and alarm messages, each with a suggested fix. */
 
 export const PAD_WORDS = {
   noDeadMan:

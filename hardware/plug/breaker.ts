@@ -57,7 +57,10 @@ export class Breaker {
     if (!wasOn) this.doubt = { reason: STAYS_OFF, polls: 0 };
   }
 
-  /** A command to switch off was sent. It excuses a relay that never closed, but not one that opened. */
+  /**
+   * A command to switch off was sent. It excuses a relay that never closed, but not one that
+   * opened.
+   */
   switchedOff(): void {
     this.closedUntilMs = 0;
     this.drops = 0;

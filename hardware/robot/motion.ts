@@ -71,7 +71,7 @@ export class Motion {
   private stays = false;
   /** The last command was `stop`: nothing starts the motors. */
   private halted = false;
-  /** The contact closed while the robot was away with its motors off, so a person put it on the pad. */
+  /** The contact closed while the robot was away with its motors off: it was set on the pad. */
   private isSetDown = false;
   /** The robot was told to stop where it was set down, so it may be charging there. */
   private staysSetDown = false;

@@ -72,7 +72,7 @@ export class ChargeDetector {
   private sinceMs: number | null = null;
   private isStale = false;
 
-  /** The robot is leaving a dock. A lagging or stuck "charging" counts only after a "not charging". */
+  /** Called on undocking. A lagging or stuck "charging" counts only after a "not charging". */
   reset(): void {
     this.sinceMs = null;
     this.isStale = true;

@@ -1,6 +1,6 @@
 /** The swarm file's settings for a robot that Nav2 drives. */
 
-/** The default of `leaveMs`. Nav2 drives slowly, and with a waiting pose it also turns and drives on. */
+/** The default of `leaveMs`. Nav2 drives slowly, and a waiting pose adds a turn and a drive. */
 export function defaultRos2LeaveMs(hasWaitingPose: boolean): number {
   return hasWaitingPose ? 20_000 : 10_000;
 }

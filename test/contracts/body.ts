@@ -1,4 +1,4 @@
-/** What every Body promises (src/runtime/ports.ts), for every implementation to run. */
+/** The contract tests for every implementation of Body (src/runtime/ports.ts). */
 
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
@@ -8,27 +8,27 @@ import type { Body } from '../../src/runtime/ports.ts';
 /** A body that is away, in a world where driving forward leads onto a pad with power. */
 export interface BodyUnderTest {
   readonly body: Body;
-  /** What onReport has heard since it was opened. */
+  /** The reports received since the body was opened. */
   readonly reports: readonly BodyReport[];
   nowMs(): number;
   pass(ms: number): Promise<void>;
-  /** Lets time pass until something is so; rejects after some minutes of it. */
+  /** Advances time until the condition holds; rejects after a few minutes. */
   until(what: string, condition: () => boolean): Promise<void>;
-  /** Which way the motors turn, seen from outside of the body; null where that can't be seen. */
+  /** The direction of the motors, observed from outside; null if it is not observable. */
   motors(): 'off' | 'forward' | 'backward' | null;
-  /** Ends the world around it: rejects when the body, once closed, has left anything behind. */
+  /** Tears down the world. Rejects if the closed body has leaked anything. */
   end(): Promise<void>;
 }
 
-/** Time for a report to get out after what it is about. */
+/** Time for a report to be delivered after the change that caused it. */
 const TOLD_MS = 20;
 const MISREAD_PERCENT = 12;
 
 export interface BodyContractOptions {
-  /** How far the battery is to go up and down: bodies that count what flows can't be hurried. */
+  /** How far the battery level must rise and fall. Coulomb counting cannot be sped up. */
   readonly gainPercent?: number;
   readonly lossPercent?: number;
-  /** For each test, on a machine that has other things to do. */
+  /** The timeout of each test, allowing for a busy machine. */
   readonly timeoutMs?: number;
 }
 
@@ -66,7 +66,7 @@ export function bodyContract(
     const motors = under.motors();
     if (motors !== null) expect(motors).toBe(wanted);
   };
-  /** From the start on, each change once. */
+  /** Every dock state since the start, without repeats. */
   const places = (under: BodyUnderTest): Place[] => {
     const seen: Place[] = ['away', ...under.reports.map(({ place }) => place)];
     return seen.filter((place, index) => place !== seen[index - 1]);
@@ -103,7 +103,7 @@ export function bodyContract(
         under.body.command({ do: 'leave' });
         const fromMs = under.nowMs();
         await under.pass(TOLD_MS);
-        // One that is quick is there already; the places tell in the end.
+        // A fast body may have arrived already, so the sequence of states is checked at the end.
         expect(['leaving', 'away']).toContain(under.body.report().place);
         motorsAre(under, 'backward');
         await at(under, 'away');
@@ -162,7 +162,7 @@ export function bodyContract(
 
     test('what makes no sense where it is changes nothing', () =>
       withBody(async (under) => {
-        // What has just started may be half-way to a pad: only there its first command could be to leave.
+        // A body that has just started may be halfway to a pad. Only then can `leave` come first.
         for (const command of ['work', 'leave', 'wait', 'stop', 'leave'] as const) {
           under.body.command(commandTo(command));
           await under.pass(TOLD_MS);

@@ -1,4 +1,7 @@
-/** What every election promises while nothing but its leader fails (sim/compare/baselines/election), for every implementation to run. */
+/**
+ * The contract tests for every election algorithm (sim/compare/baselines/election), with no
+ * failures except that of the leader.
+ */
 
 import { describe, expect, test } from 'vitest';
 import type { Candidate } from '../../sim/compare/baselines/election/candidates.ts';
@@ -12,7 +15,7 @@ export function placeWith(parts: Partial<Place> = {}): Place {
   return { profile: PROFILES.lan[0]!, medium: 'broadcast', robots: 5, seed: 1, ...parts };
 }
 
-/** Crashes the leader, and returns who follows. */
+/** Crashes the leader, and returns its successor. */
 function replaceLeader({ reign, schedule, timing }: Electorate): number | null {
   const { leader } = reign;
   reign.crash(leader!);

@@ -1,4 +1,4 @@
-/** What every group that shares a pad does, whatever its algorithm: the textbooks' and Roost. */
+/** The contract tests for every mutual exclusion algorithm: the baselines and Roost. */
 import { describe, expect, test } from 'vitest';
 import type { Contender } from '../../sim/compare/baselines/exclusion/contenders.ts';
 import { MEDIA } from '../../sim/compare/baselines/medium.ts';

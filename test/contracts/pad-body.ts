@@ -1,6 +1,6 @@
 /**
- * What every PadBody promises (src/runtime/ports.ts), for every implementation to run: the virtual pad, boards with
- * fake pins, the emulated Arduino, the GPIO of a Raspberry Pi.
+ * The contract tests for every implementation of PadBody (src/runtime/ports.ts): the virtual pad,
+ * boards with fake pins, the emulated Arduino, and the GPIO of a Raspberry Pi.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -10,35 +10,36 @@ import type { Clock, PadBody } from '../../src/runtime/ports.ts';
 export interface PadUnderTest {
   readonly body: PadBody;
   readonly clock: Clock;
-  /** Everything that onReport has heard. */
+  /** All reports received so far. */
   readonly reports: readonly PadReport[];
-  /** Null for a pad on which nothing can be seen or moved. */
+  /** Null for a pad that cannot be observed or manipulated. */
   readonly hands: PadHands | null;
-  /** Lets so much time pass. */
+  /** Advances time. */
   pass(ms: number): Promise<void>;
 }
 
 export interface PadHands {
-  /** Something stands on the pad, or nothing does. */
+  /** Puts an object on the pad, or removes it. */
   setContact(closed: boolean): void;
-  /** What the relay's coil is told. */
+  /** The commanded state of the relay's coil. */
   relayClosed(): boolean;
-  /** Each change of that, in its order, with the time of the clock. */
+  /** Every change of that state, in order, with its time. */
   readonly relayChanges: readonly { readonly closed: boolean; readonly atMs: number }[];
 }
 
-/** Within this a relay follows: the line, the debouncing of the contact, and the time to see it open. */
+/** The relay's maximum latency: serial line, contact debouncing, and confirming that it is open. */
 const FOLLOWS_MS = 300;
-/** How late power may be off. */
+/** How late the power may go off. */
 const OFF_WITHIN_MS = 50;
 
-/** `open` gives a pad whose board is there, on which nothing stands. */
+/** `open` returns an empty pad with a connected board. */
 export function padBodyContract(
   name: string,
   open: () => Promise<PadUnderTest>,
   /**
-   * `contact`: before there is power, too; as the relay without it. `endsEarlyMs`: so much before the end of a command that
-   * is not given anew the power may go off; `endsLateMs`: so late, where a process of its own keeps the time.
+   * `contact`: the pad senses contact even without power. Defaults to whether it has a relay.
+   * `endsEarlyMs`: how early power may go off if a command is not refreshed.
+   * `endsLateMs`: how late, if a separate process keeps the time.
    */
   sees: {
     readonly relay: boolean;
@@ -67,7 +68,7 @@ export function padBodyContract(
     pad.body.command({ do: 'power', on: true, untilMs });
     return untilMs;
   };
-  /** A robot stands there and power flows for so long. */
+  /** Puts a robot on the pad, and powers it for the given time. */
   const flow = async (pad: PadUnderTest, hands: PadHands, forMs: number) => {
     hands.setContact(true);
     await pad.pass(FOLLOWS_MS);

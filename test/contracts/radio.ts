@@ -1,4 +1,4 @@
-/** What every Radio promises (src/runtime/ports.ts), for every implementation to run. */
+/** The contract tests for every implementation of Radio (src/runtime/ports.ts). */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -42,7 +42,7 @@ export async function allUp(...stations: Station[]): Promise<void> {
   await until('all links are up', () => stations.every(isUp), 10_000);
 }
 
-/** Sends until it is heard, since a first frame may be lost. */
+/** Repeats the frame until it is received, because the first one may be lost. */
 async function sendUntilHeard(from: Station, frame: Uint8Array, to: Station): Promise<void> {
   await until('a frame passes', async () => {
     from.radio.send(frame);

@@ -1,4 +1,4 @@
-/** What every Store promises (src/runtime/ports.ts), for every implementation to run. */
+/** The contract tests for every implementation of Store (src/runtime/ports.ts). */
 
 import { describe, expect, test } from 'vitest';
 import type { Store } from '../../src/runtime/ports.ts';
@@ -12,7 +12,7 @@ export interface StoreUnderTest {
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
-/** `open` gives a store in which nothing was ever saved. */
+/** `open` returns an empty store. */
 export function storeContract(name: string, open: () => StoreUnderTest): void {
   const withStore = async (run: (under: StoreUnderTest) => Promise<void>) => {
     const under = open();

@@ -1,4 +1,4 @@
-/** A mutant whose rule no promise of a random run covers makes the test fail that it names. */
+/** A mutant that random runs cannot detect must make its named test fail. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

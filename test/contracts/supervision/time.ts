@@ -39,7 +39,7 @@ export class VirtualTime implements Clock {
     };
   };
 
-  /** For code that continues in promises or I/O callbacks after the alarm. */
+  /** For code that continues in promises or I/O callbacks after the timer fires. */
   readonly makeAsyncAlarm = (ring: () => void): Alarm =>
     this.makeAlarm(() => {
       this.requestFlush();
@@ -76,7 +76,7 @@ export class VirtualTime implements Clock {
     return isDone();
   }
 
-  /** Lets time pass until a promise that waits for an alarm has settled. */
+  /** Lets time pass until a promise that waits for a timer has settled. */
   async resolve<T>(promise: Promise<T>): Promise<T> {
     let isSettled = false;
     const onSettled = (): void => {

@@ -63,7 +63,8 @@ test("a pad's fault counts although its contact is bad", () => {
     words: { fault: 'hot' },
     bad: [{ key: 'contact' }],
   });
-  expect(readPadLine('{"contact":1}')).toMatchObject({ words: { contact: true }, bad: [] });
+  const pad = readPadLine('{"contact":1}');
+  expect(pad.wrong ?? [pad.words, pad.bad]).toEqual([{ contact: true }, []]);
 });
 
 test.each([

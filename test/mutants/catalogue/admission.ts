@@ -1,4 +1,4 @@
-/** Mutants of the admission layer: what acceptors admit, and how long a robot believes it (section 5). */
+/** Mutants of the admission layer: what acceptors admit, and for how long (section 5). */
 import { HARDY, type Mutant, only, PASSIVE, SLOW_BODIES, within } from '../mutant.ts';
 
 export const ADMISSION: readonly Mutant[] = [
@@ -98,7 +98,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: 'const own = lease?.robot === from && lease.fence.epoch === fence.epoch;',
     replace: 'const own = lease !== null && from >= 0;',
-    // Who leads is cut off again and again: the token of the next leader comes while somebody charges, and its turn is in vain.
+    // The leader is cut off repeatedly, so its successor's token arrives during a charge and that
+    // turn is wasted.
     hunt: within(10, {
       ...PASSIVE,
       ...HARDY,

@@ -1,4 +1,4 @@
-/** Mutants of what serves robots without a majority: the controller's token, and robots that hear nobody. */
+/** Mutants of operation without a majority: the controller's token, and isolated robots. */
 import { type Mutant, only, within } from '../mutant.ts';
 
 /** Robots come to the pad one at a time, and each takes the token out of range. */

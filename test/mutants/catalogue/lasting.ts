@@ -1,14 +1,14 @@
-/** Mutants of what keeps a swarm going though some faults last. */
+/** Mutants of the rules that keep a swarm running under permanent faults. */
 import type { TimedEvent } from '../../../sim/faults/faults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { HARDY, type Mutant, PASSIVE, within } from '../mutant.ts';
 
-/** From the first second on, and then whoever can be served all the same must be. */
+/** The faults last from the first second, and every robot that can still be served must be. */
 function lasting(...faults: TimedEvent[]): Partial<Scenario> {
   return { ...HARDY, faults: [], script: [...faults, { do: 'settle', atMs: 8000 }] };
 }
 
-/** Who does not hear whom: `r1 r2` for r1 that does not hear r2. */
+/** One-way link failures: `r1 r2` means that r1 does not hear r2. */
 function deaf(...links: string[]): TimedEvent[] {
   return links.map((link) => {
     const [member, to] = link.split(' ') as [string, string];
@@ -81,7 +81,7 @@ export const LASTING: readonly Mutant[] = [
     file: 'src/protocol/leader.ts',
     find: '    election.appoint();\n',
     replace: '',
-    // Only controllers of older releases depend on it: the present one takes an epoch itself.
+    // Only controllers of older releases depend on this. The current one takes an epoch itself.
     hunt: null,
     test: ['test/src/protocol/lost-disk.test.ts', 'keeps asking'],
   },

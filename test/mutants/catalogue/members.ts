@@ -1,18 +1,21 @@
 /**
- * Mutants of the roster: who belongs to the swarm, and by which version everybody goes (section 8). Other rules of it are
- * held by test/src/protocol/membership.test.ts.
+ * Mutants of membership changes and roster versions (section 8). Other roster rules are covered by
+ * test/src/protocol/membership.test.ts.
  */
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
-/** People come and go while some are cut off, so that not everybody knows who belongs to the swarm. */
+/** Membership changes during a partition, so that members disagree about the roster. */
 const CHANGING: Partial<Scenario> = {
   ...only('partition', 'crash', 'one-way', 'change-members'),
   robots: 6,
   forMs: 300_000,
 };
 
-/** Two robots leave, one right after the other, and come back: of five robots and of three majorities need not meet. */
+/**
+ * Two robots leave in quick succession and return. Majorities of five and of three need not
+ * intersect.
+ */
 const TWO_LEAVE: Partial<Scenario> = {
   ...PASSIVE,
   ...only('partition', 'one-way'),

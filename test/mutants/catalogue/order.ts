@@ -1,4 +1,4 @@
-/** Mutants of the token layer: who has the token, and whose turn it is (section 4). */
+/** Mutants of the token layer: token ownership and queue order (section 4). */
 import { HARDY, type Mutant, only, within } from '../mutant.ts';
 
 export const ORDER: readonly Mutant[] = [

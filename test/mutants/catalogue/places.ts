@@ -1,7 +1,7 @@
-/** Mutants of how robots that are all alike come to their places (docs/run/identical-robots.md). */
+/** Mutants of slot allocation for identical robots (docs/run/identical-robots.md). */
 import { type Mutant, within } from '../mutant.ts';
 
-/** Bare pads: no controller stands in for what the robots forget. */
+/** Pads without controllers, which would otherwise mask what the robots forget. */
 const ALIKE = { anonymous: true, guard: 'robots', robots: 9 } as const;
 
 export const PLACES: readonly Mutant[] = [

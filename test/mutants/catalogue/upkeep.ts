@@ -1,4 +1,7 @@
-/** Mutants of what people ask of a swarm: pads out of service, who leads, a planned stop (docs/protocol.md, "Out of service"). */
+/**
+ * Mutants of operator commands: pads out of service, leadership transfer and graceful stop
+ * (docs/protocol.md, "Out of service").
+ */
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
 export const UPKEEP: readonly Mutant[] = [

@@ -1,11 +1,11 @@
-/** Mutants of what robots need together: a pad, and the corridors that lead there (section 8). */
+/** Mutants of acquiring a pad together with the corridors that lead to it (section 8). */
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { HARDY, type Mutant, only, within } from '../mutant.ts';
 
 /** Three pads around three corridors: each is reached through two. */
 const RING: Partial<Scenario> = { ...only('crash'), pads: 3, corridors: 3, speed: 1200 };
 
-/** Time enough to see that somebody waits for ever, and batteries that do not end it. */
+/** Long enough to detect starvation, with batteries that do not run empty first. */
 const PATIENT: Partial<Scenario> = { ...RING, ...HARDY, forMs: 300_000 };
 
 export const WAY: readonly Mutant[] = [

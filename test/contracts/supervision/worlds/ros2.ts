@@ -45,7 +45,7 @@ class Ros2World implements World {
     const { time, percent, pads } = options;
     this.options = options;
     this.battery = new Battery(time, percent);
-    // The double acts only in its alarms and on messages, and must see the present state then.
+    // The double acts only in its timers and on messages, and must see the current state then.
     const makeAlarm = (ring: () => void): Alarm =>
       time.makeAsyncAlarm(() => {
         this.update();
