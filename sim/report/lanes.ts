@@ -40,7 +40,7 @@ export function stretchesOf(
   const clashes = clashesOf(beliefs);
   const epochs = epochsOf(records, endMs);
   const waits = waitsOf(records, endMs);
-  const make = { cast, lineOf };
+  const make: Make = { cast, lineOf };
   const pads = cast.pads.flatMap((pad) => [
     beliefLane(pad, beliefs, clashes, make),
     leaseLane(pad, records, endMs, make),

@@ -107,7 +107,7 @@ export function placesOf(steps: readonly TokenStep[]): readonly Place[] {
           kept.toMs = toMs;
           return kept;
         }
-        const taken = { pad, robot, place, fence, fromMs, toMs, record };
+        const taken: (typeof places)[number] = { pad, robot, place, fence, fromMs, toMs, record };
         places.push(taken);
         return taken;
       });

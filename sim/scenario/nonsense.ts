@@ -78,7 +78,7 @@ function nonsenseOfGain(
 
 /** Reports ids that appear twice in one list. */
 function doubles(ids: readonly string[], path: Nonsense['path']): Nonsense[] {
-  return ids.flatMap((id, place) => {
+  return ids.flatMap((id, place): Nonsense[] => {
     if (ids.indexOf(id) === place) return [];
     const what = `${id} stands here for the second time`;
     return [{ path: [...path, place], also: [], what, mend: 'name each member once' }];
