@@ -1,4 +1,4 @@
-/** A pad whose charger hangs on a smart plug, at the broker of the swarm's radio or at one of its own. */
+/** Connects a pad to its smart plug, through the radio's broker or the plug's own. */
 
 import { openPlugPad, type PlugPorts } from '../../hardware/plug/plug-pad.ts';
 import { dockedLeaseOf, memberId } from '../../src/protocol/index.ts';
@@ -11,18 +11,18 @@ import { clockAlarm } from '../platform/alarm.ts';
 import { radioBrokerUrl } from '../radio/transports.ts';
 import type { BodyGround } from './context.ts';
 
-/** Some dozens of messages: what waits longer in the socket is late anyway. */
+/** A few dozen messages. Anything queued behind them would arrive too late. */
 const BACKLOG_BYTES = 8192;
 const KEEPALIVE_SECONDS = 5;
 
-/** Throws ConfigError when the file with the password for the broker cannot be used. */
+/** Throws ConfigError if the broker's password file cannot be used. */
 export function openPlug(
   board: PlugBoardConfig,
   { config, self, clock, onBoard }: BodyGround,
   onReport: (report: PadReport) => void,
 ): Promise<PadBody> {
   const id = memberId(config.roster, self);
-  // Without a broker of its own, the configuration has a radio over one.
+  // Validation ensures that the plug or the radio has a broker.
   const url = board.broker ?? radioBrokerUrl(config.radio)!;
   const credentials = board.broker === null ? brokerCredentials(config, id) : NO_CREDENTIALS;
   const openBroker: PlugPorts['openBroker'] = (topics, listener) => {
@@ -33,7 +33,7 @@ export function openPlug(
       onUp: () => listener.onUp(),
       onDown: (reason) => listener.onDown(reason),
       onMessage: (_topic, payload, retained) => {
-        // What was said to somebody else, or long ago.
+        // A retained message is old, or answers another client.
         if (!retained) listener.onMessage(new TextDecoder().decode(payload));
       },
     });

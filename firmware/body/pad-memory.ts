@@ -1,4 +1,4 @@
-/** What a robot's body must not forget when its member starts anew: whether it may stand on a pad. */
+/** The file in which a robot's body remembers across restarts whether it may be on a pad. */
 
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { memoryFolder } from '../config/shared-id.ts';

@@ -1,8 +1,8 @@
 /**
- * `robots: 12`: a count in place of a list, for robots that are all alike. Each draws one of the places robot-1, robot-2 ...
- * when it is first switched on, and keeps it (docs/run/identical-robots.md).
+ * `robots: 12`: a count instead of a list, for identical robots. Each robot draws one of the slots
+ * robot-1, robot-2, ... at its first start, and keeps it (docs/run/identical-robots.md).
  *
- * The count is written out as a list before it is judged, so that all else knows lists alone.
+ * The count is expanded to a list before validation, so all other code handles only lists.
  */
 
 import * as z from 'zod';
@@ -17,7 +17,7 @@ const count = z
   .max(MAX_ROBOTS)
   .meta({ description: 'How many places there are for robots', examples: [12] });
 
-/** `robots:` as a list of what `robot` describes, or as a count. */
+/** The schema of `robots:`: a list of `robot`, or a count. */
 export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
   robot: Robot,
   board: Board,
@@ -34,13 +34,13 @@ export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
 }
 
 export interface Listed {
-  /** As `value`, with a list of robots. */
+  /** The swarm file, with a list of robots. */
   readonly value: Record<string, unknown>;
-  /** Robots draw their places. */
+  /** The robots draw their slots. */
   readonly anonymous: boolean;
 }
 
-/** Leaves alone what is no good count. */
+/** Expands a valid count. Any other value is returned unchanged. */
 export function withListedRobots(value: Record<string, unknown>): Listed {
   const { robots } = value;
   const given = isMapping(robots) ? robots : { count: robots, board: 'virtual' };
@@ -53,7 +53,7 @@ export function withListedRobots(value: Record<string, unknown>): Listed {
   return { value: { ...value, robots: list }, anonymous: true };
 }
 
-/** They share a board file, and the name of its port. */
+/** Identical robots share a board file and a port name, so `%id` is the same for all. */
 function withoutId(board: unknown): unknown {
   if (!isMapping(board)) return board;
   const alike = (part: unknown): unknown => {
@@ -64,7 +64,7 @@ function withoutId(board: unknown): unknown {
   return Object.fromEntries(pairs);
 }
 
-/** What was found in the list, said once, of what stands in the file. */
+/** Maps findings about the expanded list back to the count in the file, without duplicates. */
 export function asWritten(findings: readonly Finding[], value: unknown): Finding[] {
   const written = (path: Path): Path => {
     if (path[0] !== 'robots' || typeof path[1] !== 'number') return path;

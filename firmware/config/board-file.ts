@@ -1,6 +1,6 @@
 /**
- * Reads a board file: the text goes in, a complete board comes out, or everything that is wrong with it, by the
- * same rules as the swarm file.
+ * Reads a board file and returns a complete board. Reports all problems at once, by the same rules
+ * as for the swarm file.
  */
 
 import type * as z from 'zod';
@@ -26,14 +26,14 @@ const BOARD_FILE: FileWords = {
 };
 
 /**
- * Reads the file at `path`, which the messages show as it is. `meant` is whose board it is to be where the file itself
- * does not say so. Throws ConfigError.
+ * Reads the file at `path`, which messages show unchanged. `meant` is the role to assume if the
+ * file states none. Throws ConfigError.
  */
 export function readBoardFile(path: string, meant: BoardRole): BoardOf {
   return boardOf(readSource(path, BOARD_FILE), meant);
 }
 
-/** As `readBoardFile`, for a text; the messages call it `shown`. */
+/** Like `readBoardFile`, for a text. Messages call it `shown`. */
 export function parseBoard(text: string, shown: string, meant: BoardRole): BoardOf {
   return boardOf(parseSource(text, shown, BOARD_FILE), meant);
 }

@@ -4,7 +4,6 @@ import { padBoardSchema, robotBoardSchema } from '../../hardware/board/schema.ts
 import type { BoardRole } from './default-boards.ts';
 import { jsonSchemaText } from './schema-json.ts';
 
-/** As text. */
 export function boardSchemaJson(role: BoardRole): string {
   return role === 'robot'
     ? jsonSchemaText('board-robot', 'Roost board of a robot', robotBoardSchema)

@@ -1,4 +1,4 @@
-/** What contradicts what between the boards of a swarm and the rest of its file. */
+/** Validates the boards of a swarm against the rest of its file. */
 
 import { resolve } from 'node:path';
 import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
@@ -8,17 +8,17 @@ import type { SwarmBoards } from './boards.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
-/** How long the slowest body takes to be clear of a pad, and which setting makes it slow. */
+/** How long the slowest body takes to clear a pad, and which setting determines that. */
 export interface Undock {
   readonly undockMs: number;
   readonly path: Path | null;
-  /** Where its board file says so; a virtual body has none. */
+  /** Names the setting in the board file, for messages. Absent for a body without a board file. */
   readonly leaveMs?: string;
-  /** Corridors lead to the pads, and the time through these is in it. */
+  /** Corridors lead to the pads, and `undockMs` includes the time to pass through them. */
   readonly corridors?: boolean;
 }
 
-/** `unsaidMs`: what a robot is taken to need that has a program of its own, where the file does not say it. */
+/** `unsaidMs` is the time assumed for a robot with the user's own software and no `leaveMs`. */
 export function slowestUndock(value: unknown, { boards }: SwarmBoards, unsaidMs = 0): Undock {
   const robots = valueAt(value, ['robots']);
   const corridors = Array.isArray(valueAt(value, ['corridors']));
@@ -63,7 +63,7 @@ function realUndock(index: number, boards: SwarmBoards['boards']): Undock | null
   return { undockMs: board.drive.leaveMs, path: [...path, 'file'], leaveMs };
 }
 
-/** A radio module and a board at one port of one member: neither would work. */
+/** Rejects a member whose radio module and board are on the same port. */
 export function sharedPorts(value: unknown, { boards, locations }: SwarmBoards): Finding[] {
   const radio = valueAt(value, ['radio', 'serial', 'path']);
   if (typeof radio !== 'string') return [];
@@ -80,7 +80,7 @@ export function sharedPorts(value: unknown, { boards, locations }: SwarmBoards):
   });
 }
 
-/** Bare contacts have no controller that could drive a board. */
+/** Rejects a board on a pad that the robots guard, since no controller would drive it. */
 export function idleBoards(value: unknown, { boards }: SwarmBoards): Finding[] {
   const pads = valueAt(value, ['pads']);
   const own = (Array.isArray(pads) ? pads : []).flatMap((pad, index) => {

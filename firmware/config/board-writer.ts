@@ -1,6 +1,6 @@
 /**
- * Changes one number of a board file, as calibration does, and nothing else in it: comments, order and spelling stay,
- * since it is the user's file.
+ * Changes one number in a board file, for calibration. The file belongs to the user, so its
+ * comments, order and formatting are preserved.
  */
 
 import { readFile, realpath, stat } from 'node:fs/promises';
@@ -16,21 +16,21 @@ import { type Path, pathText } from './path.ts';
 import { shownPath } from './shown-path.ts';
 import { textOf } from './text/read-file.ts';
 
-/** Some editors know UTF-8 by it alone. */
+/** Preserved, because some editors recognize UTF-8 only by this mark. */
 const UTF8_MARK = Buffer.from('\uFEFF');
 
 export interface BoardChange {
-  /** The board file by its absolute path. */
+  /** The absolute path of the board file. */
   readonly file: string;
   readonly role: BoardRole;
-  /** For instance battery, volts, divider, ratio. It must be in the file. */
+  /** Such as battery.volts.divider.ratio. The file must already contain it. */
   readonly path: Path;
   readonly value: number;
 }
 
 /**
- * Rejects with ConfigError when the file would be wrong then or is not the user's to change, and with StoreError
- * when it cannot be written. The file is as before in both cases.
+ * Rejects with ConfigError if the result would be invalid or the file is part of Roost, and with
+ * StoreError if it cannot be written. The file is unchanged in both cases.
  */
 export async function writeBoardNumber(
   { file, role, path, value }: BoardChange,
@@ -62,7 +62,7 @@ interface TextChange {
   readonly value: number;
 }
 
-/** Only the characters of the number are replaced: to print the whole document anew would lay it out anew. */
+/** Replaces only the characters of the number. Printing the document would reformat it. */
 function changed(text: string, { shown, path, value }: TextChange): string {
   const document = parseDocument(text);
   const node = document.getIn(path, true);

@@ -1,8 +1,9 @@
 /**
- * The real boards of a swarm: for each member that has one, its port and its board file, and what is wrong with them.
+ * Reads and validates the port and the board file of each member whose pins Roost drives.
  *
- * It looks at the plain value and skips what isn't of the right type, so that these problems are told together with
- * those of the swarm file. What is wrong in a file that several members share is told once.
+ * The input may be invalid: values of the wrong type are skipped, so that these problems are
+ * reported together with those of the swarm file. A problem in a shared board file is reported
+ * once.
  */
 
 import { isAbsolute, join, resolve } from 'node:path';
@@ -25,17 +26,20 @@ export interface MemberBoard extends Wiring {
 }
 
 export interface SwarmBoards {
-  /** Where the paths in the swarm file lead. */
+  /** Resolves the paths in the swarm file. */
   readonly locations: Locations;
-  /** By `robots.0` and `pads.0`: those that are not virtual. */
+  /** The members with a board file, keyed as `robots.0` and `pads.0`. */
   readonly boards: ReadonlyMap<string, MemberBoard>;
-  /** About the swarm file. */
+  /** Problems in the swarm file. */
   readonly findings: readonly Finding[];
-  /** About places in board files. */
+  /** Problems inside board files. */
   readonly problems: readonly Problem[];
 }
 
-/** Reads each board file from where it is `now`. The paths in the result are those of `then`, when the swarm file is used. */
+/**
+ * Reads each board file from its location `now`. The returned paths use `then`, the location at
+ * which the swarm file will be used.
+ */
 export function readBoards(value: unknown, now: Locations, then = now): SwarmBoards {
   const read = new BoardReader(now, then);
   const boards = new Map<string, MemberBoard>();
@@ -53,7 +57,7 @@ export function readBoards(value: unknown, now: Locations, then = now): SwarmBoa
 
 class BoardReader {
   readonly findings: Finding[] = [];
-  /** By file, so that what several members share is told once. */
+  /** Keyed by file, so that a problem in a shared file is reported once. */
   readonly problems = new Map<string, readonly Problem[]>();
   private readonly now: Locations;
   private readonly later: Locations;
@@ -63,7 +67,7 @@ class BoardReader {
     this.later = later;
   }
 
-  /** Null for a member that has no real board. */
+  /** Null for a member without a board file. */
   boardOf(member: unknown, path: Path, role: BoardRole): MemberBoard | null {
     if (!isMapping(member) || !isMapping(member.board)) return null;
     const { 'johnny-five': link, port, file: given } = member.board;

@@ -1,6 +1,6 @@
 /**
- * The key `broker` of the swarm file: who members are to the broker. What its values look like, and what of them
- * contradicts the URLs.
+ * The key `broker` of the swarm file, which holds the members' credentials: its schema, and its
+ * validation against the broker URLs.
  */
 
 import * as z from 'zod';
@@ -15,7 +15,7 @@ const EXAMPLE = {
   caFile: './broker/ca.crt',
 };
 
-/** The URL of a broker. */
+/** The schema of a broker's URL. */
 export function brokerUrl(description: string) {
   return z
     .string()
@@ -60,7 +60,7 @@ export const brokerSchema = z
     examples: [EXAMPLE],
   });
 
-/** Looks at the plain value, and skips what isn't of the right type. */
+/** `value` may be invalid: values of the wrong type are skipped. */
 export function brokerSense(value: unknown): Finding[] {
   const broker = valueAt(value, ['broker']);
   if (!isMapping(broker)) return [];
@@ -95,7 +95,7 @@ function twoUsers(broker: Record<string, unknown>, urls: readonly Url[]): Findin
     }));
 }
 
-/** A broker has one password for one user. */
+/** A user has only one password, so a shared user cannot have a password file per member. */
 function passwordsOfOne({ user, passwordFile }: Record<string, unknown>): Finding[] {
   const isShared = typeof user === 'string' && !user.includes('%id');
   const isOwn = typeof passwordFile === 'string' && passwordFile.includes('%id');
@@ -105,7 +105,7 @@ function passwordsOfOne({ user, passwordFile }: Record<string, unknown>): Findin
   return [{ path: ['broker', 'user'], also: [['broker', 'passwordFile']], what, mend }];
 }
 
-/** Somebody who names an authority believes that the connection is encrypted. */
+/** A user who sets `caFile` expects an encrypted connection. */
 function idleAuthority({ caFile }: Record<string, unknown>, urls: readonly Url[]): Finding[] {
   if (typeof caFile !== 'string' || urls.length === 0) return [];
   if (urls.some(({ address }) => isSecure(address))) return [];

@@ -1,4 +1,4 @@
-/** Makes a compiled configuration (compiled.ts) of a swarm file. */
+/** Creates the compiled configuration (compiled.ts) of a swarm file. */
 
 import { compiledText, type HashedFile, hashOfFile } from './compiled.ts';
 import { configError } from './config-error.ts';
@@ -7,17 +7,20 @@ import { loadSwarm } from './load.ts';
 import { isWired } from './swarm-config.ts';
 
 export interface CompileRequest {
-  /** The swarm file, as it lies now. */
+  /** The current path of the swarm file. */
   readonly path: string;
-  /** Where it will lie when a member starts with it, together with the files that it names. */
+  /** Its path when a member starts with it. The files that it names move with it. */
   readonly at: string;
-  /** Texts of --set. */
+  /** The values of --set. */
   readonly set: readonly string[];
   /** ID of the release that will use it. */
   readonly release: string;
 }
 
-/** Throws ConfigError when the swarm file is not fit for use. What the environment says is left to each start. */
+/**
+ * Throws ConfigError if the swarm file is invalid. The environment is applied at each start
+ * instead.
+ */
 export function compileSwarm({ path, at, set, release }: CompileRequest): string {
   const now = loadSwarm(path, { set, env: {} });
   const then = loadSwarm(path, { set, env: {}, at });
@@ -30,7 +33,7 @@ export function compileSwarm({ path, at, set, release }: CompileRequest): string
   need(now.file, then.file);
   for (const [id, board] of now.boards) {
     const later = then.boards.get(id)!;
-    // Boards that are shipped are part of the release, which is named as a whole.
+    // Shipped board files are covered by the release's ID.
     if (!isWired(board) || !isWired(later) || isShippedBoard(board.file)) continue;
     need(board.file, later.file);
   }

@@ -1,10 +1,10 @@
 /**
- * A checked configuration, kept beside its swarm file, so that a member starts without what reads and checks one: more
- * than a third of its start would go into that.
+ * A validated configuration, stored next to its swarm file. It lets a member start without the YAML
+ * parser and the schema, which would take more than a third of its start-up time.
  *
- * It holds the hash of every file that it was made of, and the release that made it. With any other file, release or
- * setting it is no configuration at all, and the long way is taken. It holds no secrets but those of the swarm file:
- * keys and passwords stay in files of their own.
+ * The file records the hash of every input file and the release that compiled it. If a file, the
+ * release or a --set differs, the member ignores it and loads the swarm file. It contains no
+ * secrets beyond those in the swarm file: keys and passwords stay in their own files.
  */
 
 import { createHash } from 'node:crypto';
@@ -13,7 +13,6 @@ import { resolve } from 'node:path';
 import { frozen } from './frozen.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 
-/** Beside a swarm file of this name stands its compiled form. */
 export function compiledPath(swarmFile: string): string {
   return `${swarmFile}.compiled.json`;
 }
@@ -25,29 +24,32 @@ export interface HashedFile {
   readonly sha256: string;
 }
 
-/** What decides whether a compiled configuration is the one that is asked for. */
+/** What must match, besides the input files, for a compiled configuration to be used. */
 export interface CompiledScope {
   /** ID of the release that will use it. */
   readonly release: string;
-  /** Texts of --set. */
+  /** The values of --set. */
   readonly set: readonly string[];
 }
 
-/** The configuration as JSON has it. */
+/** The configuration in a form that JSON can hold. */
 type Stored = Omit<SwarmConfig, 'boards'> & { readonly boards: readonly [string, BoardConfig][] };
 
 interface CompiledFile extends CompiledScope {
   readonly schemaVersion: 1;
   readonly files: readonly HashedFile[];
-  /** Of `config` as JSON: a file that was torn is none. */
+  /** The hash of `config` as JSON, which detects a torn write. */
   readonly sha256: string;
   readonly config: Stored;
 }
 
-/** More than any swarm of the largest size needs. */
+/** More than the largest possible swarm needs. */
 const MAX_BYTES = 4 * 1024 * 1024;
 
-/** `config` as it was loaded with an empty environment. `files`: the swarm file and all board files of it. */
+/**
+ * `config` must be loaded with an empty environment. `files` are the swarm file and its board
+ * files.
+ */
 export function compiledText(
   config: SwarmConfig,
   files: readonly HashedFile[],
@@ -60,8 +62,8 @@ export function compiledText(
 }
 
 /**
- * The configuration of the swarm file at `path`, or why its compiled form can't be used, in words; null when there is
- * none. `env`: ROOST_STATE and ROOST_KEY count here as they do for the swarm file.
+ * Returns the compiled configuration of the swarm file at `path`, the reason why it cannot be used,
+ * or null if there is none. ROOST_STATE and ROOST_KEY in `env` apply as they do to a swarm file.
  */
 export function readCompiled(
   path: string,
@@ -69,7 +71,7 @@ export function readCompiled(
   env: NodeJS.ProcessEnv,
 ): SwarmConfig | string | null {
   const text = textOf(compiledPath(path));
-  // Where the paths of a link lead depends on the files that exist now (locations.ts).
+  // For a symbolic link, relative paths depend on which files exist now (locations.ts).
   if (text === null || lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return null;
   const file = parsed(text);
   if (file === null) return 'it is damaged';

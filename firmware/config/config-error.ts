@@ -1,17 +1,16 @@
 /**
- * What is wrong with a configuration: where, what, and how to mend it, for every problem found.
+ * Configuration errors. Each problem has a location, a description and a fix.
  *
- * Whoever sets up a robot in a field wants to mend everything in one go, so an error carries
- * all the problems and not only the first.
+ * An error carries all problems, not only the first, so that the user can fix them in one pass.
  */
 
 export interface Problem {
   /** `swarm.yaml:7:5`, `--set timing.leaseMs=3`, or a path. */
   readonly where: string;
-  /** Both counted from 1; null when it isn't about a place in the swarm file. */
+  /** Both are 1-based. Null if the problem has no position in a file. */
   readonly line: number | null;
   readonly column: number | null;
-  /** The setting, written as for --set; empty when it is about the whole. */
+  /** The setting in --set notation. Empty if the problem concerns the whole file. */
   readonly path: string;
   readonly what: string;
   readonly mend: string;
@@ -21,12 +20,12 @@ export function problemText({ where, what, mend }: Problem): string {
   return `${where}: ${what}; ${mend}`;
 }
 
-/** The configuration cannot be used. The message lists all problems, and can be shown as it is. */
+/** The configuration cannot be used. The message lists all problems and is ready to print. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
   readonly problems: readonly Problem[];
 
-  /** `subject` is what the problems are about, for the headline when there are several. */
+  /** `subject` names the file in the headline above several problems. */
   constructor(subject: string, problems: readonly Problem[]) {
     const lines = problems.map(problemText);
     const several = [`${subject} has ${problems.length} problems`, ...lines].join('\n  ');
@@ -35,7 +34,7 @@ export class ConfigError extends Error {
   }
 }
 
-/** An error about one thing that has no line and column. */
+/** An error with a single problem that has no line and column. */
 export function configError(where: string, what: string, mend: string): ConfigError {
   return new ConfigError(where, [{ where, line: null, column: null, path: '', what, mend }]);
 }

@@ -1,6 +1,7 @@
 /**
- * What contradicts what about corridors. Everybody takes what it needs together in the order of the names, and a robot has its pad both when
- * it comes and when it leaves: so a corridor whose name stands before that of a pad behind it would end in a deadlock.
+ * Validates corridors. Robots acquire resources in the order of their names, and a robot holds its
+ * pad both when it arrives and when it leaves. A corridor whose name sorts before that of a pad
+ * behind it could therefore cause a deadlock.
  */
 
 import { MAX_PADS } from '../../src/protocol/index.ts';
@@ -13,7 +14,7 @@ interface Named {
   readonly path: Path;
 }
 
-/** A pad that names a corridor, and where. */
+/** One entry of a pad's `through`. */
 interface Passage {
   readonly pad: Named;
   readonly corridor: Named;
@@ -61,7 +62,7 @@ function unknownCorridor({ corridor }: Passage, corridors: readonly Named[]): Fi
   return [{ path, also: [['corridors']], what: `there is no corridor '${id}'`, mend }];
 }
 
-/** Robots would never ask for it, so it is a mistake: most likely a pad lacks its `through`. */
+/** No robot would ever request this corridor. Most likely a pad lacks its `through`. */
 function idleCorridor({ id, path }: Named, passages: readonly Passage[]): Finding[] {
   if (passages.some(({ corridor }) => corridor.id === id)) return [];
   const mend = `write through: [${id}] at each pad behind it, or leave it out`;
@@ -80,8 +81,9 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
 }
 
 /**
- * Who gets no corridor cannot leave in time, so somebody has to feel that it still stands there. After a restart a robot does not know
- * on which pad it is: so this is about all pads of the zone.
+ * A robot that is denied a corridor cannot leave in time, so a controller must detect that it is
+ * still on the pad. A restarted robot does not know which pad it is on, so this applies to all pads
+ * of the zone.
  */
 function barePad(value: unknown, { id, path }: Named): Finding[] {
   const guard = [...path, 'guard'];

@@ -1,4 +1,4 @@
-/** The boards that are taken when swarm.yaml names none: files that are shipped, for users to copy. */
+/** The shipped board files. They apply when swarm.yaml names none, and users can copy them. */
 
 import { fileURLToPath } from 'node:url';
 
@@ -12,17 +12,17 @@ const FILES: Readonly<Record<BoardLink, Readonly<Record<BoardRole, string>>>> = 
   gpio: { robot: 'robot-pi.yaml', pad: 'pad-pi.yaml' },
 };
 
-/** By its absolute path. */
+/** Returns an absolute path. */
 export function defaultBoardFile(link: BoardLink, role: BoardRole): string {
   return shippedBoardFile(FILES[link][role]);
 }
 
-/** By its name in the folder of boards that are shipped. */
+/** The absolute path of the shipped board file `name`. */
 export function shippedBoardFile(name: string): string {
   return fileURLToPath(new URL(name, FOLDER));
 }
 
-/** Whether a file, by its absolute path, belongs to Roost and not to the user. */
+/** Whether the absolute path `file` belongs to Roost rather than to the user. */
 export function isShippedBoard(file: string): boolean {
   return file.startsWith(fileURLToPath(FOLDER));
 }

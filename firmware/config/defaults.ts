@@ -1,4 +1,4 @@
-/** What holds when the swarm file doesn't say otherwise. */
+/** The defaults of the swarm file, and values derived from its settings. */
 
 import { allRobots, dockedLeaseOf, renewAfterMs, type Timing } from '../../src/protocol/index.ts';
 import {
@@ -14,10 +14,10 @@ import type { ChargingConfig, SwarmConfig } from './swarm-config.ts';
 export const DEFAULT_PROFILE: TimingProfile = 'lan';
 export const DEFAULT_STATE = './state';
 export const DEFAULT_GUARD = 'controller';
-/** Of a robot with a program of its own, where the file does not say how long it takes to leave a pad. */
+/** The time to leave a pad that is assumed for a robot with the user's own program. */
 export const DEFAULT_LEAVE_MS = 10_000;
 export const DEFAULT_MAX_OVERTAKES = 4;
-/** So many times faster than a real one a virtual body can live. */
+/** The highest `speed` of a virtual body. */
 export const FASTEST_BODY = 100_000;
 const DEFAULT_CHARGING: ChargingConfig = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 
@@ -39,8 +39,8 @@ export function robotCharging(
 }
 
 /**
- * The numbers of a profile, with those given in their place. `profile` must be a known name. `leaveMs`: how long the slowest robot
- * takes to be clear of a pad.
+ * A profile's timing with the given overrides. `profile` must be a known name. `leaveMs` is how
+ * long the slowest robot takes to clear a pad.
  */
 export function timingWith(
   given: Some<Timing> & { readonly profile?: string | undefined },
@@ -78,10 +78,16 @@ export function scaledTimingText(
   return `{ profile: ${profile}, dockedLeaseMs: ${Math.ceil(dockedLeaseMs)} }`;
 }
 
-/** A third of a lease passes before it is renewed, and a third is left to leave in: so there is one to try again in. */
+/**
+ * One third of a lease passes before renewal, one third is for retries, and one third is for
+ * leaving.
+ */
 const LEAVES_IN_LEASE = 3;
 
-/** Whether a robot that takes `leaveMs` to be clear of a pad would have to set out before its lease could be renewed. */
+/**
+ * Whether a robot that takes `leaveMs` to clear a pad would have to start leaving before its lease
+ * could be renewed.
+ */
 export function isTooShort(leaseMs: number, leaveMs: number): boolean {
   return leaseMs <= 2 * leaveMs;
 }

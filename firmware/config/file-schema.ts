@@ -1,6 +1,7 @@
 /**
- * The shape of swarm.yaml as it is written, for editors: besides the settings of one zone it may have many zones, and
- * entries that stand for many members. What is checked is each zone by itself, once it is put together (zones.ts).
+ * The JSON Schema of swarm.yaml as users write it, for editors. Beyond the settings of one zone, it
+ * allows several zones and ranges of ids. Validation does not use this schema: it checks each
+ * assembled zone separately (zones.ts).
  */
 
 import * as z from 'zod';
@@ -19,7 +20,7 @@ const ids = z
 const { robots, pads, ...others } = swarmSchema.shape;
 const { id } = robotSchema.shape;
 
-/** What counting can't say, and editors understand. */
+/** Rules that the zod shapes cannot express, written as JSON Schema. */
 const NAMED = { anyOf: [{ required: ['id'] }, { required: ['ids'] }] };
 const WHOLE = { anyOf: [{ required: ['zones'] }, { required: ['zone', 'robots', 'pads'] }] };
 

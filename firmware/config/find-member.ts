@@ -1,4 +1,4 @@
-/** From an id that was typed to a member of the roster. */
+/** Looks up a member by the id that the user typed. */
 
 import { allRobots, type MemberIndex, memberOf, type Roster } from '../../src/protocol/index.ts';
 import { commandFor } from '../platform/command-line.ts';
@@ -7,8 +7,8 @@ import { nearest } from './nearest.ts';
 import { shownPath } from './shown-path.ts';
 
 /**
- * The roster index of `id`, which must be a robot or a pad when `role` says so. Throws
- * ConfigError with the nearest id, or all of them.
+ * The roster index of `id`, which must have `role` if that is given. Throws a ConfigError that
+ * suggests the nearest id, or lists all.
  */
 export function findMember(
   config: { readonly file: string; readonly roster: Roster },

@@ -1,6 +1,6 @@
 /**
- * A problem on its way to the user: it knows which setting it is about, and learns in the end
- * whether that setting came from a line of the file or from an option.
+ * A finding is a problem that names a setting but has no location yet. `locate` traces it to a line
+ * of the file or to a --set option.
  */
 
 import type { Problem } from './config-error.ts';
@@ -10,17 +10,21 @@ import type { Source } from './source.ts';
 
 export interface Finding {
   readonly path: Path;
-  /** Point at the key itself and not at its value. */
+  /** Point at the key instead of its value. */
   readonly atKey?: boolean;
-  /** Other settings that play a part; one given as an option gets the blame. */
+  /**
+   * Other settings involved. If one was given with --set, the problem is located at that option.
+   */
   readonly also?: readonly Path[];
   readonly what: string;
   readonly mend: string;
-  /** Text is wanted, and this is a number or the like only for want of quotes. */
+  /** A string is expected, and YAML read the unquoted value as a number or a boolean. */
   readonly wantsQuotes?: boolean;
 }
 
-/** Those about settings that nothing was said of yet: what has a bad value needn't be compared. */
+/**
+ * Drops findings about settings that are already reported: an invalid value need not be compared.
+ */
 export function newIn(findings: readonly Finding[], told: readonly Finding[]): Finding[] {
   const paths = new Set(told.map(({ path }) => pathText(path)));
   return findings.filter(
@@ -28,7 +32,7 @@ export function newIn(findings: readonly Finding[], told: readonly Finding[]): F
   );
 }
 
-/** Problems in the order of the file, those of options after them. */
+/** Returns the problems in file order, followed by those of options. */
 export function locate(
   findings: readonly Finding[],
   source: Source,
@@ -41,12 +45,15 @@ export function locate(
   );
 }
 
-/** The characters in the file and in the options that look like other ones. */
+/** Lookalike characters in the file and in the options. */
 export function suspectsOf(source: Source, settings: readonly Setting[]): Problem[] {
   return [...source.suspects, ...settings.flatMap(({ suspect }) => suspect ?? [])];
 }
 
-/** Puts such a character first, and in place of the problems that it causes. */
+/**
+ * Lists lookalike characters first. One that shares a line with a problem is reported alone, as the
+ * cause.
+ */
 export function withCause(
   problems: readonly Problem[],
   source: Source,
@@ -75,14 +82,14 @@ function problemOf(finding: Finding, source: Source, settings: readonly Setting[
   return { where: `${source.shown}:${line}:${column}`, line, column, path, what, mend };
 }
 
-/** With what was typed: 0012 is 12 by now. */
+/** Quotes the text as typed, because YAML has already turned 0012 into 12. */
 function mendOf({ path, mend, wantsQuotes }: Finding, typed: string | null): string {
   if (!wantsQuotes || typed === null) return mend;
   const key = path.at(-1);
   return `write it in quotes: ${typeof key === 'string' ? `${key}: ` : ''}"${typed}"`;
 }
 
-/** Whether an option set what stands at a path, or what is around it, or made it on its way. */
+/** Whether the option set the path `touched` or one of its parents, or implicitly created it. */
 function isBehind({ path }: Setting, touched: Path, source: Source): boolean {
   return startsWith(touched, path) || (startsWith(path, touched) && !source.has(touched));
 }

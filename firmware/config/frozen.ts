@@ -1,6 +1,6 @@
-/** Freezes a value and all that is in it. */
+/** Deep freezing. */
 
-/** A Map cannot be frozen; its type keeps it from changes, and its values are frozen. */
+/** A Map cannot be frozen. Its type prevents changes, and its values are frozen. */
 export function frozen<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   const parts = value instanceof Map ? value.values() : Object.values(value);

@@ -1,21 +1,24 @@
-/** `ids: r1..50`: one entry of the swarm file for fifty members that are alike but for their ids. */
+/** `ids: r1..50`: one entry of the swarm file for fifty members that differ only in their ids. */
 
 import type { Finding } from './finding.ts';
 import { describe, isMapping, type Path } from './path.ts';
 
-/** More than a zone has, so that whoever goes beyond is told how many there are, and a slip makes no million. */
+/**
+ * Above the limit of a zone, so that its error can report the count, but a typo cannot create a
+ * million members.
+ */
 const MOST = 1000;
 
 const MEND = 'write the first id and the last number, as r1..50';
 
 export interface Unfolded {
   readonly list: readonly unknown[];
-  /** For each entry of the list, the number of the one that it was written as. */
+  /** For each entry of `list`, the index of the written entry that it came from. */
   readonly written: readonly number[];
   readonly findings: readonly Finding[];
 }
 
-/** A list of members with an entry for each. `path`: where it stands. */
+/** Expands ranges to one entry per member. `path` is the list's path in the file. */
 export function unfoldIds(list: readonly unknown[], path: Path): Unfolded {
   const findings: Finding[] = [];
   const refuse = (index: number, what: string, mend: string): [] => {
@@ -44,7 +47,7 @@ export function unfoldIds(list: readonly unknown[], path: Path): Unfolded {
   };
 }
 
-/** `r01..12` is r01 to r12. Null for what is no range; at most one id more than is allowed. */
+/** Expands `r01..12` to r01 to r12, or returns null. Yields at most one id more than the limit. */
 function rangeOf(ids: unknown): string[] | null {
   const match = typeof ids === 'string' ? /^(.*?)(\d{1,9})\.\.(\d{1,9})$/.exec(ids) : null;
   if (match === null) return null;

@@ -1,13 +1,13 @@
 /**
- * A key ring as one line of text: in a key file, in a member's state folder, in a QR code, through a pipe.
+ * A key ring as one line of text, for key files, a member's state folder, QR codes and pipes.
  *
  * ```
  * roost-key-1 swarm=orchard zone=main member=r3 namespace=5f0a kek=... sending=2 key=2,...,3000,4.5 sum=...
  * ```
  *
- * One line, because a scanner types it and a person copies it; words with names, because somebody will look into
- * the file; a checksum, because half a line must not pass for a key. `key` is: id, 32 bytes, overlap in
- * milliseconds, places in the roster of those who were revoked. Bytes are in base64 for URLs.
+ * A single line can be scanned or copied, named fields can be inspected, and the checksum detects a
+ * truncated line. `key` holds the id, 32 bytes, the overlap in milliseconds, and the roster indices
+ * of revoked members. Bytes are in base64url.
  */
 
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
@@ -31,21 +31,21 @@ const LONGEST_OVERLAP_MS = 0xffffffff;
 const MOST_MEMBERS = 255;
 
 export interface Readmission {
-  /** How often by now: each time gives the member another key-encryption key. */
+  /** The number of readmissions so far. Each gives the member a new key-encryption key. */
   readonly times: number;
-  /** The newest key id at that time; the member is heard again under the keys after it. */
+  /** The newest key id at the last readmission. The member is accepted under later keys. */
   readonly afterKey: number;
 }
 
 export interface KeyFile {
   readonly swarm: string;
   readonly zone: string;
-  /** Whose file this is; null for the administrator's own. */
+  /** The member that owns this file, or null for the administrator's file. */
   readonly member: string | null;
   /** The key-encryption key of that member: 32 bytes. */
   readonly kek: Uint8Array | null;
   readonly ring: KeyRing;
-  /** The administrator's: members that were taken in again after they had been revoked, by id. */
+  /** Only in the administrator's file: the members that were readmitted after revocation, by id. */
   readonly readmitted: ReadonlyMap<string, Readmission>;
 }
 
@@ -65,13 +65,13 @@ export function formatKeyFile(file: KeyFile): string {
   return withSum(MAGIC, text);
 }
 
-/** Nobody can say more of it: the other words may have changed as well. */
+/** A line of a later version cannot be parsed any further, because any field may have changed. */
 export function isOfLaterVersion(line: string): boolean {
   const version = /^roost-key-([1-9]\d{0,5}) /.exec(line.trim())?.[1];
   return version !== undefined && Number(version) > VERSION;
 }
 
-/** What a line says, or what is wrong with it in a few words. */
+/** Returns the key file, or a short description of the error. */
 export function parseKeyFile(line: string): KeyFile | string {
   const text = line.trim();
   if (isOfLaterVersion(text)) return 'it is of a later version of Roost';
@@ -149,7 +149,7 @@ function bytesOf(text: string): Uint8Array | null {
 
 const SUM = ' sum=';
 
-/** The words with their checksum. Against accidents only: it is no secret what it is made with. */
+/** Appends the checksum. It only detects accidents, since its key is public. */
 export function withSum(magic: string, text: string): string {
   const sum = nodeCrypto.hmacSha256(Buffer.from(magic), Buffer.from(text));
   return `${text}${SUM}${base64(sum.subarray(0, SUM_BYTES))}`;

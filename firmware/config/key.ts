@@ -1,9 +1,10 @@
 /**
- * Where keys come from: a file or a variable of the environment, in one of two forms.
+ * Loads and writes keys. A key comes from a file or an environment variable, in one of two forms.
  *
- * The plain form is the 32 bytes of a swarm's first key. The other one is a key file (key-text.ts), which
- * `roost join` makes for one member, and which `roost rotate` makes of the administrator's. Whoever can read
- * either can speak as any member, so a file that others may read is refused.
+ * The plain form is the 32 bytes of a swarm's first key. The other form is a key file
+ * (key-text.ts), which `roost join` creates for a member and `roost rotate` for the administrator.
+ * Either form lets its holder impersonate any member, so a file that other users can access is
+ * refused.
  */
 
 import { isUtf8 } from 'node:buffer';
@@ -24,15 +25,15 @@ const HEX = /^[0-9a-f]{64}$/i;
 /** 32 bytes in base64 or its variant for URLs, with or without the padding. */
 const BASE64 = /^[A-Za-z0-9+/_-]{42}[AEIMQUYcgkosw048]=?$/;
 const OTHERS = 0o077;
-/** What `%id` in the path of the key stands for where nobody is a member. */
+/** Replaces `%id` in the key's path for a process that is not a member. */
 export const ADMINISTRATOR_ID = 'swarm';
 
 export type KeyMaterial =
-  /** The first key of a swarm, and nothing else: 32 bytes. */
+  /** Only the swarm's first key: 32 bytes. */
   | { readonly form: 'plain'; readonly key: Uint8Array }
   | { readonly form: 'file'; readonly file: KeyFile };
 
-/** The 32 bytes that are sent under. Throws ConfigError. `env` is looked at when the key is a variable. */
+/** The 32 bytes of the current sending key. Throws ConfigError. */
 export function loadKey(
   config: { readonly key: KeyConfig },
   env: NodeJS.ProcessEnv = process.env,
@@ -41,7 +42,7 @@ export function loadKey(
   return material.form === 'plain' ? material.key : sendingKey(material.file.ring).key;
 }
 
-/** The key as it is written; `%id` in its path is `id`. Throws ConfigError. */
+/** The key in its stored form. `id` replaces `%id` in its path. Throws ConfigError. */
 export function loadKeyMaterial(
   config: { readonly key: KeyConfig },
   env: NodeJS.ProcessEnv = process.env,
@@ -141,14 +142,17 @@ function strayCharacter(text: string, where: string): ConfigError | null {
   );
 }
 
-/** Chance makes no bytes that can be read: somebody took a password for a key. Editors may have put marks and zeros in. */
+/**
+ * Random bytes are practically never readable, so readable ones are a typed password. Ignores byte
+ * order marks and zeros from editors.
+ */
 function isTyped(bytes: Uint8Array): boolean {
   const letters = Buffer.from(bytes.filter((byte) => byte !== 0 && byte < 0xfe));
   const isText = isUtf8(letters) && oddCharacters(letters.toString('utf8')).length === 0;
   return isText && letters.length >= KEY_BYTES / 2 - 1;
 }
 
-/** A key file that was read from `where`. Throws ConfigError. */
+/** Parses a key file that was read from `where`. Throws ConfigError. */
 export function soundKeyFile(text: string, where: string): KeyFile {
   const file = parseKeyFile(text);
   if (typeof file !== 'string') return file;
@@ -159,7 +163,7 @@ export function soundKeyFile(text: string, where: string): KeyFile {
   );
 }
 
-/** The content of a file that its owner alone may use. `what` names it: `the key`. Throws ConfigError. */
+/** Reads a file that only its owner may access. Throws ConfigError. */
 export function readSecret(
   path: string,
   words: FileWords,
@@ -167,7 +171,7 @@ export function readSecret(
 ): Uint8Array {
   const where = shownPath(path);
   const { bytes, mode } = readBytes(path, maxBytes, words);
-  // Windows keeps other lists of who may, and gives the same mode for all files.
+  // Windows uses access control lists, and reports the same mode for all files.
   if ((mode & OTHERS) === 0 || process.platform === 'win32') return bytes;
   const octal = (mode & 0o777).toString(8).padStart(4, '0');
   throw configError(
@@ -191,27 +195,27 @@ function usable(key: Uint8Array, where: string): Uint8Array {
   return key;
 }
 
-/** A new key as a key file has it: 64 hex digits and a line end. */
+/** A new key in the plain form: 64 hex digits and a line break. */
 export function newKeyText(): string {
   return `${randomBytes(KEY_BYTES).toString('hex')}\n`;
 }
 
 /**
- * Writes a new key that only its owner may read, and flushes it to the disk. Throws the
- * system's error; EEXIST when there is a file of that name.
+ * Writes a new key that only its owner may read, and flushes it to disk. Throws the system's error,
+ * such as EEXIST if the file exists.
  */
 export function writeNewKey(path: string): void {
   writeNewSecret(path, newKeyText());
 }
 
-/** As `writeNewKey`, for any text. */
+/** Like `writeNewKey`, for any text. */
 export function writeNewSecret(path: string, text: string): void {
   const descriptor = openSync(path, 'wx', 0o600);
   try {
     writeFileSync(descriptor, text);
     fsyncSync(descriptor);
   } catch (error) {
-    unlinkSync(path); // half a key is no use to anybody
+    unlinkSync(path); // Do not leave a partial key behind.
     throw error;
   } finally {
     closeSync(descriptor);

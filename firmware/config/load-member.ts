@@ -1,6 +1,6 @@
 /**
- * The configuration that a member starts with: the compiled one where it is that of this release and of these files,
- * and else the swarm file by the long way, whose code is loaded only then.
+ * Loads the configuration that a member starts with. Uses the compiled one if it matches this
+ * release and these files. Only otherwise are the YAML parser and the schema imported.
  */
 
 import { compiledPath, readCompiled } from './compiled.ts';
@@ -8,20 +8,20 @@ import { shownPath } from './shown-path.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 
 export interface LoadMemberOptions {
-  /** Id of the member; left out for a robot that draws its place. */
+  /** The member's id. Absent for a robot that draws its slot. */
   readonly member?: string | undefined;
-  /** One of a file with many zones; without it that where the member starts. */
+  /** One zone of a file with several. Defaults to the zone in which the member starts. */
   readonly zone?: string | undefined;
-  /** Texts of --set. */
+  /** The values of --set. */
   readonly set: readonly string[];
   /** ID of the release that is running; null for a checkout, which has no compiled configurations. */
   readonly release: string | null;
-  /** There is a compiled configuration, and it isn't used: why, in a sentence. */
+  /** Receives the reason why an existing compiled configuration is not used. */
   readonly onStale: (message: string) => void;
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
-/** Rejects with ConfigError, as loadSwarm throws it. */
+/** Rejects with the ConfigError that `loadSwarm` throws. */
 export async function loadMemberSwarm(
   path: string,
   { member, zone, set, release, onStale, env = process.env }: LoadMemberOptions,

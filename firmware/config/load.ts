@@ -1,6 +1,6 @@
 /**
- * Loads the swarm file: text, options and environment go in, one complete and frozen
- * configuration comes out, or an error with everything that is wrong.
+ * Loads the swarm file. Combines the file, --set options and the environment into one complete,
+ * frozen configuration, or throws an error that lists all problems.
  */
 
 import { resolve } from 'node:path';
@@ -35,27 +35,33 @@ import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { readZone, readZones } from './zones.ts';
 
 export interface LoadOptions {
-  /** Texts of --set: `path=value`. */
+  /** The values of --set: `path=value`. */
   readonly set?: readonly string[] | undefined;
-  /** ROOST_STATE and ROOST_KEY are looked at; the environment of the process without it. */
+  /** Supplies ROOST_STATE and ROOST_KEY. Defaults to the environment of the process. */
   readonly env?: NodeJS.ProcessEnv | undefined;
-  /** Where the swarm file will lie when it is used: paths in it count from there, its own among them. */
+  /**
+   * The path that the swarm file will have when it is used. All paths, including its own, resolve
+   * from there.
+   */
   readonly at?: string | undefined;
-  /** Id of the member that it is for: where the file is about many zones, that of this member is meant. */
+  /** In a file with several zones, selects the zone of this member. */
   readonly member?: string | undefined;
-  /** One of a file with many zones. */
+  /** In a file with several zones, selects this zone. */
   readonly zone?: string | undefined;
 }
 
 /**
- * Reads the swarm file at `path`, and of several zones the one that is meant. Throws ConfigError. Doesn't read the key.
+ * Loads the selected zone of the swarm file at `path`. Does not read the key. Throws ConfigError.
  */
 export function loadSwarm(path: string, options: LoadOptions = {}): SwarmConfig {
   const { zone, set } = readZone(path, options);
   return loadZone(zone, path, { ...options, set });
 }
 
-/** All zones of the swarm file at `path`, or the one that --set names. Throws ConfigError with what is wrong in any. */
+/**
+ * Loads all zones, or the one that --set names. Throws a ConfigError with the problems of all of
+ * them.
+ */
 export function loadZones(path: string, options: LoadOptions = {}): readonly SwarmConfig[] {
   const { zones, set } = readZones(path, options);
   const problems: Problem[] = [];
@@ -72,7 +78,7 @@ export function loadZones(path: string, options: LoadOptions = {}): readonly Swa
   return configs;
 }
 
-/** What is written once and stands for many, members or zones, is wrong once. */
+/** A setting that is written once but applies to many members or zones is reported once. */
 function toldOnce(problems: readonly Problem[]): Problem[] {
   const told = new Map<string, Problem>();
   for (const problem of problems) {
@@ -123,13 +129,13 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   return frozen({ ...config, ...(warnings.length > 0 && { warnings }) });
 }
 
-/** What the problems are about: `swarm.yaml with boards/r1.yaml`. */
+/** The files that have problems: `swarm.yaml with boards/r1.yaml`. */
 function subjectOf(path: string, inBoards: readonly Problem[]): string {
   const files = new Set(inBoards.map(({ where }) => where.replace(/:\d+:\d+$/, '')));
   return [path, [...files].join(' and ')].filter((part) => part !== '').join(' with ');
 }
 
-/** The absolute path of a file that the swarm file names. */
+/** Makes a path in the swarm file absolute. */
 type Find = (path: string) => string;
 
 interface Checked {
@@ -192,12 +198,15 @@ function padOf({ id, guard, through }: SwarmFile['pads'][number]): PadEntry {
   return { id, guard: guard ?? DEFAULT_GUARD, ...(through ? { through } : {}) };
 }
 
-/** Nobody charges there, and nothing has to be switched: the robots guard it, unless somebody wants fewer frames. */
+/**
+ * A corridor has nothing to switch, so the robots guard it by default. A controller only saves
+ * frames.
+ */
 function corridorOf({ id, guard }: NonNullable<SwarmFile['corridors']>[number]): PadEntry {
   return { id, guard: guard ?? 'robots', corridor: true };
 }
 
-/** Robots that came later, and visitors, have places behind all others, so that nobody else's changes. */
+/** Added robots and visitors come last in the roster, so that no other member's index changes. */
 function rosterOf({ swarm, robots, pads, corridors = [] }: SwarmFile): Roster {
   const entry = ({ id, rank }: SwarmFile['robots'][number]) => {
     return { id, rank: rank ?? derivedRank(swarm, id) };
@@ -213,7 +222,7 @@ function rosterOf({ swarm, robots, pads, corridors = [] }: SwarmFile): Roster {
   };
 }
 
-/** Members with serial radios have no network of their own, but for one that speaks for all. */
+/** On a shared channel only the gateway has a network, and it publishes for all members. */
 function telemetryOf(file: SwarmFile): SwarmConfig['telemetry'] {
   const { telemetry, pads } = file;
   if (!telemetry) return null;

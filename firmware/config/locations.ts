@@ -20,16 +20,18 @@ export interface Locations {
   readonly file: string;
   /** The folder of the file's content. Programs and sockets have always been relative to it. */
   readonly folder: string;
-  /** The state folder, by its absolute path. */
+  /** The absolute path of the state folder. */
   readonly state: string;
   /** The folder that the path of an input file or a device is relative to. It may contain `%id`. */
   folderOf(path: string): string;
-  /** About files that exist in both folders. Complete once all paths have been looked up. */
+  /**
+   * Warnings about files that exist in both folders. Complete once all paths have been looked up.
+   */
   readonly warnings: readonly string[];
 }
 
 export interface LocationOptions {
-  /** The member whose state decides; without it, the state of any. */
+  /** The member whose state selects the folder. Without it, any member's state does. */
   readonly member?: string | undefined;
   readonly env: NodeJS.ProcessEnv;
 }
@@ -114,7 +116,7 @@ function differ(a: string, b: string): boolean {
       [a, b].every((path) => statSync(path).isFile()) && !readFileSync(a).equals(readFileSync(b))
     );
   } catch {
-    return false; // Whoever opens the file reports the error.
+    return false; // The code that opens the file reports the error.
   }
 }
 

@@ -1,8 +1,8 @@
 /**
- * The name that was probably meant.
+ * Suggests the name that the user probably meant.
  *
- * Distance as of Damerau (optimal string alignment): a letter too many, too few, another one,
- * or two swapped count one each. Case doesn't count.
+ * Uses the Damerau distance (optimal string alignment), ignoring case: an insertion, a deletion, a
+ * substitution and a transposition each count as one.
  */
 
 /** The nearest of `names`, or null when none is near enough for a guess. */

@@ -1,4 +1,4 @@
-/** The text of a new swarm.yaml: one that is a pleasure to read and to change. */
+/** Generates the commented swarm.yaml that `roost init` writes. */
 
 import { TIMING_PROFILES, type TimingProfile } from '../../src/radio/timing.ts';
 import {
@@ -18,13 +18,13 @@ export interface NewSwarm {
   readonly guard: 'controller' | 'robots';
   /** URL of the broker. */
   readonly broker: string;
-  /** A line that says who members are to the broker, or null. */
+  /** The `broker:` line with the members' credentials, or null. */
   readonly access: string | null;
-  /** What the members hear each other by: a topic of the broker, or a radio module at a serial port. */
+  /** MQTT, or the kind of serial radio module. */
   readonly radio: NewRadio;
   /** What robots and pads run on. */
   readonly board: NewBoard;
-  /** How many times faster virtual robots live; without it, as real ones. */
+  /** The speed of virtual robots. Defaults to real time. */
   readonly speed?: number | undefined;
 }
 
@@ -49,7 +49,7 @@ export function swarmFileText(plan: NewSwarm): string {
     if (board === 'program') return number === 1 ? PROGRAM_BOARD : computed(speed ?? DEMO_SPEED);
     return speed === undefined ? boardText(board) : computed(speed);
   };
-  // Bare contacts have no board, and a program drives a robot.
+  // Bare contacts have no board, and `program` applies only to a robot.
   const padBoard = boardText(guard === 'robots' || board === 'program' ? 'virtual' : board);
   const list = (count: number, line: (number: number) => string) =>
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
@@ -91,9 +91,12 @@ state: ./state
 `;
 }
 
-/** As those of the demo live. */
+/** The speed of the robots in `roost demo`. */
 const DEMO_SPEED = 600;
-/** The example's robot is clear of a pad within this; members have to know, since leases follow from it. */
+/**
+ * The time in which the example's robot clears a pad. The file must state it, because leases depend
+ * on it.
+ */
 const PROGRAM_LEAVE_MS = 900;
 const PROGRAM_BOARD = `{ program: [python3, ./drive.py], leaveMs: ${PROGRAM_LEAVE_MS} }`;
 
@@ -145,7 +148,7 @@ radio: { mqtt: ${url} }
 telemetry: { mqtt: ${url} }`;
 }
 
-/** `gateway`: the member that has a network, where that is known; null: it is for the reader to say. */
+/** `gateway` is the member with a network. If it is null, the telemetry line is commented out. */
 function overModules(radio: ModuleName, url: string, gateway: string | null): string {
   const { driver, module } = selectorOf(radio);
   const kind = module === undefined ? '' : `, module: ${module}`;

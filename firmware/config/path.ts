@@ -1,4 +1,4 @@
-/** A path into the configuration, as `--set` and the messages write it: `robots.0.board`. */
+/** Paths into the configuration, such as `robots.0.board`, and how messages print its values. */
 
 import { homedir } from 'node:os';
 
@@ -8,7 +8,7 @@ export function pathText(path: Path): string {
   return path.join('.');
 }
 
-/** What stands at a path of a plain value, or undefined. */
+/** The value at `path`, or undefined. */
 export function valueAt(value: unknown, path: Path): unknown {
   let at = value;
   for (const part of path) {
@@ -35,7 +35,7 @@ export function startsWith(path: Path, start: Path): boolean {
   return start.every((part, index) => String(path[index]) === String(part));
 }
 
-/** A value as one would say it: `the number 3`, `text '3s'`. Secrets stay out of it. */
+/** Describes a value for a message, without secrets: `the number 3`, `text '3s'`. */
 export function describe(value: unknown): string {
   if (value === undefined || value === null) return 'empty';
   if (Array.isArray(value)) return 'a list';
@@ -49,12 +49,12 @@ function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
 }
 
-/** Without what stands in a URL before its host, where a password may have any character, and without keys. */
+/** Removes keys, and everything before a URL's host, since a password may contain any character. */
 export function withoutSecrets(text: string): string {
   return text.replace(/(:\/\/).*@/gs, '$1...@').replace(/\b[0-9a-f]{64}\b/gi, '...');
 }
 
-/** 32 bytes as people and programs write them, or what roost keygen and join make. */
+/** Whether the text is 32 bytes in hex or base64, or a key file or master key. */
 export function looksLikeKey(text: string): boolean {
   // Random base64 has 17 capitals on average, and a path of the same length hardly any.
   const isBase64 = /^\s*[\w+/-]{43}=?\s*$/.test(text) && /(?:[A-Z][^A-Z]*){5}/.test(text);
@@ -71,13 +71,13 @@ export function homeProblem(path: string): string | null {
   return `only a shell expands '${home}'; write ${path.replace(home, () => homedir())}`;
 }
 
-/** What YAML takes for something else without quotes. */
+/** Whether YAML would read the unquoted text as something other than a string. */
 function isOtherThanText(text: string): boolean {
   const isNumber = !Number.isNaN(Number(text)) || /^[-+]?\.(?:inf|nan)$/i.test(text);
   return isNumber || !/\w/.test(text) || /^(?:true|false|null)$/i.test(text);
 }
 
-/** A value as it may be typed into the swarm file, on one line. */
+/** Formats a value as one line of YAML. */
 export function inline(value: unknown): string {
   if (typeof value === 'string') {
     if (looksLikeKey(value)) return '...';

@@ -1,4 +1,7 @@
-/** What contradicts what in a swarm with serial radios: its timing, its gateway, its relays. */
+/**
+ * Validates the settings that depend on whether the transport is a shared channel: timing, gateway
+ * and repeaters.
+ */
 
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { mqttTransport } from '../radio/mqtt-transport.ts';
@@ -6,7 +9,7 @@ import { transportIn } from '../radio/transports.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
-/** Looks at the plain value, and skips what isn't of the right type. */
+/** `value` may be invalid: values of the wrong type are skipped. */
 export function radioSense(value: unknown): Finding[] {
   const { name, title, isSharedChannel } = transportIn(value);
   if (!isSharedChannel) return networkRelays(value, title);
@@ -16,7 +19,7 @@ export function radioSense(value: unknown): Finding[] {
   return [...unfitTiming(value, path), ...gatewayTrouble(value), ...passiveRelays(value)];
 }
 
-/** Time-outs of a network on a radio would make every frame come too late. */
+/** With the timeouts of a network, every frame on a radio would arrive too late. */
 function unfitTiming(value: unknown, transportPath: Path): Finding[] {
   const timing = valueAt(value, ['timing']);
   const path = isMapping(timing) ? ['timing', 'profile'] : ['timing'];

@@ -1,6 +1,6 @@
 /**
- * The rank of a robot that was given none: as good as random, but the same for every member that reads
- * the same file, on every start. So it needs no frame, and nothing has to be remembered.
+ * The default rank of a robot. It is pseudo-random, but every member derives the same value from
+ * the same file, so it is neither sent nor stored.
  */
 
 import { createHash } from 'node:crypto';

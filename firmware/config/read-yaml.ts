@@ -1,4 +1,4 @@
-/** YAML as a plain value, or why it is none: from files of settings, and from what is typed after --set. */
+/** Parses YAML from settings files and --set values, and explains why a text is invalid. */
 
 import { type Document, parseDocument } from 'yaml';
 import { parseLarge } from './large-yaml.ts';
@@ -6,21 +6,21 @@ import { brokenBy, type Cause, lookalike, settleKeys, tooDeep } from './yaml-cau
 
 export interface Yaml {
   readonly document: Document;
-  /** For its owner to change. Nothing in it is shared: two places never are the same object. */
+  /** The caller may modify it. No object in it appears twice. */
   readonly value: unknown;
   /** A character outside of comments that looks like another one. It may be meant, or cause an error later. */
   readonly suspect: Cause | null;
 }
 
-/** Deeper than any file of settings; an anchor inside itself has no depth at all. */
+/** Deeper than any settings file. Also stops an anchor that contains itself. */
 const DEEPEST = 16;
-/** More than the longest file has; anchors of anchors can stand for billions. */
+/** More values than the largest file has. Nested anchors can expand to billions. */
 const MOST_VALUES = 1_000_000;
 
-/** From this length on, memory matters more than the plain way to parse. */
+/** Longer texts use the parser that needs less memory (large-yaml.ts). */
 const LARGE_CHARACTERS = 256 * 1024;
 
-/** Several causes only where each is to be mended by itself. Never throws. */
+/** Never throws. Returns several causes only if each needs its own fix. */
 export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml | Cause[] {
   const unfit = tooDeep(text);
   if (unfit !== null) return [unfit];
@@ -29,11 +29,11 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
   const document: Document = (isLarge ? parseLarge : parseDocument)(text, {
     prettyErrors: false,
     strict: true,
-    // Looked at below, where it takes no longer for more of them.
+    // Duplicates are checked below, in linear time.
     uniqueKeys: false,
     merge: true,
   });
-  // What the first one leads to is no news.
+  // Report only the first error, since the others usually follow from it.
   const [syntax] = [...document.errors, ...(allowsUnknownTags ? [] : document.warnings)];
   if (syntax !== undefined) {
     const [what, mend] = syntaxOf(syntax.code, syntax.message);
@@ -42,7 +42,7 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
   const slips = settleKeys(document, text);
   if (slips.length > 0) return slips;
   try {
-    // How often an anchor is used is no harm by itself: what comes out is counted.
+    // Aliases need no limit, because the size of the result is limited.
     const shared = document.toJS({ maxAliasCount: -1 });
     return { document, value: unshared(shared, DEEPEST, { left: MOST_VALUES }), suspect };
   } catch (error) {
@@ -51,7 +51,7 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
   }
 }
 
-/** By the parser's codes; its own words where null. */
+/** Messages by the parser's error code. Null keeps the parser's own description. */
 const SYNTAX: Readonly<Record<string, readonly [what: string | null, mend: string]>> = {
   MULTIPLE_DOCS: ['a second document begins here', 'keep one, without --- between parts'],
   TAB_AS_INDENT: [null, 'indent with spaces'],
@@ -70,7 +70,7 @@ function firstLine(message: string): string {
   return message.split('\n')[0]!.replace(/[:.]$/, '');
 }
 
-/** A copy in which an anchor that is used twice became two values, so that --set changes one. */
+/** Copies the value so that each alias is a separate object, and --set changes only one. */
 function unshared(value: unknown, depth: number, values: { left: number }): unknown {
   values.left -= 1;
   if (values.left < 0) throw new Error('it stands for too much');

@@ -1,8 +1,8 @@
-/** JSON Schemas of the files that users write, made from the same schemas that check them. */
+/** Generates JSON Schemas for editors from the zod schemas that validate the user's files. */
 
 import * as z from 'zod';
 
-/** Draft 7, which yaml-language-server reads best; `name` stands in its id. */
+/** Uses draft 7, which yaml-language-server supports best. `name` becomes part of the `$id`. */
 export function jsonSchemaText(name: string, title: string, shape: z.ZodType): string {
   const { $schema, ...schema } = z.toJSONSchema(shape, { target: 'draft-7', io: 'input' });
   const head = { $schema, $id: `urn:roost:schema:${name}:1`, title };

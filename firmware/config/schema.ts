@@ -1,6 +1,6 @@
 /**
- * The shape of swarm.yaml for one zone, once for all uses: checking, the words of the messages (descriptions and
- * examples), and the JSON Schema that editors complete from (file-schema.ts).
+ * The schema of swarm.yaml for one zone. It is the single source for validation, for the
+ * descriptions and examples in error messages, and for the JSON Schema (file-schema.ts).
  */
 
 import * as z from 'zod';
@@ -16,7 +16,7 @@ import { VDA_VERSIONS } from './swarm-config.ts';
 import { updateSchema } from './update-entry.ts';
 
 const MAX_RANK = 2 ** 32 - 1;
-/** What an ADMIT can carry. */
+/** The largest lease that an ADMIT can carry. */
 const MAX_DOCKED_LEASE_MS = 2 ** 32 - 1;
 const MAX_APPROACH_MS = 24 * 3_600_000;
 /** A robot ignores a sudden drop of its battery for this long. */
@@ -346,10 +346,10 @@ export const swarmSchema = z.strictObject({
     }),
 });
 
-/** As it stands in the file. */
+/** One zone as it is written in the file. */
 export type WrittenSwarm = z.output<typeof swarmSchema>;
 
-/** With a list of robots, also where the file has their count (alike-robots.ts). */
+/** One zone, with a count of robots expanded to a list. */
 export type SwarmFile = Omit<WrittenSwarm, 'robots'> & {
   readonly robots: readonly z.output<typeof robotSchema>[];
 };

@@ -8,12 +8,14 @@ import type { SwarmConfig } from './swarm-config.ts';
 import { oddCharacters } from './text/clean-text.ts';
 import { MOST_SECRET_BYTES, readableText } from './text/read-file.ts';
 
-/** What a member logs at its start. `id` is the name that its files have. */
+/** The warnings that a member logs at its start. `id` replaces `%id` in its files. */
 export function memberWarnings(config: SwarmConfig, id: string): string[] {
   return [...(config.warnings ?? []), ...secretWarnings(config, [id])];
 }
 
-/** For the files of these members. A file that cannot be read is reported by whoever needs it. */
+/**
+ * Checks the files of the members `ids`. An unreadable file is reported by the code that needs it.
+ */
 export function secretWarnings({ key, broker }: SwarmConfig, ids: readonly string[]): string[] {
   const check = (file: string | null, warn: (bytes: Uint8Array, where: string) => string[]) =>
     [...new Set(file === null ? [] : ids.map((id) => keyPath(file, id)))].flatMap((path) => {

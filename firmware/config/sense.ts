@@ -1,9 +1,8 @@
 /**
- * What a swarm file may not say although its shape is right: numbers that contradict each
- * other, and names or ranks that two members share.
+ * Validates a swarm file beyond its schema: contradictory numbers, and duplicate ids or ranks.
  *
- * It looks at the plain value and skips what isn't of the right type, so that these problems are
- * told together with those of the shape.
+ * The input may be invalid: values of the wrong type are skipped, so that these problems are
+ * reported together with those of the schema.
  */
 
 import { MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
@@ -20,7 +19,6 @@ import { defaultProfileIn, validateTransport } from './radio-entry.ts';
 import { radioSense } from './radio-sense.ts';
 import { updateSense } from './update-entry.ts';
 
-/** `boards`: what their board files say. */
 export function checkSense(value: unknown, boards: SwarmBoards): Finding[] {
   return [
     ...sameIds(value),
@@ -101,7 +99,7 @@ function tooManyPads(value: unknown): Finding[] {
   return [{ path: ['pads'], what: `there are ${pads} pads`, mend }];
 }
 
-/** Somebody must be there from the beginning, and places are given once. */
+/** A zone needs at least one founding robot, and roster indices are never reused. */
 function laterRobots(value: unknown): Finding[] {
   const robots = membersOf(value, 'robots');
   const later = robots.filter(({ member }) => member.added === true || member.visitor === true);
@@ -116,7 +114,7 @@ function laterRobots(value: unknown): Finding[] {
   return [{ path: ['robots'], what: `there are ${places} robots and pads`, mend }];
 }
 
-/** What would make a member in full of a robot that only passes through. */
+/** Rejects settings on a visitor that only a full member can have. */
 function visitors(value: unknown): Finding[] {
   const reasons = { added: 'a visitor is never added to the zone', rank: 'a visitor never leads' };
   return membersOf(value, 'robots').flatMap(({ path, member }) => {
@@ -127,7 +125,7 @@ function visitors(value: unknown): Finding[] {
   });
 }
 
-/** What contradicts what in `charging`. */
+/** Contradictions within `charging`. */
 export function chargingOrder(value: unknown): Finding[] {
   const charging = chargingOf(numbersAt(value, ['charging']));
   const { requestBelow, chargeTo, criticalBelow } = charging;
@@ -156,7 +154,7 @@ export function chargingOrder(value: unknown): Finding[] {
   return fractions.length > 0 ? fractions : findings;
 }
 
-/** Charging levels between 0 and 1. */
+/** Finds charging levels between 0 and 1, which were probably meant as fractions. */
 export function chargingFractions(value: unknown): Finding[] {
   return Object.entries(numbersAt(value, ['charging']))
     .filter(([key, share]) => !key.endsWith('Ms') && share > 0 && share < 1)
@@ -177,7 +175,7 @@ function timingOrder(value: unknown, boards: SwarmBoards): Finding[] {
   const name = isMapping(given) ? (given.profile ?? absent) : (given ?? absent);
   if (!(TIMING_PROFILES as readonly unknown[]).includes(name)) return [];
   const numbers = { profile: name as string, ...numbersAt(value, ['timing']) };
-  // The lease follows from an assumed time to leave as well, but only a stated one can contradict it.
+  // An assumed time to leave also determines the lease, but only a stated one can contradict it.
   const { undockMs } = slowestUndock(value, boards, DEFAULT_LEAVE_MS);
   const { timing } = timingWith(numbers, sharersIn(value), undockMs);
   return timesInOrder(timing, slowestUndock(value, boards));
@@ -191,7 +189,7 @@ function sharersIn(value: unknown): Sharers {
   return { robots: membersOf(value, 'robots').length, passive, relayed };
 }
 
-/** What contradicts what in `timing`. */
+/** Contradictions within `timing`. */
 export function timesInOrder(
   timing: Timing,
   { undockMs, path, leaveMs, corridors }: Undock,
@@ -251,7 +249,7 @@ export function timesInOrder(
   return findings;
 }
 
-/** The settings of a mapping that are usable numbers. */
+/** The entries of the mapping at `path` that are finite numbers. */
 export function numbersAt(value: unknown, path: Path): Record<string, number> {
   const mapping = valueAt(value, path);
   if (!isMapping(mapping)) return {};

@@ -1,9 +1,9 @@
 /**
- * `--set path=value`: one setting from the command line in place of that of the file.
+ * `--set path=value`: overrides one setting of the file from the command line.
  *
- * The value is YAML, as in the file. A member may be named by its id in place of its number
- * (`robots.r1.rank=3`), and a short form gives way to the long one that the path needs
- * (`timing: lan` to `timing: { profile: lan }`).
+ * The value is YAML, as in the file. A member may be selected by id instead of by index
+ * (`robots.r1.rank=3`). A short form is expanded if the path requires it (`timing: lan` becomes
+ * `timing: { profile: lan }`).
  */
 
 import { ConfigError, type Problem } from './config-error.ts';
@@ -14,15 +14,15 @@ import type { Cause } from './yaml-causes.ts';
 
 export interface Setting {
   readonly path: Path;
-  /** As it was typed: `--set timing.leaseMs=3000`. */
+  /** The option as typed: `--set timing.leaseMs=3000`. */
   readonly option: string;
-  /** The value, letter by letter. */
+  /** The value exactly as typed. */
   readonly typed: string;
   /** A character in the value that looks like another one. */
   readonly suspect?: Problem | undefined;
 }
 
-/** Changes `value` by the texts given with --set, in their order. Throws ConfigError. */
+/** Applies the values of --set to `value`, in order and in place. Throws ConfigError. */
 export function applySettings(value: Record<string, unknown>, texts: readonly string[]): Setting[] {
   const settings: Setting[] = [];
   const problems: Problem[] = [];
@@ -64,7 +64,7 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
 
 type Refuse = (what: string, mend: string) => void;
 
-/** Returns the path with members' numbers in place of their ids, or null when it was refused. */
+/** Returns the path with ids replaced by indices, or null if the setting was refused. */
 function set(
   root: Record<string, unknown>,
   parts: readonly string[],
@@ -99,7 +99,7 @@ function set(
   return path;
 }
 
-/** What a path goes on into; a missing mapping is made, a short form becomes the long one. */
+/** Descends into `key`, creating a missing mapping or expanding a short form. */
 function inside(mapping: Record<string, unknown>, key: string): unknown {
   const found = Object.hasOwn(mapping, key) ? mapping[key] : undefined;
   let long = found;
@@ -110,7 +110,7 @@ function inside(mapping: Record<string, unknown>, key: string): unknown {
   return long;
 }
 
-/** A plain assignment to `__proto__` would do something else. */
+/** A plain assignment to `__proto__` would change the prototype. */
 function put(mapping: Record<string, unknown>, key: string, value: unknown): void {
   const plain = { value, writable: true, enumerable: true, configurable: true };
   Object.defineProperty(mapping, key, plain);

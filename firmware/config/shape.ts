@@ -1,8 +1,8 @@
 /**
- * Turns what the schema finds wrong into plain words.
+ * Checks a value against a zod schema, and turns zod's issues into findings.
  *
- * The schema knows more than its messages say: which keys there are, what a setting is for,
- * and an example of it. So the words are made here, from the schema and the value itself.
+ * The schema knows more than zod's messages show: the valid keys, and a description and an example
+ * for each setting. The messages are therefore built here, from the schema and the value.
  */
 
 import * as z from 'zod';
@@ -13,7 +13,7 @@ import { swarmSchema, type WrittenSwarm } from './schema.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** A schema, the whole that is judged by it, and where in the whole its part stands. */
+/** A schema, the whole document, and the path of the part that the schema describes. */
 interface Judged {
   readonly schema: z.core.$ZodType;
   readonly root: unknown;
@@ -22,16 +22,16 @@ interface Judged {
 
 interface ShapeFinding extends Finding {
   readonly isMissing?: boolean;
-  /** Of an unknown key: the path that it was probably to have. */
+  /** For an unknown key, the path that was probably meant. */
   readonly meant?: string;
 }
 
-/** The value of a swarm file by its type, or all that is wrong with its shape. */
+/** Returns the typed swarm file, or all schema violations. */
 export function checkShape(value: unknown): WrittenSwarm | Finding[] {
   return checkAgainst(swarmSchema, value);
 }
 
-/** What stands at a path of `root` by the type of its schema, or all that is wrong with its shape. */
+/** Returns the typed value at `at` in `root`, or all schema violations. */
 export function checkAgainst<Schema extends z.ZodType>(
   schema: Schema,
   root: unknown,
@@ -43,7 +43,7 @@ export function checkAgainst<Schema extends z.ZodType>(
   return withoutMisspelt(result.error.issues.flatMap((issue) => findingsOf(issue, at, judged)));
 }
 
-/** A key that is missing because it is misspelt is one problem, told at the misspelt key. */
+/** A misspelled key is reported once, as unknown, and not also as missing. */
 function withoutMisspelt(findings: readonly ShapeFinding[]): Finding[] {
   const meant = new Set(findings.map((finding) => finding.meant));
   return findings.filter(({ isMissing, path }) => !(isMissing && meant.has(pathText(path))));
@@ -108,13 +108,13 @@ function findingsOf(issue: Issue, base: Path, judged: Judged): ShapeFinding[] {
   }
 }
 
-/** Text that looks like a number has to be quoted. */
+/** A string that looks like a number needs quotes. */
 function asWritten(value: unknown): string {
   const looksOdd = typeof value === 'string' && /^[\d.+-]/.test(value);
   return looksOdd ? JSON.stringify(value) : String(value);
 }
 
-/** A check of our own says the mend, or what is wrong and then the mend. */
+/** The message of a custom check is either `fix` or `problem; fix`. */
 function ownCheck(path: Path, value: unknown, message: string): ShapeFinding {
   const text = pathText(path);
   const [what, ...mend] = message.split('; ');
@@ -131,14 +131,14 @@ function meansNone(value: unknown): boolean {
   return value === false || (typeof value === 'string' && OFF.includes(value.toLowerCase()));
 }
 
-/** Whether a setting that has another value is for something that is not there without it. */
+/** Whether the setting is an optional feature that is turned off by omitting it. */
 function isSwitchedOn(path: Path, issue: Issue, judged: Judged): boolean {
   const isOfKind = ['invalid_type', 'invalid_union', 'invalid_value'].includes(issue.code);
   const isSwitch = issue.code === 'invalid_type' && ['boolean', 'number'].includes(issue.expected);
   return isOfKind && !isSwitch && schemaAt(path, judged) instanceof z.ZodOptional;
 }
 
-/** What somebody meant who typed a number or a yes as people do, and not as YAML does; or null. */
+/** The number or boolean that a text such as `35 %` or `yes` stands for, or null. */
 function meantBy(value: unknown, expected: string): string | null {
   if (typeof value !== 'string') return null;
   const word = value.trim().toLowerCase();
@@ -153,7 +153,7 @@ function wrongType(path: Path, expected: string, judged: Judged): ShapeFinding {
   const value = valueAt(judged.root, path);
   const is = `${pathText(path)} is ${describe(value)}`;
   const [example] = wordsOf(path, judged).examples;
-  // Text that begins with a digit is an amount with its unit, as 30s.
+  // An example that starts with a digit is an amount with a unit, such as 30s.
   if (typeof value === 'number' && typeof example === 'string' && /^\d/.test(example)) {
     return { path, what: `${is}, without a unit`, mend: exampleOf(path, judged) };
   }
@@ -161,7 +161,7 @@ function wrongType(path: Path, expected: string, judged: Judged): ShapeFinding {
   const meant = meantBy(value, expected);
   if (meant !== null) return { path, what, mend: `write ${path.at(-1)}: ${meant}` };
   const isWord = typeof value === 'number' || typeof value === 'boolean';
-  // What takes any text, as a path, wants more than quotes.
+  // For a setting that accepts any text, such as a path, adding quotes is not the fix.
   const isName = isFit(String(value), path, judged) && !isFit(' ', path, judged);
   const wantsQuotes = expected === 'string' && isWord && isName;
   return { path, what, mend: exampleOf(path, judged), wantsQuotes };
@@ -201,7 +201,7 @@ function decapitalized(text: string): string {
 
 /** `write for instance rank: 1`. */
 function exampleOf(path: Path, judged: Judged, verb = 'write'): string {
-  // The ranks must differ, so each robot gets an example of its own.
+  // Ranks must differ, so each robot gets a different example.
   const [robots, index, key] = path;
   const isRank = robots === 'robots' && key === 'rank' && typeof index === 'number';
   const example = isRank ? index + 1 : wordsOf(path, judged).examples[0];
@@ -216,7 +216,7 @@ interface Words {
   readonly examples: readonly unknown[];
 }
 
-/** What the schema says of a setting; an optional one has it, or the setting inside of it. */
+/** A setting's description and examples, from its schema or from one that it wraps. */
 function wordsOf(path: Path, judged: Judged): Words {
   const schema = schemaAt(path, judged);
   const candidates = schema === undefined ? [] : [schema, ...branchesOf(schema)];
@@ -226,19 +226,19 @@ function wordsOf(path: Path, judged: Judged): Words {
   return { description, examples };
 }
 
-/** Whether this branch of a union was meant by a value of this kind. */
+/** Whether the value's type matches the union branch that produced `issues`. */
 function fits(issues: readonly Issue[], value: unknown): boolean {
   const [first] = issues;
   const isRoot = first !== undefined && first.path.length === 0;
   if (isMapping(value) || Array.isArray(value)) {
     return !(isRoot && ['invalid_type', 'invalid_value'].includes(first.code));
   }
-  // A number out of its bounds was meant for the branch that has them.
+  // A number that is out of range was meant for the branch that has the range.
   if (typeof value === 'number') return isRoot && ['too_small', 'too_big'].includes(first.code);
   return typeof value === 'string' && isRoot && first.code !== 'invalid_type';
 }
 
-/** What may stand at a path, as one would say it: `a name or a mapping`. */
+/** Describes the types that `path` accepts: `a name or a mapping`. */
 function kindsAt(path: Path, judged: Judged): string {
   const schema = schemaAt(path, judged);
   const kinds = (schema === undefined ? [] : branchesOf(schema)).map((branch) => {
@@ -249,7 +249,7 @@ function kindsAt(path: Path, judged: Judged): string {
   return [...new Set(kinds)].join(' or ');
 }
 
-/** Keys that may stand in the mapping at a path. */
+/** The valid keys of the mapping at `path`. */
 function keysAt(path: Path, judged: Judged): string[] {
   const schema = schemaAt(path, judged);
   const shapes = schema === undefined ? [] : branchesOf(schema).filter(isObject);
@@ -261,7 +261,7 @@ function isFit(value: unknown, path: Path, judged: Judged): boolean {
   return schema !== undefined && z.safeParse(schema, value).success;
 }
 
-/** The part of the schema that a path leads to. */
+/** The part of the schema that describes `path`. */
 function schemaAt(path: Path, { schema, at: base }: Judged): z.core.$ZodType | undefined {
   let at: z.core.$ZodType | undefined = schema;
   for (const part of path.slice(base.length)) {
@@ -282,7 +282,7 @@ function isObject(schema: z.core.$ZodType): schema is z.ZodObject {
   return schema instanceof z.ZodObject;
 }
 
-/** What is inside of optional settings and unions. */
+/** Unwraps optional and nullable schemas, and flattens unions. */
 function branchesOf(schema: z.core.$ZodType): z.core.$ZodType[] {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodNullable) {
     return branchesOf(schema.unwrap());

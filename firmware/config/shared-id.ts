@@ -1,13 +1,13 @@
-/** Who a member is to its key file, its broker, its serial port and its state folder. */
+/** The name under which a member finds its key file, broker user, serial port and state folder. */
 
 import { join } from 'node:path';
 import { isRobot, type MemberIndex, memberId, robotAt } from '../../src/protocol/index.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 
-/** What %id stands for on robots that are all alike, and their name until they have a place. */
+/** Replaces `%id` on identical robots, and is their name until they have a slot. */
 export const ALIKE_ID = 'robot';
 
-/** Its own id, and what all robots share that are alike: their files were made before they had ids. */
+/** The member's id. Identical robots share one, because their files exist before their ids do. */
 export function sharedId(
   { roster, anonymous }: Pick<SwarmConfig, 'roster' | 'anonymous'>,
   self: MemberIndex,
@@ -15,7 +15,10 @@ export function sharedId(
   return anonymous && isRobot(roster, self) ? ALIKE_ID : memberId(roster, self);
 }
 
-/** Where a member keeps what it must not forget. A visitor keeps it for each zone apart: boots, disks and keys are a zone's own. */
+/**
+ * The folder of a member's durable state. A visitor has one per zone, because boot numbers, disk
+ * ids and keys belong to a zone.
+ */
 export function memoryFolder(
   { roster, state, zone }: Pick<SwarmConfig, 'roster' | 'state' | 'zone'>,
   self: MemberIndex,

@@ -1,9 +1,9 @@
-/** How a path is written in messages. */
+/** Formats paths for messages. */
 
 import { relative, sep } from 'node:path';
 import { pathArgument } from '../platform/command-line.ts';
 
-/** Relative to the working folder for what lies below it, absolute for all else. */
+/** Relative for a path below the working folder, absolute otherwise. */
 export function shownPath(path: string): string {
   const near = relative(process.cwd(), path);
   return near === '' || near === '..' || near.startsWith(`..${sep}`) ? path : pathArgument(near);

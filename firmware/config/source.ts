@@ -1,6 +1,4 @@
-/**
- * The swarm file as a plain value, which remembers where in the text each part of it stands.
- */
+/** Reads a YAML file as a plain value that remembers the position of each part in the text. */
 
 import {
   type Document,
@@ -25,7 +23,7 @@ import {
 import type { Cause } from './yaml-causes.ts';
 
 export interface Position {
-  /** Both counted from 1. */
+  /** Both are 1-based. */
   readonly line: number;
   readonly column: number;
 }
@@ -33,23 +31,23 @@ export interface Position {
 export interface Source {
   /** The path of the file as it was given. */
   readonly shown: string;
-  /** For its owner to change. Nothing in it is shared: two places never are the same object. */
+  /** The caller may modify it. No object in it appears twice. */
   readonly value: Record<string, unknown>;
-  /** The file says just this: nothing of it was put together. */
+  /** Whether `value` is exactly what the file says, with nothing merged or expanded. */
   readonly isWritten: boolean;
-  /** Whether the file itself says something at a path. */
+  /** Whether the file itself sets `path`. */
   has(path: Path): boolean;
   /** Characters that look like other ones: the likely cause if the file is invalid, and else a warning. */
   readonly suspects: readonly Problem[];
-  /** The value or the key at a path as it was typed, where that is one word without quotes; or null. */
+  /** The value or key at `path` as typed, if it is an unquoted scalar; otherwise null. */
   typedAt(path: Path, key?: boolean): string | null;
-  /** Of the key or the value at a path; of what is around it when there is no such thing. */
+  /** The position of the key or value at `path`, or of its nearest existing parent. */
   positionOf(path: Path, key: boolean): Position;
 }
 
-/** What is said of a file that cannot be used at all, by what it was to be. */
+/** The hints for a file that cannot be used at all. */
 export interface FileWords extends Omit<AnyFileWords, 'what'> {
-  /** How to fill an empty one. */
+  /** The hint for an empty file. */
   readonly empty: string;
 }
 
@@ -59,12 +57,12 @@ const SWARM_FILE: FileWords = {
   empty: 'begin with a line such as swarm: orchard, or let roost init write one',
 };
 
-/** Reads a file as YAML. Throws ConfigError when it cannot be read, or is no mapping. */
+/** Throws ConfigError if the file cannot be read or is not a YAML mapping. */
 export function readSource(path: string, words: FileWords = SWARM_FILE): Source {
   return readAndParse(path, words).source;
 }
 
-/** The text of such a file. Throws as `readSource` does. */
+/** The text of a valid YAML file. Throws as `readSource` does. */
 export function readSettings(path: string, words: FileWords = SWARM_FILE): string {
   return readAndParse(path, words).text;
 }
@@ -74,7 +72,7 @@ function readAndParse(path: string, words: FileWords): { text: string; source: S
   return parseBytes(bytes, path, (text) => ({ text, source: parseSource(text, path, words) }));
 }
 
-/** As `readSource`, for a text that was read already; `path` is what the messages call it. */
+/** Like `readSource`, for a text. `path` only names it in messages. */
 export function parseSource(text: string, path: string, words: FileWords = SWARM_FILE): Source {
   const counter = new LineCounter();
   const positionAt = (offset: number): Position => {
@@ -110,7 +108,7 @@ export function parseSource(text: string, path: string, words: FileWords = SWARM
   };
 }
 
-/** Walks the nodes as far as the path goes. */
+/** Follows `path` as far as the nodes exist. */
 function offsetOf(document: Document, path: Path, key: boolean): number {
   let node = document.contents as Node | null;
   let offset = startOf(node) ?? 0;

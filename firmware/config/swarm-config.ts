@@ -1,4 +1,4 @@
-/** The configuration of a swarm, as the rest of the firmware sees it: complete and checked. */
+/** The resolved configuration of a swarm: validated, with all defaults applied. */
 
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import type { PlugBoard } from '../../hardware/plug/board.ts';
@@ -24,19 +24,19 @@ export interface BoardConfigs {
 
 export type BoardConfig = BoardConfigs[keyof BoardConfigs];
 
-/** A board whose pins Roost drives itself, as its board file says. */
+/** A board whose pins Roost drives itself, as its board file describes. */
 export type WiredBoardConfig = FirmataBoardConfig | GpioBoardConfig;
 
 export function isWired(board: BoardConfig): board is WiredBoardConfig {
   return board.kind === 'firmata' || board.kind === 'gpio';
 }
 
-/** A body that is only computed. */
+/** A simulated body. */
 export interface VirtualBoardConfig {
   readonly kind: 'virtual';
-  /** Its life runs this many times faster than real time. */
+  /** The simulation runs this many times faster than real time. */
   readonly speed: number;
-  /** Charge at the start, or null for the body's own choice. Always null for a pad. */
+  /** The initial charge, or null for the default. Always null for a pad. */
   readonly batteryPercent: number | null;
 }
 
@@ -45,7 +45,7 @@ export interface FirmataBoardConfig {
   readonly kind: 'firmata';
   /** Path of the serial port, with the member's id in place of %id. */
   readonly port: string;
-  /** The board file, by its absolute path. */
+  /** The absolute path of the board file. */
   readonly file: string;
   readonly board: RobotBoard | PadBoard;
 }
@@ -53,33 +53,33 @@ export interface FirmataBoardConfig {
 /** The pins of the Raspberry Pi that the member runs on. */
 export interface GpioBoardConfig {
   readonly kind: 'gpio';
-  /** The board file, by its absolute path. */
+  /** The absolute path of the board file. */
   readonly file: string;
   readonly board: RobotBoard | PadBoard;
 }
 
 interface OwnRobotConfig {
-  /** How long a robot takes at most to be clear of the pad; null: as it says itself. Always null for a pad. */
+  /** The longest time to clear a pad, or null if the program reports it. Always null for a pad. */
   readonly leaveMs: number | null;
 }
 
-/** A program of the user's own, which Roost starts. */
+/** The user's program, which Roost starts. */
 export interface ProgramBoardConfig extends OwnRobotConfig {
   readonly kind: 'program';
   /** The program and its arguments, with the member's id in place of %id. */
   readonly program: readonly string[];
-  /** Where it runs, and from where relative paths count: the folder of the swarm file, by its absolute path. */
+  /** The program's working folder: the absolute path of the swarm file's folder. */
   readonly folder: string;
 }
 
-/** A program of the user's own, which connects to a Unix socket. */
+/** The user's program, which connects to a Unix socket. */
 export interface SocketBoardConfig extends OwnRobotConfig {
   readonly kind: 'socket';
-  /** By its absolute path, with the member's id in place of %id. */
+  /** Absolute, with the member's id in place of %id. */
   readonly path: string;
 }
 
-/** A program of the user's own, which starts its member by itself. */
+/** The user's program, which starts its member through the library. */
 export interface OwnBoardConfig extends OwnRobotConfig {
   readonly kind: 'own';
 }
@@ -89,10 +89,10 @@ export interface Ros2BoardConfig extends Ros2Board {
   readonly kind: 'ros2';
 }
 
-/** A pad whose charger hangs on a smart plug. */
+/** A pad whose charger is switched by a smart plug. */
 export interface PlugBoardConfig extends PlugBoard {
   readonly kind: 'plug';
-  /** URL of the plug's broker; null: that of the radio. */
+  /** The URL of the plug's broker. Null means the radio's broker. */
   readonly broker: string | null;
 }
 
@@ -101,14 +101,14 @@ export interface ChargingConfig {
   readonly requestBelow: number;
   readonly chargeTo: number;
   readonly criticalBelow: number;
-  /** Whose turn is next; by level without it. */
+  /** Decides which robot is next. Defaults to `level`. */
   readonly policy?: PolicyName | undefined;
-  /** Present only when they are set: the defaults differ from robot to robot. */
+  /** Present only if set, because the defaults differ between robots. */
   readonly approachMs?: number | undefined;
   readonly settleMs?: number | undefined;
 }
 
-/** Where the key of the swarm is: a file by its absolute path, or a variable of the environment. */
+/** The source of the swarm key: an absolute file path, or an environment variable. */
 export type KeyConfig = { readonly file: string } | { readonly env: string };
 
 /**
@@ -131,14 +131,14 @@ export type RadioConfig = {
   };
 }[keyof RadioConfigs];
 
-/** Of the fleet interface VDA 5050, those whose status feed can be published. */
+/** The versions of the fleet interface VDA 5050 whose status feed Roost can publish. */
 export const VDA_VERSIONS = ['2.1', '3.0'] as const;
 export type VdaVersion = (typeof VDA_VERSIONS)[number];
 
 export interface TelemetryConfig {
   /** URL of the broker. */
   readonly mqtt: string;
-  /** Id of the member that speaks for those without a network; null: each speaks for itself. */
+  /** The member that publishes for those without a network. Null if each publishes for itself. */
   readonly gateway: string | null;
   /** Members announce themselves to Home Assistant. */
   readonly homeAssistant: boolean;
@@ -146,45 +146,45 @@ export interface TelemetryConfig {
   readonly vda5050: VdaVersion | null;
 }
 
-/** What members are to their brokers; %id in it stands for the member's id (mqtt/broker-access.ts). */
+/** The members' broker credentials. `%id` stands for the member's id (mqtt/broker-access.ts). */
 export interface BrokerConfig {
-  /** Null: the one of the URL, the member's id where there is a password file, or none. */
+  /** Null means the user in the URL, the member's id if there is a password file, or none. */
   readonly user: string | null;
-  /** By its absolute path; null without one. */
+  /** An absolute path, or null. */
   readonly passwordFile: string | null;
-  /** Certificate of the authority to trust, by its absolute path; null: those that the system trusts. */
+  /** The absolute path of the CA certificate to trust. Null means the system's CAs. */
   readonly caFile: string | null;
 }
 
-/** Whose updates over MQTT members take. */
+/** The key that must have signed an update over MQTT. */
 export interface UpdateConfig {
   /** `ed25519:` and 32 bytes in base64 (public-key.ts). */
   readonly publicKey: string;
 }
 
 export interface SwarmConfig {
-  /** The swarm file, by its absolute path. */
+  /** The absolute path of the swarm file. */
   readonly file: string;
   readonly swarm: string;
   readonly zone: string;
   readonly key: KeyConfig;
   readonly radio: RadioConfig;
   readonly telemetry: TelemetryConfig | null;
-  /** For the broker of the radio, and for that of telemetry. */
+  /** Applies to the brokers of both radio and telemetry. */
   readonly broker: BrokerConfig;
-  /** Null: they take none. */
+  /** Null if members accept no updates. */
   readonly update: UpdateConfig | null;
   readonly timing: Timing;
-  /** The profile that `timing` is, or began with. */
+  /** The profile on which `timing` is based. */
   readonly timingProfile: TimingProfile;
-  /** How long the slowest robot is taken to need to be clear of a pad. */
+  /** The time that the slowest robot is assumed to need to clear a pad. */
   readonly leaveMs: number;
   readonly roster: Roster;
-  /** The robots are all alike: each draws its place in the roster, and its id with it. */
+  /** The robots are identical: each draws its slot in the roster, which determines its id. */
   readonly anonymous: boolean;
-  /** Ids of the pads that repeat each frame, for members that don't hear each other. */
+  /** The ids of the pads that repeat each frame, for members that cannot hear each other. */
   readonly relays: readonly string[];
-  /** Where pads are, in metres: of those whose place is written. */
+  /** The positions in metres of the pads that have one. */
   readonly places: readonly (readonly [id: string, at: readonly [x: number, y: number]])[];
   /** One for each member, by its id. */
   readonly boards: ReadonlyMap<string, BoardConfig>;
@@ -193,8 +193,8 @@ export interface SwarmConfig {
     /** L2: how often a request may be overtaken. */
     readonly maxOvertakes: number;
   };
-  /** Folder for durable state, by its absolute path. */
+  /** The absolute path of the folder for durable state. */
   readonly state: string;
-  /** About settings that are accepted but are probably mistakes; absent when there are none. */
+  /** Settings that are accepted but are probably mistakes. Absent if there are none. */
   readonly warnings?: readonly string[];
 }

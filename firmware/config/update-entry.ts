@@ -1,6 +1,6 @@
 /**
- * The key `update` of the swarm file: whose updates members take over MQTT. It names the public half of the release key;
- * without it they take none.
+ * The key `update` of the swarm file. It holds the public half of the release key that signs
+ * updates over MQTT. Without it, members accept no updates.
  */
 
 import * as z from 'zod';
@@ -30,7 +30,7 @@ export const updateSchema = z
     examples: [{ publicKey: EXAMPLE }],
   });
 
-/** Looks at the plain value. */
+/** `value` may be invalid. */
 export function updateSense(value: unknown): Finding[] {
   if (!isMapping(valueAt(value, ['update']))) return [];
   if (isMapping(valueAt(value, ['telemetry']))) return [];

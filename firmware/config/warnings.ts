@@ -24,7 +24,7 @@ const SECRET_FILES: readonly Path[] = [
 
 const MIN_PLAUSIBLE_MS = { approachMs: 1000, settleMs: 100 };
 
-/** `value` is a valid swarm file of one zone, and `config` what was made of it. */
+/** `value` is a valid swarm file of one zone, and `config` its resolved form. */
 export function warningsIn(value: unknown, config: SwarmConfig, locations: Locations): Finding[] {
   return [
     ...pathsIn(value).flatMap((path) => homeAsFolder(value, path, locations)),

@@ -1,23 +1,23 @@
 /**
- * What people and programs do to YAML without seeing it, by its cause: the parser tells of what follows from it, often in a
- * hundred places.
+ * Finds the root cause of common YAML mistakes that are hard to see. The parser reports only their
+ * consequences, often in many places.
  */
 
 import { type Document, isCollection, isScalar, Lexer, type Pair, visit } from 'yaml';
 import { oddCharacters, oddWords } from './text/clean-text.ts';
 
 export interface Cause {
-  /** Of the text. */
+  /** An index into the text. */
   readonly offset: number;
   readonly what: string;
   readonly mend: string;
 }
 
-/** Deeper than any settings, and no work for a parser. */
+/** Deeper than any settings file, and still cheap to parse. */
 const MOST_BRACKETS = 64;
 const MANY_DASHES = /^[ \t]*(?:[-?:][ \t]+){64}/m;
 
-/** What would keep a parser busy for minutes. */
+/** Detects nesting that would keep the parser busy for minutes. */
 export function tooDeep(text: string): Cause | null {
   const refuse = (offset: number) => ({
     offset,
@@ -25,7 +25,7 @@ export function tooDeep(text: string): Cause | null {
     mend: 'look whether it is the file that you mean',
   });
   let [depth, offset] = [0, 0];
-  // By the lexer's pieces, because brackets in comments and quotes do not nest.
+  // Count the lexer's tokens, because brackets in comments and quotes do not nest.
   for (const piece of new Lexer().lex(text)) {
     if (piece === '[' || piece === '{') depth += 1;
     else if (piece === ']' || piece === '}') depth = Math.max(0, depth - 1);
@@ -36,10 +36,10 @@ export function tooDeep(text: string): Cause | null {
   return dashes === null ? null : refuse(dashes.index);
 }
 
-/** Marks that the lexer puts between its pieces of the text. */
+/** Control characters that the lexer emits between its tokens. */
 const SCALAR = '\u001f';
 const MARKS = ['\u0002', '\u0018', SCALAR];
-/** What word processors make of quotes, dashes and colons. */
+/** The typographic quotes, dashes and colons that word processors substitute. */
 const TYPESET = /[\u2018-\u201F\u00AB\u2013\u2014\u2212\u2022\uFF1A]/;
 const TYPESET_START = /^[\u2018-\u201F\u00AB\u2013\u2014\u2212\u2022]/;
 
@@ -78,7 +78,10 @@ function typesetIn(value: string): Cause | null {
   return { offset: colon, what: "'\uFF1A' is no ':'", mend: 'type : and a space in its place' };
 }
 
-/** Why a text is no YAML, where that is known better than from what the parser says. */
+/**
+ * Recognizes syntax errors that the parser describes poorly: a pasted code fence, or an indented
+ * first line.
+ */
 export function brokenBy(text: string): Cause | null {
   const fence = /^[ \t]*(?:```|~~~)/m.exec(text);
   if (fence !== null)
@@ -98,8 +101,8 @@ export function brokenBy(text: string): Cause | null {
 }
 
 /**
- * Names are kept as they are typed: 01 is no 1. Returns what is written twice, and numbers with a decimal comma, which in
- * braces separates two settings.
+ * Keeps mapping keys as typed, so that 01 does not become 1. Returns duplicate keys, and numbers
+ * with a decimal comma, which separates two settings inside braces.
  */
 export function settleKeys(document: Document, text: string): Cause[] {
   const causes: Cause[] = [];
@@ -127,7 +130,7 @@ export function settleKeys(document: Document, text: string): Cause[] {
   return causes;
 }
 
-/** `32,5` between braces: a setting of 32, and one that is called 5 and has no value. */
+/** Detects `32,5` in braces, which parses as the value 32 and a key 5 without a value. */
 function isFraction(before: Pair | undefined, { key, value }: Pair, text: string): boolean {
   if (!isScalar(key) || !isScalar(before?.value) || isCollection(value)) return false;
   const whole = before.value;

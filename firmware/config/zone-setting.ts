@@ -1,8 +1,8 @@
-/** `--set zone=NAME`: which zone of a file with many is meant. */
+/** `--set zone=NAME` selects one zone of a file with several. */
 
 const BY_SET = /^\s*zone\s*=\s*(.*?)\s*$/s;
 
-/** The zone that texts of --set name, the last one of several; undefined for none. */
+/** The last zone that the values of --set name, or undefined. */
 export function zoneIn(set: readonly string[]): string | undefined {
   return set.flatMap((text) => BY_SET.exec(text)?.[1] ?? []).at(-1);
 }

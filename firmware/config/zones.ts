@@ -1,9 +1,9 @@
 /**
- * One swarm file for many zones.
+ * Splits a swarm file with several zones.
  *
- * What stands outside of `zones` holds for all of them; what a zone says goes before it; `%zone` stands for its name. All
- * else of the program knows files of one zone alone. So this makes such a file of each zone, one that remembers where its
- * settings are written.
+ * Settings outside `zones` apply to all zones, a zone's own settings override them, and `%zone`
+ * stands for the zone's name. The rest of the program handles only single zones, so each zone
+ * becomes a `Source` that remembers where its settings are written.
  */
 
 import { withListedRobots } from './alike-robots.ts';
@@ -16,28 +16,28 @@ import { readSource, type Source } from './source.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 
 export interface ZoneChoice {
-  /** Texts of --set; `zone=east` among them says which zone is meant. */
+  /** The values of --set. `zone=east` among them selects a zone. */
   readonly set?: readonly string[] | undefined;
-  /** Id of a member: its zone is meant, or those that it travels through, beginning with that where it starts. */
+  /** Selects this member's zones, beginning with the one in which it starts. */
   readonly member?: string | undefined;
-  /** This one of a file with many zones. */
+  /** Selects this zone. */
   readonly zone?: string | undefined;
-  /** All zones of the member, whichever one `set` names. */
+  /** Select all zones of the member, even if `set` names one. */
   readonly isWhole?: boolean | undefined;
 }
 
 export interface ChosenZones {
   readonly zones: readonly Source[];
-  /** What is left of --set. */
+  /** The values of --set, without the one that selected the zone. */
   readonly set: readonly string[];
 }
 
-/** What belongs to the swarm as a whole, and to no zone. */
+/** Settings of the whole swarm, which a zone cannot override. */
 const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'update'];
 const EXAMPLE = 'write for instance zones: { east: {}, west: {} }';
 const LISTS = ['robots', 'pads'] as const;
 
-/** The zones of a swarm file, or those that are meant. Throws ConfigError. */
+/** The selected zones of a swarm file; all by default. Throws ConfigError. */
 export function readZones(
   path: string,
   { set = [], member, zone, isWhole = false }: ZoneChoice = {},
@@ -74,12 +74,12 @@ export function readZones(
     member,
     all.flatMap(membersIn).map(({ id }) => id),
   );
-  // Not two thousand ids.
+  // Do not list up to two thousand ids.
   const mend = near.startsWith('did') ? near : 'look at what roost check says';
   throw configError(path, `there is no member '${member}' in any of its ${all.length} zones`, mend);
 }
 
-/** The zones that a member may be in, beginning with that in which it starts: its own, or the first that it visits. */
+/** The zones of a member. It starts in the first: its own, or else the first that it visits. */
 function zonesOf(all: readonly Source[], member: string): Source[] {
   const found = all.flatMap((zone) =>
     membersIn(zone).flatMap(({ id, visits }) => (id === member ? [{ zone, visits }] : [])),
@@ -87,7 +87,10 @@ function zonesOf(all: readonly Source[], member: string): Source[] {
   return found.sort((a, b) => Number(a.visits) - Number(b.visits)).map(({ zone }) => zone);
 }
 
-/** The one zone that is meant: that where the member starts. Throws ConfigError where it could be any of several. */
+/**
+ * The selected zone, or the one in which the member starts. Throws ConfigError if that is
+ * ambiguous.
+ */
 export function readZone(
   path: string,
   choice: ZoneChoice = {},
@@ -100,7 +103,7 @@ export function readZone(
   throw configError(path, `it has ${zones.length} zones, and this is about one`, mend);
 }
 
-/** `name`: null for a file that is about one zone. */
+/** `name` is null for a file with a single zone. */
 function zoneSource(source: Source, name: string | null): Source {
   const { zones: _, ...shared } = source.value;
   const own = name === null ? {} : ((valueAt(source.value, ['zones', name]) ?? {}) as object);
@@ -145,7 +148,7 @@ function zoneSource(source: Source, name: string | null): Source {
   };
 }
 
-/** A copy, with the name of the zone in place of %zone in every text. */
+/** A copy with `%zone` replaced in every string. */
 function withName(value: unknown, zone: string): unknown {
   if (typeof value === 'string') return value.replaceAll('%zone', zone);
   if (Array.isArray(value)) return value.map((part) => withName(part, zone));
@@ -155,7 +158,10 @@ function withName(value: unknown, zone: string): unknown {
   );
 }
 
-/** Places of robots that are all alike have the same names everywhere, and topics name no zone. */
+/**
+ * Only one zone may have identical robots: slot names are the same in all zones, and topics contain
+ * no zone.
+ */
 function refuseAlike(zones: readonly Source[]): void {
   const alike = zones.filter(({ value }) => withListedRobots(value).anonymous);
   if (alike.length < 2) return;
@@ -217,7 +223,10 @@ function membersIn({ value }: Source): Named[] {
   });
 }
 
-/** Topics name swarm and member, and no zone: one of a name for each swarm. Only a robot may visit other zones. */
+/**
+ * Ids must be unique in the swarm, because topics contain no zone. Only a robot may visit other
+ * zones.
+ */
 function refuseShared(zones: readonly Source[]): void {
   const first = new Map<string, { readonly zone: unknown; readonly isPad: boolean }>();
   const all = zones.flatMap((zone) => membersIn(zone).map((named) => ({ ...named, zone })));

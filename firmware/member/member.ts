@@ -1,6 +1,6 @@
 /**
- * The firmware of one member, put together: what its machine gives (member-ground.ts), and radio, keys, telemetry and
- * commands around the one loop. This is the only place where they meet.
+ * Assembles one member. This is the only place that connects the machine's resources
+ * (resources.ts), the radio, keys, telemetry and commands to the driver loop.
  */
 
 import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
@@ -36,18 +36,21 @@ import { loadStartKeys } from './start-keys.ts';
 import { WireVersions } from './wire-versions.ts';
 
 export interface MemberOptions extends GroundOptions {
-  /** The trace can be replayed. */
+  /** Record frames in the trace, so that it can be replayed. */
   readonly traceFrames: boolean;
-  /** Where Prometheus may ask; without it, nowhere. */
+  /** The address of the Prometheus endpoint. Without it, there is none. */
   readonly metrics?: ListenAddress | null;
-  /** Makes ready to go on in another zone: null when the member may end for it, else why not, in plain words. */
+  /**
+   * Prepares a move to another zone. Resolves to null if the member may exit for it, or to the
+   * reason why not.
+   */
   readonly prepareTravel?: (zone: string) => Promise<string | null>;
   onStopped(end: MemberEnd): void;
 }
 
 /**
- * How a member came to stop: in order; on command; `renew`: to be started again, since its boot has no sequence numbers
- * left; `twin`: because another process speaks as it.
+ * Why a member stopped: gracefully, on a command, to restart because its boot has run out of
+ * sequence numbers (`renew`), or because another process uses its identity (`twin`).
  */
 export type MemberEnd =
   | CommandedEnd
@@ -55,25 +58,30 @@ export type MemberEnd =
   | { readonly how: 'twin'; readonly reason: string };
 
 export interface RunningMember {
-  /** Ends in order: a robot on the pad leaves it first. A second call does not wait for that. */
+  /**
+   * Stops gracefully: a robot first leaves its pad. A second call stops without waiting for that.
+   */
   stop(reason: string): void;
 }
 
-/** Whoever has the swarm key can say what the administrator says to all. */
+/** Any holder of the swarm key may repeat the administrator's broadcasts. */
 const ADMINISTRATORS_HEADER = { source: ADMINISTRATOR, boot: 0, sequence: 0 };
-/** A member without a link starts all the same: its body is to be looked after. */
+/** After this time a member starts without a link, because its body needs supervision. */
 const LINK_PATIENCE_MS = 1000;
-/** After the last step, for frames that are still repeated or on their way: at least so long, and so many slots. */
+/** After the last step, frames may still be in flight. Wait for the longer of these two times. */
 const LINGER_MS = 150;
 const LINGER_SLOTS = 4;
-/** A robot that is told to stop is off the pad by then, or can't get off it: so much more than its way takes at most. */
+/** Added to the undocking time. A stopping robot that is not off the pad by then is stuck. */
 const LEAVE_SLACK_MS = 5000;
-/** After that: to hand the token on, to say goodbye to brokers, to save. */
+/** The further time to pass the token on, disconnect from brokers and save. */
 const END_MS = 10_000;
-/** The administrator asks nobody more often than every eight slots (roll-over.ts). */
+/** The administrator asks a member at most once every eight slots (tools/keys/roll-over.ts). */
 const KEY_ANSWER_SLOTS = 4;
 
-/** Starts a member. Rejects as openGround does, and with ConfigError when its key or its password for the broker cannot be read. */
+/**
+ * Rejects if the member's resources cannot be opened, and with ConfigError if its key or broker
+ * password cannot be read.
+ */
 export async function startMember(options: MemberOptions): Promise<RunningMember> {
   const { config, self, log } = options;
   const credentials = memberCredentials(config, sharedId(config, self));
@@ -111,13 +119,13 @@ class MemberProcess implements RunningMember, Inhabitant {
   private readonly telemetry: MemberTelemetry;
   private metrics: Metrics | null = null;
   private readonly metricsOpen: Promise<void> | null;
-  /** How long the body needs at most to be off a pad. */
+  /** The longest time that the body needs to clear a pad. */
   private readonly undockMs: number;
-  /** Events that the trace has. */
+  /** The number of events traced so far. */
   private events = 0;
   private begun = false;
   private readonly patience: unknown;
-  /** The end that a command wants. */
+  /** How a command asked the member to stop. */
   private told: CommandedEnd | null = null;
   private stops = 0;
   private overdue: unknown;
@@ -225,7 +233,7 @@ class MemberProcess implements RunningMember, Inhabitant {
       describe: () => ({ ...this.describe(), ...(ground.spot.at && { at: ground.spot.at }) }),
       onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
     });
-    // Nothing waits for it.
+    // The member starts without waiting for the metrics server.
     this.metricsOpen = options.metrics
       ? this.openMetrics({
           ...{ at: options.metrics, swarm, zone, id, log, version, ...figures },
@@ -236,7 +244,7 @@ class MemberProcess implements RunningMember, Inhabitant {
     this.patience = timers.setTimeout(() => this.begin(), LINK_PATIENCE_MS);
   }
 
-  /** What serves HTTP is loaded for those who ask for figures. */
+  /** Imports the HTTP server only for members that serve metrics. */
   private async openMetrics(options: MetricsOptions): Promise<void> {
     this.metrics = await (await import('../telemetry/metrics.ts')).openMetrics(options);
   }
@@ -269,7 +277,7 @@ class MemberProcess implements RunningMember, Inhabitant {
     }, leaveMs);
   }
 
-  /** The loop begins: the radio's link is up, or has had its time. */
+  /** Starts the loop, once the radio's link is up or its timeout has passed. */
   private begin(): void {
     if (this.begun) return;
     this.begun = true;
@@ -338,7 +346,7 @@ class MemberProcess implements RunningMember, Inhabitant {
   }
 
   private endOnCommand(end: CommandedEnd): void {
-    // A second time would not wait for the body.
+    // A second `stop` would not wait for the body to leave.
     if (this.told) return;
     this.told = end;
     this.stop(end.how === 'travel' ? `travels to zone ${end.zone}` : 'the swarm is shut down');
@@ -358,7 +366,7 @@ class MemberProcess implements RunningMember, Inhabitant {
     this.timers.clearTimeout(this.patience);
     this.driver.close();
     await this.metricsOpen;
-    // All of them may take their time.
+    // Close in parallel, because each may be slow.
     await Promise.all([
       this.metrics?.close(),
       this.telemetry.close(),
@@ -372,7 +380,7 @@ class MemberProcess implements RunningMember, Inhabitant {
   }
 }
 
-/** All that the member's code has at its start. */
+/** The complete initial state of this incarnation. */
 function lifeOf({ config, self, version }: MemberOptions, ground: MemberGround): Life {
   const { roster, timing, queue } = config;
   const charging = robotCharging(config, memberId(roster, self));

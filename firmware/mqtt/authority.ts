@@ -1,8 +1,9 @@
 /**
- * The certificate of the authority whose brokers are trusted, from its file.
+ * Reads the certificate of the CA that signs the broker's certificate.
  *
- * It is read at each connect: a member outlives its certificates, and whoever renews them copies a file. TLS
- * itself takes anything for a list of certificates and says later that it trusts nobody; so it is looked at here.
+ * The file is read at each connect, because a member outlives its certificates and renewal only
+ * copies a file. TLS accepts any bytes as a CA list and fails later with an unhelpful error, so the
+ * file is validated here.
  */
 
 import { X509Certificate } from 'node:crypto';
@@ -12,7 +13,7 @@ import { cleanText } from '../config/text/clean-text.ts';
 
 const MEND = 'copy the ca.crt of the broker there, or mend broker.caFile';
 
-/** Null without a file; what is wrong with it in plain words, where it cannot be used. */
+/** Returns the certificate, an error message, or null if no file is configured. */
 export function readAuthority(caFile: string | null): Buffer | string | null {
   if (caFile === null) return null;
   const where = shownPath(caFile);
@@ -24,7 +25,7 @@ export function readAuthority(caFile: string | null): Buffer | string | null {
     const what = code === 'ENOENT' ? 'is not there' : `cannot be read (${message})`;
     return `the certificate of the broker's authority, ${where}, ${what}; ${MEND}`;
   }
-  // A certificate may be data as well; what editors put around a text is no part of it.
+  // The certificate may be binary. If it is text, strip what editors add.
   const text = cleanText(bytes);
   const certificate = typeof text === 'string' ? Buffer.from(text) : bytes;
   try {

@@ -1,8 +1,8 @@
 /**
- * Who a member is to its broker: its user and password, and the authority whose certificates it trusts.
+ * Resolves a member's broker credentials: user, password and trusted CA.
  *
- * The swarm file is the same for all members, so that it says where these are, with %id in place of the
- * member's id; here one member's own are made of it, once, for all its connections.
+ * All members share one swarm file, which uses `%id` in place of the member's id. A member resolves
+ * its credentials once, for all its connections.
  */
 
 import { configError } from '../config/config-error.ts';
@@ -15,17 +15,17 @@ import { type BrokerCredentials, NO_CREDENTIALS } from './broker-url.ts';
 
 export { type BrokerCredentials, NO_CREDENTIALS };
 
-/** What %id stands for where nobody is a member; so they cannot be names of members either. */
+/** Replace `%id` for clients that are not members, so no member may have these ids. */
 export const MONITOR_USER = 'monitor';
 export const ADMINISTRATOR_USER = 'administrator';
 
-/** Over the swarm file and over the URL, for one process. */
+/** These variables override both the swarm file and the URL. */
 const USER_VARIABLE = 'ROOST_BROKER_USER';
 const PASSWORD_VARIABLE = 'ROOST_BROKER_PASSWORD';
 
 const MAX_PASSWORD_BYTES = 1024;
 
-/** Those of `id`. Throws ConfigError when the file of the password cannot be used. */
+/** Throws ConfigError if the password file of `id` cannot be used. */
 export function brokerCredentials(
   { broker }: Pick<SwarmConfig, 'broker'>,
   id: string,
@@ -43,7 +43,7 @@ export function brokerCredentials(
   return { user: ownUser ?? id, password, caFile };
 }
 
-/** As `brokerCredentials`; none for a member that has only a radio, and therefore no password either. */
+/** Like `brokerCredentials`, but a member that uses no broker needs no password file. */
 export function memberCredentials(
   config: Pick<SwarmConfig, 'broker' | 'radio' | 'telemetry'>,
   id: string,
@@ -55,7 +55,7 @@ export function memberCredentials(
   return usesBroker ? brokerCredentials(config, id, env) : NO_CREDENTIALS;
 }
 
-/** The one line of the file, without what editors put around it. */
+/** The single line of the file, without a byte order mark or line ending. */
 function readPassword(path: string): string {
   const where = shownPath(path);
   const bytes = readSecret(path, {

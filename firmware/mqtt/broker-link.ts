@@ -1,9 +1,9 @@
 /**
- * A link to a broker that comes back by itself, and that never keeps anything for later.
+ * A link to a broker that reconnects automatically and never queues messages.
  *
- * Each life of the connection gets a client of its own, so that nothing of an earlier one, a
- * queue, a timer, a half-open socket, can reach into the next. Lives are tried with a
- * growing, jittered wait between them, since a whole swarm loses its broker at once.
+ * Each connection gets a new client, so no queue, timer or half-open socket carries over to the
+ * next. Reconnects use exponential backoff with jitter, because a whole swarm loses its broker at
+ * the same moment.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -14,9 +14,9 @@ import { type BrokerCredentials, isSecure, NO_CREDENTIALS, parseBrokerUrl } from
 import { clientOpener, type OneLifeClient, type OpenClient } from './open-client.ts';
 import { publishPacket } from './publish-packet.ts';
 
-/** Times that tests and slow networks may want otherwise. */
+/** Overrides for tests and slow networks. */
 export interface LinkTiming {
-  /** A link that is dead is noticed after one and a half times this. */
+  /** A dead link is detected after 1.5 times this interval. */
   readonly keepaliveSeconds?: number;
   readonly connectTimeoutMs?: number;
   readonly firstRetryMs?: number;
@@ -26,43 +26,49 @@ export interface LinkTiming {
 export interface Will {
   readonly topic: string;
   readonly payload: string;
-  /** 0 without it. */
+  /** Defaults to 0. */
   readonly qos?: 0 | 1;
 }
 
 export interface BrokerLinkOptions {
   readonly url: string;
-  /** Whom it connects as, where the URL does not say it; without it, as nobody. */
+  /** Overrides the user and password in the URL. Without either, the client is anonymous. */
   readonly credentials?: BrokerCredentials | undefined;
-  /** Beginning of the client id; a random end makes it unique. */
+  /** The prefix of the client id. A random suffix makes the id unique. */
   readonly clientName: string;
   /**
-   * Only one client has this name, which is its whole id: the broker ends an older connection of it at once, and tells
-   * the will of that before it hears the new one. Otherwise such a will comes up to 15 s after the new connection.
+   * Use `clientName` as the whole id. The broker then closes an older connection immediately, and
+   * publishes its will before any message of the new one. Otherwise that will can arrive up to 15 s
+   * after the new connection.
    */
   readonly isOnly?: boolean;
   readonly topics: readonly string[];
-  /** Retained, when the broker loses this client. A function makes a new one for each connection. */
+  /**
+   * Published as retained when the broker loses this client. A function is called for each
+   * connection.
+   */
   readonly will?: Will | (() => Will);
-  /** While more waits in the socket, messages are lost. */
+  /** Messages are dropped while more than this waits in the socket. */
   readonly backlogBytes: number;
   readonly timing?: LinkTiming;
-  /** The broker has taken the subscriptions. */
+  /** Called when the broker has acknowledged the subscriptions. */
   onUp(): void;
-  /** With the reason in plain words; before the first onUp too, and not twice for one reason. */
+  /** May be called before the first `onUp`. The same reason is not reported twice in a row. */
   onDown(reason: string): void;
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
 }
 
 export interface BrokerLink {
-  /** Sends now, or never: false when the message is lost. */
+  /** Sends now or never. Returns false if the message is dropped. */
   publish(topic: Uint8Array, payload: Uint8Array, retain: boolean): boolean;
   /**
-   * As publish, retained, with QoS 1: the broker acknowledges it, and close() waits for that. For what is said
-   * at each connection anew: nothing is sent again over the next one.
+   * Like `publish`, but retained and with QoS 1; `close` waits for the acknowledgement. Nothing is
+   * resent after a reconnect, so use it for messages that are published on every connection.
    */
   assure(topic: string, payload: string): boolean;
-  /** Takes leave of the broker, so that it does not send the will; half a second at most. */
+  /**
+   * Disconnects cleanly, so that the broker does not publish the will. Takes at most half a second.
+   */
   close(): Promise<void>;
 }
 
@@ -72,7 +78,7 @@ const KEEPALIVE_SECONDS = 10;
 const CONNECT_TIMEOUT_MS = 5000;
 const FIRST_RETRY_MS = 100;
 const LONGEST_RETRY_MS = 5000;
-/** A link that lived this long is worth a quick retry. */
+/** A connection that lasted this long resets the backoff. */
 const SETTLED_MS = 5000;
 const LEAVE_MS = 500;
 const MANY_CUT_SHORT = 3;
@@ -82,7 +88,7 @@ interface Life extends OneLifeClient {
   over: boolean;
 }
 
-/** Never throws: a URL that cannot be used is told through onDown. */
+/** Never throws: an invalid URL is reported through `onDown`. */
 export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
   const { timing = {}, topics, will, backlogBytes, credentials = NO_CREDENTIALS } = options;
   const { clientName } = options;
@@ -95,7 +101,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
   let retryTimer: NodeJS.Timeout | null = null;
   let closed = false;
   let lastReason: string | null = null;
-  /** Connections in a row that the broker has ended as soon as they stood. */
+  /** Consecutive connections that the broker closed right after accepting them. */
   let cutShort = 0;
 
   const down = (reason: string) => {
@@ -115,7 +121,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
     const ca = readAuthority(isSecure(at) ? credentials.caFile : null);
     if (typeof ca === 'string') {
       retry(open);
-      // Whoever opens the link has to have it before it is told anything.
+      // The caller must receive the link before its first callback.
       return queueMicrotask(() => down(ca));
     }
     const clientOptions: IClientOptions = {
@@ -145,7 +151,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
         cutShort = isSettled || error !== undefined ? 0 : cutShort + 1;
       }
       if (cutShort >= MANY_CUT_SHORT && error === undefined) error = sameIdentity(at.shown);
-      // First of all the next try: whoever is told may close the link.
+      // Schedule the retry first, because the callback may close the link.
       retry(open);
       down(
         typeof error === 'string' ? error : describeBrokerTrouble(at, error, credentials.caFile),
@@ -159,7 +165,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
 
     client.on('error', end);
     client.on('close', () => end(undefined));
-    client.stream.on('error', end); // the client keeps some of these to itself
+    client.stream.on('error', end); // The client swallows some stream errors.
     client.onKeepaliveTimeout = () => end(`the broker at ${at.shown} has gone silent`);
     client.on('message', (topic, payload, packet) => {
       if (!mine.over) options.onMessage(topic, plain(payload), packet.retain);
@@ -182,7 +188,10 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
     else void opener.then((open) => closed || live(open));
   }
 
-  /** The client, if it can send now. From the CONNACK on: a message before the SUBACK can be answered. */
+  /**
+   * The client, if it can send now. True from the CONNACK on, so a message before the SUBACK can be
+   * answered.
+   */
   const ready = () => {
     if (life === null || !life.client.connected || closed) return null;
     const { client } = life;
@@ -198,7 +207,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
     },
     assure(topic, payload) {
       const client = ready();
-      // Its end without an acknowledgement is the end of the connection, which is told otherwise.
+      // A missing acknowledgement means that the connection ended, which `onDown` reports.
       client?.publish(topic, payload, { qos: 1, retain: true }, () => {});
       return client !== null;
     },

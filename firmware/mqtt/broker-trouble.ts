@@ -1,4 +1,4 @@
-/** Why a broker cannot be reached, in words that say what to mend. */
+/** Turns MQTT, socket and TLS errors into messages that include a fix. */
 
 import { shownPath } from '../config/shown-path.ts';
 import type { BrokerAddress } from './broker-url.ts';
@@ -18,7 +18,7 @@ const NOT_TRUSTED = [
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
   'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
-  // From another authority of the same name.
+  // Signed by a different CA with the same name.
   'CERT_SIGNATURE_FAILURE',
 ];
 const NOT_TLS = 'does not speak TLS there; use mqtt: or ws:, or the port for TLS';
@@ -42,8 +42,8 @@ const CODES: Readonly<Record<string, (at: BrokerAddress) => string>> = {
 };
 
 /**
- * `error` is what the MQTT client or its stream gave; undefined when the stream just ended. `caFile`: path of
- * the authority that was trusted, or null.
+ * `error` comes from the MQTT client or its stream, and is undefined if the stream just ended.
+ * `caFile` is the path of the trusted CA certificate, or null.
  */
 export function describeBrokerTrouble(
   at: BrokerAddress,

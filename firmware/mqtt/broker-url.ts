@@ -1,4 +1,4 @@
-/** The address of a broker: what may stand in a URL, and how it is shown without its password. */
+/** The address and credentials of a broker: parses its URL, and formats it without the password. */
 
 import { domainToASCII } from 'node:url';
 
@@ -6,7 +6,7 @@ export interface BrokerAddress {
   readonly scheme: 'mqtt' | 'mqtts' | 'ws' | 'wss';
   readonly host: string;
   readonly port: number;
-  /** Of a WebSocket, with the query; '/' otherwise. */
+  /** The path and query of a WebSocket; '/' otherwise. */
   readonly path: string;
   readonly userName: string | null;
   readonly password: string | null;
@@ -15,14 +15,14 @@ export interface BrokerAddress {
 }
 
 export interface BrokerCredentials {
-  /** Null: those of the URL, or none. */
+  /** Null means the user and password in the URL, or none. */
   readonly user: string | null;
   readonly password: string | null;
-  /** Path of the certificate of the authority to trust, read at each connect; null: those of the system. */
+  /** The path of the CA certificate, which is read at each connect. Null means the system's CAs. */
   readonly caFile: string | null;
 }
 
-/** For a broker that lets everybody in. */
+/** For a broker that allows anonymous clients. */
 export const NO_CREDENTIALS: BrokerCredentials = { user: null, password: null, caFile: null };
 
 const DEFAULT_PORTS = { mqtt: 1883, mqtts: 8883, ws: 80, wss: 443 } as const;
@@ -31,7 +31,7 @@ function isScheme(text: string): text is BrokerAddress['scheme'] {
   return Object.hasOwn(DEFAULT_PORTS, text);
 }
 
-/** The address, or what is wrong with the URL in plain words, never with its password. */
+/** Returns the address, or an error message that never contains the password. */
 export function parseBrokerUrl(url: string): BrokerAddress | string {
   const form = 'mqtt://HOST:1883, with mqtts:, ws: or wss: for the other ways';
   if (hasRawPassword(url))
@@ -66,14 +66,14 @@ export function parseBrokerUrl(url: string): BrokerAddress | string {
   }
 }
 
-/** The network card in an address as [fe80::1%wlan0], which no URL may have, and the URL without it. */
+/** Splits off the IPv6 zone in an address such as [fe80::1%wlan0], which the URL parser rejects. */
 function withoutNetwork(url: string): readonly [url: string, network: string] {
   const [all, before = '', network = ''] =
     /^([^[/?#]*\/\/[^[/?#]*\[[\da-f:.]+)%(?:25)?([\w.-]+)(?=\])/i.exec(url) ?? [];
   return all === undefined ? [url, ''] : [before + url.slice(all.length), `%${network}`];
 }
 
-/** URLs of other schemes than the web's have letters as %C3%BC, which no resolver knows. */
+/** For non-web schemes, the URL parser percent-encodes letters (%C3%BC), which resolvers reject. */
 function resolvable(hostname: string): string {
   if (!/%[89A-F]/i.test(hostname)) return hostname;
   try {
@@ -84,8 +84,8 @@ function resolvable(hostname: string): string {
 }
 
 /**
- * As mqtt://me:2024#hut@hub, which a URL parser reads as the host `me` at port 2024. Where what comes
- * first can be a broker's address, the URL has worked and is accepted.
+ * Detects a URL such as mqtt://me:2024#hut@hub, which parses as the host `me` at port 2024. If the
+ * first part is a plausible broker address, the URL worked in a release and is accepted.
  */
 function hasRawPassword(url: string): boolean {
   if (!mayHaveRawPassword(url)) return false;
@@ -107,7 +107,7 @@ export function mayHaveRawPassword(url: string): boolean {
   return !scheme.startsWith('ws') || (authority.includes(':') && !authority.includes('@'));
 }
 
-/** Whether what is sent there is encrypted, and the broker shows a certificate. */
+/** Whether the connection uses TLS. */
 export function isSecure({ scheme }: BrokerAddress): boolean {
   return scheme === 'mqtts' || scheme === 'wss';
 }

@@ -1,6 +1,6 @@
 /**
- * The class of MQTT clients by its own path: the front of its package loads HTTP, WebSockets and SOCKS with it, which
- * cost a member on a small board 5 MB and a third of its start.
+ * Imports the MQTT client class directly. The package's entry point also loads HTTP, WebSockets and
+ * SOCKS, which cost a member on a small board 5 MB and a third of its start-up time.
  */
 
 import type { MqttClient } from 'mqtt';
@@ -9,9 +9,9 @@ import { writeToStream } from 'mqtt-packet';
 
 type ClientClass = new (...of: ConstructorParameters<typeof MqttClient>) => MqttClient;
 
-// Else the first packet makes one Buffer for each of 65,536 numbers, to keep: 7 MB.
+// Otherwise the first packet allocates and keeps 65,536 Buffers: 7 MB.
 writeToStream.cacheNumbers = false;
 
-/** What the default of a CommonJS package is, Node.js and bundlers see one way, and the test runner another. */
+/** Node.js and bundlers resolve a CommonJS default export differently from the test runner. */
 export const Client: ClientClass =
   typeof clientModule === 'function' ? clientModule : clientModule.default;

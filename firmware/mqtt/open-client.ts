@@ -1,12 +1,11 @@
 /**
- * One MQTT client for one life of a connection: over TCP, TLS or a WebSocket.
+ * Creates the MQTT client for one connection, over TCP, TLS or a WebSocket.
  *
- * The TCP socket is made here and not by the client, for two settings that the client lacks:
- * no delay, without which small frames wait for the acknowledgement of earlier ones, and a
- * reset at the end of a dead connection, without which the system would go on to deliver what
- * was sent into it when the network comes back.
+ * The TCP socket is created here, for two settings that the client lacks. Without no-delay, small
+ * frames wait for the acknowledgement of earlier ones. Without a reset of a dead connection, the
+ * system would deliver its stale data when the network returns.
  *
- * What only TLS or a WebSocket needs is loaded where a URL asks for it.
+ * TLS and WebSocket code is loaded only if the URL needs it.
  */
 
 import { type LookupAddress, type LookupOptions, lookup } from 'node:dns';
@@ -17,20 +16,20 @@ import { Client } from './client-class.ts';
 
 export interface OneLifeClient {
   readonly client: MqttClient;
-  /** Ends it at once; what the system still holds of it is not delivered. */
+  /** Closes immediately, and discards unsent data. */
   reset(): void;
 }
 
-/** How a client shows itself to a broker, and whom it trusts. */
+/** The client's credentials, and the CA that it trusts. */
 export interface ClientAccess extends Pick<BrokerCredentials, 'user' | 'password'> {
-  /** The only authority to trust (authority.ts); null: those that the system trusts. */
+  /** The only CA to trust (authority.ts). Null means the system's CAs. */
   readonly ca: Buffer | null;
 }
 
-/** `options` are those of MQTT; those that concern a second life are set here. */
+/** Options that concern reconnecting are overridden. */
 export type OpenClient = (options: IClientOptions, access: ClientAccess) => OneLifeClient;
 
-/** Makes the client for a whole address, around sockets that are made by `openSocket`. */
+/** Creates the client for one URL scheme, on sockets from `openSocket`. */
 type Way = (
   at: BrokerAddress,
   options: IClientOptions,
@@ -38,7 +37,7 @@ type Way = (
   openSocket: () => Socket,
 ) => MqttClient;
 
-/** What opens clients to this address; a promise while something has to be loaded for that. */
+/** Returns a promise only if code has to be loaded for the address's scheme. */
 export function clientOpener(at: BrokerAddress): OpenClient | Promise<OpenClient> {
   if (at.scheme === 'mqtt') return openerBy(overTcp, at);
   return (at.scheme === 'mqtts' ? overTls() : overWebSocket(at.scheme)).then((way) =>
@@ -55,7 +54,7 @@ function openerBy(way: Way, at: BrokerAddress): OpenClient {
         host === 'localhost' ? { host, port, lookup: lookupHere } : { host, port },
       );
       socket.setNoDelay(true);
-      socket.on('error', () => {}); // the stream above it tells
+      socket.on('error', () => {}); // The stream on top of the socket reports the error.
       return socket;
     };
     const client = way(at, withAccess(options, at, access), access.ca, openSocket);
@@ -70,8 +69,8 @@ function openerBy(way: Way, at: BrokerAddress): OpenClient {
 }
 
 /**
- * The system leaves out addresses of a family of which no network card has one, as long as it is asked as Node asks. A card
- * that waits for its IPv4 address would hide a broker on this machine.
+ * With Node's default hints, the system omits an address family that no network interface has. An
+ * interface that still waits for its IPv4 address would then hide a broker on this machine.
  */
 function lookupHere(
   name: string,

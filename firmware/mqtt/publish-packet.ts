@@ -1,9 +1,8 @@
 /**
- * PUBLISH with QoS 0, as bytes (MQTT 3.1.1, section 3.3).
+ * Encodes a PUBLISH packet with QoS 0 (MQTT 3.1.1, section 3.3).
  *
- * Written to the stream in one piece and at once. The client's own publish() takes a tenth
- * longer for a round trip, and has places in which a message can wait for a better time,
- * where a frame has to be lost instead.
+ * The packet is written to the stream immediately, in one piece. The client's own `publish` adds a
+ * tenth to a round trip, and can queue a message, whereas a late frame must be dropped.
  */
 
 const PUBLISH = 0x30;

@@ -1,9 +1,9 @@
 /**
- * An MQTT topic as a radio: everybody who listens hears every frame, once, or not at all.
+ * An MQTT topic as a radio: each subscriber receives each frame at most once.
  *
- * QoS 0, never retained, nothing kept for later (docs: MQTT as a radio). An MQTT client
- * that means well delivers a frame minutes late, as soon as the broker is back; a radio
- * never does. Members hear their own frames too; MQTT 3.1.1 knows no way around it.
+ * Frames use QoS 0, and are never retained or queued (docs: MQTT as a radio). An ordinary MQTT
+ * client would deliver a frame minutes late when the broker returns, which a radio never does.
+ * Members also receive their own frames, which MQTT 3.1.1 cannot prevent.
  */
 
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
@@ -12,29 +12,29 @@ import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 
 /** No frame on any radio is longer (docs: byte streams). */
 export const MQTT_MTU_BYTES = 260;
-/** Some dozens of frames: what waits longer in the socket is late anyway. */
+/** A few dozen frames. Anything queued behind them would arrive too late. */
 const BACKLOG_BYTES = 2048;
-/** Shorter than for telemetry: a dead link costs the swarm its robot. */
+/** Shorter than for telemetry, because a dead link cuts a robot off from its swarm. */
 const KEEPALIVE_SECONDS = 5;
 
 export interface MqttRadioOptions {
-  /** mqtt:, mqtts:, ws: or wss:, with a user and a password if the broker wants them. */
+  /** mqtt:, mqtts:, ws: or wss:, optionally with a user and a password. */
   readonly url: string;
-  /** In place of the user and the password in the URL. */
+  /** Overrides the user and password in the URL. */
   readonly credentials?: BrokerCredentials | undefined;
   /** roost/<swarm>/radio/<zone> */
   readonly topic: string;
   readonly listener: RadioListener;
   readonly openLink?: OpenLink | undefined;
   readonly connect?: LinkTiming & {
-    /** Beginning of the client id, for the broker's log. */
+    /** The prefix of the client id, for the broker's log. */
     readonly clientName?: string;
   };
 }
 
 /**
- * Connects, and connects again for as long as it is open; never throws. The listener's
- * onLink(false) before the first onLink(true) says why there is no connection yet.
+ * Connects, and reconnects until closed. Never throws: an `onLink(false)` before the first
+ * `onLink(true)` gives the reason why there is no connection yet.
  */
 export function openMqttRadio(options: MqttRadioOptions): Radio {
   const { url, credentials, topic, listener, connect = {}, openLink = openBrokerLink } = options;

@@ -1,6 +1,6 @@
 /**
- * What folds the topics of a swarm into a view, with what it has to know from the swarm file: who is expected, and from
- * when on something is wrong.
+ * Creates the fold that turns a swarm's topics into a view. The swarm file supplies the expected
+ * members and the alarm thresholds.
  */
 
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -15,14 +15,14 @@ import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
 import { type ExpectedMember, type FoldOptions, SwarmFold } from '../view/fold.ts';
 
-/** Three states in a row are missing, and a little more: they come every 30 s (contract of the state topic). */
+/** Members publish their state every 30 s. This allows three missing states and a margin. */
 const SILENT_AFTER_MS = 105_000;
-/** Elections take some slots, and are tried again; states tell of them a little later. */
+/** An election takes several slots and may be retried, and states report it a little later. */
 const LEADER_GRACE_MS = 10_000;
 const LEADER_GRACE_BEATS = 4;
 const PPM = 1e6;
 
-/** `zones`: all that there are in the swarm. Members of the swarm file always find room in it. */
+/** `zones` are all zones of the swarm. The members in the swarm file are always tracked. */
 export function newFold(zones: readonly SwarmConfig[]): { ingest: Ingest; fold: SteadyFold } {
   const options = foldOptions(zones, Date.now());
   const expected = options.expected.map(({ id }) => id);
@@ -31,7 +31,10 @@ export function newFold(zones: readonly SwarmConfig[]): { ingest: Ingest; fold: 
   return { ingest, fold: new SteadyFold(new SwarmFold(options), () => clock.nowMs()) };
 }
 
-/** `startedAtMs`: milliseconds since 1970. Of a bound that differs between zones, the widest holds. */
+/**
+ * `startedAtMs` is in milliseconds since 1970. If a bound differs between zones, the widest
+ * applies.
+ */
 function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOptions {
   const most = (of: (zone: SwarmConfig) => number): number => Math.max(...zones.map(of));
   return {
@@ -39,7 +42,8 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
     version,
     startedAtMs,
     expected: zones.flatMap(({ roster, zone, places }) => [
-      // Visitors show themselves where they are, and elsewhere nobody misses them; nor those that are to come later.
+      // Visitors appear wherever they are. Neither they nor robots yet to be added count as
+      // missing.
       ...allRobots(roster)
         .filter(({ visitor, out }) => !visitor && !out)
         .map(({ id }): ExpectedMember => ({ kind: 'robots', id, zone })),
@@ -50,8 +54,8 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
     ]),
     criticalBelow: most(({ charging }) => charging.criticalBelow),
     silentAfterMs: most(silentAfterMs),
-    // A token that is longer on its way than any recovery takes is one that nobody recovers (L3).
-    // The docked lease is left out: while one runs, the pad shows an occupant or is starting.
+    // A token that is in transit for longer than any recovery takes is not being recovered (L3).
+    // The docked lease is excluded: while one runs, the pad shows an occupant or is starting.
     tokenBoundMs: most(({ timing, roster }) =>
       resumesWithinMs({ ...timing, dockedLeaseMs: timing.leaseMs }, roster.robots.length),
     ),

@@ -1,4 +1,7 @@
-/** A hub with all that it needs of this machine: a broker, a file, a clock; for `roost monitor` and for the demo. */
+/**
+ * Opens a hub with this machine's broker link, history file and clock, for `roost monitor` and the
+ * demo.
+ */
 
 import { randomUUID } from 'node:crypto';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
@@ -29,7 +32,7 @@ export interface OpenHubOptions {
   readonly zones: readonly SwarmConfig[];
   readonly host: string;
   readonly port: number;
-  /** Names by which the hub is reached, besides localhost and addresses. */
+  /** Host names at which the hub is reached, besides localhost and IP addresses. */
   readonly names: readonly string[];
   /** Path of the history, `:memory:`, or null for none. */
   readonly history: string | null;
@@ -46,23 +49,22 @@ export interface OpenedHub {
   readonly web: Web;
   /** `http://127.0.0.1:8080/` */
   readonly url: string;
-  /** Milliseconds since the hub last came round. */
+  /** Milliseconds since the hub last ran a periodic task. */
   idleMs(): number;
   close(): Promise<void>;
 }
 
-/** Messages wait for the broker up to this; the state of a large swarm has a quarter of it. */
+/** The limit for unsent messages. The state of a large swarm is a quarter of this. */
 const BACKLOG_BYTES = 1024 * 1024;
 const REPLY_WITHIN_MS = 5000;
-/** Over a slow radio a command and its answer take many turns. */
+/** Over a slow radio, a command and its reply take many turns. */
 const SERIAL_REPLY_WITHIN_MS = 30_000;
 
-/** Where the history is unless somebody says otherwise. */
 export function defaultHistory({ state }: SwarmConfig): string {
   return join(state, 'monitor-history.sqlite');
 }
 
-/** Throws Trouble. The broker need not be there: it is tried until it is. */
+/** Throws UserError. An unreachable broker is retried indefinitely. */
 export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const { zones, log, host, port } = options;
   for (const warning of options.tokens?.warnings ?? []) log.warn(warning);
@@ -121,7 +123,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   };
 }
 
-/** Of each zone whose frames can be heard. Says once why others cannot. */
+/** A decoder for each zone whose frames can be received. Logs once why the others cannot. */
 function earsOf({ zones, log }: OpenHubOptions): RadioEar[] {
   const deaf = new Map<string, string[]>();
   const ears = zones.flatMap((config) => {
@@ -153,17 +155,19 @@ function openHistory({ history: path, keepMs, maxBytes, log }: OpenHubOptions): 
   }
 }
 
-/** It says who was where and when, and may be the first file in the folder of members' state. */
+/**
+ * The history reveals where each robot was and when, and may be the first file in the state folder.
+ */
 function keepPrivate(path: string): void {
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     closeSync(openSync(path, 'a', 0o600));
   } catch {
-    // Whoever opens it next says why, and knows what to do on a full disk.
+    // Opening the history reports the error, and handles a full disk.
   }
 }
 
-/** `onRound` hears each time that the hub has done something of what it does again and again. */
+/** `onRound` is called after each periodic task of the hub. */
 function hubPorts(config: SwarmConfig, url: string, onRound: () => void): HubPorts {
   const credentials = brokerCredentials(config, MONITOR_USER);
   return {
@@ -204,7 +208,7 @@ function listenTrouble(error: unknown, host: string, port: number): string {
   return `${where} cannot be listened at: ${message}`;
 }
 
-/** As it stands in a URL; of all addresses, one that a browser here can use. */
+/** The host as written in a URL. A wildcard address becomes one that a local browser can use. */
 function shownHost(host: string): string {
   if (host === '0.0.0.0') return '127.0.0.1';
   if (host === '::') return '[::1]';

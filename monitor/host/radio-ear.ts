@@ -1,4 +1,7 @@
-/** Frames of the radio topic, opened with the key of the swarm, for the hub: who said what to whom about which pad. */
+/**
+ * Decodes the frames on the radio topic with the swarm key, for the hub: sender, kind, receiver and
+ * pad.
+ */
 
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { loadKeyFile } from '../../firmware/member/start-keys.ts';
@@ -9,10 +12,10 @@ import { ADMINISTRATOR } from '../../src/wire/aside.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import type { RadioEar } from '../hub/ports.ts';
 
-/** After a frame under a key that is not known, at the earliest. */
+/** The minimum time between two reloads of the key file. */
 const LOOK_AGAIN_MS = 10_000;
 
-/** The ear, or why there is none, in plain words. */
+/** Returns the decoder, or the reason why there is none. */
 export function radioEar(config: SwarmConfig, wallMs: () => number): RadioEar | string {
   const { radio, telemetry, swarm, zone, roster } = config;
   if (radio.mqtt === undefined) return 'the radio is no topic of a broker';
@@ -21,7 +24,7 @@ export function radioEar(config: SwarmConfig, wallMs: () => number): RadioEar | 
   if (typeof ring === 'string') return ring;
   const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
   let lookedAtMs = wallMs();
-  /** Where `roost rotate` runs on this machine, the file has the new key by now. */
+  /** If `roost rotate` ran on this machine, the key file already has the new key. */
   const adoptNewKey = (): void => {
     if (Math.abs(wallMs() - lookedAtMs) < LOOK_AGAIN_MS) return;
     lookedAtMs = wallMs();

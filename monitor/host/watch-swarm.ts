@@ -1,4 +1,4 @@
-/** A swarm as its topics show it, for commands that look at it themselves: no hub is needed. */
+/** Builds the view of a swarm from its topics, for commands that run without a hub. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -10,30 +10,31 @@ import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
 
-/** What else the command wants to hear. */
+/** Additional subscriptions of the command. */
 export interface Besides {
   readonly topics?: readonly string[];
-  /** Returns whether the message was meant for it. */
+  /** Returns whether the command consumed the message. */
   take?(topic: string, payload: Uint8Array): boolean;
-  /** Of a member, when the view knows of it. */
+  /** Receives a member's event after the view has been updated. */
   onEvent?(event: TraceRecord): void;
 }
 
 export interface SwarmWatch {
   readonly link: BrokerLink;
-  /** What is known now. */
   view(): SwarmView;
-  /** Resolves when all that the broker had kept is here. Rejects with Trouble without a broker. */
+  /**
+   * Resolves when all retained messages have arrived. Rejects with UserError if there is no broker.
+   */
   ready(): Promise<void>;
 }
 
-/** Little is sent. */
+/** Commands send very little. */
 const BACKLOG_BYTES = 64 * 1024;
-/** What the broker has kept comes at once; it is all there when nothing came for so long. */
+/** Retained messages arrive in a burst, which is complete after this much silence. */
 const QUIET_MS = 400;
 const LONGEST_WAIT_MS = 5000;
 
-/** `command` names the client at the broker. Throws Trouble where members tell nothing. */
+/** `command` becomes part of the client id. Throws UserError if the swarm has no telemetry. */
 export function watchSwarm(
   zones: readonly SwarmConfig[],
   command: string,

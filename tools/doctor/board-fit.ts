@@ -1,4 +1,4 @@
-/** What a person should know of the boards of a swarm although they can be used: `roost check` tells it. */
+/** Warnings about boards that are valid but risky, for `roost check`. */
 
 import { bodyOf } from '../../firmware/body/bodies.ts';
 import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -36,7 +36,7 @@ function about(
   return found.length === 0 ? [] : [words(namesOf(found))];
 }
 
-/** No error: every member reads the same file, and most have a computer of their own. */
+/** Not an error: all members read the same file, and most run on separate computers. */
 function samePort(port: string, names: string): string {
   return (
     `${names} have the same port ${port}: right when each runs on a computer of its own; on one computer ` +

@@ -1,4 +1,4 @@
-/** What the doctor says of a broker: whether it takes this swarm's messages, and how fast. */
+/** The doctor's test of a broker: whether it delivers this swarm's messages, and how fast. */
 
 import { randomBytes } from 'node:crypto';
 import { readAuthority } from '../../firmware/mqtt/authority.ts';
@@ -11,15 +11,15 @@ import { failed, ok, type Row, warn } from './row.ts';
 
 const TIMEOUT_MS = 3000;
 const ROUND_TRIPS = 9;
-/** By then a broker has ended the connection that the second one replaces. */
+/** By then a broker has closed a connection that a second one replaces. */
 const SECOND_MS = 100;
 
 type Trips = { readonly medianMs: number } | { readonly trouble: string; readonly mend: string };
 
-/** Who asks the broker: one of the swarm's members, its monitor, or nobody in particular. */
+/** The identity with which to log in: a member, the monitor, or a shared or anonymous user. */
 export interface Asking {
   readonly swarm: string;
-  /** Null where members have no users of their own. */
+  /** Null if members have no separate users. */
   readonly id: string | null;
   readonly credentials: BrokerCredentials;
 }
@@ -46,13 +46,13 @@ export async function brokerRow(
   return ok(use, detail);
 }
 
-/** What it means when nothing comes any more, and the mend. */
+/** The error and the fix to report if the test times out at this stage. */
 interface Stage {
   readonly trouble: string;
   readonly mend: string;
 }
 
-/** Connects, listens to a topic of its own, and sends itself a few messages. */
+/** Connects, subscribes to a private topic, and sends itself a few messages. */
 async function measure(
   address: BrokerAddress,
   { swarm, id, credentials }: Asking,
@@ -61,11 +61,11 @@ async function measure(
   const nonce = randomBytes(4).toString('hex');
   const options = {
     clientId: `roost-doctor-${nonce}`,
-    connectTimeout: 2 * TIMEOUT_MS, // the time-out below is the first to end it
+    connectTimeout: 2 * TIMEOUT_MS, // The timeout below fires first.
   };
   const open = await clientOpener(address);
   const life = open(options, { ...credentials, ca });
-  // Below the name of the user, so that access rights can give each the own.
+  // The topic contains the user's id, so that the access list can give each user its own.
   const topic = ['roost', swarm, 'doctor', ...(id === null ? [] : [id]), nonce].join('/');
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
@@ -94,7 +94,10 @@ async function measure(
   return trips;
 }
 
-/** A member has several connections: radio, telemetry, a feed. */
+/**
+ * Whether a second connection closes the first. A member needs several: radio, telemetry and a
+ * feed.
+ */
 function endsFirst(first: OneLifeClient, second: OneLifeClient): Promise<boolean> {
   return new Promise((resolve) => {
     first.client.once('close', () => resolve(true));
@@ -127,7 +130,7 @@ function converse(
       client.subscribe(topic, { qos: 0 }, (error) => {
         if (error) resolve({ trouble: `${address.shown} refuses to be listened to`, mend: rights });
         else {
-          // Mosquitto says nothing of a right that is missing.
+          // Mosquitto silently drops messages that a user may not publish or read.
           noteStage({ trouble: 'takes messages, but does not pass them on', mend: rights });
           tripsOf(client, topic, resolve);
         }
@@ -161,7 +164,7 @@ function troubleOf(address: BrokerAddress, error: unknown, caFile: string | null
   return { trouble, mend };
 }
 
-/** Such words hold the mend behind the first semicolon, where they have one. */
+/** Splits a message at its first semicolon into the error and the fix. */
 function halves(text: string): [trouble: string, mend: string] {
   const [trouble, ...mend] = text.split('; ');
   const fallback = 'look at the log of the broker, and at the address';

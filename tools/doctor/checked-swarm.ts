@@ -1,4 +1,4 @@
-/** A swarm file that is fit for use, with the keys of this machine, and what one should know of it all the same. */
+/** Loads a swarm file, checks the keys on this machine, and collects all warnings. */
 
 import { ADMINISTRATOR_ID } from '../../firmware/config/key.ts';
 import { loadZones } from '../../firmware/config/load.ts';
@@ -10,7 +10,7 @@ import { memberIds } from '../../src/protocol/index.ts';
 import { checkKeys } from '../keys/check-keys.ts';
 import { boardWarnings } from './board-fit.ts';
 
-/** All its zones. Throws ConfigError with all that is wrong. */
+/** Returns all zones. Throws a ConfigError that lists all problems. */
 export function checkedZones(file: string, set: readonly string[]): readonly SwarmConfig[] {
   const zones = loadZones(file, { set });
   for (const zone of zones) checkKeys(zone);
@@ -28,7 +28,10 @@ export function warningsOf(config: SwarmConfig): string[] {
   ];
 }
 
-/** What robots that draw their places rest on where no pad remembers them (docs/run/identical-robots.md). */
+/**
+ * Without a pad controller that remembers slots, the robot count must not be exceeded
+ * (docs/run/identical-robots.md).
+ */
 function placesWarnings({ roster, anonymous }: SwarmConfig): string[] {
   if (!anonymous || roster.pads.some(({ guard }) => guard === 'controller')) return [];
   return [

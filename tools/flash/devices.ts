@@ -1,14 +1,17 @@
-/** Serial ports and pins that a member needs: told before it is switched to, for they may be plugged in later. */
+/**
+ * Checks a board for the serial ports and pins that its member needs. These are only warnings,
+ * because a device may be plugged in later.
+ */
 
 import type { BoardShell } from './board-shell.ts';
 
-/** Whose the files of devices are, so that the member's user may use them. */
+/** The group that gives the member's user access to each kind of device. */
 const GROUPS: readonly (readonly [device: RegExp, group: string])[] = [
   [/^\/dev\/gpiochip/, 'gpio'],
   [/^\/dev\/tty/, 'dialout'],
 ];
 
-/** `groups`: those that the board has. */
+/** `groups` are the groups that exist on the board. */
 export async function warnOfDevices(
   { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
   devices: readonly string[],

@@ -1,9 +1,9 @@
 /**
- * The configuration of one member as its board gets it: the swarm file, what that names, the member's own key and
- * password, and `member.env`, by which the units know whom to run.
+ * Assembles one member's configuration for its board: the swarm file, the files that it names, the
+ * member's key and password, and `member.env`, which tells the systemd units which member to run.
  *
- * A thief who opens the board shall find what that member needs and nothing else, so of keys and passwords only its own
- * are sent along.
+ * A stolen board must reveal as little as possible, so it receives no other member's key or
+ * password.
  */
 
 import { createHash } from 'node:crypto';
@@ -29,24 +29,26 @@ const SWARM_FILE = 'swarm.yaml';
 export interface Etc {
   readonly id: string;
   readonly role: 'robot' | 'pad';
-  /** By path; `member.env` among them. */
+  /** Sorted by path, followed by `member.env`. */
   readonly files: readonly EtcFile[];
-  /** What the owner should know. */
   readonly warnings: readonly string[];
-  /** What the swarm file says otherwise on the board than here, each in words. */
+  /** One message for each setting that differs in the board's copy of the swarm file. */
   readonly moved: readonly string[];
-  /** Twelve hexadecimal digits of what is in the files: says whether a board has this very configuration. */
+  /**
+   * A hash of the files, as twelve hex digits. Shows whether a board has exactly this
+   * configuration.
+   */
   readonly digest: string;
-  /** Files of devices that the member needs on its board: serial ports, the pins. */
+  /** The device files that the member needs on its board: serial ports and pins. */
   readonly devices: readonly string[];
 }
 
 export interface EtcRequest extends NamedFilesRequest {
-  /** Further lines of member.env, by their names: what somebody has set on that board by hand. */
+  /** Additional variables for member.env, which an operator set on that board by hand. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Throws ConfigError with all that keeps the member from being configured. */
+/** Throws a ConfigError that lists all problems. */
 export function etcFilesOf(request: EtcRequest): Etc {
   const { id, set, env = process.env } = request;
   const config = loadSwarm(request.config, { set, env, member: id });
@@ -82,7 +84,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   };
 }
 
-/** Robots that are all alike are flashed alike, as `robot`: which place a board will have is not known. */
+/** Identical robots are all flashed as `robot`, because their slots are not known yet. */
 function memberToFlash(config: SwarmConfig, id: string): MemberIndex {
   const { anonymous, roster, file } = config;
   if (anonymous && id === ALIKE_ID) return 0;
@@ -105,11 +107,11 @@ function needController({ roster, file }: SwarmConfig, id: string): void {
 interface Stay {
   readonly config: SwarmConfig;
   readonly named: Named;
-  /** About its key there, or null. */
+  /** A warning about the member's key in this zone, or null. */
   readonly warning: string | null;
 }
 
-/** One for nearly all members; a robot that travels has several, beginning with that where it starts. */
+/** Most members have one zone. A visitor has several, beginning with the one in which it starts. */
 function staysOf(request: EtcRequest, start: SwarmConfig): Stay[] {
   const { config: path, set, id, env = process.env } = request;
   const choice = { set, member: start.anonymous ? undefined : id, isWhole: !start.anonymous };
@@ -125,7 +127,9 @@ function staysOf(request: EtcRequest, start: SwarmConfig): Stay[] {
   });
 }
 
-/** A file of many zones again. Keys and passwords differ between them, so each has a folder of its own. */
+/**
+ * Recombines the zones into one file. Each has its own folder, because keys and passwords differ.
+ */
 function together(stays: readonly Stay[]): Pick<Named, 'files' | 'text' | 'changes'> {
   const zones = stays.map(({ config, named }) => {
     const { swarm: _, update: __, zone: ___, ...own } = named.value;
@@ -186,7 +190,7 @@ function bodyWarnings(config: SwarmConfig, id: string): string[] {
   return [bodyOf(board).flashWarning?.(board, id) ?? []].flat();
 }
 
-/** On the board, localhost is the board. */
+/** Warns about a broker at localhost, which on the board means the board itself. */
 function localBrokers({ radio, telemetry }: SwarmConfig): string[] {
   const local = (url: string | undefined) => {
     const address = url === undefined ? '' : parseBrokerUrl(url);

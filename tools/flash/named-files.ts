@@ -1,4 +1,6 @@
-/** The files that one zone of a swarm file names, as they go to a board, and what that file says of them there. */
+/**
+ * Collects the files that one zone of a swarm file names, and rewrites their paths for the board.
+ */
 
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -15,19 +17,19 @@ import {
 } from '../../firmware/mqtt/broker-access.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
 
-/** Of the key that the administrator's swarm file takes from the environment. */
+/** The board's file for a key that the administrator takes from the environment. */
 const KEY_FILE = 'swarm.key';
 
 export interface EtcFile {
-  /** Below the folder of the configuration. */
+  /** Relative to the configuration folder. */
   readonly path: string;
   readonly content: Buffer;
-  /** For the member's user alone. */
+  /** Readable only by the member's user. */
   readonly isSecret: boolean;
 }
 
 export interface NamedFilesRequest {
-  /** The swarm file, and texts of --set. */
+  /** The path of the swarm file. */
   readonly config: string;
   readonly set: readonly string[];
   readonly id: string;
@@ -38,11 +40,11 @@ export interface NamedFilesRequest {
 
 export interface Named {
   readonly files: readonly EtcFile[];
-  /** Of the swarm file, as the board gets it. */
+  /** The text of the swarm file for the board. */
   readonly text: string;
-  /** What stands in it otherwise than here. */
+  /** How that text differs from the original. */
   readonly changes: readonly Change[];
-  /** The zone as the swarm file has it here. */
+  /** The zone as the original swarm file has it. */
   readonly value: Record<string, unknown>;
 }
 
@@ -50,7 +52,7 @@ export interface Place {
   readonly zone: Source;
   readonly config: SwarmConfig;
   readonly keyText: string;
-  /** Folder for the files, with a slash at its end; empty for that of the swarm file. */
+  /** The subfolder for the files, ending in a slash. Empty for the swarm file's own folder. */
   readonly into: string;
 }
 
@@ -62,7 +64,7 @@ export function namedFiles(
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
   const changes: Change[] = [];
-  /** Where what the swarm file names at `path` lies on the board; null when it names nothing there. */
+  /** The board's path of the file that the setting `path` names, or null if it is not set. */
   const place = (path: Path): string | null => {
     const written = valueAt(value, path);
     if (typeof written !== 'string') return null;
@@ -99,7 +101,7 @@ export function namedFiles(
   return { files, text, changes, value };
 }
 
-/** What the swarm file says of boards, and of whose. */
+/** Each member's board, with its path in the swarm file. */
 function boardsIn(value: unknown, { anonymous, boards, roster }: SwarmConfig) {
   const listed = (['robots', 'pads'] as const).flatMap((kind) => {
     const list = valueAt(value, [kind]);

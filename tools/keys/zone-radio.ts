@@ -1,6 +1,6 @@
 /**
- * The radio of a zone for the administrator, who is no member and only wants to be heard by them: the broker that
- * they use, or a module of their kind at a port of this machine.
+ * Opens a zone's radio for the administrator, who is not a member but must reach the members:
+ * through their broker, or through a matching module on this machine.
  */
 
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -9,10 +9,10 @@ import { realTimeline } from '../../firmware/platform/timeline.ts';
 import { openRadio } from '../../firmware/radio/open-radio.ts';
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
 
-/** What `%id` in the path of a port stands for here. */
+/** Replaces `%id` in the path of the administrator's port. */
 export const ADMINISTRATOR_PORT = 'administrator';
 
-/** `onNotice` is told what a person should know, in plain words. */
+/** `onNotice` receives messages for the operator. */
 export function openZoneRadio(
   config: SwarmConfig,
   listener: RadioListener,

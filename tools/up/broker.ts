@@ -1,22 +1,22 @@
-/** An MQTT broker inside this process, for a swarm on this machine alone. */
+/** An in-process MQTT broker for a swarm that runs only on this machine. */
 
 import { createServer, type Socket } from 'node:net';
 import { Aedes } from 'aedes';
 
 export interface OwnBroker {
   readonly url: string;
-  /** For whoever looks at all that is said. */
+  /** Lets the caller observe all messages. */
   readonly aedes: Aedes;
   close(): Promise<void>;
 }
 
-/** Listens at an address of the loopback; port 0 takes any that is free. Rejects with the system's error. */
+/** Listens on a loopback address. Port 0 picks a free port. Rejects with the system's error. */
 export async function startBroker(host: '127.0.0.1' | '::1', port: number): Promise<OwnBroker> {
   const aedes = await Aedes.createBroker();
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket);
-    // A frame must not wait for the one after it.
+    // Send each frame immediately, without Nagle's delay.
     socket.setNoDelay(true);
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => {});

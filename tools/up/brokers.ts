@@ -1,4 +1,6 @@
-/** The brokers that a swarm file names: one that is missing on this machine is brought, of others the trouble is told. */
+/**
+ * Prepares the brokers that a swarm file names: starts a missing local one, and tests all others.
+ */
 
 import { connect } from 'node:net';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -9,7 +11,7 @@ import { radioBrokerUrl } from '../../firmware/radio/transports.ts';
 import { brokerRow } from '../doctor/broker.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
 
-/** Resolves with those that were brought. Rejects with Trouble about one that cannot be used. */
+/** Resolves with the brokers that it started. Rejects with UserError if one cannot be used. */
 export async function readyBrokers(
   zones: readonly SwarmConfig[],
   tell: (text: string) => void,
@@ -34,7 +36,7 @@ export async function readyBrokers(
   return brought;
 }
 
-/** By a name that only this machine calls itself; what takes TLS needs a certificate, and is for others to start. */
+/** Only plain MQTT on loopback is started here, because TLS needs a certificate. */
 function isLoopback({ scheme, host }: BrokerAddress): boolean {
   return scheme === 'mqtt' && ['localhost', '127.0.0.1', '::1'].includes(host);
 }

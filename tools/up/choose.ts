@@ -1,4 +1,4 @@
-/** Which members of a swarm file can live on this machine, and why the others cannot. */
+/** Decides which members of a swarm file can run on this machine, and why the others cannot. */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,20 +28,20 @@ export interface Choice {
 export interface Asked {
   /** All zones of the file. */
   readonly zones: readonly SwarmConfig[];
-  /** As it was typed. */
+  /** As typed on the command line. */
   readonly file: string;
   readonly set: readonly string[];
-  /** Only these; all without any. */
+  /** The members to start. Empty means all. */
   readonly ids: readonly string[];
 }
 
-/** What is asked of this machine; tests give their own. */
+/** The queries about this machine. Tests replace them. */
 export interface Ground {
   exists(path: string): boolean;
   mayOpen(path: string): boolean;
-  /** Whether it has the pins of a Raspberry Pi. */
+  /** Whether the machine has the pins of a Raspberry Pi. */
   readonly hasPins: boolean;
-  /** Null when nobody runs as this member, or else who, in plain words. */
+  /** Describes the process that runs this member, or returns null. */
   whoRuns(state: string, id: string): Promise<string | null>;
 }
 
@@ -64,20 +64,22 @@ const HERE: Ground = {
 
 interface Candidate extends Launched {
   readonly config: SwarmConfig;
-  /** Its place in the roster, of a robot that will draw its own. */
+  /**
+   * The member's id in the roster. For an identical robot, the slot whose board and port it uses.
+   */
   readonly place: string;
-  /** Where its lock is, and by which name. */
+  /** The folder and the name of its identity lock. */
   readonly lock: readonly [state: string, id: string];
 }
 
 const PINS = 'the GPIO pins of this machine';
 
-/** Throws ConfigError about an id that is not there. */
+/** Throws ConfigError for an unknown id. */
 export async function chooseMembers(asked: Asked, ground: Ground = HERE): Promise<Choice> {
   const all = new Map<string, Candidate>();
   for (const config of asked.zones) {
     for (const candidate of candidatesOf(config, asked)) {
-      // A visitor is in several zones, and knows by itself where it begins.
+      // A visitor appears in several zones, and chooses its starting zone itself.
       if (!all.has(candidate.id)) all.set(candidate.id, candidate);
     }
   }
@@ -99,7 +101,10 @@ function candidatesOf(config: SwarmConfig, { file, set }: Asked): Candidate[] {
   const named = (role: Launched['role'], id: string): Candidate => {
     return { id, role, place: id, config, words: idWithOptions(id, options), lock: [state, id] };
   };
-  /** Each is a board with a disk of its own, and draws its place by itself (docs/run/identical-robots.md). */
+  /**
+   * Each identical robot gets its own state folder and draws its own slot
+   * (docs/run/identical-robots.md).
+   */
   const alike = (place: string, index: number): Candidate => {
     const id = `board-${index + 1}`;
     const folder = join(state, id);
@@ -135,13 +140,13 @@ function refuse(id: string, { zones, file, set }: Asked): never {
 interface Port {
   readonly what: 'board' | 'radio';
   readonly path: string;
-  /** As the swarm file has it for all members, where it does. */
+  /** The path as the swarm file has it, possibly with `%id`. */
   readonly shown: string;
   /** The roost command that simulates the device. */
   readonly standIn: string | undefined;
 }
 
-/** Where the member's board and its radio module are, if it has them. */
+/** The devices of the member's body and radio. */
 function portsOf({ id, place, config }: Candidate): Port[] {
   const { boards, radio, anonymous } = config;
   const board = boards.get(place)!;
@@ -157,7 +162,10 @@ function portsOf({ id, place, config }: Candidate): Port[] {
   return ports;
 }
 
-/** A file for many machines names the same port on each: which member is on this one, it does not say. */
+/**
+ * Excludes members that share a port: a file for many machines does not say which member is on this
+ * one.
+ */
 function sharing(candidates: readonly Candidate[], file: string): [id: string, why: string][] {
   const users = Map.groupBy(
     candidates.flatMap((candidate) => portsOf(candidate).map(({ path }) => [path, candidate.id])),

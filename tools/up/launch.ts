@@ -1,4 +1,4 @@
-/** A member as a process of its own, as it would be on a board of its own. */
+/** Launches a member as a separate process, as it would run on its own board. */
 
 import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
@@ -7,13 +7,16 @@ import { shownPath } from '../../firmware/config/shown-path.ts';
 import type { End, Member, MemberProcess } from './supervisor.ts';
 
 export interface Launched extends Member {
-  /** What follows `roost robot` or `roost pad`. */
+  /** The arguments after `roost robot` or `roost pad`. */
   readonly words: readonly string[];
-  /** Over the environment of this process. */
+  /** Added to the environment of this process. */
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** `main` is the program that lives a member. Gives each a new log file in `folder`, which takes in all its lives. */
+/**
+ * `main` is the script that runs a member. Each member gets a new log file in `folder`, which
+ * restarts append to.
+ */
 export function launcher(
   main: string,
   folder: string,
@@ -24,8 +27,9 @@ export function launcher(
   for (const member of members) writeFileSync(logOf(member), '');
   return (member) => {
     const log = openSync(logOf(member), 'a');
-    // A process group of its own, so that Ctrl-C reaches only this process, which ends them in order; and a channel
-    // whose end tells them if this process itself dies. They write their logs themselves: nothing waits for a reader.
+    // A separate process group lets Ctrl-C reach only this process, which stops the members
+    // gracefully. The IPC channel tells a member if this process dies. Members write their logs
+    // directly, so they never wait for a reader.
     const child = spawn(process.execPath, [main, member.role, ...member.words], {
       stdio: ['ignore', 'ignore', log, 'ipc'],
       detached: true,
@@ -44,10 +48,13 @@ export function launcher(
   };
 }
 
-/** Of a log that may have grown for months. */
+/** Read only the tail, because a log may have grown for months. */
 const END_BYTES = 4096;
 
-/** The last line of a log, or null. A member's own are JSON, and what ends it before it has a log is text. */
+/**
+ * The last line of a log, or null. Log lines are JSON, but an error before logging starts is plain
+ * text.
+ */
 function lastWords(path: string): string | null {
   const log = openSync(path, 'r');
   const end = Buffer.alloc(END_BYTES);

@@ -1,23 +1,26 @@
-/** Stays on one pad, as the robots tell them: whether two were there at once is seen by their times, since news may overtake. */
+/**
+ * Counts overlapping stays on one pad. Compares the robots' timestamps, because events may arrive
+ * out of order.
+ */
 
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
 interface Stay {
   readonly robot: string;
   readonly fromMs: number;
-  /** Of the lease, until the robot says that it has left. */
+  /** The end of the lease, until the robot reports that it has left. */
   untilMs: number;
   left: boolean;
 }
 
-/** Later news than that many stays is not waited for. */
+/** Events about older stays are ignored. */
 const KEPT = 16;
 
 export class Stays {
   private readonly stays: Stay[] = [];
   private counted = 0;
 
-  /** Takes what a robot says of its stay. */
+  /** Takes a robot's `enter`, `renew` or `exit` event. */
   take({ event, from: robot, mono, until }: TraceRecord): void {
     if (event === 'enter') {
       this.stays.push({ robot, fromMs: mono, untilMs: Number(until), left: false });
@@ -30,13 +33,16 @@ export class Stays {
     stay.left = event === 'exit';
   }
 
-  /** The robot's `exit` may be missing: it is known to have believed in its lease only until then. */
+  /**
+   * Ends a stay whose `exit` may be lost, at the last time that the robot is known to have held its
+   * lease.
+   */
   cutShort(robot: string, atMs: number): void {
     const stay = this.stays.findLast((one) => one.robot === robot);
     if (stay && !stay.left) stay.untilMs = Math.min(stay.untilMs, atMs);
   }
 
-  /** Times that two robots believed to be here at once. */
+  /** How often two robots held this pad at once. */
   get overlaps(): number {
     const later = (index: number) => this.stays.slice(index + 1);
     return this.stays.reduce(

@@ -1,6 +1,6 @@
 /**
- * Keeps members running: whoever crashes is started again, ever more rarely, and all end in order, robots first, since a
- * robot that leaves its pad needs the pad's controller.
+ * Keeps members running, and restarts a crashed one with exponential backoff. Stops robots before
+ * pads, because a robot needs the pad's controller to leave.
  */
 
 export interface Member {
@@ -8,48 +8,47 @@ export interface Member {
   readonly role: 'robot' | 'pad';
 }
 
-/** How a process came to its end. */
+/** How a process exited. */
 export interface End {
-  /** It was told to, by whomever, and is not to be started again. */
+  /** The process stopped on request, and must not be restarted. */
   readonly inOrder: boolean;
-  /** Why, in plain words. */
   readonly why: string;
 }
 
 export interface MemberProcess {
   /** Never rejects. */
   readonly gone: Promise<End>;
-  /** A second SIGTERM makes a member end at once. */
+  /** A second SIGTERM makes a member exit immediately. */
   kill(signal: 'SIGTERM' | 'SIGKILL'): void;
 }
 
 export interface SupervisorOptions<Kind extends Member> {
   readonly members: readonly Kind[];
   launch(member: Kind): MemberProcess;
-  /** What a person should know, in plain words. */
+  /** Receives messages for the operator. */
   tell(text: string): void;
-  /** Nobody runs any more, and nobody will be started again. */
+  /** Called when no member is running or waiting for a restart. */
   onAllGone(): void;
 }
 
 const FIRST_WAIT_MS = 1000;
 const LONGEST_WAIT_MS = 60_000;
-/** Whoever ran for so long begins again with the first wait. */
+/** A member that ran this long resets its backoff. */
 const SOUND_AFTER_MS = 60_000;
-/** A robot that drives off its pad in real time needs half a minute, and gives up by itself soon after. */
+/** A real-time robot needs half a minute to leave its pad, and gives up soon after that. */
 const STOP_PATIENCE_MS = 60_000;
 
 interface Place<Kind> {
   readonly member: Kind;
   process: MemberProcess | null;
   startedAtMs: number;
-  /** Crashes since it last ran for long. */
+  /** Crashes since the backoff was last reset. */
   crashes: number;
   again: NodeJS.Timeout | null;
 }
 
 export class Supervisor<Kind extends Member> {
-  /** How often each was started again. */
+  /** How often each member was restarted. */
   readonly restarts = new Map<string, number>();
   private readonly options: SupervisorOptions<Kind>;
   private readonly places: readonly Place<Kind>[];
@@ -63,7 +62,7 @@ export class Supervisor<Kind extends Member> {
     for (const place of this.places) this.start(place);
   }
 
-  /** Ends all members in order; resolves when all are gone. */
+  /** Stops all members gracefully, and resolves when all have exited. */
   async stop(): Promise<void> {
     this.stopping = true;
     for (const { again } of this.places) if (again) clearTimeout(again);
@@ -71,7 +70,7 @@ export class Supervisor<Kind extends Member> {
     await this.end('pad');
   }
 
-  /** Whoever is ending does not wait for anything any more. */
+  /** Makes stopping members exit immediately. */
   hurry(): void {
     for (const { process } of this.places) process?.kill('SIGTERM');
   }

@@ -1,6 +1,6 @@
 /**
- * What the summary of a swarm says at the end, counted from the members' own events. It judges the main promise as
- * well: one robot on a pad at a time.
+ * Computes the final summary of a swarm from its members' events. Also checks the main guarantee:
+ * at most one robot on a pad.
  */
 
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -14,7 +14,7 @@ export interface Summary {
   readonly entriesByRobot: Record<string, number>;
   readonly waitP50Ms: number | null;
   readonly waitMaxMs: number | null;
-  /** Times that two robots believed to be on one pad at once; null where a gateway tells, which may lose news. */
+  /** How often two robots held one pad at once. Null with a gateway, which may lose events. */
   readonly overlaps: number | null;
   readonly leaders: number;
   readonly tokens: number;
@@ -22,7 +22,7 @@ export interface Summary {
 
 export class Tally {
   private readonly entries = new Map<string, number>();
-  /** Robots that run here, by id, with their zones: of others the clock is not known. */
+  /** The zone of each robot that runs here. Other robots have clocks that cannot be compared. */
   private readonly zones: ReadonlyMap<string, string>;
   private readonly corridors: ReadonlySet<unknown>;
   private readonly epochs = new Map<string, number>();
@@ -38,7 +38,7 @@ export class Tally {
   constructor(zones: readonly SwarmConfig[], started: readonly string[]) {
     const robots = zones.flatMap(({ zone, roster, anonymous }) => {
       const all = allRobots(roster);
-      // Who they are that draw their places is only known where all of them are here.
+      // Identical robots can be identified only if all of them run here.
       const isHere = (id: string) =>
         anonymous ? started.length === all.length : started.includes(id);
       return all.filter(({ id }) => isHere(id)).map(({ id }): [string, string] => [id, zone]);
@@ -51,7 +51,6 @@ export class Tally {
     this.corridors = new Set(pads.filter(({ corridor }) => corridor).map(({ id }) => id));
   }
 
-  /** Takes a member's event. */
   event(record: TraceRecord): void {
     const { from, pad } = record;
     const zone = this.zones.get(from);
@@ -105,7 +104,7 @@ export class Tally {
   private enter({ from, pad, mono }: TraceRecord): void {
     const asked = this.asking.get(`${from} ${pad}`);
     this.asking.delete(`${from} ${pad}`);
-    // Nobody charges in a corridor.
+    // Passing through a corridor is not a charge.
     if (this.corridors.has(pad)) return;
     this.entries.set(from, (this.entries.get(from) ?? 0) + 1);
     if (asked !== undefined) this.waits.push(mono - asked);

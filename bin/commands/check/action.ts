@@ -1,4 +1,4 @@
-/** `roost check`: whether a swarm file and its key are fit for use, and what they come to. */
+/** `roost check`: validates a swarm file and its key, and prints the resolved settings. */
 
 import { bodyOf } from '../../../firmware/body/bodies.ts';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
@@ -30,11 +30,11 @@ interface Options {
   readonly config: string;
   readonly set: readonly string[];
   readonly json?: boolean;
-  /** Where the swarm file will lie on the board. */
+  /** The path that the swarm file will have on the board. */
   readonly compileFor?: string;
 }
 
-/** Throws ConfigError; with `json` the problems stand in the document as well. */
+/** Throws ConfigError. With `json`, the problems are also printed as a document. */
 export async function run({ config: path, set, json, compileFor }: Options): Promise<void> {
   let zones: readonly SwarmConfig[];
   try {
@@ -57,7 +57,9 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
   else process.stdout.write(summary(config));
 }
 
-/** Beside the swarm file on the board, members start with it in less time and memory. */
+/**
+ * A compiled configuration next to the swarm file lets a member start faster and in less memory.
+ */
 function compiled(path: string, set: readonly string[], at: string): string {
   const release = process.env.ROOST_RELEASE;
   if (release) return compileSwarm({ path, at, set, release });
@@ -67,7 +69,10 @@ function compiled(path: string, set: readonly string[], at: string): string {
   );
 }
 
-/** Where the guard of a board keeps what V8 makes of code, this is what the member that starts next will load. */
+/**
+ * Warms V8's compile cache, if the board's guard enabled it, with the code that the next member
+ * loads.
+ */
 async function loadMember({ radio }: SwarmConfig): Promise<void> {
   if (!process.env.NODE_COMPILE_CACHE) return;
   restCompilers();
@@ -152,7 +157,7 @@ function summary(config: SwarmConfig): string {
   return `${[head, ...lines, ...warnings].join('\n')}\n`;
 }
 
-/** Where the running swarm has changed since it began. */
+/** Rows for robots that were added or only visit, and for changes to the running swarm's roster. */
 function memberRows(config: SwarmConfig): [name: string, text: string][] {
   const { later = [] } = config.roster;
   const kept = keptRoster(config);
@@ -228,7 +233,7 @@ function telemetryText({
   ].join(', ');
 }
 
-/** Who the members are to the broker, where the swarm file says it. */
+/** The broker credentials, if the swarm file sets any. */
 function brokerRows({ broker }: SwarmConfig): [name: string, text: string][] {
   const { user, passwordFile, caFile } = broker;
   const parts = [
@@ -239,7 +244,7 @@ function brokerRows({ broker }: SwarmConfig): [name: string, text: string][] {
   return parts.length === 0 ? [] : [['broker', parts.join(', ')]];
 }
 
-/** Only what the robots guard depends on a majority: a controller issues a token itself. */
+/** Only pads that the robots guard depend on a majority: a controller issues a token itself. */
 function leaderText(roster: Roster): string {
   const robots = roster.robots.length;
   const votes = majority(robots);
@@ -269,7 +274,10 @@ function dockedText(timing: Timing): string {
     : `${leaseMs} ms without renewal: a docked robot stays through shorter outages`;
 }
 
-/** From the death of a docked robot until the next is admitted (docs/protocol.md, "Recovery (L3)"). */
+/**
+ * The time from the death of a docked robot to the next admission (docs/protocol.md, "Recovery
+ * (L3)").
+ */
 function recoveryMs({ timing, roster }: SwarmConfig): number {
   const { leaseMs, beatMs, slotMs, staggerMs } = timing;
   const handOverMs = 3 * slotMs;

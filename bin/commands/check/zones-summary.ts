@@ -1,4 +1,7 @@
-/** What `roost check` says of a swarm file with several zones: a line each, and what one should know of any. */
+/**
+ * The output of `roost check` for a swarm file with several zones: one line each, then all
+ * warnings.
+ */
 
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import type { RadioConfig, SwarmConfig } from '../../../firmware/config/swarm-config.ts';
@@ -11,7 +14,7 @@ export function zonesSummary(
   warningsOf: (zone: SwarmConfig) => readonly string[],
 ): string {
   const { file, swarm } = zones[0]!;
-  // A robot that travels is in several zones.
+  // A visitor appears in several zones, but counts once.
   const count = (of: (zone: SwarmConfig) => readonly { readonly id: string }[]): string =>
     formatCount(new Set(zones.flatMap(of).map(({ id }) => id)).size);
   const robots = count(({ roster }) => allRobots(roster));
@@ -46,7 +49,9 @@ function idsText(members: readonly { readonly id: string }[]): string {
   return members.length === 1 ? first : `${first} ... ${last} (${members.length})`;
 }
 
-/** Zones part from each other at the first change of key, and the file can hold one of them (docs/run/keys.md). */
+/**
+ * The keys of zones diverge at the first rotation, and a file holds only one (docs/run/keys.md).
+ */
 function sharedKeys(zones: readonly SwarmConfig[]): string[] {
   const files = zones.map(({ key }) => ('file' in key ? key.file : null));
   const shared = files.find((file, index) => file !== null && files.indexOf(file) !== index);

@@ -1,6 +1,6 @@
 /**
- * `roost doctor`: looks at this machine for what would keep a member from running well, and
- * says for each thing how it is and how to mend it.
+ * `roost doctor`: checks this machine for anything that would keep a member from running well, and
+ * prints a status and a fix for each check.
  */
 
 import { existsSync } from 'node:fs';
@@ -38,23 +38,26 @@ import { asCalled } from '../../terminal/shell.ts';
 interface Options {
   readonly config?: string;
   readonly set: readonly string[];
-  /** Id of the member that it speaks to the broker as. */
+  /** The id of the member whose broker credentials and radio are tested. */
   readonly as?: string;
   readonly json?: boolean;
 }
 
-/** A machine that is well is not all that a robot needs. */
+/** Printed when all checks pass, because a robot can fail to charge for other reasons. */
 const FURTHER = 'If a robot does not charge all the same: docs/run/not-charging.md\n';
 
 const DEFAULT_FILE = 'swarm.yaml';
-/** Who else has a user at the broker. */
+/** Broker users that are not members. */
 const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
-/** Where a board has what was put on it (docs/run/board.md). */
+/** The locations of an installation on a board (docs/run/board.md). */
 const ROOT = '/';
 const INSTALLED_FILE = '/etc/roost/swarm.yaml';
 const INSTALLED_STATE = '/var/lib/roost';
 
-/** Throws ExitError when a member could not run: for its configuration, or else for the broker. */
+/**
+ * Throws ExitError if a member could not run. A configuration error takes precedence over an
+ * unreachable broker.
+ */
 export async function run({ config: given, set, as, json }: Options): Promise<void> {
   const file = given ?? fileHere(set);
   const here = file === INSTALLED_FILE ? memberHere(ROOT) : null;
@@ -82,7 +85,7 @@ export async function run({ config: given, set, as, json }: Options): Promise<vo
   );
 }
 
-/** The file in this folder, or else that of the board. */
+/** The swarm file in the working folder, or else the one installed on this board. */
 function fileHere(set: readonly string[]): string | null {
   if (existsSync(DEFAULT_FILE)) return DEFAULT_FILE;
   if (existsSync(INSTALLED_FILE)) return INSTALLED_FILE;
@@ -109,7 +112,7 @@ function noFile(): Row {
 }
 
 interface SwarmRows {
-  /** Null when they are not fit for use. */
+  /** Null if the swarm file is invalid. */
   readonly settings: SwarmConfig | null;
   readonly config: readonly Row[];
   readonly brokers: readonly Row[];
@@ -139,7 +142,7 @@ async function swarmRows(
   }
 }
 
-/** Only one process can have the module: where a member runs, its own row tells of the radio. */
+/** Only one process can open the module. If a member is running, its row reports on the radio. */
 async function moduleRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
   if (config.radio.serial === undefined) return [];
   if (as === null) {
@@ -164,7 +167,9 @@ function brokerRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
   );
 }
 
-/** Without a name: the first whose password is on this machine. Throws ConfigError. */
+/**
+ * Without `as`, logs in as the first member whose password is on this machine. Throws ConfigError.
+ */
 function askingAs(config: SwarmConfig, as: string | null): Asking {
   const { swarm, broker, roster } = config;
   const ids = [...memberIds(roster), ...NO_MEMBERS];
@@ -197,7 +202,7 @@ function problemRows(check: string, error: unknown): Row[] {
   return error.problems.map(({ where, what, mend }) => failed(check, `${where}: ${what}`, mend));
 }
 
-/** A broker that serves twice is looked at once. */
+/** A broker that serves both radio and telemetry is tested once. */
 function usesByUrl({ radio, telemetry }: SwarmConfig): Map<string, string[]> {
   const uses = new Map<string, string[]>();
   const radioUrl = radioBrokerUrl(radio);

@@ -1,6 +1,7 @@
 /**
- * Which firmware goes onto an Arduino, and whether it may: by default Roost's own, which switches everything off when
- * its computer falls silent. A member that is named says what its board file needs, and which port is its radio's.
+ * Chooses the firmware for an Arduino. The default is Roost's own, which switches all outputs off
+ * when the computer stops sending. If a member is named, its board file decides, and the port of
+ * its radio module is refused.
  */
 
 import { realpathSync } from 'node:fs';
@@ -20,10 +21,10 @@ export interface ArduinoPlan {
   readonly path: string;
   /** `roost`, `standard` or the path of a HEX file. */
   readonly firmware: string;
-  /** As a person calls it. */
+  /** The firmware's name in messages. */
   readonly title: string;
   readonly image: Image;
-  /** The name that it tells over Firmata; null: it need not speak that. */
+  /** The name that the firmware reports over Firmata, or null if it need not speak Firmata. */
   readonly expected: string | null;
 }
 
@@ -32,7 +33,7 @@ const TITLES: Readonly<Record<string, string>> = {
   standard: 'StandardFirmata',
 };
 
-/** Throws FlashError, ConfigError, or ExitError for options that do not go together. */
+/** Throws FlashError, ConfigError, or ExitError for conflicting options. */
 export function arduinoPlan(command: FlashCommand): ArduinoPlan {
   const path = command.arduino!;
   checkOptions(command);
@@ -65,7 +66,7 @@ function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: Fla
   }
 }
 
-/** What the board file of the member that was named needs; null without one. */
+/** The firmware that the named member's board file requires, or null if no member is named. */
 function needOf({ id, config: file, set }: FlashCommand, path: string): string | null {
   if (id === undefined) return null;
   const config = loadSwarm(file, { set, member: id });
@@ -89,7 +90,9 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   );
 }
 
-/** Links of /dev/serial/by-id lead to the same device as its name. */
+/**
+ * Resolves links such as those in /dev/serial/by-id, so that two names of one device compare equal.
+ */
 function deviceOf(path: string): string {
   try {
     return realpathSync(path);

@@ -1,4 +1,4 @@
-/** `roost init`: the files of a new swarm, ready to run. Never over what is there. */
+/** `roost init`: writes the files of a new swarm, ready to run. Never overwrites a file. */
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -21,7 +21,7 @@ interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
   readonly broker?: string;
   /** Folder for the files of a broker. */
   readonly mosquitto?: string;
-  /** With `mosquitto`: a swarm that is there already. */
+  /** With `mosquitto`: the file of an existing swarm. */
   readonly config?: string;
 }
 
@@ -31,7 +31,7 @@ type NewFile = [path: string, write: (path: string) => void];
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
 
-/** A first program of one's own. */
+/** The starting point for the user's own program. */
 const PROGRAM_FILES = ['drive.py', 'motors.py'];
 
 const OPEN_BROKER = 'mqtt://localhost:1883';
@@ -100,7 +100,9 @@ function newSwarm(
   process.stdout.write(nextCommands(swarmFile, options));
 }
 
-/** One for each member, for its own calibration, and the schemas that editors check them by. */
+/**
+ * A board file for each member, since each is calibrated separately, and the schemas for editors.
+ */
 function boardFiles({ board, robots, pads, guard }: Plan) {
   if (board === 'virtual' || board === 'program') return [];
   const copyOf = (name: string) => () => readFileSync(shippedBoardFile(name), 'utf8');
@@ -122,7 +124,7 @@ function boardFiles({ board, robots, pads, guard }: Plan) {
   ];
 }
 
-/** The folder's name where it can be that of a swarm. */
+/** Derives a valid swarm name from the folder's name. */
 function nameOf(folder: string): string {
   const name = basename(resolve(folder))
     .replace(/[^A-Za-z0-9_-]+/g, '-')
@@ -134,7 +136,7 @@ function writeNew(text: () => string): (path: string) => void {
   return (path) => writeFileSync(path, text(), { flag: 'wx' });
 }
 
-/** All of them, or none. */
+/** Writes all files or none. */
 function writeAll(folder: string, files: readonly NewFile[]): void {
   for (const parent of new Set([folder, ...files.map(([path]) => dirname(path))])) {
     mkdirSync(parent, { recursive: true });
@@ -183,7 +185,9 @@ const GITIGNORE_HEADER =
   '# Of Roost: whoever has a key or a password can speak as a member, and state is that of one machine.';
 const GITIGNORE_LINES = ['*.key', '*.master', '*.password', '*.passwd', 'state/', 'mosquitto.db'];
 
-/** Adds what is missing to the .gitignore of the folder. Returns its path, or null when nothing was. */
+/**
+ * Adds missing lines to the folder's .gitignore. Returns its path, or null if none were missing.
+ */
 function ignoreSecrets(folder: string): string | null {
   const path = join(folder, '.gitignore');
   const present = existsSync(path) ? readFileSync(path, 'utf8') : '';

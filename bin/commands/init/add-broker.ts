@@ -1,4 +1,4 @@
-/** `--mosquitto` of `roost init`: writes the folder of a broker for a swarm, and says what was done and what is next. */
+/** `roost init --mosquitto`: writes a broker's folder for a swarm, and prints the next steps. */
 
 import { join, resolve } from 'node:path';
 import { configError } from '../../../firmware/config/config-error.ts';
@@ -14,17 +14,17 @@ import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
 
 export interface AddBroker {
-  /** Of one swarm file. */
+  /** All zones of one swarm file. */
   readonly zones: readonly SwarmConfig[];
-  /** As it was typed. */
+  /** As typed on the command line. */
   readonly folder: string;
-  /** Where members reach the broker; null: as the swarm file says. */
+  /** The URL at which members reach the broker. Null means the one in the swarm file. */
   readonly url: string | null;
 }
 
 const PORT = 8883;
 
-/** The URL where members are to reach a broker with TLS. Throws ExitError. */
+/** Returns `url` if it uses TLS and contains no user name. Throws ExitError otherwise. */
 export function secureUrl(url: string): string {
   const address = addressOf(url);
   if (!isSecure(address) || address.userName !== null) {
@@ -64,7 +64,7 @@ export function addBroker({ zones, folder, url }: AddBroker): void {
   process.stdout.write(nextSteps(options, isAsked(config, options.folder)));
 }
 
-/** Whether the swarm file leads to this broker already. */
+/** Whether the swarm file already points to this broker. */
 function isAsked(config: SwarmConfig, folder: string): boolean {
   const { passwordFile, caFile } = config.broker;
   const isOurs =

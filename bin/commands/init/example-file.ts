@@ -1,8 +1,8 @@
-/** The programs of examples/, which `roost init` gives to new swarms. */
+/** Locates the programs in examples/ that `roost init` copies into a new swarm. */
 
 import { join } from 'node:path';
 
-/** By its absolute path. */
+/** Returns an absolute path. */
 export function exampleFile(name: string): string {
   return join(import.meta.dirname, '../../../examples', name);
 }

@@ -1,4 +1,4 @@
-/** `roost shutdown`: stops the whole swarm in order, over its telemetry. */
+/** `roost shutdown`: stops the whole swarm gracefully, through its telemetry broker. */
 
 import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';
@@ -18,16 +18,16 @@ import { say } from '../../terminal/say.ts';
 export interface ShutdownCommand {
   readonly config: string;
   readonly set: readonly string[];
-  /** For the log of each member. */
+  /** Appears in each member's log. */
   readonly reason?: string | undefined;
-  /** Milliseconds, for robots to leave their pads, and for each group to end. */
+  /** The timeout in milliseconds for robots to leave their pads, and for each group to exit. */
   readonly patience?: number | undefined;
   readonly json?: boolean | undefined;
 }
 
 const PATIENCE_MS = 60_000;
 const REPLY_WITHIN_MS = 5000;
-/** Over a slow radio a command and its answer take many turns. */
+/** Over a slow radio, a command and its reply take many turns. */
 const SERIAL_REPLY_WITHIN_MS = 30_000;
 
 export async function run(command: ShutdownCommand): Promise<void> {
@@ -56,7 +56,7 @@ function planOf(
   { robots }: SwarmView,
   { patience }: ShutdownCommand,
 ) {
-  /** A robot that travels is stopped where it is. */
+  /** A visitor is stopped in the zone where it currently is. */
   const isHere = ({ id, visitor }: RobotEntry): boolean => {
     const now = robots[id]?.zone ?? null;
     return now === null ? !visitor : now === zone;
@@ -71,7 +71,7 @@ function planOf(
   };
 }
 
-/** How it ended in all zones. */
+/** Merges the results of all zones. */
 function together(ends: readonly ShutdownEnd[]): ShutdownEnd {
   return {
     stopped: ends.flatMap(({ stopped }) => stopped),
@@ -80,7 +80,7 @@ function together(ends: readonly ShutdownEnd[]): ShutdownEnd {
   };
 }
 
-/** The swarm as its topics show it, and a way to ask its members for something. */
+/** Subscribes to the swarm's topics, and returns its view and a function that sends commands. */
 function connect(zones: readonly SwarmConfig[]) {
   const isSlow = zones.some(({ radio }) => transportOf(radio).isSharedChannel);
   const utf8 = new TextEncoder();
@@ -123,7 +123,7 @@ function whoAsks(): string {
   try {
     return userInfo().username;
   } catch {
-    // A container may run under a number that has no name.
+    // A container may run under a user id that has no name.
     return 'roost shutdown';
   }
 }

@@ -1,4 +1,4 @@
-/** `roost up`: all members of a swarm file that can live on this machine, until somebody ends them. */
+/** `roost up`: runs every member of a swarm file that can run on this machine, until stopped. */
 
 import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
@@ -20,15 +20,15 @@ import { endWith, runSwarm } from './run-swarm.ts';
 export interface UpCommand {
   readonly config: string;
   readonly set: readonly string[];
-  /** Only these members; all without any. */
+  /** The members to start. Empty means all. */
   readonly ids: readonly string[];
   readonly forMs?: number | undefined;
-  /** Folder for what members log. */
+  /** The folder for the members' logs. */
   readonly logs?: string | undefined;
   readonly json?: boolean | undefined;
 }
 
-/** Of one member, without what it shares with others. */
+/** The memory of one member, excluding shared pages. */
 const MEMBER_BYTES = 70e6;
 
 export async function run({
@@ -55,7 +55,7 @@ export async function run({
   endWith(end, json, { leftOut: Object.fromEntries(leftOut) });
 }
 
-/** A swarm that tells nobody how it is tells this process, by a broker of its own. */
+/** Gives a swarm without telemetry a private broker, so that this process can show its state. */
 async function heard(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
   if (zones.some(({ telemetry }) => telemetry !== null)) return { set: given, zones, ears: [] };
   const ear = await startBroker('127.0.0.1', 0);

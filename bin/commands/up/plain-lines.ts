@@ -1,10 +1,13 @@
-/** A swarm without a terminal: a line whenever somebody comes, goes, or has a new reason to wait. */
+/**
+ * The output of `roost up` without a terminal: a line for each arrival, departure and new reason to
+ * wait.
+ */
 
 import type { PadView, SwarmView } from '../../../monitor/view/view.ts';
 import { exitText, waitSentence } from '../../../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 
-/** `pad`: as it is known when the event has been taken. Null: nothing to say. */
+/** `pad` is the pad's view after the event. Returns null for an event that is not printed. */
 export function plainLine(record: TraceRecord, pad: PadView | undefined): string | null {
   const words = wordsOf(record);
   if (words === null) return null;
@@ -13,9 +16,12 @@ export function plainLine(record: TraceRecord, pad: PadView | undefined): string
   return lineOf(record.t, `${record.from} ${words}${next}`);
 }
 
-/** Goes by the view, because a robot's first events may precede its connection to the broker. */
+/**
+ * Uses the view rather than events, because a robot's first events may precede its connection to
+ * the broker.
+ */
 export class WaitLines {
-  /** By robot, the pad and the reason that were printed. Positions follow from `next:`. */
+  /** The pad and reason last printed for each robot. Queue positions follow from `next:`. */
   private readonly printed = new Map<string, string>();
 
   take({ robots, atMs }: SwarmView): string[] {

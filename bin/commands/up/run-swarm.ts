@@ -1,4 +1,7 @@
-/** Members on this machine and their swarm on the screen, or a line whenever somebody comes or goes, until the end. */
+/**
+ * Runs members on this machine until stopped, and shows their swarm on the screen or as plain
+ * lines.
+ */
 
 import { fileURLToPath } from 'node:url';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
@@ -16,32 +19,32 @@ import { TopScreen } from '../top/screen.ts';
 import { plainLine, WaitLines } from './plain-lines.ts';
 
 export interface SwarmRun {
-  /** All zones of the swarm; they have telemetry. */
+  /** All zones of the swarm. They must have telemetry. */
   readonly zones: readonly SwarmConfig[];
   readonly members: readonly Launched[];
-  /** Folder for one file a member. */
+  /** The folder for one log file per member. */
   readonly logs: string;
-  /** End after this time; without it, when somebody says so. */
+  /** Stop after this time. Without it, run until interrupted. */
   readonly forMs?: number | undefined;
-  /** Nothing but the summary is printed. */
+  /** Print only the summary. */
   readonly json?: boolean | undefined;
-  /** Stands below the title of the screen. */
+  /** Shown below the title of the screen. */
   readonly note?: string | undefined;
 }
 
 export interface SwarmEnd extends Summary {
-  /** How often each member was started again. */
+  /** How often each member was restarted. */
   readonly restarts: Readonly<Record<string, number>>;
 }
 
 const MAIN = fileURLToPath(new URL('../../member-main.ts', import.meta.url));
 const REDRAW_MS = 200;
-/** So long the newest trouble stands on the screen. */
+/** How long the latest notice stays on the screen. */
 const NEWS_MS = 30_000;
-/** Of all news that came while there was a screen, so many are told afterwards. */
+/** How many of the latest notices are printed again after the screen closes. */
 const MOST_NEWS = 20;
 
-/** Resolves when all members are gone. */
+/** Resolves when all members have exited. */
 export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const { zones, members, json = false, note } = run;
   const isDrawn = !json && isTerminal();
@@ -50,7 +53,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const onEnd = () => ended.resolve();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, onEnd);
   if (isDrawn) {
-    // A terminal that was closed ends the swarm in order, and not this process at once.
+    // A closed terminal stops the swarm gracefully instead of killing this process.
     stdout.removeAllListeners('error').on('error', onEnd);
     stdin.on('error', onEnd);
   }
@@ -102,7 +105,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   return { ...summary, restarts: Object.fromEntries(supervisor.restarts) };
 }
 
-/** Prints how it was, and ends this process. `more` stands in the JSON alone. */
+/** Prints the summary and exits. `more` appears only in the JSON output. */
 export function endWith(end: SwarmEnd, json = false, more: object = {}): never {
   process.stdout.write(
     json ? `${JSON.stringify({ schemaVersion: 1, ...end, ...more })}\n` : `\n${summaryText(end)}`,

@@ -1,15 +1,15 @@
 /**
- * From the bytes of a file that somebody saved to its text.
+ * Decodes the bytes of a file that a user saved.
  *
- * Editors, shells and spreadsheets mark the beginning, write two bytes a character or an old code page. What means the same
- * is the same here; for all else there is a place and a mend, since a letter that is lost in silence makes another name,
- * path or password.
+ * Editors, shells and spreadsheets add byte order marks, or write UTF-16 or a legacy code page.
+ * Encodings that are unambiguous are accepted. Any other is reported with a position and a fix,
+ * because a silently lost character changes a name, path or password.
  */
 
 import { isUtf8 } from 'node:buffer';
 
 export interface TextFault {
-  /** Both counted from 1. */
+  /** Both are 1-based. */
   readonly line: number;
   readonly column: number;
   readonly what: string;
@@ -25,7 +25,7 @@ const DATA: TextFault = {
   mend: 'look whether it is the file that you mean',
 };
 
-/** Lines of it end in \n or \r\n; it has no mark at its beginning, and no NUL. */
+/** The returned text has LF or CRLF line endings, no byte order mark and no NUL. */
 export function cleanText(bytes: Uint8Array): string | TextFault {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const wide = wideOrder(buffer);
@@ -38,7 +38,7 @@ export function cleanText(bytes: Uint8Array): string | TextFault {
   return text;
 }
 
-/** With which old editors end a file. */
+/** Old editors end a file with Ctrl-Z. */
 function withoutCtrlZ(text: string): string {
   const end = text.trimEnd();
   return end.endsWith('\u001A') ? end.slice(0, -1) : text;
@@ -46,7 +46,7 @@ function withoutCtrlZ(text: string): string {
 
 type Wide = 'utf-16le' | 'utf-16be';
 
-/** By the mark at the beginning, or by every other byte of the first letters, which is 0. */
+/** Detects UTF-16 and UTF-32 by the byte order mark, or by zero bytes in the first characters. */
 function wideOrder(bytes: Buffer): Wide | 'utf-32' | null {
   const [first, second, third, fourth] = bytes;
   if (first === 0xff && second === 0xfe)
@@ -63,7 +63,7 @@ function wideText(bytes: Buffer, order: Wide): string {
   return (order === 'utf-16le' ? whole : Buffer.from(whole).swap16()).toString('utf16le');
 }
 
-/** The first line that is written otherwise. Its text isn't told: it may be that of a password. */
+/** Locates the first invalid line. Its text is not shown, because it may be a password. */
 function notUtf8(bytes: Buffer): TextFault {
   if (bytes.includes(0)) return DATA;
   let line = 1;
@@ -79,22 +79,22 @@ function notUtf8(bytes: Buffer): TextFault {
   }
 }
 
-/** `index` of a text as a place in it. */
+/** A fault at the line and column of `index`. */
 export function faultAt(text: string, index: number, what: string, mend: string): TextFault {
   const before = text.slice(0, index).split('\n');
   return { line: before.length, column: before.at(-1)!.length + 1, what, mend };
 }
 
-/** They look like a space, or like nothing at all, and are something else; or they took the place of a lost letter. */
+/** Characters that look like a space, are invisible, or replace a lost character. */
 const ODD =
   /(?![\t\n\r])[\p{Cc}\u00A0\u00AD\u1680\u180E\u2000-\u200B\u200E\u200F\u2028-\u202F\u205F-\u206F\u3000\uFEFF\uFFFD]/gu;
 
-/** Where characters stand that nobody can see for what they are. */
+/** The indices of the characters that `ODD` matches. */
 export function oddCharacters(text: string): number[] {
   return Array.from(text.matchAll(ODD), ({ index }) => index);
 }
 
-/** What such a character is, and what to do about it. */
+/** The description and the fix for one of the `oddCharacters`. */
 export function oddWords(character: string): readonly [what: string, mend: string] {
   const code = `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
   if (character === '\uFFFD')

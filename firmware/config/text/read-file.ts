@@ -1,4 +1,7 @@
-/** The one way in for files that people write: their bytes up to a limit, and their text, or what is wrong and where. */
+/**
+ * Reads every file that users write, with a size limit, and reports errors with a position and a
+ * fix.
+ */
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { quoted } from '../../platform/shell-word.ts';
@@ -7,32 +10,31 @@ import { homeProblem } from '../path.ts';
 import { shownPath } from '../shown-path.ts';
 import { cleanText, faultAt, oddCharacters, oddWords, type TextFault } from './clean-text.ts';
 
-/** What is said of a file that is not there or is none, by what it was to be. */
+/** How messages describe a file that is missing or is a folder. */
 export interface FileWords {
-  /** As it stands in a sentence: `the key`. */
+  /** The file's name in a sentence: `the key`. */
   readonly what: string;
-  /** What to do where there is no such file. */
+  /** The fix if the file does not exist. */
   readonly missing: string;
-  /** How to name a file in place of a folder. */
+  /** The fix if the path is a folder. */
   readonly folder: string;
 }
 
-/** `what` of a file that is no secret. */
+/** The `what` of a file that is not a secret. */
 export const PLAIN = 'the file';
 
 export interface FileContent {
   readonly bytes: Uint8Array;
-  /** Who may do what with it, as chmod has it. */
+  /** The file's mode, as for chmod. */
   readonly mode: number;
 }
 
 const MEBIBYTE = 1024 * 1024;
-/** Of settings: a swarm of two thousand robots, each written out, has a tenth of it. */
+/** A swarm file that lists two thousand robots needs a tenth of this. */
 export const MOST_SETTINGS_BYTES = 4 * MEBIBYTE;
-/** Of one secret. */
 export const MOST_SECRET_BYTES = 64 * 1024;
 
-/** Of a file, or of the standard input (0). Throws ConfigError; `where` is what it calls the file. */
+/** Reads a file, or the standard input (0). `where` names it in messages. Throws ConfigError. */
 export function readBytes(
   path: string | 0,
   most: number,
@@ -67,7 +69,7 @@ export function readBytes(
   );
 }
 
-/** Why a path leads elsewhere than it seems to; null if it shows no reason. */
+/** Explains a path that is not what it looks like, or returns null. */
 function pathMistake(path: string): string | null {
   const home = /(?:^|\/)((?:~|\$HOME|\$\{HOME\})\/.*)/.exec(path)?.[1];
   if (home !== undefined) return homeProblem(home);
@@ -86,7 +88,7 @@ function sizeText(bytes: number): string {
   return bytes < MEBIBYTE ? `${bytes / 1024} KB` : `${bytes / MEBIBYTE} MB`;
 }
 
-/** Null for more. A pipe has no size before its end. */
+/** Null if there are more bytes than the limit. A pipe's size is unknown until its end. */
 function bytesUpTo(descriptor: number, most: number): Uint8Array | null {
   const chunks: Buffer[] = [];
   let length = 0;
@@ -124,7 +126,9 @@ export function parseBytes<T>(bytes: Uint8Array, where: string, parse: (text: st
   throw typeof clean === 'string' ? failure : textError(where, clean);
 }
 
-/** As `parseBytes`, for a few copied words: an invisible character is reported as the cause too. */
+/**
+ * Like `parseBytes`, for a short pasted text: an invisible character is also reported as the cause.
+ */
 export function parseWords<T>(bytes: Uint8Array, where: string, parse: (text: string) => T): T {
   return parseBytes(bytes, where, (text) => {
     try {
@@ -137,7 +141,9 @@ export function parseWords<T>(bytes: Uint8Array, where: string, parse: (text: st
   });
 }
 
-/** The text of a file in which every letter counts. Throws ConfigError with the place of what is not text. */
+/**
+ * Decodes a file in which every character matters. Throws a ConfigError that locates invalid bytes.
+ */
 export function textOf(bytes: Uint8Array, where: string): string {
   const text = cleanText(bytes);
   if (typeof text === 'string') return text;

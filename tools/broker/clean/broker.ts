@@ -1,4 +1,4 @@
-/** The broker, for one who looks at what it has kept and takes some of it away. */
+/** A broker connection that lists and clears retained messages, for `roost clean`. */
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,9 +13,9 @@ import type { Kept } from './leftovers.ts';
 export interface CleanBroker {
   /** For messages: without user name and password. */
   readonly shown: string;
-  /** All that the broker has kept under these filters; a topic that is under two of them once. */
+  /** All retained messages that match the filters, each topic once. */
   kept(filters: readonly string[]): Promise<Kept[]>;
-  /** Makes it forget a topic. */
+  /** Clears the retained message of a topic. */
   clear(topic: string): Promise<void>;
   close(): void;
 }
@@ -23,13 +23,13 @@ export interface CleanBroker {
 export interface CleanOptions {
   readonly url: string;
   readonly credentials: BrokerCredentials;
-  /** No more comes when nothing has come for so long: brokers don't say that they are at the end. */
+  /** Brokers do not signal the last retained message, so this much silence counts as the end. */
   readonly quietMs?: number;
   readonly timeoutMs?: number;
 }
 
 const QUIET_MS = 250;
-/** On a slow way to the broker the silence has to be this many round trips long. */
+/** On a slow connection, the silence must last this many round trips. */
 const QUIET_ROUND_TRIPS = 4;
 const TIMEOUT_MS = 5000;
 const MOST_TOPICS = 200_000;
@@ -37,7 +37,7 @@ const BATCH = 100;
 /** Return code of SUBACK (MQTT 3.1.1, section 3.9.3). */
 const REFUSED = 0x80;
 
-/** Throws Trouble when the broker cannot be reached, also later when it goes away. */
+/** Throws UserError if the broker is unreachable. So do the methods, if the connection is lost. */
 export async function openCleanBroker(options: CleanOptions): Promise<CleanBroker> {
   const { url, credentials, quietMs = QUIET_MS, timeoutMs = TIMEOUT_MS } = options;
   const address = parseBrokerUrl(url);
@@ -50,7 +50,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
   const life = open({ clientId, connectTimeout: timeoutMs }, access);
   const { client } = life;
 
-  // One promise for all that can go wrong with the link, which each wait races against.
+  // Rejects on any connection failure. Every wait races against it.
   const lost = new Promise<never>((_, reject) => {
     const give = (error: unknown) =>
       reject(new Trouble(describeBrokerTrouble(address, error, credentials.caFile), 'unreachable'));
@@ -63,7 +63,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
     client.end();
     life.reset();
   };
-  /** With a bound of its own, which a slow broker may not exceed. */
+  /** Limits the time that the broker may take for `work`. */
   const within = async <T>(what: string, work: Promise<T>): Promise<T> => {
     const waiting = new AbortController();
     const late = sleep(timeoutMs, null, { signal: waiting.signal }).then(() => {
@@ -91,7 +91,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
       const found = new Map<string, Uint8Array>();
       let lastMs = 0;
       const hear = (topic: string, payload: Buffer, { retain }: { retain: boolean }) => {
-        // Members go on to publish meanwhile; that comes without the mark.
+        // Live messages arrive without the retain flag.
         if (!retain || payload.length === 0) return;
         if (found.size < MOST_TOPICS) found.set(topic, payload);
         lastMs = performance.now();
@@ -124,7 +124,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
     close,
   };
 
-  /** Those of the filters that were refused. */
+  /** Subscribes, and resolves with the filters that the broker refused. */
   function subscribed(filters: readonly string[]): Promise<string[]> {
     return new Promise((resolve, reject) => {
       client.subscribe([...filters], { qos: 0 }, (error, _, answer) => {
@@ -138,9 +138,9 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
 }
 
 /**
- * Mosquitto drops what a client does not take at once, over a thousand messages and what fits into the network's
- * buffers: of 10,000 states on one machine a client got 7,087. So it is asked for a little at a time; each answer
- * comes behind the messages of the subscription before.
+ * Mosquitto drops messages beyond its queue of a thousand and the network buffers: of 10,000
+ * retained states on one machine, a client received 7,087. So subscribe in small batches. Each
+ * SUBACK arrives after the messages of the previous subscription.
  */
 function batches(filters: readonly string[]): string[][] {
   const wild = filters.filter((filter) => /[+#]/.test(filter));

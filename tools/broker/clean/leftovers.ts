@@ -1,9 +1,9 @@
 /**
- * What a swarm has left on a broker, and which of it belongs to nobody any more.
+ * Decides which of a swarm's retained messages are obsolete.
  *
- * Brokers keep retained messages for ever: a robot that was taken out of the swarm file stays on every page as offline,
- * and in Home Assistant as unavailable, until its topics are cleared. Other swarms on the same broker are none of our
- * business: what is not certain to be this swarm's is left alone.
+ * Brokers keep retained messages forever. Until its topics are cleared, a robot that was removed
+ * from the swarm file shows as offline on every page and as unavailable in Home Assistant. Other
+ * swarms may share the broker, so a topic that is not certainly this swarm's is left alone.
  */
 
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
@@ -18,7 +18,7 @@ import {
 import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/topics.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 
-/** A message that the broker has kept. */
+/** A retained message. */
 export interface Kept {
   readonly topic: string;
   readonly payload: Uint8Array;
@@ -26,16 +26,16 @@ export interface Kept {
 
 export interface Leftover {
   readonly topic: string;
-  /** Id of the member whose it was; null: the hub's. */
+  /** The member that owned the topic, or null for the hub. */
   readonly member: string | null;
   /** Why it is to be cleared. */
   readonly why: 'not in the swarm file' | 'not asked for' | 'all';
 }
 
 export interface Leftovers {
-  /** In the order in which they are to be cleared. */
+  /** In the order in which they must be cleared. */
   readonly topics: readonly Leftover[];
-  /** Ids of members among them that say `online`. */
+  /** The owners of these topics that are still `online`. */
   readonly online: readonly string[];
 }
 
@@ -50,15 +50,18 @@ interface Found {
   readonly kind: Kind | null;
 }
 
-/** Announcements go first: Home Assistant would complain of an entity whose state is empty. */
+/**
+ * Announcements come first, because Home Assistant complains about an entity with an empty state.
+ */
 const ORDER: readonly What[] = ['announcement', 'feed', 'own', 'availability', 'hub'];
 
-/** Longer ones are no announcements. */
+/** A longer message is not an announcement. */
 const MAX_ANNOUNCEMENT_BYTES = 256 * 1024;
 
 /**
- * What to listen to, to find who has left something. Availabilities come first and by themselves: they are short, and
- * each member has one. Of longer messages a broker drops some when there are thousands (broker.ts).
+ * The filters that find the owners of retained messages. Availability topics come first and
+ * separately: they are short, and each member has one. With thousands of longer messages, a broker
+ * drops some (broker.ts).
  */
 export function leftoverFilters({ swarm }: Pick<SwarmConfig, 'swarm'>): string[] {
   const anyone = vdaRetainedTopics('swarm', 'id').map((topic) =>
@@ -72,7 +75,7 @@ export function leftoverFilters({ swarm }: Pick<SwarmConfig, 'swarm'>): string[]
   ];
 }
 
-/** All that members leave behind as a rule, by their names; of those whose names can stand in a filter. */
+/** The exact topics that these members usually retain. Skips ids that contain a wildcard. */
 export function usualTopics({ swarm }: Pick<SwarmConfig, 'swarm'>, leftovers: Leftovers): string[] {
   const ids = new Set(leftovers.topics.map(({ member }) => member));
   return [...ids].flatMap((id) => {
@@ -86,7 +89,7 @@ export function usualTopics({ swarm }: Pick<SwarmConfig, 'swarm'>, leftovers: Le
   });
 }
 
-/** `all`: also of those that are in the swarm file, and the hub's. */
+/** With `all`, includes the topics of current members and of the hub. */
 export function leftoversOf(
   config: Pick<SwarmConfig, 'swarm' | 'roster' | 'telemetry'>,
   kept: readonly Kept[],
@@ -125,7 +128,7 @@ function whyOf(
   return isUnasked ? 'not asked for' : null;
 }
 
-/** A member whose availability is to be cleared, and which is there. */
+/** The members that are online although their availability is about to be cleared. */
 function onlineAmong(topics: readonly Leftover[], kept: readonly Kept[]): string[] {
   const leaving = new Map(topics.map(({ topic, member }) => [topic, member]));
   return kept.flatMap(({ topic, payload }) => {
@@ -134,7 +137,7 @@ function onlineAmong(topics: readonly Leftover[], kept: readonly Kept[]): string
   });
 }
 
-/** Null: none of this swarm's. */
+/** Null for a topic that does not belong to this swarm. */
 function findOut(swarm: string, { topic, payload }: Kept): Found | null {
   const [root, of, ...parts] = topic.split('/');
   if (root === 'roost') return of === swarm ? ownTopic(topic, parts) : null;
@@ -152,8 +155,8 @@ function ownTopic(topic: string, [part, id, ...rest]: readonly string[]): Found 
 }
 
 /**
- * The topic alone does not tell whose it is: `a_b_c` may be c of the swarm a_b, or b_c of the swarm a. What the entities
- * read does.
+ * The topic is ambiguous: `a_b_c` may be c of the swarm a_b, or b_c of the swarm a. The state topic
+ * in the payload identifies the owner.
  */
 function announcement(swarm: string, topic: string, payload: Uint8Array): Found | null {
   const read = stateTopicIn(payload);
@@ -164,7 +167,7 @@ function announcement(swarm: string, topic: string, payload: Uint8Array): Found 
   return { topic, what: 'announcement', member: id, kind };
 }
 
-/** The state topic that stands first in an announcement. */
+/** The first state topic in an announcement. */
 function stateTopicIn(payload: Uint8Array): string | null {
   if (payload.length > MAX_ANNOUNCEMENT_BYTES) return null;
   try {

@@ -1,8 +1,9 @@
 /**
- * Mosquitto's access list: a section for each user, from `user NAME` to the next.
+ * Updates Mosquitto's access list, which has one section per user, from `user NAME` to the next.
  *
- * Sections that are there stay as they are, for somebody may have added rights by hand; missing ones are added at the
- * end. One that says something else than the swarm file asks for is told, and written anew when it was taken out.
+ * Existing sections are never changed, because an operator may have added rights by hand. Missing
+ * ones are appended. A section that differs from what the swarm file needs is reported, and is
+ * rewritten once the operator removes it.
  */
 
 import type { BrokerUser } from './users.ts';
@@ -12,7 +13,7 @@ export interface AclChange {
   readonly text: string;
   /** Names of users whose sections were added. */
   readonly added: readonly string[];
-  /** Names of those whose section has other rights than they need now. */
+  /** The users whose sections differ from the rights that they need now. */
   readonly differing: readonly string[];
 }
 
@@ -21,7 +22,7 @@ const HEAD = `# Who may publish and hear what. Written by roost init --mosquitto
 # After a change: systemctl reload mosquitto
 `;
 
-/** `present`: the text that is there, or null. */
+/** `present` is the existing text, or null. */
 export function withSections(present: string | null, users: readonly BrokerUser[]): AclChange {
   const there = sectionsOf(present ?? '');
   const added = users.filter(({ name }) => !there.has(name));
@@ -45,7 +46,7 @@ function linesOf({ rights }: BrokerUser): string[] {
   return rights.map(([access, topic]) => `topic ${access} ${topic}`);
 }
 
-/** Lines with rights by user; those of a user with two sections together, as Mosquitto takes them. */
+/** The rights of each user. Two sections of one user are merged, as Mosquitto does. */
 function sectionsOf(text: string): Map<string, string[]> {
   const sections = new Map<string, string[]>();
   let lines: string[] = [];

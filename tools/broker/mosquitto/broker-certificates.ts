@@ -1,4 +1,4 @@
-/** The authority and the broker's certificate in the folder: made where they are missing, judged where they are not. */
+/** Creates the CA and the broker's certificate if they are missing, and checks them otherwise. */
 
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ interface Outcome {
   readonly notes: readonly string[];
 }
 
-/** Throws Trouble where only half of a pair is there. */
+/** Throws UserError if a certificate exists without its key, or the reverse. */
 export function ensureCertificates(options: SetUpOptions): Outcome {
   const { config, folder, hosts } = options;
   const [caFile, caKeyFile] = [join(folder, 'ca.crt'), join(folder, 'ca.key')];
@@ -29,7 +29,7 @@ export function ensureCertificates(options: SetUpOptions): Outcome {
     written.push(certificateFile, keyFile);
   };
   const hasServer = isPair(serverFile, serverKeyFile, 'remove it, and this makes both anew');
-  // The authority's key is best kept elsewhere, and needed only for a new certificate.
+  // The CA's key is best stored elsewhere, and is needed only for a new certificate.
   const isKeptApart = hasServer && existsSync(caFile) && !existsSync(caKeyFile);
   if (!isKeptApart && !isPair(caFile, caKeyFile, 'put the other one back beside it')) {
     write(newAuthority(config.swarm), caFile, caKeyFile);

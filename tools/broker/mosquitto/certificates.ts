@@ -1,8 +1,8 @@
 /**
- * The certificates of a broker: an authority of the swarm's own, and what it says of the broker's names.
+ * Creates a CA for the swarm, and a broker certificate signed by it.
  *
- * They are made by the openssl of the system. It is told all by files and options of ours, so that the settings of
- * the machine play no part, and works in a folder that nobody else can look into.
+ * Runs the system's openssl in a private folder. All settings are passed explicitly, so the
+ * machine's OpenSSL configuration has no effect.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -14,19 +14,19 @@ import { join } from 'node:path';
 import { Trouble } from '../../../firmware/platform/trouble.ts';
 
 export interface KeyPair {
-  /** Both PEM texts. */
+  /** Both are PEM texts. */
   readonly certificate: string;
   readonly key: string;
 }
 
-/** Ten years: every robot has it, and to renew it each must be visited. */
+/** Ten years, because renewing the CA means visiting every robot. */
 const AUTHORITY_DAYS = 3650;
-/** What browsers and other judges of certificates still take. */
+/** The longest validity that browsers and other verifiers accept. */
 const SERVER_DAYS = 825;
 const SERIAL_BYTES = 16;
 const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
 
-/** Throws Trouble when there is no openssl. */
+/** Throws UserError if openssl is not installed. */
 export function newAuthority(swarm: string): KeyPair {
   return inFolder((folder) => {
     const config = [
@@ -52,7 +52,7 @@ export function newAuthority(swarm: string): KeyPair {
   });
 }
 
-/** For a broker with these host names or addresses; the first is what it is called. */
+/** `hosts` are the broker's host names or addresses. The first is the common name. */
 export function newServer(authority: KeyPair, hosts: readonly string[]): KeyPair {
   return inFolder((folder) => {
     const names = hosts.map((host) => `${isIP(host) === 0 ? 'DNS' : 'IP'}:${host}`);
@@ -93,7 +93,7 @@ export function newServer(authority: KeyPair, hosts: readonly string[]): KeyPair
 }
 
 function serial(): string {
-  // Positive, whatever chance says.
+  // The leading 7f keeps the random serial number positive.
   return `0x7f${randomBytes(SERIAL_BYTES - 1).toString('hex')}`;
 }
 

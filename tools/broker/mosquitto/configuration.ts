@@ -1,22 +1,22 @@
-/** mosquitto.conf for a swarm: TLS alone, nobody without a password, nothing without a right. */
+/** Generates mosquitto.conf for a swarm: TLS only, no anonymous clients, and an access list. */
 
 export interface ConfigurationOptions {
-  /** Where the files are, as the broker sees it: by its absolute path. */
+  /** The absolute path of the files on the broker's machine. */
   readonly folder: string;
   readonly port: number;
-  /** The names by which members call the broker's machine. */
+  /** The host names at which members reach the broker. */
   readonly hosts: readonly string[];
 }
 
-/** What only a machine itself calls itself. */
+/** The loopback names and addresses. */
 export const HERE: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
-/** The longest message is the state of the hub, with 256 KiB at most (monitor/hub/bounded-state.ts). */
+/** The largest message is the hub's state, with at most 256 KiB (monitor/hub/bounded-state.ts). */
 const LARGEST_PACKET_BYTES = 1024 * 1024;
-/** Retained messages are on the disk so soon; those of members come anew every half a minute anyway. */
+/** How often retained messages are saved. Members republish theirs every 30 s anyway. */
 const SAVE_EVERY_SECONDS = 60;
 
-/** For Mosquitto from 2.0 on. */
+/** For Mosquitto 2.0 and later. */
 export function configurationText({ folder, port, hosts }: ConfigurationOptions): string {
   return `# A broker for Roost, written by roost init --mosquitto. README.txt says how to use it.
 # Paths are absolute: Mosquitto takes others from wherever it was started.
@@ -53,8 +53,9 @@ log_type notice
 }
 
 /**
- * Members that call the broker localhost are all on its machine, so that nobody else needs to reach it. Whoever names the
- * machine has robots on other boards: for them it listens everywhere, and TLS, passwords and rights keep the rest out.
+ * If members reach the broker at localhost, it listens only on loopback. Any other host name means
+ * robots on other boards: then it listens on all interfaces, protected by TLS, passwords and the
+ * access list.
  */
 function listenerLines(port: number, hosts: readonly string[]): string {
   if (!isForHereAlone(hosts)) return `listener ${port}`;
@@ -66,7 +67,7 @@ function isForHereAlone(hosts: readonly string[]): boolean {
   return hosts.every((host) => HERE.includes(host));
 }
 
-/** Whether a configuration that is there keeps members on other boards out, who are to come now. */
+/** Whether an existing configuration listens only on loopback although members are now remote. */
 export function shutsOut(text: string, hosts: readonly string[]): boolean {
   return !isForHereAlone(hosts) && /^listener \d+ (127\.0\.0\.1|::1)\s*$/m.test(text);
 }

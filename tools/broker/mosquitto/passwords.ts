@@ -1,9 +1,9 @@
 /**
- * Passwords of the broker's users: made by chance for each, and as Mosquitto keeps them.
+ * Generates random broker passwords, and hashes them as Mosquitto does.
  *
- * Mosquitto keeps `$7$iterations$salt$hash`, PBKDF2 with SHA-512 (mosquitto_passwd writes the same). It stretches with
- * 101 iterations, and so it is here: these passwords have 192 bits of chance, which nobody tries out, and each
- * connection of each member costs the broker what stretching takes.
+ * The format is `$7$iterations$salt$hash`, PBKDF2 with SHA-512, as mosquitto_passwd writes it. Its
+ * 101 iterations are enough: a password has 192 random bits, and the broker pays for the iterations
+ * on every connection.
  */
 
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
@@ -18,7 +18,7 @@ export function newPassword(): string {
   return randomBytes(PASSWORD_BYTES).toString('base64url');
 }
 
-/** A line of Mosquitto's password file, without its end. */
+/** A line of Mosquitto's password file, without a line ending. */
 export function passwordLine(
   user: string,
   password: string,
@@ -28,7 +28,7 @@ export function passwordLine(
   return `${user}:$7$${ITERATIONS}$${Buffer.from(salt).toString('base64')}$${hash.toString('base64')}`;
 }
 
-/** Names of those that are in a password file. */
+/** The user names in a password file. */
 export function usersIn(text: string): string[] {
   return text.split(/\r?\n/).flatMap((line) => {
     const name = line.split(':')[0]!;

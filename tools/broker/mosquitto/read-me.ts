@@ -1,4 +1,4 @@
-/** The next steps, for whoever opens the folder. */
+/** Generates the README of a broker's folder, and the matching lines for the swarm file. */
 
 import { dirname, relative } from 'node:path';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
@@ -11,7 +11,7 @@ interface ReadMe {
   readonly port: number;
 }
 
-/** Lines of the swarm file with which its members find the broker and are known to it. */
+/** The lines of the swarm file that connect its members to this broker. */
 export function swarmFileLines({ config, folder, hosts, port }: ReadMe): string[] {
   const url = JSON.stringify(brokerUrl(hosts[0]!, port));
   const { radio, telemetry, broker } = config;
@@ -29,7 +29,7 @@ export function swarmFileLines({ config, folder, hosts, port }: ReadMe): string[
   ];
 }
 
-/** `from`: folder of the swarm file. */
+/** `from` is the folder of the swarm file. */
 export function brokerLine(from: string, folder: string, user = '%id'): string {
   const near = relative(from, folder);
   const at = near === '' ? '.' : near.startsWith('..') || near.startsWith('/') ? near : `./${near}`;
@@ -49,7 +49,9 @@ function isRoot(): boolean {
   return process.getuid?.() === 0;
 }
 
-/** Started by root, Mosquitto becomes the user `mosquitto`, who may not read here. */
+/**
+ * When started by root, Mosquitto switches to the user `mosquitto`, which cannot read this folder.
+ */
 function asRoot(here: string): string {
   return `
    You are root, as whom Mosquitto does not stay unless it is told to:

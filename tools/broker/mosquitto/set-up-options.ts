@@ -1,15 +1,15 @@
-/** For which swarm, where, and for which machine a Mosquitto is set up. */
+/** The options for setting up a Mosquitto broker. */
 
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 
 export interface SetUpOptions {
-  /** All zones that this broker is for. */
+  /** All zones that use this broker. */
   readonly zones: readonly SwarmConfig[];
-  /** The first of them, whose file it is. */
+  /** The first zone, which supplies the swarm's name and file. */
   readonly config: SwarmConfig;
   /** Absolute. */
   readonly folder: string;
-  /** Names and addresses of the broker's machine; the first is the usual one. */
+  /** The names and addresses of the broker's machine. The first is the primary one. */
   readonly hosts: readonly string[];
   readonly port: number;
   readonly nowMs: number;

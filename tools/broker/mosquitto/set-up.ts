@@ -1,6 +1,7 @@
 /**
- * The folder with all that a Mosquitto for a swarm needs. Nothing that is there is written over: run again, it adds
- * what is missing, for instance the users of new robots, and tells what it would do differently now.
+ * Writes the folder with everything that Mosquitto needs for a swarm. Nothing is overwritten: a
+ * second run adds what is missing, such as the users of new robots, and reports what is out of
+ * date.
  */
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -17,11 +18,11 @@ import type { SetUpOptions } from './set-up-options.ts';
 import { type BrokerUser, brokerUsers } from './users.ts';
 
 export interface SetUpReport {
-  /** Paths of new files, and of those that something was added to. */
+  /** The paths of new and extended files. */
   readonly written: readonly string[];
   /** Names of the users that were added. */
   readonly users: readonly string[];
-  /** What a person should know or do, in plain words. */
+  /** Messages for the operator. */
   readonly notes: readonly string[];
 }
 
@@ -60,7 +61,7 @@ interface Part {
   readonly notes: readonly string[];
 }
 
-/** The file with a user's own password is what counts; that of Mosquitto is made from them. */
+/** Each user's password file is the source of truth. Mosquitto's file is derived from them. */
 function addPasswords(
   folder: string,
   users: readonly BrokerUser[],
@@ -123,7 +124,7 @@ function addSections(folder: string, users: readonly BrokerUser[]): Part {
   const present = existsSync(path) ? readFileSync(path, 'utf8') : null;
   const { text, added, differing } = withSections(present, users);
   const isNew = present === null || added.length > 0;
-  // Mosquitto warns of rights that others could read, and will refuse them.
+  // Mosquitto warns about an access list that other users can read, and will refuse it in future.
   if (isNew) writeWhole(path, text, 0o600);
   const note =
     `the rights of ${differing.join(', ')} in ${shownPath(path)} are not those that the swarm file asks for; ` +

@@ -1,7 +1,7 @@
 /**
- * Who may do what at the broker: one user for each member, with no more than its own topics and the radio, and a few
- * for those who look at the swarm or ask it for something. This is the one place that says so; the access list is
- * written from it.
+ * The broker's users and their rights, from which the access list is generated. Each member has a
+ * user that is limited to its own topics and the radio. A few more users observe or command the
+ * swarm.
  */
 
 import { configError } from '../../../firmware/config/config-error.ts';
@@ -19,11 +19,11 @@ import { HEARD_BY_MEMBER, SAID_BY_MEMBER, updateTopic } from '../../../firmware/
 import { allRobots } from '../../../src/protocol/index.ts';
 
 export interface BrokerUser {
-  /** What %id stands for: the member's id, or what the user is for. */
+  /** Replaces `%id`: the member's id, or the user's purpose. */
   readonly id: string;
-  /** At the broker. */
+  /** The user name at the broker. */
   readonly name: string;
-  /** Who that is, for a person. */
+  /** A description for the comment in the access list. */
   readonly who: string;
   readonly rights: readonly Right[];
 }
@@ -35,12 +35,12 @@ interface Member {
   readonly id: string;
 }
 
-/** A robot of a file in which all are alike connects as `robot`, whichever place it draws. */
+/** Identical robots all connect as `robot`, whichever slot they draw. */
 function logsInAs({ anonymous }: SwarmConfig, { kind, id }: Member): string {
   return anonymous && kind === 'robots' ? ALIKE_ID : id;
 }
 
-/** What else connects than members, by what %id stands for. */
+/** The users that are not members, by id. */
 const OTHERS: Readonly<Record<string, string>> = {
   [MONITOR_USER]: 'roost monitor and roost top: see all, ask members for something',
   viewer: 'people and tools that only look',
@@ -49,10 +49,10 @@ const OTHERS: Readonly<Record<string, string>> = {
   [ADMINISTRATOR_USER]: 'roost rotate, roost revoke, roost clean and roost flash --ota',
 };
 
-/** Characters of MQTT wildcards, of Mosquitto's files and of the command line. */
+/** Characters that are special in MQTT filters, in Mosquitto's files or in a shell. */
 const UNFIT = /[\s:#+/"'$\\]/;
 
-/** Throws ConfigError where two would be the same user, or one cannot be a user of Mosquitto. */
+/** Throws ConfigError if two users would share a name, or a name is invalid for Mosquitto. */
 export function brokerUsers(zones: readonly SwarmConfig[]): BrokerUser[] {
   const { broker, file } = zones[0]!;
   const template = broker.user ?? '%id';
@@ -67,7 +67,7 @@ export function brokerUsers(zones: readonly SwarmConfig[]): BrokerUser[] {
   for (const config of zones)
     for (const member of connectedMembers(config)) {
       const id = logsInAs(config, member);
-      // A robot that travels has rights in each of its zones, and one that draws its place those of all places.
+      // A visitor has rights in each of its zones, and an identical robot has those of all slots.
       const others = members.get(id)?.rights ?? [];
       const rights = distinct([...others, ...memberRights(config, member)]);
       members.set(id, { kind: member.kind, rights });
@@ -100,7 +100,7 @@ function distinct(rights: readonly Right[]): Right[] {
   return [...new Map(rights.map((right) => [right.join(' '), right])).values()];
 }
 
-/** A passive pad has no process, and behind a gateway only that has a network. */
+/** A passive pad has no process. If there is a gateway, only the gateway connects. */
 function connectedMembers({ roster, telemetry }: SwarmConfig): Member[] {
   const gateway = telemetry?.gateway ?? null;
   return allMembers({ roster }).filter(({ id }) => gateway === null || id === gateway);
@@ -116,13 +116,13 @@ function allMembers({ roster }: Pick<SwarmConfig, 'roster'>): Member[] {
 
 function memberRights(config: SwarmConfig, member: Member): Right[] {
   const { telemetry, swarm } = config;
-  // A gateway publishes and listens as those that it speaks for.
+  // A gateway publishes and subscribes on behalf of all members.
   const asWhom = telemetry?.gateway === member.id ? allMembers(config) : [member];
   const own = [member, ...asWhom.filter(({ id }) => id !== member.id)];
   return [
     ...radioRights(config),
     ...own.flatMap((one) => telemetryRights(swarm, one)),
-    // Not as others: a board takes updates for itself alone.
+    // Even a gateway accepts updates only for itself.
     ...updateRights(config, member),
     ...plugRights(config, member.id),
     ['read', 'homeassistant/status'],
@@ -147,7 +147,7 @@ function telemetryRights(swarm: string, { kind, id }: Member): Right[] {
   ];
 }
 
-/** Only where updates are wanted at all. What is sent to a member the administrator may write already. */
+/** Only if the swarm accepts updates. The administrator can already write to a member's topics. */
 function updateRights({ update, swarm }: SwarmConfig, { kind, id }: Member): Right[] {
   if (update === null) return [];
   const owner = { swarm, kind, id };
@@ -169,7 +169,7 @@ function vdaRights(swarm: string, id: string): Right[] {
   });
 }
 
-/** Where the doctor sends itself messages. */
+/** The topics on which `roost doctor` measures round trips. */
 function doctorRight(swarm: string, id: string): Right {
   return ['readwrite', `roost/${swarm}/doctor/${id}/+`];
 }
@@ -199,13 +199,13 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
         ]),
       ];
     case 'fleet':
-      // Of every robot at this broker, so that a new one changes no right of his.
+      // Covers every robot at this broker, so that a new robot does not change the fleet's rights.
       return vdaRights('+', '+').map(([access, topic]) => [
         access === 'write' ? 'read' : 'write',
         everySerial(topic),
       ]);
     default:
-      // What a member left retained is cleared by its name when it is no member any more.
+      // The administrator clears the retained topics of former members, so it needs wildcards.
       return [
         ...radioRights(config),
         ...KINDS.map((kind): Right => ['readwrite', `${base}/${kind}/#`]),
@@ -220,18 +220,18 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
   }
 }
 
-/** A wildcard stands for a whole level, and a serial number is one, of swarm and member. */
+/** A wildcard must fill a whole level, and the serial number `swarm.member` is one level. */
 function everySerial(topic: string): string {
   return topic.replace('/+.+/', '/+/');
 }
 
-/** Null for a pad without one, or with one at another broker. */
+/** Null for a pad without a plug, or with a plug at another broker. */
 function plugOf({ boards }: SwarmConfig, pad: string): PlugBoardConfig | null {
   const board = boards.get(pad);
   return board?.kind === 'plug' && board.broker === null ? board : null;
 }
 
-/** Of the pad. */
+/** The rights that a pad needs to switch its plug. */
 function plugRights(config: SwarmConfig, pad: string): Right[] {
   const board = plugOf(config, pad);
   if (board === null) return [];
@@ -244,7 +244,7 @@ function plugRights(config: SwarmConfig, pad: string): Right[] {
       ];
 }
 
-/** The plugs themselves. */
+/** The users of the plugs themselves. */
 function plugUsers(config: SwarmConfig): Omit<BrokerUser, 'name'>[] {
   return config.roster.pads.flatMap(({ id }) => {
     const board = plugOf(config, id);
