@@ -104,7 +104,7 @@ export class Air {
     else this.forward(sending, profile);
   }
 
-  /** Cuts or restores a directed link, whatever its gain; a cut link carries no interference either. */
+  /** Cuts or restores a directed link. A cut link carries no interference either. */
   setLink(from: number, to: number, up: boolean): void {
     this.check(from);
     this.check(to);

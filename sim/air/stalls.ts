@@ -1,6 +1,6 @@
 /**
- * Stalls of a station's connection, as TCP over Wi-Fi has them: nothing is lost, but everything from
- * and to the station waits until the stall ends, and then continues in order.
+ * Stalls of a station's connection, as with TCP over Wi-Fi: nothing is lost, but all frames from
+ * and to the station wait until the stall ends, and then continue in order.
  *
  * Time is divided into periods of `everyMs`, each with one stall per station. Its start and length
  * depend only on the seed, the station and the period, so a script or a shrunk run has the same

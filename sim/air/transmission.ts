@@ -11,7 +11,7 @@ export interface Transmission {
   readonly endMs: number;
 }
 
-/** The medium's own view of a transmission: it fills in the times when the frame goes on the air. */
+/** The medium's mutable view of a transmission, whose times it sets when sending. */
 export interface Sending extends Transmission {
   startMs: number;
   endMs: number;

@@ -4,12 +4,12 @@
  */
 
 /**
- * A part of `items`, in their order, that still `fails` and from which no single item can be left
- * out. The algorithm is ddmin of Zeller & Hildebrandt, Simplifying and Isolating Failure-Inducing Input
+ * A subsequence of `items` that still `fails`, and from which no single item can be removed. The
+ * algorithm is ddmin from Zeller & Hildebrandt, "Simplifying and Isolating Failure-Inducing Input"
  * (IEEE Transactions on Software Engineering 28(2), 2002).
  *
- * @param fails whether a part fails; must be true of all `items`, and say the same when asked again
- * @throws RangeError when all `items` together do not fail
+ * @param fails a deterministic test, which must be true for all `items` together
+ * @throws RangeError if all `items` together do not fail
  */
 export function ddmin<T>(items: readonly T[], fails: (subset: T[]) => boolean): T[] {
   let rest = [...items];

@@ -1,6 +1,7 @@
 /**
- * L4: charges finish. No outage that the docked lease covers interrupts a charge; a robot whose lease
- * was not renewed asks again; and once faults stop, no robot is interrupted three times in a row.
+ * L4: charges finish. No outage that the docked lease covers interrupts a charge. A robot whose
+ * lease was not renewed requests the pad again. Once faults stop, no robot is interrupted three
+ * times in a row.
  */
 
 import { dockedLeaseOf, renewAfterMs } from '../../src/protocol/index.ts';

@@ -1,6 +1,7 @@
 /**
  * L6: robots really get charged, judged by the true battery level. After a heal each robot gets a
- * charge; none hops on and off a pad; and a reported pause neither ends a charge nor blames the pad.
+ * charge. No robot hops on and off a pad. A reported pause neither ends a charge nor blames the
+ * pad.
  */
 import { isCorridor } from '../../src/protocol/index.ts';
 import { midpointOf } from '../../src/roles/charging/levels.ts';

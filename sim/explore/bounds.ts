@@ -25,7 +25,7 @@ export interface Bounds {
   readonly leaseMs: number;
   /** If set, a robot docks as soon as it is admitted, and asks for a lease of this length. */
   readonly dockedLeaseMs?: number;
-  /** The search starts where the controller and a leader have each made a token in the same epoch. */
+  /** Starts where the controller and a leader have each made a token in the same epoch. */
   readonly start?: 'two-tokens';
 }
 
@@ -61,7 +61,7 @@ export function left(word: number, budget: number): number {
   return (word >> (31 - Math.clz32(budget))) & MOST;
 }
 
-/** What is left at the start: time-outs, losses, duplicates and crashes; freezes, requests and releases. */
+/** The initial words: timeouts, losses, duplicates, crashes; and freezes, requests, releases. */
 export function fullBudgets(bounds: Bounds): [number, number] {
   const { timeOuts, losses, duplicates, crashes, freezes, requests, releases } = bounds;
   return [

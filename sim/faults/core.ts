@@ -88,7 +88,10 @@ export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
   return isFit(swarm, guard) && hearEachOther(swarm, robot, guard);
 }
 
-/** A robot with a new disk neither votes nor admits until a majority of the others has answered it (protocol.md, "Starting again"). */
+/**
+ * A robot with a new disk neither votes nor admits until a majority of the others has answered it
+ * (protocol.md, "Starting again").
+ */
 function isAnswered(swarm: Swarm, robot: Host): boolean {
   if (robot.role?.describe().standing !== 'joining') return true;
   const others = swarm.processes.filter((other) => other !== robot);

@@ -9,16 +9,16 @@ import { jsonSchemaText } from '../../firmware/config/schema-json.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import { LIMITS, PROMISES } from '../scenario/scenario.ts';
-import * as words from '../scenario/words.ts';
+import * as fields from '../scenario/words.ts';
 import { stallsSchema } from './stalls.ts';
 import { schemaOf, VERBS } from './verbs.ts';
 
 const member = (help: string, example?: string) =>
-  schemaOf(words.member(help, example)) as z.ZodType<string>;
+  schemaOf(fields.member(help, example)) as z.ZodType<string>;
 const span = (help: string, example: string) =>
-  schemaOf(words.span(help, example)) as z.ZodType<string>;
+  schemaOf(fields.span(help, example)) as z.ZodType<string>;
 const probability = (help: string, example: number) =>
-  schemaOf(words.probability('share', help, example)) as z.ZodType<number>;
+  schemaOf(fields.probability('share', help, example)) as z.ZodType<number>;
 
 function count(description: string, least: number, most: number, example: number) {
   return z

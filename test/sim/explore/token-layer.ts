@@ -1,15 +1,15 @@
 /**
- * The bare token layer as a model to search: robots on one broadcast medium that ask for one pad and
- * pass the token, and nothing else. It is small enough to be written once more in Promela, so SPIN
- * can say whether this search and the real handlers reach exactly the states that they should.
+ * The bare token layer as a searchable model: robots on one broadcast medium that request one pad
+ * and pass the token. It is small enough to be duplicated in Promela, so SPIN can confirm that this
+ * search and the real handlers reach exactly the expected states.
  *
- * The layer: each robot asks a limited number of times. A REQUEST or TOKEN reaches each other robot
- * as a copy of its own, once, in any order. No time-outs, repeats, losses, leases or elections; an
- * entry is admitted at once. At first r1 has the token, and rests.
+ * Each robot makes a limited number of requests. A REQUEST or TOKEN reaches each other robot as a
+ * separate copy, once, in any order. There are no timeouts, retries, losses, leases or elections,
+ * and every entry is admitted immediately. Initially r1 has the token and is idle.
  *
  * A state is a row of integers: a number for each robot's abstract state (`projection`), and the
- * numbers of the copies on their way, sorted. Each distinct step of a robot is taken once, by the
- * real handlers, and remembered.
+ * sorted numbers of the copies in flight. Each distinct step of a robot runs once in the real
+ * handlers and is memoized.
  */
 
 import { IntegerTable } from '../../../sim/explore/integer-table.ts';

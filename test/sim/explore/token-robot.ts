@@ -116,7 +116,7 @@ export function waitsWith(member: Member): Urgency | null {
 }
 
 /**
- * The abstract state of a robot, as text: two robots with the same text do the same in every future.
+ * The abstract state of a robot, as text. Robots with the same text behave identically.
  *
  * It has what Suzuki & Kasami have (RN, LN, the queue, who has the token, what the robot itself is
  * about) with the fence, L2's counts, and the LN that everybody overhears. Left out is
