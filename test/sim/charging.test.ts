@@ -26,7 +26,7 @@ function begin(options: StageOptions) {
     told.flatMap(({ robot, event }) =>
       event.event === 'alarm' && event.reason === reason ? [robot] : [],
     );
-  return { ...stage, injector, told, alarms };
+  return { ...stage, injector, logged: told, alarms };
 }
 
 const bodyOf = ({ swarm }: Stage, index: number) => swarm.robots[index]!.body as RobotBody;
@@ -96,7 +96,7 @@ describe('a pad that breaks', () => {
 
   it('is left by the robot that stands on it, which treats the end of its charge as a pause', () => {
     expect(stage.alarms(NO_CHARGE)).toEqual([]);
-    const left = stage.told.find(
+    const left = stage.logged.find(
       ({ robot, atMs, event }) =>
         robot === onPad.name && atMs > brokenAtMs && event.event === 'exit',
     )!;
@@ -157,7 +157,7 @@ it('two pads: when one breaks, its queue moves to the other', () => {
   stage.tally.entriesOf.forEach((count, robot) => {
     expect(count, `r${robot + 1}`).toBeGreaterThan(since[robot]!);
   });
-  const entered = stage.told.filter(
+  const entered = stage.logged.filter(
     ({ atMs: enteredMs, event }) => event.event === 'enter' && enteredMs > atMs + 1,
   );
   expect(new Set(entered.map(({ event }) => 'pad' in event && event.pad))).toEqual(new Set([1]));

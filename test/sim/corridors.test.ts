@@ -26,7 +26,7 @@ function begin(options: StageOptions = {}) {
   });
   const of = (robot: string): string[] =>
     told.flatMap((one) => (one.robot === robot ? [one.what] : []));
-  return { ...stage, told, of };
+  return { ...stage, logged: told, of };
 }
 
 /** Lets time pass until some robot's body is there. */
@@ -75,7 +75,7 @@ describe('a robot that restarts on its pad', () => {
   stage.run(100);
   robot.crash('crash', false);
   stage.run(100);
-  stage.told.length = 0;
+  stage.logged.length = 0;
   robot.start();
   stage.run(10_000);
 
@@ -91,7 +91,7 @@ describe('a robot that is frozen on its way, and thaws on the pad without a leas
   stage.run(1);
   robot.freeze();
   stage.run(3 * stage.swarm.options.timing.leaseMs);
-  stage.told.length = 0;
+  stage.logged.length = 0;
   robot.thaw();
   stage.run(10_000);
 
@@ -108,11 +108,11 @@ describe('a robot that dies in the corridor', () => {
   robot.crash('crash', false);
   robot.dead = true;
   const diedAtMs = stage.schedule.nowMs;
-  stage.told.length = 0;
+  stage.logged.length = 0;
   stage.run(20_000);
 
   it('keeps others out until its lease is over, and no longer', () => {
-    const next = stage.told.find(({ what }) => what === 'enter w1')!;
+    const next = stage.logged.find(({ what }) => what === 'enter w1')!;
     // It was renewed when a third of it was over, at the latest.
     const { leaseMs } = stage.swarm.options.timing;
     expect(next.atMs - diedAtMs).toBeGreaterThan(0.6 * leaseMs);
