@@ -11,8 +11,7 @@ import type { Aside } from '../../src/wire/aside.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import type { Log } from '../platform/log.ts';
-import { sharedProfile } from '../radio/radio-fit.ts';
-import type { SerialRadio } from '../radio/serial/open.ts';
+import type { SharedChannel } from '../radio/transport.ts';
 import { askedFor } from '../telemetry/command.ts';
 import type { Commands } from '../telemetry/commands.ts';
 import { type RadioTelemetry, startRadioTelemetry } from '../telemetry/gateway/radio-telemetry.ts';
@@ -34,7 +33,7 @@ export interface MemberTelemetryOptions {
   readonly platform?: TelemetryPlatform;
   readonly clock: { wallMs(): number; monoMs(): number };
   /** Null unless the radio is serial. */
-  readonly serial: SerialRadio | null;
+  readonly serial: SharedChannel | null;
   readonly commands: Commands;
   /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (aside: Aside) => Uint8Array | null;
@@ -148,7 +147,7 @@ function ownTelemetry({
 
 function radioTelemetry(
   options: MemberTelemetryOptions,
-  serial: SerialRadio,
+  serial: SharedChannel,
   gateway: string,
 ): RadioTelemetry {
   const { config, commands, credentials, version, platform } = options;
@@ -160,9 +159,9 @@ function radioTelemetry(
     swarm: config.swarm,
     zone: config.zone,
     gateway: memberIds(roster).indexOf(gateway),
-    profile: sharedProfile(config)!,
+    profile: serial.profile,
     relayed: config.relays.length > 0,
-    radio: serial,
+    radio: serial.radio,
     open: (telemetry) => openTelemetry(config, { ...telemetry, credentials, version, platform }),
     obey: (order, done) => commands.run(order, done),
   });

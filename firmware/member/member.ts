@@ -298,7 +298,7 @@ class MemberProcess implements RunningMember, Inhabitant {
     return memberHealth({
       ...{ health: this.health, clock: this.ground.platform.clock },
       pads: () => this.role.describe().pads,
-      unsent: () => this.air.serial?.unsent ?? 0,
+      unsent: () => this.air.serial?.radio.unsent ?? 0,
     });
   }
 

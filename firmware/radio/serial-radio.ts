@@ -36,7 +36,7 @@ export function openSerialTransport(serial: SerialConfig, options: OpenRadioOpti
     reportShare: reportShareOf((config.relays.length > 0 ? 2 : 1) * memberCount(config.roster)),
     ...(waits ? { holdOffMs: (bytes: number) => holdOffMs(profile, bytes, fraction()) } : {}),
   });
-  return { radio, serial: radio };
+  return { radio, serial: { radio, profile } };
 }
 
 /** Wraps `onUnsent` with a rate-limited warning that the legal duty cycle is used up. */

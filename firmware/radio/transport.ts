@@ -7,6 +7,7 @@
  */
 
 import type { ZodType } from 'zod';
+import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
@@ -98,6 +99,12 @@ export interface OpenRadioOptions {
 
 export interface OpenedRadio {
   readonly radio: Radio;
-  /** The same radio on a shared channel, where it also carries telemetry reports; else null. */
-  readonly serial: SerialRadio | null;
+  /** Null unless the transport is a shared channel. */
+  readonly serial: SharedChannel | null;
+}
+
+export interface SharedChannel {
+  /** The same radio, which also carries telemetry reports. */
+  readonly radio: SerialRadio;
+  readonly profile: SharedProfile;
 }
