@@ -10,9 +10,9 @@ import { eagerBody, type SimulatedBody } from '../sim/world/body.ts';
 import { endToEndMs, type SharedProfile } from '../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../src/radio/profiles.ts';
 import { makeStage } from '../test/sim/stage.ts';
-import { AirBooks } from './air-books.ts';
+import { AirBooks } from './airtime-accounting.ts';
 import { progress } from './contenders.ts';
-import { type EntryCost, leastCost } from './entry-frames.ts';
+import { type EntryCost, minimumCost } from './entry-frames.ts';
 import { type Figure, figure } from './figures.ts';
 
 const RADIOS = ['hc12', 'sik', 'lora-sf7', 'lora-sf9'] as const;
@@ -36,7 +36,7 @@ interface Measured {
   readonly spanMs: number;
   /** Of all copies that came or should have come to a member. */
   readonly collidedShare: number;
-  readonly least: EntryCost;
+  readonly minimum: EntryCost;
 }
 
 export async function airShare(): Promise<Figure[]> {
@@ -86,12 +86,12 @@ function figuresOf(
   ) => figure(`${radio}, ${robots} robots: ${what}`, unit, runs.map(value));
   return [
     made('air time of an entry', 'ms', busy, ({ books }) => books.entryMs / books.entries),
-    made('air time of an entry, by arithmetic', 'ms', busy, ({ least }) => least.airMs),
+    made('air time of an entry, by arithmetic', 'ms', busy, ({ minimum }) => minimum.airMs),
     made('channel in use, idle', '%', idle, ({ books, spanMs }) => (100 * books.airMs) / spanMs),
     made('channel in use, busy', '%', busy, ({ books, spanMs }) => (100 * books.airMs) / spanMs),
     made('copies that collided, busy', '%', busy, ({ collidedShare }) => 100 * collidedShare),
     made('entries', '/min', busy, ({ books, spanMs }) => (MINUTE_MS * books.entries) / spanMs),
-    made('entries, by arithmetic', '/min', busy, ({ least }) => MINUTE_MS / least.cycleMs),
+    made('entries, by arithmetic', '/min', busy, ({ minimum }) => MINUTE_MS / minimum.cycleMs),
     made('entries that the duty cycle allows for long', '/min', busy, (run) =>
       allowed(profile, run),
     ),
@@ -134,7 +134,7 @@ function measure(
     books,
     spanMs: forMs,
     collidedShare: collided / (collided + swarm.deliveries - before),
-    least: leastCost(swarm.codec, robots, profile),
+    minimum: minimumCost(swarm.codec, robots, profile),
   };
 }
 

@@ -23,7 +23,7 @@ const COMMANDS = [
 
 export function beside(commit: string): Figure[] {
   const folder = mkdtempSync(join(tmpdir(), 'roost-beside-'));
-  const git = (...words: string[]) => execFileSync('git', ['-C', ROOT, ...words]);
+  const git = (...argv: string[]) => execFileSync('git', ['-C', ROOT, ...argv]);
   git('worktree', 'add', '--quiet', '--detach', folder, commit);
   try {
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));

@@ -46,10 +46,10 @@ export async function boards(): Promise<Figure[]> {
 function measure(firmware: FirmwareName) {
   const hex = firmwareHex(firmware);
   const made = Array.from({ length: BOARDS }, () => new Arduino({ hex }));
-  let told = 0;
+  let output = 0;
   for (const board of made) {
     board.onBytes = (bytes) => {
-      told += bytes.length;
+      output += bytes.length;
     };
   }
   run(made, WARM_UP_MS / 2);
@@ -58,14 +58,15 @@ function measure(firmware: FirmwareName) {
     board.feed(Uint8Array.from([...analog, ...contact, ...motor, ...guard]));
   }
   run(made, WARM_UP_MS);
-  told = 0;
+  output = 0;
   const skippedMs = made.map((board) => board.skippedMs);
   const before = process.cpuUsage();
   run(made, WARM_UP_MS + MEASURED_MS);
   const { user, system } = process.cpuUsage(before);
   // Two values of three bytes, ten times a second: a board that says less is no board at work.
   const expected = BOARDS * 6 * 10 * (MEASURED_MS / 1000);
-  if (told < expected * 0.9) throw new Error(`the boards said ${told} bytes and not ${expected}`);
+  if (output < expected * 0.9)
+    throw new Error(`the boards said ${output} bytes and not ${expected}`);
   const skipped = made.reduce((sum, board, i) => sum + board.skippedMs - skippedMs[i]!, 0);
   return {
     boards: (BOARDS * MEASURED_MS * 1000) / (user + system),

@@ -8,7 +8,7 @@
 
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { startRobotWithoutTime } from './robot-without-time.ts';
+import { startInstantRobot } from './instant-robot.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -19,7 +19,7 @@ const { positionals, values } = parseArgs({
   },
 });
 const [mode, , id] = positionals;
-const robot = await startRobotWithoutTime({
+const robot = await startInstantRobot({
   id: id!,
   file: values.config!,
   set: values.set ?? [],

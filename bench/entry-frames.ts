@@ -14,10 +14,10 @@ export interface EntryCost {
 }
 
 /** A TOKEN tells the last served request of so many robots (docs/inside/wire.md, "Bodies"). */
-const TOLD = 16;
+const SAMPLE = 16;
 
 /** Nothing is lost, nobody speaks but for the entry, and no body needs time. */
-export function leastCost(codec: FrameCodec, robots: number, profile: SharedProfile): EntryCost {
+export function minimumCost(codec: FrameCodec, robots: number, profile: SharedProfile): EntryCost {
   const fence = { epoch: 3, counter: 100 };
   const sizeOf = (message: Message): number => {
     const frame = codec.seal({ source: 0, boot: 2, sequence: 1000 }, message);
@@ -40,7 +40,7 @@ export function leastCost(codec: FrameCodec, robots: number, profile: SharedProf
       fence,
       released: { ...fence, counter: fence.counter - 1 },
       lastServed: Array.from({ length: robots }, (_, robot) =>
-        robot < TOLD ? requestNumber(2, 30 + (robot % 8)) : 0,
+        robot < SAMPLE ? requestNumber(2, 30 + (robot % 8)) : 0,
       ),
       // All but the one that gets it and the one that passes it on.
       queue: Array.from({ length: robots - 2 }, (_, robot) => ({

@@ -19,7 +19,7 @@ import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
 const RUNS = 7;
-const LIFE_MS = 10_000;
+const RUN_MS = 10_000;
 const START_MS = 30_000;
 
 /** Bare Node.js that lives on, as a member does. */
@@ -27,7 +27,7 @@ const BARE = "require('fs').writeSync(2, 'ready'); setInterval(() => {}, 1000);"
 
 interface Program {
   readonly name: string;
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   readonly env: NodeJS.ProcessEnv;
   /** All of these stand in its log when it is ready. */
   readonly ready: readonly string[];
@@ -43,7 +43,7 @@ export async function firmware(): Promise<Figure[]> {
   const broker = await startMosquitto();
   try {
     const arch = process.arch === 'arm64' ? 'arm64' : 'amd64';
-    const built = await buildRelease({ arch, tell: progress });
+    const built = await buildRelease({ arch, log: progress });
     const { id } = built;
     // Unpacked as on a board: how a file was written decides how much of it the kernel maps at a time.
     const release = join(folder, 'release');
@@ -55,10 +55,10 @@ export async function firmware(): Promise<Figure[]> {
     writeFileSync(swarm, swarmFile(broker.url));
     writeNewKey(join(folder, 'swarm.key'));
     const roost = join(release, 'bin/roost');
-    const words = ['check', '-c', swarm, '--compile-for', swarm];
+    const argv = ['check', '-c', swarm, '--compile-for', swarm];
     // As the guard of a board has it made at each deployment, and its units name it.
     const onBoard = { ...env, NODE_COMPILE_CACHE: join(folder, 'cache') };
-    writeFileSync(compiledPath(swarm), execFileSync(roost, words, { env: onBoard }));
+    writeFileSync(compiledPath(swarm), execFileSync(roost, argv, { env: onBoard }));
     return await measured(programsOf(release, swarm, env, onBoard));
   } finally {
     await broker.dispose();
@@ -74,13 +74,13 @@ function programsOf(
 ): Program[] {
   const member = (role: string, id: string): Program => ({
     name: role,
-    words: [join(release, 'bin/roost'), role, id, '-c', swarm],
+    argv: [join(release, 'bin/roost'), role, id, '-c', swarm],
     env: onBoard,
     // With a broker this is when its loop begins, and systemd is told that it is ready.
     ready: ['radio: connected'],
   });
   const node = join(release, 'bin/node');
-  const bare = { name: 'bare Node.js', words: [node, '-e', BARE], env, ready: ['ready'] };
+  const bare = { name: 'bare Node.js', argv: [node, '-e', BARE], env, ready: ['ready'] };
   return [bare, member('robot', 'r1'), member('pad', 'p1')];
 }
 
@@ -90,7 +90,7 @@ async function measured(programs: readonly Program[]): Promise<Figure[]> {
   for (let run = 1; run <= RUNS; run += 1) {
     const users: number[] = [];
     for (const program of programs) users.push(await userMsToReady(program));
-    const peaks = await Promise.all(programs.map((program) => peakMbOfLife(program)));
+    const peaks = await Promise.all(programs.map((program) => peakMemoryMb(program)));
     for (const [index, all] of costs.entries()) {
       all.push({ userMs: users[index]!, peakMb: peaks[index]! });
     }
@@ -124,38 +124,38 @@ async function measured(programs: readonly Program[]): Promise<Figure[]> {
 
 /** Processor time in user mode of its own, until it is ready. It is killed then: the kernel tells exactly at the end. */
 async function userMsToReady(program: Program): Promise<number> {
-  const life = startUnder(
+  const child = startUnder(
     ['bash', '-c', 'TIMEFORMAT=%U; { time "$@" 2>&3; } 2>&1', 'bash'],
     program,
   );
-  await life.ready();
-  const children = `/proc/${life.pid}/task/${life.pid}/children`;
+  await child.ready();
+  const children = `/proc/${child.pid}/task/${child.pid}/children`;
   process.kill(Number(readFileSync(children, 'utf8')), 'SIGKILL');
-  await life.ended;
-  const seconds = /^(\d+[.,]\d+)$/m.exec(life.told())?.[1];
-  if (seconds === undefined) throw new Error(`bash told no time: ${life.told()}`);
+  await child.ended;
+  const seconds = /^(\d+[.,]\d+)$/m.exec(child.told())?.[1];
+  if (seconds === undefined) throw new Error(`bash told no time: ${child.told()}`);
   return Number(seconds.replace(',', '.')) * 1000;
 }
 
-async function peakMbOfLife(program: Program): Promise<number> {
-  const life = startUnder(['sh', '-c', 'exec "$@" 2>&3', 'sh'], program);
-  await life.ready();
-  await sleep(LIFE_MS);
-  const status = readFileSync(`/proc/${life.pid}/status`, 'utf8');
-  process.kill(life.pid, 'SIGKILL');
-  await life.ended;
+async function peakMemoryMb(program: Program): Promise<number> {
+  const child = startUnder(['sh', '-c', 'exec "$@" 2>&3', 'sh'], program);
+  await child.ready();
+  await sleep(RUN_MS);
+  const status = readFileSync(`/proc/${child.pid}/status`, 'utf8');
+  process.kill(child.pid, 'SIGKILL');
+  await child.ended;
   return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)![1]) / 1024;
 }
 
 /** Its log comes through the fourth descriptor, so that the shell around it can say something of its own. */
-function startUnder(shell: readonly string[], { name, words, env, ready }: Program) {
-  const [file, ...rest] = [...shell, ...words];
+function startUnder(shell: readonly string[], { name, argv, env, ready }: Program) {
+  const [file, ...rest] = [...shell, ...argv];
   const child = spawn(file!, rest, { env, stdio: ['ignore', 'pipe', 'inherit', 'pipe'] });
   const ended = new Promise((resolve) => child.once('close', resolve));
   let log = '';
-  let told = '';
+  let output = '';
   child.stdout!.on('data', (chunk) => {
-    told += chunk;
+    output += chunk;
   });
   child.stdio[3]!.on('data', (chunk) => {
     log += chunk;
@@ -163,13 +163,13 @@ function startUnder(shell: readonly string[], { name, words, env, ready }: Progr
   return {
     pid: child.pid!,
     ended,
-    told: () => told,
+    told: () => output,
     ready: () =>
       until(
         `${name} is ready: ${ready.join(', ')}`,
         () => {
           if (child.exitCode !== null) throw new Error(`${name} ended: ${log}`);
-          return ready.every((words) => log.includes(words));
+          return ready.every((argv) => log.includes(argv));
         },
         START_MS,
       ),

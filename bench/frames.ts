@@ -3,7 +3,7 @@
  * need no time on it, so only protocol traffic is counted.
  */
 
-import { APART } from '../sim/run/tally.ts';
+import { UPKEEP_KINDS } from '../sim/run/tally.ts';
 import { eagerBody } from '../sim/world/body.ts';
 import type { MessageKind } from '../src/protocol/index.ts';
 import { makeStage } from '../test/sim/stage.ts';
@@ -25,7 +25,7 @@ export function frames(): Figure[] {
       let total = 0;
       for (const [kind, perEntry] of counts) {
         kinds.set(kind, [...(kinds.get(kind) ?? []), perEntry]);
-        if (!APART.has(kind)) total += perEntry;
+        if (!UPKEEP_KINDS.has(kind)) total += perEntry;
       }
       totals.push(total);
       progress(`frames, loss ${loss}, seed ${seed}: ${total.toFixed(2)} per entry`);
@@ -34,7 +34,7 @@ export function frames(): Figure[] {
     figures.push(figure(name, 'frames', totals));
     for (const [kind, values] of [...kinds].sort())
       figures.push(
-        figure(`${name}: ${kind}${APART.has(kind) ? ' (apart)' : ''}`, 'frames', values),
+        figure(`${name}: ${kind}${UPKEEP_KINDS.has(kind) ? ' (apart)' : ''}`, 'frames', values),
       );
   }
   return figures;

@@ -70,8 +70,8 @@ function measure(): Promise<Run> {
     const before = swarm.mark();
     await sleep(MEASURED_MS);
     const lines = byTime(swarm.lines().slice(before));
-    const wrong = judge(swarm.lines(), { robots: swarm.robots });
-    if (wrong.length > 0) throw new Error(wrong.join('\n'));
+    const violations = judge(swarm.lines(), { robots: swarm.robots });
+    if (violations.length > 0) throw new Error(violations.join('\n'));
     return summarise(lines, swarm.robots);
   });
 }

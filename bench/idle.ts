@@ -25,10 +25,10 @@ export async function idle(): Promise<Figure[]> {
       await settle(swarm);
       const ear = await listen(swarm);
       for (let run = 1; run <= RUNS; run += 1) {
-        const before = swarm.robots.map((id) => cpuMs(swarm.life(id).pid));
+        const before = swarm.robots.map((id) => cpuMs(swarm.process(id).pid));
         ear.reset();
         await sleep(MEASURED_MS);
-        const used = swarm.robots.map((id, index) => cpuMs(swarm.life(id).pid) - before[index]!);
+        const used = swarm.robots.map((id, index) => cpuMs(swarm.process(id).pid) - before[index]!);
         shares.push((100 * used.reduce((sum, ms) => sum + ms, 0)) / robots / MEASURED_MS);
         perBeat.push(ear.frames() / ear.beats());
         progress(`idle, ${robots} robots, ${run}/${RUNS}: ${ear.frames()} frames`);
@@ -58,7 +58,7 @@ async function settle(swarm: Swarm): Promise<void> {
     ['leave', 'exit'],
   ] as const) {
     const since = swarm.mark();
-    swarm.life('r1').tell(word);
+    swarm.process('r1').send(word);
     await swarm.line(`r1: ${event}`, (line) => line.event === event && line.from === 'r1', since);
   }
   // Until the slow beat has begun, and the runtime has compiled what it will.

@@ -68,12 +68,12 @@ export async function locks(): Promise<Figure[]> {
       figure(name, unit, turns.get(system)!.flatMap(of)),
     ),
   });
-  const [ours, ...rivals] = SYSTEMS.map(column);
+  const [ours, ...baselines] = SYSTEMS.map(column);
   const clusters = CLUSTERS.map(column);
-  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...rivals])}`);
+  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...baselines])}`);
   progress(`the same beside clusters\n${comparison([ours!, ...clusters])}`);
   progress(`what each promises (docs/algorithms/locks.md)\n${markdown(GUARANTEES)}`);
-  return [ours!, ...rivals, ...clusters].flatMap(({ system, figures }) =>
+  return [ours!, ...baselines, ...clusters].flatMap(({ system, figures }) =>
     figures.map((one) => ({ ...one, name: `locks, ${system}: ${one.name}` })),
   );
 }

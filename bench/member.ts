@@ -7,7 +7,7 @@ import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import type { Observer } from '../sim/world/observer.ts';
 import type { RoleInput } from '../src/roles/role.ts';
-import { type Life, roleOf } from '../src/runtime/life.ts';
+import { createRole, type Incarnation } from '../src/runtime/incarnation.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -20,16 +20,16 @@ const SPEED = 10;
 const FOR_MS = 1_800_000;
 const ROBOT = 1;
 
-interface Told {
-  readonly life: Life;
+interface RecordedInputs {
+  readonly incarnation: Incarnation;
   readonly steps: readonly { readonly input: RoleInput; readonly atMs: number }[];
 }
 
 export async function member(): Promise<Figure[]> {
-  const told = SIZES.map(toldInSwarmOf);
+  const inputs = SIZES.map(recordInputs);
   const costs = SIZES.map((): number[] => []);
   for (let round = 0; round < WARM_ROUNDS + ROUNDS; round += 1)
-    for (const [index, each] of told.entries()) {
+    for (const [index, each] of inputs.entries()) {
       const cost = microsecondsByFrame(each);
       if (round >= WARM_ROUNDS) costs[index]!.push(cost);
     }
@@ -38,8 +38,8 @@ export async function member(): Promise<Figure[]> {
   );
 }
 
-function toldInSwarmOf(robots: number): Told {
-  let life: Life | null = null;
+function recordInputs(robots: number): RecordedInputs {
+  let incarnation: Incarnation | null = null;
   const steps: { input: RoleInput; atMs: number }[] = [];
   const listener: Observer = {
     onStart({ index, role }) {
@@ -51,18 +51,18 @@ function toldInSwarmOf(robots: number): Told {
       };
     },
     onEvent({ index }, event) {
-      if (index === ROBOT && event.event === 'life') life = event;
+      if (index === ROBOT && event.event === 'life') incarnation = event;
     },
   };
   const scenario = scenarioWith({ robots, speed: SPEED, forMs: FOR_MS });
   new Run(scenario, { crypto: nodeCrypto, traceFrames: true, observe: () => [listener] }).advance();
   progress(`member: a robot among ${robots} was told ${steps.length} things`);
-  return { life: life!, steps };
+  return { incarnation: incarnation!, steps };
 }
 
 /** Of the second half: in the first one everybody starts. */
-function microsecondsByFrame({ life, steps }: Told): number {
-  const role = roleOf(life);
+function microsecondsByFrame({ incarnation, steps }: RecordedInputs): number {
+  const role = createRole(incarnation);
   const half = steps.length >> 1;
   for (const { input, atMs } of steps.slice(0, half)) role.step(input, atMs);
   const rest = steps.slice(half);

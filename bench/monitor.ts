@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { writeNewKey } from '../firmware/config/key.ts';
 import { startMosquitto } from '../test/support/mosquitto.ts';
-import { tellSwarm } from '../test/support/telemetry-source.ts';
+import { publishSwarm } from '../test/support/telemetry-source.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -31,7 +31,7 @@ export async function monitor(): Promise<Figure[]> {
   writeFileSync(join(folder, 'swarm.yaml'), swarmFile(broker.url));
   writeNewKey(join(folder, 'swarm.key'));
   const hub = await startHub(folder);
-  const source = await tellSwarm({
+  const source = await publishSwarm({
     ...{ url: broker.url, swarm: 'bench', robots: ROBOTS, pads: PADS, zones: ZONES },
   });
   const page = new WebSocket(`${hub.url.replace('http', 'ws')}api/live`);

@@ -153,7 +153,7 @@ function keepChanging(hub: FakeHub, share: number): { stop(): void; count(): num
     }
     at += each;
     count += 1;
-    hub.tell({ robots, figures: { ...hub.view.figures, entriesInAll: count } });
+    hub.emit({ robots, figures: { ...hub.view.figures, entriesInAll: count } });
   }, EVERY_MS);
   return { stop: () => clearInterval(timer), count: () => count };
 }

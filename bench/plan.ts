@@ -6,10 +6,10 @@ import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { FleetLedger } from '../sim/campaign/ledger.ts';
 import { columns } from '../sim/compare/columns.ts';
 import { quantile } from '../sim/compare/statistics.ts';
-import { planOf, type RobotLife } from '../sim/plan/plan.ts';
+import { type DutyProfile, planOf } from '../sim/plan/plan.ts';
 import { calmWeekOf } from '../sim/plan/week.ts';
 import { Run } from '../sim/run/run.ts';
-import { roughTime } from '../sim/scenario/duration.ts';
+import { formatRoughDuration } from '../sim/scenario/duration.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -23,7 +23,7 @@ const USUAL = { batteryMs: 8 * HOUR_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_
 const FAR = { ...USUAL, wayMs: 10 * MINUTE_MS };
 const QUICK = { ...USUAL, batteryMs: 3 * HOUR_MS, chargeMs: 45 * MINUTE_MS };
 
-const FLEETS: readonly (readonly [robots: number, pads: number, life: RobotLife])[] = [
+const FLEETS: readonly (readonly [robots: number, pads: number, life: DutyProfile])[] = [
   [3, 1, USUAL],
   [5, 1, USUAL],
   [6, 1, USUAL],
@@ -44,10 +44,10 @@ interface Week {
 }
 
 export async function plan(): Promise<Figure[]> {
-  const pairs = FLEETS.map(([robots, pads, life]) => {
-    const planned: Week = planOf(robots, pads, life);
-    const simulated = weeks(robots, pads, life);
-    const fleet = fleetName(robots, pads, life);
+  const pairs = FLEETS.map(([robots, pads, profile]) => {
+    const planned: Week = planOf(robots, pads, profile);
+    const simulated = weeks(robots, pads, profile);
+    const fleet = fleetName(robots, pads, profile);
     progress(fleet);
     return { fleet, planned, simulated };
   });
@@ -62,7 +62,7 @@ export async function plan(): Promise<Figure[]> {
       (of) => `${Math.round(100 * planned[of])} / ${Math.round(100 * simulated[of])} %`,
     ),
     ...(['waitMs', 'longWaitMs'] as const).map(
-      (of) => `${roughTime(planned[of])} / ${roughTime(simulated[of])}`,
+      (of) => `${formatRoughDuration(planned[of])} / ${formatRoughDuration(simulated[of])}`,
     ),
   ]);
   progress(`planned / simulated\n${columns(head, rows)}`);
@@ -74,17 +74,17 @@ export async function plan(): Promise<Figure[]> {
   ];
 }
 
-function fleetName(robots: number, pads: number, life: RobotLife): string {
-  const kind = life === FAR ? ', far away' : life === QUICK ? ', small batteries' : '';
+function fleetName(robots: number, pads: number, profile: DutyProfile): string {
+  const kind = profile === FAR ? ', far away' : profile === QUICK ? ', small batteries' : '';
   return `${robots} robots, ${pads} ${pads === 1 ? 'pad' : 'pads'}${kind}`;
 }
 
-function weeks(robots: number, pads: number, life: RobotLife): Week {
+function weeks(robots: number, pads: number, profile: DutyProfile): Week {
   const waitsMs: number[] = [];
   let [busyMs, workedMs] = [0, 0];
   for (const seed of SEEDS) {
     const ledgers: FleetLedger[] = [];
-    const run = new Run(calmWeekOf(life, { seed, robots, pads, days: DAYS }), {
+    const run = new Run(calmWeekOf(profile, { seed, robots, pads, days: DAYS }), {
       crypto: nodeCrypto,
       observe: (swarm) => {
         ledgers.push(new FleetLedger(swarm));

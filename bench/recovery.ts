@@ -76,8 +76,8 @@ export function boundMs(robots: number): number {
 }
 
 function check(swarm: Swarm): void {
-  const wrong = judge(swarm.lines(), { robots: [HOLDER] });
-  if (wrong.length > 0) throw new Error(wrong.join('\n'));
+  const violations = judge(swarm.lines(), { robots: [HOLDER] });
+  if (violations.length > 0) throw new Error(violations.join('\n'));
 }
 
 function note(times: Times, name: string, ms: number): void {
@@ -87,7 +87,7 @@ function note(times: Times, name: string, ms: number): void {
 /** The highest rank leads, and the holder has the token and rests. */
 async function settle(swarm: Swarm): Promise<void> {
   const since = swarm.mark();
-  for (const id of swarm.members) if (!swarm.lives.get(id)?.isAlive()) swarm.start(id);
+  for (const id of swarm.members) if (!swarm.processes.get(id)?.isAlive()) swarm.start(id);
   if (swarm.leader() !== LEADER)
     await swarm.line(
       `${LEADER} leads`,
@@ -102,7 +102,7 @@ async function settle(swarm: Swarm): Promise<void> {
 
 async function enter(swarm: Swarm, robot: string): Promise<number> {
   const since = swarm.mark();
-  swarm.life(robot).tell('want');
+  swarm.process(robot).send('want');
   const isIt = ({ event, from }: { event: string; from: string }) =>
     event === 'enter' && from === robot;
   return (await swarm.line(`${robot} enters`, isIt, since, WITHIN_MS)).mono;
@@ -110,7 +110,7 @@ async function enter(swarm: Swarm, robot: string): Promise<number> {
 
 async function leave(swarm: Swarm, robot: string): Promise<void> {
   const since = swarm.mark();
-  swarm.life(robot).tell('leave');
+  swarm.process(robot).send('leave');
   const isIt = ({ event, from }: { event: string; from: string }) =>
     event === 'exit' && from === robot;
   await swarm.line(`${robot} leaves`, isIt, since, WITHIN_MS);

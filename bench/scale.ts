@@ -61,8 +61,8 @@ export async function scale(): Promise<Figure[]> {
     for (const [index, size] of SIZES.entries()) {
       const cost = costOf(size, round);
       costs[index]!.push(cost);
-      const told = MEASURES.map(([key, , unit]) => `${short(cost[key])} ${unit}`.trimEnd());
-      progress(`scale, ${round}/${ROUNDS}, ${nameOf(size)}: ${told.join(', ')}`);
+      const output = MEASURES.map(([key, , unit]) => `${short(cost[key])} ${unit}`.trimEnd());
+      progress(`scale, ${round}/${ROUNDS}, ${nameOf(size)}: ${output.join(', ')}`);
     }
   return SIZES.flatMap((size, index) =>
     MEASURES.map(([key, what, unit]) =>

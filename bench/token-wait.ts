@@ -51,9 +51,9 @@ export async function tokenWait(): Promise<Figure[]> {
 
 /** Hands over one token for each run, at some moment within `withinMs`. */
 function measure(name: string, makeSender: MakeSender, withinMs: number): Figure {
-  const chance = new Chance(1, `token wait, ${name}`);
+  const random = new Chance(1, `token wait, ${name}`);
   const waits = Array.from({ length: TOKENS }, () =>
-    waitMs(makeSender, chance.between(0, withinMs)),
+    waitMs(makeSender, random.between(0, withinMs)),
   );
   const made = figure(`a token on an HC-12 behind telemetry: ${name}`, 'ms', waits);
   progress(`${made.name}: ${made.median.toFixed(0)} ms`);
@@ -68,7 +68,7 @@ function waitMs(makeSender: MakeSender, atMs: number): number {
     profile: PROFILE,
     stations: 2,
     timeline: schedule,
-    fate: { strikes: () => false, fraction: () => 0 },
+    decisions: { occurs: () => false, fraction: () => 0 },
     listener: {
       onHear: (_to, { length }) => {
         if (length === TOKEN_BYTES) heardMs = schedule.nowMs;

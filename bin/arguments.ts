@@ -3,7 +3,7 @@
  */
 
 import { InvalidArgumentError } from 'commander';
-import { FASTEST_BODY } from '../firmware/config/defaults.ts';
+import { MAX_BODY_SPEED } from '../firmware/config/defaults.ts';
 import { parseBrokerUrl } from '../firmware/mqtt/broker-url.ts';
 import type { Shard } from '../sim/campaign/shard.ts';
 import { durationAmbiguity, parseDuration, parseTime } from '../src/runtime/duration.ts';
@@ -31,8 +31,8 @@ export function positiveNumber(text: string): number {
 /** Accepts the range that swarm files allow for virtual bodies. */
 export function bodySpeed(text: string): number {
   const speed = positiveNumber(text);
-  if (speed <= FASTEST_BODY) return speed;
-  throw new InvalidArgumentError(`Write a number up to ${FASTEST_BODY}.`);
+  if (speed <= MAX_BODY_SPEED) return speed;
+  throw new InvalidArgumentError(`Write a number up to ${MAX_BODY_SPEED}.`);
 }
 
 /** One part of a campaign, such as 2/5. */
@@ -100,8 +100,8 @@ export function commaSeparated(text: string, earlier: readonly string[] = []): s
  * Word processors turn `--` into a single long dash. Reports such a pasted option, which would
  * otherwise be taken for a file name.
  */
-export function refuseTypesetOptions(words: readonly string[]): void {
-  const option = words.find((word) => /^[\u2012-\u2015\u2212][a-z-]/i.test(word));
+export function rejectTypographicDashes(args: readonly string[]): void {
+  const option = args.find((word) => /^[\u2012-\u2015\u2212][a-z-]/i.test(word));
   if (option === undefined) return;
   const name = option.slice(1).replace(/^-/, '');
   const meant = name.length === 1 ? `-${name}` : `--${name}`;

@@ -2,20 +2,18 @@
 
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { refuseTypesetOptions } from './arguments.ts';
+import { rejectTypographicDashes } from './arguments.ts';
 import { fail, guardOutput } from './errors.ts';
 import { buildProgram } from './program.ts';
 
 /** Leaves out the values of options and the names of files, which may start with any character. */
-function wordsThatMayBeOptions(program: Command, words: readonly string[]): string[] {
+function possibleOptions(program: Command, args: readonly string[]): string[] {
   const withValue = (command: Command): (string | undefined)[] => [
     ...command.options.flatMap(({ required, short, long }) => (required ? [short, long] : [])),
     ...command.commands.flatMap(withValue),
   ];
   const takesValue = new Set(withValue(program));
-  return words.filter(
-    (word, index) => !takesValue.has(words[index - 1] ?? '') && !existsSync(word),
-  );
+  return args.filter((word, index) => !takesValue.has(args[index - 1] ?? '') && !existsSync(word));
 }
 
 guardOutput();
@@ -23,7 +21,7 @@ process.on('uncaughtException', fail);
 
 try {
   const program = buildProgram();
-  refuseTypesetOptions(wordsThatMayBeOptions(program, process.argv.slice(2)));
+  rejectTypographicDashes(possibleOptions(program, process.argv.slice(2)));
   await program.parseAsync();
 } catch (error) {
   fail(error);

@@ -4,10 +4,10 @@ import { getSystemErrorMessage } from 'node:util';
 import { ConfigError } from '../firmware/config/config-error.ts';
 import { BoardError } from '../firmware/platform/board-error.ts';
 import { journalText, writesToJournal } from '../firmware/platform/journal.ts';
-import { Trouble } from '../firmware/platform/trouble.ts';
+import { UserError } from '../firmware/platform/user-error.ts';
 import { StoreError } from '../firmware/store/store-error.ts';
 import { plainLines } from '../src/runtime/plain-text.ts';
-import { asCalled } from './terminal/shell.ts';
+import { withInvokedCommand } from './terminal/shell.ts';
 
 /** The exit codes that scripts rely on. */
 export const EXIT = {
@@ -52,7 +52,7 @@ const UNREACHABLE: ReadonlySet<string> = new Set([
 export function exitCodeOf(error: unknown): ExitCode {
   if (error instanceof ExitError) return error.exitCode;
   if (error instanceof ConfigError || error instanceof StoreError) return EXIT.config;
-  if (error instanceof Trouble) return EXIT[error.about];
+  if (error instanceof UserError) return EXIT[error.about];
   if (error instanceof BoardError) return EXIT.unreachable;
   if (isCommanderError(error)) return error.exitCode === 0 ? EXIT.done : EXIT.usage;
   const { code, path } = systemError(error);
@@ -64,7 +64,7 @@ export function exitCodeOf(error: unknown): ExitCode {
 export function fail(error: unknown): never {
   const text = messageOf(error);
   if (text !== null) {
-    const line = `roost: ${asCalled(plainLines(text))}\n`;
+    const line = `roost: ${withInvokedCommand(plainLines(text))}\n`;
     process.stderr.write(writesToJournal() ? journalText('error', line) : line);
   }
   if (process.env.ROOST_DEBUG === '1' && error instanceof Error) {
@@ -74,12 +74,12 @@ export function fail(error: unknown): never {
 }
 
 /** Errors whose messages are written for the user. */
-const OWN_ERRORS = [ExitError, ConfigError, StoreError, BoardError, Trouble];
+const USER_ERRORS = [ExitError, ConfigError, StoreError, BoardError, UserError];
 
 /** Returns null if the error was already printed. */
 function messageOf(error: unknown): string | null {
   if (isCommanderError(error)) return null;
-  if (OWN_ERRORS.some((own) => error instanceof own)) return (error as Error).message;
+  if (USER_ERRORS.some((own) => error instanceof own)) return (error as Error).message;
   const { errno, path, code, message } = systemError(error);
   if (path !== undefined && errno !== undefined) {
     return `${path}: ${getSystemErrorMessage(errno)} (${code}); look at the path and its rights`;

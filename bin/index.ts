@@ -19,7 +19,7 @@ export { version } from '../firmware/platform/manifest.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
 export type { CommandReply } from '../firmware/telemetry/command.ts';
 /** Published at `roost/SWARM/robots/ID/state`, and likewise for pads. Fields may be missing. */
-export type { MemberState } from '../monitor/view/told.ts';
+export type { MemberState } from '../monitor/view/telemetry.ts';
 /** Printed by `roost top --json`, and returned by a monitor for `GET /api/state`. */
 export type { SwarmView } from '../monitor/view/view.ts';
 /** Printed by `roost sim --json`. */
@@ -31,13 +31,13 @@ export type { TraceRecord as MemberEvent } from '../src/runtime/trace.ts';
 
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
-  needNode();
+  requireSupportedNode();
   return (await import('../firmware/library/join-swarm.ts')).joinSwarm(options);
 }
 
 /** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
 export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
-  needNode();
+  requireSupportedNode();
   return (await import('../firmware/library/join-swarm-as-pad.ts')).joinSwarmAsPad(options);
 }
 
@@ -45,11 +45,11 @@ export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
  * A program that joins a swarm runs on its own Node.js. If that is too old, throws an error that
  * says where to find a newer one.
  */
-function needNode(): void {
+function requireSupportedNode(): void {
   const { node } = process.versions;
-  const trouble = tooOld(node, process);
-  if (trouble === null) return;
-  const brought = pinnedRuntime(join(process.cwd(), 'package.json'), process);
-  if (brought === null) throw new Error(trouble);
-  throw new Error(`this is Node.js ${node}, which is too old: start your program with ${brought}`);
+  const problem = tooOld(node, process);
+  if (problem === null) return;
+  const pinned = pinnedRuntime(join(process.cwd(), 'package.json'), process);
+  if (pinned === null) throw new Error(problem);
+  throw new Error(`this is Node.js ${node}, which is too old: start your program with ${pinned}`);
 }

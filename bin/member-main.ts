@@ -4,17 +4,17 @@
  */
 
 import { enableCompileCache } from 'node:module';
+import { disableOptimizers } from './disable-optimizers.ts';
 import { fail, guardOutput } from './errors.ts';
-import { memberOf } from './member-words.ts';
-import { restCompilers } from './rest-compilers.ts';
+import { parseMemberArgs } from './member-args.ts';
 
 try {
-  const command = memberOf(process.argv.slice(2));
+  const command = parseMemberArgs(process.argv.slice(2));
   if (command === null) await import('./main.ts');
   else {
     guardOutput();
     process.on('uncaughtException', fail);
-    restCompilers();
+    disableOptimizers();
     // As in main.ts. On a board, the systemd unit has already set the cache folder.
     enableCompileCache();
     const member = await import('./commands/robot/action.ts');

@@ -35,7 +35,7 @@ import { addSimCommand } from './commands/sim/options.ts';
 import { addTopCommand } from './commands/top/options.ts';
 import { addUpCommand } from './commands/up/options.ts';
 import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
-import { asCalled } from './terminal/shell.ts';
+import { withInvokedCommand } from './terminal/shell.ts';
 
 /** In the order in which the help lists them. */
 const COMMANDS: readonly ((program: Command) => void)[] = [
@@ -84,8 +84,8 @@ export function buildProgram(): Command {
     .addHelpText('after', '\nSee it at work: roost demo\nBegin a swarm of your own: roost init')
     .exitOverride()
     .configureOutput({
-      writeOut: (text) => process.stdout.write(asCalled(text)),
-      writeErr: (text) => process.stderr.write(asCalled(text)),
+      writeOut: (text) => process.stdout.write(withInvokedCommand(text)),
+      writeErr: (text) => process.stderr.write(withInvokedCommand(text)),
       outputError: (text, write) => write(withDashHint(text).replace(/^error: /, 'roost: ')),
     });
   for (const addCommand of COMMANDS) addCommand(program);

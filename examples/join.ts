@@ -6,9 +6,9 @@ import { backOff, battery, driveTo, stop } from './motors.ts';
 const [config = 'swarm.yaml', id = 'r2'] = process.argv.slice(2);
 const robot = await joinSwarm({ config, id, getClear: backOff });
 
-const tell = () => robot.report({ battery: battery(), leaveMs: 900 });
-const telling = setInterval(tell, 200);
-tell();
+const report = () => robot.report({ battery: battery(), leaveMs: 900 });
+const reporting = setInterval(report, 200);
+report();
 
 robot.onStop(stop);
 robot.onTurn(async (turn) => {
@@ -20,4 +20,4 @@ robot.onTurn(async (turn) => {
 
 process.once('SIGTERM', () => robot.close());
 console.log(`it takes part no more: ${await robot.ended}`);
-clearInterval(telling);
+clearInterval(reporting);

@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PadCommand, PadReport } from '../src/roles/body.ts';
 import { errorMessage } from '../src/runtime/format.ts';
-import type { Alarm, PadBody } from '../src/runtime/ports.ts';
+import type { PadBody, Timer } from '../src/runtime/ports.ts';
 import type { PadBoard } from './board/board.ts';
 import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './link/board-link.ts';
 import type { BodyPorts, Connection } from './link/connection.ts';
@@ -16,7 +16,7 @@ import { openPadDevices, type PadDevices } from './pad/devices.ts';
 import { type PadInput, PadMachine, type PadOutput } from './pad/pad-machine.ts';
 
 /** A connected board responds within this time. An Uno boots for 2 s after its port is opened. */
-const PATIENCE_MS = 4000;
+const STARTUP_TIMEOUT_MS = 4000;
 
 /**
  * Resolves when the board has reported its inputs, or after a timeout with a fault in the report.
@@ -34,7 +34,7 @@ export async function openPadBody(
     await body.close();
     throw error;
   }
-  await body.known;
+  await body.ready;
   return body;
 }
 
@@ -46,17 +46,17 @@ export function padPlan({ model, deadMan, relay }: PadBoard): LinkPlan {
 
 class BoardPad implements PadBody, LinkListener {
   /** Resolves when the first report is available. */
-  readonly known: Promise<void>;
+  readonly ready: Promise<void>;
   private readonly board: PadBoard;
   private readonly ports: BodyPorts<PadReport>;
   private readonly machine: PadMachine;
-  private readonly alarm: Alarm;
-  private readonly tellAlarm: Alarm;
-  private readonly patience: Alarm;
+  private readonly timer: Timer;
+  private readonly reportTimer: Timer;
+  private readonly startupTimer: Timer;
   private link: BoardLink | null = null;
   private devices: PadDevices | null = null;
-  private told: PadReport;
-  private nowKnown: (() => void) | null = null;
+  private lastReport: PadReport;
+  private resolveReady: (() => void) | null = null;
   private isOpen = true;
   private readonly inputs: PadInput[] = [];
   private isStepping = false;
@@ -71,14 +71,14 @@ class BoardPad implements PadBody, LinkListener {
       hasDeadMan: board.deadMan.kind !== 'none',
       grantMs: relayGrantMs(board.deadMan),
     });
-    this.told = this.machine.report();
-    this.alarm = ports.makeAlarm(() => this.look());
-    this.tellAlarm = ports.makeAlarm(() => this.tell());
-    this.known = new Promise((resolve) => {
-      this.nowKnown = resolve;
+    this.lastReport = this.machine.report();
+    this.timer = ports.makeTimer(() => this.update());
+    this.reportTimer = ports.makeTimer(() => this.emitReport());
+    this.ready = new Promise((resolve) => {
+      this.resolveReady = resolve;
     });
-    this.patience = ports.makeAlarm(() => this.becomeKnown());
-    this.patience.set(ports.clock.nowMs() + PATIENCE_MS);
+    this.startupTimer = ports.makeTimer(() => this.markReady());
+    this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
   }
 
   join(link: BoardLink): void {
@@ -95,16 +95,16 @@ class BoardPad implements PadBody, LinkListener {
 
   async close(): Promise<void> {
     this.isOpen = false;
-    for (const alarm of [this.alarm, this.tellAlarm, this.patience]) alarm.set(null);
-    this.letGo();
-    this.becomeKnown();
+    for (const timer of [this.timer, this.reportTimer, this.startupTimer]) timer.set(null);
+    this.releaseDevices();
+    this.markReady();
     await this.link?.close();
   }
 
   onUp(live: LiveBoard): void {
     if (!this.isOpen) return;
     try {
-      this.devices = openPadDevices(live, this.board, this.ports, () => this.look());
+      this.devices = openPadDevices(live, this.board, this.ports, () => this.update());
     } catch (error) {
       // The board is a different model than its file says, with fewer pins.
       const text = errorMessage(error);
@@ -118,7 +118,7 @@ class BoardPad implements PadBody, LinkListener {
   onDown(reason: string): void {
     if (!this.isOpen) return;
     this.ports.onBoard?.(false);
-    this.letGo();
+    this.releaseDevices();
     this.step({ type: 'down', reason });
   }
 
@@ -127,7 +127,7 @@ class BoardPad implements PadBody, LinkListener {
   }
 
   /** Reads the devices and steps the machine. */
-  private look(): void {
+  private update(): void {
     const { devices } = this;
     this.step(devices ? { type: 'readings', readings: devices.readings() } : { type: 'tick' });
   }
@@ -141,16 +141,17 @@ class BoardPad implements PadBody, LinkListener {
       if (this.isOpen) this.stepOnce(next);
     }
     this.isStepping = false;
-    if (this.nowKnown !== null && this.devices?.readings().unread.length === 0) this.becomeKnown();
+    if (this.resolveReady !== null && this.devices?.readings().unread.length === 0)
+      this.markReady();
   }
 
   private stepOnce(input: PadInput): void {
     const nowMs = this.ports.clock.nowMs();
-    for (const output of this.machine.step(input, nowMs)) this.carryOut(output);
-    this.alarm.set(this.machine.nextMs(nowMs));
+    for (const output of this.machine.step(input, nowMs)) this.execute(output);
+    this.timer.set(this.machine.nextMs(nowMs));
   }
 
-  private carryOut(output: PadOutput): void {
+  private execute(output: PadOutput): void {
     const { devices } = this;
     switch (output.do) {
       case 'relay':
@@ -165,19 +166,19 @@ class BoardPad implements PadBody, LinkListener {
         break;
       case 'report':
         // Deferred, so that the role receives the report as a separate input.
-        this.tellAlarm.set(this.ports.clock.nowMs());
+        this.reportTimer.set(this.ports.clock.nowMs());
         break;
     }
   }
 
-  private tell(): void {
+  private emitReport(): void {
     const report = this.report();
-    if (this.nowKnown !== null || isDeepStrictEqual(report, this.told)) return;
-    this.told = report;
+    if (this.resolveReady !== null || isDeepStrictEqual(report, this.lastReport)) return;
+    this.lastReport = report;
     this.ports.onReport(report);
   }
 
-  private letGo(): void {
+  private releaseDevices(): void {
     const { devices } = this;
     this.devices = null;
     if (devices === null) return;
@@ -185,11 +186,11 @@ class BoardPad implements PadBody, LinkListener {
     devices.live.deadMan.grant(0);
   }
 
-  private becomeKnown(): void {
-    if (this.nowKnown === null) return;
-    this.told = this.report();
-    this.patience.set(null);
-    this.nowKnown();
-    this.nowKnown = null;
+  private markReady(): void {
+    if (this.resolveReady === null) return;
+    this.lastReport = this.report();
+    this.startupTimer.set(null);
+    this.resolveReady();
+    this.resolveReady = null;
   }
 }

@@ -8,9 +8,9 @@
 
 import type { BodyCommand, BodyReport } from '../src/roles/body.ts';
 import { errorMessage } from '../src/runtime/format.ts';
-import type { Alarm, Body } from '../src/runtime/ports.ts';
+import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
-import type { BatteryPlaces } from './drivers/battery.ts';
+import type { BatteryOptions } from './drivers/battery.ts';
 import { BatteryGauge } from './drivers/battery-gauge.ts';
 import { guardedMotorPins } from './drivers/drive.ts';
 import type { BoardLink, DeadManState, LinkPlan, LiveBoard } from './link/board-link.ts';
@@ -19,11 +19,11 @@ import { MOTOR_GRANT_MS, motorGrantEveryMs } from './link/grants.ts';
 import { openBoardLink } from './link/open.ts';
 import { ReportQueue } from './report-queue.ts';
 import { openRobotDevices, type RobotDevices } from './robot/devices.ts';
+import { ledPattern } from './robot/led-pattern.ts';
 import { type Drive, Motion } from './robot/motion.ts';
-import { ledPattern } from './robot/phase.ts';
 
 /** A connected board responds within this time. An Uno boots for 2 s after its port is opened. */
-const PATIENCE_MS = 4000;
+const STARTUP_TIMEOUT_MS = 4000;
 /** A working battery sensor delivers its first reading well within this time. */
 const FIRST_READING_MS = 1500;
 const BATTERY_EVERY_MS = 200;
@@ -36,16 +36,16 @@ export async function openRobotBody(
   connection: Connection,
   board: RobotBoard,
   ports: BodyPorts<BodyReport>,
-  places: BatteryPlaces = {},
+  batteryOptions: BatteryOptions = {},
 ): Promise<Body> {
-  const body = new RobotBody(board, ports, places);
+  const body = new RobotBody(board, ports, batteryOptions);
   try {
     body.join(await openBoardLink(connection, robotPlan(board), ports, body));
   } catch (error) {
     await body.close();
     throw error;
   }
-  await body.known;
+  await body.ready;
   return body;
 }
 
@@ -58,48 +58,48 @@ export function robotPlan({ model, deadMan, drive }: RobotBoard): LinkPlan {
 class RobotBody implements Body {
   readonly undockMs: number;
   /** Resolves when the first report is available. */
-  readonly known: Promise<void>;
+  readonly ready: Promise<void>;
   private readonly board: RobotBoard;
   private readonly ports: BodyPorts<BodyReport>;
-  private readonly places: BatteryPlaces;
+  private readonly batteryOptions: BatteryOptions;
   private readonly motion: Motion;
   private readonly grantEveryMs: number;
-  private readonly motionAlarm: Alarm;
-  private readonly batteryAlarm: Alarm;
-  private readonly grantAlarm: Alarm;
-  private readonly tellAlarm: Alarm;
-  private readonly patience: Alarm;
+  private readonly motionTimer: Timer;
+  private readonly batteryTimer: Timer;
+  private readonly grantTimer: Timer;
+  private readonly reportTimer: Timer;
+  private readonly startupTimer: Timer;
   private link: BoardLink | null = null;
   private devices: RobotDevices | null = null;
   private gauge: BatteryGauge | null = null;
   /** The dock contact has reported its first level. */
-  private isPlaced = false;
+  private hasPosition = false;
   /** The last value written to the motors. */
   private written: Drive = 'off';
   private commanded: BodyCommand['do'] | null = null;
   /** Null until the first report is known. */
   private reports: ReportQueue | null = null;
-  private nowKnown: (() => void) | null = null;
+  private resolveReady: (() => void) | null = null;
   private isOpen = true;
 
-  constructor(board: RobotBoard, ports: BodyPorts<BodyReport>, places: BatteryPlaces) {
+  constructor(board: RobotBoard, ports: BodyPorts<BodyReport>, batteryOptions: BatteryOptions) {
     this.board = board;
     this.ports = ports;
-    this.places = places;
+    this.batteryOptions = batteryOptions;
     this.undockMs = board.drive.leaveMs;
     this.motion = new Motion(board.drive);
     this.grantEveryMs = motorGrantEveryMs(board.deadMan);
-    this.motionAlarm = ports.makeAlarm(() => this.look());
-    this.batteryAlarm = ports.makeAlarm(() => this.lookAtBattery());
-    this.grantAlarm = ports.makeAlarm(() => this.grant());
-    this.tellAlarm = ports.makeAlarm(() =>
+    this.motionTimer = ports.makeTimer(() => this.update());
+    this.batteryTimer = ports.makeTimer(() => this.pollBattery());
+    this.grantTimer = ports.makeTimer(() => this.grant());
+    this.reportTimer = ports.makeTimer(() =>
       this.reports?.deliver((report) => ports.onReport(report)),
     );
-    this.known = new Promise((resolve) => {
-      this.nowKnown = resolve;
+    this.ready = new Promise((resolve) => {
+      this.resolveReady = resolve;
     });
-    this.patience = ports.makeAlarm(() => this.outOfPatience());
-    this.patience.set(ports.clock.nowMs() + PATIENCE_MS);
+    this.startupTimer = ports.makeTimer(() => this.handleStartupTimeout());
+    this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
     if (board.deadMan.kind === 'none') ports.onNotice(noDeadMan(board));
   }
 
@@ -128,17 +128,17 @@ class RobotBody implements Body {
 
   async close(): Promise<void> {
     this.isOpen = false;
-    this.letGo();
-    for (const alarm of [this.motionAlarm, this.tellAlarm, this.patience]) alarm.set(null);
+    this.releaseDevices();
+    for (const timer of [this.motionTimer, this.reportTimer, this.startupTimer]) timer.set(null);
     await this.link?.close();
   }
 
   onUp(live: LiveBoard): void {
     if (!this.isOpen) return;
-    const { board, ports, places } = this;
+    const { board, ports, batteryOptions } = this;
     this.gauge = new BatteryGauge(board.battery, ports.clock.nowMs());
     try {
-      this.devices = openRobotDevices(live, board, ports, () => this.look(), places);
+      this.devices = openRobotDevices(live, board, ports, () => this.update(), batteryOptions);
     } catch (error) {
       // The board is a different model than its file says, with fewer pins.
       const text = errorMessage(error);
@@ -146,14 +146,14 @@ class RobotBody implements Body {
       return;
     }
     ports.onBoard?.(true);
-    this.lookAtBattery();
+    this.pollBattery();
   }
 
   onDown(reason: string): void {
     if (!this.isOpen) return;
     this.ports.onBoard?.(false);
     this.motion.boardDown(reason);
-    this.letGo();
+    this.releaseDevices();
     this.apply();
   }
 
@@ -163,13 +163,13 @@ class RobotBody implements Body {
   }
 
   /** Reads the devices and updates the motion. */
-  private look(): void {
+  private update(): void {
     const { devices, motion } = this;
     const nowMs = this.ports.clock.nowMs();
     const closed = devices?.dock.closed ?? null;
     if (closed !== null) {
-      if (this.isPlaced) motion.contact(closed, nowMs);
-      else this.place(closed);
+      if (this.hasPosition) motion.contact(closed, nowMs);
+      else this.initPosition(closed);
     }
     const amps = devices?.draw?.amps() ?? null;
     if (amps !== null) motion.amps(amps, nowMs);
@@ -177,21 +177,22 @@ class RobotBody implements Body {
     this.apply();
   }
 
-  private place(closed: boolean): void {
-    this.isPlaced = true;
+  private initPosition(closed: boolean): void {
+    this.hasPosition = true;
     this.motion.boardUp(closed);
-    this.lookWhetherKnown();
-    if (this.nowKnown !== null) this.patience.set(this.ports.clock.nowMs() + FIRST_READING_MS);
+    this.checkReady();
+    if (this.resolveReady !== null)
+      this.startupTimer.set(this.ports.clock.nowMs() + FIRST_READING_MS);
   }
 
-  private lookAtBattery(): void {
+  private pollBattery(): void {
     const { devices, gauge } = this;
     if (devices === null || gauge === null) return;
     const nowMs = this.ports.clock.nowMs();
     if (this.motion.drive !== 'off') gauge.driving();
     gauge.note(devices.battery.reading(), devices.battery.fault, nowMs);
-    this.batteryAlarm.set(nowMs + BATTERY_EVERY_MS);
-    this.lookWhetherKnown();
+    this.batteryTimer.set(nowMs + BATTERY_EVERY_MS);
+    this.checkReady();
     this.apply();
   }
 
@@ -206,7 +207,7 @@ class RobotBody implements Body {
       if (drive === 'off') {
         devices.motors.set('off');
         devices.live.deadMan.grant(0);
-        this.grantAlarm.set(null);
+        this.grantTimer.set(null);
       } else {
         this.gauge?.driving();
         // Grant first: the firmware ignores writes without a grant.
@@ -215,52 +216,52 @@ class RobotBody implements Body {
       }
     }
     devices?.led?.show(ledPattern({ fault, place, commanded: this.commanded }));
-    this.motionAlarm.set(motion.nextMs());
+    this.motionTimer.set(motion.nextMs());
     this.reports?.add(this.report());
-    this.tellAlarm.set(nowMs);
+    this.reportTimer.set(nowMs);
   }
 
   private grant(): void {
     this.devices?.live.deadMan.grant(MOTOR_GRANT_MS);
-    this.grantAlarm.set(this.ports.clock.nowMs() + this.grantEveryMs);
+    this.grantTimer.set(this.ports.clock.nowMs() + this.grantEveryMs);
   }
 
-  private letGo(): void {
-    this.batteryAlarm.set(null);
-    this.grantAlarm.set(null);
+  private releaseDevices(): void {
+    this.batteryTimer.set(null);
+    this.grantTimer.set(null);
     this.devices?.close();
     this.devices = null;
     this.gauge = null;
-    this.isPlaced = false;
+    this.hasPosition = false;
     this.written = 'off';
   }
 
-  private lookWhetherKnown(): void {
-    if (!this.isPlaced || this.nowKnown === null) return;
+  private checkReady(): void {
+    if (!this.hasPosition || this.resolveReady === null) return;
     const { percent, alarm } = this.gauge!.state();
-    if (percent !== null || alarm !== null) this.becomeKnown();
+    if (percent !== null || alarm !== null) this.markReady();
   }
 
-  private outOfPatience(): void {
-    if (!this.isPlaced && this.motion.fault === null) {
+  private handleStartupTimeout(): void {
+    if (!this.hasPosition && this.motion.fault === null) {
       this.motion.boardDown('the board does not answer yet');
     }
-    this.becomeKnown();
+    this.markReady();
     this.apply();
   }
 
-  private becomeKnown(): void {
+  private markReady(): void {
     this.reports ??= new ReportQueue(this.report());
-    this.patience.set(null);
-    this.nowKnown?.();
-    this.nowKnown = null;
+    this.startupTimer.set(null);
+    this.resolveReady?.();
+    this.resolveReady = null;
   }
 }
 
 function noDeadMan({ model }: RobotBoard): string {
-  const mend =
+  const fix =
     model === 'pi'
       ? 'give it a timer that a pulsing pin feeds (deadMan: pulse)'
       : "use Roost's firmware (deadMan: firmware)";
-  return `the motors run on if this process dies or freezes while they turn: ${mend}`;
+  return `the motors run on if this process dies or freezes while they turn: ${fix}`;
 }

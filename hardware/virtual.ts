@@ -5,7 +5,7 @@
 
 import type { BodyReport, PadReport } from '../src/roles/body.ts';
 import { VirtualBody, type VirtualBodyOptions } from '../src/roles/virtual-body.ts';
-import type { Alarm, Body, Clock, PadBody } from '../src/runtime/ports.ts';
+import type { Body, Clock, PadBody, Timer } from '../src/runtime/ports.ts';
 
 /**
  * Runs a virtual robot body on the given clock. `onReport` is called on each change of its report.
@@ -13,11 +13,11 @@ import type { Alarm, Body, Clock, PadBody } from '../src/runtime/ports.ts';
 export function openVirtualBody(
   options: VirtualBodyOptions,
   clock: Clock,
-  makeAlarm: (ring: () => void) => Alarm,
+  makeTimer: (fire: () => void) => Timer,
   onReport: (report: BodyReport) => void,
 ): Body {
   const beganMs = clock.nowMs();
-  return runVirtualBody(new VirtualBody(options, beganMs), beganMs, clock, makeAlarm, onReport);
+  return runVirtualBody(new VirtualBody(options, beganMs), beganMs, clock, makeTimer, onReport);
 }
 
 /** Runs a model that was created at `beganMs`, for a caller that also acts on the model itself. */
@@ -25,34 +25,35 @@ export function runVirtualBody(
   model: VirtualBody,
   beganMs: number,
   clock: Clock,
-  makeAlarm: (ring: () => void) => Alarm,
+  makeTimer: (fire: () => void) => Timer,
   onReport: (report: BodyReport) => void,
 ): Body {
   // Use `beganMs`: an instant later, the rounded level would already be one percent lower.
-  let told = model.report(beganMs);
-  const look = (): void => {
-    const news = model.news(told, clock.nowMs());
+  let lastReport = model.report(beganMs);
+  const update = (): void => {
+    const reports = model.reportsSince(lastReport, clock.nowMs());
     const nextMs = model.nextChangeMs(clock.nowMs());
-    alarm.set(Number.isFinite(nextMs) ? nextMs : null);
-    for (const report of news) {
-      const changed = report.place !== told.place || report.batteryPercent !== told.batteryPercent;
-      told = report;
+    timer.set(Number.isFinite(nextMs) ? nextMs : null);
+    for (const report of reports) {
+      const changed =
+        report.place !== lastReport.place || report.batteryPercent !== lastReport.batteryPercent;
+      lastReport = report;
       if (changed) onReport(report);
     }
   };
-  const alarm = makeAlarm(look);
+  const timer = makeTimer(update);
   // Deferred: the caller may not be ready for a report before this returns.
-  alarm.set(clock.nowMs());
+  timer.set(clock.nowMs());
   return {
     undockMs: model.undockMs,
-    report: () => told,
+    report: () => lastReport,
     command(command) {
       model.command(command, clock.nowMs());
       // Deferred, so that the role receives the report as a separate input.
-      alarm.set(clock.nowMs());
+      timer.set(clock.nowMs());
     },
     async close() {
-      alarm.set(null);
+      timer.set(null);
     },
   };
 }

@@ -22,7 +22,7 @@ const LONGEST = [
   'flash/board/guard',
 ].map((name) => `/${name}.test.ts`);
 
-function place({ moduleId }: TestSpecification): number {
+function position({ moduleId }: TestSpecification): number {
   const found = LONGEST.findIndex((path) => moduleId.endsWith(path));
   return found === -1 ? LONGEST.length : found;
 }
@@ -30,6 +30,6 @@ function place({ moduleId }: TestSpecification): number {
 export default class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    return sorted.sort((a, b) => place(a) - place(b));
+    return sorted.sort((a, b) => position(a) - position(b));
   }
 }

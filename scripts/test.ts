@@ -17,7 +17,7 @@ import { text } from 'node:stream/consumers';
 import { basePath } from './base-system.ts';
 import { countTests, type TestCount } from './count-tests.ts';
 import { stopLeftRunning } from './left-running.ts';
-import { layProgram } from './package/lay.ts';
+import { writeProgram } from './package/write-program.ts';
 import { type Group, notRunNotice, selectTests, TIERS, type Tier } from './tiers.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -41,7 +41,7 @@ const env: NodeJS.ProcessEnv = { ...process.env, TEST_RUN: `${scratch}/` };
 /** The installed form of the current sources starts a third faster (test/bin/run-roost.ts). */
 async function layRoost(): Promise<string> {
   const program = join(scratch, 'program');
-  await layProgram(program);
+  await writeProgram(program);
   const command = join(scratch, 'roost');
   const start = `exec '${process.execPath}' '${program}/lib/roost.mjs' "$@"`;
   writeFileSync(command, `#!/bin/sh\nROOST_COMMAND=roost ${start}\n`, { mode: 0o755 });

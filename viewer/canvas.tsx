@@ -14,12 +14,12 @@ interface Props {
   onPointerUp?(): void;
 }
 
-export function Canvas({ view, widthPx, heightPx, draw, ...hands }: Props) {
+export function Canvas({ view, widthPx, heightPx, draw, ...pointerHandlers }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
     const { current } = canvas;
     if (current !== null && widthPx > 0) draw(new Surface(current, view, widthPx, heightPx));
   }, [view, widthPx, heightPx, draw]);
   // biome-ignore lint/a11y/noAriaHiddenOnFocusable: a canvas takes no focus
-  return <canvas ref={canvas} aria-hidden="true" {...hands} />;
+  return <canvas ref={canvas} aria-hidden="true" {...pointerHandlers} />;
 }

@@ -1,15 +1,15 @@
 /** The details panel for the selected line: its causal relations and its frame's deliveries. */
-import type { Causes, Relation } from './causes.ts';
-import { type Data, firstFrom } from './data.ts';
-import { copiesOf, shortSentenceOf, whenOf } from './sentences.ts';
+import type { Causality, Relation } from './causality.ts';
+import { lowerBound, type ModelIndex } from './model-index.ts';
+import { deliveriesOf, shortSentenceOf, whenOf } from './sentences.ts';
 import { timeText } from './times.ts';
 
 /** How many of the nearest concurrent lines are listed. */
 const NAMED = 4;
 
 interface Props {
-  readonly data: Data;
-  readonly causes: Causes;
+  readonly data: ModelIndex;
+  readonly causes: Causality;
   readonly line: number;
   /** The lines that pass the filters. */
   readonly lines: readonly number[];
@@ -35,14 +35,18 @@ export function Details(props: Props) {
   );
 }
 
-const SIGNS: Readonly<Record<Relation, string>> = { before: '◂', after: '▸', concurrent: '∥' };
+const RELATION_SYMBOLS: Readonly<Record<Relation, string>> = {
+  before: '◂',
+  after: '▸',
+  concurrent: '∥',
+};
 
 /** A symbol for a line's causal relation to the selected line. */
-export function Sign({ relation }: { readonly relation: Relation | null }) {
+export function RelationSymbol({ relation }: { readonly relation: Relation | null }) {
   if (relation === null) return <span class="v-cause" />;
   return (
     <span class={`v-cause v-${relation}`} role="img" aria-label={relation} title={relation}>
-      {SIGNS[relation]}
+      {RELATION_SYMBOLS[relation]}
     </span>
   );
 }
@@ -67,13 +71,13 @@ function Related({ data, causes, line, lines, onChoose }: Props) {
   }
   const found = Map.groupBy(lines, (other) => causes.relation(other, line));
   const concurrent = found.get('concurrent') ?? [];
-  const middle = firstFrom(concurrent, line) - NAMED / 2;
+  const middle = lowerBound(concurrent, line) - NAMED / 2;
   const first = Math.max(0, Math.min(middle, concurrent.length - NAMED));
   return (
     <>
       {(Object.keys(MEANINGS) as Relation[]).map((relation) => (
         <p key={relation} class="v-causes">
-          <Sign relation={relation} />
+          <RelationSymbol relation={relation} />
           {found.get(relation)?.length ?? 0} {relation}: {MEANINGS[relation]}
         </p>
       ))}
@@ -91,7 +95,7 @@ function Related({ data, causes, line, lines, onChoose }: Props) {
   );
 }
 
-function Frame({ data, frame }: { readonly data: Data; readonly frame: number }) {
+function Frame({ data, frame }: { readonly data: ModelIndex; readonly frame: number }) {
   const { frames, known, offsetMs } = data.model;
   const size = `${frames.bytes[frame]} bytes`;
   if (known !== 'heard') {
@@ -108,11 +112,11 @@ function Frame({ data, frame }: { readonly data: Data; readonly frame: number })
       </p>
       <table>
         <tbody>
-          {copiesOf(data, frame).map(({ to, after, fate }, place) => (
-            <tr key={place}>
+          {deliveriesOf(data, frame).map(({ to, after, outcome }, index) => (
+            <tr key={index}>
               <th scope="row">{to}</th>
               <td>+{after}</td>
-              <td>{fate}</td>
+              <td>{outcome}</td>
             </tr>
           ))}
         </tbody>

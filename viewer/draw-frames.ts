@@ -3,8 +3,9 @@
  * cross and a refused frame in an empty square. If there are too many arrows to distinguish,
  * histograms of sent and lost frames replace them.
  */
-import type { FateGroup } from './model.ts';
-import type { Sheet } from './sheet.ts';
+
+import type { DrawContext } from './draw-context.ts';
+import type { OutcomeGroup } from './model.ts';
 
 const RANK = 2;
 /** Above this many frames in the window, histograms replace the arrows. */
@@ -14,7 +15,7 @@ const FEW_FRAMES = 70;
 const BIN_PX = 4;
 
 /** @param chosen the selected frame, or -1 */
-export function drawFrames(sheet: Sheet, frames: readonly number[], chosen: number): void {
+export function drawFrames(sheet: DrawContext, frames: readonly number[], chosen: number): void {
   if (frames.length > MANY_FRAMES) {
     drawDensity(sheet, frames);
     return;
@@ -26,7 +27,7 @@ export function drawFrames(sheet: Sheet, frames: readonly number[], chosen: numb
   if (frames.length < FEW_FRAMES) drawKinds(sheet, frames);
 }
 
-function drawFrame(sheet: Sheet, frame: number, alpha: number, isChosen: boolean): void {
+function drawFrame(sheet: DrawContext, frame: number, alpha: number, isChosen: boolean): void {
   const { surface, theme, data, shown, lines } = sheet;
   const { arrivals, fates, frames, kinds } = data.model;
   const { context } = surface;
@@ -66,10 +67,10 @@ interface Stroke {
 }
 
 function drawStroke(
-  { surface: { context }, theme }: Sheet,
+  { surface: { context }, theme }: DrawContext,
   { x0, y0, x1, y1 }: Stroke,
   colour: string,
-  group: FateGroup,
+  group: OutcomeGroup,
 ): void {
   context.strokeStyle = colour;
   context.setLineDash(group === 'heard' ? [] : [4, 3]);
@@ -103,7 +104,7 @@ function drawStroke(
 }
 
 /** Labels each frame with its kind, at the start of its arrows, if there is room. */
-function drawKinds({ surface, theme, data, lines }: Sheet, shown: readonly number[]): void {
+function drawKinds({ surface, theme, data, lines }: DrawContext, shown: readonly number[]): void {
   const { frames, kinds } = data.model;
   const { context } = surface;
   context.font = theme.font(10, '600');
@@ -126,7 +127,10 @@ function drawKinds({ surface, theme, data, lines }: Sheet, shown: readonly numbe
   }
 }
 
-function drawDensity({ surface, theme, data, shown, lines }: Sheet, few: readonly number[]): void {
+function drawDensity(
+  { surface, theme, data, shown, lines }: DrawContext,
+  few: readonly number[],
+): void {
   const { frames, arrivals, fates } = data.model;
   const bins = Math.ceil(surface.widthPx / BIN_PX) + 1;
   const rows = () => lines.map((y) => (y === null ? undefined : new Float64Array(bins)));
@@ -141,7 +145,7 @@ function drawDensity({ surface, theme, data, shown, lines }: Sheet, few: readonl
       if (fates[arrivals.fate[arrival]!]!.group === 'lost' && shown.passesArrival(arrival))
         count(lost[arrivals.to[arrival]!], arrivals.atMs[arrival]!);
   }
-  const most = sent.reduce((highest, row = new Float64Array(1)) => Math.max(highest, ...row), 1);
+  const max = sent.reduce((highest, row = new Float64Array(1)) => Math.max(highest, ...row), 1);
   const heights = lines.filter((y) => y !== null);
   const gap = ((heights[1] ?? 40) - (heights[1] === undefined ? 0 : heights[0]!)) / 2 - 4;
   const { context } = surface;
@@ -152,7 +156,7 @@ function drawDensity({ surface, theme, data, shown, lines }: Sheet, few: readonl
     lines.forEach((y, member) => {
       counts[member]?.forEach((number, bin) => {
         if (y === null || number === 0) return;
-        const share = Math.log1p(Math.min(most, number)) / Math.log1p(most);
+        const share = Math.log1p(Math.min(max, number)) / Math.log1p(max);
         const height = Math.max(1.5, gap * share);
         context.fillRect(bin * BIN_PX, up ? y - 1 - height : y + 1, BIN_PX - 1, height);
       });

@@ -2,13 +2,14 @@
  * Draws a lane's intervals as bars. Very short bars get a minimum width, and an instantaneous fault
  * is a diamond.
  */
+
+import type { DrawContext } from './draw-context.ts';
 import { rowTop, type Strip } from './layout.ts';
 import type { Bar } from './model.ts';
-import type { Sheet } from './sheet.ts';
 
 const RANK = 1;
 
-export function drawLane(sheet: Sheet, strip: Strip): void {
+export function drawLane(sheet: DrawContext, strip: Strip): void {
   const { surface, theme, view, shown } = sheet;
   surface.context.font = theme.font(11);
   for (const bar of strip.lane?.bars ?? []) {
@@ -22,7 +23,7 @@ export function drawLane(sheet: Sheet, strip: Strip): void {
   }
 }
 
-function drawBar({ surface, theme }: Sheet, bar: Bar, top: number, height: number): void {
+function drawBar({ surface, theme }: DrawContext, bar: Bar, top: number, height: number): void {
   const { context, widthPx } = surface;
   const left = Math.max(-10, surface.x(bar.fromMs));
   const right = Math.min(widthPx + 10, surface.x(bar.toMs));
@@ -38,7 +39,7 @@ function drawBar({ surface, theme }: Sheet, bar: Bar, top: number, height: numbe
   surface.label(bar.label, from, top + height / 2 + 0.5, Math.min(right, widthPx) - from - 2);
 }
 
-function drawMoment({ surface, theme }: Sheet, bar: Bar, top: number, height: number): void {
+function drawMoment({ surface, theme }: DrawContext, bar: Bar, top: number, height: number): void {
   const { context } = surface;
   const x = surface.x(bar.fromMs);
   const half = Math.min(6, height / 2);
@@ -53,7 +54,7 @@ function drawMoment({ surface, theme }: Sheet, bar: Bar, top: number, height: nu
 }
 
 /** A red overlay where two members claim the same thing at once. */
-function drawOverlap({ surface, theme }: Sheet, bar: Bar, top: number, height: number): void {
+function drawOverlap({ surface, theme }: DrawContext, bar: Bar, top: number, height: number): void {
   const { context } = surface;
   // A run ends when an overlap is detected, so the overlap may have zero length.
   const width = Math.max(8, surface.x(bar.toMs) - surface.x(bar.fromMs));

@@ -2,29 +2,37 @@
  * Draws one line per member: dotted while the member is down, hatched while it is frozen, and thick
  * while it believes it is on a pad. A thin bar above shows waiting, and one below shows the epoch.
  */
-import { firstFrom } from './data.ts';
+
+import type { DrawContext } from './draw-context.ts';
+import { MARKERS, type MarkerId } from './markers.ts';
 import type { Bar } from './model.ts';
-import type { Sheet } from './sheet.ts';
-import { SIGNS, type SignId } from './signs.ts';
+import { lowerBound } from './model-index.ts';
 
 const RANK = 2;
 /** Above this many events in the window, the common ones get no marker on the members' lines. */
 const MANY = 1200;
-const COMMON: ReadonlySet<SignId> = new Set(['refuse', 'suspect', 'request', 'leader', 'election']);
+const COMMON: ReadonlySet<MarkerId> = new Set([
+  'refuse',
+  'suspect',
+  'request',
+  'leader',
+  'election',
+]);
 /** These markers also appear in a separate lane. */
-const RARE: ReadonlySet<SignId> = new Set(['election', 'mint', 'alarm', 'command']);
+const RARE: ReadonlySet<MarkerId> = new Set(['election', 'mint', 'alarm', 'command']);
 
 /** For each bar style: its vertical offset from the member's line, and its height. */
-const PLACES: Partial<Record<Bar['paint'], { readonly offset: number; readonly height: number }>> =
-  {
-    waiting: { offset: -8, height: 3 },
-    epoch: { offset: 7, height: 3 },
-    inside: { offset: -4, height: 8 },
-    down: { offset: -5, height: 10 },
-    frozen: { offset: -5, height: 10 },
-  };
+const BAR_GEOMETRY: Partial<
+  Record<Bar['paint'], { readonly offset: number; readonly height: number }>
+> = {
+  waiting: { offset: -8, height: 3 },
+  epoch: { offset: 7, height: 3 },
+  inside: { offset: -4, height: 8 },
+  down: { offset: -5, height: 10 },
+  frozen: { offset: -5, height: 10 },
+};
 
-export function drawMembers(sheet: Sheet): void {
+export function drawMembers(sheet: DrawContext): void {
   const { surface, theme, data, view, lines } = sheet;
   const { context, widthPx } = surface;
   const left = Math.max(0, surface.x(data.model.fromMs));
@@ -38,24 +46,24 @@ export function drawMembers(sheet: Sheet): void {
   }
 }
 
-function drawBar(sheet: Sheet, bar: Bar, y: number): void {
+function drawBar(sheet: DrawContext, bar: Bar, y: number): void {
   const { surface, theme } = sheet;
-  const place = PLACES[bar.paint];
-  if (place === undefined) return;
+  const geometry = BAR_GEOMETRY[bar.paint];
+  if (geometry === undefined) return;
   const left = Math.max(-4, surface.x(bar.fromMs));
   const right = Math.min(surface.widthPx + 4, surface.x(bar.toMs));
   const width = Math.max(1, right - left);
-  const top = y + place.offset;
+  const top = y + geometry.offset;
   if (bar.paint === 'down' || bar.paint === 'frozen') drawAbsence(sheet, bar.paint, left, y, width);
   else {
     surface.context.fillStyle = theme.bar(bar);
-    surface.context.fillRect(left, top, width, place.height);
+    surface.context.fillRect(left, top, width, geometry.height);
   }
-  surface.hitBox(bar.line, bar.words, RANK - 1, left, top - 2, width, place.height + 4);
+  surface.hitBox(bar.line, bar.words, RANK - 1, left, top - 2, width, geometry.height + 4);
 }
 
 function drawAbsence(
-  { surface: { context, widthPx }, theme }: Sheet,
+  { surface: { context, widthPx }, theme }: DrawContext,
   paint: 'down' | 'frozen',
   left: number,
   y: number,
@@ -96,27 +104,27 @@ function drawAbsence(
  *
  * @param laneY the vertical centre of that lane
  */
-export function drawSigns(sheet: Sheet, laneY: number): void {
+export function drawMarkers(sheet: DrawContext, laneY: number): void {
   const { surface, theme, data, view, shown, lines } = sheet;
   const { happenings, sorts } = data.model;
-  const begin = firstFrom(data.happenedMs, view.fromMs);
-  const end = firstFrom(data.happenedMs, view.toMs);
+  const begin = lowerBound(data.eventTimesMs, view.fromMs);
+  const end = lowerBound(data.eventTimesMs, view.toMs);
   const many = end - begin > MANY;
   let labelledTo = 0;
   surface.context.font = theme.font(11);
-  for (let place = begin; place < end; place += 1) {
-    const { sign } = sorts[happenings.sort[place]!]!;
-    const member = happenings.member[place]!;
-    const line = data.lineOfHappening[place]!;
+  for (let index = begin; index < end; index += 1) {
+    const { sign } = sorts[happenings.sort[index]!]!;
+    const member = happenings.member[index]!;
+    const line = data.lineOfEvent[index]!;
     if (sign === null || !shown.passesLine(line)) continue;
-    const x = surface.x(happenings.atMs[place]!);
+    const x = surface.x(happenings.atMs[index]!);
     const y = lines[member];
     if (y != null && !(many && COMMON.has(sign))) {
-      drawSign(sheet, sign, x, y);
+      drawMarker(sheet, sign, x, y);
       surface.hitBox(line, '', RANK + 2, x - 5, y - 5, 10, 10);
     }
     if (!RARE.has(sign)) continue;
-    drawSign(sheet, sign, x, laneY);
+    drawMarker(sheet, sign, x, laneY);
     surface.hitBox(line, '', RANK + 2, x - 6, laneY - 7, 12, 14);
     if (x < labelledTo || member < 0) continue;
     const name = data.nameOf(member);
@@ -126,10 +134,15 @@ export function drawSigns(sheet: Sheet, laneY: number): void {
   }
 }
 
-const PATHS = new Map<SignId, Path2D>();
+const PATHS = new Map<MarkerId, Path2D>();
 
-function drawSign({ surface: { context }, theme }: Sheet, id: SignId, x: number, y: number): void {
-  const { colour, filled, outline } = SIGNS[id];
+function drawMarker(
+  { surface: { context }, theme }: DrawContext,
+  id: MarkerId,
+  x: number,
+  y: number,
+): void {
+  const { colour, filled, outline } = MARKERS[id];
   const path = PATHS.get(id) ?? new Path2D(outline);
   PATHS.set(id, path);
   context.save();

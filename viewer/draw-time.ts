@@ -1,8 +1,9 @@
 /** Draws the time axis, the grid, the overview and the battery curves. */
-import { type Data, firstFrom } from './data.ts';
+
+import type { DrawContext } from './draw-context.ts';
 import { numberIn } from './hues.ts';
 import { rowTop, type Strip } from './layout.ts';
-import type { Sheet } from './sheet.ts';
+import { lowerBound, type ModelIndex } from './model-index.ts';
 import type { Span } from './span.ts';
 import type { Surface } from './surface.ts';
 import type { Theme } from './theme.ts';
@@ -12,7 +13,7 @@ export const AXIS_PX = 26;
 export const OVERVIEW_PX = 52;
 const SPACING_PX = 110;
 
-export function drawBatteries(sheet: Sheet, strip: Strip): void {
+export function drawBatteries(sheet: DrawContext, strip: Strip): void {
   const { surface, theme, data, view, shown } = sheet;
   const { context, widthPx } = surface;
   const top = rowTop(strip, 0);
@@ -23,19 +24,19 @@ export function drawBatteries(sheet: Sheet, strip: Strip): void {
   const ends: { member: number; x: number; y: number }[] = [];
   for (const { member, atMs, percent } of data.model.batteries) {
     if (!shown.members[member]) continue;
-    const begin = Math.max(0, firstFrom(atMs, view.fromMs) - 1);
-    const end = Math.min(atMs.length, firstFrom(atMs, view.toMs) + 1);
+    const begin = Math.max(0, lowerBound(atMs, view.fromMs) - 1);
+    const end = Math.min(atMs.length, lowerBound(atMs, view.toMs) + 1);
     context.strokeStyle = theme.hue(numberIn(data.nameOf(member)));
     context.lineWidth = 1.8;
     context.beginPath();
-    for (let place = begin; place < end; place += 1) {
-      const [x, height] = [surface.x(atMs[place]!), y(percent[place]!)];
+    for (let index = begin; index < end; index += 1) {
+      const [x, height] = [surface.x(atMs[index]!), y(percent[index]!)];
       context.lineTo(x, height);
-      const words = `${data.nameOf(member)}: ${Math.round(percent[place]!)} percent at ${timeText(atMs[place]!, data.model.offsetMs, 100)}`;
-      surface.hitBox(-1, words, 1, x - 2, height - 2, 4, 4);
+      const label = `${data.nameOf(member)}: ${Math.round(percent[index]!)} percent at ${timeText(atMs[index]!, data.model.offsetMs, 100)}`;
+      surface.hitBox(-1, label, 1, x - 2, height - 2, 4, 4);
     }
     context.stroke();
-    const last = Math.max(begin, Math.min(end, firstFrom(atMs, view.toMs)) - 1);
+    const last = Math.max(begin, Math.min(end, lowerBound(atMs, view.toMs)) - 1);
     const endsPx = surface.x(atMs[last]!);
     if (endsPx > 0) ends.push({ member, x: endsPx, y: y(percent[last]!) });
   }
@@ -58,12 +59,12 @@ export function drawBatteries(sheet: Sheet, strip: Strip): void {
 }
 
 /** Thin vertical lines at the axis ticks. */
-export function drawGrid({ surface, theme, data, view }: Sheet): void {
+export function drawGrid({ surface, theme, data, view }: DrawContext): void {
   for (const { atMs } of ticksOf(view, surface.widthPx, SPACING_PX, data.model.offsetMs))
-    surface.upright(atMs, theme.of('line'), 1);
+    surface.drawVerticalLine(atMs, theme.of('line'), 1);
 }
 
-export function drawAxis(surface: Surface, theme: Theme, { model }: Data, view: Span): void {
+export function drawAxis(surface: Surface, theme: Theme, { model }: ModelIndex, view: Span): void {
   const { context, widthPx } = surface;
   context.textBaseline = 'middle';
   context.font = theme.font(11);
@@ -78,8 +79,8 @@ export function drawAxis(surface: Surface, theme: Theme, { model }: Data, view: 
   for (const { name, atMs } of model.wrongs) {
     const x = surface.x(atMs);
     if (x < 0 || x > widthPx) continue;
-    const words = `${name} · ${timeText(atMs, model.offsetMs)}`;
-    const width = context.measureText(words).width + 10;
+    const label = `${name} · ${timeText(atMs, model.offsetMs)}`;
+    const width = context.measureText(label).width + 10;
     const left = Math.min(widthPx - width, Math.max(0, x - width / 2));
     if (left < takenTo) continue;
     takenTo = left + width;
@@ -88,7 +89,7 @@ export function drawAxis(surface: Surface, theme: Theme, { model }: Data, view: 
     context.roundRect(left, 3, width, 18, 3);
     context.fill();
     context.fillStyle = theme.of('panel');
-    context.fillText(words, left + 5, 12.5);
+    context.fillText(label, left + 5, 12.5);
   }
 }
 
@@ -96,14 +97,14 @@ export function drawAxis(surface: Surface, theme: Theme, { model }: Data, view: 
  * The whole time range in miniature: violations on top, a frame histogram, leaders at the bottom,
  * and a box around the visible window.
  */
-export function drawOverview(surface: Surface, theme: Theme, data: Data, view: Span): void {
+export function drawOverview(surface: Surface, theme: Theme, data: ModelIndex, view: Span): void {
   const { context, widthPx } = surface;
   const bins = new Float64Array(Math.ceil(widthPx / 2) + 1);
   for (const sentMs of data.sentMs) bins[Math.floor(surface.x(sentMs) / 2)]! += 1;
-  const most = Math.max(1, ...bins);
+  const max = Math.max(1, ...bins);
   context.fillStyle = theme.of('faint');
   bins.forEach((sent, bin) => {
-    const height = (34 * sent) / most;
+    const height = (34 * sent) / max;
     context.fillRect(bin * 2, 43 - height, 2, height);
   });
   for (const { id, bars } of data.model.lanes)
@@ -116,7 +117,7 @@ export function drawOverview(surface: Surface, theme: Theme, data: Data, view: S
       else context.fillRect(x, id === 'wrong' ? 2 : 45, Math.max(1, width), 5);
     }
   for (const { atMs } of data.model.wrongs)
-    surface.upright(atMs - 1 / surface.pxPerMs, theme.of('wrong'), 3);
+    surface.drawVerticalLine(atMs - 1 / surface.pxPerMs, theme.of('wrong'), 3);
   const left = Math.max(1, surface.x(view.fromMs));
   const right = Math.min(widthPx - 1, surface.x(view.toMs));
   context.fillStyle = theme.of('ground');

@@ -1,12 +1,17 @@
 /** Checkboxes that filter the viewer by frame kind, delivery outcome, member, fault and event. */
 import { useState } from 'preact/hooks';
-import type { Data } from './data.ts';
-import { type BoxGroup, boxesOf, type Choice, type Shown } from './shown.ts';
+import {
+  type FilteredModel,
+  type FilterGroup,
+  type FilterState,
+  filterGroupsOf,
+} from './filtered-model.ts';
+import type { ModelIndex } from './model-index.ts';
 
 interface Props {
-  readonly data: Data;
-  readonly shown: Shown;
-  onChoice(choice: Choice): void;
+  readonly data: ModelIndex;
+  readonly shown: FilteredModel;
+  onChoice(choice: FilterState): void;
 }
 
 export function Filters({ data, shown, onChoice }: Props) {
@@ -25,7 +30,7 @@ export function Filters({ data, shown, onChoice }: Props) {
     <details class="v-filters" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Filters{left > 0 && ` (${left} members more than can be drawn)`}</summary>
       {open &&
-        boxesOf(data).map((group) => (
+        filterGroupsOf(data).map((group) => (
           <Boxes
             key={group.of}
             group={group}
@@ -39,7 +44,7 @@ export function Filters({ data, shown, onChoice }: Props) {
 }
 
 interface BoxesProps {
-  readonly group: BoxGroup;
+  readonly group: FilterGroup;
   readonly swatches: ReadonlyMap<string, string>;
   readonly hidden: ReadonlySet<string>;
   onSet(boxes: readonly string[], on: boolean): void;
@@ -66,8 +71,8 @@ function Boxes({ group: { title, of, names }, swatches, hidden, onSet }: BoxesPr
           </button>
         )}
       </legend>
-      {names.map((name, place) => {
-        const box = boxes[place]!;
+      {names.map((name, index) => {
+        const box = boxes[index]!;
         const swatch = swatches.get(box);
         return (
           <label key={name}>

@@ -19,8 +19,8 @@ export function numberIn(id: string): number {
   const digits = /\d+/.exec(id)?.[0];
   if (digits !== undefined) return Number(digits) % 100_000;
   let sum = 0;
-  for (let place = 0; place < id.length; place += 1) {
-    sum = (sum * 31 + id.charCodeAt(place)) % 100_000;
+  for (let index = 0; index < id.length; index += 1) {
+    sum = (sum * 31 + id.charCodeAt(index)) % 100_000;
   }
   return sum;
 }

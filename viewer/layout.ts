@@ -2,8 +2,9 @@
  * The vertical layout of the diagram, from the top: bar lanes, markers, batteries and member lines.
  * A collapsed lane keeps thin rows.
  */
-import type { Data } from './data.ts';
+
 import type { Lane } from './model.ts';
+import type { ModelIndex } from './model-index.ts';
 
 export interface Strip {
   readonly id: string;
@@ -24,7 +25,7 @@ const BATTERY_PX = 60;
 
 /** @param members for each member, whether it is shown */
 export function layoutOf(
-  { model }: Data,
+  { model }: ModelIndex,
   folded: ReadonlySet<string>,
   members: readonly boolean[],
 ): Strip[] {
@@ -61,9 +62,9 @@ export function layoutOf(
     const rowPx = rowOf(strip.sort, isFolded, shown);
     const rows = strip.sort === 'members' ? shown : (strip.lane?.rows ?? 1);
     const heightPx = 2 * PADDING_PX + Math.max(rows * rowPx, ROW_PX);
-    const placed = { ...strip, folded: isFolded, topPx, rowPx, heightPx };
+    const positioned = { ...strip, folded: isFolded, topPx, rowPx, heightPx };
     topPx += heightPx;
-    return placed;
+    return positioned;
   });
 }
 

@@ -1,7 +1,7 @@
 /** The legend: markers, colours, and the mouse and keyboard controls. */
 import { GROUPS } from './kinds.ts';
+import { MARKERS } from './markers.ts';
 import type { Model } from './model.ts';
-import { SIGNS } from './signs.ts';
 
 const BARS = [
   { look: 'inside', name: 'believes to be on the pad' },
@@ -25,11 +25,11 @@ export function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
           <li key={id}>
             <svg width={16} height={16} viewBox="-8 -8 16 16" aria-hidden="true">
               <path
-                class={`v-${SIGNS[id].colour}${SIGNS[id].filled ? ' v-filled' : ''}`}
-                d={SIGNS[id].outline}
+                class={`v-${MARKERS[id].colour}${MARKERS[id].filled ? ' v-filled' : ''}`}
+                d={MARKERS[id].outline}
               />
             </svg>
-            {SIGNS[id].name}
+            {MARKERS[id].name}
           </li>
         ))}
       </ul>

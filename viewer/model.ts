@@ -7,7 +7,7 @@
  * `words`. Lines are indices into `lines`, with -1 for none.
  */
 import type { KindGroup } from './kinds.ts';
-import type { SignId } from './signs.ts';
+import type { MarkerId } from './markers.ts';
 import type { Span } from './span.ts';
 
 export interface Model extends Span {
@@ -18,7 +18,7 @@ export interface Model extends Span {
    * or nothing (`lanes`, for long time ranges). With `lanes`, no member lines are drawn.
    */
   readonly known: 'heard' | 'sent' | 'lanes';
-  readonly wrongs: readonly Wrong[];
+  readonly wrongs: readonly Violation[];
   readonly members: readonly { readonly id: string; readonly robot: boolean }[];
   readonly lanes: readonly Lane[];
   /** Bars on the members' lines. Here `row` is the member. */
@@ -30,18 +30,18 @@ export interface Model extends Span {
     readonly percent: readonly number[];
   }[];
   readonly kinds: readonly { readonly name: string; readonly group: KindGroup }[];
-  readonly fates: readonly Fate[];
-  readonly sorts: readonly { readonly name: string; readonly sign: SignId | null }[];
+  readonly fates: readonly DeliveryOutcome[];
+  readonly sorts: readonly { readonly name: string; readonly sign: MarkerId | null }[];
   readonly words: readonly string[];
   readonly frames: FrameColumns;
   readonly arrivals: ArrivalColumns;
-  readonly happenings: HappeningColumns;
+  readonly happenings: EventColumns;
   /** The transcript. Each line is `3 * index + type`: 0 is a frame, 1 an arrival, 2 an event. */
   readonly lines: readonly number[];
 }
 
 /** An invariant violation or an alarm. It is flagged on the axis, and one key jumps to it. */
-export interface Wrong {
+export interface Violation {
   readonly name: string;
   readonly atMs: number;
   readonly line: number;
@@ -49,12 +49,12 @@ export interface Wrong {
   readonly focus: Span;
 }
 
-export type FateGroup = 'heard' | 'refused' | 'lost';
+export type OutcomeGroup = 'heard' | 'refused' | 'lost';
 
 /** The outcome of delivering a frame to one receiver. */
-export interface Fate {
+export interface DeliveryOutcome {
   readonly name: string;
-  readonly group: FateGroup;
+  readonly group: OutcomeGroup;
   /** An explanation for the reader. */
   readonly help: string;
   /** How far the frame got, from 0 at its sender to 1 at its receiver. */
@@ -118,7 +118,7 @@ export interface ArrivalColumns {
   readonly fate: readonly number[];
 }
 
-export interface HappeningColumns {
+export interface EventColumns {
   readonly atMs: readonly number[];
   readonly member: readonly number[];
   readonly sort: readonly number[];

@@ -4,14 +4,14 @@
  */
 import { useCallback, useRef } from 'preact/hooks';
 import { Canvas } from './canvas.tsx';
-import type { Data } from './data.ts';
 import { drawOverview, OVERVIEW_PX } from './draw-time.ts';
-import { lengthOf, middleOf, panned, type Span } from './span.ts';
+import type { ModelIndex } from './model-index.ts';
+import { lengthOf, middleOf, panSpan, type Span } from './span.ts';
 import type { Surface } from './surface.ts';
 import type { Theme } from './theme.ts';
 
 interface Props {
-  readonly data: Data;
+  readonly data: ModelIndex;
   readonly theme: Theme;
   readonly whole: Span;
   readonly view: Span;
@@ -38,7 +38,7 @@ export function Overview({ data, theme, whole, view, widthPx, onShow }: Props) {
     if (wide && Math.abs(atMs - view.toMs) < edgeMs) return 'to';
     return atMs >= view.fromMs && atMs <= view.toMs ? 'middle' : null;
   };
-  const move = (byMs: number) => onShow(panned(view, byMs / lengthOf(view)));
+  const move = (byMs: number) => onShow(panSpan(view, byMs / lengthOf(view)));
   return (
     <Canvas
       view={whole}

@@ -4,27 +4,30 @@
  */
 import { render } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { acting, choosing, type Look } from './acts.ts';
-import { Data } from './data.ts';
+import { applyAction, selectLine, type ViewState } from './actions.ts';
+import { DEFAULT_FILTER, FilteredModel } from './filtered-model.ts';
 import type { Model } from './model.ts';
-import { AT_FIRST, Shown } from './shown.ts';
-import { fitted } from './span.ts';
+import { ModelIndex } from './model-index.ts';
+import { clampSpan } from './span.ts';
 import { Viewer } from './viewer.tsx';
 
 function Report({ model }: { readonly model: Model }) {
-  const data = useMemo(() => new Data(model), [model]);
-  const bounded = ({ view, chosen }: Look): Look => ({ view: fitted(view, model), chosen });
+  const data = useMemo(() => new ModelIndex(model), [model]);
+  const bounded = ({ view, chosen }: ViewState): ViewState => ({
+    view: clampSpan(view, model),
+    chosen,
+  });
   const [look, setLook] = useState(() => {
-    const all: Look = { view: fitted(model, model), chosen: null };
-    const scene = { data, shown: new Shown(data, AT_FIRST), whole: model, look: all };
-    return bounded(acting(scene, 'wrong'));
+    const all: ViewState = { view: clampSpan(model, model), chosen: null };
+    const scene = { data, shown: new FilteredModel(data, DEFAULT_FILTER), whole: model, look: all };
+    return bounded(applyAction(scene, 'wrong'));
   });
   useLayoutEffect(() => {
     const press = ({ target }: MouseEvent) => {
       const button = target instanceof Element ? target.closest('button') : null;
       const { line, copy } = button?.dataset ?? {};
       if (line !== undefined) {
-        setLook((now) => bounded(choosing({ data, look: now }, Number(line))));
+        setLook((now) => bounded(selectLine({ data, look: now }, Number(line))));
         board.scrollIntoView({ block: 'start' });
       }
       if (copy !== undefined && button) void copyText(document.getElementById(copy)!, button);

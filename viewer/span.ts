@@ -18,14 +18,14 @@ export function middleOf({ fromMs, toMs }: Span): number {
   return (fromMs + toMs) / 2;
 }
 
-export function around(atMs: number, lengthMs: number): Span {
+export function spanAround(atMs: number, lengthMs: number): Span {
   return { fromMs: atMs - lengthMs / 2, toMs: atMs + lengthMs / 2 };
 }
 
 /** Clamps the length and position of `wanted` to the run. */
-export function fitted(wanted: Span, run: Span): Span {
-  const most = lengthOf(run) * (1 + 2 * BEYOND);
-  const length = Math.min(Math.max(lengthOf(wanted), SMALLEST_MS), most);
+export function clampSpan(wanted: Span, run: Span): Span {
+  const max = lengthOf(run) * (1 + 2 * BEYOND);
+  const length = Math.min(Math.max(lengthOf(wanted), SMALLEST_MS), max);
   const slack = length * BEYOND;
   const latest = Math.min(middleOf(wanted) - length / 2, run.toMs + slack - length);
   const fromMs = Math.max(run.fromMs - slack, latest);
@@ -33,7 +33,7 @@ export function fitted(wanted: Span, run: Span): Span {
 }
 
 /** A `factor` below 1 zooms in. The time `anchorMs` stays fixed. */
-export function zoomed({ fromMs, toMs }: Span, factor: number, anchorMs: number): Span {
+export function zoomSpan({ fromMs, toMs }: Span, factor: number, anchorMs: number): Span {
   return {
     fromMs: anchorMs - (anchorMs - fromMs) * factor,
     toMs: anchorMs + (toMs - anchorMs) * factor,
@@ -41,16 +41,16 @@ export function zoomed({ fromMs, toMs }: Span, factor: number, anchorMs: number)
 }
 
 /** Shifts by a share of the span's length; positive is later. */
-export function panned(span: Span, share: number): Span {
+export function panSpan(span: Span, share: number): Span {
   const byMs = lengthOf(span) * share;
   return { fromMs: span.fromMs + byMs, toMs: span.toMs + byMs };
 }
 
 /** Centres the view on `atMs`. Returns the same object if that time is already visible. */
-export function showing(view: Span, atMs: number): Span {
+export function revealTime(view: Span, atMs: number): Span {
   const edge = lengthOf(view) * 0.02;
   if (atMs >= view.fromMs + edge && atMs <= view.toMs - edge) return view;
-  return around(atMs, lengthOf(view));
+  return spanAround(atMs, lengthOf(view));
 }
 
 /**

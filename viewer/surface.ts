@@ -8,7 +8,7 @@ export interface Hit {
   /** The line of the transcript, or -1. */
   readonly line: number;
   /** The tooltip text; empty to use the line's text. */
-  readonly words: string;
+  readonly tooltip: string;
   /** Where hits overlap, the higher rank wins. */
   readonly rank: number;
   /** In pixels; 0 inside the shape. */
@@ -49,7 +49,7 @@ export class Surface {
 
   hitBox(
     line: number,
-    words: string,
+    tooltip: string,
     rank: number,
     x: number,
     y: number,
@@ -58,7 +58,7 @@ export class Surface {
   ): void {
     const distance = (xPx: number, yPx: number) =>
       Math.max(x - xPx, xPx - x - width, y - yPx, yPx - y - height, 0);
-    this.hits.push({ line, words, rank, distance });
+    this.hits.push({ line, tooltip, rank, distance });
   }
 
   hitStroke(line: number, rank: number, x0: number, y0: number, x1: number, y1: number): void {
@@ -68,7 +68,7 @@ export class Surface {
       const along = Math.max(0, Math.min(1, ((xPx - x0) * dx + (yPx - y0) * dy) / length));
       return Math.hypot(xPx - x0 - along * dx, yPx - y0 - along * dy);
     };
-    this.hits.push({ line, words: '', rank, distance });
+    this.hits.push({ line, tooltip: '', rank, distance });
   }
 
   /** The best hit at or near a point. */
@@ -86,7 +86,7 @@ export class Surface {
   }
 
   /** Draws a full-height vertical line. */
-  upright(atMs: number, colour: string, widthPx: number, dash: number[] = []): void {
+  drawVerticalLine(atMs: number, colour: string, widthPx: number, dash: number[] = []): void {
     const { context } = this;
     const x = this.x(atMs);
     if (x < -2 || x > this.widthPx + 2) return;

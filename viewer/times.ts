@@ -85,8 +85,8 @@ export function ticksOf(
   spacingPx: number,
   offsetMs: number | null,
 ): Tick[] {
-  const leastMs = (lengthOf(view) * spacingPx) / Math.max(1, widthPx);
-  const stepMs = stepOf(leastMs, offsetMs !== null);
+  const minMs = (lengthOf(view) * spacingPx) / Math.max(1, widthPx);
+  const stepMs = stepOf(minMs, offsetMs !== null);
   const ahead = offsetMs ?? 0;
   const first = Math.ceil((view.fromMs + ahead) / stepMs);
   const last = Math.floor((view.toMs + ahead) / stepMs);
@@ -105,11 +105,11 @@ const CALENDAR_MS: readonly number[] = [
   ...[1, 2, 7].map((days) => days * DAY_MS),
 ];
 
-function stepOf(leastMs: number, hasDays: boolean): number {
-  if (hasDays && leastMs > SECOND_MS / 2)
-    return CALENDAR_MS.find((stepMs) => stepMs >= leastMs) ?? 7 * DAY_MS;
-  const power = 10 ** Math.floor(Math.log10(leastMs));
-  return power * ([1, 2, 5].find((times) => power * times >= leastMs) ?? 10);
+function stepOf(minMs: number, hasDays: boolean): number {
+  if (hasDays && minMs > SECOND_MS / 2)
+    return CALENDAR_MS.find((stepMs) => stepMs >= minMs) ?? 7 * DAY_MS;
+  const power = 10 ** Math.floor(Math.log10(minMs));
+  return power * ([1, 2, 5].find((times) => power * times >= minMs) ?? 10);
 }
 
 function precisionOf(stepMs: number): Precision {

@@ -5,12 +5,12 @@
  * hundreds of thousands are in the DOM.
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { besides } from './acts.ts';
-import { Causes, type Relation } from './causes.ts';
-import { type Data, WHAT } from './data.ts';
-import { Details, Sign } from './details.tsx';
-import { fateCounts, shortSentenceOf, whenOf } from './sentences.ts';
-import type { Choice, Shown } from './shown.ts';
+import { lineAtOffset } from './actions.ts';
+import { Causality, type Relation } from './causality.ts';
+import { Details, RelationSymbol } from './details.tsx';
+import type { FilteredModel, FilterState } from './filtered-model.ts';
+import { LINE_TYPE, type ModelIndex } from './model-index.ts';
+import { countOutcomes, shortSentenceOf, whenOf } from './sentences.ts';
 import { useSize } from './use-size.ts';
 
 const ROW_PX = 24;
@@ -20,11 +20,11 @@ const SPARE_ROWS = 8;
 const TYPING_MS = 180;
 
 interface Props {
-  readonly data: Data;
-  readonly shown: Shown;
+  readonly data: ModelIndex;
+  readonly shown: FilteredModel;
   /** The selected line, or -1. */
   readonly line: number;
-  onChoice(choice: Choice): void;
+  onChoice(choice: FilterState): void;
   onChoose(line: number): void;
 }
 
@@ -32,7 +32,7 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
   const [list, , heightPx] = useSize<HTMLDivElement>();
   const [scrollPx, setScroll] = useState(0);
   const typing = useRef(0);
-  const causes = useMemo(() => new Causes(data), [data]);
+  const causes = useMemo(() => new Causality(data), [data]);
   const { lines, choice } = shown;
   // The search runs after a delay, and must not undo a filter that was changed in the meantime.
   const latestChoice = useRef(choice);
@@ -104,18 +104,18 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
           const step = steps[event.key];
           if (step === undefined) return;
           event.preventDefault();
-          onChoose(besides(shown, line, step));
+          onChoose(lineAtOffset(shown, line, step));
         }}
       >
         <div class="v-space" style={{ height: `${lines.length * ROW_PX}px` }}>
-          {rows.map((each, place) => (
+          {rows.map((each, index) => (
             <Row
               key={each}
               data={data}
               line={each}
-              row={first + place}
+              row={first + index}
               rows={lines.length}
-              isChosen={first + place === chosen}
+              isChosen={first + index === chosen}
               relation={causes.relation(each, line)}
               onChoose={onChoose}
             />
@@ -140,7 +140,7 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
 }
 
 interface RowProps {
-  readonly data: Data;
+  readonly data: ModelIndex;
   readonly line: number;
   readonly row: number;
   readonly rows: number;
@@ -152,7 +152,7 @@ interface RowProps {
 function Row({ data, line, row, rows, isChosen, relation, onChoose }: RowProps) {
   const { model } = data;
   const member = data.memberOf(line);
-  const isFrame = data.what[line] === WHAT.frame && model.known === 'heard';
+  const isFrame = data.what[line] === LINE_TYPE.frame && model.known === 'heard';
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list around it has the keys
     <div
@@ -166,17 +166,17 @@ function Row({ data, line, row, rows, isChosen, relation, onChoose }: RowProps) 
       aria-setsize={rows}
       onClick={() => onChoose(line)}
     >
-      {model.known === 'heard' && <Sign relation={relation} />}
+      {model.known === 'heard' && <RelationSymbol relation={relation} />}
       <span class="v-when">{whenOf(data, line).replace(/ s$/, '')}</span>
       <span class="v-who">{member < 0 ? '' : data.nameOf(member)}</span>
       <span class="v-what">{shortSentenceOf(data, line)}</span>
-      {isFrame && <Fates data={data} frame={data.ref[line]!} />}
+      {isFrame && <OutcomeCounts data={data} frame={data.ref[line]!} />}
     </div>
   );
 }
 
-function Fates({ data, frame }: { readonly data: Data; readonly frame: number }) {
-  const { heard, refused, lost } = fateCounts(data, frame);
+function OutcomeCounts({ data, frame }: { readonly data: ModelIndex; readonly frame: number }) {
+  const { heard, refused, lost } = countOutcomes(data, frame);
   return (
     <span class="v-fates" title={`heard by ${heard}, refused by ${refused}, lost for ${lost}`}>
       {heard > 0 && `✓${heard}`}
@@ -186,10 +186,10 @@ function Fates({ data, frame }: { readonly data: Data; readonly frame: number })
   );
 }
 
-function classOf(data: Data, line: number): string {
+function classOf(data: ModelIndex, line: number): string {
   const { kinds, frames, sorts, happenings } = data.model;
   const frame = data.frameOf(line);
   if (frame < 0) return `is-${sorts[happenings.sort[data.ref[line]!]!]!.name}`;
   const { group } = kinds[frames.kind[frame]!]!;
-  return `v-${group}${data.what[line] === WHAT.arrival ? ' v-arrival' : ''}`;
+  return `v-${group}${data.what[line] === LINE_TYPE.arrival ? ' v-arrival' : ''}`;
 }

@@ -19,15 +19,15 @@ export function start(members: number): VectorTime {
 }
 
 /** The time of a member's next local event after `time`. */
-export function tick(time: VectorTime, place: number): VectorTime {
-  return time.with(place, time[place]! + 1);
+export function tick(time: VectorTime, member: number): VectorTime {
+  return time.with(member, time[member]! + 1);
 }
 
 /** The time of a member's next event, if that is receiving a frame sent at `sent`. */
-export function hear(time: VectorTime, sent: VectorTime, place: number): VectorTime {
+export function receive(time: VectorTime, sent: VectorTime, member: number): VectorTime {
   return tick(
     time.map((count, of) => Math.max(count, sent[of]!)),
-    place,
+    member,
   );
 }
 

@@ -6,16 +6,16 @@
  * parent component owns the view state and may clamp it.
  */
 import { useCallback, useMemo, useState } from 'preact/hooks';
-import { type Act, acting, choosing, type Look, lineIn } from './acts.ts';
+import { type Action, applyAction, selectedLine, selectLine, type ViewState } from './actions.ts';
 import { Canvas } from './canvas.tsx';
-import type { Data } from './data.ts';
+import { Diagram } from './diagram.tsx';
 import { AXIS_PX, drawAxis } from './draw-time.ts';
+import { DEFAULT_FILTER, FilteredModel } from './filtered-model.ts';
 import { Filters } from './filters.tsx';
 import { Legend } from './legend.tsx';
+import type { ModelIndex } from './model-index.ts';
 import { Overview } from './overview.tsx';
-import { AT_FIRST, Shown } from './shown.ts';
 import type { Span } from './span.ts';
-import { Stage } from './stage.tsx';
 import type { Surface } from './surface.ts';
 import { useTheme } from './theme.ts';
 import { spanText } from './times.ts';
@@ -23,35 +23,35 @@ import { Transcript } from './transcript.tsx';
 import { useSize } from './use-size.ts';
 
 interface Props {
-  readonly data: Data;
+  readonly data: ModelIndex;
   /** The full time range that can be viewed. */
   readonly whole: Span;
-  readonly look: Look;
-  onLook(look: Look): void;
+  readonly look: ViewState;
+  onLook(look: ViewState): void;
 }
 
 export function Viewer({ data, whole, look, onLook }: Props) {
   const { view } = look;
   const { wrongs, offsetMs, known, sorts } = data.model;
   const theme = useTheme();
-  const [choice, setChoice] = useState(AT_FIRST);
-  const shown = useMemo(() => new Shown(data, choice), [data, choice]);
+  const [choice, setChoice] = useState(DEFAULT_FILTER);
+  const shown = useMemo(() => new FilteredModel(data, choice), [data, choice]);
   const [stretch, widthPx] = useSize<HTMLDivElement>();
-  const line = lineIn({ data, look });
+  const line = selectedLine({ data, look });
   const show = (next: Span) => onLook({ ...look, view: next });
-  const choose = (next: number) => onLook(choosing({ data, look }, next));
-  const act = (name: Act) => onLook(acting({ data, shown, whole, look }, name));
+  const choose = (next: number) => onLook(selectLine({ data, look }, next));
+  const dispatch = (name: Action) => onLook(applyAction({ data, shown, whole, look }, name));
   const axis = useCallback(
     (surface: Surface) => drawAxis(surface, theme, data, view),
     [theme, data, view],
   );
-  const button = (name: Act, text: string, label: string, key: string) => (
+  const button = (name: Action, text: string, label: string, key: string) => (
     <button
       type="button"
       aria-label={label}
       aria-keyshortcuts={key}
       title={`${label} (${key})`}
-      onClick={() => act(name)}
+      onClick={() => dispatch(name)}
     >
       {text}
     </button>
@@ -87,14 +87,14 @@ export function Viewer({ data, whole, look, onLook }: Props) {
           </div>
         </div>
         <Filters data={data} shown={shown} onChoice={setChoice} />
-        <Stage
+        <Diagram
           data={data}
           shown={shown}
           theme={theme}
           view={view}
           line={line}
           widthPx={widthPx}
-          onAct={act}
+          onAct={dispatch}
           onShow={show}
           onChoose={choose}
         />

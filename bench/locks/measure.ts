@@ -5,8 +5,8 @@ import { quantile } from '../../sim/compare/statistics.ts';
 import { byTime } from '../../test/integration/processes/judge.ts';
 import { monoMs } from '../../test/integration/processes/swarm.ts';
 import { type Run, summarise } from '../hand-over.ts';
+import { ClientGroup } from './client-group.ts';
 import { mustBeLock } from './contract.ts';
-import { Crew } from './crew.ts';
 import type { Servers } from './servers.ts';
 import { waits } from './trace.ts';
 import { wireBytes } from './wire.ts';
@@ -51,7 +51,7 @@ export function measure(system: string, servers: Servers): Promise<Measured> {
 /** Keeps servers busy that get quicker with what they have done. */
 export function warmUp(system: string, servers: Servers, forMs: number): Promise<void> {
   return withCrew(system, servers, async (crew) => {
-    crew.tell('loop 0');
+    crew.send('loop 0');
     await sleep(forMs);
     await rest(crew, crew.ids);
   });
@@ -60,9 +60,9 @@ export function warmUp(system: string, servers: Servers, forMs: number): Promise
 async function withCrew<Result>(
   system: string,
   servers: Servers,
-  action: (crew: Crew) => Promise<Result>,
+  action: (crew: ClientGroup) => Promise<Result>,
 ): Promise<Result> {
-  const crew = new Crew(system, servers.address, CLIENTS);
+  const crew = new ClientGroup(system, servers.address, CLIENTS);
   try {
     for (const id of crew.ids) await crew.sees(id, 'ready', 0);
     const result = await action(crew);
@@ -73,9 +73,9 @@ async function withCrew<Result>(
   }
 }
 
-async function contend(crew: Crew, { ports }: Servers, stayMs: number): Promise<Contended> {
+async function contend(crew: ClientGroup, { ports }: Servers, stayMs: number): Promise<Contended> {
   const start = crew.mark();
-  crew.tell(`loop ${stayMs}`);
+  crew.send(`loop ${stayMs}`);
   await sleep(WARM_UP_MS);
   const bytesBefore = wireBytes(ports);
   const fromMs = monoMs();
@@ -93,9 +93,9 @@ async function contend(crew: Crew, { ports }: Servers, stayMs: number): Promise<
   };
 }
 
-async function alone(crew: Crew): Promise<number> {
+async function alone(crew: ClientGroup): Promise<number> {
   const [id] = crew.ids as [string];
-  crew.tell('loop 0', [id]);
+  crew.send('loop 0', [id]);
   await sleep(WARM_UP_MS / 3);
   const mark = crew.mark();
   await sleep(MEASURED_MS / 4);
@@ -104,17 +104,17 @@ async function alone(crew: Crew): Promise<number> {
   return quantile(waits(lines), 0.5);
 }
 
-async function rest(crew: Crew, ids: readonly string[]): Promise<void> {
+async function rest(crew: ClientGroup, ids: readonly string[]): Promise<void> {
   const mark = crew.mark();
-  crew.tell('rest', ids);
+  crew.send('rest', ids);
   for (const id of ids) await crew.sees(id, 'rest', mark);
 }
 
-async function recover(crew: Crew, victim: string): Promise<number> {
+async function recover(crew: ClientGroup, victim: string): Promise<number> {
   const next = crew.ids[crew.ids.indexOf(victim) + 1]!;
   await crew.have(victim, 'want', 'enter');
   const mark = crew.mark();
-  crew.tell('want', [next]);
+  crew.send('want', [next]);
   // Anywhere between two renewals.
   await sleep(500 + Math.random() * 1000);
   const killedAtMs = await crew.kill(victim);

@@ -1,13 +1,13 @@
 /** Roost: a robot that needs no time on the pad. The pad is the lock, and its controller admits one robot at a time. */
 
-import { startRobotWithoutTime } from '../robot-without-time.ts';
+import { startInstantRobot } from '../instant-robot.ts';
 import type { Lock } from './lock.ts';
 
 /** `file`: of a swarm that has this robot and one pad. */
 export async function openRoost(id: string, file: string): Promise<Lock> {
   let entered = () => {};
   let left: (() => void) | null = null;
-  const robot = await startRobotWithoutTime({
+  const robot = await startInstantRobot({
     id,
     file,
     onEnter: () => entered(),

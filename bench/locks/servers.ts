@@ -113,15 +113,15 @@ async function start(
 ): Promise<Servers> {
   const folder = mkdtempSync(join(tmpdir(), `roost-${name}-`));
   const { address, commands } = plan(folder);
-  const lives = commands.map((command) => run(name, command));
+  const children = commands.map((command) => run(name, command));
   const dispose = async () => {
     // In order: a Redis that saves has a child, which would go on writing.
-    for (const life of lives) life.signal('SIGTERM');
-    await Promise.all(lives.map((life) => life.ended));
+    for (const child of children) child.signal('SIGTERM');
+    await Promise.all(children.map((child) => child.ended));
     rmSync(folder, { recursive: true, force: true });
   };
   const listens = (port: number) => () => {
-    const dead = lives.find((life) => !life.isAlive());
+    const dead = children.find((child) => !child.isAlive());
     if (dead) throw new Error(`${name} has ended: ${dead.log()}`);
     return accepts(port);
   };

@@ -12,16 +12,16 @@ export interface Line {
 
 /** Who came in while another client was inside, in words. */
 export function overlaps(lines: readonly Line[]): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const inside = new Set<string>();
   for (const { event, from, mono } of byTime(lines)) {
     if (event === 'exit' || event === 'killed') inside.delete(from);
     if (event !== 'enter') continue;
     if (inside.size > 0)
-      wrong.push(`${from} came in at ${mono.toFixed(3)} with ${[...inside].join()} inside`);
+      violations.push(`${from} came in at ${mono.toFixed(3)} with ${[...inside].join()} inside`);
     inside.add(from);
   }
-  return wrong;
+  return violations;
 }
 
 /** How long each entry took from its `ask`, in milliseconds. */

@@ -30,10 +30,10 @@ export async function openZookeeper(address: string): Promise<Lock> {
       own = path.slice(FOLDER.length + 1);
       for (;;) {
         const queue = await answer<string[]>((done) => client.getChildren(FOLDER, done));
-        const place = queue.sort().indexOf(own);
-        if (place < 0) throw new Error(`ZooKeeper has lost ${own}`);
-        if (place === 0) return;
-        const before = `${FOLDER}/${queue[place - 1]}`;
+        const position = queue.sort().indexOf(own);
+        if (position < 0) throw new Error(`ZooKeeper has lost ${own}`);
+        if (position === 0) return;
+        const before = `${FOLDER}/${queue[position - 1]}`;
         const gone = Promise.withResolvers<unknown>();
         if (await answer((done) => client.exists(before, gone.resolve, done))) await gone.promise;
       }

@@ -23,7 +23,7 @@ export interface FullScreenOptions {
   /** The input has ended. */
   onEnd(): void;
   /** Returns the text to leave on the normal screen. */
-  farewell(): string;
+  exitText(): string;
 }
 
 export interface Cursor {
@@ -44,7 +44,7 @@ export class FullScreen {
   private isOpen = true;
   private readonly onKey = (text: string | undefined, key: Key): void =>
     this.options.onKey(text, key);
-  private readonly onResize = (): void => this.forget();
+  private readonly onResize = (): void => this.redrawAll();
   private readonly onExit = (): void => this.close();
 
   constructor(options: FullScreenOptions) {
@@ -85,7 +85,7 @@ export class FullScreen {
   close(): void {
     if (!this.isOpen) return;
     this.isOpen = false;
-    const { stdin, stdout, onEnd, farewell } = this.options;
+    const { stdin, stdout, onEnd, exitText } = this.options;
     process.removeListener('exit', this.onExit);
     stdin.removeListener('keypress', this.onKey);
     stdin.removeListener('end', onEnd);
@@ -96,10 +96,10 @@ export class FullScreen {
       // The terminal has already closed.
     }
     stdin.pause();
-    stdout.write(`${SHOW_CURSOR}${LEAVE}${farewell()}`);
+    stdout.write(`${SHOW_CURSOR}${LEAVE}${exitText()}`);
   }
 
-  private forget(): void {
+  private redrawAll(): void {
     if (!this.isOpen) return;
     this.drawn = [];
     this.options.stdout.write('\x1b[2J');

@@ -11,6 +11,6 @@ const COMMAND = /(?<![\w/.-]|Usage: )roost (?=[a-z])/g;
  * Replaces `roost` in suggested commands with the way it was invoked, such as `bin/roost` in a
  * checkout. Applied on output, because the code that reports an error does not know the invocation.
  */
-export function asCalled(text: string): string {
+export function withInvokedCommand(text: string): string {
   return text.replace(COMMAND, () => `${quoted(process.env.ROOST_COMMAND || 'roost')} `);
 }

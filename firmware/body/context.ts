@@ -2,15 +2,15 @@
 
 import type { BodyPorts } from '../../hardware/link/connection.ts';
 import type { ProgramLinkPorts } from '../../hardware/program/link.ts';
+import type { Spot } from '../../hardware/program/messages.ts';
 import type { PadMemory } from '../../hardware/program/own-robot.ts';
-import type { Spot } from '../../hardware/program/words.ts';
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/body.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
-import { clockAlarm, type Timers } from '../platform/alarm.ts';
+import { clockTimer, type Timers } from '../platform/timer.ts';
 
-export interface BodyGround {
+export interface BodyContext {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   readonly clock: Clock;
@@ -31,26 +31,26 @@ export interface BodyGround {
 
 const NO_MEMORY: PadMemory = { remembered: null, store: { save: async () => {} } };
 
-export function boardOf({ config, self }: BodyGround): BoardConfig {
+export function boardOf({ config, self }: BodyContext): BoardConfig {
   return config.boards.get(memberId(config.roster, self))!;
 }
 
 export function portsOf<Report>(
-  { clock, timers, onNotice, onStderr = () => {}, onBoard = () => {} }: BodyGround,
+  { clock, timers, onNotice, onStderr = () => {}, onBoard = () => {} }: BodyContext,
   onReport: (report: Report) => void,
 ): BodyPorts<Report> & ProgramLinkPorts {
-  const makeAlarm = (fire: () => void) => clockAlarm(clock, fire, timers);
-  return { clock, makeAlarm, onReport, onNotice, onStderr, onBoard };
+  const makeTimer = (fire: () => void) => clockTimer(clock, fire, timers);
+  return { clock, makeTimer, onReport, onNotice, onStderr, onBoard };
 }
 
 /** The ports of a robot that the user's own software drives. */
-export function ownRobotPorts(context: BodyGround, onReport: (report: BodyReport) => void) {
+export function ownRobotPorts(context: BodyContext, onReport: (report: BodyReport) => void) {
   const { config, memory = NO_MEMORY } = context;
   const board = boardOf(context);
   const leaveMs = 'leaveMs' in board ? board.leaveMs : null;
   const pads = config.roster.pads.map(({ id }) => id);
   // A lease must be longer than twice the time to leave (`isTooShort`).
-  const mostLeaveMs = Math.ceil(config.timing.leaseMs / 2) - 1;
+  const maxLeaveMs = Math.ceil(config.timing.leaseMs / 2) - 1;
   const onSpot = (spot: Spot) => context.onSpot?.(spot);
-  return { ...portsOf(context, onReport), onSpot, pads, memory, leaveMs, mostLeaveMs };
+  return { ...portsOf(context, onReport), onSpot, pads, memory, leaveMs, maxLeaveMs: maxLeaveMs };
 }

@@ -12,7 +12,7 @@ import type { SchemaKit } from '../config/schema-kit.ts';
 import { shownPath } from '../config/shown-path.ts';
 import type { WiredBoardConfig } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
-import { type BodyGround, portsOf } from './context.ts';
+import { type BodyContext, portsOf } from './context.ts';
 import type { BodyKind } from './kind.ts';
 
 /** The device of a Raspberry Pi's pins. */
@@ -104,7 +104,7 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
  */
 export async function connectionOf(
   board: WiredBoardConfig,
-  { needGpio = loadGpio }: Pick<BodyGround, 'needGpio'> = {},
+  { needGpio = loadGpio }: Pick<BodyContext, 'needGpio'> = {},
 ): Promise<Connection> {
   if (board.kind === 'firmata') return { kind: 'firmata', port: board.port };
   try {

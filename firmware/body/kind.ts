@@ -14,7 +14,7 @@ import type { BoardLink, BoardRole } from '../config/default-boards.ts';
 import type { Finding } from '../config/finding.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
-import type { BodyGround } from './context.ts';
+import type { BodyContext } from './context.ts';
 
 /** A `board:` mapping that may be invalid. */
 export type BoardEntry = Readonly<Record<string, unknown>>;
@@ -68,13 +68,13 @@ export interface BodyKind<Config extends BoardConfig = BoardConfig, Entry = unkn
   /** Absent if the body cannot drive a robot. `onReport` receives each change. */
   openRobot?(
     board: Config,
-    context: BodyGround,
+    context: BodyContext,
     onReport: (report: BodyReport) => void,
   ): Promise<Body>;
   /** Absent if the body cannot switch a pad. */
   openPad?(
     board: Config,
-    context: BodyGround,
+    context: BodyContext,
     onReport: (report: PadReport) => void,
   ): Promise<PadBody>;
 }

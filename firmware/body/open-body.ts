@@ -9,22 +9,22 @@ import type { RoleInput } from '../../src/roles/role.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
 import type { MonotonicClock } from '../platform/clock.ts';
 import { bodyOf } from './bodies.ts';
-import { type BodyGround, boardOf } from './context.ts';
+import { type BodyContext, boardOf } from './context.ts';
 
-export { type BodyGround, ownRobotPorts, portsOf } from './context.ts';
+export { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
 export { connectionOf } from './johnny-five.ts';
 
 /** Creates a body that replaces the configured one. */
-export type MakeBody = (context: BodyGround, feed: (input: RoleInput) => void) => Body | PadBody;
+export type MakeBody = (context: BodyContext, feed: (input: RoleInput) => void) => Body | PadBody;
 
-export interface MemberGround extends BodyGround {
+export interface MemberBodyContext extends BodyContext {
   readonly clock: MonotonicClock;
   readonly makeBody?: MakeBody | undefined;
 }
 
 /** Opens a member's body, whose reports become inputs of its role. Rejects as `openRobot` does. */
 export function openBody(
-  context: MemberGround,
+  context: MemberBodyContext,
   feed: (input: RoleInput) => void,
 ): Promise<Body | PadBody> {
   const { config, self, makeBody } = context;
@@ -37,7 +37,7 @@ export function openBody(
 
 /** Rejects with BoardError if this machine lacks what the board needs. */
 export function openRobot(
-  context: BodyGround,
+  context: BodyContext,
   onReport: (report: BodyReport) => void,
 ): Promise<Body> {
   const board = boardOf(context);
@@ -47,7 +47,7 @@ export function openRobot(
 
 /** Like `openRobot`, for a pad. */
 export function openPad(
-  context: BodyGround,
+  context: BodyContext,
   onReport: (report: PadReport) => void,
 ): Promise<PadBody> {
   const board = boardOf(context);

@@ -7,9 +7,9 @@ import type { PadBody } from '../../src/runtime/ports.ts';
 import type { PlugBoardConfig } from '../config/swarm-config.ts';
 import { brokerCredentials, NO_CREDENTIALS } from '../mqtt/broker-access.ts';
 import { openBrokerLink } from '../mqtt/broker-link.ts';
-import { clockAlarm } from '../platform/alarm.ts';
+import { clockTimer } from '../platform/timer.ts';
 import { radioBrokerUrl } from '../radio/transports.ts';
-import type { BodyGround } from './context.ts';
+import type { BodyContext } from './context.ts';
 
 /** A few dozen messages. Anything queued behind them would arrive too late. */
 const BACKLOG_BYTES = 8192;
@@ -18,7 +18,7 @@ const KEEPALIVE_SECONDS = 5;
 /** Throws ConfigError if the broker's password file cannot be used. */
 export function openPlug(
   board: PlugBoardConfig,
-  { config, self, clock, onBoard }: BodyGround,
+  { config, self, clock, onBoard }: BodyContext,
   onReport: (report: PadReport) => void,
 ): Promise<PadBody> {
   const id = memberId(config.roster, self);
@@ -45,7 +45,7 @@ export function openPlug(
     };
   };
   onBoard?.(false);
-  const makeAlarm = (ring: () => void) => clockAlarm(clock, ring);
+  const makeTimer = (ring: () => void) => clockTimer(clock, ring);
   const maxTimerMs = dockedLeaseOf(config.timing);
-  return openPlugPad(board, { clock, makeAlarm, onReport, onBoard, openBroker, maxTimerMs });
+  return openPlugPad(board, { clock, makeTimer, onReport, onBoard, openBroker, maxTimerMs });
 }

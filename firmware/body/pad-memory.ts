@@ -24,7 +24,7 @@ export function openPadMemory(
   const store = openFileStore({
     ...{ folder: memoryFolder(config, self), id: memberId(config.roster, self), kind: 'pad' },
     ...{ files: disk, timers },
-    onTrouble: (message) =>
+    onError: (message) =>
       message === null ? log.info('where the robot is can be saved again') : log.error(message),
   });
   return { store, remembered: loadPadFile(store, (message) => log.warn(message)) };

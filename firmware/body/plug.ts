@@ -73,8 +73,8 @@ function missingBrokers(swarm: unknown): Finding[] {
     const board = valueAt(member, ['board']);
     if (!isMapping(board) || !('plug' in board) || 'broker' in board) return [];
     const what = 'the radio of this swarm has no broker, over which the plug could be switched';
-    const mend = 'add the one of the plug, for instance broker: mqtt://localhost:1883';
-    return [{ path: [...path, 'board', 'plug'], also: [['radio', name]], what, mend }];
+    const hint = 'add the one of the plug, for instance broker: mqtt://localhost:1883';
+    return [{ path: [...path, 'board', 'plug'], also: [['radio', name]], what, mend: hint }];
   });
 }
 
@@ -94,8 +94,8 @@ function sharedOutlets({ roster, boards, radio }: SwarmConfig): Finding[] {
     if (other === undefined) first.set(outlet, id);
     if (other === undefined) return [];
     const what = `${other} and ${id} both switch outlet ${board.outlet} of the plug ${board.topic}`;
-    const mend = 'give each pad its own topic or outlet';
-    return [{ path: ['pads', index, 'board', 'topic'], what, mend }];
+    const hint = 'give each pad its own topic or outlet';
+    return [{ path: ['pads', index, 'board', 'topic'], what, mend: hint }];
   });
 }
 
@@ -105,6 +105,6 @@ function shortPlugLease({ roster, boards, timing }: SwarmConfig): Finding[] {
   const isSimulated = roster.robots.every(({ id }) => boards.get(id)?.kind === 'virtual');
   if (index < 0 || isSimulated || timing.leaseMs >= MIN_PLUG_LEASE_MS) return [];
   const what = `with a lease of ${timing.leaseMs} ms, a Wi-Fi stall switches this plug off during an approach`;
-  const mend = `write timing: wifi, or a timing.leaseMs of at least ${MIN_PLUG_LEASE_MS}`;
-  return [{ path: ['pads', index, 'board', 'plug'], what, mend }];
+  const hint = `write timing: wifi, or a timing.leaseMs of at least ${MIN_PLUG_LEASE_MS}`;
+  return [{ path: ['pads', index, 'board', 'plug'], what, mend: hint }];
 }

@@ -165,17 +165,17 @@ function poseConflicts(board: unknown, path: Path, padIds: readonly unknown[]): 
   return Object.keys(isMapping(poses) ? poses : {}).flatMap((pad): Finding[] => {
     const at = [...path, 'dockPoses', pad];
     if (!padIds.includes(pad)) {
-      const mend = `write the id of a pad before the pose of its dock: ${padIds.join(', ')}`;
-      return [{ path: at, what: `there is no pad ${pad}`, mend }];
+      const hint = `write the id of a pad before the pose of its dock: ${padIds.join(', ')}`;
+      return [{ path: at, what: `there is no pad ${pad}`, mend: hint }];
     }
     if (valueAt(board, ['docks', pad]) !== undefined) {
       const what = `pad ${pad} has both a dock name and a dock pose`;
-      const mend = 'remove it from docks or from dockPoses';
-      return [{ path: at, also: [[...path, 'docks', pad]], what, mend }];
+      const hint = 'remove it from docks or from dockPoses';
+      return [{ path: at, also: [[...path, 'docks', pad]], what, mend: hint }];
     }
     if (!(Math.hypot(offset(pad, 'x'), offset(pad, 'y')) < CLEARANCE_METERS)) return [];
     const what = `waitingPose is less than ${CLEARANCE_METERS} m from the dock of pad ${pad}`;
-    const mend = 'choose a place where the robot does not block the dock';
-    return [{ path: [...path, 'waitingPose'], also: [at], what, mend }];
+    const hint = 'choose a place where the robot does not block the dock';
+    return [{ path: [...path, 'waitingPose'], also: [at], what, mend: hint }];
   });
 }

@@ -18,8 +18,8 @@ import type {
   SocketBoardConfig,
 } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
-import { Trouble } from '../platform/trouble.ts';
-import { type BodyGround, ownRobotPorts, portsOf } from './context.ts';
+import { UserError } from '../platform/user-error.ts';
+import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
 import type { BodyKind } from './kind.ts';
 
 interface LeaveEntry {
@@ -154,7 +154,7 @@ export const ownBody: BodyKind<OwnBoardConfig, LeaveEntry> = {
 };
 
 /** The library passes its own body to the member, so only `roost robot` and `pad` get here. */
-async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyGround): Promise<never> {
+async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyContext): Promise<never> {
   const id = memberId(config.roster, self);
   throw new BoardError(
     `${id} takes part from a program of its own (board: own): start that, or write board: { program: [...] }`,
@@ -163,7 +163,7 @@ async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyGround
 
 async function programConnection(
   board: ProgramBoardConfig | SocketBoardConfig,
-  { config }: BodyGround,
+  { config }: BodyContext,
 ) {
   const { withKeysHidden } = await import('./key-variables.ts');
   return withKeysHidden(board, config);
@@ -174,7 +174,7 @@ async function withUserErrors<Opened>(opening: Promise<Opened>): Promise<Opened>
   try {
     return await opening;
   } catch (error) {
-    if (error instanceof SocketPathError) throw new Trouble(error.message, 'config');
+    if (error instanceof SocketPathError) throw new UserError(error.message, 'config');
     throw new BoardError((error as Error).message, { cause: error });
   }
 }

@@ -2,10 +2,10 @@
 
 import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import type { BoardRole } from '../config/default-boards.ts';
-import { FASTEST_BODY } from '../config/defaults.ts';
+import { MAX_BODY_SPEED } from '../config/defaults.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { VirtualBoardConfig } from '../config/swarm-config.ts';
-import { type BodyGround, portsOf } from './context.ts';
+import { type BodyContext, portsOf } from './context.ts';
 import type { BodyKind } from './kind.ts';
 
 interface VirtualEntry {
@@ -16,7 +16,7 @@ function schema({ z }: SchemaKit, role: BoardRole) {
   const speed = z
     .number()
     .positive()
-    .max(FASTEST_BODY)
+    .max(MAX_BODY_SPEED)
     .optional()
     .meta({
       description: 'Life of the body runs this many times faster than real time; 1 without it',
@@ -50,8 +50,8 @@ export const virtualBody: BodyKind<VirtualBoardConfig, VirtualEntry> = {
   label: () => 'a body that is only computed',
   async openRobot(board, context, onReport) {
     const { openVirtualBody } = await import('../../hardware/virtual.ts');
-    const { clock, makeAlarm } = portsOf(context, onReport);
-    return openVirtualBody(modelOptions(board, context), clock, makeAlarm, onReport);
+    const { clock, makeTimer } = portsOf(context, onReport);
+    return openVirtualBody(modelOptions(board, context), clock, makeTimer, onReport);
   },
   openPad: async () => (await import('../../hardware/virtual.ts')).openVirtualPad(),
 };
@@ -59,7 +59,7 @@ export const virtualBody: BodyKind<VirtualBoardConfig, VirtualEntry> = {
 /** Robots without a configured charge start at different levels, as real ones would. */
 function modelOptions(
   { speed, batteryPercent }: VirtualBoardConfig,
-  { config, self }: BodyGround,
+  { config, self }: BodyContext,
 ): VirtualBodyOptions {
   const { requestBelow, chargeTo } = config.charging;
   const corridors = config.roster.pads.some(({ corridor }) => corridor);

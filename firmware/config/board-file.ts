@@ -7,19 +7,19 @@ import type * as z from 'zod';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import { padBoardOf, robotBoardOf } from '../../hardware/board/complete.ts';
 import { padBoardSchema, robotBoardSchema } from '../../hardware/board/schema.ts';
-import { boardSense } from '../../hardware/board/sense.ts';
+import { validateBoard } from '../../hardware/board/validate.ts';
 import { ConfigError } from './config-error.ts';
 import type { BoardRole } from './default-boards.ts';
-import { type Finding, locate, newIn, withCause } from './finding.ts';
+import { type Finding, locate, withCause, withoutReported } from './finding.ts';
 import { nearest } from './nearest.ts';
 import { checkAgainst } from './shape.ts';
-import { type FileWords, parseSource, readSource, type Source } from './source.ts';
+import { type FileHints, parseSource, readSource, type Source } from './source.ts';
 
 export type BoardOf =
   | { readonly role: 'robot'; readonly board: RobotBoard }
   | { readonly role: 'pad'; readonly board: PadBoard };
 
-const BOARD_FILE: FileWords = {
+const BOARD_FILE: FileHints = {
   missing: 'mend the path, or leave file out for the usual board',
   folder: 'name the file in it, for instance robot-uno.yaml',
   empty: 'begin with a line such as board: robot, or copy one of hardware/boards',
@@ -48,8 +48,11 @@ function boardOf(source: Source, meant: BoardRole): BoardOf {
 
 function checked<Schema extends z.ZodType>(source: Source, schema: Schema): z.output<Schema> {
   const shape = checkAgainst(schema, source.value);
-  const wrong: Finding[] = Array.isArray(shape) ? shape : [];
-  const findings = [...wrong, ...newIn(boardSense(source.value, nearest), wrong)];
+  const violations: Finding[] = Array.isArray(shape) ? shape : [];
+  const findings = [
+    ...violations,
+    ...withoutReported(validateBoard(source.value, nearest), violations),
+  ];
   if (findings.length > 0)
     throw new ConfigError(source.shown, withCause(locate(findings, source, []), source));
   return shape as z.output<Schema>;

@@ -94,15 +94,15 @@ class BoardReader {
   private fitting(file: string, path: Path, role: BoardRole, link: BoardLink) {
     const found = boardOrError(file, role);
     const filePath = [...path, 'file'];
-    const refuse = (also: readonly Path[], what: string, mend: string): null => {
-      this.findings.push({ path: filePath, also, what, mend });
+    const refuse = (also: readonly Path[], what: string, hint: string): null => {
+      this.findings.push({ path: filePath, also, what, mend: hint });
       return null;
     };
     if (found instanceof ConfigError) {
       const inside = found.problems.filter(({ line }) => line !== null);
       this.problems.set(file, inside);
-      for (const { line, what, mend } of found.problems) {
-        if (line === null) refuse([], `${file}: ${what}`, mend);
+      for (const { line, what, mend: hint } of found.problems) {
+        if (line === null) refuse([], `${file}: ${what}`, hint);
       }
       return null;
     }
@@ -114,8 +114,8 @@ class BoardReader {
     if (isArduino(model) === (link === 'firmata')) return found.board;
     const right = link === 'firmata' ? 'gpio' : 'firmata';
     const what = `${file} is the board of ${MODELS[model].name} (model: ${model})`;
-    const mend = `write johnny-five: ${right}, or name another file`;
-    return refuse([[...path, 'johnny-five']], what, mend);
+    const hint = `write johnny-five: ${right}, or name another file`;
+    return refuse([[...path, 'johnny-five']], what, hint);
   }
 }
 

@@ -61,7 +61,7 @@ export const brokerSchema = z
   });
 
 /** `value` may be invalid: values of the wrong type are skipped. */
-export function brokerSense(value: unknown): Finding[] {
+export function validateBroker(value: unknown): Finding[] {
   const broker = valueAt(value, ['broker']);
   if (!isMapping(broker)) return [];
   const urls = [
@@ -101,8 +101,8 @@ function passwordsOfOne({ user, passwordFile }: Record<string, unknown>): Findin
   const isOwn = typeof passwordFile === 'string' && passwordFile.includes('%id');
   if (!isShared || !isOwn) return [];
   const what = `all members are the user '${user}', and each has a password file of its own`;
-  const mend = 'write %id in the user too, or take it out of passwordFile';
-  return [{ path: ['broker', 'user'], also: [['broker', 'passwordFile']], what, mend }];
+  const hint = 'write %id in the user too, or take it out of passwordFile';
+  return [{ path: ['broker', 'user'], also: [['broker', 'passwordFile']], what, mend: hint }];
 }
 
 /** A user who sets `caFile` expects an encrypted connection. */
@@ -110,6 +110,6 @@ function idleAuthority({ caFile }: Record<string, unknown>, urls: readonly Url[]
   if (typeof caFile !== 'string' || urls.length === 0) return [];
   if (urls.some(({ address }) => isSecure(address))) return [];
   const what = `nobody looks at a certificate at ${urls[0]!.address.shown}, which is not encrypted`;
-  const mend = 'write mqtts: or wss: in the URL, or leave caFile out';
-  return [{ path: ['broker', 'caFile'], also: [urls[0]!.path], what, mend }];
+  const hint = 'write mqtts: or wss: in the URL, or leave caFile out';
+  return [{ path: ['broker', 'caFile'], also: [urls[0]!.path], what, mend: hint }];
 }

@@ -16,8 +16,8 @@ export interface Problem {
   readonly mend: string;
 }
 
-export function problemText({ where, what, mend }: Problem): string {
-  return `${where}: ${what}; ${mend}`;
+export function problemText({ where, what, mend: hint }: Problem): string {
+  return `${where}: ${what}; ${hint}`;
 }
 
 /** The configuration cannot be used. The message lists all problems and is ready to print. */
@@ -35,6 +35,6 @@ export class ConfigError extends Error {
 }
 
 /** An error with a single problem that has no line and column. */
-export function configError(where: string, what: string, mend: string): ConfigError {
-  return new ConfigError(where, [{ where, line: null, column: null, path: '', what, mend }]);
+export function configError(where: string, what: string, hint: string): ConfigError {
+  return new ConfigError(where, [{ where, line: null, column: null, path: '', what, mend: hint }]);
 }

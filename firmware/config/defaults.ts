@@ -18,7 +18,7 @@ export const DEFAULT_GUARD = 'controller';
 export const DEFAULT_LEAVE_MS = 10_000;
 export const DEFAULT_MAX_OVERTAKES = 4;
 /** The highest `speed` of a virtual body. */
-export const FASTEST_BODY = 100_000;
+export const MAX_BODY_SPEED = 100_000;
 const DEFAULT_CHARGING: ChargingConfig = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 
 /** A mapping with some keys missing, or present without a value. */

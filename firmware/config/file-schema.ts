@@ -5,7 +5,7 @@
  */
 
 import * as z from 'zod';
-import { robotsEntry } from './alike-robots.ts';
+import { robotsEntry } from './identical-robots.ts';
 import { robotBoard, robotSchema, swarmSchema } from './schema.ts';
 import { jsonSchemaText } from './schema-json.ts';
 

@@ -22,8 +22,8 @@ export function findMember(
   if (isOther) {
     const other = role === 'robot' ? 'pad' : 'robot';
     const ids = role === 'robot' ? robots : pads;
-    const mend = `type: ${commandFor(other, id)}, or name a ${role}: ${ids.join(', ')}`;
-    throw configError(where, `'${id}' is a ${other} and not a ${role}`, mend);
+    const hint = `type: ${commandFor(other, id)}, or name a ${role}: ${ids.join(', ')}`;
+    throw configError(where, `'${id}' is a ${other} and not a ${role}`, hint);
   }
   const member = memberOf(config.roster, id);
   if (member !== null) return member;
@@ -31,6 +31,6 @@ export function findMember(
   const candidates = role === 'robot' ? robots : role === 'pad' ? pads : [...robots, ...pads];
   const near = nearest(id, candidates);
   const all = `the robots are ${robots.join(', ')}; the pads are ${pads.join(', ')}`;
-  const mend = near === null ? all : `did you mean '${near}'? (${all})`;
-  throw configError(where, `there is no ${role ?? 'member'} '${id}'`, mend);
+  const hint = near === null ? all : `did you mean '${near}'? (${all})`;
+  throw configError(where, `there is no ${role ?? 'member'} '${id}'`, hint);
 }

@@ -25,8 +25,11 @@ export interface Finding {
 /**
  * Drops findings about settings that are already reported: an invalid value need not be compared.
  */
-export function newIn(findings: readonly Finding[], told: readonly Finding[]): Finding[] {
-  const paths = new Set(told.map(({ path }) => pathText(path)));
+export function withoutReported(
+  findings: readonly Finding[],
+  reported: readonly Finding[],
+): Finding[] {
+  const paths = new Set(reported.map(({ path }) => pathText(path)));
   return findings.filter(
     ({ path, also = [] }) => ![path, ...also].some((touched) => paths.has(pathText(touched))),
   );
@@ -72,19 +75,19 @@ function problemOf(finding: Finding, source: Source, settings: readonly Setting[
   for (const touched of paths) {
     const setting = settings.findLast((candidate) => isBehind(candidate, touched, source));
     if (setting !== undefined) {
-      const mend = mendOf(finding, setting.typed);
-      return { where: setting.option, line: null, column: null, path, what, mend };
+      const hint = hintOf(finding, setting.typed);
+      return { where: setting.option, line: null, column: null, path, what, mend: hint };
     }
   }
   const written = paths.find((candidate) => source.has(candidate)) ?? finding.path;
   const { line, column } = source.positionOf(written, finding.atKey ?? false);
-  const mend = mendOf(finding, source.typedAt(written));
-  return { where: `${source.shown}:${line}:${column}`, line, column, path, what, mend };
+  const hint = hintOf(finding, source.typedAt(written));
+  return { where: `${source.shown}:${line}:${column}`, line, column, path, what, mend: hint };
 }
 
 /** Quotes the text as typed, because YAML has already turned 0012 into 12. */
-function mendOf({ path, mend, wantsQuotes }: Finding, typed: string | null): string {
-  if (!wantsQuotes || typed === null) return mend;
+function hintOf({ path, mend: hint, wantsQuotes }: Finding, typed: string | null): string {
+  if (!wantsQuotes || typed === null) return hint;
   const key = path.at(-1);
   return `write it in quotes: ${typeof key === 'string' ? `${key}: ` : ''}"${typed}"`;
 }

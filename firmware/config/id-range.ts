@@ -7,11 +7,11 @@ import { describe, isMapping, type Path } from './path.ts';
  * Above the limit of a zone, so that its error can report the count, but a typo cannot create a
  * million members.
  */
-const MOST = 1000;
+const MAX_IDS = 1000;
 
-const MEND = 'write the first id and the last number, as r1..50';
+const HINT = 'write the first id and the last number, as r1..50';
 
-export interface Unfolded {
+export interface ExpandedIds {
   readonly list: readonly unknown[];
   /** For each entry of `list`, the index of the written entry that it came from. */
   readonly written: readonly number[];
@@ -19,10 +19,10 @@ export interface Unfolded {
 }
 
 /** Expands ranges to one entry per member. `path` is the list's path in the file. */
-export function unfoldIds(list: readonly unknown[], path: Path): Unfolded {
+export function expandIds(list: readonly unknown[], path: Path): ExpandedIds {
   const findings: Finding[] = [];
-  const refuse = (index: number, what: string, mend: string): [] => {
-    findings.push({ path: [...path, index, 'ids'], what, mend });
+  const refuse = (index: number, what: string, hint: string): [] => {
+    findings.push({ path: [...path, index, 'ids'], what, mend: hint });
     return [];
   };
   const entries = list.map((entry, index) => {
@@ -36,8 +36,8 @@ export function unfoldIds(list: readonly unknown[], path: Path): Unfolded {
         'leave out rank, or write them apart',
       );
     const range = rangeOf(ids);
-    if (range === null) return refuse(index, `ids is ${describe(ids)}`, MEND);
-    if (range.length > MOST) return refuse(index, `'${String(ids)}' are too many members`, MEND);
+    if (range === null) return refuse(index, `ids is ${describe(ids)}`, HINT);
+    if (range.length > MAX_IDS) return refuse(index, `'${String(ids)}' are too many members`, HINT);
     return range.map((id) => ({ id, ...structuredClone(rest) }));
   });
   return {
@@ -55,7 +55,7 @@ function rangeOf(ids: unknown): string[] | null {
   const count = Number(last) - Number(first) + 1;
   if (count < 1) return null;
   return Array.from(
-    { length: Math.min(count, MOST + 1) },
+    { length: Math.min(count, MAX_IDS + 1) },
     (_, index) => `${name}${String(Number(first) + index).padStart(first.length, '0')}`,
   );
 }

@@ -27,8 +27,8 @@ export const KEY_TEXT_START = 'roost-key-';
 const VERSION = 1;
 const MAGIC = `${KEY_TEXT_START}${VERSION}`;
 const SUM_BYTES = 8;
-const LONGEST_OVERLAP_MS = 0xffffffff;
-const MOST_MEMBERS = 255;
+const MAX_OVERLAP_MS = 0xffffffff;
+const MAX_MEMBERS = 255;
 
 export interface Readmission {
   /** The number of readmissions so far. Each gives the member a new key-encryption key. */
@@ -52,16 +52,16 @@ export interface KeyFile {
 /** One line, without a line end. */
 export function formatKeyFile(file: KeyFile): string {
   const { swarm, zone, member, kek, ring, readmitted } = file;
-  const words = [MAGIC, `swarm=${swarm}`, `zone=${zone}`];
-  if (member !== null) words.push(`member=${member}`);
-  words.push(`namespace=${Buffer.from(ring.namespace).toString('hex')}`);
-  if (kek !== null) words.push(`kek=${base64(kek)}`);
+  const fields = [MAGIC, `swarm=${swarm}`, `zone=${zone}`];
+  if (member !== null) fields.push(`member=${member}`);
+  fields.push(`namespace=${Buffer.from(ring.namespace).toString('hex')}`);
+  if (kek !== null) fields.push(`kek=${base64(kek)}`);
   for (const [id, { times, afterKey }] of readmitted)
-    words.push(`readmitted=${id},${times},${afterKey}`);
-  words.push(`sending=${ring.sendingId}`);
+    fields.push(`readmitted=${id},${times},${afterKey}`);
+  fields.push(`sending=${ring.sendingId}`);
   for (const { id, key, overlapMs, revoked } of ring.keys)
-    words.push(`key=${id},${base64(key)},${overlapMs},${revoked.join('.')}`);
-  const text = words.join(' ');
+    fields.push(`key=${id},${base64(key)},${overlapMs},${revoked.join('.')}`);
+  const text = fields.join(' ');
   return withSum(MAGIC, text);
 }
 
@@ -80,17 +80,17 @@ export function parseKeyFile(line: string): KeyFile | string {
   if (sumAt < 0) return 'it is cut short';
   const covered = text.slice(0, sumAt);
   if (text !== withSum(MAGIC, covered)) return 'its checksum does not fit';
-  const file = readWords(covered.split(' ').slice(1));
+  const file = readFields(covered.split(' ').slice(1));
   return file ?? 'its checksum fits, but what it says makes no sense';
 }
 
-function readWords(words: readonly string[]): KeyFile | null {
+function readFields(fields: readonly string[]): KeyFile | null {
   const single = new Map<string, string>();
   const keys: RingKey[] = [];
   const readmitted = new Map<string, Readmission>();
-  for (const word of words) {
-    const at = word.indexOf('=');
-    const [name, value] = [word.slice(0, Math.max(0, at)), word.slice(at + 1)];
+  for (const field of fields) {
+    const at = field.indexOf('=');
+    const [name, value] = [field.slice(0, Math.max(0, at)), field.slice(at + 1)];
     if (name === 'key') {
       const key = readKey(value);
       if (key === null || (keys.at(-1)?.id ?? 0) >= key.id) return null;
@@ -113,13 +113,13 @@ function readWords(words: readonly string[]): KeyFile | null {
     keys,
     sendingId: Number(single.get('sending')),
   };
-  const isSound =
+  const isValid =
     [swarm, zone, member ?? 'none'].every((name) => NAME_PATTERN.test(name)) &&
     namespace.length === NAMESPACE_BYTES &&
     (kekText === undefined || kek !== null) &&
     keys.length <= MAX_KEYS &&
     keyOf(ring, ring.sendingId) !== null;
-  return isSound ? { swarm, zone, member, kek, ring, readmitted } : null;
+  return isValid ? { swarm, zone, member, kek, ring, readmitted } : null;
 }
 
 function readKey(text: string): RingKey | null {
@@ -129,12 +129,12 @@ function readKey(text: string): RingKey | null {
   if (!match) return null;
   const [id, key, overlapMs] = [Number(match[1]), bytesOf(match[2]!), Number(match[3])];
   const revoked = match[4] === '' ? [] : match[4]!.split('.').map(Number);
-  const isSound =
+  const isValid =
     id >= FIRST_KEY_ID &&
     id <= LAST_KEY_ID &&
-    overlapMs <= LONGEST_OVERLAP_MS &&
-    revoked.every((member, at) => member < MOST_MEMBERS && member > (revoked[at - 1] ?? -1));
-  return key !== null && isSound ? { id, key, overlapMs, revoked } : null;
+    overlapMs <= MAX_OVERLAP_MS &&
+    revoked.every((member, at) => member < MAX_MEMBERS && member > (revoked[at - 1] ?? -1));
+  return key !== null && isValid ? { id, key, overlapMs, revoked } : null;
 }
 
 function base64(bytes: Uint8Array): string {

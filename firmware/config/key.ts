@@ -19,7 +19,7 @@ import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import { shownPath } from './shown-path.ts';
 import type { KeyConfig } from './swarm-config.ts';
 import { cleanText, oddCharacters } from './text/clean-text.ts';
-import { type FileWords, MOST_SECRET_BYTES, readBytes } from './text/read-file.ts';
+import { type FileHints, MAX_SECRET_BYTES, readBytes } from './text/read-file.ts';
 
 const HEX = /^[0-9a-f]{64}$/i;
 /** 32 bytes in base64 or its variant for URLs, with or without the padding. */
@@ -64,7 +64,7 @@ function keyOfVariable(name: string, env: NodeJS.ProcessEnv): KeyMaterial {
   if (text === '') {
     throw configError(where, 'there is no key in it', `type: export ${name}=$(roost keygen -)`);
   }
-  if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: soundKeyFile(text, where) };
+  if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: requireKeyFile(text, where) };
   const key = parseKeyText(text);
   if (key === null) {
     throw (
@@ -89,7 +89,7 @@ function keyOfFile(path: string): KeyMaterial {
   if (bytes.length === KEY_BYTES && (!isTyped(bytes) || isPassphrase(bytes)))
     return { form: 'plain', key: usable(Uint8Array.from(bytes), where) };
   const text = secretText(bytes);
-  if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: soundKeyFile(text, where) };
+  if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: requireKeyFile(text, where) };
   const key = parseKeyText(text);
   if (key !== null) return { form: 'plain', key: usable(key, where) };
   const fault =
@@ -153,7 +153,7 @@ function isTyped(bytes: Uint8Array): boolean {
 }
 
 /** Parses a key file that was read from `where`. Throws ConfigError. */
-export function soundKeyFile(text: string, where: string): KeyFile {
+export function requireKeyFile(text: string, where: string): KeyFile {
   const file = parseKeyFile(text);
   if (typeof file !== 'string') return file;
   throw configError(
@@ -166,17 +166,17 @@ export function soundKeyFile(text: string, where: string): KeyFile {
 /** Reads a file that only its owner may access. Throws ConfigError. */
 export function readSecret(
   path: string,
-  words: FileWords,
-  maxBytes = MOST_SECRET_BYTES,
+  hints: FileHints,
+  maxBytes = MAX_SECRET_BYTES,
 ): Uint8Array {
   const where = shownPath(path);
-  const { bytes, mode } = readBytes(path, maxBytes, words);
+  const { bytes, mode } = readBytes(path, maxBytes, hints);
   // Windows uses access control lists, and reports the same mode for all files.
   if ((mode & OTHERS) === 0 || process.platform === 'win32') return bytes;
   const octal = (mode & 0o777).toString(8).padStart(4, '0');
   throw configError(
     where,
-    `others than its owner may use ${words.what} (mode ${octal})`,
+    `others than its owner may use ${hints.what} (mode ${octal})`,
     `type: chmod 600 ${quoted(where)}`,
   );
 }

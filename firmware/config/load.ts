@@ -7,9 +7,7 @@ import { resolve } from 'node:path';
 import type { PadEntry, Roster } from '../../src/protocol/index.ts';
 import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
 import { transportIn } from '../radio/transports.ts';
-import { asWritten, withListedRobots } from './alike-robots.ts';
 import { resolveBoard } from './board-entry.ts';
-import { slowestUndock } from './board-sense.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
 import {
@@ -20,17 +18,19 @@ import {
   slowestSpeed,
   timingWith,
 } from './defaults.ts';
-import { type Finding, locate, newIn, suspectsOf, withCause } from './finding.ts';
+import { type Finding, locate, suspectsOf, withCause, withoutReported } from './finding.ts';
 import { frozen } from './frozen.ts';
+import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { defaultProfileIn, resolveRadio } from './radio-entry.ts';
 import { derivedRank } from './rank.ts';
 import type { SwarmFile } from './schema.ts';
-import { checkSense } from './sense.ts';
 import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
+import { validateSwarm } from './validate.ts';
+import { slowestUndock } from './validate-boards.ts';
 import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { readZone, readZones } from './zones.ts';
 
@@ -74,19 +74,19 @@ export function loadZones(path: string, options: LoadOptions = {}): readonly Swa
       return [];
     }
   });
-  if (problems.length > 0) throw new ConfigError(path, toldOnce(problems));
+  if (problems.length > 0) throw new ConfigError(path, deduplicate(problems));
   return configs;
 }
 
 /** A setting that is written once but applies to many members or zones is reported once. */
-function toldOnce(problems: readonly Problem[]): Problem[] {
-  const told = new Map<string, Problem>();
+function deduplicate(problems: readonly Problem[]): Problem[] {
+  const reported = new Map<string, Problem>();
   for (const problem of problems) {
-    const { where, path, mend } = problem;
-    const key = [where, path.replaceAll(/\.\d+/g, ''), mend].join('\n');
-    if (!told.has(key)) told.set(key, problem);
+    const { where, path, mend: hint } = problem;
+    const key = [where, path.replaceAll(/\.\d+/g, ''), hint].join('\n');
+    if (!reported.has(key)) reported.set(key, problem);
   }
-  return [...told.values()];
+  return [...reported.values()];
 }
 
 function loadZone(source: Source, path: string, options: LoadOptions): SwarmConfig {
@@ -96,14 +96,16 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const shape = checkShape(written);
   const { value, anonymous } = withListedRobots(written);
   const located = (findings: readonly Finding[]): Problem[] =>
-    toldOnce(locate(anonymous ? asWritten(findings, written) : findings, source, settings));
+    deduplicate(locate(anonymous ? asWritten(findings, written) : findings, source, settings));
   const now = locationsOf(path, value, { member, env });
   const locations = options.at === undefined ? now : locationsIn(options.at, value, env);
   const boards = readBoards(value, now, locations);
-  const wrong = Array.isArray(shape) ? shape : [];
-  const found = [...checkSense(value, boards), ...boards.findings, ...pastedSecrets(value, now)];
-  const sense = anonymous ? asWritten(found, written) : found;
-  const problems = toldOnce(locate([...wrong, ...newIn(sense, wrong)], source, settings));
+  const violations = Array.isArray(shape) ? shape : [];
+  const found = [...validateSwarm(value, boards), ...boards.findings, ...pastedSecrets(value, now)];
+  const issues = anonymous ? asWritten(found, written) : found;
+  const problems = deduplicate(
+    locate([...violations, ...withoutReported(issues, violations)], source, settings),
+  );
   problems.push(...boards.problems);
   if (problems.length > 0 || Array.isArray(shape)) {
     throw new ConfigError(subjectOf(path, boards.problems), withCause(problems, source, settings));
@@ -115,7 +117,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
     locations,
     env,
   );
-  const doubts = [
+  const suspicious = [
     // Correcting the path alone would leave a member without its state.
     ...suspectsOf(source, settings).map((one) => {
       return {
@@ -125,7 +127,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
     }),
     ...located([...warningsIn(value, config, now), ...numberedZone(source)]),
   ];
-  const warnings = [...doubts.map(problemText), ...now.warnings];
+  const warnings = [...suspicious.map(problemText), ...now.warnings];
   return frozen({ ...config, ...(warnings.length > 0 && { warnings }) });
 }
 
@@ -155,10 +157,10 @@ function complete(
   const find: Find = (path) => resolve(locations.folderOf(path), path);
   const given = typeof file.timing === 'string' ? { profile: file.timing } : file.timing;
   const roster = rosterOf(file);
-  const relays = file.pads.flatMap(({ id, relay }) => (relay ? [id] : []));
+  const repeaters = file.pads.flatMap(({ id, relay }) => (relay ? [id] : []));
   const { timing, profile } = timingWith(
     { ...given, profile: given?.profile ?? defaultProfileIn(file) },
-    { ...sharersOf(roster), relayed: relays.length > 0 },
+    { ...sharersOf(roster), relayed: repeaters.length > 0 },
     leaveMs,
   );
   const noBoards = (file.corridors ?? []).map(({ id }): [string, BoardConfig] => [
@@ -185,7 +187,7 @@ function complete(
     leaveMs,
     roster,
     anonymous,
-    relays,
+    relays: repeaters,
     places: file.pads.flatMap(({ id, place }) => (place ? [[id, place] as const] : [])),
     boards,
     charging: chargingOf(file.charging),

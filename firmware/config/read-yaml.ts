@@ -2,7 +2,7 @@
 
 import { type Document, parseDocument } from 'yaml';
 import { parseLarge } from './large-yaml.ts';
-import { brokenBy, type Cause, lookalike, settleKeys, tooDeep } from './yaml-causes.ts';
+import { type Cause, knownSyntaxCause, lookalike, normalizeKeys, tooDeep } from './yaml-causes.ts';
 
 export interface Yaml {
   readonly document: Document;
@@ -13,9 +13,9 @@ export interface Yaml {
 }
 
 /** Deeper than any settings file. Also stops an anchor that contains itself. */
-const DEEPEST = 16;
+const MAX_DEPTH = 16;
 /** More values than the largest file has. Nested anchors can expand to billions. */
-const MOST_VALUES = 1_000_000;
+const MAX_VALUES = 1_000_000;
 
 /** Longer texts use the parser that needs less memory (large-yaml.ts). */
 const LARGE_CHARACTERS = 256 * 1024;
@@ -36,15 +36,15 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
   // Report only the first error, since the others usually follow from it.
   const [syntax] = [...document.errors, ...(allowsUnknownTags ? [] : document.warnings)];
   if (syntax !== undefined) {
-    const [what, mend] = syntaxOf(syntax.code, syntax.message);
-    return [suspect ?? brokenBy(text) ?? { offset: syntax.pos[0], what, mend }];
+    const [what, hint] = syntaxOf(syntax.code, syntax.message);
+    return [suspect ?? knownSyntaxCause(text) ?? { offset: syntax.pos[0], what, mend: hint }];
   }
-  const slips = settleKeys(document, text);
-  if (slips.length > 0) return slips;
+  const keyCauses = normalizeKeys(document, text);
+  if (keyCauses.length > 0) return keyCauses;
   try {
     // Aliases need no limit, because the size of the result is limited.
     const shared = document.toJS({ maxAliasCount: -1 });
-    return { document, value: unshared(shared, DEEPEST, { left: MOST_VALUES }), suspect };
+    return { document, value: unshared(shared, MAX_DEPTH, { left: MAX_VALUES }), suspect };
   } catch (error) {
     const what = `this cannot be resolved: ${firstLine((error as Error).message)}`;
     return [{ offset: 0, what, mend: 'write it out without & and *' }];
@@ -62,8 +62,8 @@ const SYNTAX: Readonly<Record<string, readonly [what: string | null, mend: strin
 };
 
 function syntaxOf(code: string, message: string): readonly [what: string, mend: string] {
-  const [what, mend] = SYNTAX[code] ?? [null, 'put text with special characters in quotes'];
-  return [what ?? `this is not YAML: ${firstLine(message)}`, mend];
+  const [what, hint] = SYNTAX[code] ?? [null, 'put text with special characters in quotes'];
+  return [what ?? `this is not YAML: ${firstLine(message)}`, hint];
 }
 
 function firstLine(message: string): string {

@@ -8,9 +8,9 @@ import { MAX_OVERTAKES, NAME_PATTERN, type Timing } from '../../src/protocol/ind
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
-import { robotsEntry } from './alike-robots.ts';
 import { boardEntry } from './board-entry.ts';
 import { brokerSchema, brokerUrl } from './broker-entry.ts';
+import { robotsEntry } from './identical-robots.ts';
 import { radioSchema } from './radio-entry.ts';
 import { VDA_VERSIONS } from './swarm-config.ts';
 import { updateSchema } from './update-entry.ts';
@@ -22,12 +22,12 @@ const MAX_APPROACH_MS = 24 * 3_600_000;
 /** A robot ignores a sudden drop of its battery for this long. */
 const MAX_SETTLE_MS = 600_000;
 
-const NAME_MEND = 'use 1 to 32 letters, digits, - or _';
+const NAME_HINT = 'use 1 to 32 letters, digits, - or _';
 
 function name(description: string, example: string) {
   return z
     .string()
-    .regex(NAME_PATTERN, { error: NAME_MEND })
+    .regex(NAME_PATTERN, { error: NAME_HINT })
     .meta({ description, examples: [example] });
 }
 

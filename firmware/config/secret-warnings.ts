@@ -6,7 +6,7 @@ import { isPassphrase, keyPath } from './key.ts';
 import { shownPath } from './shown-path.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 import { oddCharacters } from './text/clean-text.ts';
-import { MOST_SECRET_BYTES, readableText } from './text/read-file.ts';
+import { MAX_SECRET_BYTES, readableText } from './text/read-file.ts';
 
 /** The warnings that a member logs at its start. `id` replaces `%id` in its files. */
 export function memberWarnings(config: SwarmConfig, id: string): string[] {
@@ -52,7 +52,7 @@ function contentOf(path: string): Uint8Array | null {
   try {
     const stats = statSync(path);
     // A pipe can be read only once.
-    return stats.isFile() && stats.size <= MOST_SECRET_BYTES ? readFileSync(path) : null;
+    return stats.isFile() && stats.size <= MAX_SECRET_BYTES ? readFileSync(path) : null;
   } catch {
     return null;
   }

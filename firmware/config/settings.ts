@@ -28,8 +28,8 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
   const problems: Problem[] = [];
   for (const text of texts) {
     const option = `--set ${withoutSecrets(text)}`;
-    const refuse = (what: string, mend: string): void => {
-      problems.push({ where: option, line: null, column: null, path: '', what, mend });
+    const refuse = (what: string, hint: string): void => {
+      problems.push({ where: option, line: null, column: null, path: '', what, mend: hint });
     };
     const split = /^\s*([^=]*?)\s*=(.*)$/s.exec(text);
     const parts = split?.[1]?.split('.') ?? [];
@@ -42,8 +42,8 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
     }
     const yaml = readYaml(split[2]!, { allowsUnknownTags: true });
     if (Array.isArray(yaml)) {
-      const [{ what, mend }] = yaml as [Cause];
-      refuse(what.replace(/^this is not/, 'the value is not'), mend);
+      const [{ what, mend: hint }] = yaml as [Cause];
+      refuse(what.replace(/^this is not/, 'the value is not'), hint);
       continue;
     }
     const path = set(value, parts, yaml.value, refuse);
@@ -62,7 +62,7 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
   return settings;
 }
 
-type Refuse = (what: string, mend: string) => void;
+type Refuse = (what: string, hint: string) => void;
 
 /** Returns the path with ids replaced by indices, or null if the setting was refused. */
 function set(
@@ -126,6 +126,6 @@ function itemOf(list: readonly unknown[], part: string): number | null {
 
 function refuseItem(list: readonly unknown[], part: string, where: string, refuse: Refuse): void {
   const ids = list.flatMap((item) => (isMapping(item) ? [String(item.id)] : []));
-  const mend = /^\d+$/.test(part) ? `count from 0 to ${list.length - 1}` : suggestion(part, ids);
-  refuse(`there is no '${part}' in ${where}`, list.length === 0 ? `fill ${where} first` : mend);
+  const hint = /^\d+$/.test(part) ? `count from 0 to ${list.length - 1}` : suggestion(part, ids);
+  refuse(`there is no '${part}' in ${where}`, list.length === 0 ? `fill ${where} first` : hint);
 }

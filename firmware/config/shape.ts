@@ -14,7 +14,7 @@ import { swarmSchema, type WrittenSwarm } from './schema.ts';
 type Issue = z.core.$ZodIssue;
 
 /** A schema, the whole document, and the path of the part that the schema describes. */
-interface Judged {
+interface SchemaContext {
   readonly schema: z.core.$ZodType;
   readonly root: unknown;
   readonly at: Path;
@@ -39,8 +39,8 @@ export function checkAgainst<Schema extends z.ZodType>(
 ): z.output<Schema> | Finding[] {
   const result = schema.safeParse(valueAt(root, at));
   if (result.success) return result.data;
-  const judged = { schema, root, at };
-  return withoutMisspelt(result.error.issues.flatMap((issue) => findingsOf(issue, at, judged)));
+  const context = { schema, root, at };
+  return withoutMisspelt(result.error.issues.flatMap((issue) => findingsOf(issue, at, context)));
 }
 
 /** A misspelled key is reported once, as unknown, and not also as missing. */
@@ -49,41 +49,43 @@ function withoutMisspelt(findings: readonly ShapeFinding[]): Finding[] {
   return findings.filter(({ isMissing, path }) => !(isMissing && meant.has(pathText(path))));
 }
 
-function findingsOf(issue: Issue, base: Path, judged: Judged): ShapeFinding[] {
+function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFinding[] {
   const path = [...base, ...issue.path.map((part) => (typeof part === 'symbol' ? '' : part))];
-  const value = valueAt(judged.root, path);
+  const value = valueAt(context.root, path);
   const text = pathText(path);
   const is = `${text} is ${describe(value)}`;
-  if (meansNone(value) && isSwitchedOn(path, issue, judged))
+  if (meansNone(value) && isSwitchedOn(path, issue, context))
     return [{ path, what: is, mend: `leave out ${path.at(-1)}, and there is none` }];
   switch (issue.code) {
     case 'unrecognized_keys':
-      return issue.keys.map((key) => unknownKey(path, key, judged));
+      return issue.keys.map((key) => unknownKey(path, key, context));
     case 'invalid_type':
-      if (value === undefined) return [missing(path, judged)];
-      return [wrongType(path, issue.expected, judged)];
+      if (value === undefined) return [missing(path, context)];
+      return [typeMismatch(path, issue.expected, context)];
     case 'invalid_union': {
-      if (value === undefined) return [missing(path, judged)];
+      if (value === undefined) return [missing(path, context)];
       const branch = issue.errors.find((issues) => fits(issues, value));
-      if (branch !== undefined) return branch.flatMap((inner) => findingsOf(inner, path, judged));
-      return [{ path, what: `${is}, not ${kindsAt(path, judged)}`, mend: exampleOf(path, judged) }];
+      if (branch !== undefined) return branch.flatMap((inner) => findingsOf(inner, path, context));
+      return [
+        { path, what: `${is}, not ${kindsAt(path, context)}`, mend: exampleOf(path, context) },
+      ];
     }
     case 'invalid_value': {
-      if (value === undefined) return [missing(path, judged)];
+      if (value === undefined) return [missing(path, context)];
       const names = issue.values.map(String);
-      const mend =
+      const hint =
         typeof value === 'string'
           ? suggestion(value, names)
           : `write one of: ${issue.values.map(asWritten).join(', ')}`;
-      return [{ path, what: is, mend }];
+      return [{ path, what: is, mend: hint }];
     }
     case 'too_small':
       if (Array.isArray(value) && value.length > 0) {
         const what = `${text} has ${value.length} of at least ${issue.minimum} entries`;
-        return [{ path, what, mend: exampleOf(path, judged) }];
+        return [{ path, what, mend: exampleOf(path, context) }];
       }
       if (value === '' || Array.isArray(value))
-        return [{ path, what: `${text} is empty`, mend: exampleOf(path, judged) }];
+        return [{ path, what: `${text} is empty`, mend: exampleOf(path, context) }];
       return [
         {
           path,
@@ -94,7 +96,7 @@ function findingsOf(issue: Issue, base: Path, judged: Judged): ShapeFinding[] {
     case 'too_big':
       if (Array.isArray(value) && path.at(-1) === 'place') {
         const what = `${text} has ${value.length} entries instead of ${issue.maximum}`;
-        return [{ path, what, mend: `use a point for decimals: ${exampleOf(path, judged)}` }];
+        return [{ path, what, mend: `use a point for decimals: ${exampleOf(path, context)}` }];
       }
       if (Array.isArray(value)) {
         const what = `there are ${value.length} ${text}`;
@@ -117,8 +119,8 @@ function asWritten(value: unknown): string {
 /** The message of a custom check is either `fix` or `problem; fix`. */
 function ownCheck(path: Path, value: unknown, message: string): ShapeFinding {
   const text = pathText(path);
-  const [what, ...mend] = message.split('; ');
-  if (mend.length > 0) return { path, what: `${text}: ${what}`, mend: mend.join('; ') };
+  const [what, ...hint] = message.split('; ');
+  if (hint.length > 0) return { path, what: `${text}: ${what}`, mend: hint.join('; ') };
   if (!isMapping(value)) return { path, what: `${text} is ${describe(value)}`, mend: message };
   const also = Object.keys(value).map((key) => [...path, key]);
   return { path, also, what: `${text} is ${inline(value)}`, mend: message };
@@ -132,10 +134,10 @@ function meansNone(value: unknown): boolean {
 }
 
 /** Whether the setting is an optional feature that is turned off by omitting it. */
-function isSwitchedOn(path: Path, issue: Issue, judged: Judged): boolean {
+function isSwitchedOn(path: Path, issue: Issue, context: SchemaContext): boolean {
   const isOfKind = ['invalid_type', 'invalid_union', 'invalid_value'].includes(issue.code);
   const isSwitch = issue.code === 'invalid_type' && ['boolean', 'number'].includes(issue.expected);
-  return isOfKind && !isSwitch && schemaAt(path, judged) instanceof z.ZodOptional;
+  return isOfKind && !isSwitch && schemaAt(path, context) instanceof z.ZodOptional;
 }
 
 /** The number or boolean that a text such as `35 %` or `yes` stands for, or null. */
@@ -149,25 +151,25 @@ function meantBy(value: unknown, expected: string): string | null {
   return number?.replace(',', '.') ?? null;
 }
 
-function wrongType(path: Path, expected: string, judged: Judged): ShapeFinding {
-  const value = valueAt(judged.root, path);
+function typeMismatch(path: Path, expected: string, context: SchemaContext): ShapeFinding {
+  const value = valueAt(context.root, path);
   const is = `${pathText(path)} is ${describe(value)}`;
-  const [example] = wordsOf(path, judged).examples;
+  const [example] = metaOf(path, context).examples;
   // An example that starts with a digit is an amount with a unit, such as 30s.
   if (typeof value === 'number' && typeof example === 'string' && /^\d/.test(example)) {
-    return { path, what: `${is}, without a unit`, mend: exampleOf(path, judged) };
+    return { path, what: `${is}, without a unit`, mend: exampleOf(path, context) };
   }
-  const what = `${is}, not ${WORDS[expected] ?? expected}`;
+  const what = `${is}, not ${TYPE_LABELS[expected] ?? expected}`;
   const meant = meantBy(value, expected);
   if (meant !== null) return { path, what, mend: `write ${path.at(-1)}: ${meant}` };
   const isWord = typeof value === 'number' || typeof value === 'boolean';
   // For a setting that accepts any text, such as a path, adding quotes is not the fix.
-  const isName = isFit(String(value), path, judged) && !isFit(' ', path, judged);
+  const isName = isFit(String(value), path, context) && !isFit(' ', path, context);
   const wantsQuotes = expected === 'string' && isWord && isName;
-  return { path, what, mend: exampleOf(path, judged), wantsQuotes };
+  return { path, what, mend: exampleOf(path, context), wantsQuotes };
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const TYPE_LABELS: Readonly<Record<string, string>> = {
   string: 'text',
   number: 'a number',
   int: 'a whole number',
@@ -176,8 +178,8 @@ const WORDS: Readonly<Record<string, string>> = {
   object: 'a mapping',
 };
 
-function unknownKey(path: Path, key: string, judged: Judged): ShapeFinding {
-  const keys = keysAt(path, judged);
+function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFinding {
+  const keys = keysAt(path, context);
   const near = nearest(key, keys);
   return {
     path: [...path, key],
@@ -188,11 +190,11 @@ function unknownKey(path: Path, key: string, judged: Judged): ShapeFinding {
   };
 }
 
-function missing(path: Path, judged: Judged): ShapeFinding {
-  const { description } = wordsOf(path, judged);
+function missing(path: Path, context: SchemaContext): ShapeFinding {
+  const { description } = metaOf(path, context);
   const why = description === undefined ? '' : ` (${decapitalized(description)})`;
   const what = `${pathText(path)} is missing${why}`;
-  return { path, isMissing: true, what, mend: exampleOf(path, judged, 'add') };
+  return { path, isMissing: true, what, mend: exampleOf(path, context, 'add') };
 }
 
 function decapitalized(text: string): string {
@@ -200,29 +202,29 @@ function decapitalized(text: string): string {
 }
 
 /** `write for instance rank: 1`. */
-function exampleOf(path: Path, judged: Judged, verb = 'write'): string {
+function exampleOf(path: Path, context: SchemaContext, verb = 'write'): string {
   // Ranks must differ, so each robot gets a different example.
   const [robots, index, key] = path;
   const isRank = robots === 'robots' && key === 'rank' && typeof index === 'number';
-  const example = isRank ? index + 1 : wordsOf(path, judged).examples[0];
+  const example = isRank ? index + 1 : metaOf(path, context).examples[0];
   if (example === undefined) return `${verb} a value`;
   const last = path.at(-1);
   const name = typeof last === 'string' ? `${last}: ` : '- ';
   return `${verb} for instance ${name}${inline(example)}`;
 }
 
-interface Words {
+interface SettingMeta {
   readonly description: string | undefined;
   readonly examples: readonly unknown[];
 }
 
 /** A setting's description and examples, from its schema or from one that it wraps. */
-function wordsOf(path: Path, judged: Judged): Words {
-  const schema = schemaAt(path, judged);
+function metaOf(path: Path, context: SchemaContext): SettingMeta {
+  const schema = schemaAt(path, context);
   const candidates = schema === undefined ? [] : [schema, ...branchesOf(schema)];
-  const words = candidates.map((candidate) => z.globalRegistry.get(candidate) ?? {});
-  const description = words.find((word) => word.description !== undefined)?.description;
-  const examples = words.map((word) => word.examples).find(Array.isArray) ?? [];
+  const metas = candidates.map((candidate) => z.globalRegistry.get(candidate) ?? {});
+  const description = metas.find((word) => word.description !== undefined)?.description;
+  const examples = metas.map((word) => word.examples).find(Array.isArray) ?? [];
   return { description, examples };
 }
 
@@ -239,30 +241,30 @@ function fits(issues: readonly Issue[], value: unknown): boolean {
 }
 
 /** Describes the types that `path` accepts: `a name or a mapping`. */
-function kindsAt(path: Path, judged: Judged): string {
-  const schema = schemaAt(path, judged);
+function kindsAt(path: Path, context: SchemaContext): string {
+  const schema = schemaAt(path, context);
   const kinds = (schema === undefined ? [] : branchesOf(schema)).map((branch) => {
-    if (branch instanceof z.ZodArray) return WORDS.array;
-    if (branch instanceof z.ZodNumber) return WORDS.number;
-    return isObject(branch) ? WORDS.object : 'a name';
+    if (branch instanceof z.ZodArray) return TYPE_LABELS.array;
+    if (branch instanceof z.ZodNumber) return TYPE_LABELS.number;
+    return isObject(branch) ? TYPE_LABELS.object : 'a name';
   });
   return [...new Set(kinds)].join(' or ');
 }
 
 /** The valid keys of the mapping at `path`. */
-function keysAt(path: Path, judged: Judged): string[] {
-  const schema = schemaAt(path, judged);
+function keysAt(path: Path, context: SchemaContext): string[] {
+  const schema = schemaAt(path, context);
   const shapes = schema === undefined ? [] : branchesOf(schema).filter(isObject);
   return shapes.flatMap(({ shape }) => Object.keys(shape));
 }
 
-function isFit(value: unknown, path: Path, judged: Judged): boolean {
-  const schema = schemaAt(path, judged);
+function isFit(value: unknown, path: Path, context: SchemaContext): boolean {
+  const schema = schemaAt(path, context);
   return schema !== undefined && z.safeParse(schema, value).success;
 }
 
 /** The part of the schema that describes `path`. */
-function schemaAt(path: Path, { schema, at: base }: Judged): z.core.$ZodType | undefined {
+function schemaAt(path: Path, { schema, at: base }: SchemaContext): z.core.$ZodType | undefined {
   let at: z.core.$ZodType | undefined = schema;
   for (const part of path.slice(base.length)) {
     const branches: z.core.$ZodType[] = at === undefined ? [] : branchesOf(at);

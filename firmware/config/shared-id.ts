@@ -5,14 +5,14 @@ import { isRobot, type MemberIndex, memberId, robotAt } from '../../src/protocol
 import type { SwarmConfig } from './swarm-config.ts';
 
 /** Replaces `%id` on identical robots, and is their name until they have a slot. */
-export const ALIKE_ID = 'robot';
+export const IDENTICAL_ID = 'robot';
 
 /** The member's id. Identical robots share one, because their files exist before their ids do. */
 export function sharedId(
   { roster, anonymous }: Pick<SwarmConfig, 'roster' | 'anonymous'>,
   self: MemberIndex,
 ): string {
-  return anonymous && isRobot(roster, self) ? ALIKE_ID : memberId(roster, self);
+  return anonymous && isRobot(roster, self) ? IDENTICAL_ID : memberId(roster, self);
 }
 
 /**

@@ -14,8 +14,8 @@ import { ConfigError, type Problem } from './config-error.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 import { readYaml } from './read-yaml.ts';
 import {
-  type FileWords as AnyFileWords,
-  MOST_SETTINGS_BYTES,
+  type FileHints as AnyFileWords,
+  MAX_SETTINGS_BYTES,
   PLAIN,
   parseBytes,
   readBytes,
@@ -46,42 +46,42 @@ export interface Source {
 }
 
 /** The hints for a file that cannot be used at all. */
-export interface FileWords extends Omit<AnyFileWords, 'what'> {
+export interface FileHints extends Omit<AnyFileWords, 'what'> {
   /** The hint for an empty file. */
   readonly empty: string;
 }
 
-const SWARM_FILE: FileWords = {
+const SWARM_FILE: FileHints = {
   missing: 'mend the path given with -c, or let roost init write one',
   folder: 'name the file in it, for instance swarm.yaml',
   empty: 'begin with a line such as swarm: orchard, or let roost init write one',
 };
 
 /** Throws ConfigError if the file cannot be read or is not a YAML mapping. */
-export function readSource(path: string, words: FileWords = SWARM_FILE): Source {
-  return readAndParse(path, words).source;
+export function readSource(path: string, hints: FileHints = SWARM_FILE): Source {
+  return readAndParse(path, hints).source;
 }
 
 /** The text of a valid YAML file. Throws as `readSource` does. */
-export function readSettings(path: string, words: FileWords = SWARM_FILE): string {
-  return readAndParse(path, words).text;
+export function readSettings(path: string, hints: FileHints = SWARM_FILE): string {
+  return readAndParse(path, hints).text;
 }
 
-function readAndParse(path: string, words: FileWords): { text: string; source: Source } {
-  const { bytes } = readBytes(path, MOST_SETTINGS_BYTES, { what: PLAIN, ...words }, path);
-  return parseBytes(bytes, path, (text) => ({ text, source: parseSource(text, path, words) }));
+function readAndParse(path: string, hints: FileHints): { text: string; source: Source } {
+  const { bytes } = readBytes(path, MAX_SETTINGS_BYTES, { what: PLAIN, ...hints }, path);
+  return parseBytes(bytes, path, (text) => ({ text, source: parseSource(text, path, hints) }));
 }
 
 /** Like `readSource`, for a text. `path` only names it in messages. */
-export function parseSource(text: string, path: string, words: FileWords = SWARM_FILE): Source {
+export function parseSource(text: string, path: string, hints: FileHints = SWARM_FILE): Source {
   const counter = new LineCounter();
   const positionAt = (offset: number): Position => {
     const { line, col } = counter.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  const problemAt = ({ offset, what, mend }: Cause): Problem => {
+  const problemAt = ({ offset, what, mend: hint }: Cause): Problem => {
     const { line, column } = positionAt(offset);
-    return { where: `${path}:${line}:${column}`, line, column, path: '', what, mend };
+    return { where: `${path}:${line}:${column}`, line, column, path: '', what, mend: hint };
   };
   const refuse = (...causes: Cause[]) => new ConfigError(path, causes.map(problemAt));
 
@@ -94,7 +94,7 @@ export function parseSource(text: string, path: string, words: FileWords = SWARM
   if (!isMapping(value)) {
     const empty = value === null || value === undefined;
     const what = empty ? 'the file is empty' : 'the file is not a mapping of settings';
-    throw refuse(suspect ?? { offset: 0, what, mend: words.empty });
+    throw refuse(suspect ?? { offset: 0, what, mend: hints.empty });
   }
   const written = structuredClone(value);
   return {

@@ -31,7 +31,7 @@ export const updateSchema = z
   });
 
 /** `value` may be invalid. */
-export function updateSense(value: unknown): Finding[] {
+export function validateUpdate(value: unknown): Finding[] {
   if (!isMapping(valueAt(value, ['update']))) return [];
   if (isMapping(valueAt(value, ['telemetry']))) return [];
   return [

@@ -13,9 +13,9 @@ import type { Finding } from './finding.ts';
 import { type Locations, matches } from './locations.ts';
 import { HOME, looksLikeKey, type Path, pathText, valueAt } from './path.ts';
 import { RADIO_PATHS, transportWarnings } from './radio-entry.ts';
-import { chargingFractions } from './sense.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
+import { chargingFractions } from './validate.ts';
 
 const SECRET_FILES: readonly Path[] = [
   ['key', 'file'],
@@ -88,8 +88,8 @@ function chargingSeconds({ charging, roster, boards }: SwarmConfig): Finding[] {
     const ms = charging[key] ?? 0;
     if (ms === 0 || ms >= MIN_PLAUSIBLE_MS[key]) return [];
     const what = `${key} is ${ms} milliseconds, which is too short for a real robot`;
-    const mend = `for ${ms} seconds write ${key}: ${Math.round(ms * 1000)}`;
-    return [{ path: ['charging', key], what, mend }];
+    const hint = `for ${ms} seconds write ${key}: ${Math.round(ms * 1000)}`;
+    return [{ path: ['charging', key], what, mend: hint }];
   });
 }
 
@@ -98,8 +98,8 @@ function rawPasswords(value: unknown): Finding[] {
     const url = valueAt(value, [key, 'mqtt']);
     if (typeof url !== 'string' || !mayHaveRawPassword(url)) return [];
     const what = 'the URL has an @ after its host, which is not read as a user name and password';
-    const mend = 'in a password write %2F, %3F and %23 for /, ? and #; elsewhere write %40 for @';
-    return [{ path: [key, 'mqtt'], what, mend }];
+    const hint = 'in a password write %2F, %3F and %23 for /, ? and #; elsewhere write %40 for @';
+    return [{ path: [key, 'mqtt'], what, mend: hint }];
   });
 }
 
@@ -109,6 +109,6 @@ export function numberedZone(source: Source): Finding[] {
   const number = String(Number(name));
   if (number === name || number === 'NaN' || source.typedAt(['zone'], true) !== name) return [];
   const what = `this zone is named ${name}, but release 0.1.0 named it ${number}`;
-  const mend = `write "${number}" for a swarm that was set up with 0.1.0, and "${name}" otherwise`;
-  return [{ path: ['zone'], what, mend }];
+  const hint = `write "${number}" for a swarm that was set up with 0.1.0, and "${name}" otherwise`;
+  return [{ path: ['zone'], what, mend: hint }];
 }

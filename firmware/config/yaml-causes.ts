@@ -4,7 +4,7 @@
  */
 
 import { type Document, isCollection, isScalar, Lexer, type Pair, visit } from 'yaml';
-import { oddCharacters, oddWords } from './text/clean-text.ts';
+import { describeOddCharacter, oddCharacters } from './text/clean-text.ts';
 
 export interface Cause {
   /** An index into the text. */
@@ -14,7 +14,7 @@ export interface Cause {
 }
 
 /** Deeper than any settings file, and still cheap to parse. */
-const MOST_BRACKETS = 64;
+const MAX_BRACKETS = 64;
 const MANY_DASHES = /^[ \t]*(?:[-?:][ \t]+){64}/m;
 
 /** Detects nesting that would keep the parser busy for minutes. */
@@ -29,7 +29,7 @@ export function tooDeep(text: string): Cause | null {
   for (const piece of new Lexer().lex(text)) {
     if (piece === '[' || piece === '{') depth += 1;
     else if (piece === ']' || piece === '}') depth = Math.max(0, depth - 1);
-    if (depth > MOST_BRACKETS) return refuse(offset);
+    if (depth > MAX_BRACKETS) return refuse(offset);
     if (!MARKS.includes(piece)) offset += piece.length;
   }
   const dashes = MANY_DASHES.exec(text);
@@ -56,8 +56,8 @@ export function lookalike(text: string): Cause | null {
     const isComment = !isValue && piece.startsWith('#');
     const [odd] = isComment ? [] : oddCharacters(piece);
     if (odd !== undefined) {
-      const [what, mend] = oddWords(piece[odd]!);
-      return { offset: offset + odd, what, mend };
+      const [what, hint] = describeOddCharacter(piece[odd]!);
+      return { offset: offset + odd, what, mend: hint };
     }
     const typeset = isValue ? typesetIn(piece) : null;
     if (typeset !== null) return { ...typeset, offset: offset + typeset.offset };
@@ -82,7 +82,7 @@ function typesetIn(value: string): Cause | null {
  * Recognizes syntax errors that the parser describes poorly: a pasted code fence, or an indented
  * first line.
  */
-export function brokenBy(text: string): Cause | null {
+export function knownSyntaxCause(text: string): Cause | null {
   const fence = /^[ \t]*(?:```|~~~)/m.exec(text);
   if (fence !== null)
     return {
@@ -104,7 +104,7 @@ export function brokenBy(text: string): Cause | null {
  * Keeps mapping keys as typed, so that 01 does not become 1. Returns duplicate keys, and numbers
  * with a decimal comma, which separates two settings inside braces.
  */
-export function settleKeys(document: Document, text: string): Cause[] {
+export function normalizeKeys(document: Document, text: string): Cause[] {
   const causes: Cause[] = [];
   visit(document, {
     Map: (_, { items, flow }) => {

@@ -6,10 +6,10 @@
  * becomes a `Source` that remembers where its settings are written.
  */
 
-import { withListedRobots } from './alike-robots.ts';
 import { ConfigError, configError } from './config-error.ts';
 import { type Finding, locate, withCause } from './finding.ts';
-import { unfoldIds } from './id-range.ts';
+import { expandIds } from './id-range.ts';
+import { withListedRobots } from './identical-robots.ts';
 import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, valueAt } from './path.ts';
 import { readSource, type Source } from './source.ts';
@@ -51,7 +51,7 @@ export function readZones(
       EXAMPLE,
     );
   if (zones === undefined) return { zones: [zoneSource(source, null)], set };
-  refuse(source, zonesSense(source.value));
+  refuse(source, validateZones(source.value));
   const names = Object.keys(zones as object);
   const given = zone ?? zoneIn(set);
   const others = withoutZone(set);
@@ -63,8 +63,8 @@ export function readZones(
     throw configError(where, what, suggestion(given, names));
   }
   const all = names.map((name) => zoneSource(source, name));
-  refuseShared(all);
-  refuseAlike(all);
+  refuseDuplicateIds(all);
+  refuseIdenticalInSeveralZones(all);
   if (given !== undefined && !isWhole)
     return { zones: all.filter(({ value }) => value.zone === given), set: others };
   if (member === undefined) return { zones: all, set: others };
@@ -75,8 +75,8 @@ export function readZones(
     all.flatMap(membersIn).map(({ id }) => id),
   );
   // Do not list up to two thousand ids.
-  const mend = near.startsWith('did') ? near : 'look at what roost check says';
-  throw configError(path, `there is no member '${member}' in any of its ${all.length} zones`, mend);
+  const hint = near.startsWith('did') ? near : 'look at what roost check says';
+  throw configError(path, `there is no member '${member}' in any of its ${all.length} zones`, hint);
 }
 
 /** The zones of a member. It starts in the first: its own, or else the first that it visits. */
@@ -99,8 +99,8 @@ export function readZone(
   const [zone, ...others] = zones;
   const isMeant = others.length === 0 || choice.member !== undefined;
   if (zone !== undefined && isMeant) return { zone, set };
-  const mend = `say which one: --set zone=${String(zone?.value.zone)}`;
-  throw configError(path, `it has ${zones.length} zones, and this is about one`, mend);
+  const hint = `say which one: --set zone=${String(zone?.value.zone)}`;
+  throw configError(path, `it has ${zones.length} zones, and this is about one`, hint);
 }
 
 /** `name` is null for a file with a single zone. */
@@ -112,39 +112,39 @@ function zoneSource(source: Source, name: string | null): Source {
   const value = withName(merged, zone) as Record<string, unknown>;
   const written = new Map<unknown, readonly number[]>();
   const findings: Finding[] = [];
-  const placeIn = (path: Path): Path =>
+  const pathInZone = (path: Path): Path =>
     path[0] !== undefined && Object.hasOwn(own, path[0]) ? ['zones', name!, ...path] : path;
-  const placeOf = (path: Path): Path => {
+  const writtenPath = (path: Path): Path => {
     const [key, index, part, ...rest] = path;
     if (name !== null && key === 'zone') return ['zones', name];
     const at = typeof index === 'number' ? written.get(key)?.[index] : undefined;
-    if (at === undefined) return placeIn(path);
+    if (at === undefined) return pathInZone(path);
     const isRange = part === 'id' && valueAt(merged, [key!, at, 'ids']) !== undefined;
     const inside = part === undefined ? [] : [isRange ? 'ids' : part, ...rest];
-    return placeIn([key!, at, ...inside]);
+    return pathInZone([key!, at, ...inside]);
   };
   for (const key of LISTS) {
     const list = value[key];
     if (!Array.isArray(list)) continue;
-    const unfolded = unfoldIds(list, [key]);
+    const unfolded = expandIds(list, [key]);
     value[key] = unfolded.list;
     written.set(key, unfolded.written);
     findings.push(...unfolded.findings);
   }
   refuse(
     source,
-    findings.map((finding) => ({ ...finding, path: placeIn(finding.path) })),
+    findings.map((finding) => ({ ...finding, path: pathInZone(finding.path) })),
   );
   return {
     shown: source.shown,
     value,
     isWritten:
       name === null && source.isWritten && JSON.stringify(value) === JSON.stringify(source.value),
-    has: (path) => source.has(placeOf(path)),
+    has: (path) => source.has(writtenPath(path)),
     suspects: source.suspects,
-    typedAt: (path, key) => source.typedAt(placeOf(path), key),
+    typedAt: (path, key) => source.typedAt(writtenPath(path), key),
     positionOf: (path, key) =>
-      source.positionOf(placeOf(path), key || (name !== null && path[0] === 'zone')),
+      source.positionOf(writtenPath(path), key || (name !== null && path[0] === 'zone')),
   };
 }
 
@@ -162,16 +162,16 @@ function withName(value: unknown, zone: string): unknown {
  * Only one zone may have identical robots: slot names are the same in all zones, and topics contain
  * no zone.
  */
-function refuseAlike(zones: readonly Source[]): void {
+function refuseIdenticalInSeveralZones(zones: readonly Source[]): void {
   const alike = zones.filter(({ value }) => withListedRobots(value).anonymous);
   if (alike.length < 2) return;
   const [{ value: first }, zone] = alike as [Source, Source];
   const what = `the places of robots in zone ${zone.value.zone} would have the same names as in zone ${first.zone}`;
-  const mend = 'write a list, for instance [{ ids: "%zone-r1..12", board: virtual }]';
-  refuse(zone, [{ path: ['robots'], what, mend }]);
+  const hint = 'write a list, for instance [{ ids: "%zone-r1..12", board: virtual }]';
+  refuse(zone, [{ path: ['robots'], what, mend: hint }]);
 }
 
-function zonesSense({ zone, zones }: Record<string, unknown>): Finding[] {
+function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
   const path = ['zones'];
   if (!isMapping(zones))
     return [{ path, what: `zones is ${describe(zones)}, not a mapping`, mend: EXAMPLE }];
@@ -227,7 +227,7 @@ function membersIn({ value }: Source): Named[] {
  * Ids must be unique in the swarm, because topics contain no zone. Only a robot may visit other
  * zones.
  */
-function refuseShared(zones: readonly Source[]): void {
+function refuseDuplicateIds(zones: readonly Source[]): void {
   const first = new Map<string, { readonly zone: unknown; readonly isPad: boolean }>();
   const all = zones.flatMap((zone) => membersIn(zone).map((named) => ({ ...named, zone })));
   for (const { id, path, zone } of all.filter(({ visits }) => !visits)) {
@@ -235,10 +235,10 @@ function refuseShared(zones: readonly Source[]): void {
     const other = first.get(id)?.zone ?? name;
     if (other !== name) {
       const what = `${id} of zone ${name} is in zone ${other} too`;
-      const mend =
+      const hint =
         "give it an id of its own, for instance with %zone in it, which stands for the zone's name; a robot that only " +
         'passes through is a visitor: true';
-      refuse(zone, [{ path, what, mend }]);
+      refuse(zone, [{ path, what, mend: hint }]);
     }
     first.set(id, { zone: name, isPad: path[0] === 'pads' });
   }

@@ -1,9 +1,9 @@
 /** `joinSwarmAsPad`: runs a pad controller inside the program that switches the charger. */
 
+import type { BadField, PadFields, PadOrder } from '../../hardware/program/messages.ts';
 import { OwnPad } from '../../hardware/program/own-pad.ts';
-import { padWordsOf } from '../../hardware/program/read-report.ts';
+import { parsePadReport } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
-import type { BadField, PadOrder, PadWords } from '../../hardware/program/words.ts';
 import { portsOf } from '../body/open-body.ts';
 import { type JoinEnd, type JoinOptions, joinAs, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch } from './silence-watch.ts';
@@ -13,7 +13,7 @@ export type Power = { readonly on: true; readonly forMs: number } | { readonly o
 
 export interface SwarmPad {
   /** Reports what has changed. Valid fields count even if a TypeError is thrown for another. */
-  report(words: PadWords): void;
+  report(values: PadFields): void;
   /**
    * `turn` switches the power. Hardware that switches off automatically after `forMs` stays safe if
    * this process dies.
@@ -29,27 +29,27 @@ export interface SwarmPad {
 export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
   let turn: (power: Power) => void = () => {};
   let power: Power = { on: false };
-  const reported = new Reported<PadWords>();
+  const reported = new Reported<PadFields>();
   let body: OwnPad;
   let watch: SilenceWatch | undefined;
-  const hear = (words: PadWords, bad: readonly BadField[]): void => {
-    reported.update(words, bad);
-    body.hear(words, bad);
+  const hear = (values: PadFields, bad: readonly BadField[]): void => {
+    reported.update(values, bad);
+    body.hear(values, bad);
   };
   const obey = (order: PadOrder): void => {
     if (order.do === 'report') return;
     power = order.on ? { on: true, forMs: order.forMs } : { on: false };
     watch?.commanded(order.on ? 'on' : 'off');
-    const told = power;
+    const commanded = power;
     // The handler runs in a microtask, outside the member's step, because it may throw.
-    queueMicrotask(() => turn(told));
+    queueMicrotask(() => turn(commanded));
   };
-  const { ended, close } = await joinAs('pad', options, (ground, feed) => {
-    const ports = portsOf(ground, (report: ReturnType<OwnPad['report']>) =>
+  const { ended, close } = await joinAs('pad', options, (context, feed) => {
+    const ports = portsOf(context, (report: ReturnType<OwnPad['report']>) =>
       feed({ type: 'pad-body', report }),
     );
     body = new OwnPad(ports, obey, 'its program has not said anything');
-    body.hear(reported.words, reported.badFields);
+    body.hear(reported.values, reported.badFields);
     watch ??= new SilenceWatch('contact', ports, (field) => hear({}, [field]));
     return body;
   });
@@ -59,9 +59,9 @@ export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
     ended,
     close,
     report(given) {
-      const { words, bad } = readReport(padWordsOf, given);
-      watch?.hear(words);
-      hear(words, bad);
+      const { values, bad } = readReport(parsePadReport, given);
+      watch?.hear(values);
+      hear(values, bad);
       throwIfMistake(bad);
     },
     onPower(act) {

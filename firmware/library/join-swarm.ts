@@ -19,10 +19,10 @@ export interface JoinRobotOptions extends JoinOptions {
 export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
   const robot = new Robot(options.getClear);
   let watch: SilenceWatch | undefined;
-  const member = await joinAs('robot', options, (ground, feed) => {
-    const ports = ownRobotPorts(ground, (report) => feed({ type: 'body', report }));
+  const member = await joinAs('robot', options, (context, feed) => {
+    const ports = ownRobotPorts(context, (report) => feed({ type: 'body', report }));
     watch = robot.watchBattery(ports);
-    return robot.embody(
+    return robot.createBody(
       (say) => new OwnRobot({ ...ports, crossingMs: 0 }, say, 'its program has not said anything'),
     );
   });

@@ -1,6 +1,6 @@
 /** Starts and stops a member inside the program that drives its robot or switches its pad. */
 
-import type { BadField, Reading } from '../../hardware/program/words.ts';
+import type { BadField, Reading } from '../../hardware/program/messages.ts';
 import type { MakeBody } from '../body/open-body.ts';
 import { findMember } from '../config/find-member.ts';
 import { loadSwarm } from '../config/load.ts';
@@ -70,17 +70,17 @@ export async function joinAs(
 const CLOSED = 'its program has closed it';
 
 /** The valid and the bad fields of a call to `report`. */
-export function readReport<Words>(
-  read: (value: unknown) => Reading<Words>,
-  given: Words,
-): { words: Words; bad: readonly BadField[] } {
+export function readReport<Values>(
+  read: (value: unknown) => Reading<Values>,
+  given: Values,
+): { values: Values; bad: readonly BadField[] } {
   const fields = Object.entries(given as object).filter(([, value]) => value !== undefined);
   const reading = read(Object.fromEntries(fields));
-  return reading.wrong === undefined ? reading : { words: {} as Words, bad: [] };
+  return reading.issue === undefined ? reading : { values: {} as Values, bad: [] };
 }
 
 /** Called after the valid fields have been applied. A bad sensor value must not crash the program. */
 export function throwIfMistake(bad: readonly BadField[]): void {
   const mistake = bad.find(({ isMeasured }) => !isMeasured);
-  if (mistake !== undefined) throw new TypeError(`report: ${mistake.what}; ${mistake.mend}`);
+  if (mistake !== undefined) throw new TypeError(`report: ${mistake.what}; ${mistake.fix}`);
 }

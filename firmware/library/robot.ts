@@ -3,15 +3,15 @@
  * and runs one turn on a pad at a time.
  */
 
-import type { OwnRobot } from '../../hardware/program/own-robot.ts';
-import { robotWordsOf } from '../../hardware/program/read-report.ts';
-import { joinProblems, Reported } from '../../hardware/program/reported.ts';
 import {
   type BadField,
+  type RobotFields,
   type RobotOrder,
-  type RobotWords,
-  shortened,
-} from '../../hardware/program/words.ts';
+  truncateText,
+} from '../../hardware/program/messages.ts';
+import type { OwnRobot } from '../../hardware/program/own-robot.ts';
+import { parseRobotReport } from '../../hardware/program/read-report.ts';
+import { joinProblems, Reported } from '../../hardware/program/reported.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { type JoinEnd, type JoinedMember, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
@@ -45,7 +45,7 @@ export interface SwarmRobot {
    * Reports what has changed. Valid fields always count, and a bad one becomes unknown. Throws a
    * TypeError for a programming error, but not for a sensor value such as NaN.
    */
-  report(words: RobotWords): void;
+  report(values: RobotFields): void;
   /** `take` drives to the pad and off it again. When it returns, the robot is clear of the pad. */
   onTurn(take: (turn: Turn) => unknown): void;
   /** `begin` is called with what the robot should do between turns. */
@@ -58,7 +58,7 @@ export interface SwarmRobot {
   close(): Promise<void>;
 }
 
-interface Running {
+interface RunningTurn {
   /** Aborts the approach. */
   stop(): void;
   /** Signals that the robot must leave. */
@@ -73,9 +73,9 @@ export class Robot {
   private readonly getClear: (() => unknown) | undefined;
   private body: Pick<OwnRobot, 'hear'> | null = null;
   /** Kept for the new body of a member that restarts. */
-  private readonly reported = new Reported<RobotWords>();
+  private readonly reported = new Reported<RobotFields>();
   private watch: SilenceWatch | null = null;
-  private running: Running | null = null;
+  private running: RunningTurn | null = null;
   private isClearing = false;
   /** The pad of a turn that arrived before the robot could take it. Turns never overlap. */
   private called: string | null = null;
@@ -86,7 +86,7 @@ export class Robot {
   /** The last command was `stop`, so nothing may start to drive. */
   private isStopped = false;
   /** Where the program has reported the robot outside a turn, unless that is `away`. */
-  private ownPlace: Pick<RobotWords, 'place' | 'pad'> | null = null;
+  private ownDockState: Pick<RobotFields, 'place' | 'pad'> | null = null;
   /** Why the last departure failed. It is an alarm, because a fault would prevent a retry. */
   private leaveError: string | null = null;
 
@@ -95,12 +95,15 @@ export class Robot {
   }
 
   /** Creates the body of a starting member. The robot's state survives restarts of the member. */
-  embody<Body extends Pick<OwnRobot, 'hear'>>(
+  createBody<Body extends Pick<OwnRobot, 'hear'>>(
     make: (say: (order: RobotOrder) => void) => Body,
   ): Body {
     const body = make((order) => this.obey(order));
     this.body = body;
-    body.hear({ ...this.reported.words, place: 'away', ...this.ownPlace }, this.reported.badFields);
+    body.hear(
+      { ...this.reported.values, place: 'away', ...this.ownDockState },
+      this.reported.badFields,
+    );
     return body;
   }
 
@@ -114,7 +117,7 @@ export class Robot {
     return {
       ended,
       close,
-      report: (words) => this.report(words),
+      report: (values) => this.report(values),
       onTurn: (take) => {
         this.take = take;
         this.driveIfCalled();
@@ -130,29 +133,29 @@ export class Robot {
     };
   }
 
-  private report(given: RobotWords): void {
-    const { words, bad } = readReport(robotWordsOf, given);
-    const { place, pad = this.ownPlace?.pad ?? null } = words;
-    if (this.running === null && place !== undefined) this.ownPlace = { place, pad };
-    else if (this.ownPlace !== null) this.ownPlace = { ...this.ownPlace, pad };
-    this.watch?.hear(words);
+  private report(given: RobotFields): void {
+    const { values, bad } = readReport(parseRobotReport, given);
+    const { place, pad = this.ownDockState?.pad ?? null } = values;
+    if (this.running === null && place !== undefined) this.ownDockState = { place, pad };
+    else if (this.ownDockState !== null) this.ownDockState = { ...this.ownDockState, pad };
+    this.watch?.hear(values);
     // Turns keep the place current, so the TypeError is enough for a bad one.
     this.say(
-      words,
+      values,
       bad.filter(({ key }) => key !== 'place'),
     );
     throwIfMistake(bad);
   }
 
-  private say(words: RobotWords, bad: readonly BadField[] = []): void {
-    const { place, pad: _, ...lasting } = words;
+  private say(values: RobotFields, bad: readonly BadField[] = []): void {
+    const { place, pad: _, ...lasting } = values;
     this.reported.update(lasting, bad);
     if (place === 'away') {
-      this.ownPlace = null;
+      this.ownDockState = null;
       this.leaveError = null;
     }
-    const alarm = joinProblems([this.leaveError, this.reported.words.alarm]);
-    this.body!.hear({ ...words, alarm }, bad);
+    const alarm = joinProblems([this.leaveError, this.reported.values.alarm]);
+    this.body!.hear({ ...values, alarm }, bad);
   }
 
   private obey(order: RobotOrder): void {
@@ -201,7 +204,7 @@ export class Robot {
     const abort = new AbortController();
     const over = Promise.withResolvers<void>();
     let isDocked = false;
-    const running: Running = {
+    const running: RunningTurn = {
       stop() {
         if (!isDocked) abort.abort();
       },
@@ -235,10 +238,10 @@ export class Robot {
     this.running = null;
     if (this.getClear === undefined) {
       this.called = null;
-      if (this.ownPlace !== null) this.failToLeave(NO_GET_CLEAR);
+      if (this.ownDockState !== null) this.failToLeave(NO_GET_CLEAR);
       else
         this.say({
-          fault: shortened(`it may stand at a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`),
+          fault: truncateText(`it may stand at a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`),
         });
       return;
     }

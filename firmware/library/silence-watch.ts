@@ -7,8 +7,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { BadField } from '../../hardware/program/words.ts';
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { BadField } from '../../hardware/program/messages.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 
 const MIN_REPEATS = 10;
 export const MIN_SILENCE_MS = 60_000;
@@ -17,13 +17,13 @@ const GAPS = 10;
 
 export interface WatchPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
 }
 
 export class SilenceWatch {
   private readonly key: string;
   private readonly clock: Clock;
-  private readonly alarm: Alarm;
+  private readonly timer: Timer;
   /** How many identical reports each command has seen. */
   private readonly repeats = new Map<string, number>();
   private command = '';
@@ -36,21 +36,21 @@ export class SilenceWatch {
   constructor(key: string, ports: WatchPorts, onStale: (field: BadField) => void) {
     this.key = key;
     this.clock = ports.clock;
-    this.alarm = ports.makeAlarm(() => {
+    this.timer = ports.makeTimer(() => {
       this.isStale = true;
-      const mend = 'check the sensor and the timer that calls report()';
-      onStale({ key, what: `${key} is now missing`, mend, isMeasured: true });
+      const hint = 'check the sensor and the timer that calls report()';
+      onStale({ key, what: `${key} is now missing`, fix: hint, isMeasured: true });
     });
   }
 
-  hear(words: object): void {
-    if (!(this.key in words)) return;
+  hear(values: object): void {
+    if (!(this.key in values)) return;
     const { command, repeats, last } = this;
     if (last !== null && !this.isStale)
       this.longestGapMs = Math.max(this.longestGapMs, this.clock.nowMs() - this.sinceMs);
-    if (isDeepStrictEqual(words, last)) repeats.set(command, (repeats.get(command) ?? 0) + 1);
+    if (isDeepStrictEqual(values, last)) repeats.set(command, (repeats.get(command) ?? 0) + 1);
     // Null says that nothing measures the field, so it cannot go stale.
-    this.last = Reflect.get(words, this.key) === null ? null : words;
+    this.last = Reflect.get(values, this.key) === null ? null : values;
     this.isStale = false;
     this.restart();
   }
@@ -65,7 +65,7 @@ export class SilenceWatch {
 
   close(): void {
     this.isOpen = false;
-    this.alarm.set(null);
+    this.timer.set(null);
   }
 
   private get isRegular(): boolean {
@@ -75,6 +75,6 @@ export class SilenceWatch {
   private restart(): void {
     this.sinceMs = this.clock.nowMs();
     const allowedMs = Math.max(MIN_SILENCE_MS, GAPS * this.longestGapMs);
-    this.alarm.set(this.isOpen && this.isRegular ? this.sinceMs + allowedMs : null);
+    this.timer.set(this.isOpen && this.isRegular ? this.sinceMs + allowedMs : null);
   }
 }

@@ -13,7 +13,7 @@ import type { Random } from '../../src/runtime/ports.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import type { FileStore } from '../store/file-store.ts';
 import { StoreError } from '../store/store-error.ts';
-import { laterVersion } from '../store/unreadable.ts';
+import { laterVersionError } from '../store/unreadable.ts';
 
 export interface StartState {
   readonly durable: Durable;
@@ -40,12 +40,12 @@ export function loadDurable(
         'give it another id, or the swarm a new key and new state',
     );
   }
-  if (loaded.state === 'newer') throw laterVersion(path, loaded.reason);
-  const aside = store.keepDamaged();
+  if (loaded.state === 'newer') throw laterVersionError(path, loaded.reason);
+  const keptPath = store.keepDamaged();
   return {
     durable: { ...fresh, standing: 'outsider' },
     warning:
-      `${path} is damaged (${loaded.reason}); it was kept as ${aside}. ` +
+      `${path} is damaged (${loaded.reason}); it was kept as ${keptPath}. ` +
       `${id} starts as one that lost its disk: it may charge, but it neither votes nor admits ` +
       'on a state that it has forgotten',
   };

@@ -4,18 +4,18 @@
  */
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
-import type { Aside, Keyed } from '../../src/wire/aside.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { KeyWrap } from '../../src/wire/crypto.ts';
 import { unwrapOffer } from '../../src/wire/key-offer.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { KeyWatch } from '../../src/wire/link.ts';
 import { type KeyNews, Rekey, type RekeyInput, type RekeyOutput } from '../../src/wire/rekey.ts';
+import type { Keyed, ServiceFrame } from '../../src/wire/service-frames.ts';
 import { formatKeyFile } from '../config/key-text.ts';
 import type { Log } from '../platform/log.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 import { replaceFile } from '../store/replace-file.ts';
-import { describeTrouble } from '../store/store-error.ts';
+import { describeFileError } from '../store/store-error.ts';
 import { keptKeysName } from './start-keys.ts';
 
 export interface MemberKeysOptions {
@@ -32,7 +32,7 @@ export interface MemberKeysOptions {
   /** The member's frame codec, which adopts each new ring. */
   readonly codec: { adopt(ring: KeyRing): void };
   readonly clock: Clock;
-  readonly makeAlarm: (ring: () => void) => Alarm;
+  readonly makeTimer: (fire: () => void) => Timer;
   /**
    * Minimum time between answers to offers of a known key. It must be shorter than the
    * administrator's pause between offers.
@@ -51,7 +51,7 @@ export interface MemberKeys {
   /** The member's link reports the key id of each frame here. */
   readonly watch: KeyWatch;
   /** Handles a service frame. Frames that are not about keys are ignored. */
-  take(aside: Aside): void;
+  take(serviceFrame: ServiceFrame): void;
   /** Waits for a save in progress. */
   close(): Promise<void>;
 }
@@ -67,9 +67,9 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
   const step = (input: RekeyInput): void => {
     if (closed) return;
     for (const output of rekey.step(input, clock.nowMs())) carryOut(output);
-    alarm.set(rekey.nextDeadlineMs());
+    timer.set(rekey.nextDeadlineMs());
   };
-  const alarm = options.makeAlarm(() => step({ type: 'tick' }));
+  const timer = options.makeTimer(() => step({ type: 'tick' }));
 
   const carryOut = (output: RekeyOutput): void => {
     switch (output.do) {
@@ -88,7 +88,7 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
         options.roll(output.keyId);
         break;
       case 'tell':
-        tell(log, output.news);
+        logKeyEvent(log, output.news);
         break;
     }
   };
@@ -104,14 +104,14 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
       },
       onUnknownKey: (keyId) => step({ type: 'unknown', keyId }),
     },
-    take(aside) {
-      if (aside.kind !== 'key' || kek === null || aside.to !== self) return;
-      const key = unwrapOffer(wrap, kek, aside.wrapped);
-      if (key) step({ type: 'offer', ticket: aside.ticket, key });
+    take(serviceFrame) {
+      if (serviceFrame.kind !== 'key' || kek === null || serviceFrame.to !== self) return;
+      const key = unwrapOffer(wrap, kek, serviceFrame.wrapped);
+      if (key) step({ type: 'offer', ticket: serviceFrame.ticket, key });
     },
     async close() {
       closed = true;
-      alarm.set(null);
+      timer.set(null);
       await saving;
     },
   };
@@ -120,19 +120,19 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
 /** Returns false if the ring could not be saved. */
 async function save(options: MemberKeysOptions, disk: Disk, ring: KeyRing): Promise<boolean> {
   const { id, swarm, zone, folder, log } = options;
-  const nobodys = { member: id, kek: null, readmitted: new Map() };
-  const text = `${formatKeyFile({ swarm, zone, ring, ...nobodys })}\n`;
+  const withoutKek = { member: id, kek: null, readmitted: new Map() };
+  const text = `${formatKeyFile({ swarm, zone, ring, ...withoutKek })}\n`;
   const name = keptKeysName(id);
   try {
     await replaceFile(folder, name, Buffer.from(text), disk);
     return true;
   } catch (error) {
-    log.error(describeTrouble('save', `${folder}/${name}`, error));
+    log.error(describeFileError('save', `${folder}/${name}`, error));
     return false;
   }
 }
 
-function tell(log: MemberKeysOptions['log'], news: KeyNews): void {
+function logKeyEvent(log: MemberKeysOptions['log'], news: KeyNews): void {
   const { keyId } = news;
   switch (news.what) {
     case 'got':

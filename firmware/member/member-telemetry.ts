@@ -7,18 +7,18 @@ import { isRobot, type MemberIndex, memberId, memberIds } from '../../src/protoc
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import type { Aside } from '../../src/wire/aside.ts';
+import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import type { Log } from '../platform/log.ts';
 import type { SharedChannel } from '../radio/transport.ts';
-import { askedFor } from '../telemetry/command.ts';
+import { describeCommand } from '../telemetry/command.ts';
 import type { Commands } from '../telemetry/commands.ts';
 import { type RadioTelemetry, startRadioTelemetry } from '../telemetry/gateway/radio-telemetry.ts';
 import type { MemberHealth } from '../telemetry/health.ts';
 import { openTelemetry } from '../telemetry/open-telemetry.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry/telemetry.ts';
-import { updateListener } from '../update/companion.ts';
+import { updateListener } from '../update/listener.ts';
 
 export interface MemberTelemetryOptions {
   readonly config: SwarmConfig;
@@ -36,7 +36,7 @@ export interface MemberTelemetryOptions {
   readonly serial: SharedChannel | null;
   readonly commands: Commands;
   /** Encodes a service frame. Returns null while the member may not send. */
-  readonly seal: (aside: Aside) => Uint8Array | null;
+  readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
   /** Returns the current state (`Role.describe`). */
   readonly describe: () => Readonly<Record<string, unknown>>;
   readonly counts: () => FrameCounts;
@@ -100,8 +100,8 @@ export class MemberTelemetry {
     this.overRadio?.heard(from);
   }
 
-  onAside(from: MemberIndex, aside: Aside, boot: number): void {
-    this.overRadio?.onAside(from, aside, boot);
+  onServiceFrame(from: MemberIndex, serviceFrame: ServiceFrame, boot: number): void {
+    this.overRadio?.onServiceFrame(from, serviceFrame, boot);
   }
 
   async close(): Promise<void> {
@@ -135,7 +135,7 @@ function ownTelemetry({
     log,
     moment: () => ({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),
     onCommand(command) {
-      log.warn(`telemetry: ${askedFor(command)}`);
+      log.warn(`telemetry: ${describeCommand(command)}`);
       return new Promise((resolve) => {
         commands.run(command, (error) =>
           resolve(error === null ? { status: 'ok' } : { status: 'error', error }),
@@ -160,7 +160,7 @@ function radioTelemetry(
     zone: config.zone,
     gateway: memberIds(roster).indexOf(gateway),
     profile: serial.profile,
-    relayed: config.relays.length > 0,
+    hasRepeater: config.relays.length > 0,
     radio: serial.radio,
     open: (telemetry) => openTelemetry(config, { ...telemetry, credentials, version, platform }),
     obey: (order, done) => commands.run(order, done),

@@ -4,24 +4,24 @@
  */
 
 import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
-import type { MemberShown } from '../../src/roles/describe.ts';
+import type { MemberStatus } from '../../src/roles/describe.ts';
 import type { Role, RoleInput } from '../../src/roles/role.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { stateStore } from '../../src/runtime/durable-file.ts';
 import { Health } from '../../src/runtime/health.ts';
-import { type Life, roleOf } from '../../src/runtime/life.ts';
+import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { Body } from '../../src/runtime/ports.ts';
 import { isRecord, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
-import { ADMINISTRATOR, type Aside } from '../../src/wire/aside.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
-import { Relay } from '../../src/wire/relay.ts';
+import { Repeater } from '../../src/wire/repeater.ts';
+import { ADMINISTRATOR, type ServiceFrame } from '../../src/wire/service-frames.ts';
 import { robotCharging } from '../config/defaults.ts';
 import { memoryFolder, sharedId } from '../config/shared-id.ts';
 import { type BrokerCredentials, memberCredentials } from '../mqtt/broker-access.ts';
-import { clockAlarm, type Timers } from '../platform/alarm.ts';
 import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
 import { realTimeline } from '../platform/timeline.ts';
+import { clockTimer, type Timers } from '../platform/timer.ts';
 import { loadRadio } from '../radio/open-radio.ts';
 import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
@@ -30,12 +30,17 @@ import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metric
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
 import { reportEvents } from './report-events.ts';
-import { type GroundOptions, type Inhabitant, type MemberGround, openGround } from './resources.ts';
-import { type MemberPlaces, openMemberPlaces } from './slots/member-places.ts';
+import {
+  type MemberResources,
+  openResources,
+  type ResourceListener,
+  type ResourceOptions,
+} from './resources.ts';
+import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
 import { loadStartKeys } from './start-keys.ts';
 import { WireVersions } from './wire-versions.ts';
 
-export interface MemberOptions extends GroundOptions {
+export interface MemberOptions extends ResourceOptions {
   /** Record frames in the trace, so that it can be replayed. */
   readonly traceFrames: boolean;
   /** The address of the Prometheus endpoint. Without it, there is none. */
@@ -67,7 +72,7 @@ export interface RunningMember {
 /** Any holder of the swarm key may repeat the administrator's broadcasts. */
 const ADMINISTRATORS_HEADER = { source: ADMINISTRATOR, boot: 0, sequence: 0 };
 /** After this time a member starts without a link, because its body needs supervision. */
-const LINK_PATIENCE_MS = 1000;
+const LINK_TIMEOUT_MS = 1000;
 /** After the last step, frames may still be in flight. Wait for the longer of these two times. */
 const LINGER_MS = 150;
 const LINGER_SLOTS = 4;
@@ -86,35 +91,35 @@ export async function startMember(options: MemberOptions): Promise<RunningMember
   const { config, self, log } = options;
   const credentials = memberCredentials(config, sharedId(config, self));
   const openRadio = await loadRadio(config);
-  const ground = await openGround(options);
+  const resources = await openResources(options);
   try {
-    const member = new MemberProcess(options, ground, credentials, openRadio);
+    const member = new MemberProcess(options, resources, credentials, openRadio);
     const { swarm, zone, roster } = config;
     log.info(
-      `${ground.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} of swarm ${swarm}, zone ${zone}, ` +
+      `${resources.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} of swarm ${swarm}, zone ${zone}, ` +
         `one of ${memberCount(roster)} members`,
     );
     return member;
   } catch (error) {
-    await ground.close();
+    await resources.close();
     throw error;
   }
 }
 
-class MemberProcess implements RunningMember, Inhabitant {
+class MemberProcess implements RunningMember, ResourceListener {
   private readonly options: MemberOptions;
-  private readonly ground: MemberGround;
+  private readonly resources: MemberResources;
   private readonly timers: Timers;
   private readonly role: Role;
   private readonly driver: Driver;
   private readonly health: Health;
   private readonly codec: FrameCodec;
   private readonly versions: WireVersions;
-  private readonly relay: Relay | null;
+  private readonly repeater: Repeater | null;
   private readonly timeline: ReturnType<typeof realTimeline>;
   private readonly air: OpenedRadio;
   private readonly keys: MemberKeys;
-  private readonly places: MemberPlaces | null;
+  private readonly slots: MemberSlots | null;
   private readonly commands: Commands;
   private readonly telemetry: MemberTelemetry;
   private metrics: Metrics | null = null;
@@ -124,22 +129,22 @@ class MemberProcess implements RunningMember, Inhabitant {
   /** The number of events traced so far. */
   private events = 0;
   private begun = false;
-  private readonly patience: unknown;
+  private readonly linkTimer: unknown;
   /** How a command asked the member to stop. */
-  private told: CommandedEnd | null = null;
+  private commandedEnd: CommandedEnd | null = null;
   private stops = 0;
   private overdue: unknown;
   private closing = false;
 
   constructor(
     options: MemberOptions,
-    ground: MemberGround,
+    resources: MemberResources,
     credentials: BrokerCredentials,
     openRadio: RadioOpener,
   ) {
     const { config, self, log, version } = options;
     const { roster, timing, swarm, zone } = config;
-    const { platform, service } = ground;
+    const { platform, service } = resources;
     const { clock, timers, random, disk } = platform;
     const id = memberId(roster, self);
     const folder = memoryFolder(config, self);
@@ -152,11 +157,11 @@ class MemberProcess implements RunningMember, Inhabitant {
     if (warning) log.error(warning);
 
     this.options = options;
-    this.ground = ground;
+    this.resources = resources;
     this.timers = timers;
-    const life = lifeOf(options, ground);
-    this.undockMs = life.config.undockMs;
-    this.role = roleOf(life);
+    const incarnation = incarnationOf(options, resources);
+    this.undockMs = incarnation.config.undockMs;
+    this.role = createRole(incarnation);
     const kekOf = (member: MemberIndex) => (member === self ? kek : null);
     this.codec = new FrameCodec({ crypto: nodeCrypto, ring, kekOf, swarm, zone, roster });
     this.versions = new WireVersions({
@@ -164,8 +169,8 @@ class MemberProcess implements RunningMember, Inhabitant {
       clock,
       onAlarm: (reason, wire) => this.onEvent({ event: 'alarm', reason, wire }),
     });
-    this.relay = config.relays.includes(id)
-      ? new Relay({ codec: this.codec, self, clock, unreadEveryMs: timing.slotMs })
+    this.repeater = config.relays.includes(id)
+      ? new Repeater({ codec: this.codec, self, clock, unreadEveryMs: timing.slotMs })
       : null;
     this.timeline = realTimeline(clock, timers);
     this.air = openRadio({
@@ -178,17 +183,17 @@ class MemberProcess implements RunningMember, Inhabitant {
         onLink: (up, reason) => this.onLink(up, reason),
       },
     });
-    const makeAlarm = (ring: () => void) => clockAlarm(clock, ring, timers);
+    const makeTimer = (ring: () => void) => clockTimer(clock, ring, timers);
     this.keys = openMemberKeys({
       ...{ self, id, swarm, zone, folder, ring, kek, wrap: nodeKeyWrap, codec: this.codec },
-      ...{ clock, makeAlarm, answerEveryMs: KEY_ANSWER_SLOTS * timing.slotMs, log, files: disk },
-      answer: (keyed) => this.send(this.driver.sealAside(keyed)),
+      ...{ clock, makeTimer, answerEveryMs: KEY_ANSWER_SLOTS * timing.slotMs, log, files: disk },
+      answer: (keyed) => this.send(this.driver.sealServiceFrame(keyed)),
       roll: (keyId) => this.send(this.codec.seal(ADMINISTRATORS_HEADER, { kind: 'roll', keyId })),
     });
-    this.places = openMemberPlaces({
-      ...{ config, self, log, clock, random, codec: this.codec, makeAlarm, files: disk, timers },
+    this.slots = openMemberSlots({
+      ...{ config, self, log, clock, random, codec: this.codec, makeTimer, files: disk, timers },
       send: (frame) => this.send(frame),
-      onTwin: (reason) => void this.close({ how: 'twin', reason }),
+      onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
     });
     this.health = new Health({
       ...{ self, roster },
@@ -197,23 +202,23 @@ class MemberProcess implements RunningMember, Inhabitant {
     this.driver = new Driver(
       this.role,
       {
-        ...{ clock, radio: this.air.radio, body: ground.body },
-        alarm: service.watchAlarm(makeAlarm(() => this.feed({ type: 'tick' }))),
-        store: stateStore(service.watchStore(ground.store), nodeCrypto),
+        ...{ clock, radio: this.air.radio, body: resources.body },
+        timer: service.watchTimer(makeTimer(() => this.feed({ type: 'tick' }))),
+        store: stateStore(service.watchStore(resources.store), nodeCrypto),
         link: new Link(this.codec, self, this.keys.watch),
       },
       {
         onEvent: (event) => this.onEvent(event),
         onReply: (ticket, error) => this.commands.answered(ticket, error),
         onFinished: (again) => this.onFinished(again),
-        onAside: (from, aside, boot) => this.onAside(from, aside, boot),
+        onServiceFrame: (from, frame, boot) => this.onServiceFrame(from, frame, boot),
         onHeard: (from) => {
           this.telemetry.heard(from);
           service.heard();
         },
-        onTwin: (reason) => void this.close({ how: 'twin', reason }),
+        onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
       },
-      { self, roster, traceFrames: options.traceFrames, life, health: this.health },
+      { self, roster, traceFrames: options.traceFrames, life: incarnation, health: this.health },
     );
     this.commands = new Commands(roster, {
       feed: (input) => this.feed(input),
@@ -229,8 +234,8 @@ class MemberProcess implements RunningMember, Inhabitant {
       clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
       serial: this.air.serial,
       commands: this.commands,
-      seal: (aside) => this.driver.sealAside(aside),
-      describe: () => ({ ...this.describe(), ...(ground.spot.at && { at: ground.spot.at }) }),
+      seal: (frame) => this.driver.sealServiceFrame(frame),
+      describe: () => ({ ...this.describe(), ...(resources.spot.at && { at: resources.spot.at }) }),
       onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
     });
     // The member starts without waiting for the metrics server.
@@ -240,8 +245,8 @@ class MemberProcess implements RunningMember, Inhabitant {
           describe: () => this.describe(),
         })
       : null;
-    ground.settle(this);
-    this.patience = timers.setTimeout(() => this.begin(), LINK_PATIENCE_MS);
+    resources.attach(this);
+    this.linkTimer = timers.setTimeout(() => this.begin(), LINK_TIMEOUT_MS);
   }
 
   /** Imports the HTTP server only for members that serve metrics. */
@@ -257,15 +262,15 @@ class MemberProcess implements RunningMember, Inhabitant {
     this.telemetry.changed();
   }
 
-  describe(): MemberShown {
-    return this.versions.over(this.role.describe());
+  describe(): MemberStatus {
+    return this.versions.withAlarm(this.role.describe());
   }
 
   stop(reason: string): void {
     this.begin();
     this.stops += 1;
     const leaveMs = this.undockMs + LEAVE_SLACK_MS;
-    this.ground.service.stopping(leaveMs + this.lingerMs + END_MS);
+    this.resources.service.stopping(leaveMs + this.lingerMs + END_MS);
     this.feed({ type: 'stop', reason, now: this.stops > 1 });
     if (this.stops > 1) return;
     this.overdue = this.timers.setTimeout(() => {
@@ -281,12 +286,12 @@ class MemberProcess implements RunningMember, Inhabitant {
   private begin(): void {
     if (this.begun) return;
     this.begun = true;
-    this.timers.clearTimeout(this.patience);
-    const { durable, service } = this.ground;
-    const said = this.ground.report();
-    const offPad = said.type === 'body' && said.report.place === 'away';
+    this.timers.clearTimeout(this.linkTimer);
+    const { durable, service } = this.resources;
+    const input = this.resources.report();
+    const offPad = input.type === 'body' && input.report.place === 'away';
     this.feed({ type: 'start', offPad, reason: durable.boot === 0 ? 'first start' : 'restart' });
-    this.feed(this.ground.report());
+    this.feed(this.resources.report());
     service.running();
   }
 
@@ -296,7 +301,7 @@ class MemberProcess implements RunningMember, Inhabitant {
 
   private healthNow(): MemberHealth {
     return memberHealth({
-      ...{ health: this.health, clock: this.ground.platform.clock },
+      ...{ health: this.health, clock: this.resources.platform.clock },
       pads: () => this.role.describe().pads,
       unsent: () => this.air.serial?.radio.unsent ?? 0,
     });
@@ -307,7 +312,7 @@ class MemberProcess implements RunningMember, Inhabitant {
   }
 
   private onFrame(frame: Uint8Array): void {
-    if (this.relay?.repeats(frame)) this.send(frame);
+    if (this.repeater?.repeats(frame)) this.send(frame);
     this.driver.hear(frame);
     if (this.begun) this.versions.hear(frame);
     this.telemetry.changed();
@@ -318,13 +323,13 @@ class MemberProcess implements RunningMember, Inhabitant {
     if (up) log.info('radio: connected');
     else log.warn(`radio: ${reason}`);
     this.telemetry.setLink(up);
-    this.ground.service.setLink(up);
+    this.resources.service.setLink(up);
     if (up) this.begin();
   }
 
   private onEvent(event: TraceEvent): void {
     const { config, log } = this.options;
-    const { platform, trace, service } = this.ground;
+    const { platform, trace, service } = this.resources;
     const { clock, wallMs } = platform;
     this.events += 1;
     const mono = clock.monoMs();
@@ -339,23 +344,23 @@ class MemberProcess implements RunningMember, Inhabitant {
     service.changed();
   }
 
-  private onAside(from: MemberIndex, aside: Aside, boot: number): void {
-    this.keys.take(aside);
-    this.places?.take(aside);
-    this.telemetry.onAside(from, aside, boot);
+  private onServiceFrame(from: MemberIndex, frame: ServiceFrame, boot: number): void {
+    this.keys.take(frame);
+    this.slots?.take(frame);
+    this.telemetry.onServiceFrame(from, frame, boot);
   }
 
   private endOnCommand(end: CommandedEnd): void {
     // A second `stop` would not wait for the body to leave.
-    if (this.told) return;
-    this.told = end;
+    if (this.commandedEnd) return;
+    this.commandedEnd = end;
     this.stop(end.how === 'travel' ? `travels to zone ${end.zone}` : 'the swarm is shut down');
   }
 
   private onFinished(again: boolean): void {
     this.timers.clearTimeout(this.overdue);
-    if (this.told?.how === 'for-good') this.feed({ type: 'rest' });
-    const end = this.told ?? { how: again ? 'renew' : 'in-order' };
+    if (this.commandedEnd?.how === 'for-good') this.feed({ type: 'rest' });
+    const end = this.commandedEnd ?? { how: again ? 'renew' : 'in-order' };
     this.timers.setTimeout(() => void this.close(end), this.lingerMs);
   }
 
@@ -363,7 +368,7 @@ class MemberProcess implements RunningMember, Inhabitant {
     if (this.closing) return;
     this.closing = true;
     this.timers.clearTimeout(this.overdue);
-    this.timers.clearTimeout(this.patience);
+    this.timers.clearTimeout(this.linkTimer);
     this.driver.close();
     await this.metricsOpen;
     // Close in parallel, because each may be slow.
@@ -371,29 +376,32 @@ class MemberProcess implements RunningMember, Inhabitant {
       this.metrics?.close(),
       this.telemetry.close(),
       this.keys.close(),
-      this.places?.close(),
+      this.slots?.close(),
     ]);
     await this.air.radio.close();
     this.timeline.close();
-    await this.ground.close();
+    await this.resources.close();
     this.options.onStopped(end);
   }
 }
 
 /** The complete initial state of this incarnation. */
-function lifeOf({ config, self, version }: MemberOptions, ground: MemberGround): Life {
+function incarnationOf(
+  { config, self, version }: MemberOptions,
+  resources: MemberResources,
+): Incarnation {
   const { roster, timing, queue } = config;
   const charging = robotCharging(config, memberId(roster, self));
-  const { durable, platform, body } = ground;
-  const said = ground.report();
-  const undockMs = said.type === 'body' ? (body as Body).undockMs : 0;
+  const { durable, platform, body } = resources;
+  const input = resources.report();
+  const undockMs = input.type === 'body' ? (body as Body).undockMs : 0;
   const start = {
     roost: version,
     config: { roster, timing, self, maxOvertakes: queue.maxOvertakes, undockMs },
     durable,
     seed: platform.random.uint32(),
   };
-  return said.type === 'body'
-    ? { ...start, role: 'robot', charging, report: said.report }
-    : { ...start, role: 'pad', report: said.report };
+  return input.type === 'body'
+    ? { ...start, role: 'robot', charging, report: input.report }
+    : { ...start, role: 'pad', report: input.report };
 }

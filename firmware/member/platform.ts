@@ -2,9 +2,9 @@
 
 import type { Random } from '../../src/runtime/ports.ts';
 import { type OpenLink, openBrokerLink } from '../mqtt/broker-link.ts';
-import { systemTimers, type Timers } from '../platform/alarm.ts';
 import { type MonotonicClock, monotonicClock } from '../platform/clock.ts';
 import { systemRandom } from '../platform/random.ts';
+import { systemTimers, type Timers } from '../platform/timer.ts';
 import type { OpenPort } from '../radio/serial/port.ts';
 import { openSerialPort } from '../radio/serial/serialport-port.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';

@@ -16,8 +16,8 @@ const PLANNED_EXITS: ReadonlySet<string> = new Set(['done', 'released', 'shutdow
 export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): void {
   const { event, pad, fence, reason } = record;
   const isCorridor = pads.some(({ id, corridor }) => corridor && id === pad);
-  const place = isCorridor ? 'corridor' : 'pad';
-  const at = `${place} ${pad}, fence ${JSON.stringify(fence)}`;
+  const padKind = isCorridor ? 'corridor' : 'pad';
+  const at = `${padKind} ${pad}, fence ${JSON.stringify(fence)}`;
   switch (event) {
     case 'leader':
       log.info(`${record.leader} leads (epoch ${record.epoch})`);
@@ -32,11 +32,11 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
       logWait(log, record);
       break;
     case 'enter':
-      log.info(`${isCorridor ? 'in' : 'on'} the ${place}: ${at}`);
+      log.info(`${isCorridor ? 'in' : 'on'} the ${padKind}: ${at}`);
       break;
     case 'exit':
       if (isCorridor && reason === 'done') log.info(`out of the corridor: ${at}: done`);
-      else logExit(log, `${isCorridor ? 'out of' : 'off'} the ${place}: ${at}`, String(reason));
+      else logExit(log, `${isCorridor ? 'out of' : 'off'} the ${padKind}: ${at}`, String(reason));
       break;
     case 'admit':
       log.info(`admitted ${record.robot}: ${at}`);

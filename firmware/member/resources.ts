@@ -1,7 +1,7 @@
 /** Opens and closes a member's resources: identity lock, durable state, trace and body. */
 
 import {
-  atNewPlace,
+  atNewSlot,
   type Durable,
   isRobot,
   type MemberIndex,
@@ -17,16 +17,16 @@ import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { Log } from '../platform/log.ts';
 import { MemberService } from '../service/member-service.ts';
 import { openFileStore } from '../store/file-store.ts';
-import { SpotShown } from '../telemetry/spot.ts';
+import { PositionFilter } from '../telemetry/position-filter.ts';
 import { loadDurable } from './durable.ts';
 import { type Platform, systemPlatform } from './platform.ts';
 import type { Trace } from './trace.ts';
 
-export interface GroundOptions {
+export interface ResourceOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   /** The robot has just acquired this slot. */
-  readonly isNewPlace?: boolean;
+  readonly isNewSlot?: boolean;
   readonly log: Log;
   /** The version of Roost, for the trace. */
   readonly version: string;
@@ -39,7 +39,7 @@ export interface GroundOptions {
 }
 
 /** The member that uses the resources. */
-export interface Inhabitant {
+export interface ResourceListener {
   /** Receives the body's reports. */
   feed(input: RoleInput): void;
   /** The robot's position has changed. */
@@ -51,7 +51,7 @@ export type BodyInput =
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport };
 
-export interface MemberGround {
+export interface MemberResources {
   readonly platform: Platform;
   readonly service: MemberService;
   readonly store: Store;
@@ -59,11 +59,11 @@ export interface MemberGround {
   readonly durable: Durable;
   readonly trace: Trace | null;
   readonly body: Body | PadBody;
-  readonly spot: SpotShown;
+  readonly spot: PositionFilter;
   /** Returns the body's current report. */
   report(): BodyInput;
   /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
-  settle(inhabitant: Inhabitant): void;
+  attach(listener: ResourceListener): void;
   close(): Promise<void>;
 }
 
@@ -71,12 +71,12 @@ export interface MemberGround {
  * Rejects with IdentityTaken if another process is this member, with StoreError if its state cannot
  * be read, and with BoardError if its board cannot be driven from this machine.
  */
-export async function openGround(options: GroundOptions): Promise<MemberGround> {
+export async function openResources(options: ResourceOptions): Promise<MemberResources> {
   const { config, self, log, version, platform = systemPlatform() } = options;
   const id = memberId(config.roster, self);
   const robot = isRobot(config.roster, self);
   const { clock, timers, random, disk, acquireIdentity, openTrace } = platform;
-  let inhabitant: Inhabitant | null = null;
+  let listener: ResourceListener | null = null;
   // Resources are closed in reverse order of opening.
   const closers: (() => unknown)[] = [];
   const close = async (): Promise<void> => {
@@ -88,14 +88,14 @@ export async function openGround(options: GroundOptions): Promise<MemberGround> 
 
     const service = new MemberService({
       ...{ role: robot ? 'robot' : 'pad', id, version, log, clock },
-      describe: () => inhabitant?.describe() ?? {},
+      describe: () => listener?.describe() ?? {},
     });
     closers.push(() => service.close());
 
     const folder = memoryFolder(config, self);
     const store = openFileStore({
       ...{ folder, id, files: disk, timers },
-      onTrouble: (message) => {
+      onError: (message) => {
         if (message === null) return log.info('the state can be saved again');
         service.storeFails();
         log.error(message);
@@ -113,7 +113,7 @@ export async function openGround(options: GroundOptions): Promise<MemberGround> 
     const memory = openPadMemory(config, self, log, platform);
     closers.push(() => memory?.store.close());
 
-    const spot = new SpotShown(() => inhabitant?.moved());
+    const spot = new PositionFilter(() => listener?.moved());
     const body = await openBody(
       {
         ...{ config, self, clock, timers, makeBody: options.makeBody },
@@ -123,19 +123,19 @@ export async function openGround(options: GroundOptions): Promise<MemberGround> 
         onBoard: (answers) => service.setBoard(answers),
         onSpot: (at) => spot.hear(at),
       },
-      (input) => inhabitant?.feed(input),
+      (input) => listener?.feed(input),
     );
     closers.push(() => body.close());
 
     return {
       ...{ platform, service, store, trace, body, spot, close },
-      durable: options.isNewPlace ? atNewPlace(durable) : durable,
+      durable: options.isNewSlot ? atNewSlot(durable) : durable,
       report: () =>
         robot
           ? { type: 'body', report: (body as Body).report() }
           : { type: 'pad-body', report: (body as PadBody).report() },
-      settle(given) {
-        inhabitant = given;
+      attach(given) {
+        listener = given;
       },
     };
   } catch (error) {

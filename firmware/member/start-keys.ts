@@ -19,8 +19,8 @@ import type { KeyConfig } from '../config/swarm-config.ts';
 import { commandFor } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
-import { describeTrouble, StoreError } from '../store/store-error.ts';
-import { laterVersion } from '../store/unreadable.ts';
+import { describeFileError, StoreError } from '../store/store-error.ts';
+import { laterVersionError } from '../store/unreadable.ts';
 
 /** The part of the configuration that determines the keys. */
 export interface KeyScope {
@@ -125,14 +125,14 @@ function readKept(disk: Disk, path: string): { ring: KeyRing | null; warning: st
   try {
     text = disk.read(path).toString('latin1');
   } catch (error) {
-    throw new StoreError(describeTrouble('load', path, error), { cause: error });
+    throw new StoreError(describeFileError('load', path, error), { cause: error });
   }
   const file = parseKeyFile(text);
   if (typeof file !== 'string') return { ring: file.ring, warning: null };
-  if (isOfLaterVersion(text)) throw laterVersion(path, file);
-  const aside = disk.keepDamaged(path);
+  if (isOfLaterVersion(text)) throw laterVersionError(path, file);
+  const keptPath = disk.keepDamaged(path);
   const warning =
-    `${path} is damaged (${file}); it was kept as ${aside}. If nobody hears this member now, its key is ` +
+    `${path} is damaged (${file}); it was kept as ${keptPath}. If nobody hears this member now, its key is ` +
     "an old one: type roost rotate --again on the administrator's machine";
   return { ring: null, warning };
 }

@@ -21,10 +21,10 @@ export interface Trace {
  */
 export function openTrace(
   path: string,
-  onTrouble: (message: string | null) => void = () => {},
+  onError: (message: string | null) => void = () => {},
 ): Trace {
   let descriptor: number | null = openSync(path, 'a');
-  let trouble = false;
+  let isFailing = false;
   /** The last line was truncated, so the next one must start with a line break. */
   let cut = false;
 
@@ -36,12 +36,12 @@ export function openTrace(
         const written = writeSync(descriptor, line);
         if (written > 0) cut = written < line.length;
         if (written < line.length) throw new Error('the disk is full');
-        if (trouble) onTrouble(null);
-        trouble = false;
+        if (isFailing) onError(null);
+        isFailing = false;
       } catch (error) {
         const why = errorMessage(error);
-        if (!trouble) onTrouble(`cannot write the trace ${path}: ${why}; free some space`);
-        trouble = true;
+        if (!isFailing) onError(`cannot write the trace ${path}: ${why}; free some space`);
+        isFailing = true;
       }
     },
     close() {

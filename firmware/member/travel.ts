@@ -10,18 +10,18 @@ import { errorMessage } from '../../src/runtime/format.ts';
 import { findMember } from '../config/find-member.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { replaceFile } from '../store/replace-file.ts';
-import { describeTrouble } from '../store/store-error.ts';
+import { describeFileError } from '../store/store-error.ts';
 
 /** A robot's configuration and index in one zone. */
-export interface Stay {
+export interface ZoneMembership {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
 }
 
 export class Travel {
   /** The current zone. */
-  stay: Stay;
-  private next: Stay | null = null;
+  stay: ZoneMembership;
+  private next: ZoneMembership | null = null;
   private readonly id: string;
   private readonly load: (zone: string) => Promise<SwarmConfig>;
   /** Folder and name of the file that stores the current zone. */
@@ -29,7 +29,7 @@ export class Travel {
   private readonly name: string;
 
   /** `load` rejects with ConfigError where the swarm file has no such zone. */
-  constructor(start: Stay, load: (zone: string) => Promise<SwarmConfig>) {
+  constructor(start: ZoneMembership, load: (zone: string) => Promise<SwarmConfig>) {
     this.stay = start;
     this.load = load;
     this.id = memberId(start.config.roster, start.self);
@@ -42,7 +42,7 @@ export class Travel {
     const zone = this.remembered();
     if (zone === null || zone === this.stay.config.zone) return null;
     try {
-      this.stay = await this.stayIn(zone);
+      this.stay = await this.membershipIn(zone);
       return null;
     } catch (error) {
       return `was in zone ${zone} last, and starts in ${this.stay.config.zone}: ${errorMessage(error)}`;
@@ -61,7 +61,7 @@ export class Travel {
   async prepare(zone: string): Promise<string | null> {
     if (zone === this.stay.config.zone) return `${this.id} is in zone ${zone}`;
     try {
-      this.next = await this.stayIn(zone);
+      this.next = await this.membershipIn(zone);
     } catch (error) {
       return errorMessage(error);
     }
@@ -69,7 +69,7 @@ export class Travel {
       await replaceFile(this.folder, this.name, Buffer.from(`${zone}\n`));
       return null;
     } catch (error) {
-      return describeTrouble('save', join(this.folder, this.name), error);
+      return describeFileError('save', join(this.folder, this.name), error);
     }
   }
 
@@ -79,7 +79,7 @@ export class Travel {
     this.next = null;
   }
 
-  private async stayIn(zone: string): Promise<Stay> {
+  private async membershipIn(zone: string): Promise<ZoneMembership> {
     const config = await this.load(zone);
     return { config, self: findMember(config, this.id, 'robot') };
   }

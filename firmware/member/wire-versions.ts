@@ -20,16 +20,16 @@ export interface WireVersionsOptions {
 }
 
 /** This many frames, each within `FORGET_MS` of the last, are not noise. */
-const ENOUGH = 3;
+const MIN_FRAMES = 3;
 /** The alarm clears after this long without another frame. */
 const FORGET_MS = 600_000;
 /** A lasting alarm is reported again at this interval. */
-const TELL_EVERY_MS = 3_600_000;
+const REPORT_EVERY_MS = 3_600_000;
 
 interface Heard {
   frames: number;
   lastMs: number;
-  toldMs: number | null;
+  reportedMs: number | null;
 }
 
 export class WireVersions {
@@ -48,27 +48,27 @@ export class WireVersions {
     const version = versionOf(bytes);
     if (version === this.own || !this.isOurs(bytes)) return;
     const nowMs = this.options.clock.nowMs();
-    const heard = this.recent(version, nowMs) ?? { frames: 0, lastMs: nowMs, toldMs: null };
+    const heard = this.recent(version, nowMs) ?? { frames: 0, lastMs: nowMs, reportedMs: null };
     heard.frames += 1;
     heard.lastMs = nowMs;
     this.heard.set(version, heard);
-    const isNews = heard.toldMs === null || nowMs - heard.toldMs >= TELL_EVERY_MS;
-    if (heard.frames < ENOUGH || !isNews) return;
-    heard.toldMs = nowMs;
+    const isNews = heard.reportedMs === null || nowMs - heard.reportedMs >= REPORT_EVERY_MS;
+    if (heard.frames < MIN_FRAMES || !isNews) return;
+    heard.reportedMs = nowMs;
     this.options.onAlarm(this.reason(version), version);
   }
 
   /** The current alarm for the newest version heard, or null. */
   get alarm(): string | null {
     const nowMs = this.options.clock.nowMs();
-    const told = [...this.heard.keys()]
-      .filter((version) => (this.recent(version, nowMs)?.toldMs ?? null) !== null)
+    const reported = [...this.heard.keys()]
+      .filter((version) => (this.recent(version, nowMs)?.reportedMs ?? null) !== null)
       .sort((a, b) => b - a);
-    return told.length === 0 ? null : this.reason(told[0]!);
+    return reported.length === 0 ? null : this.reason(reported[0]!);
   }
 
   /** Adds the alarm to a state that has no other alarm. */
-  over<State extends Readonly<Record<string, unknown>>>(state: State): State {
+  withAlarm<State extends Readonly<Record<string, unknown>>>(state: State): State {
     return { ...state, alarm: state.alarm ?? this.alarm };
   }
 

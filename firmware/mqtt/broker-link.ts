@@ -9,9 +9,9 @@
 import { randomBytes } from 'node:crypto';
 import type { IClientOptions } from 'mqtt';
 import { readAuthority } from './authority.ts';
-import { describeBrokerTrouble } from './broker-trouble.ts';
+import { describeBrokerError } from './broker-errors.ts';
 import { type BrokerCredentials, isSecure, NO_CREDENTIALS, parseBrokerUrl } from './broker-url.ts';
-import { clientOpener, type OneLifeClient, type OpenClient } from './open-client.ts';
+import { type ClientConnection, clientOpener, type OpenClient } from './open-client.ts';
 import { publishPacket } from './publish-packet.ts';
 
 /** Overrides for tests and slow networks. */
@@ -77,13 +77,13 @@ export type OpenLink = (options: BrokerLinkOptions) => BrokerLink;
 const KEEPALIVE_SECONDS = 10;
 const CONNECT_TIMEOUT_MS = 5000;
 const FIRST_RETRY_MS = 100;
-const LONGEST_RETRY_MS = 5000;
+const MAX_RETRY_MS = 5000;
 /** A connection that lasted this long resets the backoff. */
 const SETTLED_MS = 5000;
 const LEAVE_MS = 500;
 const MANY_CUT_SHORT = 3;
 
-interface Life extends OneLifeClient {
+interface Connection extends ClientConnection {
   upSinceMs: number | null;
   over: boolean;
 }
@@ -93,10 +93,10 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
   const { timing = {}, topics, will, backlogBytes, credentials = NO_CREDENTIALS } = options;
   const { clientName } = options;
   const firstRetryMs = timing.firstRetryMs ?? FIRST_RETRY_MS;
-  const longestRetryMs = timing.longestRetryMs ?? LONGEST_RETRY_MS;
+  const longestRetryMs = timing.longestRetryMs ?? MAX_RETRY_MS;
   const at = parseBrokerUrl(options.url);
 
-  let life: Life | null = null;
+  let connection: Connection | null = null;
   let retryMs = firstRetryMs;
   let retryTimer: NodeJS.Timeout | null = null;
   let closed = false;
@@ -113,10 +113,10 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
   const retry = (open: OpenClient) => {
     const jittered = retryMs * (0.5 + Math.random() / 2);
     retryMs = Math.min(retryMs * 2, longestRetryMs);
-    retryTimer = setTimeout(() => live(open), jittered);
+    retryTimer = setTimeout(() => connect(open), jittered);
   };
 
-  const live = (open: OpenClient) => {
+  const connect = (open: OpenClient) => {
     if (typeof at === 'string') return;
     const ca = readAuthority(isSecure(at) ? credentials.caFile : null);
     if (typeof ca === 'string') {
@@ -134,14 +134,14 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
       clientOptions.will = { topic, payload: Buffer.from(payload), qos, retain: true };
     }
     const opened = open(clientOptions, { ...credentials, ca });
-    const mine: Life = { ...opened, upSinceMs: null, over: false };
+    const mine: Connection = { ...opened, upSinceMs: null, over: false };
     const { client } = mine;
-    life = mine;
+    connection = mine;
 
     const end = (error: unknown) => {
       if (mine.over) return;
       mine.over = true;
-      life = null;
+      connection = null;
       mine.reset();
       if (closed) return;
       if (mine.upSinceMs !== null) {
@@ -153,9 +153,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
       if (cutShort >= MANY_CUT_SHORT && error === undefined) error = sameIdentity(at.shown);
       // Schedule the retry first, because the callback may close the link.
       retry(open);
-      down(
-        typeof error === 'string' ? error : describeBrokerTrouble(at, error, credentials.caFile),
-      );
+      down(typeof error === 'string' ? error : describeBrokerError(at, error, credentials.caFile));
     };
     const up = () => {
       if (mine.over || closed) return;
@@ -184,8 +182,8 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
   if (typeof at === 'string') queueMicrotask(() => down(at));
   else {
     const opener = clientOpener(at);
-    if (typeof opener === 'function') live(opener);
-    else void opener.then((open) => closed || live(open));
+    if (typeof opener === 'function') connect(opener);
+    else void opener.then((open) => closed || connect(open));
   }
 
   /**
@@ -193,8 +191,8 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
    * answered.
    */
   const ready = () => {
-    if (life === null || !life.client.connected || closed) return null;
-    const { client } = life;
+    if (connection === null || !connection.client.connected || closed) return null;
+    const { client } = connection;
     const { stream } = client;
     return stream.writable && stream.writableLength <= backlogBytes ? client : null;
   };
@@ -215,7 +213,7 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
       if (closed) return;
       closed = true;
       if (retryTimer !== null) clearTimeout(retryTimer);
-      const last = life;
+      const last = connection;
       if (last === null) return;
       if (last.upSinceMs !== null) await leave(last);
       last.over = true;
@@ -232,7 +230,7 @@ function sameIdentity(broker: string): string {
   );
 }
 
-function leave({ client }: Life): Promise<void> {
+function leave({ client }: Connection): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, LEAVE_MS);
     client.end(false, () => {

@@ -14,7 +14,7 @@ import type { IClientOptions, MqttClient } from 'mqtt';
 import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
 import { Client } from './client-class.ts';
 
-export interface OneLifeClient {
+export interface ClientConnection {
   readonly client: MqttClient;
   /** Closes immediately, and discards unsent data. */
   reset(): void;
@@ -27,10 +27,10 @@ export interface ClientAccess extends Pick<BrokerCredentials, 'user' | 'password
 }
 
 /** Options that concern reconnecting are overridden. */
-export type OpenClient = (options: IClientOptions, access: ClientAccess) => OneLifeClient;
+export type OpenClient = (options: IClientOptions, access: ClientAccess) => ClientConnection;
 
 /** Creates the client for one URL scheme, on sockets from `openSocket`. */
-type Way = (
+type ClientFactory = (
   at: BrokerAddress,
   options: IClientOptions,
   ca: Buffer | null,
@@ -40,12 +40,12 @@ type Way = (
 /** Returns a promise only if code has to be loaded for the address's scheme. */
 export function clientOpener(at: BrokerAddress): OpenClient | Promise<OpenClient> {
   if (at.scheme === 'mqtt') return openerBy(overTcp, at);
-  return (at.scheme === 'mqtts' ? overTls() : overWebSocket(at.scheme)).then((way) =>
-    openerBy(way, at),
+  return (at.scheme === 'mqtts' ? overTls() : overWebSocket(at.scheme)).then((createClient) =>
+    openerBy(createClient, at),
   );
 }
 
-function openerBy(way: Way, at: BrokerAddress): OpenClient {
+function openerBy(createClient: ClientFactory, at: BrokerAddress): OpenClient {
   return (options, access) => {
     let socket: Socket | null = null;
     const openSocket = (): Socket => {
@@ -57,7 +57,7 @@ function openerBy(way: Way, at: BrokerAddress): OpenClient {
       socket.on('error', () => {}); // The stream on top of the socket reports the error.
       return socket;
     };
-    const client = way(at, withAccess(options, at, access), access.ca, openSocket);
+    const client = createClient(at, withAccess(options, at, access), access.ca, openSocket);
     return {
       client,
       reset() {
@@ -104,14 +104,14 @@ function withAccess(
   return all;
 }
 
-const overTcp: Way = (_at, options, _ca, openSocket) => new Client(openSocket, options);
+const overTcp: ClientFactory = (_at, options, _ca, openSocket) => new Client(openSocket, options);
 
-async function overTls(): Promise<Way> {
+async function overTls(): Promise<ClientFactory> {
   const openTls = await tlsOpener();
   return (at, options, ca, openSocket) => new Client(() => openTls(at, ca, openSocket()), options);
 }
 
-async function overWebSocket(protocol: 'ws' | 'wss'): Promise<Way> {
+async function overWebSocket(protocol: 'ws' | 'wss'): Promise<ClientFactory> {
   const { connect } = await import('mqtt');
   const openTls = protocol === 'wss' ? await tlsOpener() : null;
   return (at, options, ca, openSocket) =>

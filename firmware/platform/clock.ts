@@ -24,7 +24,7 @@ export interface MonotonicClock extends Clock {
 }
 
 /** Reading the uptime takes 10 us, so it is not read on every call. */
-const LOOK_EVERY_MS = 20;
+const CHECK_EVERY_MS = 20;
 /** Larger than a step of the uptime, so that a step is not mistaken for a suspend. */
 const NOTICED_MS = 15;
 /** Longer than a step of the uptime. If no step occurs, the uptime counts whole seconds. */
@@ -46,14 +46,14 @@ const systemSources: ClockSources = {
 export function monotonicClock(sources: ClockSources = systemSources): MonotonicClock {
   let lead = exactLeadMs(sources);
   let sleptMs = 0;
-  let lookedAtMs = sources.monoMs();
+  let checkedAtMs = sources.monoMs();
 
   return {
     monoMs: sources.monoMs,
     nowMs() {
       const monoMs = sources.monoMs();
-      if (monoMs - lookedAtMs < LOOK_EVERY_MS) return monoMs + sleptMs;
-      lookedAtMs = monoMs;
+      if (monoMs - checkedAtMs < CHECK_EVERY_MS) return monoMs + sleptMs;
+      checkedAtMs = monoMs;
       // The uptime is truncated and read first, so the difference is never overestimated.
       const uptimeMs = sources.uptimeMs();
       if (uptimeMs - sources.monoMs() - lead > NOTICED_MS) {

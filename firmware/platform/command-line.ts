@@ -12,6 +12,6 @@ export function idWithOptions(id: string, options: readonly string[]): string[] 
 
 /** A command to suggest for a member: `roost flash r1 --status`. `options` is quoted already. */
 export function commandFor(command: string, id: string, options = ''): string {
-  const words = idWithOptions(id, options === '' ? [] : [options.trim()]);
-  return ['roost', command, ...words].join(' ');
+  const args = idWithOptions(id, options === '' ? [] : [options.trim()]);
+  return ['roost', command, ...args].join(' ');
 }

@@ -24,8 +24,8 @@ interface Pads {
 const padsByKey = new WeakMap<Uint8Array, Pads>();
 const scratch = Buffer.alloc(BLOCK_BYTES + SHORT_BYTES);
 /** Cached views of the scratch buffer, by length, for frame-sized inputs. */
-const beginnings: Buffer[] = [];
-const MOST_BEGINNINGS = 512;
+const prefixes: Buffer[] = [];
+const MAX_CACHED_PREFIX = 512;
 const NO_SALT = new Uint8Array(0);
 
 /** Precomputed blocks are cached per key array, so a key's bytes must not change. */
@@ -50,16 +50,16 @@ function hmacSha256(key: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Arra
     scratch.set(part, end);
     end += part.length;
   }
-  writeDigest(hash('sha256', beginning(end), 'binary'), pads.outer, BLOCK_BYTES);
+  writeDigest(hash('sha256', scratchPrefix(end), 'binary'), pads.outer, BLOCK_BYTES);
   const digest = new Uint8Array(DIGEST_BYTES);
   writeDigest(hash('sha256', pads.outer, 'binary'), digest, 0);
   return digest;
 }
 
-function beginning(end: number): Buffer {
-  if (end >= MOST_BEGINNINGS) return scratch.subarray(0, end);
-  beginnings[end] ??= scratch.subarray(0, end);
-  return beginnings[end];
+function scratchPrefix(end: number): Buffer {
+  if (end >= MAX_CACHED_PREFIX) return scratch.subarray(0, end);
+  prefixes[end] ??= scratch.subarray(0, end);
+  return prefixes[end];
 }
 
 /** A binary string has one character per byte, and is cheaper than a new buffer. */

@@ -37,12 +37,12 @@ export interface LogOptions {
 type Form = (level: LogLevel, member: string | undefined, message: string) => string;
 
 export function createLog(options: LogOptions = {}): Log {
-  const { member, level: least = 'info', write = writeToStderr } = options;
+  const { member, level: minLevel = 'info', write = writeToStderr } = options;
   const pretty = options.pretty ?? process.stderr.isTTY === true;
   const journal = options.journal ?? (options.pretty === undefined && writesToJournal());
   const form: Form = journal ? journalLine : pretty ? prettyLine : jsonLine;
   const at = (level: LogLevel) =>
-    LOG_LEVELS.indexOf(level) < LOG_LEVELS.indexOf(least)
+    LOG_LEVELS.indexOf(level) < LOG_LEVELS.indexOf(minLevel)
       ? () => {}
       : (message: string) => write(form(level, member, message));
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };

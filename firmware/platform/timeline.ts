@@ -8,7 +8,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
-import { clockAlarm, type Timers } from './alarm.ts';
+import { clockTimer, type Timers } from './timer.ts';
 
 export interface RealTimeline extends Timeline {
   /** Cancels all pending and future callbacks. */
@@ -31,8 +31,8 @@ export function realTimeline(clock: Clock = machineClock, timers?: Timers): Real
   const entries: Entry[] = [];
   let closed = false;
 
-  const arm = () => alarm.set(closed ? null : (entries.at(-1)?.atMs ?? null));
-  const ring = () => {
+  const arm = () => timer.set(closed ? null : (entries.at(-1)?.atMs ?? null));
+  const fire = () => {
     const nowMs = clock.nowMs();
     // A callback scheduled in the past waits for the next round, so it cannot block the loop.
     const due: Entry[] = [];
@@ -45,7 +45,7 @@ export function realTimeline(clock: Clock = machineClock, timers?: Timers): Real
       arm();
     }
   };
-  const alarm = clockAlarm(clock, ring, timers);
+  const timer = clockTimer(clock, fire, timers);
 
   return {
     get nowMs() {
@@ -53,7 +53,7 @@ export function realTimeline(clock: Clock = machineClock, timers?: Timers): Real
     },
     at(atMs, act) {
       if (closed) return;
-      entries.splice(placeOf(entries, atMs), 0, { atMs, act });
+      entries.splice(insertionIndex(entries, atMs), 0, { atMs, act });
       if (entries.at(-1)!.act === act) arm();
     },
     close() {
@@ -65,7 +65,7 @@ export function realTimeline(clock: Clock = machineClock, timers?: Timers): Real
 }
 
 /** Entries are in descending time order. A new one goes before all earlier or simultaneous ones. */
-function placeOf(entries: readonly Entry[], atMs: number): number {
+function insertionIndex(entries: readonly Entry[], atMs: number): number {
   let low = 0;
   let high = entries.length;
   while (low < high) {

@@ -13,7 +13,7 @@ import { formatPercent } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
-import { placeOf } from './serial/band.ts';
+import { bandLimitOf } from './serial/band.ts';
 import type { SerialConfig } from './serial/config.ts';
 import { moduleOf } from './serial/modules.ts';
 import { driverOf } from './serial/open.ts';
@@ -41,8 +41,8 @@ const FRAME_BYTES = 40;
 /** A module may be slower than its timing profile by this factor without harm. */
 const TOLERANCE = 1.25;
 /** With a lower duty cycle than this, a swarm soon runs out of air time. */
-const PLENTY = 0.1;
-const LEAST_SHARE = 0.001;
+const AMPLE_DUTY_SHARE = 0.1;
+const MIN_SHARE = 0.001;
 
 /** The duty-cycle window where the timing profile has none (ETSI EN 300 220-1). */
 const HOUR_MS = 3_600_000;
@@ -59,10 +59,10 @@ export function sharedProfile({
   const { serial } = radio;
   if (serial === undefined) return profile;
   const kind = moduleOf(serial);
-  const allowed = radio.dutyShare ?? placeOf(serial)?.share ?? profile.dutyCycle?.share ?? 1;
+  const allowed = radio.dutyShare ?? bandLimitOf(serial)?.share ?? profile.dutyCycle?.share ?? 1;
   const share =
     kind.idleShare !== undefined && allowed < 1
-      ? Math.max(LEAST_SHARE, allowed - kind.idleShare)
+      ? Math.max(MIN_SHARE, allowed - kind.idleShare)
       : allowed;
   const listens = profile.airtime.kind !== 'lora' || kind.listensOnLora?.(serial);
   const { windowMs } = profile.dutyCycle ?? { windowMs: HOUR_MS };
@@ -90,7 +90,7 @@ export function radioWarnings(config: SwarmConfig): string[] {
         `once they may never find together, and each election takes ${seconds(members * config.timing.staggerMs)}; ` +
         'make zones of it, on channels of their own, or take a faster radio',
     );
-  const { mtuBytes } = driverOf(serial, profile, STOPPED);
+  const { mtuBytes } = driverOf(serial, profile, STOPPED_TIMELINE);
   const tokenBytes = largestTokenBytes(config.roster);
   if (tokenBytes > mtuBytes)
     warnings.push(
@@ -108,7 +108,7 @@ function settingWarnings(
   dutyShare: number | null,
 ): string[] {
   const warnings: string[] = [];
-  const driver = driverOf(serial, profile, STOPPED);
+  const driver = driverOf(serial, profile, STOPPED_TIMELINE);
   const airtime = moduleOf(serial).airtime?.(serial, profile.airtime) ?? profile.airtime;
   const packed = driver.pack(new Uint8Array(FRAME_BYTES)).length;
   const ratio =
@@ -119,27 +119,26 @@ function settingWarnings(
         'with: answers come too late, and more air time is used than is counted; ' +
         'set the module to be faster, or name the timing that fits it',
     );
-  const air = airWarning(serial, dutyShare);
+  const air = dutyCycleWarning(serial, dutyShare);
   return air === null ? warnings : [...warnings, air];
 }
 
 /**
  * Checks the European duty cycle. If `dutyShare` is null, members apply it where the band is known.
  */
-function airWarning(serial: SerialConfig, dutyShare: number | null): string | null {
+function dutyCycleWarning(serial: SerialConfig, dutyShare: number | null): string | null {
   const kind = moduleOf(serial);
-  const place = placeOf(serial);
-  if (place === null)
-    return dutyShare === null ? (kind.unknownBandWarning?.(serial) ?? null) : null;
-  const { mhz, share } = place;
+  const band = bandLimitOf(serial);
+  if (band === null) return dutyShare === null ? (kind.unknownBandWarning?.(serial) ?? null) : null;
+  const { mhz, share } = band;
   const allowed = `at ${Number(mhz.toFixed(3))} MHz a transmitter may use ${formatPercent(share, 2)} of the time in Europe`;
-  const better = kind.bandHint === undefined ? '' : `${kind.bandHint}, `;
+  const hint = kind.bandHint === undefined ? '' : `${kind.bandHint}, `;
   if (dutyShare !== null)
     return dutyShare <= share
       ? null
-      : `${allowed}, and dutyPercent says ${formatPercent(dutyShare, 2)}; ${better}or see that your country allows it`;
-  if (share >= PLENTY) return null;
-  return `${allowed}, and members keep to that; ${better}or write what your country allows as dutyPercent`;
+      : `${allowed}, and dutyPercent says ${formatPercent(dutyShare, 2)}; ${hint}or see that your country allows it`;
+  if (share >= AMPLE_DUTY_SHARE) return null;
+  return `${allowed}, and members keep to that; ${hint}or write what your country allows as dutyPercent`;
 }
 
 /** The time for all members to prove their liveness to each other when all start at once. */
@@ -163,7 +162,7 @@ export function largestTokenBytes(roster: Roster): number {
     zone: 'any',
     roster,
   });
-  const told = robots <= 16 ? robots : ANSWERS;
+  const reportedRobots = robots <= 16 ? robots : ANSWERS;
   const frame = codec.seal(
     { source: 0, boot: 0xffff, sequence: 1 },
     {
@@ -174,7 +173,7 @@ export function largestTokenBytes(roster: Roster): number {
       fence,
       released: { ...fence, counter: fence.counter - 2 },
       lastServed: Array.from({ length: robots }, (_, robot) =>
-        robot < told ? requestNumber(200 + 10 * robot, 10_000 + 100 * robot) : 0,
+        robot < reportedRobots ? requestNumber(200 + 10 * robot, 10_000 + 100 * robot) : 0,
       ),
       queue: Array.from({ length: robots - 1 }, (_, robot) => ({
         robot,
@@ -188,7 +187,7 @@ export function largestTokenBytes(roster: Roster): number {
 }
 
 /** A timeline that never runs, for drivers that are only asked for their limits. */
-const STOPPED = { nowMs: 0, at: () => {} };
+const STOPPED_TIMELINE = { nowMs: 0, at: () => {} };
 
 function seconds(ms: number): string {
   return `${Math.round(ms / 1000)} s`;

@@ -30,7 +30,7 @@ export function openSerialTransport(serial: SerialConfig, options: OpenRadioOpti
     fraction,
     openPort: platform?.openPort,
     onNotice,
-    onUnsent: tellingOfSilence(options),
+    onUnsent: warnOnDutyCycle(options),
     deafAfterMs: Math.max(MIN_DEAF_MS, DEAF_FRAMES * longestSilenceMs(config.timing)),
     // A repeater also repeats telemetry reports, which doubles their air time.
     reportShare: reportShareOf((config.relays.length > 0 ? 2 : 1) * memberCount(config.roster)),
@@ -40,7 +40,7 @@ export function openSerialTransport(serial: SerialConfig, options: OpenRadioOpti
 }
 
 /** Wraps `onUnsent` with a rate-limited warning that the legal duty cycle is used up. */
-export function tellingOfSilence({
+export function warnOnDutyCycle({
   timeline,
   onNotice,
   onUnsent,

@@ -3,9 +3,9 @@
 import { DEFAULT_PROFILE } from '../config/defaults.ts';
 import { isMapping } from '../config/path.ts';
 import type { RadioConfigs } from '../config/swarm-config.ts';
-import { doubtfulSettings } from './serial/misfits.ts';
 import { defaultTimingOf } from './serial/modules.ts';
 import { type SerialFile, serialConfigOf, serialSchema } from './serial/schema.ts';
+import { settingWarningsOf } from './serial/validation.ts';
 import type { TransportSettings } from './transport.ts';
 
 export const serialSettings: TransportSettings<RadioConfigs['serial'], SerialFile> = {
@@ -14,8 +14,8 @@ export const serialSettings: TransportSettings<RadioConfigs['serial'], SerialFil
   defaultProfile: (written) =>
     isMapping(written) ? defaultTimingOf(written as SerialFile) : DEFAULT_PROFILE,
   warnings: (written) =>
-    doubtfulSettings(written).map(({ key, what, mend }) => {
-      return { path: ['radio', 'serial', key], what, mend };
+    settingWarningsOf(written).map(({ key, what, fix: hint }) => {
+      return { path: ['radio', 'serial', key], what, mend: hint };
     }),
   resolve(written, resolvePath) {
     const config = serialConfigOf(written);

@@ -26,19 +26,19 @@ export interface ServiceHealth {
 
 export interface HealthFile {
   /** Writes the file if its content has changed. */
-  tell(health: ServiceHealth): void;
+  write(health: ServiceHealth): void;
   /** Removes the file, because the member has stopped. */
   close(): void;
 }
 
 /** `onError` is called once if the file cannot be written. */
-export function openHealthFile(path: string, onTrouble: (message: string) => void): HealthFile {
+export function openHealthFile(path: string, onError: (message: string) => void): HealthFile {
   const draft = `${path}.new`;
   remove(path); // Left over from a crash.
   let written = '';
-  let isTold = false;
+  let isReported = false;
   return {
-    tell(health) {
+    write(health) {
       const text = healthText(health);
       if (text === written) return;
       try {
@@ -48,9 +48,9 @@ export function openHealthFile(path: string, onTrouble: (message: string) => voi
         renameSync(draft, path);
         written = text;
       } catch (error) {
-        if (isTold) return;
-        isTold = true;
-        onTrouble(`health: ${path} cannot be written: ${(error as Error).message}`);
+        if (isReported) return;
+        isReported = true;
+        onError(`health: ${path} cannot be written: ${(error as Error).message}`);
       }
     },
     close: () => remove(path),

@@ -7,7 +7,7 @@
  * without a radio must still be able to leave the pad.
  */
 
-import type { Alarm, Clock, Store } from '../../src/runtime/ports.ts';
+import type { Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import type { Log } from '../platform/log.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';
@@ -34,7 +34,7 @@ export class MemberService {
   private readonly notifier: Notifier | null;
   private readonly file: HealthFile | null;
   private health: ServiceHealth;
-  private loop: WatchedAlarm | null = null;
+  private loop: WatchedTimer | null = null;
   private isRunning = false;
   private stopFeeding: (() => void) | null = null;
   private statusTimer: NodeJS.Timeout | null = null;
@@ -55,8 +55,8 @@ export class MemberService {
   }
 
   /** Wraps the loop's timer. The watchdog is fed only while that timer keeps firing. */
-  watchAlarm(alarm: Alarm): Alarm {
-    this.loop = watchAlarm(alarm, this.options.clock);
+  watchTimer(timer: Timer): Timer {
+    this.loop = watchTimer(timer, this.options.clock);
     return this.loop;
   }
 
@@ -103,7 +103,7 @@ export class MemberService {
   running(): void {
     if (this.isRunning) return;
     this.isRunning = true;
-    this.file?.tell(this.health);
+    this.file?.write(this.health);
     const { notifier } = this;
     if (!notifier) return;
     notifier.ready();
@@ -133,7 +133,7 @@ export class MemberService {
   private note(change: Partial<ServiceHealth>): void {
     this.health = { ...this.health, ...change };
     if (!this.isRunning) return;
-    this.file?.tell(this.health);
+    this.file?.write(this.health);
     this.changed();
   }
 
@@ -148,18 +148,18 @@ export class MemberService {
 /** A timer may fire a second late after a suspend, and later still on a loaded board. */
 const LATE_MS = 5000;
 
-interface WatchedAlarm extends Alarm {
+interface WatchedTimer extends Timer {
   /** Why the loop appears to be stalled, or null. */
   stalled(): string | null;
 }
 
 /** Detects a stalled loop: its timer is long overdue if it was lost, or if no step completes. */
-export function watchAlarm(alarm: Alarm, clock: Clock): WatchedAlarm {
+export function watchTimer(timer: Timer, clock: Clock): WatchedTimer {
   let dueMs: number | null = null;
   return {
     set(atMs) {
       dueMs = atMs;
-      alarm.set(atMs);
+      timer.set(atMs);
     },
     stalled() {
       const lateMs = dueMs === null ? 0 : clock.nowMs() - dueMs;

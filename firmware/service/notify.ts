@@ -31,7 +31,7 @@ export function openNotifier(
   const [, descriptor, meant] = /^(\d+):(\d+)$/.exec(env.ROOST_NOTIFY ?? '') ?? [];
   // A child inherits the variable, but has something else under that descriptor number.
   if (descriptor === undefined || Number(meant) !== pid) return null;
-  const tell = (text: string): void => {
+  const send = (text: string): void => {
     try {
       write(Number(descriptor), text);
     } catch {
@@ -39,9 +39,9 @@ export function openNotifier(
     }
   };
   return {
-    ready: () => tell('READY=1'),
-    watchdog: () => tell('WATCHDOG=1'),
-    status: (text) => tell(`STATUS=${text.replaceAll(/\s+/g, ' ')}`),
-    stopping: (withinMs) => tell(`STOPPING=1\nEXTEND_TIMEOUT_USEC=${Math.ceil(withinMs) * 1000}`),
+    ready: () => send('READY=1'),
+    watchdog: () => send('WATCHDOG=1'),
+    status: (text) => send(`STATUS=${text.replaceAll(/\s+/g, ' ')}`),
+    stopping: (withinMs) => send(`STOPPING=1\nEXTEND_TIMEOUT_USEC=${Math.ceil(withinMs) * 1000}`),
   };
 }

@@ -20,7 +20,7 @@ export interface WatchdogOptions {
 
 /** Feeds per timeout, so that two may be lost. */
 const FEEDS = 3;
-const LOOK_AGAIN_MS = 1000;
+const RECHECK_MS = 1000;
 
 /** The unit's WatchdogSec, or null if there is no watchdog for this process. */
 export function watchdogMs(env: Environment, pid: number = process.pid): number | null {
@@ -33,13 +33,13 @@ export function watchdogMs(env: Environment, pid: number = process.pid): number 
 export function feedWatchdog({ timeoutMs, stalled, feed, onStall }: WatchdogOptions): () => void {
   const everyMs = timeoutMs / FEEDS;
   let timer: NodeJS.Timeout | null = null;
-  let told: string | null = null;
+  let lastReason: string | null = null;
   const turn = (): void => {
     const reason = stalled();
     if (reason === null) feed();
-    else if (told === null) onStall(reason);
-    told = reason;
-    timer = setTimeout(turn, reason === null ? everyMs : Math.min(LOOK_AGAIN_MS, everyMs)).unref();
+    else if (lastReason === null) onStall(reason);
+    lastReason = reason;
+    timer = setTimeout(turn, reason === null ? everyMs : Math.min(RECHECK_MS, everyMs)).unref();
   };
   turn();
   return () => {

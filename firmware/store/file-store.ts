@@ -9,10 +9,10 @@
 
 import { join } from 'node:path';
 import type { Store } from '../../src/runtime/ports.ts';
-import { systemTimers, type Timers } from '../platform/alarm.ts';
+import { systemTimers, type Timers } from '../platform/timer.ts';
 import { type Disk, systemDisk } from './disk.ts';
 import { replaceFile } from './replace-file.ts';
-import { describeTrouble, StoreError } from './store-error.ts';
+import { describeFileError, StoreError } from './store-error.ts';
 
 const FIRST_RETRY_MS = 1000;
 const LONGEST_RETRY_MS = 10_000;
@@ -25,7 +25,7 @@ export interface FileStoreOptions {
   /** The file extension. Defaults to `state`. */
   readonly kind?: string;
   /** Called with a message when saving fails, and with null when it works again. */
-  onTrouble(message: string | null): void;
+  onError(message: string | null): void;
   /** Overrides for the system's file operations. */
   readonly files?: Partial<Disk> | undefined;
   readonly timers?: Timers | undefined;
@@ -54,7 +54,7 @@ interface Waiting {
 
 /** Creates the folder. Throws a StoreError if that fails. */
 export function openFileStore(options: FileStoreOptions): FileStore {
-  const { folder, id, kind = 'state', onTrouble } = options;
+  const { folder, id, kind = 'state', onError } = options;
   const { timers = systemTimers, firstRetryMs = FIRST_RETRY_MS } = options;
   const disk = { ...systemDisk, ...options.files };
   const name = `${id}.${kind}`;
@@ -65,13 +65,13 @@ export function openFileStore(options: FileStoreOptions): FileStore {
   /** Settles when the writer has nothing left to do; it never rejects. */
   let writer: Promise<void> | null = null;
   let closed = false;
-  let trouble: string | null = null;
+  let lastError: string | null = null;
   let wakeUp: (() => void) | null = null;
 
-  const tell = (message: string | null) => {
-    if (message === trouble) return;
-    trouble = message;
-    onTrouble(message);
+  const reportError = (message: string | null) => {
+    if (message === lastError) return;
+    lastError = message;
+    onError(message);
   };
 
   const pause = (delayMs: number) =>
@@ -93,9 +93,9 @@ export function openFileStore(options: FileStoreOptions): FileStore {
         await replaceFile(folder, name, bytes, disk);
         for (const saver of savers) saver.resolve();
         retryMs = firstRetryMs;
-        tell(null);
+        reportError(null);
       } catch (error) {
-        const message = describeTrouble('save', path, error);
+        const message = describeFileError('save', path, error);
         if (last) {
           for (const saver of savers) saver.reject(new StoreError(message));
           continue;
@@ -103,7 +103,7 @@ export function openFileStore(options: FileStoreOptions): FileStore {
         // Newer bytes that arrived meanwhile fulfil these saves as well.
         const newer = waiting as Waiting | null;
         waiting = { bytes: newer?.bytes ?? bytes, savers: [...savers, ...(newer?.savers ?? [])] };
-        tell(message);
+        reportError(message);
         if (closed) continue;
         await pause(retryMs);
         retryMs = Math.min(retryMs * 2, (firstRetryMs * LONGEST_RETRY_MS) / FIRST_RETRY_MS);
@@ -143,6 +143,6 @@ function loadFile(disk: Disk, path: string): Uint8Array | null {
     return new Uint8Array(disk.read(path));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw new StoreError(describeTrouble('load', path, error), { cause: error });
+    throw new StoreError(describeFileError('load', path, error), { cause: error });
   }
 }

@@ -3,7 +3,7 @@
 import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { describeTrouble, StoreError } from './store-error.ts';
+import { describeFileError, StoreError } from './store-error.ts';
 
 export interface OpenFile {
   writeFile(bytes: Uint8Array): Promise<void>;
@@ -32,7 +32,7 @@ export function prepareFolder(folder: string): void {
       if (path === top || path === dirname(path)) break;
     }
   } catch (error) {
-    throw new StoreError(describeTrouble('make the folder', folder, error), { cause: error });
+    throw new StoreError(describeFileError('make the folder', folder, error), { cause: error });
   }
 }
 

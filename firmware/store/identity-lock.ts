@@ -30,10 +30,10 @@ export class IdentityTaken extends Error {
 
   constructor(id: string, folder: string, pid: number | null) {
     const who = pid === null ? 'another process' : `process ${pid}`;
-    const mend = pid === null ? 'stop it' : `stop it (kill ${pid}; kill -9 if it is frozen)`;
+    const hint = pid === null ? 'stop it' : `stop it (kill ${pid}; kill -9 if it is frozen)`;
     super(
       `${id} already runs: ${who} uses the state in ${folder}; ` +
-        `${mend}, or give this one another id or another state folder`,
+        `${hint}, or give this one another id or another state folder`,
     );
     this.id = id;
     this.folder = folder;
@@ -61,7 +61,7 @@ export async function acquireIdentity(
   const folder = realpathSync(stateFolder);
   const pidPath = join(folder, `${id}.pid`);
   const name = createHash('sha256').update(`${folder}\0${id}`).digest('hex').slice(0, 32);
-  const place = platform === 'linux' ? `\0roost-${name}` : await placeInFiles(name);
+  const address = platform === 'linux' ? `\0roost-${name}` : await socketFilePath(name);
 
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve, reject) => {
@@ -69,7 +69,7 @@ export async function acquireIdentity(
       const taken = error.code === 'EADDRINUSE';
       reject(taken ? new IdentityTaken(id, folder, pidIn(pidPath)) : error);
     });
-    server.listen(place, resolve);
+    server.listen(address, resolve);
   });
   server.on('error', () => {}); // For example too many open files: the lock still holds.
   server.unref();
@@ -90,7 +90,7 @@ export async function acquireIdentity(
 }
 
 /** Uses the temporary folder, because socket paths are limited to about 100 characters. */
-async function placeInFiles(name: string): Promise<string> {
+async function socketFilePath(name: string): Promise<string> {
   const path = join(tmpdir(), `roost-${name}`);
   const isHeld = await new Promise<boolean>((resolve) => {
     const socket = connect(path, () => resolve(true));

@@ -7,7 +7,7 @@ export class StoreError extends Error {
   override readonly name = 'StoreError';
 }
 
-const MENDS: Readonly<Record<string, readonly [what: string, mend: string]>> = {
+const HINTS: Readonly<Record<string, readonly [what: string, mend: string]>> = {
   ENOSPC: ['the disk is full', 'free some space on it'],
   EDQUOT: ['the disk quota is used up', 'free some space or raise the quota'],
   EIO: ['the disk reports an error', 'replace the card or disk; dmesg tells more'],
@@ -23,9 +23,9 @@ const MENDS: Readonly<Record<string, readonly [what: string, mend: string]>> = {
 };
 
 /** `cannot save /state/r1.state: the disk is full (ENOSPC); free some space on it`. */
-export function describeTrouble(verb: string, path: string, error: unknown): string {
+export function describeFileError(verb: string, path: string, error: unknown): string {
   const code = (error as NodeJS.ErrnoException | null)?.code;
-  const known = code === undefined ? undefined : MENDS[code];
+  const known = code === undefined ? undefined : HINTS[code];
   if (known === undefined) return `cannot ${verb} ${path}: ${errorMessage(error)}`;
   return `cannot ${verb} ${path}: ${known[0]} (${code}); ${known[1]}`;
 }

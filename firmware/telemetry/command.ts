@@ -86,8 +86,8 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
   // The transaction is checked first, so that any later refusal can repeat it.
   for (const key of KEYS) {
     const text = Object.hasOwn(value, key) ? (value as Record<Key, unknown>)[key] : null;
-    const wrong = whatIsWrong(key, text);
-    if (wrong !== null) return refuse(`${wrong}; ${FORM}`, texts.transaction);
+    const problem = validateField(key, text);
+    if (problem !== null) return refuse(`${problem}; ${FORM}`, texts.transaction);
     // Leading, trailing and repeated spaces in names are unintended.
     const isName = NAMES.has(key) && typeof text === 'string';
     texts[key] = isName ? text.trim().replace(/\s+/g, ' ') : (text as string | null);
@@ -106,8 +106,8 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
   for (const key of ['change', 'zone'] as const) {
     const isNeeded = ORDERS[verb].needs === key;
     if ((texts[key] !== null) === isNeeded) continue;
-    const wrong = isNeeded ? `needs a ${key}: ${FORMS[key]}` : `takes no ${key}`;
-    return refuse(`${verb} ${wrong}`, transaction);
+    const problem = isNeeded ? `needs a ${key}: ${FORMS[key]}` : `takes no ${key}`;
+    return refuse(`${verb} ${problem}`, transaction);
   }
   const { change, zone, ...others } = texts;
   return {
@@ -118,11 +118,11 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
   };
 }
 
-function whatIsWrong(key: Key, text: unknown): string | null {
+function validateField(key: Key, text: unknown): string | null {
   if (text === null) return null;
   if (typeof text !== 'string') return `${key} is not a string`;
-  const most = MAX_CHARACTERS[key];
-  if (text.length > most) return `${key} has ${text.length} characters; ${most} are the most`;
+  const limit = MAX_CHARACTERS[key];
+  if (text.length > limit) return `${key} has ${text.length} characters; ${limit} are the most`;
   // A transaction is repeated verbatim and is never logged.
   if (key !== 'transaction' && !isPrintable(text))
     return `${key} has characters that cannot be printed; leave out line ends and the like`;
@@ -134,7 +134,7 @@ function isOrder(text: string): text is OrderName {
 }
 
 /** Describes a command for the log: `asked to release p1 by alice: "it is stuck"`. */
-export function askedFor({ verb, pad, change, zone, by, reason }: Command): string {
+export function describeCommand({ verb, pad, change, zone, by, reason }: Command): string {
   const what = [verb, pad ?? change ?? zone ?? ''].join(' ').trim();
   const who = by === null ? '' : ` by ${by}`;
   const why = reason === null ? '' : `: ${JSON.stringify(reason)}`;

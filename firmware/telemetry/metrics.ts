@@ -3,7 +3,7 @@
  * off by default to save a board's resources, and no error here stops the member.
  */
 import type { Server } from 'node:http';
-import type { MemberShown } from '../../src/roles/describe.ts';
+import type { MemberStatus } from '../../src/roles/describe.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { MemberHealth } from './health.ts';
 
@@ -22,7 +22,7 @@ export interface MetricsOptions {
   readonly counts: () => FrameCounts;
   readonly health: () => MemberHealth;
   /** Returns the current state (`Role.describe`). */
-  readonly describe: () => MemberShown;
+  readonly describe: () => MemberStatus;
   readonly log: { info(message: string): void; error(message: string): void };
 }
 

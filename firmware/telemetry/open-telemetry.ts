@@ -8,9 +8,9 @@ import { fractionsOf, systemRandom } from '../platform/random.ts';
 import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 import { discoveryOf } from './home-assistant/discovery.ts';
 import {
-  type Companion,
   createTelemetry,
   type Telemetry,
+  type TelemetryExtension,
   type TelemetryOptions,
 } from './telemetry.ts';
 import { createVdaFeed } from './vda5050/feed.ts';
@@ -19,7 +19,7 @@ export interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions
   /** The version of Roost, if known. */
   readonly version?: string;
   /** Listens for firmware updates (firmware/update). */
-  readonly updates?: Companion | undefined;
+  readonly updates?: TelemetryExtension | undefined;
 }
 
 export function openTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Telemetry {
@@ -53,7 +53,7 @@ function together(all: readonly Telemetry[]): Telemetry {
   };
 }
 
-function companionsOf(config: SwarmConfig, options: OpenTelemetryOptions): Companion[] {
+function companionsOf(config: SwarmConfig, options: OpenTelemetryOptions): TelemetryExtension[] {
   const { telemetry } = config;
   if (!telemetry?.homeAssistant) return [];
   const { id, version = null, platform } = options;

@@ -10,7 +10,7 @@ import { errorMessage } from '../../src/runtime/format.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { type BrokerLink, type LinkTiming, openBrokerLink } from '../mqtt/broker-link.ts';
-import { startInterval, systemTimers } from '../platform/alarm.ts';
+import { startInterval, systemTimers } from '../platform/timer.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
 import { memberTopic } from './topics.ts';
 
@@ -29,7 +29,7 @@ export interface TelemetryOptions {
   /** Clocks and ages to add to a state when it is sent. They do not count as a change. */
   moment?(): object;
   /** Other publishers that share this connection. */
-  readonly companions?: readonly Companion[];
+  readonly companions?: readonly TelemetryExtension[];
   readonly log: { info(message: string): void; warn(message: string): void };
   /** Defaults to the system's. */
   readonly platform?: TelemetryPlatform | undefined;
@@ -38,7 +38,7 @@ export interface TelemetryOptions {
 }
 
 /** An integration that publishes and subscribes over the member's connection. */
-export interface Companion {
+export interface TelemetryExtension {
   /** The topics to subscribe to. */
   readonly topics: readonly string[];
   /**

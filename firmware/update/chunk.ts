@@ -12,7 +12,7 @@
  */
 
 import type { KeyObject } from 'node:crypto';
-import { isSigned, SIGNATURE_BYTES, signed } from './signature.ts';
+import { SIGNATURE_BYTES, signMessage, verifySignature } from './signature.ts';
 
 export const CHUNK_BYTES = 32 * 1024;
 const HEAD_BYTES = 8 + 32 + 4;
@@ -31,7 +31,7 @@ export function sealChunk({ order, sha256, offset, data }: Chunk, key: KeyObject
   head.write(order, 0, 'hex');
   head.write(sha256, 8, 'hex');
   head.writeUInt32BE(offset, 40);
-  return Buffer.concat([head, signed('chunk', Buffer.concat([head, data]), key), data]);
+  return Buffer.concat([head, signMessage('chunk', Buffer.concat([head, data]), key), data]);
 }
 
 /** Decodes a payload without verifying its signature. Returns null if the length is invalid. */
@@ -50,5 +50,5 @@ export function parseChunk(payload: Uint8Array): Chunk | null {
 export function isChunkSigned(payload: Uint8Array, key: KeyObject): boolean {
   const head = payload.subarray(0, HEAD_BYTES);
   const signature = payload.subarray(HEAD_BYTES, DATA_AT);
-  return isSigned('chunk', Buffer.concat([head, payload.subarray(DATA_AT)]), signature, key);
+  return verifySignature('chunk', Buffer.concat([head, payload.subarray(DATA_AT)]), signature, key);
 }

@@ -10,7 +10,7 @@
  */
 
 import { createHash, type KeyObject } from 'node:crypto';
-import { isSigned, type Purpose, signed } from './signature.ts';
+import { type Purpose, signMessage, verifySignature } from './signature.ts';
 
 export interface Order {
   readonly schemaVersion: 1;
@@ -72,7 +72,7 @@ export function signAbort(abort: Abort, key: KeyObject): SignedText<Abort> {
 
 function signText<T>(purpose: Purpose, value: T, key: KeyObject): SignedText<T> {
   const line = JSON.stringify(value);
-  const signature = signed(purpose, Buffer.from(line), key).toString('base64');
+  const signature = signMessage(purpose, Buffer.from(line), key).toString('base64');
   return { value, id: idOf(line), text: `${line}\n${signature}\n` };
 }
 
@@ -100,7 +100,7 @@ function readSigned<T>(
   }
   // Verify the signature first, so that unauthenticated input is never parsed.
   const bytes = Buffer.from(line);
-  if (!isSigned(purpose, bytes, Buffer.from(signature, 'base64'), key)) {
+  if (!verifySignature(purpose, bytes, Buffer.from(signature, 'base64'), key)) {
     return 'its signature is not by the release key that this member trusts';
   }
   let parsed: unknown;
@@ -139,8 +139,8 @@ const ORDER_CHECKS: Readonly<Record<keyof Order, (value: unknown) => boolean>> =
 };
 
 function orderOf(value: unknown): Order | string {
-  const wrong = wrongIn(value, ORDER_CHECKS);
-  if (wrong !== null) return wrong;
+  const problem = validateFields(value, ORDER_CHECKS);
+  if (problem !== null) return problem;
   const order = value as Order;
   if (order.release !== `${order.version}-${order.sums.slice(0, 12)}`) {
     return 'its release has another name than its version and its list give';
@@ -158,10 +158,13 @@ function abortOf(value: unknown): Abort | string {
     member: matches(NAME),
     abort: matches(ID),
   };
-  return wrongIn(value, checks) ?? (value as Abort);
+  return validateFields(value, checks) ?? (value as Abort);
 }
 
-function wrongIn(value: unknown, checks: Readonly<Record<string, (value: unknown) => boolean>>) {
+function validateFields(
+  value: unknown,
+  checks: Readonly<Record<string, (value: unknown) => boolean>>,
+) {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return 'it is signed, but no object';
   }
@@ -179,9 +182,9 @@ function matches(pattern: RegExp): (value: unknown) => boolean {
   return (value) => typeof value === 'string' && pattern.test(value);
 }
 
-function isCount(most: number): (value: unknown) => boolean {
+function isCount(max: number): (value: unknown) => boolean {
   return (value) =>
-    Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= most;
+    Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= max;
 }
 
 /** Size of the whole release, including SHA256SUMS. */

@@ -17,7 +17,7 @@ export const PHASES = [
 export type Phase = (typeof PHASES)[number];
 
 /** Phases that end an update. */
-export const LAST_PHASES: readonly Phase[] = ['good', 'rolled-back', 'refused', 'aborted'];
+export const FINAL_PHASES: readonly Phase[] = ['good', 'rolled-back', 'refused', 'aborted'];
 
 export interface Progress {
   readonly v: 1;
@@ -43,14 +43,14 @@ export function readProgress(payload: Uint8Array): Progress | null {
   try {
     const value = JSON.parse(Buffer.from(payload).toString('utf8')) as Progress;
     const { v, order, release, phase, bytes, totalBytes, message, t } = value;
-    const isSound =
+    const isValid =
       v === 1 &&
       isTextOrNull(order) &&
       isTextOrNull(release) &&
       PHASES.includes(phase) &&
       [bytes, totalBytes, t].every((number) => Number.isFinite(number)) &&
       isTextOrNull(message);
-    if (!isSound) return null;
+    if (!isValid) return null;
     const said = message === null ? null : plainLine(message);
     return { v, order, release, phase, bytes, totalBytes, message: said, t };
   } catch {

@@ -18,7 +18,7 @@ import { configError } from '../config/config-error.ts';
 import { readSecret } from '../config/key.ts';
 import { publicKeyBytes } from '../config/public-key.ts';
 import { shownPath } from '../config/shown-path.ts';
-import { parseWords } from '../config/text/read-file.ts';
+import { parsePastedText } from '../config/text/read-file.ts';
 
 /** The kinds of signed message. */
 export type Purpose = 'order' | 'abort' | 'chunk';
@@ -45,7 +45,7 @@ export function readReleaseKey(path: string): KeyObject {
     missing: 'bring it, or for a swarm that has none type: roost keygen --release',
     folder: 'name the file itself',
   });
-  return parseWords(bytes, shownPath(path), (text) => parseReleaseKey(text, path));
+  return parsePastedText(bytes, shownPath(path), (text) => parseReleaseKey(text, path));
 }
 
 function parseReleaseKey(text: string, path: string): KeyObject {
@@ -83,21 +83,21 @@ export function publicKeyOf(text: string): KeyObject {
 }
 
 /** Returns a 64-byte signature. */
-export function signed(purpose: Purpose, bytes: Uint8Array, privateKey: KeyObject): Buffer {
-  return sign(null, covered(purpose, bytes), privateKey);
+export function signMessage(purpose: Purpose, bytes: Uint8Array, privateKey: KeyObject): Buffer {
+  return sign(null, signedBytes(purpose, bytes), privateKey);
 }
 
 /** Verifies a signature. Never throws. */
-export function isSigned(
+export function verifySignature(
   purpose: Purpose,
   bytes: Uint8Array,
   signature: Uint8Array,
   publicKey: KeyObject,
 ): boolean {
   if (signature.length !== SIGNATURE_BYTES) return false;
-  return verify(null, covered(purpose, bytes), publicKey, signature);
+  return verify(null, signedBytes(purpose, bytes), publicKey, signature);
 }
 
-function covered(purpose: Purpose, bytes: Uint8Array): Buffer {
+function signedBytes(purpose: Purpose, bytes: Uint8Array): Buffer {
   return Buffer.concat([Buffer.from(`roost-${purpose}-1\n`), bytes]);
 }

@@ -10,8 +10,8 @@
 import type { KeyObject } from 'node:crypto';
 import { link, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type BoardFacts, refusalOf } from './judge.ts';
 import { MAX_ORDER_BYTES, type Order, readOrder, type SignedText } from './order.ts';
+import { type BoardFacts, refusalReason } from './order-policy.ts';
 import { SUMS_FILE } from './release.ts';
 import { sha256, sha256OfFile } from './sha256.ts';
 import { readSums, sizesByHash } from './sums.ts';
@@ -40,18 +40,18 @@ export async function takeUpdate(
   key: KeyObject,
   board: BoardFacts,
 ): Promise<TakenUpdate> {
-  const text = await whole(join(folder, 'order'), MAX_ORDER_BYTES);
+  const text = await readBounded(join(folder, 'order'), MAX_ORDER_BYTES);
   if (text === null) throw new UpdateRefused('there is no order with it', null);
   const order = readOrder(text, key);
   if (typeof order === 'string') throw new UpdateRefused(`the order is refused: ${order}`, null);
   const refuse = (message: string): never => {
     throw new UpdateRefused(message, order.id);
   };
-  const refusal = refusalOf(order.value, board);
+  const refusal = refusalReason(order.value, board);
   if (refusal !== null) return refuse(`the order is refused: ${refusal}`);
 
   const { sums, sumsBytes, sizes } = order.value;
-  const list = await whole(join(folder, 'files', sums), sumsBytes);
+  const list = await readBounded(join(folder, 'files', sums), sumsBytes);
   if (list === null || sha256(list) !== sums) {
     return refuse('the list of the release is not the one that was signed');
   }
@@ -64,19 +64,20 @@ export async function takeUpdate(
   await rm(release, { recursive: true, force: true });
   await mkdir(release);
   await writeFile(join(release, SUMS_FILE), list);
-  const came = new Map<string, boolean>();
+  const received = new Map<string, boolean>();
   for (const { sha256, path } of files) {
     const from = join(folder, 'files', sha256);
-    if (!came.has(sha256)) came.set(sha256, await isRight(from, sha256, lengths.get(sha256)!));
-    if (came.get(sha256) === false) continue;
+    if (!received.has(sha256))
+      received.set(sha256, await verifyFile(from, sha256, lengths.get(sha256)!));
+    if (received.get(sha256) === false) continue;
     const to = join(release, path);
     await mkdir(dirname(to), { recursive: true });
     await link(from, to);
   }
-  return { order, files: [...came.values()].filter(Boolean).length };
+  return { order, files: [...received.values()].filter(Boolean).length };
 
   /** Returns false if the file was not sent, since the board may have it. Throws if it is wrong. */
-  async function isRight(path: string, sha256: string, bytes: number): Promise<boolean> {
+  async function verifyFile(path: string, sha256: string, bytes: number): Promise<boolean> {
     const there = await lstat(path).catch(() => null);
     if (there === null) return false;
     const isFit = there.isFile() && there.size === bytes && (await sha256OfFile(path)) === sha256;
@@ -85,7 +86,7 @@ export async function takeUpdate(
 }
 
 /** Returns null unless `path` is a regular file within the size limit. */
-async function whole(path: string, mostBytes: number): Promise<Buffer | null> {
+async function readBounded(path: string, maxBytes: number): Promise<Buffer | null> {
   const there = await lstat(path).catch(() => null);
-  return there?.isFile() && there.size <= mostBytes ? readFile(path) : null;
+  return there?.isFile() && there.size <= maxBytes ? readFile(path) : null;
 }

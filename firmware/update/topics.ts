@@ -6,8 +6,8 @@ import { memberTopic, type TopicOwner } from '../telemetry/topics.ts';
 export const UPDATE_TOPICS = ['order', 'chunk', 'abort', 'want', 'progress', 'board'] as const;
 export type UpdateTopic = (typeof UPDATE_TOPICS)[number];
 
-export const HEARD_BY_MEMBER = ['order', 'chunk', 'abort'] as const;
-export const SAID_BY_MEMBER = ['want', 'progress', 'board'] as const;
+export const MEMBER_SUBSCRIBES = ['order', 'chunk', 'abort'] as const;
+export const MEMBER_PUBLISHES = ['want', 'progress', 'board'] as const;
 /** The member's topics that the broker retains. */
 export const RETAINED_UPDATE_TOPICS = ['progress', 'board'] as const;
 

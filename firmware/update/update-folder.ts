@@ -34,7 +34,7 @@ const SYNC_BYTES = 256 * 1024;
 export class UpdateFolder {
   readonly path: string;
   private readonly files: string;
-  private growing: {
+  private partial: {
     readonly sha256: string;
     readonly handle: FileHandle;
     unsynced: number;
@@ -67,7 +67,7 @@ export class UpdateFolder {
   }
 
   /** How much of a file is on disk, and whether it is complete. */
-  async have(sha256: string): Promise<{ readonly bytes: number; readonly isWhole: boolean }> {
+  async storedSize(sha256: string): Promise<{ readonly bytes: number; readonly isWhole: boolean }> {
     const whole = await orNull(stat(this.whole(sha256)));
     if (whole !== null) return { bytes: whole.size, isWhole: true };
     const part = await orNull(stat(this.part(sha256)));
@@ -79,24 +79,24 @@ export class UpdateFolder {
   }
 
   async append(sha256: string, data: Uint8Array): Promise<void> {
-    if (this.growing?.sha256 !== sha256) {
-      await this.rest();
+    if (this.partial?.sha256 !== sha256) {
+      await this.closePartial();
       const handle = await open(this.part(sha256), 'a', 0o600);
-      this.growing = { sha256, handle, unsynced: 0 };
+      this.partial = { sha256, handle, unsynced: 0 };
     }
-    const { growing } = this;
-    await growing!.handle.appendFile(data);
-    growing!.unsynced += data.length;
-    if (growing!.unsynced < SYNC_BYTES) return;
-    growing!.unsynced = 0;
-    await growing!.handle.datasync();
+    const { partial } = this;
+    await partial!.handle.appendFile(data);
+    partial!.unsynced += data.length;
+    if (partial!.unsynced < SYNC_BYTES) return;
+    partial!.unsynced = 0;
+    await partial!.handle.datasync();
   }
 
   /**
    * Verifies a fully received file against its hash. Deletes it and returns false on a mismatch.
    */
   async finish(sha256: string): Promise<boolean> {
-    await this.rest();
+    await this.closePartial();
     const part = this.part(sha256);
     // An empty file has no chunks, so it may not exist yet.
     await (await open(part, 'a', 0o600)).close();
@@ -110,7 +110,7 @@ export class UpdateFolder {
 
   /** Removes all files except those with these hashes. */
   async keepOnly(hashes: ReadonlySet<string>): Promise<void> {
-    await this.rest();
+    await this.closePartial();
     for (const name of (await orNull(readdir(this.files))) ?? []) {
       const isKept = hashes.has(name.replace(/\.part$/, ''));
       if (!isKept) await rm(join(this.files, name), { recursive: true, force: true });
@@ -128,7 +128,7 @@ export class UpdateFolder {
   }
 
   async markReady(id: string): Promise<void> {
-    await this.rest();
+    await this.closePartial();
     await syncFolder(this.files);
     await replaceFile(this.path, 'ready', Buffer.from(`${id}\n`));
   }
@@ -140,12 +140,12 @@ export class UpdateFolder {
   }
 
   /** Syncs and closes the partial file, if one is open. */
-  async rest(): Promise<void> {
-    const { growing } = this;
-    if (growing === null) return;
-    this.growing = null;
-    await growing.handle.datasync();
-    await growing.handle.close();
+  async closePartial(): Promise<void> {
+    const { partial } = this;
+    if (partial === null) return;
+    this.partial = null;
+    await partial.handle.datasync();
+    await partial.handle.close();
   }
 
   private whole(sha256: string): string {

@@ -34,11 +34,11 @@ export function readWant(payload: Uint8Array): Want | null {
     if (v !== 1 || typeof order !== 'string' || !Array.isArray(files)) return null;
     if (files.length > MAX_RANGES) return null;
     const ranges = files.map(([sha256, offset, bytes]) => ({ sha256, offset, bytes }));
-    const isSound = ranges.every(
+    const isValid = ranges.every(
       ({ sha256, offset, bytes }) =>
         typeof sha256 === 'string' && isCount(offset) && isCount(bytes) && bytes <= WINDOW_BYTES,
     );
-    return isSound ? { order, anew: anew === true, ranges } : null;
+    return isValid ? { order, anew: anew === true, ranges } : null;
   } catch {
     return null;
   }

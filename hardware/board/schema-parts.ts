@@ -23,11 +23,11 @@ export function milliseconds(description: string, example: number, { from, to }:
     .meta({ description, examples: [example] });
 }
 
-function positive(description: string, example: number, most: number) {
+function positive(description: string, example: number, max: number) {
   return z
     .number()
     .positive()
-    .max(most)
+    .max(max)
     .meta({ description, examples: [example] });
 }
 
@@ -156,7 +156,7 @@ const analog = z.strictObject(analogShape).meta({
   examples: [{ pin: 'A2', zeroVolts: 2.5, voltsPerAmp: 0.185 }],
 });
 
-const CURRENT_MEND =
+const CURRENT_HINT =
   'write one of { ina219: {} }, { hwmon: {} } and { analog: { pin: A2, voltsPerAmp: 0.185 } }';
 
 export function currentSensor(description: string) {
@@ -166,13 +166,13 @@ export function currentSensor(description: string) {
       hwmon: hwmon.optional(),
       analog: analog.optional(),
     })
-    .refine(isOne, { error: CURRENT_MEND })
+    .refine(isOne, { error: CURRENT_HINT })
     .meta({ description, examples: [{ ina219: { address: 0x40 } }], ...ONE });
 }
 
 export type CurrentFile = z.output<ReturnType<typeof currentSensor>>;
 
-const VOLTS_MEND =
+const VOLTS_HINT =
   'write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }';
 
 export const battery = z
@@ -183,7 +183,7 @@ export const battery = z
         ina219: ina219.optional(),
         hwmon: hwmon.optional(),
       })
-      .refine(isOne, { error: VOLTS_MEND })
+      .refine(isOne, { error: VOLTS_HINT })
       .meta({
         description: 'What measures its voltage',
         examples: [{ divider: { pin: 'A0', ratio: 3 } }],
@@ -293,7 +293,7 @@ export const led = z
   })
   .meta({ description: 'A light that shows what the board is doing', examples: [{ pin: 'D13' }] });
 
-const DEAD_MAN_MEND =
+const DEAD_MAN_HINT =
   'write either { firmware: { timeoutMs: 2000 } } or { pulse: { pin: GPIO23, everyMs: 100 } }';
 
 export function deadManOf(example: object) {
@@ -327,6 +327,6 @@ export function deadManOf(example: object) {
           examples: [{ pin: 'GPIO23', everyMs: 100 }],
         }),
     })
-    .refine(isOne, { error: DEAD_MAN_MEND })
+    .refine(isOne, { error: DEAD_MAN_HINT })
     .meta({ examples: [example], ...ONE });
 }

@@ -39,8 +39,8 @@ const padDeadManWord = z
       context.value === 'none'
         ? 'nothing would open the relay when this process dies'
         : `there is no '${context.value}'`;
-    const mend = 'write firmware (an Arduino), or { pulse: { pin: GPIO23 } } (a Raspberry Pi)';
-    context.issues.push({ code: 'custom', input: '', message: `${what}; ${mend}`, continue: true });
+    const fix = 'write firmware (an Arduino), or { pulse: { pin: GPIO23 } } (a Raspberry Pi)';
+    context.issues.push({ code: 'custom', input: '', message: `${what}; ${fix}`, continue: true });
   })
   .meta({ enum: ['firmware'] });
 

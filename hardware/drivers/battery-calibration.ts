@@ -20,9 +20,9 @@ export type CalibrationResult =
   | { readonly ok: false; readonly problem: string };
 
 /** Tolerances rarely add up to more. A larger factor means a wiring mistake or a typo. */
-const MOST_FACTOR = 1.3;
+const MAX_FACTOR = 1.3;
 /** Below this voltage, one ADC step is too large a part of the reading. */
-const LEAST_VOLTS = 1;
+const MIN_VOLTS = 1;
 
 /** The ratio that makes the reading match the voltmeter, to four decimals. */
 export function calibratedRatio({
@@ -30,16 +30,16 @@ export function calibratedRatio({
   readVolts,
   measuredVolts,
 }: DividerCalibration): CalibrationResult {
-  if (!Number.isFinite(measuredVolts) || measuredVolts < LEAST_VOLTS) {
+  if (!Number.isFinite(measuredVolts) || measuredVolts < MIN_VOLTS) {
     return no(`${measuredVolts} V is no battery: measure at the battery, in volts`);
   }
-  if (!Number.isFinite(readVolts) || readVolts < LEAST_VOLTS) {
+  if (!Number.isFinite(readVolts) || readVolts < MIN_VOLTS) {
     return no(
       `the robot itself reads ${readVolts.toFixed(2)} V: look at the divider's wires first`,
     );
   }
   const factor = measuredVolts / readVolts;
-  if (factor > MOST_FACTOR || factor < 1 / MOST_FACTOR) {
+  if (factor > MAX_FACTOR || factor < 1 / MAX_FACTOR) {
     return no(
       `the robot reads ${readVolts.toFixed(2)} V and the voltmeter ${measuredVolts} V: too far apart for ` +
         'resistors that are a little off. Look at the divider (R1 from the battery, R2 to ground) and at the ratio',

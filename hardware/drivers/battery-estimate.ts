@@ -12,7 +12,7 @@
 import type { BatteryBoard } from '../board/board.ts';
 import { percentOfVolts } from './battery-curve.ts';
 import { BatteryResistance } from './battery-resistance.ts';
-import { CoulombCounter, LONGEST_GAP_MS } from './coulomb.ts';
+import { CoulombCounter, MAX_GAP_MS } from './coulomb.ts';
 
 export interface BatterySample {
   readonly volts: number;
@@ -87,7 +87,7 @@ export class BatteryEstimate {
   private noteVolts(volts: number, sinceMs: number, atMs: number): void {
     const shown = percentOfVolts(volts, this.battery);
     if (this.charge === null) this.charge = shown;
-    else if (sinceMs > LONGEST_GAP_MS && atMs >= this.sagUntilMs) this.charge = shown;
+    else if (sinceMs > MAX_GAP_MS && atMs >= this.sagUntilMs) this.charge = shown;
     else if (atMs < this.sagUntilMs) return;
     else if (Math.abs(shown - this.charge) >= STEP_PERCENT) this.charge = shown;
     else this.pull(shown, PULL_MS.voltsOnly, sinceMs);

@@ -7,7 +7,7 @@
 
 import type { BatteryBoard } from '../board/board.ts';
 import { BatteryEstimate } from './battery-estimate.ts';
-import type { BatteryReading } from './battery-sense.ts';
+import type { BatteryReading } from './battery-sensor.ts';
 import { BatteryWatch } from './battery-watch.ts';
 
 export interface BatteryState {
@@ -26,7 +26,7 @@ const END_PERCENT = 0.05;
 /** The charging threshold as a C-rate: 44 mA for 2.2 Ah. A final trickle does not count. */
 const CHARGING_PER_AH = 0.02;
 /** No sensor can distinguish a smaller current from its own offset. */
-const LEAST_CHARGING_AMPS = 0.02;
+const MIN_CHARGING_AMPS = 0.02;
 /** The time constant for smoothing the current. */
 const AMPS_MS = 1000;
 
@@ -47,7 +47,7 @@ export class BatteryGauge {
   constructor(battery: BatteryBoard, nowMs: number) {
     this.watch = new BatteryWatch(battery, nowMs);
     this.estimate = new BatteryEstimate(battery);
-    this.chargingAmps = Math.max(LEAST_CHARGING_AMPS, CHARGING_PER_AH * battery.capacityAh);
+    this.chargingAmps = Math.max(MIN_CHARGING_AMPS, CHARGING_PER_AH * battery.capacityAh);
   }
 
   state(): BatteryState {

@@ -16,7 +16,7 @@ export interface LoadPoint {
 /** The maximum duration of a step. In a slower change, the charge may have changed too. */
 const STEP_MS = 600;
 /** The smallest usable step, as a C-rate: 0.44 A for 2.2 Ah. */
-const LEAST_STEP_PER_AH = 0.2;
+const MIN_STEP_PER_AH = 0.2;
 /** The weight of one step in the moving average. */
 const WEIGHT = 0.2;
 /** Typical ohms times Ah per volt: two 2.2 Ah cells in series have about 0.1 ohm. */
@@ -27,13 +27,13 @@ const HIGHEST = 6;
 
 export class BatteryResistance {
   private readonly typicalOhms: number;
-  private readonly leastStepAmps: number;
+  private readonly minStepAmps: number;
   private learnedOhms: number;
   private before: LoadPoint | null = null;
 
   constructor(battery: { readonly fullVolts: number; readonly capacityAh: number }) {
     this.typicalOhms = (TYPICAL * battery.fullVolts) / battery.capacityAh;
-    this.leastStepAmps = LEAST_STEP_PER_AH * battery.capacityAh;
+    this.minStepAmps = MIN_STEP_PER_AH * battery.capacityAh;
     this.learnedOhms = this.typicalOhms;
   }
 
@@ -51,7 +51,7 @@ export class BatteryResistance {
     this.before = point;
     if (before === null || point.atMs - before.atMs > STEP_MS) return;
     const stepAmps = point.amps - before.amps;
-    if (Math.abs(stepAmps) < this.leastStepAmps) return;
+    if (Math.abs(stepAmps) < this.minStepAmps) return;
     const ohms = (point.volts - before.volts) / stepAmps;
     // Voltage and current are not sampled together, so discard a step that only one of them saw.
     if (ohms < this.typicalOhms * LOWEST || ohms > this.typicalOhms * HIGHEST) return;

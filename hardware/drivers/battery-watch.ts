@@ -30,7 +30,7 @@ const OUTSIDE_MS = 1000;
 /** How long without a reading counts as a fault. */
 const SILENT_MS = 3000;
 /** A longer gap between polls means that this process stalled, so it does not count as silence. */
-const LONGEST_LOOK_MS = 500;
+const MAX_POLL_GAP_MS = 500;
 /** A fraction of the span from empty to full. Even a worn battery sags less when motors start. */
 const JUMP_SHARE = 0.5;
 const JUMPS = 3;
@@ -42,31 +42,31 @@ const FROZEN_DRIVEN_MS = 8000;
 /** The same limit as a fraction of the capacity, charged or discharged. */
 const FROZEN_SHARE = 0.03;
 /** One reading accounts for at most this much driving or charging time. */
-const LONGEST_STEP_MS = 2000;
+const MAX_STEP_MS = 2000;
 /** A fault clears after this long without symptoms. */
-const CALM_MS = 10_000;
+const RECOVERY_MS = 10_000;
 const HOUR_MS = 3_600_000;
 
 export class BatteryWatch {
   private readonly battery: Battery;
   private last: WatchedReading | null = null;
   private silentMs = 0;
-  private lookedMs: number;
+  private polledMs: number;
   private outsideSinceMs: number | null = null;
   private jumpsMs: number[] = [];
   private sameDrivenMs = 0;
   private sameFlowedAh = 0;
-  private told: string | null = null;
+  private faultMessage: string | null = null;
   private symptomMs = Number.NEGATIVE_INFINITY;
 
   constructor(battery: Battery, nowMs: number) {
     this.battery = battery;
-    this.lookedMs = nowMs;
+    this.polledMs = nowMs;
   }
 
   /** The sensor's fault as a message, or null. */
   get fault(): string | null {
-    return this.told;
+    return this.faultMessage;
   }
 
   /** Returns whether the reading is usable. `driving`: the motors ran since the previous one. */
@@ -75,23 +75,23 @@ export class BatteryWatch {
     if (last !== null && reading.atMs <= last.atMs) return false;
     this.last = reading;
     this.silentMs = 0;
-    this.lookedMs = reading.atMs;
+    this.polledMs = reading.atMs;
     const outside = this.isOutside(reading);
     if (last !== null) {
-      this.lookForJump(last, reading);
-      this.lookForFrost(last, reading, driving);
+      this.checkJump(last, reading);
+      this.checkStuck(last, reading, driving);
     }
-    this.calm(reading.atMs);
+    this.clearFaultIfQuiet(reading.atMs);
     const jumpedMs = this.jumpsMs[this.jumpsMs.length - 1] ?? Number.NEGATIVE_INFINITY;
-    return this.told === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
+    return this.faultMessage === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
   }
 
   /** Records a poll without a reading. `reason` is the driver's fault, if it has one. */
   missing(reason: string | null, nowMs: number): void {
-    this.silentMs += Math.min(nowMs - this.lookedMs, LONGEST_LOOK_MS);
-    this.lookedMs = nowMs;
-    if (reason !== null) this.tell(reason, nowMs);
-    else if (this.silentMs >= SILENT_MS) this.tell('the battery sensor says nothing', nowMs);
+    this.silentMs += Math.min(nowMs - this.polledMs, MAX_POLL_GAP_MS);
+    this.polledMs = nowMs;
+    if (reason !== null) this.raiseFault(reason, nowMs);
+    else if (this.silentMs >= SILENT_MS) this.raiseFault('the battery sensor says nothing', nowMs);
   }
 
   private isOutside({ volts, atMs }: WatchedReading): boolean {
@@ -102,7 +102,7 @@ export class BatteryWatch {
     }
     this.outsideSinceMs ??= atMs;
     if (atMs - this.outsideSinceMs >= OUTSIDE_MS) {
-      this.tell(
+      this.raiseFault(
         `the battery sensor reads ${volts.toFixed(1)} V, and this battery has ${lowestVolts} to ` +
           `${highestVolts} V: is a wire off?`,
         atMs,
@@ -111,7 +111,7 @@ export class BatteryWatch {
     return true;
   }
 
-  private lookForJump(before: WatchedReading, { volts, atMs }: WatchedReading): void {
+  private checkJump(before: WatchedReading, { volts, atMs }: WatchedReading): void {
     const { emptyVolts, fullVolts } = this.battery;
     this.jumpsMs = this.jumpsMs.filter((jumpMs) => atMs - jumpMs < JUMPS_WITHIN_MS);
     if (Math.abs(volts - before.volts) <= JUMP_SHARE * (fullVolts - emptyVolts)) return;
@@ -119,13 +119,13 @@ export class BatteryWatch {
     if (this.jumpsMs.length < JUMPS) return;
     this.jumpsMs = this.jumpsMs.slice(-JUMPS);
     const from = before.volts.toFixed(1);
-    this.tell(
+    this.raiseFault(
       `the battery sensor jumps, from ${from} V to ${volts.toFixed(1)} V at once: is a wire loose?`,
       atMs,
     );
   }
 
-  private lookForFrost(before: WatchedReading, reading: WatchedReading, driving: boolean): void {
+  private checkStuck(before: WatchedReading, reading: WatchedReading, driving: boolean): void {
     const { fullVolts, capacityAh } = this.battery;
     const { raw, volts, amps, atMs } = reading;
     // A full battery is charged at constant voltage, so its reading may legitimately stay constant.
@@ -134,11 +134,11 @@ export class BatteryWatch {
       this.sameFlowedAh = 0;
       return;
     }
-    const sinceMs = Math.min(atMs - before.atMs, LONGEST_STEP_MS);
+    const sinceMs = Math.min(atMs - before.atMs, MAX_STEP_MS);
     if (driving) this.sameDrivenMs += sinceMs;
     this.sameFlowedAh += (Math.abs(amps ?? 0) * sinceMs) / HOUR_MS;
     if (this.sameDrivenMs >= FROZEN_DRIVEN_MS || this.sameFlowedAh >= FROZEN_SHARE * capacityAh) {
-      this.tell(
+      this.raiseFault(
         `the battery sensor has stuck at ${volts.toFixed(2)} V: no battery keeps so still ` +
           'while current flows',
         atMs,
@@ -146,14 +146,14 @@ export class BatteryWatch {
     }
   }
 
-  private tell(what: string, atMs: number): void {
+  private raiseFault(what: string, atMs: number): void {
     // Keep the first message while the fault lasts, or its numbers would change with each reading.
-    this.told ??= what;
+    this.faultMessage ??= what;
     this.symptomMs = atMs;
   }
 
-  private calm(atMs: number): void {
-    if (this.told === null || atMs - this.symptomMs < CALM_MS) return;
-    this.told = null;
+  private clearFaultIfQuiet(atMs: number): void {
+    if (this.faultMessage === null || atMs - this.symptomMs < RECOVERY_MS) return;
+    this.faultMessage = null;
   }
 }

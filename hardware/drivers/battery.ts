@@ -5,24 +5,24 @@
 
 import type { BatteryBoard, CurrentBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
-import type { BatterySense, VoltsSense } from './battery-sense.ts';
+import type { BatterySensor, VoltageSensor } from './battery-sensor.ts';
 import type { DriverPorts } from './contact.ts';
-import { type CurrentSense, openAnalogCurrent } from './current.ts';
+import { type CurrentSensor, openAnalogCurrent } from './current.ts';
 import { openDivider } from './divider.ts';
-import { type HwmonPlace, openHwmon, SYSTEM_HWMON } from './hwmon.ts';
+import { type HwmonFiles, openHwmon, SYSTEM_HWMON } from './hwmon.ts';
 import { type Ina219, openIna219 } from './ina219.ts';
 
-export interface BatteryPlaces {
+export interface BatteryOptions {
   /** Replaces the system's hwmon files in tests. */
-  readonly hwmon?: HwmonPlace;
+  readonly hwmon?: HwmonFiles;
 }
 
 export function openBattery(
   live: Pick<LiveBoard, 'io'>,
   { volts: voltsBoard, current: currentBoard }: Pick<BatteryBoard, 'volts' | 'current'>,
   ports: DriverPorts,
-  { hwmon = SYSTEM_HWMON }: BatteryPlaces = {},
-): BatterySense {
+  { hwmon = SYSTEM_HWMON }: BatteryOptions = {},
+): BatterySensor {
   // The caller polls, so it needs no callback for each sample.
   const quiet = (): void => {};
   const openChip = (board: CurrentBoard & { kind: 'ina219' | 'hwmon' }): Ina219 =>
@@ -31,9 +31,9 @@ export function openBattery(
       : openHwmon(board, ports, quiet, hwmon);
 
   const chip = voltsBoard.kind === 'divider' ? null : openChip(voltsBoard);
-  const volts: VoltsSense =
+  const volts: VoltageSensor =
     voltsBoard.kind === 'divider' ? openDivider(live, voltsBoard, ports) : chip!;
-  let current: CurrentSense | null = null;
+  let current: CurrentSensor | null = null;
   if (currentBoard !== null) {
     if (currentBoard.kind === 'analog') {
       current = openAnalogCurrent(live, currentBoard, ports, quiet);

@@ -6,7 +6,7 @@
  * on the injected clock (debounce.ts).
  */
 
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { ContactBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { devicePin, levelValue } from '../link/pins.ts';
@@ -14,7 +14,7 @@ import { Debounce } from './debounce.ts';
 
 export interface DriverPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
 }
 
 export interface Contact {
@@ -31,7 +31,7 @@ export interface Contact {
 export function openContact(
   { io }: Pick<LiveBoard, 'io'>,
   board: ContactBoard,
-  { clock, makeAlarm }: DriverPorts,
+  { clock, makeTimer }: DriverPorts,
   onChange: () => void,
 ): Contact {
   const pin = devicePin(board.pin);
@@ -40,8 +40,8 @@ export function openContact(
   let openings = 0;
   let isOpen = true;
 
-  const alarm = makeAlarm(() => {
-    alarm.set(debounce.nextMs(clock.nowMs()));
+  const timer = makeTimer(() => {
+    timer.set(debounce.nextMs(clock.nowMs()));
     onChange();
   });
   const read = (value: number): void => {
@@ -51,7 +51,7 @@ export function openContact(
     const known = debounce.closed(nowMs) !== null;
     if (!debounce.read(closed, nowMs)) return;
     if (!closed && known) openings += 1;
-    alarm.set(debounce.nextMs(nowMs));
+    timer.set(debounce.nextMs(nowMs));
     onChange();
   };
 
@@ -76,7 +76,7 @@ export function openContact(
     },
     close() {
       isOpen = false;
-      alarm.set(null);
+      timer.set(null);
       io.removeListener(`digital-read-${pin}`, read);
     },
   };

@@ -6,7 +6,7 @@
  */
 
 /** Across a longer gap between two readings, the current is unknown. */
-export const LONGEST_GAP_MS = 2000;
+export const MAX_GAP_MS = 2000;
 const HOUR_MS = 3_600_000;
 
 export interface Flow {
@@ -35,7 +35,7 @@ export class CoulombCounter {
     this.last = { amps, atMs };
     if (last === null) return NOTHING;
     const overMs = atMs - last.atMs;
-    if (overMs > LONGEST_GAP_MS) return { percent: 0, overMs: 0, gap: true };
+    if (overMs > MAX_GAP_MS) return { percent: 0, overMs: 0, gap: true };
     const meanAmps = (amps + last.amps) / 2;
     return {
       percent: ((meanAmps * overMs) / HOUR_MS / this.capacityAh) * 100,

@@ -9,7 +9,7 @@ import type { LiveBoard } from '../link/board-link.ts';
 import { analogChannel } from '../link/pins.ts';
 import type { DriverPorts } from './contact.ts';
 
-export interface CurrentSense {
+export interface CurrentSensor {
   /** Null before the first sample, and while the samples are invalid. */
   amps(): number | null;
   /** The sensor's fault as a message, or null. */
@@ -35,7 +35,7 @@ export function openAnalogCurrent(
   board: AnalogCurrentBoard,
   { clock }: Pick<DriverPorts, 'clock'>,
   onReading: () => void,
-): CurrentSense {
+): CurrentSensor {
   const channel = analogChannel(board.pin);
   const samples: number[] = [];
   const startedMs = clock.nowMs();
@@ -47,7 +47,7 @@ export function openAnalogCurrent(
     sampledMs = clock.nowMs();
     onReading();
   };
-  const trouble = (): string | null => {
+  const currentFault = (): string | null => {
     const name = `the current sensor at ${board.pin}`;
     if (clock.nowMs() - (sampledMs ?? startedMs) > STALE_MS) return `${name} is not read any more`;
     if (samples.length === 0) return null;
@@ -65,11 +65,11 @@ export function openAnalogCurrent(
       const average = mean(samples);
       // One sample at a rail makes the average meaningless.
       const atEdge = samples.some((sample) => sample < LOW_EDGE || sample > HIGH_EDGE);
-      if (average === null || atEdge || trouble() !== null) return null;
+      if (average === null || atEdge || currentFault() !== null) return null;
       return ampsOf(average, board);
     },
     get fault() {
-      return trouble();
+      return currentFault();
     },
     close() {
       io.removeListener(`analog-read-${channel}`, read);

@@ -9,7 +9,7 @@
 import type { DividerBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { analogChannel } from '../link/pins.ts';
-import type { VoltsSense } from './battery-sense.ts';
+import type { VoltageSensor } from './battery-sensor.ts';
 import type { DriverPorts } from './contact.ts';
 
 /** A quarter of a second at the sampling rate in hardware/link/safe-firmata.ts. */
@@ -20,7 +20,7 @@ export function openDivider(
   { io }: Pick<LiveBoard, 'io'>,
   board: DividerBoard,
   { clock }: Pick<DriverPorts, 'clock'>,
-): VoltsSense {
+): VoltageSensor {
   const channel = analogChannel(board.pin);
   const samples: number[] = [];
   let sampledMs = 0;

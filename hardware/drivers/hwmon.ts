@@ -7,18 +7,18 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { HwmonBoard } from '../board/board.ts';
-import type { VoltsReading } from './battery-sense.ts';
+import type { VoltsReading } from './battery-sensor.ts';
 import type { DriverPorts } from './contact.ts';
 import type { Ina219 } from './ina219.ts';
 
 /** Access to the hwmon files. Tests replace it. */
-export interface HwmonPlace {
+export interface HwmonFiles {
   readonly folder: string;
   list(folder: string): Promise<string[]>;
   read(path: string): Promise<string>;
 }
 
-export const SYSTEM_HWMON: HwmonPlace = {
+export const SYSTEM_HWMON: HwmonFiles = {
   folder: '/sys/class/hwmon',
   list: (folder) => readdir(folder),
   read: (path) => readFile(path, 'utf8'),
@@ -32,47 +32,47 @@ const RETRY_MS = 1000;
 /** `onReading` is called after each reading, and when the chip disappears. */
 export function openHwmon(
   { chip }: HwmonBoard,
-  { clock, makeAlarm }: DriverPorts,
+  { clock, makeTimer }: DriverPorts,
   onReading: () => void,
-  hwmon: HwmonPlace = SYSTEM_HWMON,
+  hwmon: HwmonFiles = SYSTEM_HWMON,
 ): Ina219 {
   let latest: (VoltsReading & { readonly amps: number }) | null = null;
   let fault: string | null = null;
   /** The chip's folder. Its number may change when the device restarts. */
-  let place: string | null = null;
+  let chipFolder: string | null = null;
   let isOpen = true;
 
-  const alarm = makeAlarm(() => void look());
+  const timer = makeTimer(() => void poll());
 
-  async function look(): Promise<void> {
-    const read = await readChip().catch((error: unknown) => said(error));
+  async function poll(): Promise<void> {
+    const read = await readChip().catch((error: unknown) => describeReadError(error));
     if (!isOpen) return;
     if (typeof read === 'string') {
-      place = null;
+      chipFolder = null;
       latest = null;
       fault = read;
     } else {
       latest = read;
       fault = null;
     }
-    alarm.set(clock.nowMs() + (fault === null ? READ_EVERY_MS : RETRY_MS));
+    timer.set(clock.nowMs() + (fault === null ? READ_EVERY_MS : RETRY_MS));
     onReading();
   }
 
   /** Returns a reading, or an error message. */
   async function readChip(): Promise<(VoltsReading & { readonly amps: number }) | string> {
-    place ??= await findChip(hwmon, chip);
-    if (place === null) {
+    chipFolder ??= await findChip(hwmon, chip);
+    if (chipFolder === null) {
       return `no sensor called ${chip} in ${hwmon.folder}: tell the kernel of it (docs/reference/gpio.md)`;
     }
-    const millivolts = await readNumber(hwmon, join(place, 'in1_input'));
-    const milliamps = await readNumber(hwmon, join(place, 'curr1_input'));
-    if (millivolts === null || milliamps === null) return `${place} gives no number`;
+    const millivolts = await readNumber(hwmon, join(chipFolder, 'in1_input'));
+    const milliamps = await readNumber(hwmon, join(chipFolder, 'curr1_input'));
+    if (millivolts === null || milliamps === null) return `${chipFolder} gives no number`;
     const raw = millivolts * 1e6 + milliamps;
     return { volts: millivolts / 1000, amps: milliamps / 1000, raw, atMs: clock.nowMs() };
   }
 
-  void look();
+  void poll();
 
   return {
     get fault() {
@@ -82,26 +82,26 @@ export function openHwmon(
     amps: () => latest?.amps ?? null,
     close() {
       isOpen = false;
-      alarm.set(null);
+      timer.set(null);
     },
   };
 }
 
-async function findChip(hwmon: HwmonPlace, chip: string): Promise<string | null> {
+async function findChip(hwmon: HwmonFiles, chip: string): Promise<string | null> {
   for (const entry of (await hwmon.list(hwmon.folder)).sort()) {
-    const place = join(hwmon.folder, entry);
-    const name = await hwmon.read(join(place, 'name')).catch(() => '');
-    if (name.trim() === chip) return place;
+    const chipFolder = join(hwmon.folder, entry);
+    const name = await hwmon.read(join(chipFolder, 'name')).catch(() => '');
+    if (name.trim() === chip) return chipFolder;
   }
   return null;
 }
 
-async function readNumber(hwmon: HwmonPlace, path: string): Promise<number | null> {
+async function readNumber(hwmon: HwmonFiles, path: string): Promise<number | null> {
   const text = (await hwmon.read(path)).trim();
   return /^-?\d+$/.test(text) ? Number(text) : null;
 }
 
-function said(error: unknown): string {
+function describeReadError(error: unknown): string {
   const { code, path } = error as NodeJS.ErrnoException;
   if (code === undefined) throw error;
   // An absent chip gives EIO or ENXIO.

@@ -13,11 +13,11 @@
 import type { Ina219Board } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import type { Io } from '../link/io.ts';
-import type { VoltsReading, VoltsSense } from './battery-sense.ts';
+import type { VoltageSensor, VoltsReading } from './battery-sensor.ts';
 import type { DriverPorts } from './contact.ts';
-import type { CurrentSense } from './current.ts';
+import type { CurrentSensor } from './current.ts';
 
-export interface Ina219 extends VoltsSense, CurrentSense {}
+export interface Ina219 extends VoltageSensor, CurrentSensor {}
 
 /** An IO plugin with an I2C bus. */
 interface I2cIo extends Io {
@@ -48,14 +48,14 @@ const ANSWER_MS = 300;
 /** The pause after a timeout, so that a late reply finds no pending request. */
 const SILENCE_MS = 300;
 /** Consecutive failed requests after which the chip counts as absent. */
-const MOST_MISSES = 3;
+const MAX_MISSES = 3;
 const TOO_FEW = /too few bytes/i;
 
 /** `onReading` is called after each reading, and when the chip disappears. */
 export function openIna219(
   { io }: Pick<LiveBoard, 'io'>,
   { address, shuntOhms }: Ina219Board,
-  { clock, makeAlarm }: DriverPorts,
+  { clock, makeTimer }: DriverPorts,
   onReading: () => void,
 ): Ina219 {
   const bus = io as I2cIo;
@@ -63,21 +63,21 @@ export function openIna219(
   let fault: string | null = null;
   let misses = 0;
   /** Incremented for each request, so that replies to older ones are ignored. */
-  let question = 0;
+  let requestId = 0;
   let waits = false;
 
-  const alarm = makeAlarm(() => {
+  const timer = makeTimer(() => {
     if (waits) miss();
     else askBoth();
   });
 
   function ask(register: number, then: (word: number) => void): void {
-    question += 1;
-    const mine = question;
+    requestId += 1;
+    const mine = requestId;
     waits = true;
-    alarm.set(clock.nowMs() + ANSWER_MS);
+    timer.set(clock.nowMs() + ANSWER_MS);
     bus.i2cReadOnce(address, register, 2, (bytes) => {
-      if (mine !== question || !waits) return;
+      if (mine !== requestId || !waits) return;
       waits = false;
       const [high, low] = bytes;
       if (high === undefined || low === undefined) miss();
@@ -102,7 +102,7 @@ export function openIna219(
       raw: steps * 0x10000 + shuntWord,
       atMs,
     };
-    alarm.set(atMs + READ_EVERY_MS);
+    timer.set(atMs + READ_EVERY_MS);
     onReading();
   }
 
@@ -110,8 +110,8 @@ export function openIna219(
     waits = false;
     misses += 1;
     bus.i2cStop?.(address);
-    alarm.set(clock.nowMs() + SILENCE_MS);
-    if (misses < MOST_MISSES) return;
+    timer.set(clock.nowMs() + SILENCE_MS);
+    if (misses < MAX_MISSES) return;
     latest = null;
     fault = `no INA219 answers at address ${hex(address)}: look at its wires and address`;
     // A chip that lost power has also lost its configuration.
@@ -143,9 +143,9 @@ export function openIna219(
     volts: () => latest,
     amps: () => latest?.amps ?? null,
     close() {
-      question += 1;
+      requestId += 1;
       waits = false;
-      alarm.set(null);
+      timer.set(null);
       bus.removeListener('string', onString);
     },
   };

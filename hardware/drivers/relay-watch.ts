@@ -9,7 +9,7 @@
 /**
  * `welded`: still closed after an open command. `silent`: not seen closed after a close command.
  */
-export type RelayTrouble = 'welded' | 'silent';
+export type RelayFault = 'welded' | 'silent';
 
 /** `sent`: not yet confirmed. `moving`: confirmed by the board. `settled`: feedback is valid. */
 type Stage = 'sent' | 'moving' | 'settled';
@@ -23,7 +23,7 @@ export class RelayWatch {
   private closed = false;
   private stage: Stage | null = null;
   /** Incremented at each stage, so that answers from earlier stages are ignored. */
-  private question = 0;
+  private requestId = 0;
   private askAtMs = 0;
   private seen: boolean | null = null;
 
@@ -52,11 +52,11 @@ export class RelayWatch {
   ask(nowMs: number): number | null {
     if (this.stage === null || this.stage === 'settled' || nowMs < this.askAtMs) return null;
     this.askAtMs = nowMs + ASK_AGAIN_MS;
-    return this.question;
+    return this.requestId;
   }
 
-  answered(question: number, nowMs: number): void {
-    if (question !== this.question) return;
+  answered(requestId: number, nowMs: number): void {
+    if (requestId !== this.requestId) return;
     if (this.stage === 'sent') this.enter('moving', nowMs + this.settleMs);
     else if (this.stage === 'moving') this.enter('settled', nowMs);
   }
@@ -67,7 +67,7 @@ export class RelayWatch {
     return !this.hasFeedback || this.seen === false;
   }
 
-  get trouble(): RelayTrouble | null {
+  get fault(): RelayFault | null {
     if (!this.hasFeedback || this.seen === null || this.stage !== 'settled') return null;
     if (this.seen === this.closed) return null;
     return this.seen ? 'welded' : 'silent';
@@ -80,7 +80,7 @@ export class RelayWatch {
 
   private enter(stage: Stage, askAtMs: number): void {
     this.stage = stage;
-    this.question += 1;
+    this.requestId += 1;
     this.askAtMs = askAtMs;
   }
 }

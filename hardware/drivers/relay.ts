@@ -11,7 +11,7 @@ import type { RelayBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { componentPin, devicePin } from '../link/pins.ts';
 import { type DriverPorts, openContact } from './contact.ts';
-import { type RelayTrouble, RelayWatch } from './relay-watch.ts';
+import { type RelayFault, RelayWatch } from './relay-watch.ts';
 
 export interface Relay {
   /** Does nothing unless `mayClose`. */
@@ -22,7 +22,7 @@ export interface Relay {
   readonly commandedClosed: boolean;
   /** The feedback contact's state; null without one, or before its first reading. */
   readonly feedback: boolean | null;
-  readonly trouble: RelayTrouble | null;
+  readonly fault: RelayFault | null;
   /** Opens the relay and releases its timer and listeners. */
   end(): void;
 }
@@ -44,10 +44,11 @@ export function openRelay(
   const pin = devicePin(board.pin);
   let isEnded = false;
   const watch = new RelayWatch(board.settleMs, board.feedback !== null);
-  const alarm = ports.makeAlarm(look);
-  const feedback = board.feedback === null ? null : openContact(live, board.feedback, ports, look);
+  const timer = ports.makeTimer(update);
+  const feedback =
+    board.feedback === null ? null : openContact(live, board.feedback, ports, update);
 
-  function look(): void {
+  function update(): void {
     if (feedback) watch.see(feedback.closed);
     ask();
     onChange();
@@ -55,19 +56,19 @@ export function openRelay(
   /** Sends the queries that are due. Local GPIO has no serial line, so it answers immediately. */
   function ask(): void {
     for (;;) {
-      const question = watch.ask(clock.nowMs());
-      if (question === null) break;
+      const requestId = watch.ask(clock.nowMs());
+      if (requestId === null) break;
       if (live.io.queryPinState) {
         live.io.queryPinState(pin, () => {
           if (isEnded) return;
-          watch.answered(question, clock.nowMs());
-          look();
+          watch.answered(requestId, clock.nowMs());
+          update();
         });
         break;
       }
-      watch.answered(question, clock.nowMs());
+      watch.answered(requestId, clock.nowMs());
     }
-    alarm.set(watch.nextMs());
+    timer.set(watch.nextMs());
   }
   const put = (closed: boolean): void => {
     if (closed) relay.close();
@@ -99,13 +100,13 @@ export function openRelay(
     get feedback() {
       return feedback?.closed ?? null;
     },
-    get trouble() {
-      return watch.trouble;
+    get fault() {
+      return watch.fault;
     },
     end() {
       put(false);
       isEnded = true;
-      alarm.set(null);
+      timer.set(null);
       feedback?.close();
     },
   };

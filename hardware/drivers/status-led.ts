@@ -21,7 +21,7 @@ export interface StatusLed {
 export function openStatusLed(
   { io }: Pick<LiveBoard, 'io'>,
   { pin, lit }: LedBoard,
-  { clock, makeAlarm }: DriverPorts,
+  { clock, makeTimer }: DriverPorts,
 ): StatusLed {
   const number = devicePin(pin);
   const litValue = levelValue(lit);
@@ -33,12 +33,12 @@ export function openStatusLed(
     isLit = on;
     io.digitalWrite(number, on ? litValue : 1 - litValue);
   };
-  const alarm = makeAlarm(look);
-  function look(): void {
+  const timer = makeTimer(update);
+  function update(): void {
     const nowMs = clock.nowMs();
     const now = ledAt(shown, nowMs - sinceMs);
     if (now.lit !== isLit) write(now.lit);
-    alarm.set(now.forMs === null ? null : nowMs + now.forMs);
+    timer.set(now.forMs === null ? null : nowMs + now.forMs);
   }
 
   io.pinMode(number, io.MODES.OUTPUT);
@@ -49,10 +49,10 @@ export function openStatusLed(
       if (pattern === shown) return;
       shown = pattern;
       sinceMs = clock.nowMs();
-      look();
+      update();
     },
     close() {
-      alarm.set(null);
+      timer.set(null);
       write(false);
     },
   };

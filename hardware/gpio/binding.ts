@@ -15,7 +15,7 @@
  * - Loading the package prints its version to stdout.
  */
 
-import { gpioMissing } from './trouble.ts';
+import { gpioMissing } from './errors.ts';
 
 /** Pins are BCM numbers, 2 to 27. */
 export interface GpioBinding {

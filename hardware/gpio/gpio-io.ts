@@ -12,15 +12,15 @@
  */
 
 import { EventEmitter } from 'node:events';
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { GpioBinding } from './binding.ts';
+import { describeGpioError } from './errors.ts';
 import { GpioLine, type Pull, type Value } from './line.ts';
-import { describeGpioTrouble } from './trouble.ts';
 
 export interface GpioOptions {
   readonly binding: GpioBinding;
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Registers an exit handler, and returns a function that removes it. Tests replace it. */
   atExit?(act: () => void): () => void;
 }
@@ -28,7 +28,7 @@ export interface GpioOptions {
 export const FIRST_PIN = 2;
 export const LAST_PIN = 27;
 /** Polling 20 times a second is cheap, and finds a lost edge before it matters. */
-const LOOK_EVERY_MS = 50;
+const POLL_INTERVAL_MS = 50;
 
 /** The same numbers as in firmata-io, which components rely on. PULLDOWN is an extension. */
 const MODES = {
@@ -70,10 +70,10 @@ export class GpioIo extends EventEmitter {
   readonly analogPins: readonly number[] = [];
   private readonly options: GpioOptions;
   private readonly lines = new Map<number, GpioLine>();
-  private readonly alarm: Alarm;
+  private readonly timer: Timer;
   private readonly forgetExit: () => void;
   /** The error message that has yet to be emitted. */
-  private trouble: string | null = null;
+  private pendingError: string | null = null;
   private isOver = false;
 
   constructor(options: GpioOptions) {
@@ -88,7 +88,7 @@ export class GpioIo extends EventEmitter {
         value: null,
       });
     }
-    this.alarm = options.makeAlarm(() => this.look());
+    this.timer = options.makeTimer(() => this.poll());
     this.forgetExit = (options.atExit ?? atProcessExit)(() => this.restOutputs());
   }
 
@@ -108,7 +108,7 @@ export class GpioIo extends EventEmitter {
     if (this.isOver) return;
     this.pins[pin]!.mode = mode;
     if (pull === undefined) line.output();
-    else this.settle(line, line.input(pull));
+    else this.checkResult(line, line.input(pull));
   }
 
   digitalWrite(pin: number, value: number): void {
@@ -116,11 +116,11 @@ export class GpioIo extends EventEmitter {
     if (this.isOver) return;
     const level: Value = value ? 1 : 0;
     if (line.state.is === 'input' || line.state.is === 'future input') {
-      this.settle(line, line.input(level === 1 ? 'up' : 'none'));
+      this.checkResult(line, line.input(level === 1 ? 'up' : 'none'));
       return;
     }
     this.pins[pin]!.mode = MODES.OUTPUT;
-    if (this.settle(line, line.write(level))) this.pins[pin]!.value = level;
+    if (this.checkResult(line, line.write(level))) this.pins[pin]!.value = level;
   }
 
   digitalRead(pin: number, callback: (value: number) => void): void {
@@ -128,11 +128,11 @@ export class GpioIo extends EventEmitter {
     this.on(`digital-read-${pin}`, callback);
     if (this.isOver) return;
     if (line.state.is === 'free') this.pins[pin]!.mode = MODES.INPUT;
-    if (!this.settle(line, line.listen())) return;
+    if (!this.checkResult(line, line.listen())) return;
     // The new listener needs the level even if it has not changed.
     Object.assign(this.pins[pin]!, { report: 1, value: null });
     // Deferred: the caller may not be ready before this returns.
-    this.lookSoon();
+    this.pollSoon();
   }
 
   analogRead(channel: number): void {
@@ -150,8 +150,8 @@ export class GpioIo extends EventEmitter {
   /** Returns outputs to their resting level and releases all pins. */
   close(): Promise<void> {
     this.isOver = true;
-    this.trouble = null;
-    this.alarm.set(null);
+    this.pendingError = null;
+    this.timer.set(null);
     this.forgetExit();
     this.restOutputs();
     for (const line of this.lines.values()) line.free();
@@ -161,42 +161,42 @@ export class GpioIo extends EventEmitter {
   private line(pin: number): GpioLine {
     let line = this.lines.get(pin);
     if (line === undefined) {
-      line = new GpioLine(this.normalize(pin), this.options.binding, () => this.lookSoon());
+      line = new GpioLine(this.normalize(pin), this.options.binding, () => this.pollSoon());
       this.lines.set(pin, line);
     }
     return line;
   }
 
-  private lookSoon(): void {
-    if (!this.isOver) this.alarm.set(this.options.clock.nowMs());
+  private pollSoon(): void {
+    if (!this.isOver) this.timer.set(this.options.clock.nowMs());
   }
 
-  private look(): void {
-    if (this.trouble !== null) {
-      this.emit('trouble', this.trouble);
-      this.trouble = null;
+  private poll(): void {
+    if (this.pendingError !== null) {
+      this.emit('trouble', this.pendingError);
+      this.pendingError = null;
     }
     for (const [number, pin] of this.pins.entries()) {
       if (pin.report === 0 || this.isOver) continue;
       const line = this.line(number);
       const value = line.read();
-      if (!this.settle(line, value !== null) || value === pin.value) continue;
+      if (!this.checkResult(line, value !== null) || value === pin.value) continue;
       pin.value = value;
       this.emit(`digital-read-${number}`, value);
     }
-    if (!this.isOver) this.alarm.set(this.options.clock.nowMs() + LOOK_EVERY_MS);
+    if (!this.isOver) this.timer.set(this.options.clock.nowMs() + POLL_INTERVAL_MS);
   }
 
   /**
    * Returns `ok`. A failure disables the plugin and is emitted asynchronously, because the caller
    * does not expect an event from within a write.
    */
-  private settle(line: GpioLine, well: boolean): boolean {
-    if (well || this.isOver) return well;
+  private checkResult(line: GpioLine, ok: boolean): boolean {
+    if (ok || this.isOver) return ok;
     this.isOver = true;
-    this.trouble = describeGpioTrouble(`GPIO${line.pin}`, this.options.binding.error_text());
+    this.pendingError = describeGpioError(`GPIO${line.pin}`, this.options.binding.error_text());
     this.restOutputs();
-    this.alarm.set(this.options.clock.nowMs());
+    this.timer.set(this.options.clock.nowMs());
     return false;
   }
 

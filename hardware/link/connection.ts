@@ -3,7 +3,7 @@
  * Tests can also inject the serial port and the GPIO.
  */
 
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { Io } from './io.ts';
 import type { SerialStream } from './serial-stream.ts';
 
@@ -15,7 +15,7 @@ export type Connection =
 
 export interface LinkPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Receives a message for the operator, once per change. */
   onNotice(text: string): void;
   /** Replaces the system's serial ports. Rejects with a user-facing message. */

@@ -11,7 +11,7 @@ const GRANT = 0x02;
 const QUERY = 0x03;
 
 /** The largest 14-bit value. */
-export const LONGEST_MS = 0x3fff;
+export const MAX_GRANT_MS = 0x3fff;
 /** Flags, beat, remaining (2), trips (2), cause, pins, timeout (2). */
 const STATE_BYTES = 10;
 
@@ -53,6 +53,6 @@ export function readState(message: Uint8Array): DeadManState | null {
 }
 
 function low14(value: number): [number, number] {
-  const whole = Math.max(0, Math.min(LONGEST_MS, Math.floor(value)));
+  const whole = Math.max(0, Math.min(MAX_GRANT_MS, Math.floor(value)));
   return [whole & 0x7f, whole >> 7];
 }

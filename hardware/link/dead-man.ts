@@ -3,9 +3,9 @@
  * board: the board's firmware, an external timer fed by pulses, or none.
  */
 
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { DeadMan, DeadManState } from './board-link.ts';
-import { grantFrame, LONGEST_MS, type Sysex } from './dead-man-frames.ts';
+import { grantFrame, MAX_GRANT_MS, type Sysex } from './dead-man-frames.ts';
 import type { Io } from './io.ts';
 import { devicePin } from './pins.ts';
 
@@ -14,7 +14,7 @@ export class FirmwareDeadMan implements DeadMan {
   readonly kind = 'firmware';
   private readonly send: (message: Sysex) => void;
   private beat = 0;
-  private told: DeadManState | null = null;
+  private lastState: DeadManState | null = null;
 
   constructor(send: (message: Sysex) => void) {
     this.send = send;
@@ -22,17 +22,17 @@ export class FirmwareDeadMan implements DeadMan {
 
   grant(forMs: number): void {
     this.beat = (this.beat + 1) & 0x7f;
-    this.send(grantFrame(this.beat, Math.min(forMs, LONGEST_MS)));
+    this.send(grantFrame(this.beat, Math.min(forMs, MAX_GRANT_MS)));
   }
 
   state(): DeadManState | null {
-    return this.told;
+    return this.lastState;
   }
 
   /** Records the firmware's state. Returns whether it shows a new trip. */
-  hear(state: DeadManState): boolean {
-    const before = this.told;
-    this.told = state;
+  update(state: DeadManState): boolean {
+    const before = this.lastState;
+    this.lastState = state;
     if (before === null) return false;
     return state.trips !== before.trips || (state.tripped && !before.tripped);
   }
@@ -40,7 +40,7 @@ export class FirmwareDeadMan implements DeadMan {
 
 export interface PulsePorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
 }
 
 /** Toggles a pin while a grant lasts. An external timer cuts the power when the pulses stop. */
@@ -49,7 +49,7 @@ export class PulseDeadMan implements DeadMan {
   private readonly write: (value: number) => void;
   private readonly everyMs: number;
   private readonly clock: Clock;
-  private readonly alarm: Alarm;
+  private readonly timer: Timer;
   private grantedUntilMs = Number.NEGATIVE_INFINITY;
   private isBeating = false;
   private level = 0;
@@ -63,7 +63,7 @@ export class PulseDeadMan implements DeadMan {
     this.write = (value) => io.digitalWrite(pin, value);
     this.everyMs = board.everyMs;
     this.clock = ports.clock;
-    this.alarm = ports.makeAlarm(() => this.beat());
+    this.timer = ports.makeTimer(() => this.beat());
     io.pinMode(pin, io.MODES.OUTPUT);
     this.write(0);
   }
@@ -91,11 +91,11 @@ export class PulseDeadMan implements DeadMan {
     this.isBeating = true;
     this.level = 1 - this.level;
     this.write(this.level);
-    this.alarm.set(nowMs + this.everyMs);
+    this.timer.set(nowMs + this.everyMs);
   }
 
   private rest(): void {
-    this.alarm.set(null);
+    this.timer.set(null);
     if (!this.isBeating) return;
     this.isBeating = false;
     this.level = 0;

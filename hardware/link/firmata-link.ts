@@ -7,7 +7,7 @@
 import { errorMessage } from '../../src/runtime/format.ts';
 import { allSent } from '../serial/all-sent.ts';
 import { openPort } from '../serial/open-port.ts';
-import { describePortTrouble, unplugged } from '../serial/port-trouble.ts';
+import { describePortError, unplugged } from '../serial/port-errors.ts';
 import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { FirmataSession } from './firmata-session.ts';
@@ -16,7 +16,7 @@ import { ReconnectingLink } from './reconnecting-link.ts';
 import type { SerialStream } from './serial-stream.ts';
 
 /** The state of the port from one open to its close. */
-interface Life {
+interface PortConnection {
   readonly stream: SerialStream;
   line: Line | null;
   session: FirmataSession | null;
@@ -31,9 +31,9 @@ const BAUD = 57_600;
 
 export class FirmataLink extends ReconnectingLink {
   private readonly port: string;
-  private life: Life | null = null;
+  private connection: PortConnection | null = null;
   /** Resolves when all earlier connections have released the port. */
-  private leaving: Promise<void> = Promise.resolve();
+  private releasing: Promise<void> = Promise.resolve();
 
   constructor(port: string, plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
     super(plan, ports, listener);
@@ -42,15 +42,15 @@ export class FirmataLink extends ReconnectingLink {
   }
 
   protected override async shutDown(): Promise<void> {
-    if (this.life !== null) this.bury(this.life);
+    if (this.connection !== null) this.dispose(this.connection);
     this.liveBoard = null;
     await this.opening;
-    await this.leaving;
+    await this.releasing;
   }
 
   protected override async open(): Promise<void> {
     // The port cannot be opened while it is still being released.
-    await this.leaving;
+    await this.releasing;
     if (this.isClosing) return;
     let stream: SerialStream;
     try {
@@ -59,87 +59,93 @@ export class FirmataLink extends ReconnectingLink {
       this.fail(errorMessage(error));
       return;
     }
-    const life: Life = { stream, line: null, session: null, over: false };
-    stream.on('data', (bytes) => life.line?.take(bytes));
-    stream.on('close', () => this.end(life, unplugged(this.port)));
-    stream.on('error', (error) => void this.broke(life, error));
+    const connection: PortConnection = { stream, line: null, session: null, over: false };
+    stream.on('data', (bytes) => connection.line?.take(bytes));
+    stream.on('close', () => this.end(connection, unplugged(this.port)));
+    stream.on('error', (error) => void this.handlePortError(connection, error));
     if (this.isClosing) {
-      this.bury(life);
+      this.dispose(connection);
       return;
     }
-    this.life = life;
-    this.begin(life);
+    this.connection = connection;
+    this.begin(connection);
   }
 
-  private begin(life: Life): void {
+  private begin(connection: PortConnection): void {
     const line = new Line((bytes) => {
-      if (!life.over && life.stream.isOpen !== false) life.stream.write(bytes);
+      if (!connection.over && connection.stream.isOpen !== false) connection.stream.write(bytes);
     });
-    life.line = line;
-    life.session = new FirmataSession({
+    connection.line = line;
+    connection.session = new FirmataSession({
       port: this.port,
       line,
       plan: this.plan,
       ports: this.ports,
-      onUp: (live) => this.rise(life, live),
+      onUp: (live) => this.comeUp(connection, live),
       onTrip: (state) => {
-        if (!life.over) this.listener.onTrip(state);
+        if (!connection.over) this.listener.onTrip(state);
       },
       onEnd: (reason, again) => {
-        if (again) this.anew(life, reason);
-        else this.end(life, reason);
+        if (again) this.restartSession(connection, reason);
+        else this.end(connection, reason);
       },
     });
   }
 
-  private rise(life: Life, live: LiveBoard): void {
-    if (life.over) return;
+  private comeUp(connection: PortConnection, live: LiveBoard): void {
+    if (connection.over) return;
     this.reportUp(live, `the board at ${this.port} is there: ${live.firmware}`);
   }
 
   /** The board was reset: it is still connected, but has lost its configuration. */
-  private anew(life: Life, reason: string): void {
-    if (life.over) return;
+  private restartSession(connection: PortConnection, reason: string): void {
+    if (connection.over) return;
     // Start the new session first, because the listener may close the link.
-    this.begin(life);
+    this.begin(connection);
     this.reportDown(reason);
   }
 
-  private async broke(life: Life, error: Error | null | undefined): Promise<void> {
-    if (life.over) return;
+  private async handlePortError(
+    connection: PortConnection,
+    error: Error | null | undefined,
+  ): Promise<void> {
+    if (connection.over) return;
     const text = error?.message ?? '';
-    this.end(life, text === '' ? unplugged(this.port) : await describePortTrouble(this.port, text));
+    this.end(
+      connection,
+      text === '' ? unplugged(this.port) : await describePortError(this.port, text),
+    );
   }
 
-  private end(life: Life, reason: string): void {
-    if (life.over) return;
-    this.bury(life);
+  private end(connection: PortConnection, reason: string): void {
+    if (connection.over) return;
+    this.dispose(connection);
     this.fail(reason);
   }
 
   private fail(reason: string): void {
     if (this.isClosing) return;
-    this.retry.again();
+    this.retry.schedule();
     this.reportDown(reason);
   }
 
   /** Stops all events from this connection and releases its port. */
-  private bury(life: Life): void {
-    if (life.over) return;
-    life.session?.close();
-    life.over = true;
-    if (this.life === life) this.life = null;
-    const given = this.giveBack(life.stream);
-    this.leaving = Promise.all([this.leaving, given]).then(() => {});
+  private dispose(connection: PortConnection): void {
+    if (connection.over) return;
+    connection.session?.close();
+    connection.over = true;
+    if (this.connection === connection) this.connection = null;
+    const given = this.releasePort(connection.stream);
+    this.releasing = Promise.all([this.releasing, given]).then(() => {});
   }
 
-  private giveBack(stream: SerialStream): Promise<void> {
+  private releasePort(stream: SerialStream): Promise<void> {
     if (stream.isOpen === false) return Promise.resolve();
     return new Promise((resolve) => {
-      const { clock, makeAlarm } = this.ports;
+      const { clock, makeTimer } = this.ports;
       let isClosing = false;
       const done = (): void => {
-        alarm.set(null);
+        timer.set(null);
         resolve();
       };
       const close = (): void => {
@@ -148,11 +154,11 @@ export class FirmataLink extends ReconnectingLink {
         if (stream.isOpen === false) done();
         else stream.close(done);
       };
-      const alarm = makeAlarm(() => {
+      const timer = makeTimer(() => {
         close();
         done();
       });
-      alarm.set(clock.nowMs() + CLOSE_WITHIN_MS);
+      timer.set(clock.nowMs() + CLOSE_WITHIN_MS);
       // Closing earlier would discard the last bytes, which turn the outputs off.
       void allSent(stream).then(close);
     });

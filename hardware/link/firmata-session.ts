@@ -7,15 +7,15 @@
  */
 
 import type { Board } from 'johnny-five';
-import type { Alarm } from '../../src/runtime/ports.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
 import type { DeadMan, DeadManState, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { FirmwareDeadMan, NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
 import { armFrame, queryFrame, readState } from './dead-man-frames.ts';
 import { FIRMATA } from './frames.ts';
 import { BEAT_MS, Heartbeat } from './heartbeat.ts';
-import { describe, flashing, type Identity, misfit, readFirmware } from './identity.ts';
-import { forgetBoard, makeBoard } from './johnny-five-board.ts';
+import { describe, firmwareProblem, flashHint, type Identity, readFirmware } from './identity.ts';
+import { disposeBoard, makeBoard } from './johnny-five-board.ts';
 import type { Line } from './line.ts';
 import { devicePin, levelValue } from './pins.ts';
 import { SafeFirmata } from './safe-firmata.ts';
@@ -24,7 +24,7 @@ export interface SessionOptions {
   readonly port: string;
   readonly line: Line;
   readonly plan: LinkPlan;
-  readonly ports: Pick<LinkPorts, 'clock' | 'makeAlarm'>;
+  readonly ports: Pick<LinkPorts, 'clock' | 'makeTimer'>;
   onUp(live: LiveBoard): void;
   onTrip(state: DeadManState): void;
   /** Called once. With `again`, the board is still connected and needs a new session now. */
@@ -44,7 +44,7 @@ type Phase = 'asking' | 'learning' | 'arming' | 'joining' | 'up' | 'over';
 export class FirmataSession {
   private readonly options: SessionOptions;
   private readonly firmata: SafeFirmata;
-  private readonly alarm: Alarm;
+  private readonly timer: Timer;
   private readonly heartbeat: Heartbeat;
   private phase: Phase = 'asking';
   private phaseSinceMs: number;
@@ -68,11 +68,11 @@ export class FirmataSession {
       line.write(Uint8Array.of(FIRMATA.reportVersion));
       if (this.deadMan?.kind === 'firmware') line.sysex(queryFrame());
     });
-    line.onMessage = (message) => this.hear(message);
-    line.onTrouble = (text) => this.end(`the board at ${port} says what makes no sense (${text})`);
-    this.alarm = ports.makeAlarm(() => this.tick());
+    line.onMessage = (message) => this.handleMessage(message);
+    line.onError = (text) => this.end(`the board at ${port} says what makes no sense (${text})`);
+    this.timer = ports.makeTimer(() => this.tick());
     // Deferred: the caller has no reference to this session yet.
-    this.alarm.set(this.phaseSinceMs);
+    this.timer.set(this.phaseSinceMs);
   }
 
   /** Revokes the dead-man's grant, then stops sending and receiving. */
@@ -109,7 +109,7 @@ export class FirmataSession {
 
   private waitOn(ms: number): void {
     this.waitedMs += ms;
-    this.alarm.set(this.options.ports.clock.nowMs() + ms);
+    this.timer.set(this.options.ports.clock.nowMs() + ms);
   }
 
   private ask(): void {
@@ -127,14 +127,14 @@ export class FirmataSession {
   private silence(): string {
     const { port, line } = this.options;
     return line.garbageBytes > 0
-      ? `what is at ${port} does not speak Firmata; if it is an Arduino, ${flashing(port)}`
-      : `the board at ${port} does not answer: is it the right port? If it is, ${flashing(port)}`;
+      ? `what is at ${port} does not speak Firmata; if it is an Arduino, ${flashHint(port)}`
+      : `the board at ${port} does not answer: is it the right port? If it is, ${flashHint(port)}`;
   }
 
   private wait(): void {
     if (this.waitedMs >= SET_UP_WITHIN_MS) {
       const what = this.phase === 'arming' ? 'does not arm its dead-man' : 'does not tell its pins';
-      this.end(`the board at ${this.options.port} ${what}; ${flashing(this.options.port)}`);
+      this.end(`the board at ${this.options.port} ${what}; ${flashHint(this.options.port)}`);
       return;
     }
     if (this.phase === 'arming') this.arm();
@@ -150,7 +150,7 @@ export class FirmataSession {
     else this.waitOn(BEAT_MS);
   }
 
-  private hear(message: Uint8Array): void {
+  private handleMessage(message: Uint8Array): void {
     if (message[0] === FIRMATA.reportVersion) {
       this.protocol = { major: message[1]!, minor: message[2]! };
       this.heartbeat.answered();
@@ -158,19 +158,19 @@ export class FirmataSession {
     const firmware = readFirmware(message);
     // firmata-io also ignores the firmware report until it knows the protocol version.
     if (firmware !== null && this.protocol !== null)
-      this.hearFirmware({ ...firmware, protocol: this.protocol });
+      this.handleFirmware({ ...firmware, protocol: this.protocol });
     const state = readState(message);
-    if (state !== null) this.hearState(state);
+    if (state !== null) this.handleState(state);
   }
 
-  private hearFirmware(identity: Identity): void {
+  private handleFirmware(identity: Identity): void {
     const { port, plan, ports } = this.options;
     this.reportsAsked -= 1;
     if (this.phase === 'asking') {
       this.identity = identity;
-      const trouble = misfit(identity, plan, port);
-      if (trouble === null) this.enter('learning', BEAT_MS);
-      else this.end(trouble);
+      const problem = firmwareProblem(identity, plan, port);
+      if (problem === null) this.enter('learning', BEAT_MS);
+      else this.end(problem);
       return;
     }
     const isLate = ports.clock.nowMs() - this.phaseSinceMs < LATE_ANSWER_MS;
@@ -213,7 +213,7 @@ export class FirmataSession {
     line.sysex(queryFrame());
   }
 
-  private hearState(state: DeadManState): void {
+  private handleState(state: DeadManState): void {
     const { plan, port } = this.options;
     if (this.deadMan?.kind !== 'firmware' || plan.deadMan.kind !== 'firmware') return;
     const isArmed =
@@ -221,10 +221,10 @@ export class FirmataSession {
       state.guardedPins >= plan.guarded.length &&
       state.timeoutMs === plan.deadMan.timeoutMs;
     if (this.phase === 'arming' && isArmed) {
-      this.deadMan.hear(state);
+      this.deadMan.update(state);
       this.join();
     } else if (this.phase === 'up') {
-      const hasTripped = this.deadMan.hear(state);
+      const hasTripped = this.deadMan.update(state);
       if (!isArmed) this.end(`the board at ${port} was reset and is set up anew`, true);
       else if (hasTripped) this.options.onTrip(state);
     }
@@ -235,12 +235,12 @@ export class FirmataSession {
     const { port } = this.options;
     this.board = makeBoard(
       this.firmata,
-      () => this.rise(),
+      () => this.comeUp(),
       (text) => this.end(`the board at ${port} can't be used: ${text}`),
     );
   }
 
-  private rise(): void {
+  private comeUp(): void {
     if (this.phase !== 'joining' || this.board === null || this.identity === null) return;
     this.enter('up', BEAT_MS);
     this.heartbeat.begin(this.options.line.garbageBytes);
@@ -257,9 +257,9 @@ export class FirmataSession {
 
   private leave(): void {
     this.phase = 'over';
-    this.alarm.set(null);
+    this.timer.set(null);
     if (this.deadMan?.kind === 'pulse') this.deadMan.end();
     this.options.line.cut();
-    if (this.board !== null) forgetBoard(this.board);
+    if (this.board !== null) disposeBoard(this.board);
   }
 }

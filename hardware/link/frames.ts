@@ -25,7 +25,7 @@ export const FIRMATA = {
 } as const;
 
 /** The minimum number of data bytes for each sysex type. Other types are ignored. */
-const SYSEX_AT_LEAST: Readonly<Record<number, number>> = {
+const MIN_SYSEX_BYTES: Readonly<Record<number, number>> = {
   [FIRMATA.queryFirmware]: 2,
   [FIRMATA.capabilityResponse]: 1,
   [FIRMATA.analogMappingResponse]: 1,
@@ -36,7 +36,7 @@ const SYSEX_AT_LEAST: Readonly<Record<number, number>> = {
 };
 
 /** Enough for the capability response of a board with 128 pins. */
-const LONGEST_SYSEX = 4096;
+const MAX_SYSEX_BYTES = 4096;
 
 export class Frames {
   private readonly onMessage: (message: Uint8Array) => void;
@@ -76,15 +76,15 @@ export class Frames {
       held.push(byte);
       if (held[0] !== FIRMATA.startSysex) {
         if (held.length === 3) this.finish();
-      } else if (held.length > LONGEST_SYSEX) this.drop();
+      } else if (held.length > MAX_SYSEX_BYTES) this.drop();
     }
   }
 
   private finishSysex(): void {
     const { held } = this;
-    const atLeast = SYSEX_AT_LEAST[held[1] ?? FIRMATA.endSysex];
-    if (atLeast === undefined) this.held = [];
-    else if (held.length - 3 >= atLeast) this.finish();
+    const minBytes = MIN_SYSEX_BYTES[held[1] ?? FIRMATA.endSysex];
+    if (minBytes === undefined) this.held = [];
+    else if (held.length - 3 >= minBytes) this.finish();
     else this.drop();
   }
 

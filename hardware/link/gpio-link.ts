@@ -9,17 +9,17 @@ import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
 import type { Io } from './io.ts';
-import { forgetBoard, makeBoard } from './johnny-five-board.ts';
+import { disposeBoard, makeBoard } from './johnny-five-board.ts';
 import { ReconnectingLink } from './reconnecting-link.ts';
 
-interface Life {
+interface GpioConnection {
   readonly io: Io;
   board: Board | null;
   deadMan: PulseDeadMan | null;
 }
 
 export class GpioLink extends ReconnectingLink {
-  private life: Life | null = null;
+  private connection: GpioConnection | null = null;
 
   constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
     super(plan, ports, listener);
@@ -29,7 +29,7 @@ export class GpioLink extends ReconnectingLink {
   protected override async shutDown(): Promise<void> {
     await this.opening;
     this.liveBoard = null;
-    await this.bury();
+    await this.dispose();
   }
 
   protected override async open(): Promise<void> {
@@ -40,12 +40,12 @@ export class GpioLink extends ReconnectingLink {
       await this.fail(errorMessage(error));
       return;
     }
-    const life: Life = { io, board: null, deadMan: null };
+    const connection: GpioConnection = { io, board: null, deadMan: null };
     if (this.isClosing) {
       await io.close?.();
       return;
     }
-    this.life = life;
+    this.connection = connection;
     io.on('trouble', (text: string) => void this.fail(text));
     try {
       const { deadMan } = this.plan;
@@ -53,10 +53,10 @@ export class GpioLink extends ReconnectingLink {
         throw new Error(
           'the pins of this machine have no firmware that switches off: use deadMan pulse',
         );
-      if (deadMan.kind === 'pulse') life.deadMan = new PulseDeadMan(io, deadMan, this.ports);
-      life.board = makeBoard(
+      if (deadMan.kind === 'pulse') connection.deadMan = new PulseDeadMan(io, deadMan, this.ports);
+      connection.board = makeBoard(
         io,
-        () => this.rise(life),
+        () => this.comeUp(connection),
         (text) => void this.fail(text),
       );
     } catch (error) {
@@ -64,37 +64,37 @@ export class GpioLink extends ReconnectingLink {
     }
   }
 
-  private rise(life: Life): void {
-    if (this.life !== life || life.board === null) return;
+  private comeUp(connection: GpioConnection): void {
+    if (this.connection !== connection || connection.board === null) return;
     const live: LiveBoard = {
-      board: life.board,
-      io: life.io,
+      board: connection.board,
+      io: connection.io,
       firmware: 'GPIO of this machine',
-      deadMan: life.deadMan ?? NO_DEAD_MAN,
+      deadMan: connection.deadMan ?? NO_DEAD_MAN,
     };
     this.reportUp(live, 'the GPIO of this machine is ready');
   }
 
   private async fail(reason: string): Promise<void> {
-    const buried = this.bury();
+    const disposed = this.dispose();
     if (this.isClosing) this.liveBoard = null;
     else this.reportDown(reason);
-    await buried;
-    if (!this.isClosing) this.retry.again();
+    await disposed;
+    if (!this.isClosing) this.retry.schedule();
   }
 
-  private async bury(): Promise<void> {
-    const { life } = this;
-    this.life = null;
-    if (life === null) return;
-    life.deadMan?.end();
-    if (life.board !== null) forgetBoard(life.board);
-    await life.io.close?.();
-    life.io.removeAllListeners();
+  private async dispose(): Promise<void> {
+    const { connection } = this;
+    this.connection = null;
+    if (connection === null) return;
+    connection.deadMan?.end();
+    if (connection.board !== null) disposeBoard(connection.board);
+    await connection.io.close?.();
+    connection.io.removeAllListeners();
   }
 }
 
-async function openSystemGpio({ clock, makeAlarm }: LinkPorts): Promise<Io> {
+async function openSystemGpio({ clock, makeTimer }: LinkPorts): Promise<Io> {
   const { openGpio } = await import('./gpio.ts');
-  return openGpio({ clock, makeAlarm });
+  return openGpio({ clock, makeTimer });
 }

@@ -29,16 +29,16 @@ export function readFirmware(message: Uint8Array): Omit<Identity, 'protocol'> | 
 }
 
 /** Why this firmware cannot be used, with a suggested fix; null if it can. */
-export function misfit(identity: Identity, plan: LinkPlan, port: string): string | null {
+export function firmwareProblem(identity: Identity, plan: LinkPlan, port: string): string | null {
   const { protocol } = identity;
   const found = `the board at ${port} runs ${describe(identity)}`;
   if (protocol.major !== 2)
-    return `${found} with Firmata ${protocol.major}.${protocol.minor}; it needs Firmata 2: ${flashing(port)}`;
+    return `${found} with Firmata ${protocol.major}.${protocol.minor}; it needs Firmata 2: ${flashHint(port)}`;
   if (plan.deadMan.kind !== 'firmware') return null;
   if (identity.name !== OWN_FIRMWARE)
-    return `${found}, which leaves outputs on when this process dies; it needs ${OWN_FIRMWARE}: ${flashing(port)}`;
+    return `${found}, which leaves outputs on when this process dies; it needs ${OWN_FIRMWARE}: ${flashHint(port)}`;
   if (identity.major !== OWN_MAJOR)
-    return `${found}; this version of Roost needs ${OWN_FIRMWARE} ${OWN_MAJOR}: ${flashing(port)}`;
+    return `${found}; this version of Roost needs ${OWN_FIRMWARE} ${OWN_MAJOR}: ${flashHint(port)}`;
   return null;
 }
 
@@ -49,7 +49,7 @@ export function describe({ name, major, minor }: Identity): string {
 }
 
 /** The hint for installing Roost's firmware (docs/start/arduino.md). */
-export function flashing(port: string): string {
+export function flashHint(port: string): string {
   return `put Roost's firmware on it: roost flash --arduino ${port}`;
 }
 

@@ -16,7 +16,7 @@ interface BoardOptions {
   readonly debug: false;
 }
 
-interface BoardInside {
+interface BoardInternals {
   timer: ReturnType<typeof setTimeout> | null;
   /** Every component created on this board. */
   readonly register: { board: unknown; io: unknown }[];
@@ -43,8 +43,8 @@ export function makeBoard(io: Io, onReady: () => void, onError: (text: string) =
  * Unlinks a Board from johnny-five's global tables, which otherwise keep every Board, component and
  * plugin forever. That would leak 14 kB per connection, and a bad cable causes thousands a day.
  */
-export function forgetBoard(board: Board): void {
-  const inside = board as unknown as BoardInside;
+export function disposeBoard(board: Board): void {
+  const inside = board as unknown as BoardInternals;
   if (inside.timer !== null) clearTimeout(inside.timer);
   inside.removeAllListeners();
   const index = JohnnyFive.cache.indexOf(board);

@@ -13,7 +13,7 @@ export class Line extends EventEmitter {
   /** Receives each complete message before firmata-io. An exception counts as a line error. */
   onMessage: (message: Uint8Array) => void = () => {};
   /** Called when handling a message has thrown. */
-  onTrouble: (reason: string) => void = () => {};
+  onError: (reason: string) => void = () => {};
   private readonly put: (bytes: Uint8Array) => void;
   private readonly frames: Frames;
   private isCut = false;
@@ -55,7 +55,7 @@ export class Line extends EventEmitter {
       if (!this.isCut) this.emit('data', message);
     } catch (error) {
       const text = errorMessage(error);
-      this.onTrouble(text);
+      this.onError(text);
     }
   }
 }

@@ -23,7 +23,7 @@ export abstract class ReconnectingLink implements BoardLink {
     this.plan = plan;
     this.ports = ports;
     this.listener = listener;
-    this.retry = new Retry(ports.clock, ports.makeAlarm, () => this.start());
+    this.retry = new Retry(ports.clock, ports.makeTimer, () => this.start());
   }
 
   get live(): LiveBoard | null {
@@ -57,7 +57,7 @@ export abstract class ReconnectingLink implements BoardLink {
   protected reportUp(live: LiveBoard, notice: string): void {
     this.liveBoard = live;
     this.reason = null;
-    this.retry.well();
+    this.retry.succeeded();
     this.ports.onNotice(notice);
     this.listener.onUp(live);
   }

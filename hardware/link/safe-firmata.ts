@@ -54,15 +54,15 @@ export class SafeFirmata extends Firmata {
   override digitalRead(pin: number, callback: (value: number) => void): void {
     super.digitalRead(pin, callback);
     const name = `digital-read-${pin}`;
-    let isTold = false;
-    const told = (): void => {
-      isTold = true;
+    let isReported = false;
+    const onReported = (): void => {
+      isReported = true;
     };
-    this.once(name, told);
+    this.once(name, onReported);
     this.queryPinState(pin, () =>
       this.queryPinState(pin, () => {
-        this.removeListener(name, told);
-        if (!isTold) this.emit(name, this.LOW);
+        this.removeListener(name, onReported);
+        if (!isReported) this.emit(name, this.LOW);
       }),
     );
   }

@@ -2,7 +2,7 @@
 
 import type { CurrentBoard, PadBoard } from '../board/board.ts';
 import { type Contact, type DriverPorts, openContact } from '../drivers/contact.ts';
-import { type CurrentSense, openAnalogCurrent } from '../drivers/current.ts';
+import { type CurrentSensor, openAnalogCurrent } from '../drivers/current.ts';
 import { openHwmon } from '../drivers/hwmon.ts';
 import { openIna219 } from '../drivers/ina219.ts';
 import { openRelay, type Relay } from '../drivers/relay.ts';
@@ -41,10 +41,10 @@ export function openPadDevices(
         steady: contact.steady,
         openings: contact.openings,
       },
-      relay: { mayClose: relay.mayClose, trouble: relay.trouble },
+      relay: { mayClose: relay.mayClose, fault: relay.fault },
       unread: unreadPins(board, contact, relay),
       amps: current?.amps() ?? null,
-      currentTrouble: current?.fault ?? null,
+      currentFault: current?.fault ?? null,
       tripped: live.deadMan.state()?.tripped ?? false,
     }),
     close() {
@@ -61,7 +61,7 @@ function openCurrent(
   board: CurrentBoard,
   ports: DriverPorts,
   onReading: () => void,
-): CurrentSense {
+): CurrentSensor {
   switch (board.kind) {
     case 'analog':
       return openAnalogCurrent(live, board, ports, onReading);

@@ -4,8 +4,8 @@
  */
 
 /** The contact is flapping if the window has more breaks of a steady contact, or more edges. */
-const MOST_BREAKS = 5;
-const MOST_EDGES = 200;
+const MAX_BREAKS = 5;
+const MAX_EDGES = 200;
 const WINDOW_MS = 10_000;
 
 export class FlapWatch {
@@ -21,23 +21,23 @@ export class FlapWatch {
   }
 
   /** Records `steady` and `openings` from the contact (hardware/drivers/contact.ts). */
-  see(steady: boolean, openings: number, nowMs: number): void {
+  observe(steady: boolean, openings: number, nowMs: number): void {
     if (this.wasSteady && !steady) this.breaksMs.push(nowMs);
     this.wasSteady = steady;
     const more = openings - this.openings;
     this.openings = openings;
-    for (let i = 0; i < Math.min(more, MOST_EDGES + 1); i++) this.edgesMs.push(nowMs);
+    for (let i = 0; i < Math.min(more, MAX_EDGES + 1); i++) this.edgesMs.push(nowMs);
     // Entries beyond the limits cannot change the result.
-    this.breaksMs.splice(0, this.breaksMs.length - MOST_BREAKS - 1);
-    this.edgesMs.splice(0, this.edgesMs.length - MOST_EDGES - 1);
+    this.breaksMs.splice(0, this.breaksMs.length - MAX_BREAKS - 1);
+    this.edgesMs.splice(0, this.edgesMs.length - MAX_EDGES - 1);
   }
 
   /** Whether a limit was exceeded in the window that ends now. */
   flaps(nowMs: number): boolean {
     const sinceMs = nowMs - WINDOW_MS;
     return (
-      this.breaksMs.filter((atMs) => atMs > sinceMs).length > MOST_BREAKS ||
-      this.edgesMs.filter((atMs) => atMs > sinceMs).length > MOST_EDGES
+      this.breaksMs.filter((atMs) => atMs > sinceMs).length > MAX_BREAKS ||
+      this.edgesMs.filter((atMs) => atMs > sinceMs).length > MAX_EDGES
     );
   }
 

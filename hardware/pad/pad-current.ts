@@ -12,7 +12,7 @@ const OVER_MS = 100;
 const UNDER_MS = 10_000;
 const LEAK_MS = 2000;
 /** The offset of an uncalibrated ACS712. */
-const LEAST_LEAK_AMPS = 0.3;
+const MIN_LEAK_AMPS = 0.3;
 
 export interface CurrentLimits {
   readonly minAmps: number;
@@ -34,7 +34,7 @@ export class PadCurrent {
   }
 
   /** `closed` is the relay's commanded state. `amps` is null if unknown. */
-  see(amps: number | null, closed: boolean, nowMs: number): void {
+  observe(amps: number | null, closed: boolean, nowMs: number): void {
     const verdict = this.judge(amps, closed);
     if (verdict === this.verdictNow) return;
     this.verdictNow = verdict;
@@ -52,8 +52,8 @@ export class PadCurrent {
   }
 
   private dueMs(): number {
-    const patienceMs = { over: OVER_MS, under: UNDER_MS, leak: LEAK_MS };
-    return this.sinceMs + (this.verdictNow === null ? 0 : patienceMs[this.verdictNow]);
+    const delaysMs = { over: OVER_MS, under: UNDER_MS, leak: LEAK_MS };
+    return this.sinceMs + (this.verdictNow === null ? 0 : delaysMs[this.verdictNow]);
   }
 
   /** Uses the magnitude, so the sensor may be wired in either direction. */
@@ -61,7 +61,7 @@ export class PadCurrent {
     if (measured === null) return null;
     const amps = Math.abs(measured);
     const { minAmps, maxAmps } = this.limits;
-    if (!closed) return amps > Math.max(2 * minAmps, LEAST_LEAK_AMPS) ? 'leak' : null;
+    if (!closed) return amps > Math.max(2 * minAmps, MIN_LEAK_AMPS) ? 'leak' : null;
     if (amps > maxAmps) return 'over';
     return amps < minAmps ? 'under' : null;
   }

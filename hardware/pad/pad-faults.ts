@@ -42,11 +42,11 @@ export class PadFaults {
     if (text !== null) this.entries.set(fault, { text, untilMs: Number.POSITIVE_INFINITY });
     else if (entry !== undefined && entry.untilMs === Number.POSITIVE_INFINITY)
       entry.untilMs = nowMs + calmMs;
-    this.forgetOver(nowMs);
+    this.removeExpired(nowMs);
   }
 
   /** Sets a fault for a period that doubles with each occurrence. */
-  strike(fault: PadFault, text: string, nowMs: number): void {
+  raiseWithBackOff(fault: PadFault, text: string, nowMs: number): void {
     const waitMs = this.waits.get(fault) ?? FIRST_WAIT_MS;
     this.waits.set(fault, Math.min(waitMs * 2, LONGEST_WAIT_MS));
     this.entries.set(fault, { text, untilMs: nowMs + waitMs });
@@ -58,13 +58,13 @@ export class PadFaults {
   }
 
   /** Resets the doubling, after power has flowed without a fault for a while. */
-  forgive(): void {
+  resetBackOff(): void {
     this.waits.clear();
   }
 
   /** The message of the highest-priority fault, or null. */
   text(nowMs: number): string | null {
-    this.forgetOver(nowMs);
+    this.removeExpired(nowMs);
     for (const fault of PAD_FAULTS) {
       const entry = this.entries.get(fault);
       if (entry !== undefined) return entry.text;
@@ -83,7 +83,7 @@ export class PadFaults {
     return Number.isFinite(nextMs) ? nextMs : null;
   }
 
-  private forgetOver(nowMs: number): void {
+  private removeExpired(nowMs: number): void {
     for (const [fault, { untilMs }] of this.entries)
       if (nowMs >= untilMs) this.entries.delete(fault);
   }

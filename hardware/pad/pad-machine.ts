@@ -9,12 +9,12 @@
 
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
 import type { LedPattern } from '../drivers/led-patterns.ts';
-import type { RelayTrouble } from '../drivers/relay-watch.ts';
+import type { RelayFault } from '../drivers/relay-watch.ts';
 import { GRANT_EVERY_MS } from '../link/grants.ts';
 import { FlapWatch } from './flap-watch.ts';
 import { type CurrentLimits, PadCurrent } from './pad-current.ts';
 import { PadFaults } from './pad-faults.ts';
-import { PAD_WORDS } from './pad-words.ts';
+import { PAD_MESSAGES } from './pad-messages.ts';
 
 export interface PadReadings {
   /** Null if the pad has no contact. */
@@ -25,12 +25,12 @@ export interface PadReadings {
     readonly steady: boolean;
     readonly openings: number;
   } | null;
-  readonly relay: { readonly mayClose: boolean; readonly trouble: RelayTrouble | null };
+  readonly relay: { readonly mayClose: boolean; readonly fault: RelayFault | null };
   /** Pins whose level the board has not reported yet. */
   readonly unread: readonly string[];
   /** Null without a sensor or a valid reading. */
   readonly amps: number | null;
-  readonly currentTrouble: string | null;
+  readonly currentFault: string | null;
   /** The dead-man has tripped, and has received no grant since. */
   readonly tripped: boolean;
 }
@@ -69,7 +69,7 @@ const TRIPPED_CALM_MS = 1000;
 /** The polling interval for the recovery of a tripped dead-man. */
 const LOOK_EVERY_MS = 250;
 /** After this long with power and no fault, the faults' backoff is reset. */
-const WELL_MS = 60_000;
+const HEALTHY_MS = 60_000;
 
 export class PadMachine {
   private readonly options: PadMachineOptions;
@@ -88,22 +88,22 @@ export class PadMachine {
   private led: LedPattern = 'dark';
   private leakText: string | null = null;
   private underText: string | null = null;
-  private told: PadReport;
+  private lastReport: PadReport;
 
   constructor(options: PadMachineOptions) {
     this.options = options;
     this.current = new PadCurrent(options);
-    this.faults.set('lost', PAD_WORDS.notYet, 0);
-    if (!options.hasDeadMan) this.faults.set('no-dead-man', PAD_WORDS.noDeadMan, 0);
-    this.told = { contact: null, fault: this.faults.text(0), alarm: null };
+    this.faults.set('lost', PAD_MESSAGES.notYet, 0);
+    if (!options.hasDeadMan) this.faults.set('no-dead-man', PAD_MESSAGES.noDeadMan, 0);
+    this.lastReport = { contact: null, fault: this.faults.text(0), alarm: null };
   }
 
   report(): PadReport {
-    return this.told;
+    return this.lastReport;
   }
 
   step(input: PadInput, nowMs: number): PadOutput[] {
-    this.lookAtGrant(nowMs);
+    this.checkGrant(nowMs);
     this.take(input, nowMs);
     this.judge(nowMs);
     this.switch(nowMs);
@@ -131,7 +131,7 @@ export class PadMachine {
   /**
    * An expired grant means that the power is off. If it is still wanted, this process was frozen.
    */
-  private lookAtGrant(nowMs: number): void {
+  private checkGrant(nowMs: number): void {
     if (this.closedSinceMs === null || nowMs < this.grantedUntilMs) return;
     if (this.isWanted(nowMs)) this.trip(nowMs);
     else this.open();
@@ -158,17 +158,17 @@ export class PadMachine {
         if (this.readings !== null) this.readings = input.readings;
         break;
       case 'trip':
-        this.hearTrip(nowMs);
+        this.handleTrip(nowMs);
         break;
       case 'command':
-        this.obey(input.command, nowMs);
+        this.applyCommand(input.command, nowMs);
         break;
       case 'tick':
         break;
     }
   }
 
-  private obey(command: PadCommand, nowMs: number): void {
+  private applyCommand(command: PadCommand, nowMs: number): void {
     const untilMs = command.on ? command.untilMs : null;
     if (untilMs === this.untilMs) return;
     this.untilMs = untilMs;
@@ -176,7 +176,7 @@ export class PadMachine {
     this.nextGrantMs = nowMs;
   }
 
-  private hearTrip(nowMs: number): void {
+  private handleTrip(nowMs: number): void {
     if (this.closedSinceMs === null) {
       this.open();
     } else if (this.isWanted(nowMs + END_SLACK_MS)) {
@@ -189,7 +189,7 @@ export class PadMachine {
   }
 
   private trip(nowMs: number): void {
-    this.faults.set('tripped', PAD_WORDS.tripped, nowMs);
+    this.faults.set('tripped', PAD_MESSAGES.tripped, nowMs);
     this.open();
   }
 
@@ -203,47 +203,47 @@ export class PadMachine {
     const { faults } = this;
     if (!faults.has('tripped')) return;
     const isWell = !readings.tripped && this.closedSinceMs === null;
-    faults.set('tripped', isWell ? null : PAD_WORDS.tripped, nowMs, TRIPPED_CALM_MS);
+    faults.set('tripped', isWell ? null : PAD_MESSAGES.tripped, nowMs, TRIPPED_CALM_MS);
   }
 
   /** The board counts as lost until it has reported its inputs. */
   private judgeInputs({ unread }: PadReadings, nowMs: number): void {
     const isRead = unread.length === 0;
     if (isRead || nowMs - this.upMs >= READ_WITHIN_MS) this.faults.set('lost', null, nowMs);
-    this.faults.set('unread', isRead ? null : PAD_WORDS.unread(unread), nowMs);
+    this.faults.set('unread', isRead ? null : PAD_MESSAGES.unread(unread), nowMs);
   }
 
   private judgeContact({ contact }: PadReadings, nowMs: number): void {
     if (contact === null) return;
     this.contact = contact.closed ?? this.contact;
-    this.flaps.see(contact.steady, contact.openings, nowMs);
-    const text = this.flaps.flaps(nowMs) ? PAD_WORDS.flapping : null;
+    this.flaps.observe(contact.steady, contact.openings, nowMs);
+    const text = this.flaps.flaps(nowMs) ? PAD_MESSAGES.flapping : null;
     this.faults.set('flapping', text, nowMs, FLAPPING_CALM_MS);
   }
 
   private judgeRelay({ relay }: PadReadings, nowMs: number): void {
     const { faults } = this;
-    const text = relay.trouble === 'welded' ? PAD_WORDS.welded : null;
+    const text = relay.fault === 'welded' ? PAD_MESSAGES.welded : null;
     faults.set('welded', text, nowMs, WELDED_CALM_MS);
-    if (relay.trouble === 'silent' && this.closedSinceMs !== null)
-      faults.strike('silent', PAD_WORDS.silent, nowMs);
+    if (relay.fault === 'silent' && this.closedSinceMs !== null)
+      faults.raiseWithBackOff('silent', PAD_MESSAGES.silent, nowMs);
   }
 
-  private judgeCurrent({ amps, currentTrouble }: PadReadings, nowMs: number): void {
+  private judgeCurrent({ amps, currentFault }: PadReadings, nowMs: number): void {
     const { faults, current } = this;
     // If the configured sensor fails, a short circuit would go undetected.
-    faults.set('sensor', currentTrouble, nowMs, SENSOR_CALM_MS);
+    faults.set('sensor', currentFault, nowMs, SENSOR_CALM_MS);
     const isClosed = this.closedSinceMs !== null;
-    current.see(amps, isClosed, nowMs);
+    current.observe(amps, isClosed, nowMs);
     const verdict = current.verdict(nowMs);
     // Keep the first message, so that sensor noise does not cause new reports.
     if (verdict !== 'leak' || amps === null || faults.has('welded')) this.leakText = null;
-    else this.leakText ??= PAD_WORDS.leak(amps);
+    else this.leakText ??= PAD_MESSAGES.leak(amps);
     faults.set('leak', this.leakText, nowMs, WELDED_CALM_MS);
     if (verdict !== 'under' || amps === null) this.underText = null;
-    else this.underText ??= PAD_WORDS.under(amps);
+    else this.underText ??= PAD_MESSAGES.under(amps);
     if (verdict === 'over' && isClosed && amps !== null)
-      faults.strike('over-current', PAD_WORDS.over(amps, this.options.maxAmps), nowMs);
+      faults.raiseWithBackOff('over-current', PAD_MESSAGES.over(amps, this.options.maxAmps), nowMs);
   }
 
   private switch(nowMs: number): void {
@@ -259,7 +259,7 @@ export class PadMachine {
       return;
     }
     if (nowMs >= this.nextGrantMs) this.grant(nowMs);
-    if (nowMs - this.closedSinceMs >= WELL_MS) this.faults.forgive();
+    if (nowMs - this.closedSinceMs >= HEALTHY_MS) this.faults.resetBackOff();
   }
 
   private mayFlow(nowMs: number): boolean {
@@ -296,9 +296,14 @@ export class PadMachine {
     }
     const contact = this.options.hasContact ? this.contact : null;
     const report: PadReport = { contact, fault, alarm: this.underText };
-    const { told } = this;
-    if (contact === told.contact && fault === told.fault && report.alarm === told.alarm) return;
-    this.told = report;
+    const { lastReport } = this;
+    if (
+      contact === lastReport.contact &&
+      fault === lastReport.fault &&
+      report.alarm === lastReport.alarm
+    )
+      return;
+    this.lastReport = report;
     this.outputs.push({ do: 'report', report });
   }
 

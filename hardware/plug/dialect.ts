@@ -6,7 +6,7 @@ export interface Message {
 }
 
 /** The contents of one reply. Absent fields are unchanged. */
-export interface PlugNews {
+export interface PlugUpdate {
   /** The relay is closed. */
   readonly on?: boolean;
   /** Null if the plug has no power meter. */
@@ -36,7 +36,7 @@ export interface Dialect {
   timerMs(forMs: number): number;
   off(): readonly Message[];
   /** Parses a reply; null for an unrelated message. */
-  hear(text: string): PlugNews | null;
+  hear(text: string): PlugUpdate | null;
 }
 
 export const OVERLOAD = 'the load is too high';

@@ -9,10 +9,10 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
-import type { Alarm, Clock, PadBody } from '../../src/runtime/ports.ts';
+import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
 import type { PlugBoard } from './board.ts';
 import { Breaker } from './breaker.ts';
-import type { Dialect, Message, PlugNews } from './dialect.ts';
+import type { Dialect, Message, PlugUpdate } from './dialect.ts';
 import { shelly } from './shelly.ts';
 import { tasmota } from './tasmota.ts';
 
@@ -31,7 +31,7 @@ export interface BrokerListener {
 
 export interface PlugPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** The plug's timer is never longer. Power that is allowed for longer is refreshed. */
   readonly maxTimerMs: number;
   /** Called on each change of the report, never synchronously from a method of the pad. */
@@ -43,7 +43,7 @@ export interface PlugPorts {
 }
 
 /** A reachable plug responds within this time. */
-const PATIENCE_MS = 4000;
+const STARTUP_TIMEOUT_MS = 4000;
 const ASK_EVERY_MS = 1000;
 const NOT_YET = 'the plug has not answered yet';
 /** Three unanswered polls. */
@@ -71,21 +71,21 @@ const DIALECTS = { shelly, tasmota };
  */
 export async function openPlugPad(board: PlugBoard, ports: PlugPorts): Promise<PadBody> {
   const pad = new PlugPad(board, ports);
-  await pad.known;
+  await pad.ready;
   return pad;
 }
 
 class PlugPad implements PadBody {
-  readonly known: Promise<void>;
+  readonly ready: Promise<void>;
   private readonly board: PlugBoard;
   private readonly ports: PlugPorts;
   private readonly dialect: Dialect;
   private readonly broker: PlugBroker;
   private readonly breaker = new Breaker();
-  private readonly switchAlarm: Alarm;
-  private readonly askAlarm: Alarm;
-  private readonly tellAlarm: Alarm;
-  private readonly patience: Alarm;
+  private readonly switchTimer: Timer;
+  private readonly pollTimer: Timer;
+  private readonly reportTimer: Timer;
+  private readonly startupTimer: Timer;
   /** Why the broker or the plug does not answer. */
   private lost: string | null = NOT_YET;
   private lostAtMs = 0;
@@ -108,28 +108,28 @@ class PlugPad implements PadBody {
    */
   private idleSinceMs: number | null = null;
   private strayFromMs: number | null = null;
-  private told: PadReport;
-  private nowKnown: (() => void) | null = null;
+  private lastReport: PadReport;
+  private resolveReady: (() => void) | null = null;
   private isOpen = true;
 
   constructor(board: PlugBoard, ports: PlugPorts) {
-    const { clock, makeAlarm } = ports;
+    const { clock, makeTimer } = ports;
     this.board = board;
     this.ports = ports;
     this.dialect = DIALECTS[board.plug](board.topic, board.outlet);
-    this.switchAlarm = makeAlarm(() => this.look());
-    this.askAlarm = makeAlarm(() => this.ask());
-    this.tellAlarm = makeAlarm(() => this.tell());
-    this.patience = makeAlarm(() => this.becomeKnown());
-    this.patience.set(clock.nowMs() + PATIENCE_MS);
-    this.known = new Promise((resolve) => {
-      this.nowKnown = resolve;
+    this.switchTimer = makeTimer(() => this.reconcile());
+    this.pollTimer = makeTimer(() => this.ask());
+    this.reportTimer = makeTimer(() => this.emitReport());
+    this.startupTimer = makeTimer(() => this.markReady());
+    this.startupTimer.set(clock.nowMs() + STARTUP_TIMEOUT_MS);
+    this.ready = new Promise((resolve) => {
+      this.resolveReady = resolve;
     });
-    this.told = this.report();
+    this.lastReport = this.report();
     this.broker = ports.openBroker(this.dialect.topics, {
       onUp: () => this.up(),
       onDown: (reason) => {
-        this.askAlarm.set(null);
+        this.pollTimer.set(null);
         this.lose(reason);
       },
       onMessage: (text) => this.hear(this.dialect.hear(text)),
@@ -170,7 +170,7 @@ class PlugPad implements PadBody {
     if (isShorter || this.lost === null) this.grantAgainMs = 0;
     this.untilMs = untilMs;
     if (untilMs === null) this.off();
-    this.look();
+    this.reconcile();
   }
 
   async close(): Promise<void> {
@@ -178,9 +178,9 @@ class PlugPad implements PadBody {
     this.untilMs = null;
     this.off();
     this.isOpen = false;
-    for (const alarm of [this.switchAlarm, this.askAlarm, this.tellAlarm, this.patience])
-      alarm.set(null);
-    this.becomeKnown();
+    for (const timer of [this.switchTimer, this.pollTimer, this.reportTimer, this.startupTimer])
+      timer.set(null);
+    this.markReady();
     await this.broker.close();
   }
 
@@ -197,35 +197,35 @@ class PlugPad implements PadBody {
   private ask(): void {
     const nowMs = this.ports.clock.nowMs();
     if (this.breaker.poll(ASK_EVERY_MS, nowMs)) this.off();
-    if (!this.isSetUp) this.say(this.dialect.setUp());
-    this.say(this.dialect.ask());
-    this.askAlarm.set(nowMs + ASK_EVERY_MS);
+    if (!this.isSetUp) this.send(this.dialect.setUp());
+    this.send(this.dialect.ask());
+    this.pollTimer.set(nowMs + ASK_EVERY_MS);
     this.silentMs += ASK_EVERY_MS;
     if (this.strayFromMs !== null) this.off();
     const isSafelyOff = this.lost === null && !this.isOn && !this.isTimed;
     if (this.silentMs >= (isSafelyOff ? OUTAGE_MS : SILENT_MS)) this.lose(this.silence());
-    else this.look();
+    else this.reconcile();
   }
 
-  private hear(news: PlugNews | null): void {
-    if (!this.isOpen || news === null) return;
+  private hear(update: PlugUpdate | null): void {
+    if (!this.isOpen || update === null) return;
     this.silentMs = 0;
-    if (news.isSetUp !== undefined) this.isSetUp = news.isSetUp;
-    if (news.on !== undefined) this.isOn = news.on;
-    if (news.watts !== undefined) this.watts = news.watts;
-    if (news.fault !== undefined) this.plugFault = news.fault;
+    if (update.isSetUp !== undefined) this.isSetUp = update.isSetUp;
+    if (update.on !== undefined) this.isOn = update.on;
+    if (update.watts !== undefined) this.watts = update.watts;
+    if (update.fault !== undefined) this.plugFault = update.fault;
     if (this.draws) this.isAssumedOccupied = false;
     if (this.draws && this.isTimed) this.arrive();
-    this.supervise(news);
+    this.supervise(update);
     if ((this.isSetUp || this.plugFault !== null) && this.lost !== null) {
       this.lost = null;
       this.ports.onBoard?.(true);
     }
-    if (this.lost === null) this.becomeKnown();
-    this.look();
+    if (this.lost === null) this.markReady();
+    this.reconcile();
   }
 
-  private supervise({ on, timerMs, tripped }: PlugNews): void {
+  private supervise({ on, timerMs, tripped }: PlugUpdate): void {
     const nowMs = this.ports.clock.nowMs();
     if (on !== undefined) this.breaker.observe(on, this.grantedUntilMs, nowMs);
     const isUntimed = this.isOn && timerMs === null;
@@ -246,11 +246,11 @@ class PlugPad implements PadBody {
     if (this.isTimed) this.isAssumedOccupied = true;
     else this.isSetUp = false;
     this.ports.onBoard?.(false);
-    this.look();
+    this.reconcile();
   }
 
   /** Brings the plug into the desired state, and schedules the next update. */
-  private look(): void {
+  private reconcile(): void {
     if (!this.isOpen) return;
     const nowMs = this.ports.clock.nowMs();
     if (this.untilMs !== null && nowMs >= this.untilMs - OFF_EARLY_MS) {
@@ -269,9 +269,9 @@ class PlugPad implements PadBody {
       ...(mayFlow ? [untilMs - OFF_EARLY_MS, ...next] : []),
       this.breaker.retryAtMs,
     ].filter((atMs) => atMs > nowMs);
-    this.switchAlarm.set(dues.length === 0 ? null : Math.min(...dues));
+    this.switchTimer.set(dues.length === 0 ? null : Math.min(...dues));
     // Deferred, so that the role receives the report as a separate input.
-    this.tellAlarm.set(nowMs);
+    this.reportTimer.set(nowMs);
   }
 
   private grant(untilMs: number, nowMs: number): void {
@@ -290,7 +290,7 @@ class PlugPad implements PadBody {
     if (forMs <= 0) return;
     this.grantedUntilMs = nowMs + forMs;
     this.breaker.switchedOn(this.isOn, this.grantedUntilMs);
-    this.say(this.dialect.grant(forMs));
+    this.send(this.dialect.grant(forMs));
   }
 
   /** Tracks idle and unwanted power. The button or a delayed message may switch the plug on. */
@@ -320,10 +320,10 @@ class PlugPad implements PadBody {
     this.isAssumedOccupied = false;
     this.hasArrived = false;
     this.breaker.switchedOff();
-    this.say(this.dialect.off());
+    this.send(this.dialect.off());
   }
 
-  private say(messages: readonly Message[]): void {
+  private send(messages: readonly Message[]): void {
     for (const message of messages) this.broker.send(message);
   }
 
@@ -332,19 +332,19 @@ class PlugPad implements PadBody {
     return `no plug answers at the topic ${topic}: is it plugged in, and are its broker and its topic these?`;
   }
 
-  private tell(): void {
+  private emitReport(): void {
     const report = this.report();
-    if (this.nowKnown !== null || isDeepStrictEqual(report, this.told)) return;
-    this.told = report;
+    if (this.resolveReady !== null || isDeepStrictEqual(report, this.lastReport)) return;
+    this.lastReport = report;
     this.ports.onReport(report);
   }
 
-  private becomeKnown(): void {
-    if (this.nowKnown === null) return;
-    this.patience.set(null);
-    this.told = this.report();
-    this.nowKnown();
-    this.nowKnown = null;
+  private markReady(): void {
+    if (this.resolveReady === null) return;
+    this.startupTimer.set(null);
+    this.lastReport = this.report();
+    this.resolveReady();
+    this.resolveReady = null;
   }
 }
 

@@ -5,7 +5,7 @@
  * plug's topic, so the broker has to grant access to only that tree.
  */
 
-import { type Dialect, fieldsOf, type Message, OVERLOAD, type PlugNews } from './dialect.ts';
+import { type Dialect, fieldsOf, type Message, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -39,7 +39,7 @@ export function shelly(topic: string, outlet: number): Dialect {
   let knownErrors: readonly string[] = [];
   let setUpFault: string | null = null;
 
-  function errorNews(value: unknown): PlugNews {
+  function errorUpdate(value: unknown): PlugUpdate {
     const errors = Array.isArray(value) ? value.filter((error) => typeof error === 'string') : [];
     const added = errors.find((error) => !knownErrors.includes(error));
     const condition = errors.find((error) => CONDITIONS.has(error));
@@ -54,7 +54,7 @@ export function shelly(topic: string, outlet: number): Dialect {
   }
 
   /** Parses a full status (`isWhole`) or a change notification. */
-  function statusNews(status: unknown, isWhole: boolean): PlugNews | null {
+  function statusUpdate(status: unknown, isWhole: boolean): PlugUpdate | null {
     if (typeof status !== 'object' || status === null) return null;
     const { output, apower, timer_duration: seconds, errors } = status as Fields;
     return {
@@ -62,11 +62,11 @@ export function shelly(topic: string, outlet: number): Dialect {
       ...(typeof output === 'boolean' && { on: output }),
       ...(typeof apower === 'number' && { watts: apower }),
       ...(typeof seconds === 'number' && { timerMs: seconds * 1000 }),
-      ...((isWhole || errors !== undefined) && errorNews(errors)),
+      ...((isWhole || errors !== undefined) && errorUpdate(errors)),
     };
   }
 
-  function refusalNews(name: unknown, { code, message }: Fields): PlugNews | null {
+  function refusalUpdate(name: unknown, { code, message }: Fields): PlugUpdate | null {
     const reason = typeof message === 'string' ? message : `error ${JSON.stringify(code)}`;
     // Polls and renewals repeat the call.
     if (code === RESOURCE_EXHAUSTED) return null;
@@ -96,9 +96,10 @@ export function shelly(topic: string, outlet: number): Dialect {
     timerMs: (forMs) => Math.floor(forMs / STEP_MS) * STEP_MS,
     hear(text) {
       const { id: name, method, params, result, error } = fieldsOf(text);
-      if (method === 'NotifyStatus') return statusNews((params as Fields)?.[`switch:${id}`], false);
-      if (typeof error === 'object' && error !== null) return refusalNews(name, error as Fields);
-      if (name !== SET_UP) return name === STATUS ? statusNews(result, true) : null;
+      if (method === 'NotifyStatus')
+        return statusUpdate((params as Fields)?.[`switch:${id}`], false);
+      if (typeof error === 'object' && error !== null) return refusalUpdate(name, error as Fields);
+      if (name !== SET_UP) return name === STATUS ? statusUpdate(result, true) : null;
       setUpFault = null;
       return { isSetUp: true };
     },

@@ -10,10 +10,10 @@
  * including its console. A missing timer or outlet shows in the replies that should have named it.
  */
 
-import { type Dialect, fieldsOf, OVERLOAD, type PlugNews } from './dialect.ts';
+import { type Dialect, fieldsOf, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 /** PulseTime counts tenths of a second up to this value. Above it, it is seconds plus 100. */
-const MOST_TENTHS = 111;
+const MAX_TENTHS = 111;
 const SECONDS_FROM = 100;
 /** Timers are rounded down to these values, because each new PulseTime wears the plug's flash. */
 const SHORT_MS = [
@@ -43,8 +43,8 @@ export function tasmota(topic: string, outlet: number): Dialect {
   /** Set from the reply to the set-up until the status that follows it. */
   let startsOff: boolean | null = null;
 
-  function statusNews(state: Fields): PlugNews {
-    const relay = relayNews(state, outlet);
+  function statusUpdate(state: Fields): PlugUpdate {
+    const relay = relayUpdate(state, outlet);
     const wasSetUp = startsOff;
     startsOff = null;
     if (relay === null) return { fault: noOutlet };
@@ -52,16 +52,16 @@ export function tasmota(topic: string, outlet: number): Dialect {
     return { ...relay, isSetUp: wasSetUp && hasTimer, fault: hasTimer ? null : noTimer };
   }
 
-  function hear(text: string): PlugNews | null {
+  function hear(text: string): PlugUpdate | null {
     const fields = fieldsOf(text);
     const { StatusSNS: sensors, StatusSTS: state, PowerOnState: powerOnState } = fields;
     if (sensors) return { watts: wattsOf(sensors as Fields, outlet) };
-    if (state) return statusNews(state as Fields);
+    if (state) return statusUpdate(state as Fields);
     if (powerOnState !== undefined) startsOff = powerOnState === 0;
     if ('MaxPowerReached' in fields) return { tripped: OVERLOAD };
     if ('MaxEnergyReached' in fields) return { tripped: 'it has reached MaxEnergy' };
     const pulse = fields[`PulseTime${outlet}`] as Fields | undefined;
-    if (typeof pulse?.Set !== 'number') return relayNews(fields, outlet);
+    if (typeof pulse?.Set !== 'number') return relayUpdate(fields, outlet);
     hasTimer = true;
     return { timerMs: pulse.Set === 0 ? null : msOf(pulse.Set) };
   }
@@ -86,16 +86,16 @@ function timerMs(forMs: number): number {
 
 function pulseOf(forMs: number): number {
   const tenths = forMs / 100;
-  return tenths <= MOST_TENTHS ? tenths : forMs / 1000 + SECONDS_FROM;
+  return tenths <= MAX_TENTHS ? tenths : forMs / 1000 + SECONDS_FROM;
 }
 
 function msOf(pulse: number): number {
-  return pulse <= MOST_TENTHS ? pulse * 100 : (pulse - SECONDS_FROM) * 1000;
+  return pulse <= MAX_TENTHS ? pulse * 100 : (pulse - SECONDS_FROM) * 1000;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function relayNews(fields: Fields, outlet: number): PlugNews | null {
+function relayUpdate(fields: Fields, outlet: number): PlugUpdate | null {
   // A plug with one relay omits the number, unless configured otherwise.
   const power = fields[`POWER${outlet}`] ?? (outlet === 1 ? fields.POWER : undefined);
   return typeof power === 'string' ? { on: !OFF.test(power) } : null;

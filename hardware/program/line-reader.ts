@@ -1,10 +1,10 @@
 /** Splits a program's output into lines, and defines the buffer limits for both directions. */
 
 /** A program that never writes a newline must not exhaust the memory. */
-export const MOST_LINE_BYTES = 64 * 1024;
+export const MAX_LINE_BYTES = 64 * 1024;
 
 /** Further input is dropped. A program that leaves this much unread has long been hung. */
-export const MOST_UNREAD_BYTES = 1024 * 1024;
+export const MAX_UNREAD_BYTES = 1024 * 1024;
 
 export class LineReader {
   private readonly onLine: (line: string) => void;
@@ -56,7 +56,7 @@ export class LineReader {
       return;
     }
     this.bytes += part.length;
-    if (this.bytes > MOST_LINE_BYTES) {
+    if (this.bytes > MAX_LINE_BYTES) {
       this.isTooLong = true;
       this.parts = [];
       this.onTooLong();

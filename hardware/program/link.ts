@@ -1,6 +1,6 @@
 /** The interface of a link to a user's program, which either Roost starts or connects by socket. */
 
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 
 export type ProgramConnection =
   /** A command with its arguments, run in `folder`. */
@@ -16,7 +16,7 @@ export type ProgramConnection =
 
 export interface ProgramLinkPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Receives a message for the operator. */
   onNotice(text: string): void;
   /** A line that the program has written to stderr, for the log. */

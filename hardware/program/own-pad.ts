@@ -8,52 +8,52 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
-import type { Alarm, Clock, PadBody } from '../../src/runtime/ports.ts';
+import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
+import type { BadField, PadFields, PadOrder } from './messages.ts';
 import { joinProblems, Reported } from './reported.ts';
-import type { BadField, PadOrder, PadWords } from './words.ts';
 
 export interface OwnPadPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Called on each change of the report, never synchronously from a method of the pad. */
   onReport(report: PadReport): void;
 }
 
 export class OwnPad implements PadBody {
   private readonly ports: OwnPadPorts;
-  private readonly say: (order: PadOrder) => void;
-  private readonly powerAlarm: Alarm;
-  private readonly tellAlarm: Alarm;
-  private readonly reported = new Reported<PadWords>();
+  private readonly send: (order: PadOrder) => void;
+  private readonly powerTimer: Timer;
+  private readonly reportTimer: Timer;
+  private readonly reported = new Reported<PadFields>();
   /** The last valid value. */
   private contact: boolean | null = null;
-  private lostBy: string | null;
+  private lostReason: string | null;
   /** Until when the role allows power. */
   private untilMs = Number.NEGATIVE_INFINITY;
   /** The deadline that was last sent to the program; null for off. */
-  private toldUntilMs: number | null = null;
-  private told: PadReport;
+  private sentUntilMs: number | null = null;
+  private lastReport: PadReport;
   private isOpen = true;
 
   /** `send` sends a command to the program. `why` is the fault until the first report. */
-  constructor(ports: OwnPadPorts, say: (order: PadOrder) => void, why: string) {
+  constructor(ports: OwnPadPorts, send: (order: PadOrder) => void, why: string) {
     this.ports = ports;
-    this.say = say;
-    this.lostBy = why;
-    this.powerAlarm = ports.makeAlarm(() => this.switch());
-    this.tellAlarm = ports.makeAlarm(() => this.tell());
-    this.told = this.report();
+    this.send = send;
+    this.lostReason = why;
+    this.powerTimer = ports.makeTimer(() => this.switch());
+    this.reportTimer = ports.makeTimer(() => this.emitReport());
+    this.lastReport = this.report();
   }
 
   report(): PadReport {
-    const { fault, alarm = null } = this.reported.words;
-    const isCurrent = this.lostBy === null && !this.reported.isBad('contact');
+    const { fault, alarm = null } = this.reported.values;
+    const isCurrent = this.lostReason === null && !this.reported.isBad('contact');
     // A contact that stays unreadable is a fault, since `null` would mean a pad without a sensor.
     const problems = this.reported.problems(this.ports.clock.nowMs());
     return {
       // An occupied pad stays occupied until a valid report says otherwise.
       contact: isCurrent || this.contact === true ? this.contact : null,
-      fault: this.lostBy ?? joinProblems([fault, ...problems]),
+      fault: this.lostReason ?? joinProblems([fault, ...problems]),
       alarm,
     };
   }
@@ -65,53 +65,53 @@ export class OwnPad implements PadBody {
 
   /** Switches off: a new program does not know what its predecessor left on. */
   begin(): void {
-    this.toldUntilMs = null;
-    this.say({ do: 'power', on: false });
+    this.sentUntilMs = null;
+    this.send({ do: 'power', on: false });
   }
 
-  hear(words: PadWords, bad: readonly BadField[] = []): void {
-    this.lostBy = null;
-    this.reported.update(words, bad, this.ports.clock.nowMs());
-    if (words.contact !== undefined) this.contact = words.contact;
+  hear(values: PadFields, bad: readonly BadField[] = []): void {
+    this.lostReason = null;
+    this.reported.update(values, bad, this.ports.clock.nowMs());
+    if (values.contact !== undefined) this.contact = values.contact;
     this.switch();
     this.change();
   }
 
   /** The program is unreachable. An occupied pad stays occupied. */
   lost(reason: string): void {
-    this.lostBy = reason;
+    this.lostReason = reason;
     this.change();
   }
 
   async close(): Promise<void> {
     if (!this.isOpen) return;
-    this.say({ do: 'power', on: false });
+    this.send({ do: 'power', on: false });
     this.isOpen = false;
-    this.powerAlarm.set(null);
-    this.tellAlarm.set(null);
+    this.powerTimer.set(null);
+    this.reportTimer.set(null);
   }
 
   private switch(): void {
     if (!this.isOpen) return;
-    const { untilMs, toldUntilMs } = this;
+    const { untilMs, sentUntilMs } = this;
     const nowMs = this.ports.clock.nowMs();
     const flows = untilMs > nowMs && this.contact !== false;
-    this.powerAlarm.set(flows ? untilMs : null);
-    if ((flows ? untilMs : null) === toldUntilMs) return;
-    this.toldUntilMs = flows ? untilMs : null;
+    this.powerTimer.set(flows ? untilMs : null);
+    if ((flows ? untilMs : null) === sentUntilMs) return;
+    this.sentUntilMs = flows ? untilMs : null;
     const forMs = Math.floor(untilMs - nowMs);
-    this.say(flows ? { do: 'power', on: true, forMs } : { do: 'power', on: false });
+    this.send(flows ? { do: 'power', on: true, forMs } : { do: 'power', on: false });
   }
 
   private change(): void {
-    if (this.isOpen) this.tellAlarm.set(this.ports.clock.nowMs());
+    if (this.isOpen) this.reportTimer.set(this.ports.clock.nowMs());
   }
 
-  private tell(): void {
-    this.tellAlarm.set(this.reported.nextProblemAtMs(this.ports.clock.nowMs()));
+  private emitReport(): void {
+    this.reportTimer.set(this.reported.nextProblemAtMs(this.ports.clock.nowMs()));
     const report = this.report();
-    if (isDeepStrictEqual(report, this.told)) return;
-    this.told = report;
+    if (isDeepStrictEqual(report, this.lastReport)) return;
+    this.lastReport = report;
     this.ports.onReport(report);
   }
 }

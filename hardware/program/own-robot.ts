@@ -7,12 +7,12 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { BodyCommand, BodyReport, Place } from '../../src/roles/body.ts';
-import type { Alarm, Body, Clock, Store } from '../../src/runtime/ports.ts';
+import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
+import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
+import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
+import { type BadField, forLog, type RobotFields, type RobotOrder, type Spot } from './messages.ts';
 import { joinProblems, Reported } from './reported.ts';
-import { CROSSING_MS, RobotPlace } from './robot-place.ts';
-import { type BadField, type RobotOrder, type RobotWords, type Spot, shown } from './words.ts';
 
 /** Persistent storage for whether the robot may be on a pad. */
 export interface PadMemory {
@@ -23,7 +23,7 @@ export interface PadMemory {
 
 export interface OwnRobotPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Called on each change of the report, never synchronously from a method of the body. */
   onReport(report: BodyReport): void;
   /** Called whenever the robot reports its coordinates. */
@@ -34,7 +34,7 @@ export interface OwnRobotPorts {
   /** From the swarm file; null if the program reports it. */
   readonly leaveMs: number | null;
   /** The longest time to leave that the leases allow. */
-  readonly mostLeaveMs: number;
+  readonly maxLeaveMs: number;
   /** How long a report may still predate the last command; 0 within one process. */
   readonly crossingMs?: number;
 }
@@ -42,20 +42,20 @@ export interface OwnRobotPorts {
 export class OwnRobot implements Body {
   readonly undockMs: number;
   private readonly ports: OwnRobotPorts;
-  private readonly say: (order: RobotOrder) => void;
-  private readonly place: RobotPlace;
-  private readonly alarm: Alarm;
-  private reported = new Reported<RobotWords>();
+  private readonly send: (order: RobotOrder) => void;
+  private readonly tracker: DockStateTracker;
+  private readonly timer: Timer;
+  private reported = new Reported<RobotFields>();
   /** A battery above 1 proves that the program reports percent. */
   private reportsPercent = false;
   /** Why the program is unreachable; null while it responds. */
-  private lostBy: string | null;
+  private lostReason: string | null;
   /** The role's last command. A role starts at `work` without sending it. */
   private desired: BodyCommand = { do: 'work' };
   /** The running program has been sent `desired`. */
   private isSent = false;
   /** An approach that is waiting for the disk write, and the dock state before it. */
-  private pendingApproach: { readonly from: Place } | null = null;
+  private pendingApproach: { readonly from: DockState } | null = null;
   /** The id that the program has given for the pad under the robot. */
   private padId: string | null = null;
   private remembersPad: boolean;
@@ -65,25 +65,25 @@ export class OwnRobot implements Body {
   private isOpen = true;
 
   /** `send` sends a command to the program. `why` is the fault until the first report. */
-  constructor(ports: OwnRobotPorts, say: (order: RobotOrder) => void, why: string) {
+  constructor(ports: OwnRobotPorts, send: (order: RobotOrder) => void, why: string) {
     this.ports = ports;
-    this.say = say;
-    this.lostBy = why;
-    this.undockMs = ports.leaveMs ?? ports.mostLeaveMs;
+    this.send = send;
+    this.lostReason = why;
+    this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
     this.remembersPad = ports.memory.remembered?.[0] === 1;
     this.isPlaceGuessed = !this.remembersPad;
-    this.place = new RobotPlace(this.remembersPad, ports.crossingMs ?? CROSSING_MS);
-    this.alarm = ports.makeAlarm(() => this.look());
+    this.tracker = new DockStateTracker(this.remembersPad, ports.crossingMs ?? CROSSING_MS);
+    this.timer = ports.makeTimer(() => this.update());
     this.reports = new ReportQueue(this.report());
   }
 
   report(): BodyReport {
-    const { fault, alarm, leaveMs, reachMs } = this.reported.words;
+    const { fault, alarm, leaveMs, reachMs } = this.reported.values;
     // Measurements of a program that does not answer are not current.
-    const current = this.lostBy === null ? this.reported.words : {};
+    const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused } = current;
     const problems = this.reported.problems(this.ports.clock.nowMs());
-    const { place } = this.place;
+    const { place } = this.tracker;
     const pad = this.padId === null ? -1 : this.ports.pads.indexOf(this.padId);
     const reach = this.ports.pads.flatMap((id, pad) => {
       const ms = reachMs && Object.hasOwn(reachMs, id) ? reachMs[id] : undefined;
@@ -96,7 +96,7 @@ export class OwnRobot implements Body {
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
       ...(paused ? { paused } : {}),
-      fault: this.lostBy ?? this.tooSlow() ?? fault ?? null,
+      fault: this.lostReason ?? this.tooSlow() ?? fault ?? null,
       alarm: joinProblems([...problems, this.fractionHint(battery), this.unknownPad(), alarm]),
       ...(reach.length > 0 ? { reachMs: Object.fromEntries(reach) } : {}),
       ...(leaveMs ? { leaveMs } : {}),
@@ -106,17 +106,17 @@ export class OwnRobot implements Body {
   command(command: BodyCommand): void {
     if (!this.isOpen) return;
     const isRepeated = isDeepStrictEqual(command, this.desired);
-    if (isRepeated && command.do === 'approach' && this.place.place === 'approaching') return;
+    if (isRepeated && command.do === 'approach' && this.tracker.place === 'approaching') return;
     this.cancelPendingApproach();
     // `resume` is a one-time event, so it is not repeated to a restarted program.
     this.desired = command.do === 'stop' ? { do: 'stop' } : command;
-    if (!isRepeated || command.do === 'leave' || this.place.place !== 'away') this.isSent = false;
+    if (!isRepeated || command.do === 'leave' || this.tracker.place !== 'away') this.isSent = false;
     if (command.do === 'stop') {
       // Sent to a hung program too: it may still read, or will read this first when it wakes up.
-      this.isSent = this.lostBy === null;
-      this.say(command);
-    } else if (this.lostBy === null) {
-      const { place } = this.place;
+      this.isSent = this.lostReason === null;
+      this.send(command);
+    } else if (this.lostReason === null) {
+      const { place } = this.tracker;
       if (command.do === 'approach' && place !== 'docked') this.approach(command.pad);
       else if (command.do !== 'leave' && place === 'approaching') this.leave();
     }
@@ -125,27 +125,27 @@ export class OwnRobot implements Body {
   }
 
   /** The program has sent a report. */
-  hear(words: RobotWords, bad: readonly BadField[] = []): void {
-    this.lostBy = null;
-    this.reported.update(words, bad, this.ports.clock.nowMs());
-    if ((words.battery ?? 0) > 1) this.reportsPercent = true;
-    if (words.pad !== undefined) this.padId = words.pad;
+  hear(values: RobotFields, bad: readonly BadField[] = []): void {
+    this.lostReason = null;
+    this.reported.update(values, bad, this.ports.clock.nowMs());
+    if ((values.battery ?? 0) > 1) this.reportsPercent = true;
+    if (values.pad !== undefined) this.padId = values.pad;
     // An empty answer confirms the last place. A bad place leaves the pad reserved.
-    const isEmpty = Object.keys(words).length === 0 && bad.length === 0;
-    const place = isEmpty ? this.place.ignored : words.place;
-    if (place) this.hearPlace(place);
-    if (words.at) this.ports.onSpot?.(words.at);
+    const isEmpty = Object.keys(values).length === 0 && bad.length === 0;
+    const place = isEmpty ? this.tracker.ignored : values.place;
+    if (place) this.handleDockState(place);
+    if (values.at) this.ports.onSpot?.(values.at);
     this.sendDesired();
     this.change();
   }
 
   /** The program is unreachable. With `hasEnded`, its successor will start without its state. */
   lost(reason: string, hasEnded: boolean): void {
-    this.lostBy = reason;
+    this.lostReason = reason;
     this.isSent = false;
     this.cancelPendingApproach();
     if (hasEnded) {
-      this.place.lost();
+      this.tracker.lost();
       this.reported = new Reported();
     }
     this.change();
@@ -153,45 +153,45 @@ export class OwnRobot implements Body {
 
   async close(): Promise<void> {
     this.isOpen = false;
-    this.alarm.set(null);
+    this.timer.set(null);
   }
 
-  private hearPlace(said: Place): void {
+  private handleDockState(reported: DockState): void {
     // The approach has not been sent yet, so this is not a missed docking.
-    if (said === 'away' && this.pendingApproach !== null) return;
-    this.place.hear(said);
+    if (reported === 'away' && this.pendingApproach !== null) return;
+    this.tracker.hear(reported);
     this.isPlaceGuessed = false;
-    const isAway = this.place.place === 'away';
+    const isAway = this.tracker.place === 'away';
     if (isAway) this.padId = null;
     // Also persist a docking that was not commanded.
     if (this.remembersPad === isAway) this.remember(!isAway);
   }
 
   private approach(pad: number): void {
-    const pending = { from: this.place.place };
+    const pending = { from: this.tracker.place };
     this.pendingApproach = pending;
     this.padId = null;
-    this.place.approach(this.ports.clock.nowMs());
+    this.tracker.approach(this.ports.clock.nowMs());
     // The robot must not drive until the approach is on disk.
     this.remember(true, () => {
       if (!this.isOpen || this.pendingApproach !== pending) return;
       this.pendingApproach = null;
       // The crossing window starts now, however long the write took.
-      if (this.place.place === 'approaching') this.place.approach(this.ports.clock.nowMs());
-      this.say({ do: 'approach', pad: this.ports.pads[pad]! });
+      if (this.tracker.place === 'approaching') this.tracker.approach(this.ports.clock.nowMs());
+      this.send({ do: 'approach', pad: this.ports.pads[pad]! });
     });
   }
 
   private cancelPendingApproach(): void {
     if (this.pendingApproach === null) return;
-    this.place.cancelApproach(this.pendingApproach.from);
+    this.tracker.cancelApproach(this.pendingApproach.from);
     this.pendingApproach = null;
-    if (this.place.place === 'away') this.remember(false);
+    if (this.tracker.place === 'away') this.remember(false);
   }
 
   private leave(): void {
-    this.place.leave(this.ports.clock.nowMs());
-    this.say({ do: 'leave' });
+    this.tracker.leave(this.ports.clock.nowMs());
+    this.send({ do: 'leave' });
   }
 
   /**
@@ -200,13 +200,13 @@ export class OwnRobot implements Body {
    */
   private sendDesired(): void {
     const { desired } = this;
-    if (this.isSent || this.lostBy !== null || desired.do === 'approach') return;
-    const isAway = this.place.place === 'away';
+    if (this.isSent || this.lostReason !== null || desired.do === 'approach') return;
+    const isAway = this.tracker.place === 'away';
     const isTask = desired.do === 'work' || desired.do === 'wait';
     if (isTask && (!isAway || this.report().fault !== null)) return;
     this.isSent = true;
-    if (desired.do === 'wait') this.say({ ...desired, pad: this.ports.pads[desired.pad]! });
-    else if (desired.do !== 'leave') this.say(desired);
+    if (desired.do === 'wait') this.send({ ...desired, pad: this.ports.pads[desired.pad]! });
+    else if (desired.do !== 'leave') this.send(desired);
     else if (!isAway) this.leave();
   }
 
@@ -217,11 +217,11 @@ export class OwnRobot implements Body {
   }
 
   private tooSlow(): string | null {
-    const leaveMs = this.reported.words.leaveMs ?? 0;
-    const { mostLeaveMs } = this.ports;
-    if (leaveMs <= mostLeaveMs) return null;
+    const leaveMs = this.reported.values.leaveMs ?? 0;
+    const { maxLeaveMs } = this.ports;
+    if (leaveMs <= maxLeaveMs) return null;
     return (
-      `it takes ${leaveMs} ms to leave a pad, and the leases allow ${mostLeaveMs} ms: write leaveMs: ${leaveMs} ` +
+      `it takes ${leaveMs} ms to leave a pad, and the leases allow ${maxLeaveMs} ms: write leaveMs: ${leaveMs} ` +
       'beside its program in the swarm file, for every member'
     );
   }
@@ -235,19 +235,19 @@ export class OwnRobot implements Body {
   private unknownPad(): string | null {
     const { pads } = this.ports;
     if (this.padId === null || pads.includes(this.padId)) return null;
-    return `its program reports the unknown pad "${shown(this.padId)}"; write one of: ${pads.join(', ')}`;
+    return `its program reports the unknown pad "${forLog(this.padId)}"; write one of: ${pads.join(', ')}`;
   }
 
-  private look(): void {
+  private update(): void {
     const nowMs = this.ports.clock.nowMs();
-    const { askAtMs } = this.place;
-    this.place.tick(nowMs);
-    if (askAtMs !== null && nowMs >= askAtMs) this.say({ do: 'report' });
-    const dues = [this.place.askAtMs, this.reported.nextProblemAtMs(nowMs)].filter(
+    const { askAtMs } = this.tracker;
+    this.tracker.tick(nowMs);
+    if (askAtMs !== null && nowMs >= askAtMs) this.send({ do: 'report' });
+    const dues = [this.tracker.askAtMs, this.reported.nextProblemAtMs(nowMs)].filter(
       (ms) => ms !== null,
     );
     // Set before delivery: a command in reply to a report sets the timer again.
-    if (this.isOpen) this.alarm.set(dues.length === 0 ? null : Math.min(...dues));
+    if (this.isOpen) this.timer.set(dues.length === 0 ? null : Math.min(...dues));
     this.reports.add(this.report());
     this.reports.deliver((report) => this.ports.onReport(report));
   }
@@ -256,6 +256,6 @@ export class OwnRobot implements Body {
   private change(): void {
     if (!this.isOpen) return;
     this.reports.add(this.report());
-    this.alarm.set(this.ports.clock.nowMs());
+    this.timer.set(this.ports.clock.nowMs());
   }
 }

@@ -8,9 +8,9 @@
 
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Readable, Writable } from 'node:stream';
-import type { Alarm } from '../../src/runtime/ports.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
 import { Retry } from '../link/retry.ts';
-import { MOST_UNREAD_BYTES } from './line-reader.ts';
+import { MAX_UNREAD_BYTES } from './line-reader.ts';
 import type {
   ProgramConnection,
   ProgramLink,
@@ -19,7 +19,7 @@ import type {
 } from './link.ts';
 import { StderrLog } from './stderr-log.ts';
 
-const PACE = { longestMs: 60_000, settledMs: 10_000 };
+const RETRY_POLICY = { maxDelayMs: 60_000, settledMs: 10_000 };
 /** Time for the program to stop its motors and exit after its input has closed. */
 const END_WITHIN_MS = 2000;
 
@@ -31,7 +31,7 @@ export class ProcessLink implements ProgramLink {
   private readonly ports: ProgramLinkPorts;
   private readonly listener: ProgramLinkListener;
   private readonly retry: Retry;
-  private readonly patience: Alarm;
+  private readonly killTimer: Timer;
   private readonly stderr: StderrLog;
   private child: Child | null = null;
   private hasHung = false;
@@ -47,16 +47,16 @@ export class ProcessLink implements ProgramLink {
     this.ports = ports;
     this.listener = listener;
     this.waitsFor = `${this.name} has not answered yet`;
-    this.retry = new Retry(ports.clock, ports.makeAlarm, () => this.start(), PACE);
-    this.patience = ports.makeAlarm(() => this.kill());
+    this.retry = new Retry(ports.clock, ports.makeTimer, () => this.start(), RETRY_POLICY);
+    this.killTimer = ports.makeTimer(() => this.kill());
     this.stderr = new StderrLog(ports);
     // Deferred: the listener may not be ready before this returns.
-    this.retry.now();
+    this.retry.scheduleNow();
   }
 
   write(text: string): void {
     const { child } = this;
-    if (child !== null && child.stdin.writableLength < MOST_UNREAD_BYTES) child.stdin.write(text);
+    if (child !== null && child.stdin.writableLength < MAX_UNREAD_BYTES) child.stdin.write(text);
   }
 
   answered(): void {}
@@ -78,7 +78,7 @@ export class ProcessLink implements ProgramLink {
       this.onEnded = resolve;
     });
     child.stdin.end();
-    this.patience.set(this.ports.clock.nowMs() + END_WITHIN_MS);
+    this.killTimer.set(this.ports.clock.nowMs() + END_WITHIN_MS);
     await ended;
     this.stderr.close();
   }
@@ -89,8 +89,8 @@ export class ProcessLink implements ProgramLink {
 
   private start(): void {
     const { program, folder, hiddenVariables = [] } = this.command;
-    const [file, ...words] = program;
-    const child = spawn(file!, words, {
+    const [file, ...args] = program;
+    const child = spawn(file!, args, {
       cwd: folder,
       env: environment(hiddenVariables),
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -113,21 +113,21 @@ export class ProcessLink implements ProgramLink {
       setImmediate(() => this.ended(child, `${this.name} ${why}`));
     });
     if (child.pid === undefined) return;
-    this.retry.well();
+    this.retry.succeeded();
     this.listener.onUp();
   }
 
   private ended(child: Child, reason: string): void {
     if (this.child !== child) return;
     this.child = null;
-    this.patience.set(null);
+    this.killTimer.set(null);
     if (!this.isOpen) {
       this.onEnded();
       return;
     }
     this.stderr.reportDropped();
     this.listener.onDown(reason);
-    this.retry.again();
+    this.retry.schedule();
   }
 
   private whyNot({ code, message }: NodeJS.ErrnoException): string {

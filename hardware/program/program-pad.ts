@@ -2,11 +2,11 @@
 
 import type { PadBody } from '../../src/runtime/ports.ts';
 import type { ProgramConnection, ProgramLinkPorts } from './link.ts';
+import type { PadFields, PadOrder } from './messages.ts';
 import { OwnPad, type OwnPadPorts } from './own-pad.ts';
-import { PatientStart } from './patient-start.ts';
 import { Program } from './program.ts';
 import { readPadLine } from './read-report.ts';
-import type { PadOrder, PadWords } from './words.ts';
+import { StartupWait } from './startup-wait.ts';
 
 export interface ProgramPadPorts extends OwnPadPorts, ProgramLinkPorts {
   /** Whether the program responds. */
@@ -18,11 +18,11 @@ export async function openProgramPad(
   connection: ProgramConnection,
   ports: ProgramPadPorts,
 ): Promise<PadBody> {
-  const start = new PatientStart(ports);
-  const program = await Program.open<PadOrder, PadWords>(connection, readPadLine, ports, {
+  const start = new StartupWait(ports);
+  const program = await Program.open<PadOrder, PadFields>(connection, readPadLine, ports, {
     onUp: () => pad.begin(),
-    onWords(words, _line, bad) {
-      pad.hear(words, bad);
+    onReport(values, _line, bad) {
+      pad.hear(values, bad);
       ports.onBoard?.(true);
       start.heard();
     },
@@ -31,7 +31,7 @@ export async function openProgramPad(
       pad.lost(reason);
     },
   });
-  const pad = new OwnPad(ports, (order) => program.say(order), program.waitsFor);
+  const pad = new OwnPad(ports, (order) => program.send(order), program.waitsFor);
   await start.over;
   return {
     report: () => pad.report(),

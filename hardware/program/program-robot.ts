@@ -2,11 +2,11 @@
 
 import type { Body } from '../../src/runtime/ports.ts';
 import type { ProgramConnection, ProgramLinkPorts } from './link.ts';
+import type { RobotFields, RobotOrder } from './messages.ts';
 import { OwnRobot, type OwnRobotPorts } from './own-robot.ts';
-import { PatientStart } from './patient-start.ts';
 import { Program } from './program.ts';
 import { readRobotLine } from './read-report.ts';
-import type { RobotOrder, RobotWords } from './words.ts';
+import { StartupWait } from './startup-wait.ts';
 
 export interface ProgramRobotPorts extends OwnRobotPorts, ProgramLinkPorts {
   /** Whether the program responds. */
@@ -21,10 +21,10 @@ export async function openProgramRobot(
   connection: ProgramConnection,
   ports: ProgramRobotPorts,
 ): Promise<Body> {
-  const start = new PatientStart(ports);
-  const program = await Program.open<RobotOrder, RobotWords>(connection, readRobotLine, ports, {
-    onWords(words, _line, bad) {
-      robot.hear(words, bad);
+  const start = new StartupWait(ports);
+  const program = await Program.open<RobotOrder, RobotFields>(connection, readRobotLine, ports, {
+    onReport(values, _line, bad) {
+      robot.hear(values, bad);
       ports.onBoard?.(true);
       start.heard();
     },
@@ -33,14 +33,14 @@ export async function openProgramRobot(
       robot.lost(reason, hasEnded);
     },
   });
-  const robot = new OwnRobot(ports, (order) => program.say(order), program.waitsFor);
+  const robot = new OwnRobot(ports, (order) => program.send(order), program.waitsFor);
   await start.over;
   return {
     undockMs: robot.undockMs,
     report: () => robot.report(),
     command: (command) => robot.command(command),
     async close() {
-      program.say({ do: 'stop' });
+      program.send({ do: 'stop' });
       await robot.close();
       await program.close();
     },

@@ -6,42 +6,42 @@ import type {
   ProgramLinkListener,
   ProgramLinkPorts,
 } from './link.ts';
+import type { BadField, Reading, ReportIssue } from './messages.ts';
 import { ProcessLink } from './process-link.ts';
-import { Session, wrongText } from './session.ts';
+import { formatIssue, Session } from './session.ts';
 import { SocketLink } from './socket-link.ts';
 import { StaleField } from './stale-field.ts';
-import type { BadField, Reading, Wrong } from './words.ts';
 
-export interface ProgramListener<Words> {
+export interface ProgramListener<Values> {
   /** A new run has started, and was asked for a full report. */
   onUp?(): void;
   /** `bad` are the fields that are invalid or stale. */
-  onWords(words: Words, line: string, bad: readonly BadField[]): void;
+  onReport(values: Values, line: string, bad: readonly BadField[]): void;
   /** Invalid output, which is also logged. `line` is null if it was too long to keep. */
-  onWrong?(wrong: Wrong, line: string | null): void;
+  onIssue?(issue: ReportIssue, line: string | null): void;
   /** With `hasEnded`, the program has exited. Otherwise it is hung, and may still respond. */
   onLost(reason: string, hasEnded: boolean): void;
 }
 
 /** The maximum number of logged errors per minute. */
-const MOST_TOLD = 5;
-const TOLD_FOR_MS = 60_000;
+const MAX_LOGGED = 5;
+const LOG_WINDOW_MS = 60_000;
 
-export class Program<Order extends { readonly do: string }, Words extends object> {
+export class Program<Order extends { readonly do: string }, Values extends object> {
   private readonly ports: ProgramLinkPorts;
-  private readonly read: (line: string) => Reading<Words>;
-  private readonly listener: ProgramListener<Words>;
+  private readonly read: (line: string) => Reading<Values>;
+  private readonly listener: ProgramListener<Values>;
   private link: ProgramLink | null = null;
-  private session: Session<Order, Words> | null = null;
+  private session: Session<Order, Values> | null = null;
   /** Kept across restarts, since a restart rarely repairs a sensor. */
   private readonly measurements = ['battery', 'contact'].map((key) => new StaleField(key));
-  private told = 0;
-  private toldSinceMs = Number.NEGATIVE_INFINITY;
+  private loggedCount = 0;
+  private windowStartMs = Number.NEGATIVE_INFINITY;
 
   private constructor(
     ports: ProgramLinkPorts,
-    read: (line: string) => Reading<Words>,
-    listener: ProgramListener<Words>,
+    read: (line: string) => Reading<Values>,
+    listener: ProgramListener<Values>,
   ) {
     this.ports = ports;
     this.read = read;
@@ -52,13 +52,13 @@ export class Program<Order extends { readonly do: string }, Words extends object
    * `read` parses a line (read-report.ts). Rejects with a user-facing message if no program could
    * ever connect.
    */
-  static async open<Order extends { readonly do: string }, Words extends object>(
+  static async open<Order extends { readonly do: string }, Values extends object>(
     connection: ProgramConnection,
-    read: (line: string) => Reading<Words>,
+    read: (line: string) => Reading<Values>,
     ports: ProgramLinkPorts,
-    listener: ProgramListener<Words>,
-  ): Promise<Program<Order, Words>> {
-    const program = new Program<Order, Words>(ports, read, listener);
+    listener: ProgramListener<Values>,
+  ): Promise<Program<Order, Values>> {
+    const program = new Program<Order, Values>(ports, read, listener);
     program.link = await openProgramLink(connection, ports, {
       onUp: () => program.begin(),
       onBytes: (chunk) => program.session?.hear(chunk),
@@ -73,8 +73,8 @@ export class Program<Order extends { readonly do: string }, Words extends object
   }
 
   /** The command is dropped if no program is running. */
-  say(order: Order): void {
-    this.session?.say(order);
+  send(order: Order): void {
+    this.session?.send(order);
   }
 
   async close(): Promise<void> {
@@ -86,27 +86,27 @@ export class Program<Order extends { readonly do: string }, Words extends object
   private begin(): void {
     const { ports, listener } = this;
     const { clock } = ports;
-    this.session = new Session<Order, Words>(
+    this.session = new Session<Order, Values>(
       this.read,
       {
         clock,
-        makeAlarm: (ring) => ports.makeAlarm(ring),
+        makeTimer: (fire) => ports.makeTimer(fire),
         write: (text) => this.link!.write(text),
       },
       {
         onPoll: () => {
           for (const field of this.measurements) field.nextPoll();
         },
-        onWords: (words, line, bad) => {
+        onReport: (values, line, bad) => {
           this.link!.answered();
-          const stale = this.measurements.flatMap((field) => field.hear(words, bad));
-          listener.onWords(words, line, [...bad, ...stale]);
+          const stale = this.measurements.flatMap((field) => field.hear(values, bad));
+          listener.onReport(values, line, [...bad, ...stale]);
         },
-        onWrong: (wrong, line) => {
-          listener.onWrong?.(wrong, line);
-          this.tell(wrongText(wrong, line));
+        onIssue: (issue, line) => {
+          listener.onIssue?.(issue, line);
+          this.log(formatIssue(issue, line));
         },
-        onUnknown: (key) => this.tell(`it says ${key}, which this version of Roost does not know`),
+        onUnknown: (key) => this.log(`it says ${key}, which this version of Roost does not know`),
         onHung: (isHung) => {
           if (!isHung) return;
           listener.onLost('the program does not answer', false);
@@ -124,15 +124,15 @@ export class Program<Order extends { readonly do: string }, Words extends object
   }
 
   /** Rate-limited, so that a program that keeps writing invalid output cannot fill the log. */
-  private tell(text: string): void {
+  private log(text: string): void {
     const nowMs = this.ports.clock.nowMs();
-    if (nowMs - this.toldSinceMs >= TOLD_FOR_MS) {
-      this.toldSinceMs = nowMs;
-      this.told = 0;
+    if (nowMs - this.windowStartMs >= LOG_WINDOW_MS) {
+      this.windowStartMs = nowMs;
+      this.loggedCount = 0;
     }
-    this.told += 1;
-    if (this.told <= MOST_TOLD) this.ports.onNotice(text);
-    if (this.told === MOST_TOLD + 1)
+    this.loggedCount += 1;
+    if (this.loggedCount <= MAX_LOGGED) this.ports.onNotice(text);
+    if (this.loggedCount === MAX_LOGGED + 1)
       this.ports.onNotice('it goes on writing what Roost cannot read');
   }
 }

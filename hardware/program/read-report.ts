@@ -4,27 +4,32 @@
  */
 
 import { inspect } from 'node:util';
-import type { Place } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/body.ts';
 import { parseLooseJson } from './loose-json.ts';
 import {
   type BadField,
-  type PadWords,
+  forLog,
+  type PadFields,
   type Reading,
-  type RobotWords,
-  shortened,
-  shown,
-} from './words.ts';
+  type RobotFields,
+  truncateText,
+} from './messages.ts';
 
 /** With `fix`, the field is invalid, and `value` is the part of it that is still usable, if any. */
-interface Verdict {
+interface FieldResult {
   readonly value?: unknown;
-  readonly mend?: string;
+  readonly fix?: string;
   readonly isMeasured?: boolean;
 }
 
-type Rule = (value: unknown) => Verdict;
+type Rule = (value: unknown) => FieldResult;
 
-const PLACES: readonly string[] = ['away', 'approaching', 'docked', 'leaving'] satisfies Place[];
+const DOCK_STATES: readonly string[] = [
+  'away',
+  'approaching',
+  'docked',
+  'leaving',
+] satisfies DockState[];
 /** Longer than any trip or docking. A larger value was given in another unit. */
 const MAX_MS = 24 * 3_600_000;
 /** Gauges overshoot by a few points. Values further out, and -1, are error codes. */
@@ -33,10 +38,10 @@ const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 
 const place: Rule = (value) => {
   const word = typeof value === 'string' ? value.trim().toLowerCase() : '';
-  if (PLACES.includes(word)) return { value: word };
-  const mend = `write one of: ${PLACES.join(', ')}, in quotes`;
+  if (DOCK_STATES.includes(word)) return { value: word };
+  const fix = `write one of: ${DOCK_STATES.join(', ')}, in quotes`;
   // No other robot may be sent to a pad that this one is probably on.
-  return /^(?:dock|charging)$/.test(word) ? { value: 'docked', mend } : { mend };
+  return /^(?:dock|charging)$/.test(word) ? { value: 'docked', fix } : { fix };
 };
 
 const pad: Rule = (value) => {
@@ -48,15 +53,15 @@ const battery: Rule = (value) => {
   const percent = toNumber(typeof value === 'string' ? value.trim().replace(/%$/, '') : value);
   if (isBetween(percent, PERCENT.min, PERCENT.max) && percent !== PERCENT.errorCode)
     return { value: Math.min(100, Math.max(0, percent)) };
-  const mend = 'check the gauge, and write percent (0 to 100), or null if nothing measures it';
-  return { mend, isMeasured: typeof value === 'number' };
+  const fix = 'check the gauge, and write percent (0 to 100), or null if nothing measures it';
+  return { fix, isMeasured: typeof value === 'number' };
 };
 
 const flag: Rule = (value) => {
   const word = typeof value === 'object' ? '' : String(value).trim().toLowerCase();
   if (word === 'true' || word === '1') return { value: true };
   if (word === 'false' || word === '0') return { value: false };
-  return { mend: 'write true, false or null', isMeasured: Number.isNaN(value) };
+  return { fix: 'write true, false or null', isMeasured: Number.isNaN(value) };
 };
 
 /** Any value that does not clearly mean "no problem" counts as a problem. */
@@ -67,23 +72,23 @@ const problem =
     if (/^(?:|0|false|null|none|\[\]|\{\})$/i.test(text.trim())) return { value: null };
     if (value === true) return { value: `its program reports ${what}` };
     const isText = typeof value === 'string';
-    return { value: shortened(isText ? text : `its program reports ${what}: ${text}`) };
+    return { value: truncateText(isText ? text : `its program reports ${what}: ${text}`) };
   };
 
 const leaveMs: Rule = (value) =>
   isBetween(toNumber(value), 1, MAX_MS)
     ? { value: toNumber(value) }
-    : { mend: 'write milliseconds, for instance 4000', isMeasured: isNotFinite(value) };
+    : { fix: 'write milliseconds, for instance 4000', isMeasured: isNotFinite(value) };
 
 const reachMs: Rule = (value) => {
-  const mend = 'write the milliseconds to each pad, for instance {"p1":20000}';
-  if (!isObject(value)) return { mend };
+  const fix = 'write the milliseconds to each pad, for instance {"p1":20000}';
+  if (!isObject(value)) return { fix };
   // A planner returns null or infinity for a pad that it has no path to.
   const given = Object.entries(value).filter(([, ms]) => ms !== null && !isNotFinite(ms));
   const valid = given
     .map(([id, ms]) => [id, toNumber(ms)] as const)
     .filter(([, ms]) => isBetween(ms, 0, MAX_MS));
-  return { value: Object.fromEntries(valid), ...(valid.length < given.length && { mend }) };
+  return { value: Object.fromEntries(valid), ...(valid.length < given.length && { fix }) };
 };
 
 const at: Rule = (value) => {
@@ -91,8 +96,8 @@ const at: Rule = (value) => {
   const spot = given.map(toNumber);
   if (spot.length === 2 && spot.every((metres) => isBetween(metres, -1e6, 1e6)))
     return { value: spot };
-  const mend = 'write metres to the right and up on your map, for instance [3.5,1.2]';
-  return { mend, isMeasured: given.some(isNotFinite) };
+  const fix = 'write metres to the right and up on your map, for instance [3.5,1.2]';
+  return { fix, isMeasured: given.some(isNotFinite) };
 };
 
 const optional =
@@ -101,7 +106,7 @@ const optional =
     value === null ? { value } : rule(value);
 
 const PROBLEMS = { fault: problem('a fault'), alarm: problem('an alarm') };
-const ROBOT: Readonly<Record<keyof RobotWords, Rule>> = {
+const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   place,
   pad,
   battery: optional(battery),
@@ -112,45 +117,45 @@ const ROBOT: Readonly<Record<keyof RobotWords, Rule>> = {
   at: optional(at),
   ...PROBLEMS,
 };
-const PAD: Readonly<Record<keyof PadWords, Rule>> = { contact: optional(flag), ...PROBLEMS };
+const PAD: Readonly<Record<keyof PadFields, Rule>> = { contact: optional(flag), ...PROBLEMS };
 
-export function readRobotLine(line: string): Reading<RobotWords> {
-  return robotWordsOf(parseLooseJson(line));
+export function readRobotLine(line: string): Reading<RobotFields> {
+  return parseRobotReport(parseLooseJson(line));
 }
 
-export function readPadLine(line: string): Reading<PadWords> {
-  return padWordsOf(parseLooseJson(line));
+export function readPadLine(line: string): Reading<PadFields> {
+  return parsePadReport(parseLooseJson(line));
 }
 
-export function robotWordsOf(value: unknown): Reading<RobotWords> {
+export function parseRobotReport(value: unknown): Reading<RobotFields> {
   return validate(value, ROBOT, '{"place":"docked"}');
 }
 
-export function padWordsOf(value: unknown): Reading<PadWords> {
+export function parsePadReport(value: unknown): Reading<PadFields> {
   return validate(value, PAD, '{"contact":true}');
 }
 
-function validate<Words>(
+function validate<Values>(
   report: unknown,
   rules: Readonly<Record<string, Rule>>,
   example: string,
-): Reading<Words> {
-  const mend = `write reports such as ${example} to stdout, and everything else to stderr`;
-  if (!isObject(report)) return { wrong: { what: 'no JSON object', mend } };
-  const words: Record<string, unknown> = {};
+): Reading<Values> {
+  const fix = `write reports such as ${example} to stdout, and everything else to stderr`;
+  if (!isObject(report)) return { issue: { what: 'no JSON object', fix } };
+  const values: Record<string, unknown> = {};
   const bad: BadField[] = [];
   const unknown = Object.keys(report).filter((key) => !Object.hasOwn(rules, key));
   for (const [key, given] of Object.entries(report)) {
     if (!Object.hasOwn(rules, key)) continue;
-    const { value, mend, isMeasured = false } = rules[key]!(given);
-    if (value !== undefined) words[key] = value;
-    if (mend !== undefined)
-      bad.push({ key, what: `${key} is ${shown(describe(given))}`, mend, isMeasured });
+    const { value, fix, isMeasured = false } = rules[key]!(given);
+    if (value !== undefined) values[key] = value;
+    if (fix !== undefined)
+      bad.push({ key, what: `${key} is ${forLog(describe(given))}`, fix, isMeasured });
   }
   // Loggers use `at` for a time or a source line.
-  const hasField = Object.keys(words).length > 0 || bad.some(({ key }) => key !== 'at');
-  if (unknown.length > 0 && !hasField) return { wrong: { what: 'no key of a report', mend } };
-  return { words: words as Words, bad, unknown };
+  const hasField = Object.keys(values).length > 0 || bad.some(({ key }) => key !== 'at');
+  if (unknown.length > 0 && !hasField) return { issue: { what: 'no key of a report', fix } };
+  return { values: values as Values, bad, unknown };
 }
 
 function toNumber(value: unknown): number {

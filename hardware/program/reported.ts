@@ -3,21 +3,21 @@
  * stale field is unknown until the program reports a valid value for it.
  */
 
-import { type BadField, shortened } from './words.ts';
+import { type BadField, truncateText } from './messages.ts';
 
 /** A single bad reading is logged, and raises no alarm. */
 export const BAD_FIELD_GRACE_MS = 3000;
 
-export class Reported<Words extends object> {
-  words: Partial<Words> = {};
+export class Reported<Values extends object> {
+  values: Partial<Values> = {};
   /** The first bad value is kept, so that the alarm's text does not change with each report. */
   private readonly bad = new Map<string, BadField & { readonly alarmAtMs: number }>();
 
-  update(words: Words, bad: readonly BadField[], nowMs = 0): void {
+  update(values: Values, bad: readonly BadField[], nowMs = 0): void {
     const isGood = (key: string): boolean => bad.every((field) => field.key !== key);
-    const kept = Object.entries(this.words).filter(([key]) => isGood(key));
-    this.words = { ...Object.fromEntries(kept), ...words };
-    for (const key of Object.keys(words).filter(isGood)) this.bad.delete(key);
+    const kept = Object.entries(this.values).filter(([key]) => isGood(key));
+    this.values = { ...Object.fromEntries(kept), ...values };
+    for (const key of Object.keys(values).filter(isGood)) this.bad.delete(key);
     for (const field of bad.filter(({ key }) => !this.bad.has(key)))
       this.bad.set(field.key, { ...field, alarmAtMs: nowMs + BAD_FIELD_GRACE_MS });
   }
@@ -26,7 +26,7 @@ export class Reported<Words extends object> {
     return [...this.bad.values()];
   }
 
-  isBad(key: keyof Words & string): boolean {
+  isBad(key: keyof Values & string): boolean {
     return this.bad.has(key);
   }
 
@@ -34,7 +34,7 @@ export class Reported<Words extends object> {
   problems(nowMs: number): string[] {
     return [...this.bad.values()]
       .filter(({ alarmAtMs }) => alarmAtMs <= nowMs)
-      .map(({ what, mend }) => `in its program's reports, ${what}; ${mend}`);
+      .map(({ what, fix }) => `in its program's reports, ${what}; ${fix}`);
   }
 
   /** When `problems` grows next; null if it will not. */
@@ -45,5 +45,5 @@ export class Reported<Words extends object> {
 
 /** One text for the `alarm` or `fault` of a report. */
 export function joinProblems(problems: readonly (string | null | undefined)[]): string | null {
-  return shortened(problems.filter((text) => text != null).join('. ')) || null;
+  return truncateText(problems.filter((text) => text != null).join('. ')) || null;
 }

@@ -5,12 +5,12 @@
  * while the main loop hangs and would miss a `leave`.
  */
 
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
-import { LineReader, MOST_LINE_BYTES } from './line-reader.ts';
-import { type BadField, type Reading, shown, type Wrong } from './words.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
+import { type BadField, forLog, type Reading, type ReportIssue } from './messages.ts';
 
 const ASK_EVERY_MS = 2000;
-const MOST_TOLD = 20;
+const MAX_UNKNOWN_KEYS = 20;
 /** Garbage collection and slow SD cards take a second or two. */
 export const ANSWER_WITHIN_MS = 4000;
 /** Cameras and machine learning take long to load on a small computer. */
@@ -21,22 +21,22 @@ export const MAX_START_MS = 600_000;
  * Timeouts count checks instead of time, so a pause of the whole machine does not blame the
  * program.
  */
-const LOOK_EVERY_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
 
 export interface SessionPorts {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Sends text to the program. */
   write(text: string): void;
 }
 
-export interface SessionListener<Words> {
+export interface SessionListener<Values> {
   /** The program is about to be asked for a report. */
   onPoll?(): void;
   /** A report: its valid fields, and its invalid ones. */
-  onWords(words: Words, line: string, bad: readonly BadField[]): void;
+  onReport(values: Values, line: string, bad: readonly BadField[]): void;
   /** A bad field, or a line that is not a report. `line` is null if it was too long to keep. */
-  onWrong(wrong: Wrong, line: string | null): void;
+  onIssue(issue: ReportIssue, line: string | null): void;
   /** A key that this version does not know and ignores. Called once per key. */
   onUnknown?(key: string): void;
   /** The program has missed its timeout, or responds again. */
@@ -44,28 +44,28 @@ export interface SessionListener<Words> {
 }
 
 /** `read` parses a line as a robot's or a pad's report (read-report.ts). */
-export class Session<Order extends { readonly do: string }, Words> {
-  private readonly read: (line: string) => Reading<Words>;
+export class Session<Order extends { readonly do: string }, Values> {
+  private readonly read: (line: string) => Reading<Values>;
   private readonly ports: SessionPorts;
-  private readonly listener: SessionListener<Words>;
+  private readonly listener: SessionListener<Values>;
   private readonly lines: LineReader;
-  private readonly alarm: Alarm;
-  private readonly told = new Set<string>();
+  private readonly timer: Timer;
+  private readonly unknownKeys = new Set<string>();
   /** Checks without an answer since the last poll; null if no answer is pending. */
-  private looked: number | null = null;
+  private missedChecks: number | null = null;
   private hasReported = false;
   /**
    * The value of `missedChecks` at the last line that was not a report; null if none since the
    * poll.
    */
-  private noiseAtLook: number | null = null;
+  private noiseAtCheck: number | null = null;
   private isHung = false;
   private isOpen = true;
 
   constructor(
-    read: (line: string) => Reading<Words>,
+    read: (line: string) => Reading<Values>,
     ports: SessionPorts,
-    listener: SessionListener<Words>,
+    listener: SessionListener<Values>,
   ) {
     this.read = read;
     this.ports = ports;
@@ -74,11 +74,11 @@ export class Session<Order extends { readonly do: string }, Words> {
       (line) => this.take(line),
       () => this.tooLong(),
     );
-    this.alarm = ports.makeAlarm(() => this.look());
+    this.timer = ports.makeTimer(() => this.check());
     this.ask();
   }
 
-  say(order: Order | { readonly do: 'report' }): void {
+  send(order: Order | { readonly do: 'report' }): void {
     if (this.isOpen) this.ports.write(`${JSON.stringify(order)}\n`);
   }
 
@@ -92,32 +92,32 @@ export class Session<Order extends { readonly do: string }, Words> {
     if (!this.isOpen) return;
     this.lines.end();
     this.isOpen = false;
-    this.alarm.set(null);
+    this.timer.set(null);
   }
 
   private ask(): void {
     this.listener.onPoll?.();
-    this.looked = 0;
-    this.noiseAtLook = null;
-    this.lookIn(LOOK_EVERY_MS);
-    this.say({ do: 'report' });
+    this.missedChecks = 0;
+    this.noiseAtCheck = null;
+    this.checkIn(CHECK_INTERVAL_MS);
+    this.send({ do: 'report' });
   }
 
-  private lookIn(ms: number): void {
-    this.alarm.set(this.ports.clock.nowMs() + ms);
+  private checkIn(ms: number): void {
+    this.timer.set(this.ports.clock.nowMs() + ms);
   }
 
-  private look(): void {
-    if (this.looked === null) {
+  private check(): void {
+    if (this.missedChecks === null) {
       this.ask();
       return;
     }
     // The answer may have been garbled by another thread's output.
-    if (this.noiseAtLook === this.looked) this.say({ do: 'report' });
-    this.looked += 1;
+    if (this.noiseAtCheck === this.missedChecks) this.send({ do: 'report' });
+    this.missedChecks += 1;
     if (this.isHung) return;
-    if (this.looked * LOOK_EVERY_MS < this.timeoutMs) {
-      this.lookIn(LOOK_EVERY_MS);
+    if (this.missedChecks * CHECK_INTERVAL_MS < this.timeoutMs) {
+      this.checkIn(CHECK_INTERVAL_MS);
       return;
     }
     this.isHung = true;
@@ -126,36 +126,36 @@ export class Session<Order extends { readonly do: string }, Words> {
 
   private get timeoutMs(): number {
     if (this.hasReported) return ANSWER_WITHIN_MS;
-    return Math.min(MAX_START_MS, START_WITHIN_MS + (this.noiseAtLook ?? 0) * LOOK_EVERY_MS);
+    return Math.min(MAX_START_MS, START_WITHIN_MS + (this.noiseAtCheck ?? 0) * CHECK_INTERVAL_MS);
   }
 
   private take(line: string): void {
     if (!this.isOpen) return;
     const reading = this.read(line);
-    if (reading.wrong !== undefined) {
-      this.noise(reading.wrong, line);
+    if (reading.issue !== undefined) {
+      this.noise(reading.issue, line);
       return;
     }
-    this.lives();
-    const { words, bad } = reading;
-    for (const field of bad) this.listener.onWrong(field, line);
+    this.markResponsive();
+    const { values, bad } = reading;
+    for (const field of bad) this.listener.onIssue(field, line);
     for (const key of reading.unknown) {
-      if (this.told.has(key) || this.told.size === MOST_TOLD) continue;
-      this.told.add(key);
+      if (this.unknownKeys.has(key) || this.unknownKeys.size === MAX_UNKNOWN_KEYS) continue;
+      this.unknownKeys.add(key);
       this.listener.onUnknown?.(key);
     }
-    this.listener.onWords(words, line, bad);
+    this.listener.onReport(values, line, bad);
   }
 
-  private noise(wrong: Wrong, line: string | null): void {
-    if (this.isHung && this.noiseAtLook !== this.looked) this.lookIn(LOOK_EVERY_MS);
-    this.noiseAtLook = this.looked;
-    this.listener.onWrong(wrong, line);
+  private noise(issue: ReportIssue, line: string | null): void {
+    if (this.isHung && this.noiseAtCheck !== this.missedChecks) this.checkIn(CHECK_INTERVAL_MS);
+    this.noiseAtCheck = this.missedChecks;
+    this.listener.onIssue(issue, line);
   }
 
-  private lives(): void {
-    if (this.looked !== null) this.lookIn(ASK_EVERY_MS);
-    this.looked = null;
+  private markResponsive(): void {
+    if (this.missedChecks !== null) this.checkIn(ASK_EVERY_MS);
+    this.missedChecks = null;
     this.hasReported = true;
     if (!this.isHung) return;
     this.isHung = false;
@@ -163,12 +163,12 @@ export class Session<Order extends { readonly do: string }, Words> {
   }
 
   private tooLong(): void {
-    const what = `a line of more than ${MOST_LINE_BYTES} bytes`;
-    this.noise({ what, mend: 'end each object with a new line' }, null);
+    const what = `a line of more than ${MAX_LINE_BYTES} bytes`;
+    this.noise({ what, fix: 'end each object with a new line' }, null);
   }
 }
 
 /** For example: `it wrote Motor ready: no JSON object; write ...`. */
-export function wrongText({ what, mend }: Wrong, line: string | null): string {
-  return line === null ? `it wrote ${what}; ${mend}` : `it wrote ${shown(line)}: ${what}; ${mend}`;
+export function formatIssue({ what, fix }: ReportIssue, line: string | null): string {
+  return line === null ? `it wrote ${what}; ${fix}` : `it wrote ${forLog(line)}: ${what}; ${fix}`;
 }

@@ -4,7 +4,7 @@
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import { MOST_UNREAD_BYTES } from './line-reader.ts';
+import { MAX_UNREAD_BYTES } from './line-reader.ts';
 import type { ProgramLink, ProgramLinkListener, ProgramLinkPorts } from './link.ts';
 import { listenAt } from './socket-path.ts';
 
@@ -44,7 +44,7 @@ export class SocketLink implements ProgramLink {
 
   write(text: string): void {
     const { socket } = this;
-    if (socket !== null && socket.writableLength < MOST_UNREAD_BYTES) socket.write(text);
+    if (socket !== null && socket.writableLength < MAX_UNREAD_BYTES) socket.write(text);
   }
 
   answered(): void {

@@ -119,18 +119,18 @@ async function removeIfStale(path: string): Promise<void> {
 
 /** Closing a server unlinks its path unchecked, so a replacement is moved aside for that call. */
 function close(server: Server, path: string, own: Stats): Promise<void> {
-  const aside = join(dirname(path), `.roost-${randomUUID()}`);
+  const temporaryPath = join(dirname(path), `.roost-${randomUUID()}`);
   let isMoved = false;
   try {
     if (isReplaced(path, own)) {
-      renameSync(path, aside);
+      renameSync(path, temporaryPath);
       isMoved = true;
     }
   } catch {
     // Without the right to rename it, the server cannot unlink it either.
   }
   const closed = new Promise<void>((done) => server.close(() => done()));
-  if (isMoved) renameSync(aside, path);
+  if (isMoved) renameSync(temporaryPath, path);
   return closed;
 }
 

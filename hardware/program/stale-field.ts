@@ -6,7 +6,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { BadField } from './words.ts';
+import type { BadField } from './messages.ts';
 
 const REGULAR_AFTER_POLLS = 3;
 /** About 15 s. */
@@ -28,21 +28,21 @@ export class StaleField {
   }
 
   /** Returns the field if it is stale despite this report. */
-  hear(words: object, bad: readonly BadField[]): BadField[] {
+  hear(report: object, bad: readonly BadField[]): BadField[] {
     const { key, last, poll } = this;
-    const fields = Object.entries(words);
-    if (key in words || bad.some((field) => field.key === key)) {
+    const fields = Object.entries(report);
+    if (key in report || bad.some((field) => field.key === key)) {
       poll.hasField = true;
       poll.hasRepeat ||= fields.some(([name, value]) => isDeepStrictEqual(value, last?.[name]));
-      this.repeatsWholeReports ||= isDeepStrictEqual(words, last);
+      this.repeatsWholeReports ||= isDeepStrictEqual(report, last);
       // An explicit null says that nothing measures the field, so it cannot go stale.
       this.isRegular &&= !fields.some(([name, value]) => name === key && value === null);
-      this.last = { ...words };
+      this.last = { ...report };
       this.missingPolls = 0;
     } else poll.hasOthers ||= fields.length > 0 || this.repeatsWholeReports;
     if (!this.isRegular || this.missingPolls < STALE_AFTER_POLLS) return [];
-    const mend = 'check the sensor, and include it in every answer to {"do":"report"}';
-    return [{ key, what: `${key} is now missing`, mend, isMeasured: true }];
+    const fix = 'check the sensor, and include it in every answer to {"do":"report"}';
+    return [{ key, what: `${key} is now missing`, fix, isMeasured: true }];
   }
 
   /** The program is asked for a report, which ends the previous poll. */

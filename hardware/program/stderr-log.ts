@@ -4,18 +4,18 @@
  */
 
 import { plainLine } from '../../src/runtime/plain-text.ts';
-import type { Alarm } from '../../src/runtime/ports.ts';
-import { LineReader, MOST_LINE_BYTES } from './line-reader.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
+import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { ProgramLinkPorts } from './link.ts';
 
 const WINDOW_MS = 60_000;
 export const MAX_LINES_PER_WINDOW = 200;
-export const MAX_BYTES_PER_WINDOW = MOST_LINE_BYTES;
+export const MAX_BYTES_PER_WINDOW = MAX_LINE_BYTES;
 const MAX_LAST_LINE_CHARACTERS = 500;
 
 export class StderrLog {
   private readonly ports: ProgramLinkPorts;
-  private readonly reportTimer: Alarm;
+  private readonly reportTimer: Timer;
   private windowEndMs = Number.NEGATIVE_INFINITY;
   private logged = { lines: 0, bytes: 0 };
   private dropped = { lines: 0, bytes: 0 };
@@ -24,7 +24,7 @@ export class StderrLog {
 
   constructor(ports: ProgramLinkPorts) {
     this.ports = ports;
-    this.reportTimer = ports.makeAlarm(() => this.reportDropped());
+    this.reportTimer = ports.makeTimer(() => this.reportDropped());
   }
 
   /** A reader for one run of the program. */

@@ -8,7 +8,7 @@
  * doubt the state stays `leaving` or `approaching` until the robot has backed off.
  */
 
-import type { BodyCommand, Place } from '../../src/roles/body.ts';
+import type { BodyCommand, DockState } from '../../src/roles/body.ts';
 import type { DriveBoard } from '../board/board.ts';
 
 export type Drive = 'off' | 'forward' | 'backward';
@@ -43,7 +43,7 @@ export const OVER_CURRENT_MS = 200;
 export const FAULT_REST_MS = 30_000;
 export const LONGEST_FAULT_REST_MS = 480_000;
 /** How often the robot pushes forward to regain contact before it gives up. */
-export const MOST_NUDGES = 3;
+export const MAX_NUDGES = 3;
 /** A shorter opening of the contact is only flicker, and the motors stay off. */
 export const FLICKER_MS = 800;
 /** Time for an operator who sets the robot on a pad to take their hands away. */
@@ -57,16 +57,16 @@ const TAKEN: Fault = {
 export class Motion {
   private readonly limits: MotionLimits;
   private move: Move | null = null;
-  private where: Place = 'docked';
+  private where: DockState = 'docked';
   /** The board has been up at least once, so `where` is based on the contact. */
-  private isPlaced = false;
+  private hasPosition = false;
   /**
    * The contact is open and nothing was commanded yet. The robot may have been switched off during
    * an approach.
    */
   private mayBeHalfWay = false;
   private isClosed: boolean | null = null;
-  private trouble: Fault | null = null;
+  private activeFault: Fault | null = null;
   /** The robot was commanded onto the pad, and no other command has followed. */
   private stays = false;
   /** The last command was `stop`: nothing starts the motors. */
@@ -98,27 +98,27 @@ export class Motion {
   }
 
   /** `docked` until the board has been up, because the robot may be on a pad. */
-  get place(): Place {
+  get place(): DockState {
     return this.where;
   }
 
   get fault(): string | null {
-    return this.trouble?.text ?? null;
+    return this.activeFault?.text ?? null;
   }
 
   /** The board has connected. `closed` is the state of the dock contact. */
   boardUp(closed: boolean): void {
     this.halt();
-    this.trouble = null;
+    this.activeFault = null;
     this.isClosed = closed;
     if (closed) this.where = 'docked';
-    else if (!this.isPlaced) {
+    else if (!this.hasPosition) {
       this.where = 'away';
       this.mayBeHalfWay = true;
     }
     // Moved while the board was down, but perhaps only slightly.
     else if (this.where === 'docked') this.where = 'leaving';
-    this.isPlaced = true;
+    this.hasPosition = true;
   }
 
   /** Stops the motors, and keeps the last known dock state. */
@@ -126,7 +126,7 @@ export class Motion {
     this.halt();
     this.isClosed = null;
     this.takenAtMs = null;
-    this.trouble = { kind: 'board', text: reason, untilMs: null };
+    this.activeFault = { kind: 'board', text: reason, untilMs: null };
   }
 
   command(command: BodyCommand, nowMs: number): void {
@@ -145,7 +145,7 @@ export class Motion {
         this.halt();
         this.staysSetDown ||= this.isSetDown && this.isClosed;
         if (command.resume) {
-          this.trouble = null;
+          this.activeFault = null;
           this.hasLostContact = false;
         }
         break;
@@ -166,9 +166,9 @@ export class Motion {
     const was = this.isClosed;
     this.isClosed = closed;
     if (closed) this.takenAtMs = null;
-    const { move, trouble } = this;
-    if (trouble?.kind === 'taken' && closed !== was)
-      this.trouble = { ...trouble, untilMs: closed ? nowMs + SET_DOWN_MS : null };
+    const { move, activeFault } = this;
+    if (activeFault?.kind === 'taken' && closed !== was)
+      this.activeFault = { ...activeFault, untilMs: closed ? nowMs + SET_DOWN_MS : null };
     if (move?.kind === 'approach') {
       if (closed) this.arrive('docked');
     } else if (move?.kind === 'leave') {
@@ -213,21 +213,21 @@ export class Motion {
     if (this.takenAtMs !== null && nowMs >= this.takenAtMs) {
       this.takenAtMs = null;
       this.halt();
-      this.trouble = TAKEN;
+      this.activeFault = TAKEN;
     }
-    const { move, trouble } = this;
+    const { move, activeFault } = this;
     if (move?.kind === 'approach' && nowMs >= move.untilMs) this.backOff(nowMs, move.push);
-    if (move?.kind === 'leave') this.lookWhetherClear(move, nowMs);
-    if (trouble !== null && trouble.untilMs !== null && nowMs >= trouble.untilMs) {
-      this.trouble = null;
+    if (move?.kind === 'leave') this.checkClear(move, nowMs);
+    if (activeFault !== null && activeFault.untilMs !== null && nowMs >= activeFault.untilMs) {
+      this.activeFault = null;
     }
   }
 
   /** When `tick` is next due without new input; null for never. */
   nextMs(): number | null {
-    const { move, trouble } = this;
+    const { move, activeFault } = this;
     const dues: number[] = [];
-    if (trouble !== null && trouble.untilMs !== null) dues.push(trouble.untilMs);
+    if (activeFault !== null && activeFault.untilMs !== null) dues.push(activeFault.untilMs);
     for (const atMs of [this.pushAtMs, this.takenAtMs]) if (atMs !== null) dues.push(atMs);
     if (move !== null) dues.push(move.untilMs);
     if (move?.kind === 'leave' && move.openSinceMs !== null) {
@@ -242,7 +242,7 @@ export class Motion {
 
   private approach(nowMs: number): void {
     if (this.isApproaching) return;
-    this.trouble = null;
+    this.activeFault = null;
     this.stays = true;
     this.nudges = 0;
     if (this.isClosed) this.arrive('docked');
@@ -251,7 +251,7 @@ export class Motion {
 
   private leave(nowMs: number): void {
     if (this.move?.kind === 'leave' || (this.where === 'away' && !this.mayBeHalfWay)) return;
-    this.trouble = null;
+    this.activeFault = null;
     this.backOff(nowMs);
   }
 
@@ -259,7 +259,7 @@ export class Motion {
   private push(nowMs: number): void {
     this.pushAtMs = null;
     this.nudges += 1;
-    if (this.nudges <= MOST_NUDGES) this.forward(nowMs, true);
+    if (this.nudges <= MAX_NUDGES) this.forward(nowMs, true);
     else this.backOff(nowMs);
   }
 
@@ -288,14 +288,14 @@ export class Motion {
     };
   }
 
-  private lookWhetherClear(
+  private checkClear(
     { untilMs, openSinceMs, taken }: Move & { kind: 'leave' },
     nowMs: number,
   ): void {
     const { clearMs, leaveMs } = this.limits;
     if (openSinceMs !== null) {
       if (nowMs >= openSinceMs + clearMs || nowMs >= untilMs) {
-        if (taken) this.trouble = TAKEN;
+        if (taken) this.activeFault = TAKEN;
         this.arrive('away');
       }
       return;
@@ -310,8 +310,8 @@ export class Motion {
 
   /** The contact has opened while the motors are off. */
   private slipOff(nowMs: number): void {
-    if (this.trouble?.kind === 'stuck') {
-      this.trouble = null;
+    if (this.activeFault?.kind === 'stuck') {
+      this.activeFault = null;
       this.where = 'leaving';
     } else if (this.stays) {
       this.where = 'approaching';
@@ -324,7 +324,7 @@ export class Motion {
     }
   }
 
-  private arrive(place: Place): void {
+  private arrive(place: DockState): void {
     this.mayBeHalfWay = false;
     this.move = null;
     this.where = place;
@@ -341,7 +341,7 @@ export class Motion {
 
   private fail(kind: FaultKind, text: string, nowMs: number): void {
     this.halt();
-    this.trouble = { kind, text, untilMs: nowMs + this.restMs };
+    this.activeFault = { kind, text, untilMs: nowMs + this.restMs };
     this.restMs = Math.min(this.restMs * 2, LONGEST_FAULT_REST_MS);
   }
 }

@@ -9,7 +9,7 @@
  * requests, `place`, `fault` and `alarm`.
  */
 
-import type { BodyCommand, Place } from '../../src/roles/body.ts';
+import type { BodyCommand, DockState } from '../../src/roles/body.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
 import {
   type DockingStage,
@@ -66,7 +66,7 @@ export class Nav2Motion {
   private readonly board: Ros2Board;
   private wish: 'stay' | 'dock' | 'clear' = 'stay';
   private goal: ActiveGoal | null = null;
-  private where: Place;
+  private where: DockState;
   private zone: Zone;
   private savedZone: Zone;
   private savesInFlight = 0;
@@ -91,7 +91,7 @@ export class Nav2Motion {
     if (zone !== 'clear' && zone !== 'unknown') this.cancelScope = 'driving';
   }
 
-  get place(): Place {
+  get place(): DockState {
     return this.where;
   }
 

@@ -6,9 +6,9 @@
  */
 
 import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
-import type { Alarm, Body, Clock } from '../../src/runtime/ports.ts';
+import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
+import type { RobotOrder, Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';
-import type { RobotOrder, Spot } from '../program/words.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { BatteryReader, type BatteryReading, ChargeDetector, UNREAD } from './battery-reader.ts';
 import type { Ros2Board } from './board.ts';
@@ -29,7 +29,7 @@ import { openWebSocket } from './web-socket.ts';
 
 export interface Ros2Ports {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** Called on each change of the report, never synchronously from a method of the body. */
   onReport(report: BodyReport): void;
   /** Called whenever the robot reports its coordinates. */
@@ -60,7 +60,7 @@ const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceSt
 /**
  * The topic on which Roost publishes its commands, for the program that drives the robot at work.
  */
-const TOLD = { topic: 'roost', type: 'std_msgs/msg/String' } as const;
+const COMMAND_TOPIC = { topic: 'roost', type: 'std_msgs/msg/String' } as const;
 
 /**
  * Resolves when the battery is known, or after a timeout with a fault in the report. The body keeps
@@ -68,24 +68,24 @@ const TOLD = { topic: 'roost', type: 'std_msgs/msg/String' } as const;
  */
 export async function openRos2Body(board: Ros2Board, ports: Ros2Ports): Promise<Body> {
   const body = new Ros2Body(board, ports);
-  await body.known;
+  await body.ready;
   return body;
 }
 
 class Ros2Body implements Body {
   readonly undockMs: number;
   /** Resolves when the first report is available. */
-  readonly known: Promise<void>;
+  readonly ready: Promise<void>;
   private readonly board: Ros2Board;
   private readonly ports: Ros2Ports;
   private readonly motion: Nav2Motion;
   private readonly bridge: Rosbridge;
   private readonly batteryReader = new BatteryReader();
   private readonly chargeDetector = new ChargeDetector();
-  private readonly lookAlarm: Alarm;
-  private readonly tellAlarm: Alarm;
-  private readonly batteryAlarm: Alarm;
-  private readonly stopAlarm: Alarm;
+  private readonly updateTimer: Timer;
+  private readonly reportTimer: Timer;
+  private readonly batteryTimer: Timer;
+  private readonly stopTimer: Timer;
   private battery: BatteryReading = UNREAD;
   private isBatterySilent = false;
   private drive: Drive = 'dock';
@@ -96,44 +96,44 @@ class Ros2Body implements Body {
   private foundOn: number | null = null;
   /** Null until the first report is known. */
   private reports: ReportQueue | null = null;
-  private nowKnown: (() => void) | null = null;
+  private resolveReady: (() => void) | null = null;
   /** Set while closing. Called when Nav2 has ended its goal. */
   private nowStopped: (() => void) | null = null;
   private isOpen = true;
 
   constructor(board: Ros2Board, ports: Ros2Ports) {
-    const { clock, makeAlarm, memory, openSocket = openWebSocket } = ports;
+    const { clock, makeTimer, memory, openSocket = openWebSocket } = ports;
     this.board = board;
     this.ports = ports;
     this.undockMs = board.leaveMs;
     this.motion = new Nav2Motion(board, zoneOf(memory.remembered));
-    this.lookAlarm = makeAlarm(() => this.look());
-    this.tellAlarm = makeAlarm(() => this.reports?.deliver((report) => ports.onReport(report)));
-    this.batteryAlarm = makeAlarm(() => this.missBattery());
-    this.stopAlarm = makeAlarm(() => this.nowStopped?.());
-    this.known = new Promise((resolve) => {
-      this.nowKnown = resolve;
+    this.updateTimer = makeTimer(() => this.update());
+    this.reportTimer = makeTimer(() => this.reports?.deliver((report) => ports.onReport(report)));
+    this.batteryTimer = makeTimer(() => this.missBattery());
+    this.stopTimer = makeTimer(() => this.nowStopped?.());
+    this.ready = new Promise((resolve) => {
+      this.resolveReady = resolve;
     });
-    this.batteryAlarm.set(clock.nowMs() + FIRST_BATTERY_TIMEOUT_MS);
-    const hear = (message: unknown) => this.hearBattery(message);
+    this.batteryTimer.set(clock.nowMs() + FIRST_BATTERY_TIMEOUT_MS);
+    const hear = (message: unknown) => this.handleBattery(message);
     this.bridge = new Rosbridge({
-      ...{ url: board.url, clock, makeAlarm, openSocket },
+      ...{ url: board.url, clock, makeTimer, openSocket },
       topics: new Map([
         [this.named(board.battery), { type: BATTERY_STATE, hear }],
-        [this.named(POSE.topic), { type: POSE.type, hear: (message) => this.hearPose(message) }],
+        [this.named(POSE.topic), { type: POSE.type, hear: (message) => this.handlePose(message) }],
       ]),
-      spoken: new Map([[this.named(TOLD.topic), TOLD.type]]),
+      publishedTopics: new Map([[this.named(COMMAND_TOPIC.topic), COMMAND_TOPIC.type]]),
       onUp: () => this.up(),
       onDown: (reason) => this.down(reason),
-      onReady: () => this.look(),
-      onFeedback: (values) => this.hearFeedback(values),
+      onReady: () => this.update(),
+      onFeedback: (values) => this.handleFeedback(values),
       onEnd: (end) => {
         this.nowStopped?.();
         const outcome = outcomeOf(this.drive, end);
         const leavesDock = this.drive === 'undock' || this.drive === 'back-out';
         if (leavesDock && outcome === 'done') this.chargeDetector.reset();
         this.motion.ended(outcome);
-        this.look();
+        this.update();
       },
     });
   }
@@ -150,28 +150,28 @@ class Ros2Body implements Body {
 
   command(command: BodyCommand): void {
     if (!this.isOpen) return;
-    const told: RobotOrder =
+    const order: RobotOrder =
       'pad' in command ? { ...command, pad: this.ports.pads[command.pad]! } : command;
-    if (told.do === 'approach') this.target = told.pad;
-    this.bridge.publish(this.named(TOLD.topic), { data: JSON.stringify(told) });
+    if (order.do === 'approach') this.target = order.pad;
+    this.bridge.publish(this.named(COMMAND_TOPIC.topic), { data: JSON.stringify(order) });
     this.motion.command(command.do);
-    this.look();
+    this.update();
   }
 
   async close(): Promise<void> {
     if (!this.isOpen) return;
     this.isOpen = false;
-    for (const alarm of [this.lookAlarm, this.tellAlarm, this.batteryAlarm]) alarm.set(null);
-    this.becomeKnown();
+    for (const timer of [this.updateTimer, this.reportTimer, this.batteryTimer]) timer.set(null);
+    this.markReady();
     if (this.bridge.isBusy) {
       // rosbridge discards unread messages when a connection closes, so wait for the cancellation.
       const stopped = new Promise<void>((resolve) => {
         this.nowStopped = resolve;
       });
-      this.stopAlarm.set(this.ports.clock.nowMs() + STOP_MS);
+      this.stopTimer.set(this.ports.clock.nowMs() + STOP_MS);
       this.bridge.cancel();
       await stopped;
-      this.stopAlarm.set(null);
+      this.stopTimer.set(null);
     }
     this.bridge.close();
   }
@@ -179,7 +179,7 @@ class Ros2Body implements Body {
   private up(): void {
     this.ports.onBoard?.(true);
     this.motion.up();
-    this.look();
+    this.update();
   }
 
   private down(reason: string): void {
@@ -187,17 +187,17 @@ class Ros2Body implements Body {
     this.ports.onBoard?.(false);
     this.battery = UNREAD;
     this.motion.down(reason);
-    this.look();
+    this.update();
   }
 
-  private hearBattery(message: unknown): void {
+  private handleBattery(message: unknown): void {
     if (!this.isOpen) return;
     this.battery = this.batteryReader.read(message);
     this.isBatterySilent = false;
     if (this.board.detectDocking !== false) this.detectDocking();
-    this.batteryAlarm.set(this.ports.clock.nowMs() + BATTERY_SILENT_MS);
-    this.becomeKnown();
-    this.look();
+    this.batteryTimer.set(this.ports.clock.nowMs() + BATTERY_SILENT_MS);
+    this.markReady();
+    this.update();
   }
 
   private detectDocking(): void {
@@ -220,24 +220,24 @@ class Ros2Body implements Body {
     return near.length === 1 ? near[0]! : null;
   }
 
-  private hearPose(message: unknown): void {
+  private handlePose(message: unknown): void {
     this.position = positionOf(Object(message).pose);
     if (this.position !== null) this.ports.onSpot?.([this.position.x, this.position.y]);
   }
 
-  private hearFeedback(values: unknown): void {
+  private handleFeedback(values: unknown): void {
     const nowMs = this.ports.clock.nowMs();
     if (this.drive === 'dock') this.motion.dockingFeedback(dockingStageOf(values), nowMs);
     if (this.drive === 'to-waiting-pose')
       this.motion.navigationFeedback(positionOf(Object(values).current_pose), nowMs);
-    this.look();
+    this.update();
   }
 
   private missBattery(): void {
     this.battery = UNREAD;
     this.isBatterySilent = true;
-    this.becomeKnown();
-    this.look();
+    this.markReady();
+    this.update();
   }
 
   /** Resolves a relative name in the robot's namespace. */
@@ -251,22 +251,22 @@ class Ros2Body implements Body {
   }
 
   /** Executes the requests that are due, and queues a report. */
-  private look(): void {
+  private update(): void {
     if (!this.isOpen) return;
     const { clock } = this.ports;
     for (;;) {
       const request = this.motion.next(clock.nowMs(), this.bridge);
       if (request === null) break;
-      this.carryOut(request);
+      this.execute(request);
     }
     if (this.motion.place !== 'docked') this.foundOn = null;
-    this.lookAlarm.set(this.motion.nextMs());
+    this.updateTimer.set(this.motion.nextMs());
     this.reports?.add(this.report());
     // Deferred, so that the role receives the report as a separate input.
-    this.tellAlarm.set(clock.nowMs());
+    this.reportTimer.set(clock.nowMs());
   }
 
-  private carryOut(request: Request): void {
+  private execute(request: Request): void {
     switch (request.do) {
       case 'cancel':
         this.bridge.cancel();
@@ -282,7 +282,7 @@ class Ros2Body implements Body {
         this.ports.memory.store.save(Uint8Array.of(SAVED_ZONES.indexOf(request.zone))).then(
           () => {
             this.motion.saved();
-            this.look();
+            this.update();
           },
           () => {},
         );
@@ -296,11 +296,11 @@ class Ros2Body implements Body {
     }
   }
 
-  private becomeKnown(): void {
-    if (this.nowKnown === null) return;
+  private markReady(): void {
+    if (this.resolveReady === null) return;
     this.reports ??= new ReportQueue(this.report());
-    this.nowKnown();
-    this.nowKnown = null;
+    this.resolveReady();
+    this.resolveReady = null;
   }
 }
 

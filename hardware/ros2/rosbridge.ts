@@ -7,7 +7,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import { Retry } from '../link/retry.ts';
 
 export interface Socket {
@@ -40,11 +40,11 @@ export interface RosbridgeOptions {
   readonly url: string;
   readonly openSocket: OpenSocket;
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
   /** The topics to subscribe to, by name. */
   readonly topics: ReadonlyMap<string, { readonly type: string; hear(message: unknown): void }>;
   /** The type of each topic to publish, by name. These topics are latched. */
-  readonly spoken: ReadonlyMap<string, string>;
+  readonly publishedTopics: ReadonlyMap<string, string>;
   onUp(): void;
   /** Also called for each failed attempt to connect. `reason` is a user-facing message. */
   onDown(reason: string): void;
@@ -73,8 +73,8 @@ const RESPONSE_TIMEOUT_MS = 2000;
 export class Rosbridge {
   private readonly options: RosbridgeOptions;
   private readonly retry: Retry;
-  private readonly cancelAlarm: Alarm;
-  private readonly responseAlarm: Alarm;
+  private readonly cancelTimer: Timer;
+  private readonly responseTimer: Timer;
   private connections: { readonly talk: Connection; goals: Connection } | null = null;
   private isConnected = false;
   private goal: { readonly id: string; readonly action: string; isGone: boolean } | null = null;
@@ -83,10 +83,10 @@ export class Rosbridge {
 
   constructor(options: RosbridgeOptions) {
     this.options = options;
-    const { clock, makeAlarm } = options;
-    this.retry = new Retry(clock, makeAlarm, () => this.connect());
-    this.cancelAlarm = makeAlarm(() => this.cancel());
-    this.responseAlarm = makeAlarm(() => {
+    const { clock, makeTimer } = options;
+    this.retry = new Retry(clock, makeTimer, () => this.connect());
+    this.cancelTimer = makeTimer(() => this.cancel());
+    this.responseTimer = makeTimer(() => {
       this.calls.clear();
       options.onReady();
     });
@@ -109,7 +109,7 @@ export class Rosbridge {
   }
 
   publish(topic: string, message: unknown): void {
-    this.say({ op: 'publish', topic, msg: message, latch: true });
+    this.sendMessage({ op: 'publish', topic, msg: message, latch: true });
   }
 
   /** The caller sends one goal at a time, and only while `isReady`. */
@@ -117,7 +117,7 @@ export class Rosbridge {
     const id = newId();
     this.goal = { id, action, isGone: false };
     const goal = { op: 'send_action_goal', id, action, action_type: type, args, feedback: true };
-    this.say(goal, 'goals');
+    this.sendMessage(goal, 'goals');
   }
 
   /**
@@ -129,9 +129,9 @@ export class Rosbridge {
     if (this.goal === null) return;
     const { id, action } = this.goal;
     if (![...this.calls.values()].includes(action)) this.cancelAll(action);
-    this.say({ op: 'cancel_action_goal', id, action }, 'talk');
-    this.say({ op: 'cancel_action_goal', id, action }, 'goals');
-    this.cancelAlarm.set(this.options.clock.nowMs() + CANCEL_EVERY_MS);
+    this.sendMessage({ op: 'cancel_action_goal', id, action }, 'talk');
+    this.sendMessage({ op: 'cancel_action_goal', id, action }, 'goals');
+    this.cancelTimer.set(this.options.clock.nowMs() + CANCEL_EVERY_MS);
   }
 
   /** An empty action_msgs/srv/CancelGoal request cancels the goals of every client. */
@@ -139,8 +139,14 @@ export class Rosbridge {
     const id = newId();
     this.calls.set(id, action);
     const service = `${action}/_action/cancel_goal`;
-    this.say({ op: 'call_service', id, service, args: {}, timeout: SERVICE_TIMEOUT_SECONDS });
-    this.responseAlarm.set(this.options.clock.nowMs() + RESPONSE_TIMEOUT_MS);
+    this.sendMessage({
+      op: 'call_service',
+      id,
+      service,
+      args: {},
+      timeout: SERVICE_TIMEOUT_SECONDS,
+    });
+    this.responseTimer.set(this.options.clock.nowMs() + RESPONSE_TIMEOUT_MS);
   }
 
   /** Gives up on the goal's result, and replaces the connection that the goal may block forever. */
@@ -157,7 +163,7 @@ export class Rosbridge {
     this.disconnect();
   }
 
-  private say(message: object, over: 'talk' | 'goals' = 'talk'): void {
+  private sendMessage(message: object, over: 'talk' | 'goals' = 'talk'): void {
     if (this.isConnected) this.connections?.[over].socket.send(JSON.stringify(message));
   }
 
@@ -179,7 +185,7 @@ export class Rosbridge {
       onClosed: (reason) => {
         if (!isCurrent()) return;
         this.disconnect();
-        this.retry.again();
+        this.retry.schedule();
         this.options.onDown(reason);
       },
     });
@@ -195,11 +201,11 @@ export class Rosbridge {
       return;
     }
     this.isConnected = true;
-    this.retry.well();
+    this.retry.succeeded();
     for (const [topic, { type }] of this.options.topics)
-      this.say({ op: 'subscribe', id: topic, topic, type, throttle_rate: THROTTLE_MS });
-    for (const [topic, type] of this.options.spoken)
-      this.say({ op: 'advertise', id: topic, topic, type, latch: true });
+      this.sendMessage({ op: 'subscribe', id: topic, topic, type, throttle_rate: THROTTLE_MS });
+    for (const [topic, type] of this.options.publishedTopics)
+      this.sendMessage({ op: 'advertise', id: topic, topic, type, latch: true });
     this.options.onUp();
   }
 
@@ -209,14 +215,14 @@ export class Rosbridge {
     this.isConnected = false;
     this.forgetGoal();
     this.calls.clear();
-    this.responseAlarm.set(null);
+    this.responseTimer.set(null);
     connections?.talk.socket.close();
     connections?.goals.socket.close();
   }
 
   private forgetGoal(): void {
     this.goal = null;
-    this.cancelAlarm.set(null);
+    this.cancelTimer.set(null);
   }
 
   private hear(message: Message): void {
@@ -243,7 +249,7 @@ export class Rosbridge {
         ? Object(values).goals_canceling?.length === 0
         : String(values).endsWith('does not exist');
     if (this.calls.size > 0) return;
-    this.responseAlarm.set(null);
+    this.responseTimer.set(null);
     this.options.onReady();
   }
 }

@@ -3,7 +3,7 @@
 import { WebSocket } from 'ws';
 import type { OpenSocket } from './rosbridge.ts';
 
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 const CAUSES: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'nobody listens there; start it with ros2 launch rosbridge_server, or mend ros2',
@@ -13,7 +13,7 @@ const CAUSES: Readonly<Record<string, string>> = {
 };
 
 export const openWebSocket: OpenSocket = (url, listener) => {
-  const socket = new WebSocket(url, { handshakeTimeout: PATIENCE_MS, perMessageDeflate: false });
+  const socket = new WebSocket(url, { handshakeTimeout: TIMEOUT_MS, perMessageDeflate: false });
   let cause: string | null = null;
   let answered = true;
   const watch = setInterval(() => {
@@ -24,7 +24,7 @@ export const openWebSocket: OpenSocket = (url, listener) => {
       socket.terminate();
     }
     answered = false;
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
   socket.on('open', () => listener.onOpen());
   socket.on('pong', () => {
     answered = true;

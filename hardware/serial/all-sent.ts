@@ -6,13 +6,13 @@
  */
 
 /** An open port. `drain` is absent if a completed write has already been transmitted. */
-export interface Outlet {
+export interface WritablePort {
   write(bytes: Uint8Array, done: (error?: Error | null) => void): unknown;
   drain?(done: (error?: Error | null) => void): unknown;
 }
 
 /** Never resolves for a stuck port, so the caller needs a timeout. */
-export function allSent(port: Outlet): Promise<void> {
+export function allSent(port: WritablePort): Promise<void> {
   return new Promise((resolve) => {
     // Writes complete in order, so this empty one completes last.
     port.write(Buffer.alloc(0), () => {

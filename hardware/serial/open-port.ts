@@ -10,21 +10,21 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { SerialPort } from 'serialport';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { endReadsOnHangUp } from './hang-up.ts';
+import { describePortError, isLocked } from './port-errors.ts';
 import { holderOf } from './port-holder.ts';
-import { describePortTrouble, isLocked } from './port-trouble.ts';
 
-const PATIENCE_MS = 2000;
+const LOCK_TIMEOUT_MS = 2000;
 const TRY_EVERY_MS = 50;
 
 /** Rejects with a user-facing message. */
 export async function openPort(path: string, baudRate: number): Promise<SerialPort> {
-  const untilMs = performance.now() + PATIENCE_MS;
+  const untilMs = performance.now() + LOCK_TIMEOUT_MS;
   for (;;) {
     const opened = await openOnce(path, baudRate);
     if (typeof opened !== 'string') return opened;
     const mayPass = isLocked(opened) && performance.now() < untilMs;
     if (!mayPass || (await holderOf(path)) !== null)
-      throw new Error(await describePortTrouble(path, opened));
+      throw new Error(await describePortError(path, opened));
     await sleep(TRY_EVERY_MS);
   }
 }

@@ -27,8 +27,8 @@ export async function holderOf(path: string): Promise<PortHolder | null> {
   const pids = (await listed('/proc')).filter((name) => /^\d+$/.test(name));
   for (const pid of pids) {
     if (Number(pid) === process.pid || !(await holds(pid, device))) continue;
-    const words = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
-    const command = words.replaceAll('\0', ' ').trim().slice(0, SHOWN);
+    const commandLine = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
+    const command = commandLine.replaceAll('\0', ' ').trim().slice(0, SHOWN);
     return { pid: Number(pid), command: command || 'a program without a name' };
   }
   return null;
@@ -38,12 +38,12 @@ async function holds(pid: string, device: BigIntStats): Promise<boolean> {
   const folder = `/proc/${pid}/fd`;
   let isHolder = false;
   for (const fd of await listed(folder)) {
-    const place = `${folder}/${fd}`;
-    const target = await readlink(place).catch(() => '');
+    const fdPath = `${folder}/${fd}`;
+    const target = await readlink(fdPath).catch(() => '');
     // A process that has ptmx open is the pty's other end, not a competitor.
     if (target.endsWith('/ptmx') && isPty(device)) return false;
     if (isHolder || !target.startsWith('/dev/')) continue;
-    const other = await deviceAt(place);
+    const other = await deviceAt(fdPath);
     isHolder = other !== null && isSame(device, other);
   }
   return isHolder;

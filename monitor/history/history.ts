@@ -7,10 +7,17 @@ import type { DatabaseSync } from 'node:sqlite';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';
 import type { HistoryCommand, HistoryEvent, HistoryFrame, HistoryMark } from '../view/wire.ts';
-import { damageOf, isFull, LOG_BYTES, type OpenedFile, openFile, openStandIn } from './open.ts';
+import {
+  damageOf,
+  isDiskFull,
+  LOG_BYTES,
+  type OpenedFile,
+  openFallback,
+  openFile,
+} from './open.ts';
 import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
-import { Stays } from './stays.ts';
+import { StayRecorder } from './stays.ts';
 import { oldestMs, trimStep, usedBytes } from './trim.ts';
 
 export interface HistoryOptions {
@@ -20,7 +27,7 @@ export interface HistoryOptions {
   readonly maxBytes: number;
   readonly wallMs: () => number;
   /** Receives warnings for the operator. */
-  onTrouble(text: string): void;
+  onWarning(text: string): void;
 }
 
 export interface HistoryStatus {
@@ -36,20 +43,20 @@ export interface HistoryStatus {
 const MAX_WAITING_ROWS = 20_000;
 const TRY_AGAIN_MS = 30_000;
 /** Trimming keeps the file below `maxBytes`. At this multiple of it, SQLite refuses to write. */
-const LAST_BOUND = 1.25;
+const HARD_LIMIT_FACTOR = 1.25;
 
 export class History {
   private readonly options: HistoryOptions;
   private readonly rows = new RowQueue(MAX_WAITING_ROWS);
-  private readonly stays = new Stays(this.rows);
-  private readonly samples = new Samples();
-  private readonly alarms = new Alarms(this.rows);
+  private readonly stays = new StayRecorder(this.rows);
+  private readonly samples = new SampleThrottle();
+  private readonly alarms = new AlarmRecorder(this.rows);
   private file!: OpenedFile['database'];
   private statements!: Statements;
-  private trouble: string | null = null;
+  private writeError: string | null = null;
   private failedAtMs = 0;
   /** True while an empty in-memory database replaces a file that cannot be opened. */
-  private isStandIn = false;
+  private isFallback = false;
   private lastEvent = 0;
   private lastCommand = 0;
   queries!: Queries;
@@ -60,8 +67,8 @@ export class History {
     try {
       this.open();
     } catch (error) {
-      if (!isFull(error)) throw error;
-      this.standIn();
+      if (!isDiskFull(error)) throw error;
+      this.useFallback();
       this.fail(error, options.wallMs());
     }
   }
@@ -97,7 +104,7 @@ export class History {
 
   battery(robot: string, percent: number, atMs: number): void {
     const whole = Math.round(percent);
-    if (!this.samples.isWorth(robot, whole, atMs)) return;
+    if (!this.samples.shouldRecord(robot, whole, atMs)) return;
     this.rows.add(
       'INSERT INTO samples (at_ms, member, battery) VALUES (?, ?, ?)',
       ...[atMs, robot, whole],
@@ -105,7 +112,7 @@ export class History {
   }
 
   /** Takes all active alarms. Starts and ends are found by comparing with the previous call. */
-  alarmsNow(alarms: readonly AlarmView[], atMs: number): void {
+  updateAlarms(alarms: readonly AlarmView[], atMs: number): void {
     this.alarms.take(alarms, atMs);
   }
 
@@ -137,16 +144,16 @@ export class History {
   flush(): void {
     const nowMs = this.options.wallMs();
     // The absolute difference keeps a clock that was set back from delaying the retry.
-    if (this.trouble !== null && Math.abs(nowMs - this.failedAtMs) < TRY_AGAIN_MS) {
+    if (this.writeError !== null && Math.abs(nowMs - this.failedAtMs) < TRY_AGAIN_MS) {
       this.rows.drop();
       return;
     }
     this.stays.settle(nowMs);
     try {
-      if (this.isStandIn) this.open();
+      if (this.isFallback) this.open();
       this.rows.writeTo(this.file, this.statements);
-      if (this.trouble !== null) this.options.onTrouble('the history is written again');
-      this.trouble = null;
+      if (this.writeError !== null) this.options.onWarning('the history is written again');
+      this.writeError = null;
     } catch (error) {
       this.fail(error, nowMs);
     }
@@ -166,12 +173,17 @@ export class History {
   }
 
   status(): HistoryStatus {
-    const { trouble } = this;
+    const { writeError } = this;
     const { lost } = this.rows;
     try {
-      return { bytes: usedBytes(this.file), sinceMs: oldestMs(this.file), lost, trouble };
+      return {
+        bytes: usedBytes(this.file),
+        sinceMs: oldestMs(this.file),
+        lost,
+        trouble: writeError,
+      };
     } catch {
-      return { bytes: 0, sinceMs: null, lost, trouble };
+      return { bytes: 0, sinceMs: null, lost, trouble: writeError };
     }
   }
 
@@ -182,16 +194,16 @@ export class History {
 
   /** `damage` describes a known defect of the file. */
   private open(damage: string | null = null): void {
-    const { path, maxBytes, wallMs, onTrouble } = this.options;
-    const { database, warning } = openFile(path, maxBytes * LAST_BOUND, wallMs(), damage);
-    if (warning !== null) onTrouble(warning);
-    this.isStandIn = false;
+    const { path, maxBytes, wallMs, onWarning } = this.options;
+    const { database, warning } = openFile(path, maxBytes * HARD_LIMIT_FACTOR, wallMs(), damage);
+    if (warning !== null) onWarning(warning);
+    this.isFallback = false;
     this.use(database);
   }
 
-  private standIn(): void {
-    this.isStandIn = true;
-    this.use(openStandIn());
+  private useFallback(): void {
+    this.isFallback = true;
+    this.use(openFallback());
   }
 
   private use(database: OpenedFile['database']): void {
@@ -204,7 +216,7 @@ export class History {
   }
 
   private fail(error: unknown, nowMs: number): void {
-    const { path, onTrouble } = this.options;
+    const { path, onWarning } = this.options;
     const damage = damageOf(error);
     if (damage !== null) {
       try {
@@ -213,14 +225,14 @@ export class History {
         return;
       } catch (again) {
         // The old database is closed, so queries need a replacement.
-        this.standIn();
+        this.useFallback();
         error = again;
       }
     }
     const why = errorMessage(error);
     const text = `the history cannot be written: ${why}; make room at ${path} (it is tried again every 30 s)`;
-    if (this.trouble === null) onTrouble(text);
-    this.trouble = text;
+    if (this.writeError === null) onWarning(text);
+    this.writeError = text;
     this.failedAtMs = nowMs;
     this.rows.drop();
   }
@@ -266,9 +278,9 @@ const INSERT_ALARM =
 const END_ALARM = 'UPDATE alarms SET until_ms = ? WHERE alarm = ? AND until_ms IS NULL';
 
 /** Records one row per alarm, by comparing successive lists of active alarms. */
-class Alarms {
+class AlarmRecorder {
   private readonly rows: RowQueue;
-  private lasting: ReadonlySet<string> = new Set();
+  private active: ReadonlySet<string> = new Set();
 
   constructor(rows: RowQueue) {
     this.rows = rows;
@@ -280,19 +292,19 @@ class Alarms {
       `UPDATE alarms SET until_ms = max(at_ms, coalesce((SELECT max(at_ms) FROM figures), at_ms))
        WHERE until_ms IS NULL`,
     );
-    this.lasting = new Set();
+    this.active = new Set();
   }
 
   take(alarms: readonly AlarmView[], atMs: number): void {
     const now = new Set<string>();
     for (const alarm of alarms) {
       now.add(alarm.id);
-      if (this.lasting.has(alarm.id)) continue;
+      if (this.active.has(alarm.id)) continue;
       const { id, kind, severity, sinceMs, zone, member, pad, text, mend } = alarm;
       this.rows.add(INSERT_ALARM, sinceMs, id, kind, severity, zone, member, pad, text, mend);
     }
-    for (const id of this.lasting) if (!now.has(id)) this.rows.add(END_ALARM, atMs, id);
-    this.lasting = now;
+    for (const id of this.active) if (!now.has(id)) this.rows.add(END_ALARM, atMs, id);
+    this.active = now;
   }
 }
 
@@ -304,11 +316,11 @@ const MAX_SAMPLED_ROBOTS = 20_000;
  * Throttles battery samples per robot: one every 30 s, or every 10 s if the percentage has changed.
  * Charts stay complete, and a robot that reports ten times a second costs no more than others.
  */
-class Samples {
+class SampleThrottle {
   private readonly last = new Map<string, { readonly atMs: number; readonly percent: number }>();
 
   /** Whether to write this sample. `percent` is an integer. */
-  isWorth(robot: string, percent: number, atMs: number): boolean {
+  shouldRecord(robot: string, percent: number, atMs: number): boolean {
     const last = this.last.get(robot);
     if (!last && this.last.size >= MAX_SAMPLED_ROBOTS) return false;
     if (last) {

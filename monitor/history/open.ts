@@ -21,7 +21,7 @@ const PAGE_BYTES = 4096;
 /** SQLite's write-ahead log is truncated to this size after each checkpoint. */
 export const LOG_BYTES = 4 * 1024 * 1024;
 /** Suffixes of the files that make up an SQLite database. */
-const COMPANIONS = ['', '-wal', '-shm'] as const;
+const FILE_SUFFIXES = ['', '-wal', '-shm'] as const;
 
 /**
  * `maxBytes` is a hard limit, enforced by SQLite. `damage` describes a known defect of the file.
@@ -33,28 +33,28 @@ export function openFile(
   wallMs: number,
   damage: string | null = null,
 ): OpenedFile {
-  if (path === IN_MEMORY) return prepared(path, maxBytes);
+  if (path === IN_MEMORY) return openAndMigrate(path, maxBytes);
   mkdirSync(dirname(path), { recursive: true });
-  let trouble = damage;
+  let problem = damage;
   try {
-    if (trouble === null) return prepared(path, maxBytes);
+    if (problem === null) return openAndMigrate(path, maxBytes);
   } catch (error) {
     if (kindOf(error) === SQLITE_BUSY)
-      throw new ForeignFile(`another hub keeps its history in ${path}: stop it`);
-    trouble = damageOf(error);
-    if (trouble === null) throw error;
+      throw new ForeignFileError(`another hub keeps its history in ${path}: stop it`);
+    problem = damageOf(error);
+    if (problem === null) throw error;
   }
-  const aside = setAside(path, wallMs);
-  const { database } = prepared(path, maxBytes);
-  const rows = rescue(aside, database);
+  const backupPath = moveToBackup(path, wallMs);
+  const { database } = openAndMigrate(path, maxBytes);
+  const rows = rescue(backupPath, database);
   const kept = rows === 0 ? '' : ` with ${rows} rows that could be read`;
-  const warning = `${path} ${trouble}; it was kept as ${aside}, and a new history begins${kept}`;
+  const warning = `${path} ${problem}; it was kept as ${backupPath}, and a new history begins${kept}`;
   return { database, warning };
 }
 
 /** Describes an error that is the file's fault. Null for others, such as a full disk. */
 export function damageOf(error: unknown): string | null {
-  if (error instanceof Unfit) return error.message;
+  if (error instanceof UnusableFileError) return error.message;
   return [SQLITE_CORRUPT, SQLITE_NOTADB].includes(kindOf(error)) ? DAMAGED : null;
 }
 
@@ -70,25 +70,25 @@ function kindOf(error: unknown): number {
 }
 
 /** The file is in use or is not a history, and must not be touched. The message is for the user. */
-export class ForeignFile extends Error {
+export class ForeignFileError extends Error {
   constructor(what: string) {
     super(`${what}, or name another file with --history`);
   }
 }
 
 /** Renames the database's files and returns the new path. */
-function setAside(path: string, wallMs: number): string {
-  const aside = `${path}.aside-${wallMs}`;
-  for (const end of COMPANIONS) {
-    if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${aside}${end}`);
+function moveToBackup(path: string, wallMs: number): string {
+  const backupPath = `${path}.aside-${wallMs}`;
+  for (const end of FILE_SUFFIXES) {
+    if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${backupPath}${end}`);
   }
   removeOldest(path);
-  return aside;
+  return backupPath;
 }
 
-class Unfit extends Error {}
+class UnusableFileError extends Error {}
 
-function prepared(path: string, maxBytes: number): OpenedFile {
+function openAndMigrate(path: string, maxBytes: number): OpenedFile {
   const database = new DatabaseSync(path);
   try {
     // Only one hub may use a file: two would give the same ids to different events.
@@ -99,11 +99,12 @@ function prepared(path: string, maxBytes: number): OpenedFile {
       PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;`);
     const version = pragma(database, 'user_version') as number;
     if (version > SCHEMA_VERSION)
-      throw new Unfit(`is of version ${version}, and this is ${SCHEMA_VERSION}`);
+      throw new UnusableFileError(`is of version ${version}, and this is ${SCHEMA_VERSION}`);
     if (version === 0 && pragma(database, 'table_list(events)') !== undefined)
-      throw new ForeignFile(`${path} is a database of something else: move it away`);
+      throw new ForeignFileError(`${path} is a database of something else: move it away`);
     // Check every page now. Otherwise damage would surface in some query weeks later.
-    if (version > 0 && pragma(database, 'quick_check(1)') !== 'ok') throw new Unfit(DAMAGED);
+    if (version > 0 && pragma(database, 'quick_check(1)') !== 'ok')
+      throw new UnusableFileError(DAMAGED);
     const added = addMissing(database);
     database.exec(`PRAGMA max_page_count = ${Math.ceil(maxBytes / PAGE_BYTES)}`);
     const warning =
@@ -118,14 +119,14 @@ function prepared(path: string, maxBytes: number): OpenedFile {
 }
 
 /** Limits the renamed copies, which would otherwise fill a failing SD card. */
-const MOST_ASIDE = 3;
+const MAX_BACKUPS = 3;
 
 function removeOldest(path: string): void {
   const folder = dirname(path);
   const begin = `${basename(path)}.aside-`;
   const all = readdirSync(folder).filter((name) => name.startsWith(begin) && /\d$/.test(name));
-  for (const name of all.sort().slice(0, -MOST_ASIDE))
-    for (const end of COMPANIONS) rmSync(join(folder, `${name}${end}`), { force: true });
+  for (const name of all.sort().slice(0, -MAX_BACKUPS))
+    for (const end of FILE_SUFFIXES) rmSync(join(folder, `${name}${end}`), { force: true });
 }
 
 function pragma(database: DatabaseSync, name: string): unknown {
@@ -139,12 +140,12 @@ const SQLITE_IOERR = 10;
 const SQLITE_FULL = 13;
 
 /** An empty in-memory history that answers queries while the disk has no room for a file. */
-export function openStandIn(): DatabaseSync {
+export function openFallback(): DatabaseSync {
   return openFile(IN_MEMORY, FALLBACK_BYTES, 0).database;
 }
 
 /** A full disk is worth retrying, unlike a wrong path. */
-export function isFull(error: unknown): boolean {
+export function isDiskFull(error: unknown): boolean {
   const { code, errcode = 0 } = error as { code?: string; errcode?: number };
   return (
     ['ENOSPC', 'EDQUOT'].includes(code ?? '') ||

@@ -7,11 +7,11 @@ import { columnsOf, TABLES, type Table } from './schema.ts';
 const ROWS_A_TRANSACTION = 5000;
 
 /** Returns the number of rows copied. Never throws, so that the new history always starts. */
-export function rescue(aside: string, database: DatabaseSync): number {
+export function rescue(backupPath: string, database: DatabaseSync): number {
   let old: DatabaseSync | null = null;
   let rows = 0;
   try {
-    old = new DatabaseSync(aside, { readOnly: true });
+    old = new DatabaseSync(backupPath, { readOnly: true });
     for (const table of TABLES) rows += copy(old, database, table);
   } catch {
     // The old schema is unreadable, or the new file is full.
@@ -29,9 +29,9 @@ function copy(old: DatabaseSync, database: DatabaseSync, table: Table): number {
   const here = new Set(columnsOf(database, table).map(({ name }) => name));
   const names = columnsOf(old, table).flatMap(({ name }) => (here.has(name) ? [name] : []));
   if (!names.includes('id')) return 0;
-  const places = names.map(() => '?').join();
+  const placeholders = names.map(() => '?').join();
   const insert = database.prepare(
-    `INSERT OR IGNORE INTO ${table} (${names.join()}) VALUES (${places})`,
+    `INSERT OR IGNORE INTO ${table} (${names.join()}) VALUES (${placeholders})`,
   );
   let rows = 0;
   let lowest = Number.POSITIVE_INFINITY;

@@ -7,14 +7,14 @@ import type { DatabaseSync, StatementSync } from 'node:sqlite';
 
 export type Value = string | number | null;
 
-interface Waiting {
+interface QueuedRow {
   readonly sql: string;
   readonly values: readonly Value[];
 }
 
 export class RowQueue {
   private readonly maxRows: number;
-  private waiting: Waiting[] = [];
+  private waiting: QueuedRow[] = [];
   private lostRows = 0;
 
   constructor(maxRows: number) {

@@ -6,14 +6,14 @@
 import type { HistoryEvent } from '../view/wire.ts';
 import type { RowQueue } from './rows.ts';
 
-interface Open {
+interface OpenStay {
   readonly pad: string;
   readonly robot: string;
   readonly fromMs: number;
   readonly fence: string;
   leaseMs: number | null;
   /** The lease has changed since it was last written. */
-  news: boolean;
+  isLeaseDirty: boolean;
 }
 
 /** A stay is forgotten this long after its lease has ended: the robot is gone. */
@@ -25,9 +25,9 @@ const INSERT =
 const RENEW = 'UPDATE stays SET lease_ms = ? WHERE pad = ? AND robot = ? AND at_ms = ?';
 const END = 'UPDATE stays SET until_ms = ? WHERE pad = ? AND robot = ? AND at_ms = ?';
 
-export class Stays {
+export class StayRecorder {
   private readonly rows: RowQueue;
-  private readonly open = new Map<string, Open>();
+  private readonly open = new Map<string, OpenStay>();
   /** By pad, the fence of the stay that ended last: a renewal may arrive after the end. */
   private readonly ended = new Map<string, string>();
 
@@ -50,7 +50,7 @@ export class Stays {
       case 'renew':
         if (open) {
           open.leaseMs = leaseEnd(event) ?? open.leaseMs;
-          open.news = true;
+          open.isLeaseDirty = true;
         }
         // The robot entered before the hub started.
         else if (this.ended.get(pad) !== fence) this.begin(key, event, pad, zone);
@@ -68,8 +68,8 @@ export class Stays {
   /** Queues the updated lease ends. Call before each batch. */
   settle(nowMs: number): void {
     for (const [key, stay] of this.open) {
-      if (stay.news) this.rows.add(RENEW, stay.leaseMs, stay.pad, stay.robot, stay.fromMs);
-      stay.news = false;
+      if (stay.isLeaseDirty) this.rows.add(RENEW, stay.leaseMs, stay.pad, stay.robot, stay.fromMs);
+      stay.isLeaseDirty = false;
       if (stay.leaseMs !== null && stay.leaseMs + FORGET_AFTER_MS < nowMs) this.open.delete(key);
     }
   }
@@ -79,11 +79,18 @@ export class Stays {
     const { from: robot, atMs: fromMs, what } = event;
     const leaseMs = leaseEnd(event);
     const [epoch, counter] = Array.isArray(what.fence) ? what.fence : [];
-    this.open.set(key, { pad, robot, fromMs, fence: String(what.fence), leaseMs, news: false });
+    this.open.set(key, {
+      pad,
+      robot,
+      fromMs,
+      fence: String(what.fence),
+      leaseMs,
+      isLeaseDirty: false,
+    });
     this.rows.add(INSERT, fromMs, leaseMs, zone, pad, robot, whole(epoch), whole(counter));
   }
 
-  private end(key: string, { pad, robot, fromMs, fence }: Open, atMs: number): void {
+  private end(key: string, { pad, robot, fromMs, fence }: OpenStay, atMs: number): void {
     if (this.ended.size >= MAX_OPEN) this.ended.clear();
     this.ended.set(pad, fence);
     this.open.delete(key);

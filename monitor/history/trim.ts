@@ -31,7 +31,7 @@ export function trimStep(database: DatabaseSync, { beforeMs, maxBytes }: TrimBou
     more ||= gone === ROWS_A_STEP;
   }
   if (usedBytes(database) > maxBytes) {
-    const table = mostAreFrames(database) ? 'frames' : oldestOf(database);
+    const table = framesDominate(database) ? 'frames' : oldestOf(database);
     if (table !== null) {
       database.exec(
         `DELETE FROM ${table} WHERE id IN (SELECT id FROM ${table} ORDER BY id LIMIT ${ROWS_A_STEP})`,
@@ -60,7 +60,7 @@ export function oldestMs(database: DatabaseSync): number | null {
  * A large swarm sends a thousand frames a second. Trimmed by age only, frames would displace the
  * more informative events, so they are limited to half of the rows.
  */
-function mostAreFrames(database: DatabaseSync): boolean {
+function framesDominate(database: DatabaseSync): boolean {
   const others = BULKY.filter((table) => table !== 'frames');
   return (
     rowsOf(database, 'frames') > others.reduce((sum, table) => sum + rowsOf(database, table), 0)

@@ -9,7 +9,7 @@ import { version } from '../../firmware/platform/manifest.ts';
 import { sharedProfile } from '../../firmware/radio/radio-fit.ts';
 import { transportOf } from '../../firmware/radio/transports.ts';
 import { reportTimes } from '../../firmware/telemetry/reports/times.ts';
-import { resumesWithinMs } from '../../sim/checks/l3.ts';
+import { resumesWithinMs } from '../../sim/checks/resumption.ts';
 import { allRobots, memberCount } from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
@@ -36,7 +36,7 @@ export function newFold(zones: readonly SwarmConfig[]): { ingest: Ingest; fold: 
  * applies.
  */
 function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOptions {
-  const most = (of: (zone: SwarmConfig) => number): number => Math.max(...zones.map(of));
+  const maxOf = (of: (zone: SwarmConfig) => number): number => Math.max(...zones.map(of));
   return {
     swarm: zones[0]!.swarm,
     version,
@@ -52,17 +52,17 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
         return { kind: 'pads', id, zone, guard, corridor, at };
       }),
     ]),
-    criticalBelow: most(({ charging }) => charging.criticalBelow),
-    silentAfterMs: most(silentAfterMs),
+    criticalBelow: maxOf(({ charging }) => charging.criticalBelow),
+    silentAfterMs: maxOf(silentAfterMs),
     // A token that is in transit for longer than any recovery takes is not being recovered (L3).
     // The docked lease is excluded: while one runs, the pad shows an occupant or is starting.
-    tokenBoundMs: most(({ timing, roster }) =>
+    tokenBoundMs: maxOf(({ timing, roster }) =>
       resumesWithinMs({ ...timing, dockedLeaseMs: timing.leaseMs }, roster.robots.length),
     ),
-    driftBoundPpm: most(({ timing }) => timing.drift * PPM),
+    driftBoundPpm: maxOf(({ timing }) => timing.drift * PPM),
     leaderGraceMs: Math.max(
       LEADER_GRACE_MS,
-      most(({ timing }) => LEADER_GRACE_BEATS * timing.beatMs * timing.idleFactor),
+      maxOf(({ timing }) => LEADER_GRACE_BEATS * timing.beatMs * timing.idleFactor),
     ),
   };
 }

@@ -11,21 +11,21 @@ import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
 import { openBrokerLink } from '../../firmware/mqtt/broker-link.ts';
 import { version } from '../../firmware/platform/manifest.ts';
-import { Trouble } from '../../firmware/platform/trouble.ts';
+import { UserError } from '../../firmware/platform/user-error.ts';
 import { transportOf } from '../../firmware/radio/transports.ts';
 import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { History } from '../history/history.ts';
-import { ForeignFile, IN_MEMORY } from '../history/open.ts';
+import { ForeignFileError, IN_MEMORY } from '../history/open.ts';
 import { Hub } from '../hub/hub.ts';
-import type { HubPorts, RadioEar } from '../hub/ports.ts';
+import type { FrameDecoder, HubPorts } from '../hub/ports.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import type { PageFiles } from '../web/page-files.ts';
 import { startWeb, type Web } from '../web/server.ts';
 import type { Tokens } from '../web/tokens.ts';
+import { frameDecoder } from './frame-decoder.ts';
 import { newFold } from './new-fold.ts';
-import { radioEar } from './radio-ear.ts';
 
 export interface OpenHubOptions {
   /** All zones of the swarm. */
@@ -70,7 +70,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   for (const warning of options.tokens?.warnings ?? []) log.warn(warning);
   const { swarm } = zones[0]!;
   const url = telemetryUrl(zones);
-  const radios = earsOf(options);
+  const radios = decodersOf(options);
   const history = openHistory(options);
   const members = zones.flatMap(({ zone, roster }) =>
     memberIds(roster).map((id) => [id, zone] as const),
@@ -108,7 +108,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     });
   } catch (error) {
     await hub.close();
-    throw new Trouble(listenTrouble(error, host, port), 'unreachable');
+    throw new UserError(describeListenError(error, host, port), 'unreachable');
   }
   const opened = web;
   return {
@@ -124,31 +124,31 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
 }
 
 /** A decoder for each zone whose frames can be received. Logs once why the others cannot. */
-function earsOf({ zones, log }: OpenHubOptions): RadioEar[] {
+function decodersOf({ zones, log }: OpenHubOptions): FrameDecoder[] {
   const deaf = new Map<string, string[]>();
-  const ears = zones.flatMap((config) => {
-    const ear = radioEar(config, Date.now);
-    if (typeof ear !== 'string') return [ear];
-    deaf.set(ear, [...(deaf.get(ear) ?? []), config.zone]);
+  const decoders = zones.flatMap((config) => {
+    const decoder = frameDecoder(config, Date.now);
+    if (typeof decoder !== 'string') return [decoder];
+    deaf.set(decoder, [...(deaf.get(decoder) ?? []), config.zone]);
     return [];
   });
   for (const [why, names] of deaf) {
     const whose = names.length === zones.length ? '' : ` of ${names.join(', ')}`;
     log.info(`the timeline shows no radio messages${whose}: ${why}`);
   }
-  return ears;
+  return decoders;
 }
 
 function openHistory({ history: path, keepMs, maxBytes, log }: OpenHubOptions): History | null {
   if (path === null) return null;
   try {
     if (path !== IN_MEMORY) keepPrivate(path);
-    const onTrouble = (text: string) => log.warn(text);
-    return new History({ path, keepMs, maxBytes, wallMs: Date.now, onTrouble });
+    const onError = (text: string) => log.warn(text);
+    return new History({ path, keepMs, maxBytes, wallMs: Date.now, onWarning: onError });
   } catch (error) {
-    if (error instanceof ForeignFile) throw new Trouble(error.message, 'config');
+    if (error instanceof ForeignFileError) throw new UserError(error.message, 'config');
     const why = errorMessage(error);
-    throw new Trouble(
+    throw new UserError(
       `there can be no history at ${path}: ${why}; mend the path, or keep none with --history none`,
       'config',
     );
@@ -199,7 +199,7 @@ function usage() {
   return { cpuMs: (user + system) / 1000, memoryBytes: process.memoryUsage.rss() };
 }
 
-function listenTrouble(error: unknown, host: string, port: number): string {
+function describeListenError(error: unknown, host: string, port: number): string {
   const { code, message } = error as NodeJS.ErrnoException;
   const where = `${shownHost(host)}:${port}`;
   if (code === 'EADDRINUSE') return `${where} is taken: choose another port with --http PORT`;

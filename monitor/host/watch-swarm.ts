@@ -4,14 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
 import { type BrokerLink, openBrokerLink } from '../../firmware/mqtt/broker-link.ts';
-import { Trouble } from '../../firmware/platform/trouble.ts';
+import { UserError } from '../../firmware/platform/user-error.ts';
 import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
 
 /** Additional subscriptions of the command. */
-export interface Besides {
+export interface WatchOptions {
   readonly topics?: readonly string[];
   /** Returns whether the command consumed the message. */
   take?(topic: string, payload: Uint8Array): boolean;
@@ -32,13 +32,13 @@ export interface SwarmWatch {
 const BACKLOG_BYTES = 64 * 1024;
 /** Retained messages arrive in a burst, which is complete after this much silence. */
 const QUIET_MS = 400;
-const LONGEST_WAIT_MS = 5000;
+const MAX_WAIT_MS = 5000;
 
 /** `command` becomes part of the client id. Throws UserError if the swarm has no telemetry. */
 export function watchSwarm(
   zones: readonly SwarmConfig[],
   command: string,
-  besides: Besides = {},
+  options: WatchOptions = {},
 ): SwarmWatch {
   const config = zones[0]!;
   const url = telemetryUrl(zones);
@@ -48,7 +48,7 @@ export function watchSwarm(
     url,
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-${command}`,
-    topics: [...ingest.topics, ...(besides.topics ?? [])],
+    topics: [...ingest.topics, ...(options.topics ?? [])],
     backlogBytes: BACKLOG_BYTES,
     onUp: () => {
       keptAtMs = performance.now();
@@ -57,11 +57,11 @@ export function watchSwarm(
     onDown: (reason) => fold.setBroker(false, reason, Date.now()),
     onMessage: (topic, payload, retained) => {
       if (retained) keptAtMs = performance.now();
-      if (besides.take?.(topic, payload)) return;
-      const told = ingest.take(topic, payload, retained);
-      if (told === null) return;
-      fold.take(told, Date.now());
-      if (told.what === 'event') besides.onEvent?.(told.event);
+      if (options.take?.(topic, payload)) return;
+      const message = ingest.take(topic, payload, retained);
+      if (message === null) return;
+      fold.take(message, Date.now());
+      if (message.what === 'event') options.onEvent?.(message.event);
     },
   });
   const view = (): SwarmView => {
@@ -72,7 +72,7 @@ export function watchSwarm(
     link,
     view,
     async ready() {
-      const untilMs = performance.now() + LONGEST_WAIT_MS;
+      const untilMs = performance.now() + MAX_WAIT_MS;
       const isWaiting = () => {
         const { broker } = view();
         return broker.up ? performance.now() - keptAtMs < QUIET_MS : broker.reason === null;
@@ -80,7 +80,7 @@ export function watchSwarm(
       while (isWaiting() && performance.now() < untilMs) await sleep(20);
       const { broker } = view();
       if (!broker.up)
-        throw new Trouble(broker.reason ?? 'the broker does not answer', 'unreachable');
+        throw new UserError(broker.reason ?? 'the broker does not answer', 'unreachable');
     },
   };
 }

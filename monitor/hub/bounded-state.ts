@@ -14,11 +14,11 @@ export function boundedState(view: SwarmView, maxBytes = MAX_STATE_BYTES): Uint8
   const mayFit = robots.length * 200 <= maxBytes;
   const all = mayFit ? encoded(view, robots, 0) : null;
   if (all !== null && all.length <= maxBytes) return all;
-  const busy = robots.filter((robot) => !isCalm(robot));
+  const busy = robots.filter((robot) => !isIdleAndHealthy(robot));
   const bytes = encoded(view, busy, robots.length - busy.length);
   if (bytes.length <= maxBytes) return bytes;
-  const least = encoded(view, [], robots.length);
-  return least.length <= maxBytes ? least : null;
+  const minimal = encoded(view, [], robots.length);
+  return minimal.length <= maxBytes ? minimal : null;
 }
 
 function encoded(view: SwarmView, robots: readonly RobotView[], leftOut: number): Buffer {
@@ -26,7 +26,16 @@ function encoded(view: SwarmView, robots: readonly RobotView[], leftOut: number)
   return Buffer.from(JSON.stringify({ ...view, robots: kept, robotsLeftOut: leftOut }));
 }
 
-function isCalm({ phase, online, fault, alarm, held, stale, pad, wait }: RobotView): boolean {
-  const isWell = online === true && fault === null && alarm === null && !held && !stale;
-  return isWell && phase === 'working' && pad === null && wait === null;
+function isIdleAndHealthy({
+  phase,
+  online,
+  fault,
+  alarm,
+  held,
+  stale,
+  pad,
+  wait,
+}: RobotView): boolean {
+  const isHealthy = online === true && fault === null && alarm === null && !held && !stale;
+  return isHealthy && phase === 'working' && pad === null && wait === null;
 }

@@ -23,11 +23,11 @@ export interface CommanderOptions {
   publish(topic: string, payload: string): boolean;
 }
 
-const MAX_UNDER_WAY = 64;
+const MAX_PENDING = 64;
 const MAX_REPLY_BYTES = 8192;
 const MAX_ERROR_CHARACTERS = 500;
 
-interface Waiting {
+interface PendingCommand {
   readonly topic: string;
   settle(result: CommandResult): void;
 }
@@ -35,7 +35,7 @@ interface Waiting {
 export class Commander {
   private readonly options: CommanderOptions;
   /** By transaction. */
-  private readonly waiting = new Map<string, Waiting>();
+  private readonly waiting = new Map<string, PendingCommand>();
 
   constructor(options: CommanderOptions) {
     this.options = options;
@@ -49,7 +49,7 @@ export class Commander {
   async send(request: CommandRequest, by: string, view: SwarmView): Promise<CommandResult> {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
-    if (this.waiting.size >= MAX_UNDER_WAY) {
+    if (this.waiting.size >= MAX_PENDING) {
       return failed('unknown', 'too many commands wait for an answer: try again in some seconds');
     }
     const { swarm, ports, replyWithinMs, publish } = this.options;
@@ -63,7 +63,7 @@ export class Commander {
     };
     const answer = Promise.withResolvers<CommandResult>();
     this.waiting.set(transaction, { topic: `${topic}/reply`, settle: answer.resolve });
-    const callOff = ports.after(replyWithinMs, () => {
+    const cancelTimeout = ports.after(replyWithinMs, () => {
       const seconds = Math.round(replyWithinMs / 1000);
       const error = `${target.who} did not answer within ${seconds} s; whether it does it is not known`;
       answer.resolve(failed('no-answer', error));
@@ -74,7 +74,7 @@ export class Commander {
       }
       return await answer.promise;
     } finally {
-      callOff();
+      cancelTimeout();
       this.waiting.delete(transaction);
     }
   }

@@ -22,10 +22,10 @@ export class UsageMeter {
     this.usage = usage;
     this.wallMs = wallMs;
     this.latest = { cpuShare: null, memoryBytes: 0 };
-    this.look();
+    this.sample();
   }
 
-  look(): void {
+  sample(): void {
     const { cpuMs, memoryBytes } = this.usage();
     const atMs = this.wallMs();
     const tookMs = this.last === null ? 0 : atMs - this.last.atMs;

@@ -8,14 +8,14 @@
 
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
-import { lookedTopic } from '../ingest/topic.ts';
+import { acknowledgementTopic } from '../ingest/topic.ts';
 import type { MemberView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import { boundedState } from './bounded-state.ts';
 import { Commander, type CommandResult, failed } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
-import { Live } from './live.ts';
-import type { FoldPort, HubLink, HubPorts, IngestPort, RadioEar } from './ports.ts';
+import { LiveBroadcaster } from './live.ts';
+import type { FoldPort, FrameDecoder, HubLink, HubPorts, IngestPort } from './ports.ts';
 import { Recorder } from './recorder.ts';
 
 export interface HubOptions {
@@ -29,7 +29,7 @@ export interface HubOptions {
   /** Null disables the history. */
   readonly history: History | null;
   /** One for each zone whose frames the hub can decode. */
-  readonly radios: readonly RadioEar[];
+  readonly radios: readonly FrameDecoder[];
   /** Zones by member, from the swarm file. */
   readonly zones: ReadonlyMap<string, string>;
   /** Whether pages may send commands. */
@@ -41,8 +41,8 @@ export interface HubOptions {
 }
 
 export interface HubWatcher {
-  told(told: NonNullable<ReturnType<IngestPort['take']>>, atMs: number): void;
-  frame(kind: string): void;
+  onTelemetry(telemetry: NonNullable<ReturnType<IngestPort['take']>>, atMs: number): void;
+  onFrame(kind: string): void;
 }
 
 /** Changes are collected ten times a second while a page is open, and less often otherwise. */
@@ -54,35 +54,35 @@ const SECOND_MS = 1000;
 const TRIM_MS = 5000;
 const TRIM_AGAIN_MS = 50;
 const FIGURES_MS = 10_000;
-const SHOW_STATE_MS = 30_000;
+const REPUBLISH_STATE_MS = 30_000;
 
 const utf8 = new TextEncoder();
 
 export class Hub {
   private readonly options: HubOptions;
   private readonly link: HubLink;
-  private readonly live: Live;
+  private readonly live: LiveBroadcaster;
   private readonly recorder: Recorder;
   private readonly commander: Commander;
   private readonly meter: UsageMeter;
   private readonly stops: (() => void)[] = [];
   /** By topic. */
-  private readonly radios: ReadonlyMap<string, RadioEar>;
+  private readonly radios: ReadonlyMap<string, FrameDecoder>;
   private messages = 0;
-  private readonly strange: Record<string, number> = {};
+  private readonly invalidCounts: Record<string, number> = {};
   /** The state of the broker connection. */
   broker: { readonly up: boolean; readonly reason: string | null } = { up: false, reason: null };
   private pumps = 0;
   /** Whether the swarm has changed since `hub/state` was last published. */
-  private news = true;
-  private stateToldMs = Number.NEGATIVE_INFINITY;
+  private isStateDirty = true;
+  private statePublishedMs = Number.NEGATIVE_INFINITY;
   private closed = false;
 
   constructor(options: HubOptions) {
     this.options = options;
     const { swarm, ports, ingest, history, radios, zones } = options;
     this.radios = new Map(radios.map((radio) => [radio.topic, radio]));
-    this.live = new Live(options.commands);
+    this.live = new LiveBroadcaster(options.commands);
     this.recorder = new Recorder({ history, zones, onEvent: (event) => this.live.event(event) });
     this.meter = new UsageMeter(
       () => ports.usage(),
@@ -104,7 +104,7 @@ export class Hub {
     this.stops.push(
       ports.every(PUMP_MS, () => this.pump()),
       ports.every(FLUSH_MS, () => history?.flush()),
-      ports.every(SECOND_MS, () => this.second()),
+      ports.every(SECOND_MS, () => this.onSecond()),
       ports.every(FIGURES_MS, () => this.figures()),
       ports.every(TRIM_MS, () => this.trim()),
     );
@@ -116,7 +116,7 @@ export class Hub {
 
   /** Counts of discarded messages, by reason. */
   get dropped(): Readonly<Record<string, number>> {
-    return { ...this.options.ingest.dropped, ...this.strange };
+    return { ...this.options.ingest.dropped, ...this.invalidCounts };
   }
 
   get messageCount(): number {
@@ -157,7 +157,7 @@ export class Hub {
     history?.flush();
     const result =
       verb === 'looked'
-        ? this.looked(member, by, view)
+        ? this.acknowledge(member, by, view)
         : await this.commander.send(request, by, view);
     const outcome = result.outcome === 'unknown' ? 'refused' : result.outcome;
     if (number !== undefined) history?.commandEnded(number, outcome, result.error);
@@ -181,13 +181,13 @@ export class Hub {
    * Publishes an operator's acknowledgement of an offline member. All hubs receive it, including
    * this one, and the broker retains it for those that start later.
    */
-  private looked(id: string, by: string, view: SwarmView): CommandResult {
+  private acknowledge(id: string, by: string, view: SwarmView): CommandResult {
     const all: Readonly<Record<string, MemberView>> = { ...view.robots, ...view.pads };
     const member = Object.hasOwn(all, id) ? all[id] : undefined;
     if (member === undefined) return failed('unknown', `there is no member ${id}`);
     if (member.online === true)
       return failed('refused', `${id} is on: there is nothing to look after`);
-    const topic = lookedTopic(this.options.swarm, id);
+    const topic = acknowledgementTopic(this.options.swarm, id);
     const payload = utf8.encode(JSON.stringify({ atMs: this.wallMs(), by }));
     return this.publish(topic, payload, true)
       ? { schemaVersion: 1, ok: true, error: null, outcome: 'ok' }
@@ -206,19 +206,19 @@ export class Hub {
       if (!this.commander.take(topic, payload)) this.count('strange-reply');
       return;
     }
-    const told = ingest.take(topic, payload, retained);
-    if (told === null) return;
+    const telemetry = ingest.take(topic, payload, retained);
+    if (telemetry === null) return;
     const atMs = this.wallMs();
-    fold.take(told, atMs);
-    this.recorder.take(told, atMs);
-    watcher?.told(told, atMs);
+    fold.take(telemetry, atMs);
+    this.recorder.take(telemetry, atMs);
+    watcher?.onTelemetry(telemetry, atMs);
   }
 
   private count(reason: 'strange-frame' | 'strange-reply'): void {
-    this.strange[reason] = (this.strange[reason] ?? 0) + 1;
+    this.invalidCounts[reason] = (this.invalidCounts[reason] ?? 0) + 1;
   }
 
-  private frame(payload: Uint8Array, radio: RadioEar): void {
+  private frame(payload: Uint8Array, radio: FrameDecoder): void {
     const { fold, history, watcher } = this.options;
     const heard = radio.decode(payload);
     if (heard === null) {
@@ -228,40 +228,40 @@ export class Hub {
     const frame = { atMs: this.wallMs(), zone: radio.zone, bytes: payload.length, ...heard };
     fold.takeFrame(frame);
     history?.frame(frame);
-    watcher?.frame(frame.kind);
+    watcher?.onFrame(frame.kind);
   }
 
   private pump(): void {
     this.pumps += 1;
     if (this.pumps % FOLD_TICK_PUMPS === 0) this.options.fold.tick(this.wallMs());
     if (!this.live.watched && this.pumps % UNWATCHED_PUMPS !== 0) return;
-    this.tell();
+    this.publishChanges();
     this.live.flushEvents();
   }
 
   /** Sends the fold's changes to the pages and to the alarm history. */
-  private tell(): void {
+  private publishChanges(): void {
     const { fold, history } = this.options;
     const changes = fold.changes();
     if (changes === null) return;
     const { atMs, hub: _, ...ofSwarm } = changes;
-    if (Object.keys(ofSwarm).length > 0) this.news = true;
-    if (changes.alarms) history?.alarmsNow(changes.alarms, atMs);
+    if (Object.keys(ofSwarm).length > 0) this.isStateDirty = true;
+    if (changes.alarms) history?.updateAlarms(changes.alarms, atMs);
     this.live.changed(changes);
   }
 
-  private second(): void {
+  private onSecond(): void {
     const nowMs = this.wallMs();
     const { fold } = this.options;
     fold.setHub({ messages: this.messages, dropped: { ...this.dropped } });
-    this.meter.look();
+    this.meter.sample();
     this.live.tick(nowMs);
     if (!this.broker.up) return;
-    if (!this.news && Math.abs(nowMs - this.stateToldMs) < SHOW_STATE_MS) return;
+    if (!this.isStateDirty && Math.abs(nowMs - this.statePublishedMs) < REPUBLISH_STATE_MS) return;
     const state = boundedState(this.view());
     if (state === null || !this.publish(this.topic('state'), state, true)) return;
-    this.news = false;
-    this.stateToldMs = nowMs;
+    this.isStateDirty = false;
+    this.statePublishedMs = nowMs;
   }
 
   private figures(): void {
@@ -271,10 +271,10 @@ export class Hub {
       const { bytes, sinceMs } = history.status();
       fold.setHub({ historyBytes: bytes, historySinceMs: sinceMs });
     }
-    this.showHealth();
+    this.publishHealth();
   }
 
-  private showHealth(): void {
+  private publishHealth(): void {
     const { name, version, history } = this.options;
     const text = healthText({
       ...{ name, version, messages: this.messages, dropped: this.dropped },
@@ -294,10 +294,10 @@ export class Hub {
 
   private onUp(): void {
     this.broker = { up: true, reason: null };
-    this.news = true;
+    this.isStateDirty = true;
     this.options.log.info('connected to the broker');
     this.options.fold.setBroker(true, null, this.wallMs());
-    this.showHealth();
+    this.publishHealth();
   }
 
   private onDown(reason: string): void {

@@ -9,13 +9,13 @@ import type { Delta, HistoryEvent, HubMessage } from '../view/wire.ts';
 /** Per message. In a flood the rest are omitted from the feed; the history still has them. */
 const MAX_EVENTS = 200;
 
-export class Live {
+export class LiveBroadcaster {
   private readonly commands: boolean;
   private readonly listeners = new Set<(text: string) => void>();
   private seq = 0;
   private events: HistoryEvent[] = [];
   /** The serialized snapshot, cached until the next change. */
-  private made: string | null = null;
+  private cachedSnapshot: string | null = null;
 
   constructor(commands: boolean) {
     this.commands = commands;
@@ -31,19 +31,19 @@ export class Live {
   }
 
   snapshot(view: SwarmView): string {
-    this.made ??= JSON.stringify({
+    this.cachedSnapshot ??= JSON.stringify({
       type: 'snapshot',
       seq: this.seq,
       view,
       commands: this.commands,
     } satisfies HubMessage);
-    return this.made;
+    return this.cachedSnapshot;
   }
 
   changed(changes: Omit<Delta, 'type' | 'seq'>): void {
     this.seq += 1;
-    this.made = null;
-    if (this.watched) this.say({ type: 'delta', seq: this.seq, ...changes });
+    this.cachedSnapshot = null;
+    if (this.watched) this.broadcast({ type: 'delta', seq: this.seq, ...changes });
   }
 
   event(event: HistoryEvent): void {
@@ -53,15 +53,15 @@ export class Live {
   /** Sends the buffered events. */
   flushEvents(): void {
     if (this.events.length === 0) return;
-    this.say({ type: 'events', events: this.events });
+    this.broadcast({ type: 'events', events: this.events });
     this.events = [];
   }
 
   tick(atMs: number): void {
-    if (this.watched) this.say({ type: 'tick', atMs });
+    if (this.watched) this.broadcast({ type: 'tick', atMs });
   }
 
-  private say(message: HubMessage): void {
+  private broadcast(message: HubMessage): void {
     const text = JSON.stringify(message);
     for (const listener of this.listeners) listener(text);
   }

@@ -1,6 +1,6 @@
 /** The hub's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
 
-import type { Told } from '../view/told.ts';
+import type { Telemetry } from '../view/telemetry.ts';
 import type { HubView, SwarmView } from '../view/view.ts';
 import type { Delta, HistoryFrame } from '../view/wire.ts';
 
@@ -35,13 +35,13 @@ export interface HubPorts {
 /** Implemented by monitor/ingest/ingest.ts. */
 export interface IngestPort {
   readonly topics: readonly string[];
-  take(topic: string, payload: Uint8Array, retained: boolean): Told | null;
+  take(topic: string, payload: Uint8Array, retained: boolean): Telemetry | null;
   readonly dropped: Readonly<Record<string, number>>;
 }
 
 /** Implemented by monitor/view/fold.ts. */
 export interface FoldPort {
-  take(told: Told, atMs: number): void;
+  take(telemetry: Telemetry, atMs: number): void;
   takeFrame(frame: HistoryFrame): void;
   setBroker(up: boolean, reason: string | null, atMs: number): void;
   setHub(hub: Partial<HubView>): void;
@@ -51,7 +51,7 @@ export interface FoldPort {
 }
 
 /** Decodes the frames of a zone whose radio is an MQTT topic and whose key the hub has. */
-export interface RadioEar {
+export interface FrameDecoder {
   readonly topic: string;
   readonly zone: string;
   /** Null unless the bytes are an authentic frame of the zone. */

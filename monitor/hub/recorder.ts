@@ -1,7 +1,7 @@
 /** Writes members' events, faults and battery levels to the history, and passes events to pages. */
 
 import type { History } from '../history/history.ts';
-import type { Told } from '../view/told.ts';
+import type { Telemetry } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 
 const MAX_MEMBERS = 20_000;
@@ -33,20 +33,20 @@ export class Recorder {
     return this.members.get(id)?.zone ?? null;
   }
 
-  take(told: Told, atMs: number): void {
-    switch (told.what) {
+  take(telemetry: Telemetry, atMs: number): void {
+    switch (telemetry.what) {
       case 'event':
-        this.event(told.event, atMs);
+        this.event(telemetry.event, atMs);
         return;
       case 'state':
-        this.state(told, atMs);
+        this.state(telemetry, atMs);
         return;
       case 'availability':
         return;
     }
   }
 
-  private event(record: Extract<Told, { what: 'event' }>['event'], atMs: number): void {
+  private event(record: Extract<Telemetry, { what: 'event' }>['event'], atMs: number): void {
     const { history, onEvent } = this.options;
     const { from, event } = record;
     const pad = typeof record.pad === 'string' ? record.pad : null;
@@ -55,9 +55,9 @@ export class Recorder {
     onEvent(history?.event(entry, this.zoneOf(from)) ?? { id: this.lastId, ...entry });
   }
 
-  private state(told: Extract<Told, { what: 'state' }>, atMs: number): void {
+  private state(telemetry: Extract<Telemetry, { what: 'state' }>, atMs: number): void {
     const { history } = this.options;
-    const { id, kind, state, retained } = told;
+    const { id, kind, state, retained } = telemetry;
     const member = this.member(id);
     if (member === null) return;
     if (state.zone !== undefined) member.zone = state.zone;

@@ -18,7 +18,7 @@ export interface ShutdownPorts {
   sleep(ms: number): Promise<void>;
   nowMs(): number;
   /** Logs progress. */
-  tell(text: string): void;
+  log(text: string): void;
 }
 
 export interface ShutdownPlan {
@@ -28,10 +28,10 @@ export interface ShutdownPlan {
   /** The member that forwards the others' telemetry and commands, or null if there is none. */
   readonly gateway: string | null;
   /** The time allowed for robots to leave their pads, and for each group to stop. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
 }
 
-export interface ShutdownEnd {
+export interface ShutdownResult {
   readonly stopped: readonly string[];
   /** Members that were not online, according to the broker. */
   readonly absent: readonly string[];
@@ -39,9 +39,9 @@ export interface ShutdownEnd {
   readonly left: Readonly<Record<string, string>>;
 }
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 /** Limits concurrent commands, whose replies would delay each other. */
-const AT_ONCE = 32;
+const MAX_CONCURRENT = 32;
 /** The gateway notices a stopped member only much later. A robot off the pads stops within this. */
 const UNSEEN_END_MS = 2000;
 
@@ -56,7 +56,7 @@ export class Shutdown {
     this.ports = ports;
   }
 
-  async run(): Promise<ShutdownEnd> {
+  async run(): Promise<ShutdownResult> {
     const { plan, ports } = this;
     const { robots, pads, gateway } = plan;
     const absent = [...robots, ...pads].filter((id) => !this.isUp(id));
@@ -64,9 +64,9 @@ export class Shutdown {
     if (up.length > 0) {
       const answers = await this.all(up, (id) => ports.command('hold', id));
       const held = up.filter((id) => answers.get(id)?.ok);
-      if (held.length === up.length) ports.tell(`nobody goes to a pad any more (${up.join(', ')})`);
+      if (held.length === up.length) ports.log(`nobody goes to a pad any more (${up.join(', ')})`);
       for (const id of up.filter((one) => !held.includes(one)))
-        ports.tell(`${id} may still go to a pad: ${answers.get(id)!.error}`);
+        ports.log(`${id} may still go to a pad: ${answers.get(id)!.error}`);
       await this.clearPads(up);
     }
     const leader = this.leaderOf(up);
@@ -81,22 +81,22 @@ export class Shutdown {
   /** Polls until all robots are off the pads, since one may be admitted just as it is held. */
   private async clearPads(robots: readonly string[]): Promise<void> {
     const { plan, ports } = this;
-    const untilMs = ports.nowMs() + plan.patienceMs;
-    const told = new Set<string>();
+    const untilMs = ports.nowMs() + plan.timeoutMs;
+    const released = new Set<string>();
     for (;;) {
       const there = robots.filter((id) => isAtPad(this.robot(id)));
       if (there.length === 0) return;
       if (ports.nowMs() > untilMs) {
-        ports.tell(`still at a pad: ${there.join(', ')}; the others stop all the same`);
+        ports.log(`still at a pad: ${there.join(', ')}; the others stop all the same`);
         return;
       }
-      const untold = there.filter((id) => !told.has(id));
-      for (const id of untold) {
-        told.add(id);
-        ports.tell(`${id} leaves ${this.robot(id)?.pad ?? 'its pad'}`);
+      const toRelease = there.filter((id) => !released.has(id));
+      for (const id of toRelease) {
+        released.add(id);
+        ports.log(`${id} leaves ${this.robot(id)?.pad ?? 'its pad'}`);
       }
-      await this.all(untold, (id) => ports.command('release', id));
-      await ports.sleep(LOOK_MS);
+      await this.all(toRelease, (id) => ports.command('release', id));
+      await ports.sleep(POLL_MS);
     }
   }
 
@@ -104,17 +104,18 @@ export class Shutdown {
     if (members.length === 0) return;
     const { plan, ports } = this;
     const answers = await this.all(members, (id) => ports.command('stop', id));
-    const isUnseen = members.some((id) => this.isSpokenFor(id));
+    const isUnseen = members.some((id) => this.isBehindGateway(id));
     if (isUnseen) await ports.sleep(UNSEEN_END_MS);
-    const untilMs = ports.nowMs() + plan.patienceMs;
-    const runs = (id: string) => this.isUp(id) && !(answers.get(id)?.ok && this.isSpokenFor(id));
+    const untilMs = ports.nowMs() + plan.timeoutMs;
+    const runs = (id: string) =>
+      this.isUp(id) && !(answers.get(id)?.ok && this.isBehindGateway(id));
     while (members.some((id) => runs(id) && answers.get(id)?.ok) && ports.nowMs() < untilMs)
-      await ports.sleep(LOOK_MS);
+      await ports.sleep(POLL_MS);
     const ended = members.filter((id) => !runs(id));
     for (const id of members.filter(runs))
       this.left[id] = answers.get(id)?.error ?? 'it was told to stop, and still runs';
     this.stopped.push(...ended);
-    if (ended.length > 0) ports.tell(`stopped: ${ended.join(', ')}`);
+    if (ended.length > 0) ports.log(`stopped: ${ended.join(', ')}`);
   }
 
   private async all(
@@ -122,8 +123,8 @@ export class Shutdown {
     ask: (id: string) => Promise<CommandResult>,
   ): Promise<Map<string, CommandResult>> {
     const answers = new Map<string, CommandResult>();
-    for (let from = 0; from < members.length; from += AT_ONCE) {
-      const some = members.slice(from, from + AT_ONCE);
+    for (let from = 0; from < members.length; from += MAX_CONCURRENT) {
+      const some = members.slice(from, from + MAX_CONCURRENT);
       const results = await Promise.all(some.map(ask));
       some.forEach((id, index) => {
         answers.set(id, results[index]!);
@@ -141,7 +142,7 @@ export class Shutdown {
     return (robots[id] ?? pads[id])?.online === true;
   }
 
-  private isSpokenFor(id: string): boolean {
+  private isBehindGateway(id: string): boolean {
     const { gateway } = this.plan;
     return gateway !== null && id !== gateway;
   }

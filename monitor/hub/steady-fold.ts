@@ -6,7 +6,7 @@
  * output, including those before a step, are shifted to the current wall clock. After a step the
  * whole view is sent again.
  */
-import type { Told } from '../view/told.ts';
+import type { Telemetry } from '../view/telemetry.ts';
 import type { HubView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
 import type { FoldPort } from './ports.ts';
@@ -28,8 +28,8 @@ export class SteadyFold implements FoldPort {
     this.monoMs = monoMs;
   }
 
-  take(told: Told, atMs: number): void {
-    this.fold.take(told, this.steady(atMs));
+  take(telemetry: Telemetry, atMs: number): void {
+    this.fold.take(telemetry, this.steady(atMs));
   }
 
   takeFrame(frame: HistoryFrame): void {

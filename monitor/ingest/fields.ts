@@ -3,7 +3,7 @@
  * invalid known field discards the whole message, because a partial message would look complete.
  */
 import { plainLine } from '../../src/runtime/plain-text.ts';
-import type { Spot } from '../view/told.ts';
+import type { Position } from '../view/telemetry.ts';
 import type { JsonFields } from './json.ts';
 import { isId } from './topic.ts';
 
@@ -54,22 +54,22 @@ export function fence(value: unknown): readonly [number, number] | undefined {
 }
 
 /** The largest plausible coordinate, in metres. */
-const FARTHEST = 1e6;
+const MAX_COORDINATE = 1e6;
 
-export function spot(value: unknown): Spot | undefined {
+export function spot(value: unknown): Position | undefined {
   if (!Array.isArray(value) || value.length !== 2) return undefined;
   const [x, y] = value.map(number);
   if (x === undefined || y === undefined) return undefined;
-  return Math.max(Math.abs(x), Math.abs(y)) <= FARTHEST ? [x, y] : undefined;
+  return Math.max(Math.abs(x), Math.abs(y)) <= MAX_COORDINATE ? [x, y] : undefined;
 }
 
 export function orNull<Value>(reader: Reader<Value>): Reader<Value | null> {
   return (value) => (value === null ? null : reader(value));
 }
 
-export function list<Value>(reader: Reader<Value>, most: number): Reader<readonly Value[]> {
+export function list<Value>(reader: Reader<Value>, max: number): Reader<readonly Value[]> {
   return (value) => {
-    if (!Array.isArray(value) || value.length > most) return undefined;
+    if (!Array.isArray(value) || value.length > max) return undefined;
     const read = value.map(reader);
     return read.includes(undefined) ? undefined : (read as Value[]);
   };
@@ -79,12 +79,12 @@ export function list<Value>(reader: Reader<Value>, most: number): Reader<readonl
 export function table<Value>(
   key: Reader<string>,
   reader: Reader<Value>,
-  most: number,
+  max: number,
 ): Reader<Readonly<Record<string, Value>>> {
   return (value) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
     const entries = Object.entries(value);
-    if (entries.length > most) return undefined;
+    if (entries.length > max) return undefined;
     const read: [string, Value][] = [];
     for (const [name, one] of entries) {
       if (key(name) === undefined || name in Object.prototype) continue;

@@ -5,12 +5,12 @@
  * untrusted. Invalid messages are dropped and counted by reason. Nothing here throws.
  */
 import { DROP_REASONS, type DropReason } from '../view/drops.ts';
-import type { MemberState, Told } from '../view/told.ts';
+import type { MemberState, Telemetry } from '../view/telemetry.ts';
 import { readEvent } from './event.ts';
 import { time } from './fields.ts';
 import { type JsonBounds, type JsonFields, readJson } from './json.ts';
 import { readState } from './state.ts';
-import { lookedAfter, type MemberTopic, readTopic, topicsOf } from './topic.ts';
+import { acknowledgedMember, type MemberTopic, readTopic, topicsOf } from './topic.ts';
 
 export interface IngestOptions {
   readonly swarm: string;
@@ -50,16 +50,16 @@ export class Ingest {
   }
 
   /** Returns null if the message is dropped. */
-  take(topic: string, payload: Uint8Array, retained: boolean): Told | null {
-    const told = this.read(topic, payload, retained);
-    if (typeof told !== 'string') return told;
-    this.counts.set(told, (this.counts.get(told) ?? 0) + 1);
+  take(topic: string, payload: Uint8Array, retained: boolean): Telemetry | null {
+    const telemetry = this.read(topic, payload, retained);
+    if (typeof telemetry !== 'string') return telemetry;
+    this.counts.set(telemetry, (this.counts.get(telemetry) ?? 0) + 1);
     return null;
   }
 
-  private read(topic: string, payload: Uint8Array, retained: boolean): Told | DropReason {
-    const looked = lookedAfter(this.swarm, topic);
-    if (looked !== null) return readLooked(looked, payload);
+  private read(topic: string, payload: Uint8Array, retained: boolean): Telemetry | DropReason {
+    const looked = acknowledgedMember(this.swarm, topic);
+    if (looked !== null) return readAcknowledgement(looked, payload);
     const member = readTopic(this.swarm, topic);
     if (typeof member === 'string') return member;
     const { kind, id, leaf } = member;
@@ -68,14 +68,14 @@ export class Ingest {
       this.known.delete(key);
       return { what: 'cleared', kind, id };
     }
-    const told = readPayload(member, payload, retained);
-    if (typeof told === 'string') return told;
+    const telemetry = readPayload(member, payload, retained);
+    if (typeof telemetry === 'string') return telemetry;
     // Only a valid message makes an id count towards the limit.
     if (!this.known.has(key)) {
       if (this.known.size >= MAX_MEMBERS && !this.expected.has(id)) return 'too-many-members';
       this.known.add(key);
     }
-    return told;
+    return telemetry;
   }
 }
 
@@ -94,14 +94,14 @@ function readAvailability(
   { kind, id }: MemberTopic,
   payload: Uint8Array,
   retained: boolean,
-): Told | DropReason {
+): Telemetry | DropReason {
   if (payload.length > AVAILABILITY_BYTES) return 'oversized';
   const text = String.fromCharCode(...payload);
   if (text !== 'online' && text !== 'offline') return 'malformed';
   return { what: 'availability', kind, id, online: text === 'online', retained };
 }
 
-function readLooked(id: string, payload: Uint8Array): Told | DropReason {
+function readAcknowledgement(id: string, payload: Uint8Array): Telemetry | DropReason {
   const given = readJson(payload, LOOKED);
   if (typeof given === 'string') return given;
   const atMs = time(given.atMs);
@@ -112,15 +112,15 @@ function readMemberState(
   { kind, id }: MemberTopic,
   payload: Uint8Array,
   retained: boolean,
-): Told | DropReason {
+): Telemetry | DropReason {
   const given = readJson(payload, STATE);
   if (typeof given === 'string') return given;
-  if (isOfAnother(given, 'id', id)) return 'wrong-sender';
+  if (namesOtherMember(given, 'id', id)) return 'wrong-sender';
   const state: MemberState | undefined = readState(given);
   return state ? { what: 'state', kind, id, state, retained } : 'malformed';
 }
 
-function readMemberEvent({ kind, id }: MemberTopic, payload: Uint8Array): Told | DropReason {
+function readMemberEvent({ kind, id }: MemberTopic, payload: Uint8Array): Telemetry | DropReason {
   const given = readJson(payload, EVENT);
   if (typeof given === 'string') return given;
   const event = readEvent(given);
@@ -129,6 +129,6 @@ function readMemberEvent({ kind, id }: MemberTopic, payload: Uint8Array): Told |
 }
 
 /** Whether the field names a member other than the topic's. */
-function isOfAnother(given: JsonFields, field: string, id: string): boolean {
+function namesOtherMember(given: JsonFields, field: string, id: string): boolean {
   return Object.hasOwn(given, field) && given[field] !== id;
 }

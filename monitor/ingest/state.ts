@@ -1,7 +1,7 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
-import type { FrameCounts, MemberHealth, MemberState, PadOverheard } from '../view/told.ts';
+import type { FrameCounts, MemberHealth, MemberState, PadReport } from '../view/telemetry.ts';
 import * as read from './fields.ts';
 
 /** More than the number of frame kinds or drop reasons. */
@@ -10,7 +10,7 @@ const MAX_KINDS = 64;
 const counts = read.table(read.word, read.count, MAX_KINDS);
 const byPad = read.table(read.id, read.number, MAX_PADS);
 
-const pad = read.fields<PadOverheard>(
+const pad = read.fields<PadReport>(
   {
     pad: read.id,
     fence: read.fence,

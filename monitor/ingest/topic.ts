@@ -1,6 +1,6 @@
 /** Builds and parses the topics that the hub subscribes to. Names in a topic are untrusted. */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
-import type { MemberKind } from '../view/told.ts';
+import type { MemberKind } from '../view/telemetry.ts';
 
 const LEAVES = ['availability', 'state', 'event'] as const;
 export type Leaf = (typeof LEAVES)[number];
@@ -18,17 +18,17 @@ export function topicsOf(swarm: string): string[] {
   const ofMembers = ['robots', 'pads'].flatMap((kind) =>
     LEAVES.map((leaf) => `roost/${swarm}/${kind}/+/${leaf}`),
   );
-  return [...ofMembers, lookedTopic(swarm, '+')];
+  return [...ofMembers, acknowledgementTopic(swarm, '+')];
 }
 
 /** The retained topic on which hubs share an operator's acknowledgement of an offline member. */
-export function lookedTopic(swarm: string, id: string): string {
+export function acknowledgementTopic(swarm: string, id: string): string {
   return `roost/${swarm}/hub/looked/${id}`;
 }
 
 /** The member that an acknowledgement topic refers to; null for other topics. */
-export function lookedAfter(swarm: string, topic: string): string | null {
-  const prefix = lookedTopic(swarm, '');
+export function acknowledgedMember(swarm: string, topic: string): string | null {
+  const prefix = acknowledgementTopic(swarm, '');
   const id = topic.startsWith(prefix) ? topic.slice(prefix.length) : null;
   return isId(id) ? id : null;
 }

@@ -2,7 +2,7 @@
 
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
-export interface Ended {
+export interface Measurement {
   readonly pad: string;
   /** Whether a robot has just entered the pad. */
   readonly entered: boolean;
@@ -23,7 +23,7 @@ export class Durations {
   private readonly robots = new Map<string, Robot>();
 
   /** Null unless the event ends a wait or a stay. */
-  take({ event, from, pad }: TraceRecord, atMs: number): Ended | null {
+  take({ event, from, pad }: TraceRecord, atMs: number): Measurement | null {
     if (!['request', 'enter', 'exit', 'boot'].includes(event)) return null;
     const robot = this.robot(from);
     if (robot === null) return null;

@@ -5,7 +5,7 @@
 
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { DROP_REASONS } from '../view/drops.ts';
-import type { Told } from '../view/told.ts';
+import type { Telemetry } from '../view/telemetry.ts';
 import { ALARM_KINDS, type PadView, type RobotView, type SwarmView } from '../view/view.ts';
 import { Durations } from './durations.ts';
 
@@ -76,12 +76,12 @@ export class Metrics {
     });
   }
 
-  told(told: Told, atMs: number): void {
-    if (told.what !== 'event') return;
-    const { event } = told.event;
+  onTelemetry(telemetry: Telemetry, atMs: number): void {
+    if (telemetry.what !== 'event') return;
+    const { event } = telemetry.event;
     // Event names are untrusted. Count only known ones, to bound the number of labels.
     if (EVENTS.has(event)) this.events.inc({ event });
-    const ended = this.durations.take(told.event, atMs);
+    const ended = this.durations.take(telemetry.event, atMs);
     if (ended === null) return;
     const { pad, waitMs, stayMs } = ended;
     this.begin(pad);
@@ -98,7 +98,7 @@ export class Metrics {
     for (const durations of [this.waits, this.stays]) durations.zero({ pad });
   }
 
-  frame(kind: string): void {
+  onFrame(kind: string): void {
     this.frames.inc({ kind });
   }
 

@@ -6,7 +6,7 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { CommandAnswer, CommandRequest } from '../view/wire.ts';
-import { failed, understood } from './command-answer.ts';
+import { failed, interpretResponse } from './command-answer.ts';
 
 const KEY = 'roost-token';
 
@@ -22,7 +22,7 @@ export function openAccess(window: Window): Access {
   const setToken = (next: string | null) => {
     const clean = next?.trim() ?? '';
     token.value = clean === '' ? null : clean;
-    keep(window, token.value);
+    storeToken(window, token.value);
   };
   const takeFromAddress = () => {
     const match = /^#token=(.+)$/.exec(window.location.hash);
@@ -31,7 +31,7 @@ export function openAccess(window: Window): Access {
     window.history.replaceState(null, '', '#swarm');
     return true;
   };
-  if (!takeFromAddress()) token.value = kept(window);
+  if (!takeFromAddress()) token.value = loadToken(window);
   window.addEventListener('hashchange', takeFromAddress);
 
   return {
@@ -53,12 +53,12 @@ export function openAccess(window: Window): Access {
       if (answer === null) {
         return failed('The monitor did not answer. Whether the command went out is not known.');
       }
-      return understood(answer.status, await answer.text().catch(() => ''));
+      return interpretResponse(answer.status, await answer.text().catch(() => ''));
     },
   };
 }
 
-function kept(window: Window): string | null {
+function loadToken(window: Window): string | null {
   try {
     return window.sessionStorage.getItem(KEY);
   } catch {
@@ -66,7 +66,7 @@ function kept(window: Window): string | null {
   }
 }
 
-function keep(window: Window, token: string | null): void {
+function storeToken(window: Window, token: string | null): void {
   try {
     if (token === null) window.sessionStorage.removeItem(KEY);
     else window.sessionStorage.setItem(KEY, token);

@@ -21,16 +21,16 @@ const KEPT_MS = 24 * 60 * 60 * 1000;
 
 /** The folder of the built page: `index.html`, and files with hashed names in `assets/`. */
 export async function pageFolder(
-  say: (text: string) => void = (text) => process.stderr.write(text),
+  log: (text: string) => void = (text) => process.stderr.write(text),
 ): Promise<string> {
   if (existsSync(join(SHIPPED, 'index.html'))) return SHIPPED;
   const folder = join(BUILDS, await fingerprint());
   if (existsSync(join(folder, 'index.html'))) return folder;
-  say('roost: building the page of the monitor; this is done once and takes some seconds\n');
+  log('roost: building the page of the monitor; this is done once and takes some seconds\n');
   const unfinished = `${folder}.${process.pid}.unfinished`;
   try {
     await mkdir(BUILDS, { recursive: true });
-    await buildApart(unfinished);
+    await buildInChildProcess(unfinished);
     await rename(unfinished, folder).catch((error: unknown) => {
       // Another process finished the same build first.
       if (!existsSync(join(folder, 'index.html'))) throw error;
@@ -51,7 +51,7 @@ export async function pageFolder(
  * Builds in a child process. The bundler takes a hundred megabytes that the hub would never free,
  * and its output depends on NODE_ENV, which tests change.
  */
-async function buildApart(outDir: string): Promise<void> {
+async function buildInChildProcess(outDir: string): Promise<void> {
   const env = { ...process.env, NODE_ENV: 'production' };
   await promisify(execFile)(process.execPath, [import.meta.filename, outDir], { env }).catch(
     (error: Error & { readonly stderr?: string }) => {
@@ -99,7 +99,7 @@ function isForbidden(error: unknown): boolean {
 /** A hash of the page's sources. */
 async function fingerprint(): Promise<string> {
   const hash = createHash('sha256');
-  const folders = [PAGE, join(PAGE, '../view'), join(PAGE, '../../viewer')];
+  const folders = ['.', '../view', '../../viewer', '../../src'].map((path) => join(PAGE, path));
   const files = (await Promise.all(folders.map(filesOf))).flat();
   // The lock file covers the dependencies' versions.
   files.push(join(PAGE, '../../package-lock.json'));

@@ -2,7 +2,7 @@
 import type { CommandAnswer } from '../view/wire.ts';
 
 /** Uses the hub's error message if there is one, and otherwise explains the status code. */
-export function understood(status: number, text: string): CommandAnswer {
+export function interpretResponse(status: number, text: string): CommandAnswer {
   const { ok, error } = bodyOf(text);
   if (status === 200) {
     if (ok === true) return { schemaVersion: 1, ok: true, error: null };

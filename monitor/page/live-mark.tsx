@@ -1,7 +1,7 @@
 /** Shows whether the page is live: a permanent indicator, plus a banner while it is not. */
 import { useEffect, useState } from 'preact/hooks';
-import { span } from '../view/words.ts';
-import { CONNECTING, type Live } from './live.ts';
+import { formatDuration } from '../view/format.ts';
+import { CONNECTING, type LiveStatus } from './live.ts';
 import type { Store } from './store.ts';
 import { clock } from './times.ts';
 
@@ -49,12 +49,12 @@ export function LiveBanner({ store }: { readonly store: Store }) {
 function Ago({ store, sinceMs }: { readonly store: Store; readonly sinceMs: number }) {
   return (
     <p class="live-ago number" aria-live="off">
-      {span(store.nowMs.value - sinceMs)} ago
+      {formatDuration(store.nowMs.value - sinceMs)} ago
     </p>
   );
 }
 
-function useBackAgain(live: Live): boolean {
+function useBackAgain(live: LiveStatus): boolean {
   const [wasDown, setWasDown] = useState(false);
   useEffect(() => {
     if (!live.up && live.why !== CONNECTING) setWasDown(true);

@@ -17,7 +17,7 @@ export const SILENT_AFTER_MS = 3000;
 export const CONNECTING = 'connecting to the monitor';
 const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 10_000;
-const LOOK_EVERY_MS = 500;
+const CHECK_EVERY_MS = 500;
 
 export interface LivePorts {
   /** Opens the socket. Never calls the listener synchronously. */
@@ -39,12 +39,12 @@ export interface SocketListener {
 export interface LiveListener {
   onView(view: SwarmView): void;
   onCommands(taken: boolean): void;
-  onLive(live: Live): void;
+  onLive(live: LiveStatus): void;
   onEvents(events: readonly HistoryEvent[]): void;
 }
 
 /** `sinceMs` is when `up` last changed, on the hub's clock. */
-export interface Live {
+export interface LiveStatus {
   readonly up: boolean;
   readonly sinceMs: number;
   readonly why: string | null;
@@ -54,7 +54,7 @@ export class LiveFeed {
   private readonly ports: LivePorts;
   private readonly listener: LiveListener;
   private view: SwarmView | null = null;
-  private live: Live;
+  private live: LiveStatus;
   private socket: { close(): void } | null = null;
   /** Numbers the connections, so that late callbacks of an old one are ignored. */
   private connection = 0;
@@ -77,7 +77,7 @@ export class LiveFeed {
   start(): void {
     this.listener.onLive(this.live);
     this.connect();
-    this.look();
+    this.checkSilence();
   }
 
   /** On the hub's clock. */
@@ -89,19 +89,19 @@ export class LiveFeed {
     this.connection += 1;
     const mine = this.connection;
     this.seq = null;
-    this.heard();
+    this.noteActivity();
     this.socket = this.ports.open({
       onMessage: (text) => {
         if (mine === this.connection) this.take(text);
       },
       onClose: (why) => {
-        if (mine === this.connection) this.lost(why);
+        if (mine === this.connection) this.reconnect(why);
       },
     });
   }
 
   /** Closes the connection and reconnects with exponential backoff. */
-  private lost(why: string): void {
+  private reconnect(why: string): void {
     this.connection += 1;
     this.socket?.close();
     this.socket = null;
@@ -112,45 +112,45 @@ export class LiveFeed {
     this.ports.later(full * (0.5 + this.ports.random() / 2), () => this.connect());
   }
 
-  private look(): void {
+  private checkSilence(): void {
     // The monotonic clock may stop during system sleep, but the wall clock does not.
     const silentMs = Math.max(
       this.ports.monoMs() - this.heardMonoMs,
       this.ports.wallMs() - this.heardWallMs,
     );
     if (this.socket !== null && silentMs > SILENT_AFTER_MS) {
-      this.lost('the monitor has not said anything for more than three seconds');
+      this.reconnect('the monitor has not said anything for more than three seconds');
     }
-    this.ports.later(LOOK_EVERY_MS, () => this.look());
+    this.ports.later(CHECK_EVERY_MS, () => this.checkSilence());
   }
 
   private take(text: string): void {
     const message = messageOf(text);
     if (message === null) {
-      this.lost('the monitor said something that this page does not know');
+      this.reconnect('the monitor said something that this page does not know');
       return;
     }
     // Messages before the snapshot do not count as signs of life.
-    if (message.type === 'snapshot' || this.seq !== null) this.heard();
+    if (message.type === 'snapshot' || this.seq !== null) this.noteActivity();
     switch (message.type) {
       case 'snapshot':
         this.seq = message.seq;
         this.failures = 0;
-        this.told(message.view.atMs);
+        this.syncClock(message.view.atMs);
         this.listener.onCommands(message.commands);
         this.show(message.view);
         break;
       case 'delta':
         if (this.view === null || this.seq === null || message.seq !== this.seq + 1) {
-          this.lost('a message got lost; asking for everything anew');
+          this.reconnect('a message got lost; asking for everything anew');
           break;
         }
         this.seq = message.seq;
-        this.told(message.atMs);
+        this.syncClock(message.atMs);
         this.show(applyDelta(this.view, message));
         break;
       case 'tick':
-        this.told(message.atMs);
+        this.syncClock(message.atMs);
         break;
       case 'events':
         this.listener.onEvents(message.events);
@@ -161,12 +161,12 @@ export class LiveFeed {
     }
   }
 
-  private heard(): void {
+  private noteActivity(): void {
     this.heardMonoMs = this.ports.monoMs();
     this.heardWallMs = this.ports.wallMs();
   }
 
-  private told(atMs: number): void {
+  private syncClock(atMs: number): void {
     this.offsetMs = atMs - this.ports.monoMs();
   }
 
@@ -188,7 +188,7 @@ export class LiveFeed {
     this.setLive({ up: false, sinceMs, why });
   }
 
-  private setLive(live: Live): void {
+  private setLive(live: LiveStatus): void {
     const { up, sinceMs, why } = this.live;
     if (up === live.up && sinceMs === live.sinceMs && why === live.why) return;
     this.live = live;

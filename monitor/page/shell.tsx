@@ -24,9 +24,9 @@ const TITLES: Readonly<Record<RouteName, string>> = {
 /** The navigation tabs. The protocol view is for developers and is linked below the swarm view. */
 const SHOWN = ['swarm', 'timeline', 'charts', 'history'] as const satisfies readonly RouteName[];
 
-type Lazily = Exclude<RouteName, 'swarm'>;
+type LazyRoute = Exclude<RouteName, 'swarm'>;
 
-const LAZY: Readonly<Record<Lazily, () => Promise<ComponentType<ViewProps>>>> = {
+const LAZY: Readonly<Record<LazyRoute, () => Promise<ComponentType<ViewProps>>>> = {
   timeline: async () => (await import('./timeline/timeline-view.tsx')).TimelineView,
   charts: async () => (await import('./charts/charts-view.tsx')).ChartsView,
   history: async () => (await import('./history/history-view.tsx')).HistoryView,
@@ -94,7 +94,7 @@ function useSwarmName(store: Store): string | null {
   return name;
 }
 
-function Lazy({ name, store }: { readonly name: Lazily; readonly store: Store }) {
+function Lazy({ name, store }: { readonly name: LazyRoute; readonly store: Store }) {
   const [View, setView] = useState<ComponentType<ViewProps> | null>(null);
   const [problem, setProblem] = useState(false);
   useEffect(() => {
@@ -117,12 +117,12 @@ function Lazy({ name, store }: { readonly name: Lazily; readonly store: Store })
   return <View store={store} />;
 }
 
-const THEME_WORDS = { system: 'auto', light: 'light', dark: 'dark' } as const;
+const THEME_LABELS = { system: 'auto', light: 'light', dark: 'dark' } as const;
 
 function ThemeButton({ theme }: { readonly theme: ThemeSwitch }) {
-  const word = THEME_WORDS[theme.choice.value];
+  const word = THEME_LABELS[theme.choice.value];
   return (
-    <button type="button" class="quiet" onClick={() => theme.turn()}>
+    <button type="button" class="quiet" onClick={() => theme.cycle()}>
       <span class="wide">Colours: </span>
       {word}
     </button>

@@ -5,11 +5,11 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import type { SwarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import { errorOf } from './command-answer.ts';
-import { CONNECTING, type Live, LiveFeed } from './live.ts';
+import { CONNECTING, LiveFeed, type LiveStatus } from './live.ts';
 
 export interface Store {
   readonly view: ReadonlySignal<SwarmView | null>;
-  readonly live: ReadonlySignal<Live>;
+  readonly live: ReadonlySignal<LiveStatus>;
   /** The hub's clock, updated about once a second. */
   readonly nowMs: ReadonlySignal<number>;
   /** Whether this hub takes commands from pages, given a token. */
@@ -24,7 +24,7 @@ export function openStore(window: Window): Store {
   const view = signal<SwarmView | null>(null);
   const commands = signal(false);
   const listeners = new Set<(events: readonly HistoryEvent[]) => void>();
-  const live = signal<Live>({ up: false, sinceMs: Date.now(), why: CONNECTING });
+  const live = signal<LiveStatus>({ up: false, sinceMs: Date.now(), why: CONNECTING });
   const feed = new LiveFeed(
     {
       open: (listener) => openSocket(window, listener),

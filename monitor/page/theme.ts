@@ -14,12 +14,12 @@ export interface ThemeSwitch {
   /** The theme in effect. Canvases redraw when it changes. */
   readonly theme: ReadonlySignal<Theme>;
   /** Cycles through system, light and dark. */
-  turn(): void;
+  cycle(): void;
 }
 
 export function openTheme(window: Window): ThemeSwitch {
   const system = window.matchMedia('(prefers-color-scheme: dark)');
-  const choice = signal<ThemeChoice>(kept(window));
+  const choice = signal<ThemeChoice>(loadChoice(window));
   const theme = signal<Theme>('light');
   const show = () => {
     const dark = choice.value === 'system' ? system.matches : choice.value === 'dark';
@@ -32,15 +32,15 @@ export function openTheme(window: Window): ThemeSwitch {
   return {
     choice,
     theme,
-    turn() {
+    cycle() {
       choice.value = CHOICES[(CHOICES.indexOf(choice.value) + 1) % CHOICES.length]!;
-      keep(window, choice.value);
+      storeChoice(window, choice.value);
       show();
     },
   };
 }
 
-function kept(window: Window): ThemeChoice {
+function loadChoice(window: Window): ThemeChoice {
   try {
     const value = window.localStorage.getItem(KEY);
     return CHOICES.find((choice) => choice === value) ?? 'system';
@@ -49,7 +49,7 @@ function kept(window: Window): ThemeChoice {
   }
 }
 
-function keep(window: Window, choice: ThemeChoice): void {
+function storeChoice(window: Window, choice: ThemeChoice): void {
   try {
     window.localStorage.setItem(KEY, choice);
   } catch {

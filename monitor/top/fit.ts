@@ -10,7 +10,7 @@ export interface Size {
 }
 
 /** Formats at most `room` lines. If items are omitted, the last line says how many. */
-export function few<Item>(
+export function fitList<Item>(
   items: readonly Item[],
   room: number,
   line: (item: Item) => string,
@@ -21,7 +21,7 @@ export function few<Item>(
   return [...shown.map(line), more(items.length - shown.length)];
 }
 
-export function cut(text: string, width: number): string {
+export function truncate(text: string, width: number): string {
   if (text.length <= width) return text;
   return width < 2 ? text.slice(0, Math.max(0, width)) : `${text.slice(0, width - 1)}…`;
 }
@@ -33,7 +33,7 @@ export function lineOf(parts: readonly Part[], width: number, paint: Paint): str
   let room = width;
   let line = '';
   for (const [tone, text] of parts) {
-    const fitting = cut(text, room);
+    const fitting = truncate(text, room);
     room -= fitting.length;
     if (fitting !== '') line += paint(tone, fitting);
   }

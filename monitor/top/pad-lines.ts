@@ -1,13 +1,14 @@
 /** Formats one line per alarm, and one per pad with its occupant and queue. */
+
+import { formatDuration, phaseLabel } from '../view/format.ts';
 import type { AlarmView, PadView } from '../view/view.ts';
-import { phaseWord, span } from '../view/words.ts';
 import { lineOf, type Paint, type Tone } from './fit.ts';
 
 const WHO_CELLS = 16;
 
 export function alarmLine(alarm: AlarmView, nowMs: number, width: number, paint: Paint): string {
   const mark = alarm.severity === 'critical' ? '!!' : ' !';
-  const text = `${mark} ${alarm.text} (for ${span(nowMs - alarm.sinceMs)})`;
+  const text = `${mark} ${alarm.text} (for ${formatDuration(nowMs - alarm.sinceMs)})`;
   return lineOf(
     [
       ['bad', text],
@@ -19,12 +20,12 @@ export function alarmLine(alarm: AlarmView, nowMs: number, width: number, paint:
 }
 
 export function padLine(pad: PadView, nowMs: number, width: number, paint: Paint): string {
-  const trouble = pad.fault ?? pad.alarm;
+  const problem = pad.fault ?? pad.alarm;
   return lineOf(
     [
       ['plain', ` ${pad.id.padEnd(6)} `],
       [toneOf(pad), `${whoOn(pad, nowMs).padEnd(WHO_CELLS)} `],
-      trouble ? ['bad', trouble] : ['waits', nextText(pad)],
+      problem ? ['bad', problem] : ['waits', nextText(pad)],
     ],
     width,
     paint,
@@ -35,9 +36,9 @@ function whoOn(pad: PadView, nowMs: number): string {
   const { occupant, lost, online, looked, service, waking } = pad;
   if (waking) return 'waking a robot';
   if (lost.length > 0) return `${lost.join(', ')}?  SILENT`;
-  if (occupant) return `${occupant.robot} for ${span(nowMs - occupant.sinceMs)}`;
+  if (occupant) return `${occupant.robot} for ${formatDuration(nowMs - occupant.sinceMs)}`;
   if (online === false) return looked ? 'off' : 'SILENT';
-  return service === 'open' ? 'free' : phaseWord(service);
+  return service === 'open' ? 'free' : phaseLabel(service);
 }
 
 function toneOf({ occupant, lost, online, looked, waking }: PadView): Tone {
@@ -50,7 +51,8 @@ function toneOf({ occupant, lost, online, looked, waking }: PadView): Tone {
 function nextText({ queue }: PadView): string {
   if (queue.length === 0) return '';
   const waiting = queue.map(
-    ({ robot, expectedMs }) => `${robot}${expectedMs === null ? '' : ` in ${span(expectedMs)}`}`,
+    ({ robot, expectedMs }) =>
+      `${robot}${expectedMs === null ? '' : ` in ${formatDuration(expectedMs)}`}`,
   );
   return `next: ${waiting.join(', ')}`;
 }

@@ -1,8 +1,9 @@
 /** Formats the robot table: a header and one line per robot. */
-import { queuePlaceOf } from '../view/order.ts';
+
+import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
+import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
-import { phaseWord, span, waitText } from '../view/words.ts';
-import { cut, lineOf, type Paint, type Part, type Tone } from './fit.ts';
+import { lineOf, type Paint, type Part, type Tone, truncate } from './fit.ts';
 
 const BAR_CELLS = 10;
 
@@ -34,8 +35,8 @@ export function robotLine(
   paint: Paint,
 ): string {
   const silent = silence(robot, nowMs);
-  const phase = silent === null ? phaseWord(robot.phase) : 'silent';
-  const name: Part = ['plain', ` ${cut(robot.id, nameCells).padEnd(nameCells)} `];
+  const phase = silent === null ? phaseLabel(robot.phase) : 'silent';
+  const name: Part = ['plain', ` ${truncate(robot.id, nameCells).padEnd(nameCells)} `];
   const phasePart: Part = [
     silent === null ? (PHASE_TONES[robot.phase ?? ''] ?? 'plain') : 'bad',
     `${phase.padEnd(CELLS[0]!)} `,
@@ -53,23 +54,23 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
   const { battery, wait, waiting } = robot;
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
-  const trouble = robot.fault ?? robot.alarm;
+  const problem = robot.fault ?? robot.alarm;
   // The problem replaces the queue columns, since the robot is unlikely to get a turn.
-  if (trouble !== null && waiting === null) return [gauge, ['bad', trouble]];
+  if (problem !== null && waiting === null) return [gauge, ['bad', problem]];
   const cells = [
     robot.pad && !waiting ? `on ${robot.pad}` : turn(robot),
-    wait?.sinceMs == null ? '' : span(nowMs - wait.sinceMs),
-    wait?.expectedMs == null ? '' : span(wait.expectedMs),
+    wait?.sinceMs == null ? '' : formatDuration(nowMs - wait.sinceMs),
+    wait?.expectedMs == null ? '' : formatDuration(wait.expectedMs),
     String(robot.entries).padStart(4),
   ].map((text, index) => text.padEnd(CELLS[index + 2]!));
   const reported = waiting && waitText(waiting);
-  if (reported && (waiting.reason !== 'queue' || trouble !== null))
+  if (reported && (waiting.reason !== 'queue' || problem !== null))
     // The reason takes the room of the estimate and the count, so that it fits 80 columns.
     return [
       gauge,
       ['plain', `${cells[0]} ${cells[1]} `],
       [reported.needsAction ? 'bad' : 'waits', reported.label],
-      [trouble === null ? 'faint' : 'bad', `  ${trouble ?? reported.hint ?? ''}`],
+      [problem === null ? 'faint' : 'bad', `  ${problem ?? reported.hint ?? ''}`],
     ];
   return [gauge, ['plain', `${cells.join(' ')} ${robot.held ? 'held' : ''}`.trimEnd()]];
 }
@@ -79,11 +80,11 @@ function silence({ online, onlineSinceMs, heardAtMs }: RobotView, nowMs: number)
   if (online === null) return 'not heard yet';
   if (online) return null;
   const sinceMs = onlineSinceMs ?? heardAtMs;
-  return sinceMs === null ? '' : `for ${span(nowMs - sinceMs)}`;
+  return sinceMs === null ? '' : `for ${formatDuration(nowMs - sinceMs)}`;
 }
 
 function turn(robot: RobotView): string {
-  const queued = queuePlaceOf(robot);
+  const queued = queuePositionOf(robot);
   if (queued === null) return '';
   return queued.place === null ? `asks ${queued.pad}` : `${queued.place}. for ${queued.pad}`;
 }

@@ -5,13 +5,13 @@
  */
 
 import { plural } from '../../src/runtime/format.ts';
+import { formatDuration, phaseLabel } from '../view/format.ts';
 import { compareIds } from '../view/order.ts';
 import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
-import { phaseWord, span } from '../view/words.ts';
-import { cut, few, lineOf, type Paint, type Part, type Size } from './fit.ts';
-import type { Look, Sort } from './look.ts';
+import { fitList, lineOf, type Paint, type Part, type Size, truncate } from './fit.ts';
 import { alarmLine, padLine } from './pad-lines.ts';
 import { headLine, robotLine } from './robot-lines.ts';
+import type { Sort, TopState } from './state.ts';
 
 export interface Screen {
   readonly lines: readonly string[];
@@ -23,38 +23,38 @@ export interface Screen {
 /** Maximum shares of the screen height for alarms and pads. Robots get the rest. */
 const ALARM_SHARE = 0.25;
 const PAD_SHARE = 0.4;
-const LEAST_NAME_CELLS = 5;
-const MOST_NAME_CELLS = 16;
+const MIN_NAME_CELLS = 5;
+const MAX_NAME_CELLS = 16;
 
 export interface Frame extends Size {
   /** A line below the title, or null. */
   readonly note: string | null;
 }
 
-export function screen(view: SwarmView, look: Look, frame: Frame, paint: Paint): Screen {
+export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Paint): Screen {
   const { width, height, note } = frame;
-  const robots = chosenRobots(view, look);
+  const robots = visibleRobots(view, look);
   if (look.help) return { lines: helpLines(frame, paint), robots: robots.length, page: 1 };
   const inZone = (zone: string | null) => look.zone === null || zone === look.zone;
-  const alarms = few(
+  const alarms = fitList(
     view.alarms.filter(({ zone }) => zone === null || inZone(zone)),
     Math.max(1, Math.floor(height * ALARM_SHARE)),
     (alarm) => alarmLine(alarm, view.atMs, width, paint),
-    (rest) => paint('bad', cut(`  and ${rest} more alarms`, width)),
+    (rest) => paint('bad', truncate(`  and ${rest} more alarms`, width)),
   );
-  const pads = few(
+  const pads = fitList(
     Object.values(view.pads).filter(({ zone, corridor }) => !corridor && inZone(zone)),
     Math.max(1, Math.floor(height * PAD_SHARE)),
     (pad) => padLine(pad, view.atMs, width, paint),
-    (rest) => paint('faint', cut(`  and ${rest} more pads`, width)),
+    (rest) => paint('faint', truncate(`  and ${rest} more pads`, width)),
   );
-  const notes = note === null ? [] : [paint('plain', cut(` ${note}`, width))];
+  const notes = note === null ? [] : [paint('plain', truncate(` ${note}`, width))];
   const above = [titleLine(view, look, width, paint), ...notes, ...alarms, ...pads];
   const page = Math.max(1, height - above.length - 2);
   const scroll = Math.max(0, Math.min(look.scroll, robots.length - page));
   const nameCells = Math.min(
-    MOST_NAME_CELLS,
-    Math.max(LEAST_NAME_CELLS, ...robots.map(({ id }) => id.length)),
+    MAX_NAME_CELLS,
+    Math.max(MIN_NAME_CELLS, ...robots.map(({ id }) => id.length)),
   );
   const shown = robots.slice(scroll, scroll + page);
   const rows = shown.map((robot) => robotLine(robot, view.atMs, nameCells, width, paint));
@@ -66,10 +66,10 @@ export function screen(view: SwarmView, look: Look, frame: Frame, paint: Paint):
   return { lines: lines.slice(0, height), robots: robots.length, page };
 }
 
-function titleLine(view: SwarmView, look: Look, width: number, paint: Paint): string {
+function titleLine(view: SwarmView, look: TopState, width: number, paint: Paint): string {
   const { atMs, broker, swarm } = view;
   const name = ` roost ${swarm}${look.zone === null ? '' : `, zone ${look.zone}`}  `;
-  const notLive = `NOT LIVE for ${span(atMs - broker.sinceMs)}: ${broker.reason ?? 'connecting to the broker'}`;
+  const notLive = `NOT LIVE for ${formatDuration(atMs - broker.sinceMs)}: ${broker.reason ?? 'connecting to the broker'}`;
   const state: Part = broker.up
     ? ['plain', `live   ${countsText(view, look.zone)}`]
     : ['bad', notLive];
@@ -91,7 +91,7 @@ function countsText({ robots, pads, zones }: SwarmView, zone: string | null): st
   ].join(', ');
 }
 
-const SORT_WORDS: Readonly<Record<Look['sort'], string>> = {
+const SORT_LABELS: Readonly<Record<TopState['sort'], string>> = {
   queue: 'turn',
   name: 'name',
   battery: 'battery',
@@ -104,13 +104,18 @@ interface Shown {
   readonly shown: number;
 }
 
-function footLine(look: Look, { robots, from, shown }: Shown, width: number, paint: Paint): string {
-  if (look.typing) return cut(`search: ${look.search}_`, width);
+function footLine(
+  look: TopState,
+  { robots, from, shown }: Shown,
+  width: number,
+  paint: Paint,
+): string {
+  if (look.typing) return truncate(`search: ${look.search}_`, width);
   const range =
     shown < robots ? `${from + 1} to ${from + shown} of ${robots} robots` : plural(robots, 'robot');
   const search = look.search === '' ? '' : ` with "${look.search}"`;
-  const text = ` ${range}${search}, by ${SORT_WORDS[look.sort]}   q ends  s sorts  / searches  z zones  ? helps`;
-  return paint('faint', cut(text, width));
+  const text = ` ${range}${search}, by ${SORT_LABELS[look.sort]}   q ends  s sorts  / searches  z zones  ? helps`;
+  return paint('faint', truncate(text, width));
 }
 
 const HELP = [
@@ -131,17 +136,17 @@ const HELP = [
 
 /** The keys of `roost top`, and what its columns mean. */
 function helpLines({ width, height }: Size, paint: Paint): string[] {
-  const lines = HELP.map((line) => cut(line, width));
-  return [paint('title', cut(' roost top', width)), '', ...lines].slice(0, height);
+  const lines = HELP.map((line) => truncate(line, width));
+  return [paint('title', truncate(' roost top', width)), '', ...lines].slice(0, height);
 }
 
 /** The robots that match the search and the zone, in the selected order. */
-function chosenRobots(view: SwarmView, look: Look): RobotView[] {
+function visibleRobots(view: SwarmView, look: TopState): RobotView[] {
   const wanted = look.search.toLowerCase();
   return Object.values(view.robots)
     .filter(({ zone }) => look.zone === null || zone === look.zone)
     .filter(({ id, phase, zone }) =>
-      `${id} ${phaseWord(phase)} ${zone ?? ''}`.toLowerCase().includes(wanted),
+      `${id} ${phaseLabel(phase)} ${zone ?? ''}`.toLowerCase().includes(wanted),
     )
     .sort((a, b) => compare(look.sort, a, b) || compareIds(a.id, b.id));
 }

@@ -6,18 +6,18 @@
  * depends on the traffic and not on the size of the swarm.
  */
 import { AlarmBoard } from './fold/alarm-board.ts';
+import type { AlarmContext } from './fold/alarm-context.ts';
 import { conditionsOf } from './fold/conditions.ts';
 import { Figures } from './fold/figures.ts';
 import { HostileInput } from './fold/hostile-input.ts';
-import { Roll } from './fold/roll.ts';
+import { Registry } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
-import { showPad, showRobot, showZone } from './fold/show.ts';
-import type { Situation } from './fold/situation.ts';
-import { lookForCrowd } from './fold/stays.ts';
+import { detectOverlap } from './fold/stays.ts';
 import { takeEvent } from './fold/take-event.ts';
-import { takeAvailability, takeState, unsettlePadsOf } from './fold/take-state.ts';
+import { markPadsDirty, takeAvailability, takeState } from './fold/take-state.ts';
+import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { settleWaiting } from './fold/waiting.ts';
-import type { MemberKind, Spot, Told } from './told.ts';
+import type { MemberKind, Position, Telemetry } from './telemetry.ts';
 import type { AlarmView, BrokerView, FiguresView, HubView, SwarmView } from './view.ts';
 import type { Delta, HistoryFrame } from './wire.ts';
 
@@ -31,7 +31,7 @@ export interface ExpectedMember {
   /** Pads only. Robots drive through a corridor and do not charge there. */
   readonly corridor?: boolean | undefined;
   /** Pads only: the position. */
-  readonly at?: Spot | undefined;
+  readonly at?: Position | undefined;
 }
 
 export interface FoldOptions {
@@ -57,18 +57,18 @@ type Changes = Omit<Delta, 'type' | 'seq'>;
 /**
  * Minimum intervals between alarm evaluations, and between updates of figures and expected waits.
  */
-const LOOK_MS = 250;
+const EVALUATE_MS = 250;
 const REFRESH_MS = 1000;
 const LEADER_GRACE_MS = 10_000;
 
 export class SwarmFold {
   private readonly options: FoldOptions;
-  private readonly roll = new Roll();
+  private readonly registry = new Registry();
   private readonly figures: Figures;
   private readonly board = new AlarmBoard();
   private readonly hostile = new HostileInput();
   private nowMs: number;
-  private lookedAtMs = Number.NEGATIVE_INFINITY;
+  private evaluatedAtMs = Number.NEGATIVE_INFINITY;
   private refreshedAtMs = Number.NEGATIVE_INFINITY;
   private broker: BrokerView;
   /** When the connection was last lost; initially the start time. */
@@ -82,7 +82,7 @@ export class SwarmFold {
   /** Changed parts of the view that are sent whole. */
   private readonly changed = new Set<'broker' | 'alarms' | 'figures' | 'hub'>();
   /** Ids of records that were rebuilt but not yet returned by `changes`. */
-  private readonly untold = {
+  private readonly unpublished = {
     robots: new Set<string>(),
     pads: new Set<string>(),
     zones: new Set<string>(),
@@ -105,55 +105,57 @@ export class SwarmFold {
       historySinceMs: null,
     };
     for (const { kind, id, zone, guard = 'controller', corridor = false, at = null } of expected) {
-      const member = kind === 'robots' ? this.roll.robot(id, true) : this.roll.pad(id, true);
+      const member =
+        kind === 'robots' ? this.registry.robot(id, true) : this.registry.pad(id, true);
       if (!member) continue;
       if (member.kind === 'pads') Object.assign(member, { guard, corridor, at });
-      this.roll.moveTo(member, zone);
+      this.registry.moveTo(member, zone);
     }
   }
 
-  take(told: Told, atMs: number): void {
+  take(telemetry: Telemetry, atMs: number): void {
     this.advance(atMs);
-    const { roll, figures } = this;
-    if (told.what === 'cleared') {
-      this.takeCleared(told);
+    const { registry, figures } = this;
+    if (telemetry.what === 'cleared') {
+      this.takeCleared(telemetry);
       return;
     }
-    if (told.what === 'looked') {
-      const member = roll.robots.get(told.id) ?? roll.pads.get(told.id);
+    if (telemetry.what === 'looked') {
+      const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
       if (!member) return;
-      member.lookedAtMs = told.atMs;
-      roll.touch(member);
-      unsettlePadsOf(roll, member);
+      member.lookedAtMs = telemetry.atMs;
+      registry.touch(member);
+      markPadsDirty(registry, member);
       return;
     }
-    const member = told.kind === 'robots' ? roll.robot(told.id) : roll.pad(told.id);
+    const member =
+      telemetry.kind === 'robots' ? registry.robot(telemetry.id) : registry.pad(telemetry.id);
     if (!member) return;
     if (member.kind === 'pads' && member.guard === null) member.guard = 'controller';
     // A live message proves that the member is online, despite an earlier last will.
-    if (member.online === false && told.what !== 'availability' && !isKept(told))
+    if (member.online === false && telemetry.what !== 'availability' && !isRetainedState(telemetry))
       takeAvailability(
-        roll,
+        registry,
         member,
-        { ...told, what: 'availability', online: true, retained: false },
+        { ...telemetry, what: 'availability', online: true, retained: false },
         this.nowMs,
       );
-    switch (told.what) {
+    switch (telemetry.what) {
       case 'availability':
-        takeAvailability(roll, member, told, this.nowMs);
+        takeAvailability(registry, member, telemetry, this.nowMs);
         break;
       case 'state': {
-        const growth = takeState(roll, member, told, this.nowMs);
-        if (growth) figures.noteGrowth(growth, this.nowMs);
+        const growth = takeState(registry, member, telemetry, this.nowMs);
+        if (growth) figures.noteIncrease(growth, this.nowMs);
         break;
       }
       case 'event': {
-        const entry = takeEvent(roll, member, told.event, this.nowMs);
+        const entry = takeEvent(registry, member, telemetry.event, this.nowMs);
         if (entry) figures.noteEntry(entry, this.nowMs);
         break;
       }
     }
-    if (member.kind === 'robots') settleWaiting(roll, member, this.nowMs);
+    if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs);
   }
 
   /** Counts a frame that the hub itself received. */
@@ -169,7 +171,7 @@ export class SwarmFold {
     if (this.broker.up && !up) this.brokerLostAtMs = this.nowMs;
     this.broker = { up, sinceMs, reason };
     this.changed.add('broker');
-    this.look();
+    this.evaluate();
   }
 
   setHub(hub: Partial<HubView>): void {
@@ -181,7 +183,7 @@ export class SwarmFold {
   /** Advances the time. A few calls a second are enough. */
   tick(atMs: number): void {
     this.advance(atMs);
-    if (this.nowMs - this.lookedAtMs >= LOOK_MS) this.look();
+    if (this.nowMs - this.evaluatedAtMs >= EVALUATE_MS) this.evaluate();
   }
 
   /** The complete view, as of the last message or tick. */
@@ -204,16 +206,17 @@ export class SwarmFold {
   /** What has changed since the last call, or null for nothing. */
   changes(): Changes | null {
     this.refresh();
-    const { untold, changed } = this;
+    const { unpublished, changed } = this;
     const changes: { -readonly [Key in keyof Changes]: Changes[Key] } = { atMs: this.nowMs };
-    if (untold.zones.size > 0) changes.zones = picked(untold.zones, this.zoneViews);
-    if (untold.robots.size > 0) changes.robots = picked(untold.robots, this.robotViews);
-    if (untold.pads.size > 0) changes.pads = picked(untold.pads, this.padViews);
+    if (unpublished.zones.size > 0) changes.zones = picked(unpublished.zones, this.zoneViews);
+    if (unpublished.robots.size > 0) changes.robots = picked(unpublished.robots, this.robotViews);
+    if (unpublished.pads.size > 0) changes.pads = picked(unpublished.pads, this.padViews);
     if (changed.has('broker')) changes.broker = this.broker;
     if (changed.has('alarms')) changes.alarms = this.alarms;
     if (changed.has('figures')) changes.figures = this.shownFigures;
     if (changed.has('hub')) changes.hub = this.hub;
-    for (const set of [untold.zones, untold.robots, untold.pads, changed]) set.clear();
+    for (const set of [unpublished.zones, unpublished.robots, unpublished.pads, changed])
+      set.clear();
     return Object.keys(changes).length > 1 ? changes : null;
   }
 
@@ -222,49 +225,50 @@ export class SwarmFold {
     if (atMs > this.nowMs) this.nowMs = atMs;
   }
 
-  private takeCleared({ kind, id }: Told & { what: 'cleared' }): void {
-    const member = this.roll.find(kind, id);
+  private takeCleared({ kind, id }: Telemetry & { what: 'cleared' }): void {
+    const member = this.registry.find(kind, id);
     if (!member) return;
-    if (!member.expected) this.roll.forget(member);
+    if (!member.expected) this.registry.forget(member);
     else if (member.online !== null) {
       member.online = null;
       member.onlineSinceMs = null;
       member.stale = true;
-      this.roll.touch(member);
-      this.roll.unsettleZoneOf(member);
+      this.registry.touch(member);
+      this.registry.markZoneDirty(member);
     }
   }
 
   /** Evaluates alarms, and periodically refreshes values that depend only on the time. */
-  private look(): void {
-    const { roll, nowMs } = this;
-    this.lookedAtMs = nowMs;
-    for (const pad of roll.pads.values()) {
-      if (pad.guests.size > 1) lookForCrowd(roll, pad, nowMs);
-      if (pad.guests.size > 0 || pad.occupant) roll.unsettledPads.add(pad);
+  private evaluate(): void {
+    const { registry, nowMs } = this;
+    this.evaluatedAtMs = nowMs;
+    for (const pad of registry.pads.values()) {
+      if (pad.guests.size > 1) detectOverlap(registry, pad, nowMs);
+      if (pad.guests.size > 0 || pad.occupant) registry.dirtyPads.add(pad);
     }
-    for (const robot of roll.robots.values())
-      if (robot.waiting?.secondsLeft) settleWaiting(roll, robot, nowMs);
+    for (const robot of registry.robots.values())
+      if (robot.waiting?.secondsLeft) settleWaiting(registry, robot, nowMs);
     if (nowMs - this.refreshedAtMs >= REFRESH_MS) {
       this.refreshedAtMs = nowMs;
-      for (const pad of roll.pads.values()) if (pad.queue.length > 0) roll.unsettledPads.add(pad);
-      this.lookAtFigures();
+      for (const pad of registry.pads.values())
+        if (pad.queue.length > 0) registry.dirtyPads.add(pad);
+      this.updateFigures();
     }
-    settle(roll, nowMs);
+    settle(registry, nowMs);
     const { broker, hostile, options } = this;
     const thrownAway = hostile.lately(nowMs);
     const leaderGraceMs = options.leaderGraceMs ?? LEADER_GRACE_MS;
-    const situation: Situation = {
-      ...{ ...options, roll, thrownAway, leaderGraceMs, nowMs },
+    const context: AlarmContext = {
+      ...{ ...options, registry, thrownAway, leaderGraceMs, nowMs },
       ...{ broker, brokerLostAtMs: this.brokerLostAtMs },
     };
-    if (this.board.look(conditionsOf(situation), nowMs, !broker.up)) {
+    if (this.board.update(conditionsOf(context), nowMs, !broker.up)) {
       this.alarms = this.board.alarms();
       this.changed.add('alarms');
     }
   }
 
-  private lookAtFigures(): void {
+  private updateFigures(): void {
     const figures = this.figures.view(this.nowMs);
     if (JSON.stringify(figures) === JSON.stringify(this.shownFigures)) return;
     this.shownFigures = figures;
@@ -272,23 +276,29 @@ export class SwarmFold {
   }
 
   private refresh(): void {
-    const { roll, untold } = this;
-    settle(roll, this.nowMs);
-    const { robots, pads, zones } = roll.touched;
-    renew(robots, untold.robots, this.robotViews, (id) => roll.robots.get(id), showRobot);
-    renew(pads, untold.pads, this.padViews, (id) => roll.pads.get(id), showPad);
-    renew(zones, untold.zones, this.zoneViews, (id) => roll.zones.get(id), showZone);
+    const { registry, unpublished } = this;
+    settle(registry, this.nowMs);
+    const { robots, pads, zones } = registry.touched;
+    renew(
+      robots,
+      unpublished.robots,
+      this.robotViews,
+      (id) => registry.robots.get(id),
+      toRobotView,
+    );
+    renew(pads, unpublished.pads, this.padViews, (id) => registry.pads.get(id), toPadView);
+    renew(zones, unpublished.zones, this.zoneViews, (id) => registry.zones.get(id), toZoneView);
   }
 }
 
 /** Whether this is a retained state, of unknown age. */
-function isKept(told: Told): boolean {
-  return told.what === 'state' && told.retained;
+function isRetainedState(telemetry: Telemetry): boolean {
+  return telemetry.what === 'state' && telemetry.retained;
 }
 
 function renew<Facts, View>(
   touched: Set<string>,
-  untold: Set<string>,
+  unpublished: Set<string>,
   views: Map<string, View>,
   find: (id: string) => Facts | undefined,
   show: (facts: Facts) => View,
@@ -296,9 +306,9 @@ function renew<Facts, View>(
   for (const id of touched) {
     const facts = find(id);
     // The record was removed before it was ever published.
-    if (!facts && !views.delete(id) && !untold.has(id)) continue;
+    if (!facts && !views.delete(id) && !unpublished.has(id)) continue;
     if (facts) views.set(id, show(facts));
-    untold.add(id);
+    unpublished.add(id);
   }
   touched.clear();
 }

@@ -8,7 +8,10 @@ export function compareIds(a: string, b: string): number {
 }
 
 /** Prefers the token's queue, in which positions are unique, over the robot's own report. */
-export function queuePlaceOf({ wait, waiting }: RobotView): Pick<WaitView, 'pad' | 'place'> | null {
+export function queuePositionOf({
+  wait,
+  waiting,
+}: RobotView): Pick<WaitView, 'pad' | 'place'> | null {
   if (waiting === null || (wait?.pad === waiting.pad && wait.place !== null)) return wait;
   return { pad: waiting.pad, place: waiting.position };
 }

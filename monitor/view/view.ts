@@ -6,7 +6,7 @@
  * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
-import type { Spot } from './told.ts';
+import type { Position } from './telemetry.ts';
 
 export interface SwarmView {
   readonly schemaVersion: 1;
@@ -56,7 +56,7 @@ export interface MemberView {
   /** The member is offline and an operator has acknowledged that. Reset by its next message. */
   readonly looked: boolean;
   /** The position; null for the many members that report none. */
-  readonly at: Spot | null;
+  readonly at: Position | null;
   readonly boot: number | null;
   readonly standing: string | null;
   readonly leader: string | null;

@@ -9,7 +9,7 @@ import { isIP } from 'node:net';
 export type HostNames = readonly string[];
 
 /** Returns why the request is refused, or null if it is allowed. */
-export function problemOf(
+export function checkHostAndOrigin(
   headers: { readonly host?: string | undefined; readonly origin?: string | undefined },
   names: HostNames,
 ): string | null {

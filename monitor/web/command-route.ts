@@ -6,9 +6,9 @@ import type { IncomingMessage } from 'node:http';
 import { PAD_ORDERS } from '../../src/roles/orders.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
 import type { CommandRequest } from '../view/wire.ts';
-import { type Answer, json, refusal } from './answer.ts';
 import type { WebHub } from './hub-port.ts';
 import type { RateLimit } from './rate-limit.ts';
+import { type HttpResponse, json, refusal } from './response.ts';
 import { headerMistake, type Tokens } from './tokens.ts';
 
 const MAX_BODY_BYTES = 4096;
@@ -31,7 +31,7 @@ export interface CommandRoute {
 export async function answerCommand(
   route: CommandRoute,
   request: IncomingMessage,
-): Promise<Answer> {
+): Promise<HttpResponse> {
   const { hub, tokens, attempts, commands } = route;
   if (tokens === null) {
     return refusal(403, 'this hub takes no commands: start it with --tokens FILE');
@@ -56,7 +56,7 @@ export async function answerCommand(
   return json({ schemaVersion: 1, ok, error }, status);
 }
 
-function tooMany(): Answer {
+function tooMany(): HttpResponse {
   return { ...refusal(429, 'too often; wait some seconds'), headers: { 'retry-after': '5' } };
 }
 

@@ -3,8 +3,15 @@
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Queries, Span } from '../history/queries.ts';
-import { type Answer, json } from './answer.ts';
-import { membersOf, onlyThese, seriesNameOf, spanOf, windowOf, zoneOf } from './parameters.ts';
+import {
+  membersOf,
+  rejectUnknownParameters,
+  seriesNameOf,
+  spanOf,
+  windowOf,
+  zoneOf,
+} from './parameters.ts';
+import { type HttpResponse, json } from './response.ts';
 
 /** Returns null for an unknown path. Throws ParameterError. */
 export function answerHistory(
@@ -12,19 +19,19 @@ export function answerHistory(
   path: string,
   query: URLSearchParams,
   nowMs: number,
-): Answer | null {
+): HttpResponse | null {
   switch (path) {
     case '/api/history/timeline':
-      onlyThese(query, ['from', 'to', 'zone']);
+      rejectUnknownParameters(query, ['from', 'to', 'zone']);
       return json(queries.timeline(spanOf(query, nowMs), zoneOf(query)));
     case '/api/history/around':
-      onlyThese(query, ['at', 'window', 'zone']);
+      rejectUnknownParameters(query, ['at', 'window', 'zone']);
       return json(queries.around(windowOf(query), zoneOf(query)));
     case '/api/history/series':
-      onlyThese(query, ['from', 'to', 'name', 'member']);
+      rejectUnknownParameters(query, ['from', 'to', 'name', 'member']);
       return json(queries.series(spanOf(query, nowMs), seriesNameOf(query), membersOf(query)));
     case '/api/history/commands':
-      onlyThese(query, ['from', 'to']);
+      rejectUnknownParameters(query, ['from', 'to']);
       return json(queries.commands(spanOf(query, nowMs)));
     default:
       return null;

@@ -8,7 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { takesGzip } from './answer.ts';
+import { takesGzip } from './response.ts';
 
 interface PageFile {
   readonly bytes: Buffer;

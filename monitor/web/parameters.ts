@@ -14,7 +14,7 @@ const LONGEST_WINDOW_MS = 10 * 60_000;
 const MAX_MS = 8.64e15;
 
 /** Throws for an unknown parameter, so that a typo is not silently ignored. */
-export function onlyThese(query: URLSearchParams, known: readonly string[]): void {
+export function rejectUnknownParameters(query: URLSearchParams, known: readonly string[]): void {
   for (const name of query.keys()) {
     if (known.includes(name)) continue;
     throw new ParameterError(

@@ -4,15 +4,15 @@
  */
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { type HostNames, problemOf } from './access.ts';
-import { json, refusal, send, setCommonHeaders } from './answer.ts';
+import { checkHostAndOrigin, type HostNames } from './access.ts';
 import { answerCommand, type CommandRoute } from './command-route.ts';
 import { answerHistory, sendTrace } from './history-routes.ts';
 import type { WebHub } from './hub-port.ts';
 import { LiveSockets } from './live-sockets.ts';
 import type { PageFiles } from './page-files.ts';
-import { onlyThese, ParameterError, spanOf } from './parameters.ts';
+import { ParameterError, rejectUnknownParameters, spanOf } from './parameters.ts';
 import { RateLimit } from './rate-limit.ts';
+import { json, refusal, send, setCommonHeaders } from './response.ts';
 import type { Tokens } from './tokens.ts';
 
 export interface WebOptions {
@@ -42,7 +42,7 @@ export interface Web {
 const MAX_CONNECTIONS = 1000;
 const MAX_TRACES_AT_ONCE = 4;
 /** Reasons contain names that the client chose, so their number must be bounded. */
-const MAX_REFUSALS_TOLD = 10;
+const MAX_REPORTED_REFUSALS = 10;
 
 /** Rejects with the system's error if the port is in use. */
 export async function startWeb(options: WebOptions): Promise<Web> {
@@ -56,10 +56,10 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     commands: new RateLimit(20, 2, wallMs),
   };
   let traces = 0;
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const refused = (reason: string): string => {
-    if (!told.has(reason) && told.size < MAX_REFUSALS_TOLD) options.onRefused?.(reason);
-    if (told.size < MAX_REFUSALS_TOLD) told.add(reason);
+    if (!reported.has(reason) && reported.size < MAX_REPORTED_REFUSALS) options.onRefused?.(reason);
+    if (reported.size < MAX_REPORTED_REFUSALS) reported.add(reason);
     return reason;
   };
 
@@ -69,7 +69,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     response: ServerResponse,
   ) => {
     if (hub.queries === null) return send(request, response, noHistory());
-    onlyThese(query, ['from', 'to']);
+    rejectUnknownParameters(query, ['from', 'to']);
     const span = spanOf(query, hub.wallMs());
     if (traces >= MAX_TRACES_AT_ONCE) {
       return send(request, response, refusal(503, 'other traces are being written: try again'));
@@ -107,7 +107,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
 
   const handle = async (request: IncomingMessage, response: ServerResponse) => {
     setCommonHeaders(response);
-    const problem = problemOf(request.headers, names);
+    const problem = checkHostAndOrigin(request.headers, names);
     if (problem !== null) return send(request, response, refusal(403, refused(problem)));
     const url = URL.parse(request.url ?? '/', 'http://hub');
     if (url === null) return send(request, response, refusal(400, 'this is no address'));
@@ -139,7 +139,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
   server.on('upgrade', (request, stream, head) => {
     stream.on('error', () => {});
     const path = URL.parse(request.url ?? '/', 'http://hub')?.pathname;
-    const problem = problemOf(request.headers, names);
+    const problem = checkHostAndOrigin(request.headers, names);
     if (path === '/api/live' && problem === null) {
       sockets.upgrade(request, stream, head);
     } else {

@@ -89,11 +89,11 @@ export function parseTokens(text: string, where: string): Tokens {
   const found: { name: string; token: string }[] = [];
   const warnings: string[] = [];
   for (const [index, line] of text.split('\n').entries()) {
-    const words = line.trim();
-    if (words === '' || words.startsWith('#')) continue;
-    const match = /^(\S+)\s+([\x21-\x7e]+)$/.exec(words);
+    const trimmed = line.trim();
+    if (trimmed === '' || trimmed.startsWith('#')) continue;
+    const match = /^(\S+)\s+([\x21-\x7e]+)$/.exec(trimmed);
     const at = `${where}:${index + 1}`;
-    if (!match) throw new TokensError(`${at}: ${lineMistake(words)}`);
+    if (!match) throw new TokensError(`${at}: ${lineMistake(trimmed)}`);
     const [, name, token] = match as unknown as [string, string, string];
     if (name.length > MAX_NAME_CHARACTERS) {
       throw new TokensError(`${at}: the name has more than ${MAX_NAME_CHARACTERS} characters`);

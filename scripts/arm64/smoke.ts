@@ -37,8 +37,8 @@ async function packageAlone(arm: ArmMachine): Promise<string | null> {
 async function noGpio(arm: ArmMachine): Promise<string | null> {
   const program = `
     const { openGpio } = await import('./hardware/link/gpio.ts');
-    const makeAlarm = (ring) => ({ set: () => setTimeout(ring, 0) });
-    const io = await openGpio({ clock: { nowMs: () => 0 }, makeAlarm });
+    const makeTimer = (ring) => ({ set: () => setTimeout(ring, 0) });
+    const io = await openGpio({ clock: { nowMs: () => 0 }, makeTimer });
     io.on('trouble', (text) => {
       console.log(text);
       void io.close();
@@ -89,8 +89,8 @@ async function padOnPins(arm: ArmMachine): Promise<string | null> {
 
 /** By this machine: it is a file like any other. */
 function writeSwarm(arm: ArmMachine, path: string): void {
-  const words = ['init', 'swarm', '--robots', '2', '--radio', 'plain'];
-  execFileSync(ROOST, words, { cwd: arm.folder, stdio: 'ignore' });
+  const argv = ['init', 'swarm', '--robots', '2', '--radio', 'plain'];
+  execFileSync(ROOST, argv, { cwd: arm.folder, stdio: 'ignore' });
   const file = join(arm.folder, 'swarm/swarm.yaml');
   const swarm = readFileSync(file, 'utf8')
     .replace(/path: *[^ ,}\n]+/, `path: ${path}`)

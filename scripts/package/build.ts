@@ -8,13 +8,13 @@ import { join } from 'node:path';
 import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
 import { LICENSES_FILE, licensesText } from '../../tools/flash/build/licenses.ts';
 import { partsOf } from '../../tools/flash/build/parts.ts';
-import { layProgram } from './lay.ts';
 import { packageTypes } from './types.ts';
+import { writeProgram } from './write-program.ts';
 
 const OUT = join(CHECKOUT, 'dist');
 
 await rm(OUT, { recursive: true, force: true });
-const laid = await layProgram(OUT);
+const laid = await writeProgram(OUT);
 await writeFile(join(OUT, 'lib/index.d.ts'), await packageTypes());
 await writeFile(
   join(OUT, LICENSES_FILE),

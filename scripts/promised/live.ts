@@ -157,7 +157,9 @@ async function routesOf(url: string, isFirstPoll: boolean): Promise<string[]> {
     `api/history/trace?${span}`,
     'metrics',
   ];
-  const got = await Promise.all(routes.map((route) => told(`GET /${route}`, fetch(url + route))));
+  const got = await Promise.all(
+    routes.map((route) => published(`GET /${route}`, fetch(url + route))),
+  );
   const command = (headers: Record<string, string>) =>
     fetch(`${url}api/command`, {
       method: 'POST',
@@ -165,14 +167,14 @@ async function routesOf(url: string, isFirstPoll: boolean): Promise<string[]> {
       body: JSON.stringify({ verb: 'resume', member: 'r1', reason: null }),
     });
   const asked = [
-    await told('POST /api/command', command({ authorization: `Bearer ${TOKEN}` })),
+    await published('POST /api/command', command({ authorization: `Bearer ${TOKEN}` })),
     // Repeated attempts without a token would run into the monitor's rate limit.
-    isFirstPoll ? await told('POST /api/command without a token', command({})) : [],
+    isFirstPoll ? await published('POST /api/command without a token', command({})) : [],
   ];
   return [...got, ...asked].flat();
 }
 
-async function told(route: string, asked: Promise<Response>): Promise<string[]> {
+async function published(route: string, asked: Promise<Response>): Promise<string[]> {
   const answer = await asked;
   const name = route.replaceAll(/=\d+|(?<=zone|member)=\w+/g, '');
   const [type] = (answer.headers.get('content-type') ?? 'nothing').split(';');

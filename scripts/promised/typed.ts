@@ -14,13 +14,13 @@ const ROOT = join(import.meta.dirname, '../..');
 
 /** Documents that have an exported type. */
 const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string])[] = [
-  ['order to a robot program', 'hardware/program/words.ts', 'RobotOrder'],
-  ['order to a pad program', 'hardware/program/words.ts', 'PadOrder'],
-  ['report of a robot program', 'hardware/program/words.ts', 'RobotWords'],
-  ['report of a pad program', 'hardware/program/words.ts', 'PadWords'],
+  ['order to a robot program', 'hardware/program/messages.ts', 'RobotOrder'],
+  ['order to a pad program', 'hardware/program/messages.ts', 'PadOrder'],
+  ['report of a robot program', 'hardware/program/messages.ts', 'RobotFields'],
+  ['report of a pad program', 'hardware/program/messages.ts', 'PadFields'],
   ['MQTT command', 'firmware/telemetry/command.ts', 'Command'],
   ['update progress', 'firmware/update/progress.ts', 'Progress'],
-  ['update board', 'firmware/update/board-word.ts', 'UpdateBoard'],
+  ['update board', 'firmware/update/board-info.ts', 'UpdateBoard'],
   ['timeline answer', 'monitor/view/wire.ts', 'TimelineAnswer'],
   ['around answer', 'monitor/view/wire.ts', 'AroundAnswer'],
   ['series answer', 'monitor/view/wire.ts', 'SeriesAnswer'],
@@ -37,9 +37,9 @@ const LITERALS: readonly (readonly [title: string, file: string, key: string])[]
   ['member state', 'src/roles/describe.ts', 'standing'],
   ['hub health', 'monitor/hub/health.ts', 'cpuShare'],
   ['roost up --json', 'bin/commands/up/action.ts', 'leftOut'],
-  ['roost bench --json', 'bin/commands/bench/plain-talk.ts', 'event'],
-  ['roost board --json', 'sim/devices/board/tell.ts', 'schemaVersion'],
-  ['roost ether --json', 'sim/devices/ether/tell.ts', 'schemaVersion'],
+  ['roost bench --json', 'bin/commands/bench/plain-output.ts', 'event'],
+  ['roost board --json', 'sim/devices/board/events.ts', 'schemaVersion'],
+  ['roost ether --json', 'sim/devices/ether/events.ts', 'schemaVersion'],
 ];
 
 export function typedPromises(): string[] {

@@ -12,7 +12,7 @@ import { discoveryOf } from '../../firmware/telemetry/home-assistant/discovery.t
 import { commandTopic } from '../../firmware/telemetry/topics.ts';
 import { vdaTopics } from '../../firmware/telemetry/vda5050/topics.ts';
 import { UPDATE_TOPICS, updateTopic } from '../../firmware/update/topics.ts';
-import { lookedTopic } from '../../monitor/ingest/topic.ts';
+import { acknowledgementTopic } from '../../monitor/ingest/topic.ts';
 import { scenarioSchemaJson } from '../../sim/file/schema.ts';
 import { ORDER_NAMES } from '../../src/roles/orders.ts';
 
@@ -36,7 +36,7 @@ export function writtenPromises(): string[] {
 function topics(): string[] {
   const robot = { swarm: 'SWARM', kind: 'robots', id: 'ID' } as const;
   return [
-    lookedTopic('SWARM', 'ID'),
+    acknowledgementTopic('SWARM', 'ID'),
     ...ORDER_NAMES.map((verb) => commandTopic(robot, verb)),
     ...UPDATE_TOPICS.map((topic) => updateTopic(robot, topic)),
     ...VDA_VERSIONS.flatMap((version) => Object.values(vdaTopics(version, 'SWARM', 'ID'))),

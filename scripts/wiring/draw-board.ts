@@ -70,13 +70,13 @@ export function drawPins({ board }: Picture, routed: readonly RoutedNet[]): Shap
 function drawLabel(pin: HeaderPin, colour: Colour | undefined): Shape[] {
   if (pin.label === '') return [];
   const at = boardPoint(pin);
-  const { x, anchor, words } = labelPlace(pin, at);
+  const { x, anchor, words: textShape } = labelPosition(pin, at);
   const ink = colour === undefined ? GREY : COLOURS[colour];
-  const place = { x, y: onLine(at.y, LABEL) };
-  return [text(place, words, LABEL, anchor, ink, colour !== undefined)];
+  const position = { x, y: onLine(at.y, LABEL) };
+  return [text(position, textShape, LABEL, anchor, ink, colour !== undefined)];
 }
 
-function labelPlace(pin: HeaderPin, at: Point) {
+function labelPosition(pin: HeaderPin, at: Point) {
   if (pin.column === 'far')
     return { x: tidy(at.x + 2), anchor: 'start' as const, words: pin.label };
   if (pin.number === null) return { x: tidy(at.x - 2), anchor: 'end' as const, words: pin.label };

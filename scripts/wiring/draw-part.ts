@@ -36,17 +36,17 @@ export function drawPart({ id, part, at }: PlacedPart): Shape[] {
           ),
       circle(hole, 0.75, 'fill="#c9d1d9"'),
     );
-    const place = { x: tidy(edge + inward * 4), y: onLine(hole.y, LABEL) };
-    const words = name === 'PGND' ? 'GND' : name;
-    shapes.push(text(place, words, LABEL, side === 'left' ? 'start' : 'end', INK));
+    const position = { x: tidy(edge + inward * 4), y: onLine(hole.y, LABEL) };
+    const textShape = name === 'PGND' ? 'GND' : name;
+    shapes.push(text(position, textShape, LABEL, side === 'left' ? 'start' : 'end', INK));
   }
   // Beside the labels of the terminals: in the middle between two rows of them, right of a single one.
   const hasRight = part.terminals.some(({ side }) => side === 'right');
   const middle = tidy(at.x + width * (hasRight ? 0.53 : 0.66));
   const first = at.y + height / 2 - ((part.notes.length - 1) * NOTE_LINE) / 2;
   part.notes.forEach((note, index) => {
-    const place = { x: middle, y: onLine(first + index * NOTE_LINE, LABEL) };
-    shapes.push(text(place, note, LABEL, 'middle', GREY));
+    const position = { x: middle, y: onLine(first + index * NOTE_LINE, LABEL) };
+    shapes.push(text(position, note, LABEL, 'middle', GREY));
   });
   return shapes;
 }

@@ -58,9 +58,9 @@ function drawNotes({ board, notes }: Picture, routed: readonly RoutedNet[]) {
   return { shapes, bottom: y - LINE };
 }
 
-function wrap(words: string, room: number): string[] {
+function wrap(textShape: string, room: number): string[] {
   const lines: string[] = [];
-  for (const word of words.split(' ')) {
+  for (const word of textShape.split(' ')) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && textWidth(longer, NOTE) <= room) lines[lines.length - 1] = longer;
     else lines.push(word);

@@ -33,13 +33,13 @@ export function box(at: Box, radius: number, style: string): Shape {
 
 export function text(
   at: Point,
-  words: string,
+  textShape: string,
   size: number,
   anchor: 'start' | 'middle' | 'end',
   colour: string,
   bold = false,
 ): Shape {
-  return { is: 'text', at, text: words, size, anchor, style: `fill="${colour}"`, bold };
+  return { is: 'text', at, text: textShape, size, anchor, style: `fill="${colour}"`, bold };
 }
 
 /** Small letters stand in the middle of a line when their foot is a third of their size below it. */

@@ -4,12 +4,12 @@ import type { Drawing } from './draw.ts';
 import type { Data, Shape } from './shapes.ts';
 
 /** For those who don't see the picture. */
-export interface Words {
+export interface TextShape {
   readonly title: string;
   readonly description: string;
 }
 
-export function svgOf({ title, description }: Words, drawing: Drawing): string {
+export function svgOf({ title, description }: TextShape, drawing: Drawing): string {
   const { width, height, shapes } = drawing;
   const fonts = "system-ui, 'DejaVu Sans', sans-serif";
   return [

@@ -8,8 +8,8 @@
 import type { RadioProfile, SwitchedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { Channel } from './channel.ts';
-import { Copies } from './copies.ts';
-import type { Fate } from './fate.ts';
+import { CopyDelivery } from './copies.ts';
+import type { DecisionSource } from './decisions.ts';
 import { LINK, Links } from './links.ts';
 import { Stalls } from './stalls.ts';
 import type { AirListener, Sending, Transmission } from './transmission.ts';
@@ -22,7 +22,7 @@ export interface AirOptions {
   /** Number of stations, which are numbered from 0. */
   readonly stations: number;
   readonly timeline: Timeline;
-  readonly fate: Fate;
+  readonly decisions: DecisionSource;
   readonly listener: AirListener;
   readonly weather?: Partial<Weather>;
 }
@@ -31,10 +31,10 @@ export class Air {
   private readonly profile: RadioProfile;
   private readonly stations: number;
   private readonly timeline: Timeline;
-  private readonly fate: Fate;
+  private readonly decisions: DecisionSource;
   private readonly listener: AirListener;
   private readonly links: Links;
-  private readonly copies: Copies;
+  private readonly copies: CopyDelivery;
   /** Null on a switched medium, where links are independent. */
   private readonly channel: Channel | null;
   private readonly stalls: Stalls | null;
@@ -45,7 +45,7 @@ export class Air {
   slowMs = 0;
 
   constructor(given: AirOptions) {
-    const { profile, stations, timeline, fate, listener } = given;
+    const { profile, stations, timeline, decisions, listener } = given;
     const options: AirOptions = {
       ...given,
       listener: {
@@ -57,16 +57,16 @@ export class Air {
     this.profile = profile;
     this.stations = stations;
     this.timeline = timeline;
-    this.fate = fate;
+    this.decisions = decisions;
     this.listener = listener;
     this.links = new Links(stations, profile.receivedDbm, profile.sensitivityDbm);
     const { links } = this;
-    const copies = new Copies({ ...options, weather: { ...CALM, ...options.weather } });
+    const copies = new CopyDelivery({ ...options, weather: { ...CALM, ...options.weather } });
     this.copies = copies;
     this.channel =
       profile.medium === 'shared' ? new Channel({ ...options, profile, links, copies }) : null;
     const pattern = profile.medium === 'switched' ? profile.stalls : null;
-    this.stalls = pattern ? new Stalls({ pattern, stations, timeline, fate }) : null;
+    this.stalls = pattern ? new Stalls({ pattern, stations, timeline, decisions }) : null;
     this.arrivalsMs = new Float64Array(stations);
   }
 
@@ -155,7 +155,7 @@ export class Air {
     let atMs = timeline.nowMs + hopMs;
     if (jitterMs) {
       // Cubed, because most frames are quick and a few need retries.
-      const fraction = this.fate.fraction('jitter', sending, from);
+      const fraction = this.decisions.fraction('jitter', sending, from);
       atMs = Math.max(atMs + jitterMs * fraction * fraction * fraction, arrivalsMs[from]!);
       arrivalsMs[from] = atMs;
     }
@@ -182,7 +182,7 @@ export class Air {
     const { states } = this.links;
     const { from, bytes } = transmission;
     const first = from * stations;
-    const isSafe = copies.areSafe();
+    const isSafe = copies.canBypass();
     for (let to = 0; to < stations; to += 1) {
       if (to === from) continue;
       const state = states[first + to];

@@ -7,8 +7,8 @@ import { uartMs } from '../../src/radio/airtime.ts';
 import { DutyCycle } from '../../src/radio/duty-cycle.ts';
 import { frameUartMs, type SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import type { Copies } from './copies.ts';
-import type { Fate } from './fate.ts';
+import type { CopyDelivery } from './copies.ts';
+import type { DecisionSource } from './decisions.ts';
 import { type Links, milliwatts } from './links.ts';
 import { type Flight, MARK, MARK_REASONS, Reception } from './reception.ts';
 import type { AirListener, Sending, Transmission, UnsentReason } from './transmission.ts';
@@ -18,16 +18,16 @@ export interface ChannelOptions {
   readonly profile: SharedProfile;
   readonly stations: number;
   readonly timeline: Timeline;
-  readonly fate: Fate;
+  readonly decisions: DecisionSource;
   readonly listener: AirListener;
   readonly links: Links;
-  readonly copies: Copies;
+  readonly copies: CopyDelivery;
 }
 
 export class Channel implements ChannelPort {
   private readonly options: ChannelOptions;
   private readonly reception: Reception;
-  private readonly outlets: Outlets;
+  private readonly buffers: ReceiveBuffers;
   private readonly dutyCycle: DutyCycle | null;
   private readonly transmitters: readonly Transmitter[];
   /** By station: its current transmission. */
@@ -36,17 +36,17 @@ export class Channel implements ChannelPort {
   private readonly downMs: Float64Array;
 
   constructor(options: ChannelOptions) {
-    const { profile, stations, timeline, fate, links } = options;
+    const { profile, stations, timeline, decisions, links } = options;
     const { uart } = profile;
     this.options = options;
     this.reception = new Reception(stations, links, milliwatts(profile.captureDb), profile.syncMs);
-    this.outlets = new Outlets(stations, uartMs(uart.bitsPerSecond, uart.bufferBytes));
+    this.buffers = new ReceiveBuffers(stations, uartMs(uart.bitsPerSecond, uart.bufferBytes));
     this.dutyCycle = profile.dutyCycle ? new DutyCycle(stations, profile.dutyCycle) : null;
     const { dutyCycle } = this;
     this.transmitters = Array.from(
       { length: stations },
       (_, station) =>
-        new Transmitter({ station, profile, timeline, fate, dutyCycle, channel: this }),
+        new Transmitter({ station, profile, timeline, decisions, dutyCycle, channel: this }),
     );
     this.onAir = Array.from({ length: stations }, () => null);
     this.downMs = new Float64Array(stations).fill(Number.NEGATIVE_INFINITY);
@@ -87,7 +87,7 @@ export class Channel implements ChannelPort {
     }
     this.downMs[station] = timeline.nowMs;
     this.reception.forget(station);
-    this.outlets.forget(station);
+    this.buffers.forget(station);
     this.transmitters[station]!.powerOff();
     if (flight !== null) {
       this.reportLosses(flight);
@@ -115,7 +115,7 @@ export class Channel implements ChannelPort {
     const durationMs = frameUartMs(profile, transmission.bytes.length);
     for (let to = 0; to < stations; to += 1) {
       if (marks[to] !== MARK.heard) continue;
-      const handedMs = this.outlets.pass(to, endMs, durationMs);
+      const handedMs = this.buffers.pass(to, endMs, durationMs);
       if (handedMs === null) marks[to] = MARK.overrun;
       else if (handedMs > endMs + durationMs) {
         marks[to] = MARK.later;
@@ -129,7 +129,7 @@ export class Channel implements ChannelPort {
     const { copies, listener, stations } = this.options;
     const { marks, transmission } = flight;
     const { bytes, endMs } = transmission;
-    const isSafe = copies.areSafe();
+    const isSafe = copies.canBypass();
     for (let to = 0; to < stations; to += 1) {
       if (marks[to] !== MARK.heard) continue;
       if (endMs < this.downMs[to]!) listener.onLost(to, transmission, 'deaf');
@@ -158,7 +158,7 @@ export class Channel implements ChannelPort {
  * The receive side of the modems. Each passes frames one at a time over its UART, which may be
  * slower than the air, and has a limited buffer.
  */
-class Outlets {
+class ReceiveBuffers {
   /** By station: when its UART has drained. */
   private readonly freeMs: Float64Array;
   private readonly roomMs: number;

@@ -2,60 +2,60 @@
 
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { BurstLinks } from './burst.ts';
-import type { Fate, Mishap } from './fate.ts';
+import type { DecisionSource, FrameFault } from './decisions.ts';
 import type { AirListener, Transmission } from './transmission.ts';
 import { isCalm, type Weather } from './weather.ts';
 
-export interface CopiesOptions {
+export interface CopyDeliveryOptions {
   readonly stations: number;
   readonly timeline: Timeline;
-  readonly fate: Fate;
+  readonly decisions: DecisionSource;
   readonly listener: AirListener;
   readonly weather: Weather;
 }
 
-export class Copies {
+export class CopyDelivery {
   weather: Weather;
   private readonly stations: number;
   private readonly timeline: Timeline;
-  private readonly fate: Fate;
+  private readonly decisions: DecisionSource;
   private readonly listener: AirListener;
   private burst: BurstLinks | null = null;
   /** By station: bytes that its modem holds back until the next frame. */
   private readonly held: (Uint8Array | null)[];
   private heldCount = 0;
 
-  constructor({ stations, timeline, fate, listener, weather }: CopiesOptions) {
+  constructor({ stations, timeline, decisions, listener, weather }: CopyDeliveryOptions) {
     this.stations = stations;
     this.timeline = timeline;
-    this.fate = fate;
+    this.decisions = decisions;
     this.listener = listener;
     this.weather = weather;
     this.held = Array.from({ length: stations }, () => null);
   }
 
   /** Whether copies may bypass `deliver` and go straight to the listener. */
-  areSafe(): boolean {
+  canBypass(): boolean {
     return this.heldCount === 0 && isCalm(this.weather);
   }
 
   /** Delivers one copy to its receiver, subject to the weather. */
   deliver(to: number, transmission: Transmission): void {
     const { weather } = this;
-    if (this.strikes('lose', transmission, to, this.lossOf(transmission, to))) {
+    if (this.occurs('lose', transmission, to, this.lossOf(transmission, to))) {
       this.listener.onLost(to, transmission, 'struck');
       return;
     }
-    if (this.strikes('double', transmission, to, weather.duplication)) {
+    if (this.occurs('double', transmission, to, weather.duplication)) {
       this.hearLater(to, transmission.bytes, transmission, 'double');
     }
     const bytes = this.damaged(to, transmission);
-    if (this.strikes('delay', transmission, to, weather.late)) {
+    if (this.occurs('delay', transmission, to, weather.late)) {
       this.hearLater(to, bytes, transmission, 'delay');
       return;
     }
     const mayHold = this.held[to] === null;
-    if (mayHold && this.strikes('merge', transmission, to, weather.merges)) {
+    if (mayHold && this.occurs('merge', transmission, to, weather.merges)) {
       this.hold(to, bytes);
       this.listener.onLost(to, transmission, 'merged');
       return;
@@ -74,18 +74,18 @@ export class Copies {
     if (burst === null) return loss;
     this.burst ??= new BurstLinks(this.stations);
     const link = transmission.from * this.stations + to;
-    const fraction = this.fate.fraction('burst', transmission, to);
+    const fraction = this.decisions.fraction('burst', transmission, to);
     return 1 - (1 - loss) * (1 - this.burst.lossOfNext(link, burst, fraction));
   }
 
   private damaged(to: number, transmission: Transmission): Uint8Array {
     const { cuts, flips } = this.weather;
     let { bytes } = transmission;
-    if (this.strikes('cut', transmission, to, cuts)) {
-      bytes = cutShort(bytes, this.fate.fraction('cut', transmission, to));
+    if (this.occurs('cut', transmission, to, cuts)) {
+      bytes = cutShort(bytes, this.decisions.fraction('cut', transmission, to));
     }
-    if (this.strikes('flip', transmission, to, flips)) {
-      bytes = flipBit(bytes, this.fate.fraction('flip', transmission, to));
+    if (this.occurs('flip', transmission, to, flips)) {
+      bytes = flipBit(bytes, this.decisions.fraction('flip', transmission, to));
     }
     return bytes;
   }
@@ -97,7 +97,7 @@ export class Copies {
       return;
     }
     this.forget(to);
-    this.listener.onHear(to, glue(held, bytes), transmission);
+    this.listener.onHear(to, concatFrames(held, bytes), transmission);
   }
 
   private hearLater(
@@ -106,7 +106,7 @@ export class Copies {
     transmission: Transmission,
     purpose: 'double' | 'delay',
   ): void {
-    const lateMs = this.fate.fraction(purpose, transmission, to) * this.weather.lateMs;
+    const lateMs = this.decisions.fraction(purpose, transmission, to) * this.weather.lateMs;
     const { timeline } = this;
     timeline.at(timeline.nowMs + lateMs, () => this.hear(to, bytes, transmission));
   }
@@ -116,13 +116,13 @@ export class Copies {
     this.heldCount += 1;
   }
 
-  private strikes(
-    mishap: Mishap,
+  private occurs(
+    frameFault: FrameFault,
     transmission: Transmission,
     to: number,
     probability: number,
   ): boolean {
-    return probability > 0 && this.fate.strikes(mishap, transmission, to, probability);
+    return probability > 0 && this.decisions.occurs(frameFault, transmission, to, probability);
   }
 }
 
@@ -140,7 +140,7 @@ function cutShort(bytes: Uint8Array, fraction: number): Uint8Array {
 }
 
 /** Joins two frames, as a modem without framing does when it misses the gap between them. */
-function glue(first: Uint8Array, second: Uint8Array): Uint8Array {
+function concatFrames(first: Uint8Array, second: Uint8Array): Uint8Array {
   const glued = new Uint8Array(first.length + second.length);
   glued.set(first);
   glued.set(second, first.length);

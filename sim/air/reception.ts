@@ -48,7 +48,7 @@ export interface Flight {
 }
 
 /** The lock of a station that is not receiving. */
-const NOBODY = -1;
+const NO_LOCK = -1;
 
 export class Reception {
   private readonly links: Links;
@@ -65,7 +65,7 @@ export class Reception {
     this.stations = stations;
     this.captureRatio = captureRatio;
     this.syncMs = syncMs;
-    this.locks = new Float64Array(stations).fill(NOBODY);
+    this.locks = new Float64Array(stations).fill(NO_LOCK);
   }
 
   /** All signals together at a station, milliwatts. */
@@ -123,7 +123,7 @@ export class Reception {
 
   /** The station misses all frames now on the air, because it is sending or has lost power. */
   forget(station: number): void {
-    this.locks[station] = NOBODY;
+    this.locks[station] = NO_LOCK;
     for (const flight of this.active) markDeaf(flight, station);
   }
 
@@ -162,14 +162,14 @@ export class Reception {
         const othersMw = sumMw - this.links.powersMw[transmission.from * this.stations + to]!;
         if (othersMw > peaksMw[to]!) peaksMw[to] = othersMw;
       }
-      if (flight.marks[to] === MARK.heard && this.isTurnedTo(flight, to, sumMw)) {
+      if (flight.marks[to] === MARK.heard && this.locksOn(flight, to, sumMw)) {
         this.locks[to] = flight.transmission.number;
       }
     }
   }
 
   /** Whether a receiver locks on to a frame that begins now. */
-  private isTurnedTo({ transmission }: Flight, to: number, sumMw: number): boolean {
+  private locksOn({ transmission }: Flight, to: number, sumMw: number): boolean {
     const locked = this.lockedOn(to);
     if (locked === null) return true;
     if (transmission.startMs - locked.startMs >= this.syncMs) return false;
@@ -179,7 +179,7 @@ export class Reception {
 
   private lockedOn(station: number): Transmission | null {
     const number = this.locks[station];
-    if (number === NOBODY) return null;
+    if (number === NO_LOCK) return null;
     for (const { transmission } of this.active) {
       if (transmission.number === number) return transmission;
     }

@@ -8,7 +8,7 @@
  */
 import type { StallPattern } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import type { Fate } from './fate.ts';
+import type { DecisionSource } from './decisions.ts';
 
 /** A frame that waits for the end of a stall. */
 export interface HeldFrame {
@@ -21,7 +21,7 @@ export interface StallsOptions {
   readonly pattern: StallPattern;
   readonly stations: number;
   readonly timeline: Timeline;
-  readonly fate: Fate;
+  readonly decisions: DecisionSource;
 }
 
 interface Connection {
@@ -76,12 +76,12 @@ export class Stalls {
   }
 
   private stallOf(station: number, period: number): Omit<Connection, 'held'> {
-    const { fate, pattern } = this.options;
+    const { decisions, pattern } = this.options;
     const { everyMs, minMs, maxMs } = pattern;
     // Draws are named by frame. A frame without bytes is named by its number alone.
     const name = { number: period, from: station, bytes: NO_BYTES, startMs: 0, endMs: 0 };
-    const forMs = minMs + fate.fraction('stall length', name, station) * (maxMs - minMs);
-    const offsetMs = fate.fraction('stall start', name, station) * (everyMs - forMs);
+    const forMs = minMs + decisions.fraction('stall length', name, station) * (maxMs - minMs);
+    const offsetMs = decisions.fraction('stall start', name, station) * (everyMs - forMs);
     const startMs = period * everyMs + offsetMs;
     return { startMs, endMs: startMs + forMs };
   }

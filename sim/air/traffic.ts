@@ -25,7 +25,7 @@ export function withFrame(
   };
 }
 
-export function since(now: Traffic, before: Traffic): Traffic {
+export function trafficSince(now: Traffic, before: Traffic): Traffic {
   return {
     frames: now.frames - before.frames,
     bytes: now.bytes - before.bytes,

@@ -10,7 +10,7 @@ import {
   type SharedProfile,
 } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import type { Fate } from './fate.ts';
+import type { DecisionSource } from './decisions.ts';
 import { milliwatts } from './links.ts';
 import type { Sending, UnsentReason } from './transmission.ts';
 
@@ -27,7 +27,7 @@ export interface TransmitterOptions {
   readonly station: number;
   readonly profile: SharedProfile;
   readonly timeline: Timeline;
-  readonly fate: Fate;
+  readonly decisions: DecisionSource;
   readonly dutyCycle: DutyCycle | null;
   readonly channel: ChannelPort;
 }
@@ -70,19 +70,19 @@ export class Transmitter {
     const { profile } = this.options;
     this.current = sending;
     const waitMs = frameUartMs(profile, sending.bytes.length) + profile.settleMs;
-    this.later(sending, waitMs, () => this.approach(sending, 0));
+    this.later(sending, waitMs, () => this.backOff(sending, 0));
   }
 
   /** Backs off before each attempt to get the channel. */
-  private approach(sending: Sending, tries: number): void {
-    const { fate, profile, station } = this.options;
+  private backOff(sending: Sending, tries: number): void {
+    const { decisions, profile, station } = this.options;
     const rule = profile.listenBeforeTalk;
     if (rule === null) {
       this.start(sending);
       return;
     }
     const choices = 2 ** Math.min(rule.minExponent + tries, rule.maxExponent);
-    const fraction = choices > 1 ? fate.fraction(`back-off ${tries}`, sending, station) : 0;
+    const fraction = choices > 1 ? decisions.fraction(`back-off ${tries}`, sending, station) : 0;
     const waitMs = Math.floor(fraction * choices) * rule.slotMs;
     this.later(sending, waitMs, () => this.listen(sending, tries + 1, rule));
   }
@@ -93,7 +93,7 @@ export class Transmitter {
     if (isFree || (tries >= rule.tries && rule.afterwards === 'send')) {
       this.later(sending, rule.turnaroundMs, () => this.start(sending));
     } else if (tries < rule.tries) {
-      this.approach(sending, tries);
+      this.backOff(sending, tries);
     } else {
       channel.unsent(sending, 'channel-busy');
       this.finished();

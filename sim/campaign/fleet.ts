@@ -70,9 +70,9 @@ export function fleetWorkShare({ robots }: FleetFigures): number | null {
 }
 
 /** Merges robots and pads by zone and id. */
-export function mergedFleets(one: FleetFigures, other: FleetFigures): FleetFigures {
+export function mergeFleets(one: FleetFigures, other: FleetFigures): FleetFigures {
   return {
-    robots: mergedBy(one.robots, other.robots, (a, b) =>
+    robots: mergeById(one.robots, other.robots, (a, b) =>
       withWorkShare({
         ...a,
         longestWaitMs: Math.max(a.longestWaitMs, b.longestWaitMs),
@@ -81,7 +81,7 @@ export function mergedFleets(one: FleetFigures, other: FleetFigures): FleetFigur
         ofMs: a.ofMs + b.ofMs,
       }),
     ),
-    pads: mergedBy(one.pads, other.pads, (a, b) =>
+    pads: mergeById(one.pads, other.pads, (a, b) =>
       withBusyShare({ ...a, busyMs: a.busyMs + b.busyMs, ofMs: a.ofMs + b.ofMs }),
     ),
   };
@@ -100,7 +100,7 @@ function lower(one: number | null, other: number | null): number | null {
 }
 
 /** The result is sorted by zone and id. */
-function mergedBy<Figures extends { readonly zone: string; readonly id: string }>(
+function mergeById<Figures extends { readonly zone: string; readonly id: string }>(
   one: readonly Figures[],
   other: readonly Figures[],
   merge: (a: Figures, b: Figures) => Figures,

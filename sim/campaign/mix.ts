@@ -3,7 +3,7 @@
  * Settings that the user has given stay fixed.
  */
 import { LAN_TIMING, WIFI_TIMING } from '../../src/radio/timing.ts';
-import type { Charging } from '../../src/roles/charging/levels.ts';
+import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
 import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import { FAULTS } from '../faults/faults.ts';
 import { type Scenario, timingNumbers } from '../scenario/scenario.ts';
@@ -12,7 +12,7 @@ import { Chance } from '../world/chance.ts';
 /** Parts of a scenario that a campaign may choose. */
 export type MixedPart = 'robots' | 'pads' | 'guard' | 'speed' | 'timing';
 
-const ROBOTS = { least: 5, most: 9 };
+const ROBOTS = { min: 5, max: 9 };
 /**
  * Body speeds on a LAN, from little contention for the pad to a constant queue. Slower radios scale
  * them down.
@@ -33,15 +33,15 @@ const DOCKED_LEASES = [2, 3, 5, 10] as const;
 const PADS = 3;
 
 /** The scenario for one seed. The settings in `given` keep their values from `base`. */
-export function mixed(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Scenario {
-  const chance = new Chance(seed, 'mix');
-  const robots = ROBOTS.least + chance.below(ROBOTS.most - ROBOTS.least + 1);
-  const guard = chance.happens(0.5) ? 'robots' : 'controller';
+export function mixScenario(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Scenario {
+  const random = new Chance(seed, 'mix');
+  const robots = ROBOTS.min + random.below(ROBOTS.max - ROBOTS.min + 1);
+  const guard = random.happens(0.5) ? 'robots' : 'controller';
   const lasts = base.faults.some((fault) => FAULTS[fault].lasts);
   const isImperfect = base.faults.includes('bodies');
   const usualSpeeds = lasts ? SLOW_SPEEDS : SPEEDS;
-  const speed = speedOn(base, chance.pick<number>(isImperfect ? IMPERFECT_SPEEDS : usualSpeeds));
-  const badClocks = chance.happens(BAD_CLOCKS_SHARE);
+  const speed = speedOn(base, random.pick<number>(isImperfect ? IMPERFECT_SPEEDS : usualSpeeds));
+  const badClocks = random.happens(BAD_CLOCKS_SHARE);
   const timing = {
     ...timingNumbers(base),
     ...(badClocks && { drift: BAD_DRIFT }),
@@ -66,7 +66,11 @@ export function mixed(base: Scenario, seed: number, given: ReadonlySet<MixedPart
 }
 
 /** Half of the seeds set a limit: the derived one, 10 s or more, is hours for a fast body. */
-function withApproachLimit({ charging, bodies }: Scenario, seed: number, speed: number): Charging {
+function withApproachLimit(
+  { charging, bodies }: Scenario,
+  seed: number,
+  speed: number,
+): ChargingSettings {
   if (charging.approachMs !== undefined || new Chance(seed, 'mixed approach').happens(0.5))
     return charging;
   const { driveMs } = bodies ?? USUAL_PACE;
@@ -75,10 +79,10 @@ function withApproachLimit({ charging, bodies }: Scenario, seed: number, speed: 
 
 /** Half of the seeds get a longer docked lease: scaled to fast bodies, it equals the normal one. */
 function dockedLeaseFor(base: Scenario, seed: number): { dockedLeaseMs?: number } {
-  const chance = new Chance(seed, 'mixed docked lease');
+  const random = new Chance(seed, 'mixed docked lease');
   const { leaseMs, dockedLeaseMs } = timingNumbers(base);
   if (dockedLeaseMs !== undefined) return {};
-  return chance.happens(0.5) ? { dockedLeaseMs: leaseMs * chance.pick(DOCKED_LEASES) } : {};
+  return random.happens(0.5) ? { dockedLeaseMs: leaseMs * random.pick(DOCKED_LEASES) } : {};
 }
 
 /** Wi-Fi has the beat of a local network, but at its speeds one stall would outlast a battery. */

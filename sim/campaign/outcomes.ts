@@ -26,7 +26,7 @@ export function outcomeFigures({ interruptions, ...outcomes }: Outcomes): Outcom
   return { outcomes, interruptions, runsWithOutcomes: 1, runsWithoutCharge };
 }
 
-export function mergedOutcomes(one: OutcomeFigures, other: OutcomeFigures): OutcomeFigures {
+export function mergeOutcomes(one: OutcomeFigures, other: OutcomeFigures): OutcomeFigures {
   const { interruptions, ...outcomes } = sumOutcomes(
     [one, other].map((part) => ({ ...part.outcomes, interruptions: part.interruptions })),
   );

@@ -8,13 +8,13 @@
  */
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { CALM } from '../air/weather.ts';
-import { isMishap, type ScenarioEvent, type TimedEvent } from '../faults/faults.ts';
+import { isFrameFault, type ScenarioEvent, type TimedEvent } from '../faults/faults.ts';
 import { Run, run } from '../run/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Failure } from '../world/failure.ts';
 import { ddmin } from './ddmin.ts';
 
-export interface Shrunk {
+export interface ShrinkResult {
   /** Has no random faults: its script is complete. */
   readonly scenario: Scenario;
   readonly failure: Failure;
@@ -27,13 +27,13 @@ export interface Shrunk {
 const LATER_MS = 5000;
 const LATER_SHARE = 0.1;
 /** After this many candidates the result is small enough, or no longer shrinks quickly. */
-const MOST_TRIED = 200;
+const MAX_TRIALS = 200;
 
 /**
  * The smallest scenario found that violates the same guarantee as `scenario`, or null if that
  * violates none. The result depends only on the scenario.
  */
-export function shrink(scenario: Scenario, crypto: Crypto): Shrunk | null {
+export function shrink(scenario: Scenario, crypto: Crypto): ShrinkResult | null {
   const decisions: ScenarioEvent[] = [];
   const first = run(scenario, { crypto, onDecision: (decision) => decisions.push(decision) });
   if (!first.failure) return null;
@@ -43,7 +43,7 @@ export function shrink(scenario: Scenario, crypto: Crypto): Shrunk | null {
   let failure = first.failure;
   let best: Scenario = scenario;
   const fails = (subset: readonly ScenarioEvent[]): boolean => {
-    if (tried >= MOST_TRIED) return false;
+    if (tried >= MAX_TRIALS) return false;
     tried += 1;
     const forMs = Math.min(scenario.forMs, failure.atMs * (1 + LATER_SHARE) + LATER_MS);
     const candidate = scripted(scenario, subset, forMs);
@@ -55,15 +55,15 @@ export function shrink(scenario: Scenario, crypto: Crypto): Shrunk | null {
     return true;
   };
   if (!fails(script)) return { scenario, failure, decisions: decisions.length, tried };
-  let faults = script.filter((decision): decision is TimedEvent => !isMishap(decision));
-  let mishaps = script.filter(isMishap);
-  if (mishaps.length > 0 && fails(faults)) mishaps = [];
-  else if (faults.length > 0 && fails(mishaps)) faults = [];
-  faults = lastOf(faults, (subset) => fails([...subset, ...mishaps]));
-  faults = fewest(faults, (subset) => fails([...subset, ...mishaps]));
-  mishaps = lastOf(mishaps, (subset) => fails([...faults, ...subset]));
-  mishaps = fewest(mishaps, (subset) => fails([...faults, ...subset]));
-  faults = fewest(faults, (subset) => fails([...subset, ...mishaps]));
+  let faults = script.filter((decision): decision is TimedEvent => !isFrameFault(decision));
+  let frameFaults = script.filter(isFrameFault);
+  if (frameFaults.length > 0 && fails(faults)) frameFaults = [];
+  else if (faults.length > 0 && fails(frameFaults)) faults = [];
+  faults = lastOf(faults, (subset) => fails([...subset, ...frameFaults]));
+  faults = fewest(faults, (subset) => fails([...subset, ...frameFaults]));
+  frameFaults = lastOf(frameFaults, (subset) => fails([...faults, ...subset]));
+  frameFaults = fewest(frameFaults, (subset) => fails([...faults, ...subset]));
+  faults = fewest(faults, (subset) => fails([...subset, ...frameFaults]));
   return { scenario: best, failure, decisions: decisions.length, tried };
 }
 
@@ -82,7 +82,7 @@ function fewest<T>(items: readonly T[], fails: (subset: readonly T[]) => boolean
 }
 
 /** The same run as a script of its logged `decisions`, without random faults. */
-export function withoutChance(scenario: Scenario, decisions: readonly ScenarioEvent[]): Scenario {
+export function asScript(scenario: Scenario, decisions: readonly ScenarioEvent[]): Scenario {
   return scripted(scenario, settled(decisions), scenario.forMs);
 }
 

@@ -4,9 +4,9 @@
  */
 import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
 import { type RunResult, sumCounts } from '../run/run.ts';
-import { type FleetFigures, fleetWorkShare, mergedFleets, NO_FLEET } from './fleet.ts';
-import { mergedOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
-import { mergedUnchecked, type Unchecked } from './unchecked.ts';
+import { type FleetFigures, fleetWorkShare, mergeFleets, NO_FLEET } from './fleet.ts';
+import { mergeOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
+import { mergeUnchecked, type UncheckedGuarantee } from './unchecked.ts';
 
 export interface SeedFailure {
   readonly seed: number;
@@ -43,11 +43,11 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   /** Null unless there is exactly one run. */
   readonly traceHash: string | null;
   /** Guarantees that some runs could not have violated. */
-  readonly notChecked: readonly Unchecked[];
+  readonly notChecked: readonly UncheckedGuarantee[];
 }
 
 /** The summary of zero runs. */
-export function noRuns(commit: string | null): Summary {
+export function emptySummary(commit: string | null): Summary {
   return {
     schemaVersion: 1,
     commit,
@@ -80,7 +80,7 @@ export function summaryOf(
     readonly command: string;
     readonly cpuSeconds: number;
     readonly fleet: FleetFigures;
-    readonly notChecked: readonly Unchecked[];
+    readonly notChecked: readonly UncheckedGuarantee[];
   },
 ): Summary {
   const { failure, simulatedMs, entries, entryFrames, ...figures } = result;
@@ -112,12 +112,12 @@ export function summaryOf(
 }
 
 /** Merges two summaries. The caller must ensure that they are of the same commit. */
-export function merged(one: Summary, other: Summary): Summary {
+export function mergeSummaries(one: Summary, other: Summary): Summary {
   if (one.seeds === 0) return other;
   if (other.seeds === 0) return one;
   const entries = one.entries + other.entries;
   const entryFrames = one.entryFrames + other.entryFrames;
-  const fleet = mergedFleets(one, other);
+  const fleet = mergeFleets(one, other);
   const frames: Record<string, number> = { ...one.frames };
   for (const [kind, sent] of Object.entries(other.frames))
     frames[kind] = (frames[kind] ?? 0) + sent;
@@ -125,7 +125,7 @@ export function merged(one: Summary, other: Summary): Summary {
     schemaVersion: 1,
     commit: one.commit,
     seeds: one.seeds + other.seeds,
-    ...mergedOutcomes(one, other),
+    ...mergeOutcomes(one, other),
     workShare: fleetWorkShare(fleet),
     failures: [...one.failures, ...other.failures].sort((a, b) => a.seed - b.seed),
     entries,
@@ -140,7 +140,7 @@ export function merged(one: Summary, other: Summary): Summary {
     worstOvertaking: Math.max(one.worstOvertaking, other.worstOvertaking),
     traceHash: null,
     ...fleet,
-    notChecked: mergedUnchecked(one.notChecked, other.notChecked),
+    notChecked: mergeUnchecked(one.notChecked, other.notChecked),
   };
 }
 

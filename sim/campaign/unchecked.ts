@@ -1,11 +1,11 @@
 /** Finds the guarantees that a run could not have violated, so that a pass is not overrated. */
-import { servedWithinMs } from '../checks/l1.ts';
+import { servedWithinMs } from '../checks/eventual-admission.ts';
 import type { Run } from '../run/run.ts';
 import type { Zone } from '../run/zone.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 
-export interface Unchecked {
+export interface UncheckedGuarantee {
   readonly promise: string;
   /** The reason, for people. */
   readonly why: string;
@@ -14,7 +14,7 @@ export interface Unchecked {
 }
 
 /** Counts the heals and settles after which some robots could be served. */
-export class Peaces implements Observer {
+export class RecoveryCounter implements Observer {
   private heals = 0;
   private settled = 0;
 
@@ -22,20 +22,23 @@ export class Peaces implements Observer {
     return Math.max(this.heals, this.settled);
   }
 
-  onHeal(core: readonly Host[]): void {
-    if (core.length > 0) this.heals += 1;
+  onHeal(servable: readonly Host[]): void {
+    if (servable.length > 0) this.heals += 1;
   }
 
-  onSettle(core: readonly Host[]): void {
-    if (core.length > 0) this.settled += 1;
+  onSettle(servable: readonly Host[]): void {
+    if (servable.length > 0) this.settled += 1;
   }
 }
 
 /** The unchecked guarantees of a finished run. `recoveries` is by zone. */
-export function uncheckedIn(run: Run, peaces: readonly Peaces[]): Unchecked[] {
+export function uncheckedIn(
+  run: Run,
+  recoveries: readonly RecoveryCounter[],
+): UncheckedGuarantee[] {
   const { scenario, zones, failure } = run;
   if (failure) return [];
-  const found: Unchecked[] = [];
+  const found: UncheckedGuarantee[] = [];
   if (zones.some(({ swarm, checks }) => !swarm.observers.includes(checks.exclusion)))
     found.push({
       promise: 'S1',
@@ -43,26 +46,26 @@ export function uncheckedIn(run: Run, peaces: readonly Peaces[]): Unchecked[] {
       runs: 1,
     });
   const isCalm = scenario.faults.length === 0 && scenario.script.length === 0;
-  const whys = zones.map((zone, number) => whyNotServed(zone, isCalm ? null : peaces[number]!));
+  const whys = zones.map((zone, number) => whyNotServed(zone, isCalm ? null : recoveries[number]!));
   const why = whys.find((each) => each !== null);
   if (why) found.push({ promise: 'L1', why: `that everybody gets to a pad: ${why}`, runs: 1 });
   return found;
 }
 
 /** `recoveries` is null for a run without faults, in which every request is checked. */
-function whyNotServed({ swarm, checks }: Zone, peaces: Peaces | null): string | null {
+function whyNotServed({ swarm, checks }: Zone, recoveries: RecoveryCounter | null): string | null {
   const tooShort = 'the run was too short for it (a longer one: --for)';
-  if (peaces === null) return servedWithinMs(swarm) > swarm.schedule.nowMs ? tooShort : null;
-  if (peaces.count === 0) return 'the faults never stopped while enough robots were left';
-  return peaces.count === 1 && !checks.served.done ? tooShort : null;
+  if (recoveries === null) return servedWithinMs(swarm) > swarm.schedule.nowMs ? tooShort : null;
+  if (recoveries.count === 0) return 'the faults never stopped while enough robots were left';
+  return recoveries.count === 1 && !checks.served.done ? tooShort : null;
 }
 
 /** Merges equal entries and adds up their runs. */
-export function mergedUnchecked(
-  one: readonly Unchecked[],
-  other: readonly Unchecked[],
-): Unchecked[] {
-  const found = new Map<string, Unchecked>();
+export function mergeUnchecked(
+  one: readonly UncheckedGuarantee[],
+  other: readonly UncheckedGuarantee[],
+): UncheckedGuarantee[] {
+  const found = new Map<string, UncheckedGuarantee>();
   for (const unchecked of [...one, ...other]) {
     const name = `${unchecked.promise} ${unchecked.why}`;
     found.set(name, { ...unchecked, runs: unchecked.runs + (found.get(name)?.runs ?? 0) });

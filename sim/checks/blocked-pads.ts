@@ -10,7 +10,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { waitsForCorridor } from './corridors.ts';
-import { isQuick } from './s1.ts';
+import { isResponsive } from './mutual-exclusion.ts';
 
 type Blockage = 'does not arrive' | 'has no turn' | 'does not leave';
 
@@ -64,12 +64,12 @@ export class BlockedPads implements Check {
     if (!watch) return;
     watch.command = command.do;
     if (command.do === 'approach') watch.blockage = null;
-    this.judge(host, watch);
+    this.check(host, watch);
   }
 
   onReport(host: Host): void {
     const watch = this.watches.get(host);
-    if (!watch || robotBodyOf(host)!.place !== 'away') return;
+    if (!watch || robotBodyOf(host)!.dockState !== 'away') return;
     watch.blockage = null;
     watch.isNamed = false;
   }
@@ -94,14 +94,14 @@ export class BlockedPads implements Check {
   }
 
   private poll(): void {
-    for (const [host, watch] of this.watches) this.judge(host, watch);
+    for (const [host, watch] of this.watches) this.check(host, watch);
     this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
   }
 
-  private judge(host: Host, watch: Watch): void {
+  private check(host: Host, watch: Watch): void {
     const body = robotBodyOf(host)!;
     const { nowMs } = this.swarm.schedule;
-    const isFree = isQuick(host) && !waitsForCorridor(this.swarm, host, watch.command);
+    const isFree = isResponsive(host) && !waitsForCorridor(this.swarm, host, watch.command);
     const kind = isFree ? blockageOf(body, watch) : null;
     if (kind !== watch.blockage?.kind) watch.blockage = kind && { kind, sinceMs: nowMs };
     if (!watch.blockage || watch.isNamed) return;
@@ -129,8 +129,8 @@ export class BlockedPads implements Check {
   }
 }
 
-function blockageOf({ place, onPad }: RobotBody, { command, turn }: Watch): Blockage | null {
-  if (place === 'away') return null;
+function blockageOf({ dockState, onPad }: RobotBody, { command, turn }: Watch): Blockage | null {
+  if (dockState === 'away') return null;
   if (command === 'leave') return 'does not leave';
   if (onPad !== null) return turn === null ? 'has no turn' : null;
   return turn === null ? null : 'does not arrive';

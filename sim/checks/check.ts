@@ -10,6 +10,6 @@ export interface Check extends Observer {
 }
 
 /** Formats a fence as `(epoch,counter)`. */
-export function show(fence: Fence): string {
+export function formatFence(fence: Fence): string {
   return `(${fence.epoch},${fence.counter})`;
 }

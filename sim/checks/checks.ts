@@ -1,34 +1,34 @@
 /** Installs all checks on a swarm. */
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
-import { ClosedPads } from './closed.ts';
+import { BoundedOvertaking } from './bounded-overtaking.ts';
+import { ChargeCompletion } from './charge-completion.ts';
+import { ClosedPads } from './closed-pads.ts';
 import { FreeCorridors } from './corridors.ts';
-import { NoFreePadWanted } from './free-pads.ts';
-import { EverybodyServed } from './l1.ts';
-import { BoundedOvertaking } from './l2.ts';
-import { Resumption } from './l3.ts';
-import { ChargesFinish } from './l4.ts';
+import { DurableVotes } from './durable-votes.ts';
+import { EpochUniqueness } from './epoch-uniqueness.ts';
+import { EventualAdmission } from './eventual-admission.ts';
+import { MonotonicFences } from './monotonic-fences.ts';
+import { MutualExclusion } from './mutual-exclusion.ts';
 import { OccupiedPads } from './occupied-pads.ts';
-import { OneDiskAPlace } from './places.ts';
+import { PadUtilization } from './pad-utilization.ts';
+import { PowerUnderLease } from './power-under-lease.ts';
 import { RealCharges } from './real-charges.ts';
-import { MutualExclusion } from './s1.ts';
-import { OneOfAnEpoch } from './s2.ts';
-import { RisingFences } from './s3.ts';
-import { SettledEpochs } from './s4.ts';
-import { KeptPromises } from './s5.ts';
-import { PowerUnderLease } from './s6.ts';
-import { OneChangeAtATime } from './s7.ts';
+import { Resumption } from './resumption.ts';
+import { RosterAgreement } from './roster-agreement.ts';
+import { SettledEpochs } from './settled-epochs.ts';
+import { SlotOwnership } from './slot-ownership.ts';
 import { StopHolds } from './stop-holds.ts';
 
 export interface Checks {
   readonly exclusion: MutualExclusion;
-  readonly served: EverybodyServed;
+  readonly served: EventualAdmission;
   readonly overtaking: BoundedOvertaking;
   readonly resumption: Resumption;
   readonly charged: RealCharges;
 }
 
-export interface Demands {
+export interface CheckOptions {
   /** S1 assumes the drift bound. All other guarantees must hold without it. */
   readonly clocksWithinBound: boolean;
   /** The run has no faults. */
@@ -38,32 +38,32 @@ export interface Demands {
 }
 
 /** Starts checking all guarantees that apply to the swarm. */
-export function watchPromises(swarm: Swarm, demands: Demands): Checks {
+export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   const checks: Checks = {
     exclusion: new MutualExclusion(swarm),
-    served: new EverybodyServed(swarm, demands.undisturbed),
+    served: new EventualAdmission(swarm, options.undisturbed),
     overtaking: new BoundedOvertaking(swarm),
     resumption: new Resumption(swarm),
     charged: new RealCharges(swarm),
   };
-  if (demands.clocksWithinBound) swarm.observers.push(checks.exclusion);
-  if (demands.clocksWithinBound && swarm.options.corridors)
+  if (options.clocksWithinBound) swarm.observers.push(checks.exclusion);
+  if (options.clocksWithinBound && swarm.options.corridors)
     swarm.observers.push(new FreeCorridors(swarm, checks.exclusion));
   swarm.observers.push(
-    new OneOfAnEpoch(swarm),
-    new RisingFences(swarm),
+    new EpochUniqueness(swarm),
+    new MonotonicFences(swarm),
     new SettledEpochs(swarm),
-    new KeptPromises(swarm),
+    new DurableVotes(swarm),
     new PowerUnderLease(swarm),
-    new OneChangeAtATime(swarm),
+    new RosterAgreement(swarm),
     new ClosedPads(swarm),
     checks.served,
     checks.overtaking,
     checks.resumption,
-    new ChargesFinish(swarm, demands.undisturbed, demands.faultsAreNoted ?? false),
-    new NoFreePadWanted(swarm, checks.exclusion),
+    new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
+    new PadUtilization(swarm, checks.exclusion),
   );
-  if (swarm.options.anonymous) swarm.observers.push(new OneDiskAPlace(swarm));
+  if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)
     swarm.observers.push(
       new OccupiedPads(swarm),

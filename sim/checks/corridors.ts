@@ -3,11 +3,11 @@
  * Robots whose process was not in control of the body are excused.
  */
 import { corridorsTo } from '../../src/protocol/index.ts';
-import type { Place } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
-import { isOutOfControl, isQuick, type MutualExclusion } from './s1.ts';
+import { isOutOfControl, isResponsive, type MutualExclusion } from './mutual-exclusion.ts';
 
 interface Passage {
   readonly corridors: readonly number[];
@@ -25,18 +25,18 @@ export class FreeCorridors implements Check {
     this.exclusion = exclusion;
   }
 
-  onPlace(host: Host, place: Place, pad: number): void {
-    if (place === 'away' || place === 'docked') this.passages.delete(host);
+  onPlace(host: Host, dockState: DockState, pad: number): void {
+    if (dockState === 'away' || dockState === 'docked') this.passages.delete(host);
     // A robot that turns around is already in the corridor.
     else if (!this.passages.has(host)) {
       const corridors = corridorsTo(this.swarm.roster, pad);
       // A slow process does not know yet how far its body has driven.
-      if (isQuick(host) && !isOutOfControl(host)) this.judge(host, corridors);
+      if (isResponsive(host) && !isOutOfControl(host)) this.check(host, corridors);
       this.passages.set(host, { corridors, sinceMs: this.swarm.schedule.nowMs });
     }
   }
 
-  private judge(host: Host, corridors: readonly number[]): void {
+  private check(host: Host, corridors: readonly number[]): void {
     for (const corridor of corridors) {
       const id = this.swarm.roster.pads[corridor]!.id;
       if (!this.exclusion.occupants(corridor).includes(host))
@@ -56,5 +56,5 @@ export function waitsForCorridor(swarm: Swarm, host: Host, command: string | nul
 
 /** The robot's process has been awake and in control for the whole passage. */
 function couldKnow(host: Host, { sinceMs }: Passage): boolean {
-  return isQuick(host) && !isOutOfControl(host) && host.awakeSinceMs <= sinceMs;
+  return isResponsive(host) && !isOutOfControl(host) && host.awakeSinceMs <= sinceMs;
 }

@@ -12,7 +12,7 @@ export class FenceOrder {
   private readonly lostDisks = new Map<Host, number>();
 
   /** Returns true for an admission whose fence need not exceed the earlier ones. */
-  beginsAnew(host: Host, event: TraceEvent): boolean {
+  restartsOrder(host: Host, event: TraceEvent): boolean {
     if (event.event === 'mint' && !host.isRobot) this.issuers.add(host);
     if (event.event !== 'admit') return false;
     const isNewDisk = host.lostDisks !== (this.lostDisks.get(host) ?? 0);

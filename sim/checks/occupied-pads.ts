@@ -10,9 +10,9 @@ import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
+import { longestStallMs } from './charge-completion.ts';
 import type { Check } from './check.ts';
-import { longestStallMs } from './l4.ts';
-import { isQuick } from './s1.ts';
+import { isResponsive } from './mutual-exclusion.ts';
 
 /** Faults that leave the processes and the network alone. */
 const LOCAL_FAULTS = ['lose-gauge', 'miss-dock', 'remove-sensor', 'break-pad', 'heal'];
@@ -69,7 +69,7 @@ export class OccupiedPads implements Check {
     if (!isCallOff) this.expected.delete(host);
     if (command.do !== 'approach') return;
     this.expected.set(host, command.pad);
-    this.judge(host, command.pad);
+    this.check(host, command.pad);
   }
 
   onDown(host: Host): void {
@@ -91,13 +91,13 @@ export class OccupiedPads implements Check {
     // or has just left.
     const isMistaken = pad === undefined && (assumed ?? body.onPad) !== body.onPad;
     this.dockedAtMs.set(host, isMistaken ? Number.POSITIVE_INFINITY : this.swarm.schedule.nowMs);
-    this.swarm.schedule.after(this.deliveryMs, () => this.judgeAll());
+    this.swarm.schedule.after(this.deliveryMs, () => this.checkAll());
   }
 
-  private recordLastPad(host: Host, { onPad, place }: RobotBody): void {
+  private recordLastPad(host: Host, { onPad, dockState }: RobotBody): void {
     const last = this.lastPads.get(host);
     if (onPad !== null) this.lastPads.set(host, { pad: onPad, awayAtMs: null });
-    else if (last && place === 'away') last.awayAtMs ??= this.swarm.schedule.nowMs;
+    else if (last && dockState === 'away') last.awayAtMs ??= this.swarm.schedule.nowMs;
   }
 
   /** The pad that the body left so recently that a new `docked` looks like signal bounce. */
@@ -124,17 +124,17 @@ export class OccupiedPads implements Check {
   }
 
   private poll(): void {
-    this.judgeAll();
+    this.checkAll();
     this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
   }
 
-  private judgeAll(): void {
+  private checkAll(): void {
     for (const [host, command] of this.commands)
-      if (command.do === 'approach' && robotBodyOf(host)!.place === 'approaching')
-        this.judge(host, command.pad);
+      if (command.do === 'approach' && robotBodyOf(host)!.dockState === 'approaching')
+        this.check(host, command.pad);
   }
 
-  private judge(host: Host, pad: number): void {
+  private check(host: Host, pad: number): void {
     if (this.swarm.schedule.nowMs < (this.misledUntilMs.get(host) ?? 0)) return;
     for (const [other, sinceMs] of this.dockedAtMs) {
       const body = robotBodyOf(other)!;
@@ -147,7 +147,7 @@ export class OccupiedPads implements Check {
 
   private isKnown(host: Host, occupant: Host, body: RobotBody, sinceMs: number): boolean {
     const { schedule, options, air } = this.swarm;
-    if (!isQuick(host) || !isQuick(occupant) || body.defects.dockInverted) return false;
+    if (!isResponsive(host) || !isResponsive(occupant) || body.defects.dockInverted) return false;
     if (!occupant.role || !air.reaches(occupant.station, host.station)) return false;
     const startedMs = Math.max(host.awakeSinceMs, occupant.awakeSinceMs);
     const fromMs = Math.max(

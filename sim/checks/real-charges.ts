@@ -11,11 +11,11 @@ import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
-import { isWaiting } from './free-pads.ts';
-import { servedWithinMs } from './l1.ts';
-import { controllerDelayMs } from './l3.ts';
+import { servedWithinMs } from './eventual-admission.ts';
+import { isResponsive } from './mutual-exclusion.ts';
+import { isWaiting } from './pad-utilization.ts';
+import { controllerDelayMs } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
-import { isQuick } from './s1.ts';
 
 /** Consecutive visits that a robot reports as done although its battery is still low. */
 const MAX_HOPS = 4;
@@ -52,11 +52,11 @@ export class RealCharges implements Check {
     for (const name of members) this.hops.delete(this.swarm.hostOf(name)!);
   }
 
-  onHeal(core: readonly Host[]): void {
+  onHeal(servable: readonly Host[]): void {
     const { swarm } = this;
-    const uncharged = new Set(core);
+    const uncharged = new Set(servable);
     this.uncharged = uncharged;
-    const boundMs = servedWithinMs(swarm, controllerDelayMs(swarm, core));
+    const boundMs = servedWithinMs(swarm, controllerDelayMs(swarm, servable));
     afterPauses(swarm, boundMs, () => {
       if (uncharged !== this.uncharged || this.done) return;
       const names = [...uncharged].map(({ name }) => name).join(', ');
@@ -99,7 +99,7 @@ export class RealCharges implements Check {
     if (event.event === 'body') this.notePhase(host, event.phase);
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
     const wasPaused = this.leftPaused.delete(host);
-    if (event.reason === 'done') this.judgeDone(host, wasPaused);
+    if (event.reason === 'done') this.checkDone(host, wasPaused);
   }
 
   /** A robot also enters `leaving` after a fault or a call-off, which does not count. */
@@ -118,7 +118,7 @@ export class RealCharges implements Check {
     if (this.isPaused(host) && !isComplete && !this.misled.has(host)) this.leftPaused.add(host);
   }
 
-  private judgeDone(host: Host, wasPaused: boolean): void {
+  private checkDone(host: Host, wasPaused: boolean): void {
     const { swarm, hops } = this;
     const percent = robotBodyOf(host)!.batteryPercent!;
     if (wasPaused)
@@ -133,7 +133,7 @@ export class RealCharges implements Check {
   private isPaused(host: Host): boolean {
     const { schedule, options } = this.swarm;
     const sinceMs = Math.max(this.pausedAtMs.get(host) ?? schedule.nowMs, host.awakeSinceMs);
-    return isQuick(host) && schedule.nowMs - sinceMs > options.charging.settleMs!;
+    return isResponsive(host) && schedule.nowMs - sinceMs > options.charging.settleMs!;
   }
 
   private forgetRemoved(): void {

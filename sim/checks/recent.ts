@@ -1,7 +1,7 @@
 /** A map of the newest keys only: enough to detect repetitions, with bounded memory. */
 const KEPT = 4096;
 
-export class Recent<T> {
+export class RecentMap<T> {
   private readonly seen = new Map<number, T>();
 
   get(key: number): T | undefined {

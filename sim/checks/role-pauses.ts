@@ -18,15 +18,15 @@ const MAX_REPEAT_MS = 60_000;
 /** How long a robot that has refused to leave may block a pad until the command is repeated. */
 export function repeatGapMs({ options, robots }: Swarm): number {
   const hasRefused = (host: Host): boolean =>
-    host.role?.describe().phase === 'leaving' && robotBodyOf(host)?.place === 'docked';
+    host.role?.describe().phase === 'leaving' && robotBodyOf(host)?.dockState === 'docked';
   return options.imperfectBodies && robots.some(hasRefused) ? MAX_REPEAT_MS : 0;
 }
 
-/** Calls `judge` after `boundMs`, counted from the end of any pending waits. */
-export function afterPauses(swarm: Swarm, boundMs: number, judge: () => void): void {
+/** Calls `check` after `boundMs`, counted from the end of any pending waits. */
+export function afterPauses(swarm: Swarm, boundMs: number, check: () => void): void {
   const { schedule, options } = swarm;
   if (!options.imperfectBodies) {
-    schedule.after(boundMs, judge);
+    schedule.after(boundMs, check);
     return;
   }
   const startMs = schedule.nowMs;
@@ -38,7 +38,7 @@ export function afterPauses(swarm: Swarm, boundMs: number, judge: () => void): v
     const isPending = waiting.some((host) => waited.includes(host));
     waited = waiting;
     if (isPending && schedule.nowMs <= startMs + MAX_WAIT_MS) fromMs = schedule.nowMs;
-    if (schedule.nowMs >= fromMs + boundMs) judge();
+    if (schedule.nowMs >= fromMs + boundMs) check();
     else schedule.after(pollMs, poll);
   };
   schedule.after(pollMs, poll);

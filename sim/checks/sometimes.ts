@@ -57,7 +57,7 @@ export class Sometimes implements Observer {
   ) as SometimesCounts;
   private readonly swarm: Swarm;
   /** By pad: the last holder of the token, and its incarnation. */
-  private readonly holders: ({ readonly host: Host; readonly life: number } | null)[];
+  private readonly holders: ({ readonly host: Host; readonly incarnation: number } | null)[];
   private readonly minters = new Map<Host, number>();
   private readonly claims = new Map<number, Host>();
   private leader: Host | null = null;
@@ -77,11 +77,11 @@ export class Sometimes implements Observer {
         if (event.reason === 'last-resort') this.count('controller-token');
         if (event.reason === 'released') this.count('released-minted');
         this.newestToken = Math.max(this.newestToken, event.fence.epoch);
-        this.holders[event.pad] = { host, life: host.life };
+        this.holders[event.pad] = { host, incarnation: host.incarnation };
         break;
       case 'token': {
         const to = this.swarm.memberAt(event.to);
-        if (to) this.holders[event.pad] = { host: to, life: to.life };
+        if (to) this.holders[event.pad] = { host: to, incarnation: to.incarnation };
         break;
       }
       case 'refuse':
@@ -177,10 +177,15 @@ export class Sometimes implements Observer {
 
   private noteMint(host: Host, pad: number): void {
     const holder = this.holders[pad];
-    if (holder && holder.host !== host && holder.host.alive && holder.host.life === holder.life)
+    if (
+      holder &&
+      holder.host !== host &&
+      holder.host.alive &&
+      holder.host.incarnation === holder.incarnation
+    )
       this.count('mint-beside-holder');
-    if (host.isRobot && this.minters.get(host) === host.life) this.count('mint-again');
-    this.minters.set(host, host.life);
+    if (host.isRobot && this.minters.get(host) === host.incarnation) this.count('mint-again');
+    this.minters.set(host, host.incarnation);
   }
 
   private noteRefusal(reason: string, robot: number): void {

@@ -8,7 +8,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { waitsForCorridor } from './corridors.ts';
-import { isQuick } from './s1.ts';
+import { isResponsive } from './mutual-exclusion.ts';
 
 interface Knowledge {
   /** The last command of this incarnation. */
@@ -66,16 +66,16 @@ export class StopHolds implements Check {
     const known = this.known.get(host);
     if (!known) return;
     known.command = command.do;
-    this.judge(host, known);
+    this.check(host, known);
   }
 
   private poll(): void {
-    for (const [host, known] of this.known) this.judge(host, known);
+    for (const [host, known] of this.known) this.check(host, known);
     this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
   }
 
-  private judge(host: Host, known: Knowledge): void {
-    if (known.command === 'stop' || !isQuick(host)) return;
+  private check(host: Host, known: Knowledge): void {
+    if (known.command === 'stop' || !isResponsive(host)) return;
     const cause = this.causeToStop(host, robotBodyOf(host)!, known);
     if (cause === null) return;
     const command = known.command ?? 'work';

@@ -5,7 +5,7 @@
  * not preempted. A port's queue follows Lindley's recursion (The theory of queues with a single
  * server, 1952).
  */
-import type { Fate, Mishap } from '../air/fate.ts';
+import type { DecisionSource, FrameFault } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
 import { CALM, type Weather } from '../air/weather.ts';
 import { Chance } from '../world/chance.ts';
@@ -35,21 +35,21 @@ const APART_MS = 1e-6;
 /** A port holds no more than this many large frames. */
 const BUFFER_FRAMES = 64;
 
-export class CrossTraffic implements Fate {
+export class CrossTraffic implements DecisionSource {
   readonly weather: Weather;
   private readonly options: CrossTrafficOptions;
-  private readonly chance: Chance;
+  private readonly random: Chance;
   /** By station. */
   private readonly ports: Port[] = [];
 
   constructor(options: CrossTrafficOptions) {
     const { seed, frameMs } = options;
     this.options = options;
-    this.chance = new Chance(seed, 'cross traffic');
+    this.random = new Chance(seed, 'cross traffic');
     this.weather = { ...CALM, late: 1, lateMs: BUFFER_FRAMES * frameMs };
   }
 
-  strikes(mishap: Mishap): boolean {
+  occurs(mishap: FrameFault): boolean {
     return mishap === 'delay';
   }
 
@@ -76,6 +76,6 @@ export class CrossTraffic implements Fate {
   /** The time until the next large frame, with Poisson arrivals. */
   private pauseMs(): number {
     const { frameMs, load } = this.options;
-    return (-Math.log(1 - this.chance.between(0, 1)) * frameMs) / load;
+    return (-Math.log(1 - this.random.between(0, 1)) * frameMs) / load;
   }
 }

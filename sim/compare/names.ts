@@ -13,7 +13,7 @@ export const PROFILE_NAMES = [
 
 export type ProfileName = (typeof PROFILE_NAMES)[number];
 
-export const MOST_COMPARED = 128;
+export const MAX_COMPARED = 128;
 
 /**
  * The topics of docs/algorithms/tour.md. `elections` takes a profile, a medium and a size, and

@@ -15,7 +15,7 @@ export interface Profile {
   /** The typical group size. */
   readonly robots: number;
   /** Larger groups would not converge on this channel, or only after hours. */
-  readonly mostRobots: number;
+  readonly maxRobots: number;
   /**
    * frames: channel cost per entry. delay: latency without contention. churn: progress while
    * members come and go.
@@ -59,12 +59,12 @@ const JUMBO_FRAMES = { frameMs: 0.72, load: 0.7 } as const;
 const USUAL = {
   medium: 'broadcast',
   robots: 5,
-  mostRobots: 128,
+  maxRobots: 128,
   matters: 'frames',
   crossTraffic: null,
 } as const;
 
-const SLOW = { ...USUAL, mostRobots: 16 } as const;
+const SLOW = { ...USUAL, maxRobots: 16 } as const;
 
 const SWITCH = {
   ...USUAL,
@@ -96,7 +96,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
   streetlights: [
     {
       ...USUAL,
-      mostRobots: 64,
+      maxRobots: 64,
       name: 'streetlights',
       what: 'lamps along a street, each heard by all others',
       radio: STREET_RADIO,

@@ -79,8 +79,8 @@ export function strikeTable(
       }),
     ]),
   );
-  const words = strikes.map((strike, place) => `${heads[place]}: ${meanings[strike]}`);
-  return [table, '', ...words].join('\n');
+  const legend = strikes.map((strike, index) => `${heads[index]}: ${meanings[strike]}`);
+  return [table, '', ...legend].join('\n');
 }
 
 export function churnTable(rows: readonly ExclusionRow[]): string {

@@ -1,16 +1,16 @@
 /** Builds a new simulated environment for one run of one algorithm under a profile. */
 import { CALM, type Weather } from '../air/weather.ts';
-import { Ledger } from '../faults/ledger.ts';
+import { DecisionLedger } from '../faults/ledger.ts';
 import { Schedule } from '../world/schedule.ts';
 import type { Contender } from './baselines/exclusion/contenders.ts';
 import { frameMsOn } from './baselines/frame.ts';
 import type { Medium } from './baselines/medium.ts';
 import type { World } from './baselines/processes.ts';
 import { CrossTraffic } from './cross-traffic.ts';
-import { Contest, type Work } from './exclusion/contest.ts';
+import { ExclusionRun, type Workload } from './exclusion/exclusion-run.ts';
 import { type Profile, timingAt } from './profiles.ts';
 
-export interface Place {
+export interface RunSetup {
   readonly profile: Profile;
   readonly robots: number;
   readonly medium: Medium;
@@ -21,16 +21,16 @@ export interface Place {
   readonly mayLose?: boolean;
 }
 
-export interface Stage {
-  readonly contest: Contest;
+export interface ExclusionStage {
+  readonly contest: ExclusionRun;
   readonly world: World;
   /** Runs until there are `entries` entries, or for at most `maxMs`. */
-  until(entries: number, mostMs: number): void;
+  until(entries: number, maxMs: number): void;
 }
 
 /** Returns the environment, and the channel conditions to set on its air. */
-export function worldOf(place: Place): { readonly world: World; readonly weather: Weather } {
-  const { profile, robots, medium, seed, weather, mayLose = false } = place;
+export function worldOf(setup: RunSetup): { readonly world: World; readonly weather: Weather } {
+  const { profile, robots, medium, seed, weather, mayLose = false } = setup;
   const { radio, crossTraffic } = profile;
   const schedule = new Schedule();
   const traffic = crossTraffic && new CrossTraffic({ ...crossTraffic, schedule, seed });
@@ -39,21 +39,21 @@ export function worldOf(place: Place): { readonly world: World; readonly weather
     ...{ schedule, seed, robots, radio, medium, timing: timingAt(profile, robots) },
     // The papers assume no loss, so use the reliable link wherever frames can be lost.
     acknowledged: radio.medium === 'shared' || mayLose,
-    fate: traffic ?? new Ledger({ seed, names, script: [], log: null }),
+    decisions: traffic ?? new DecisionLedger({ seed, names, script: [], log: null }),
   };
   return { world, weather: { ...(traffic?.weather ?? CALM), ...weather } };
 }
 
-export function stageOf(contender: Contender, place: Place, work: Work): Stage {
-  const { world, weather } = worldOf(place);
+export function stageOf(contender: Contender, setup: RunSetup, work: Workload): ExclusionStage {
+  const { world, weather } = worldOf(setup);
   const { schedule } = world;
-  const contest = new Contest(contender, world, work);
+  const contest = new ExclusionRun(contender, world, work);
   contest.group.air.weather = weather;
   return {
     contest,
     world,
-    until: (entries, mostMs) =>
-      schedule.run(schedule.nowMs + mostMs, () => contest.entries.length >= entries),
+    until: (entries, maxMs) =>
+      schedule.run(schedule.nowMs + maxMs, () => contest.entries.length >= entries),
   };
 }
 

@@ -68,14 +68,14 @@ export function receiverOf(copy: number): number {
 
 /** The relevant fields of a message, such as `TOKEN (1,3) for r2`. */
 export function messageText(message: Message, roster: Roster): string {
-  const words = [message.kind.toUpperCase()];
-  if ('epoch' in message) words.push(`epoch ${message.epoch}`);
-  if ('fence' in message) words.push(fenceText(message.fence));
-  if ('attempt' in message) words.push(`attempt ${message.attempt}`);
-  if (message.kind === 'refuse') words.push(message.reason);
+  const parts = [message.kind.toUpperCase()];
+  if ('epoch' in message) parts.push(`epoch ${message.epoch}`);
+  if ('fence' in message) parts.push(fenceText(message.fence));
+  if ('attempt' in message) parts.push(`attempt ${message.attempt}`);
+  if (message.kind === 'refuse') parts.push(message.reason);
   const addressee = addresseeOf(message);
-  if (addressee !== null) words.push(`for ${memberId(roster, addressee)}`);
-  return words.join(' ');
+  if (addressee !== null) parts.push(`for ${memberId(roster, addressee)}`);
+  return parts.join(' ');
 }
 
 export function addresseeOf(message: Message): number | null {

@@ -29,9 +29,9 @@ export interface Bounds {
   readonly start?: 'two-tokens';
 }
 
-export const MOST_ROBOTS = 6;
+export const MAX_MODEL_ROBOTS = 6;
 /** The maximum of every budget. */
-export const MOST = 127;
+export const MAX_BUDGET = 127;
 
 export const DEFAULT_BOUNDS: Bounds = {
   robots: 3,
@@ -57,8 +57,8 @@ export const REQUEST = 1 << 7;
 export const RELEASE = 1 << 14;
 
 /** The rest of a budget: `TIME_OUT` to `CRASH` are in the first word, the others in the second. */
-export function left(word: number, budget: number): number {
-  return (word >> (31 - Math.clz32(budget))) & MOST;
+export function remainingBudget(word: number, budget: number): number {
+  return (word >> (31 - Math.clz32(budget))) & MAX_BUDGET;
 }
 
 /** The initial words: timeouts, losses, duplicates, crashes; and freezes, requests, releases. */

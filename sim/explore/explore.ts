@@ -2,15 +2,15 @@
 import { explain } from './explain.ts';
 import type { Round } from './rounds.ts';
 import { type Progress, search } from './search.ts';
-import { calmSwarm } from './warm-up.ts';
+import { warmedUpModel } from './warm-up.ts';
 
-export interface Broken {
+export interface Counterexample {
   readonly promise: string;
   /** The shortest path to the violation, one line per step. */
   readonly path: readonly string[];
 }
 
-export interface Searched {
+export interface RoundResult {
   readonly round: Round;
   readonly states: number;
   readonly transitions: number;
@@ -19,7 +19,7 @@ export interface Searched {
   readonly steps: number;
   /** The bound was searched to its end, or up to a violation. */
   readonly complete: boolean;
-  readonly violations: readonly Broken[];
+  readonly violations: readonly Counterexample[];
 }
 
 export interface ExploreOptions {
@@ -29,8 +29,8 @@ export interface ExploreOptions {
 }
 
 /** Searches one round, up to its first violation: longer paths add little. */
-export function searchRound(round: Round, options: ExploreOptions): Searched {
-  const model = calmSwarm(round.bounds);
+export function searchRound(round: Round, options: ExploreOptions): RoundResult {
+  const model = warmedUpModel(round.bounds);
   const result = search(model, {
     maxDepth: round.depth,
     maxStates: options.maxStates,

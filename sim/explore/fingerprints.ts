@@ -29,18 +29,18 @@ export class Fingerprints {
     let high = HIGH.seed;
     for (let at = 0; at < length; at += 1) {
       const word = state[at]!;
-      low = stir(low, word, LOW);
-      high = stir(high, word, HIGH);
+      low = mixHash(low, word, LOW);
+      high = mixHash(high, word, HIGH);
     }
     // Two zeros mark an empty slot, so the upper half is never zero.
-    this.#noted.push(settle(low, length), settle(high, length) || 1);
+    this.#noted.push(finalizeHash(low, length), finalizeHash(high, length) || 1);
   }
 
   /**
    * Prefetches the slots of all pending fingerprints. The table is far larger than the caches, and
    * this lets the loads overlap instead of stalling `addNoted` one by one.
    */
-  fetch(): void {
+  prefetch(): void {
     const mask = this.#slots - 1;
     for (let at = 0; at < this.#noted.length; at += 2)
       this.#touched ^= this.#table[2 * (this.#noted[at]! & mask)]!;
@@ -117,17 +117,17 @@ export function hashHigh(state: Int32Array, length: number, first = 0): number {
 
 function hash(state: Int32Array, first: number, length: number, by: Hash): number {
   let value = by.seed;
-  for (let at = first; at < first + length; at += 1) value = stir(value, state[at]!, by);
-  return settle(value, length);
+  for (let at = first; at < first + length; at += 1) value = mixHash(value, state[at]!, by);
+  return finalizeHash(value, length);
 }
 
-function stir(value: number, word: number, { once, again }: Hash): number {
+function mixHash(value: number, word: number, { once, again }: Hash): number {
   const turned = Math.imul(word, once);
   const mixed = value ^ Math.imul((turned << 15) | (turned >>> 17), again);
   return (Math.imul((mixed << 13) | (mixed >>> 19), 5) + 0xe6546b64) | 0;
 }
 
-function settle(value: number, length: number): number {
+function finalizeHash(value: number, length: number): number {
   let settled = value ^ length;
   settled = Math.imul(settled ^ (settled >>> 16), 0x85ebca6b);
   settled = Math.imul(settled ^ (settled >>> 13), 0xc2b2ae35);

@@ -19,8 +19,8 @@ import {
 import { whyNotTakePad } from '../../src/roles/orders.ts';
 import { ACTION } from './actions.ts';
 import { hashHigh, hashLow } from './fingerprints.ts';
+import { type Fact, factOf } from './history.ts';
 import { IntegerTable } from './integer-table.ts';
-import { type Fact, factOf } from './promises.ts';
 import { Restorable } from './restorable.ts';
 import { Values } from './values.ts';
 
@@ -28,7 +28,7 @@ import { Values } from './values.ts';
 interface Local {
   readonly self: MemberIndex;
   /** The state of the current incarnation; null while the member is down. */
-  readonly life: Int32Array | null;
+  readonly snapshot: Int32Array | null;
   /** The last persisted state, which a restart loads. */
   readonly disk: Durable;
   /** An earlier incarnation has left the body on the pad. */
@@ -44,7 +44,7 @@ export interface Effects {
 }
 
 /** A frame without its tag and sequence number. */
-export interface Said {
+export interface SentMessage {
   readonly from: MemberIndex;
   readonly boot: number;
   readonly message: Message;
@@ -73,7 +73,7 @@ export class Locals {
   readonly #said = new Values();
   readonly #facts = new Values();
   /** By member: the one object that is restored to each state to take a step. */
-  readonly #lives: Restorable<Life>[] = [];
+  readonly #incarnations: Restorable<Incarnation>[] = [];
   readonly #locals: Local[] = [];
   readonly #ids = new IntegerTable();
   readonly #memo = new IntegerTable();
@@ -106,8 +106,8 @@ export class Locals {
 
   /** The real member in that state, until the next step; null while it is down. */
   member(local: number): Member | null {
-    const { self, life } = this.#locals[local]!;
-    return life && this.#lives[self]!.restore(life).member;
+    const { self, snapshot } = this.#locals[local]!;
+    return snapshot && this.#incarnations[self]!.restore(snapshot).member;
   }
 
   /** The name of a timer that is due exactly at `atMs`. */
@@ -116,8 +116,8 @@ export class Locals {
     return timers?.due(atMs).find((name) => timers.get(name) === atMs);
   }
 
-  said(message: number): Said {
-    return this.#said.at(message) as Said;
+  said(message: number): SentMessage {
+    return this.#said.at(message) as SentMessage;
   }
 
   facts(facts: number): readonly Fact[] {
@@ -151,17 +151,19 @@ export class Locals {
   }
 
   #take(local: number, input: number, nowMs: number): void {
-    const { self, life, disk, onPad } = this.#locals[local]!;
+    const { self, snapshot, disk, onPad } = this.#locals[local]!;
     const said = input >= FIRST_MESSAGE ? this.said(input - FIRST_MESSAGE) : null;
-    const restorable = life ? this.#lives[self]! : this.#born(self, disk, onPad);
-    if (life) restorable.restore(life);
+    const restorable = snapshot
+      ? this.#incarnations[self]!
+      : this.#startIncarnation(self, disk, onPad);
+    if (snapshot) restorable.restore(snapshot);
     const { sends, facts } = restorable.whole.step(input, said, nowMs);
     this.to.push(this.#up(restorable));
     const isQuiet = sends.length === 0 && facts.length === 0;
     this.did.push(isQuiet ? 0 : this.#effects.numberOf(this.#effectsOf(sends, facts)));
   }
 
-  #effectsOf(sends: readonly Said[], facts: readonly Fact[]): Effects {
+  #effectsOf(sends: readonly SentMessage[], facts: readonly Fact[]): Effects {
     return {
       sends: sends.map((said) => this.#said.numberOf(said)),
       facts: facts.length === 0 ? 0 : this.#facts.numberOf(facts),
@@ -169,22 +171,22 @@ export class Locals {
   }
 
   /** Starts an incarnation. Each member's first one is kept for restoring all later states. */
-  #born(self: MemberIndex, disk: Durable, onPad: boolean): Restorable<Life> {
+  #startIncarnation(self: MemberIndex, disk: Durable, onPad: boolean): Restorable<Incarnation> {
     const member = new Member(this.#configs[self]!, disk, seedOf(self, disk));
-    const born = new Restorable(this.#values, new Life(self, member, disk, onPad));
-    this.#lives[self] ??= born;
+    const born = new Restorable(this.#values, new Incarnation(self, member, disk, onPad));
+    this.#incarnations[self] ??= born;
     return born;
   }
 
-  #up(restorable: Restorable<Life>): number {
+  #up(restorable: Restorable<Incarnation>): number {
     const { self, member, disk, onPad } = restorable.whole;
-    const life = restorable.state();
-    return this.#intern({ self, life, disk, onPad }, member, life, restorable.width);
+    const snapshot = restorable.state();
+    return this.#intern({ self, snapshot, disk, onPad }, member, snapshot, restorable.width);
   }
 
   #down(self: MemberIndex, disk: Durable, onPad: boolean): number {
     const key = Int32Array.of(self, this.#values.numberOf(disk), onPad ? 1 : 0);
-    return this.#intern({ self, life: null, disk, onPad }, null, key, key.length);
+    return this.#intern({ self, snapshot: null, disk, onPad }, null, key, key.length);
   }
 
   /** Interns a local state, which the first `width` integers of `key` identify. */
@@ -194,12 +196,12 @@ export class Locals {
     const known = this.#ids.get(low, high, width);
     if (known >= 0) return known;
     this.#ids.set(low, high, width, this.#locals.length);
-    this.#foresee(member, local);
-    return this.#locals.push({ ...local, life: local.life?.slice() ?? null }) - 1;
+    this.#precompute(member, local);
+    return this.#locals.push({ ...local, snapshot: local.snapshot?.slice() ?? null }) - 1;
   }
 
   /** Precomputes the lookup tables for a new local state. */
-  #foresee(member: Member | null, { self, onPad }: Local): void {
+  #precompute(member: Member | null, { self, onPad }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
     const canWant = isRobot && !onPad && !turn?.want && !turn?.entry;
@@ -224,7 +226,7 @@ export class Locals {
 }
 
 /** One incarnation of a member, with a minimal driver and link. */
-class Life {
+class Incarnation {
   readonly self: MemberIndex;
   readonly member: Member;
   disk: Durable;
@@ -243,8 +245,12 @@ class Life {
   }
 
   /** Returns the messages that were sent and the facts for the invariants. */
-  step(input: number, said: Said | null, nowMs: number): { sends: Said[]; facts: Fact[] } {
-    const sends: Said[] = [];
+  step(
+    input: number,
+    said: SentMessage | null,
+    nowMs: number,
+  ): { sends: SentMessage[]; facts: Fact[] } {
+    const sends: SentMessage[] = [];
     const facts: Fact[] = [];
     const { self } = this;
     // The state may have been interned at a later time than this step's.
@@ -290,7 +296,7 @@ class Life {
   }
 
   /** Applies the link's rules (src/wire/link.ts). Returns null for a dropped frame. */
-  private received({ from, boot, message }: Said): MemberInput | null {
+  private received({ from, boot, message }: SentMessage): MemberInput | null {
     const believed = this.believed[from] ?? 0;
     const introduces = message.kind === 'hello' || message.kind === 'welcome';
     if (believed === 0 && !introduces) return { type: 'stranger', from };

@@ -5,7 +5,7 @@
  * The object consists of layers (class instances), and each of their fields has one position in the
  * row. Steps change few fields, so only the changed ones are interned or restored.
  */
-import { isLayer, isLike, partOf, type Values } from './values.ts';
+import { cloneValue, isLayer, isLike, type Values } from './values.ts';
 
 /** Fields with immutable values, which states share. Others are deep-compared after each step. */
 const SHARED: ReadonlySet<string> = new Set([
@@ -21,7 +21,7 @@ const IGNORED: ReadonlySet<string> = new Set(['config', 'now', 'earliestMs', 'ne
 
 type Fields = Record<string, unknown>;
 
-interface Place {
+interface FieldRef {
   readonly layer: Fields;
   readonly name: string;
   /** The field's value is never mutated. */
@@ -33,7 +33,7 @@ export class Restorable<T extends object> {
   /** How many leading integers of the row identify a state. */
   readonly width: number;
   readonly #values: Values;
-  readonly #places: readonly Place[];
+  readonly #fields: readonly FieldRef[];
   /** By field: the value that was last written or seen. */
   readonly #present: unknown[];
   /** By field: the number of that value; -1 if it must be restored. */
@@ -45,32 +45,32 @@ export class Restorable<T extends object> {
   constructor(values: Values, whole: T) {
     this.whole = whole;
     this.#values = values;
-    const places: Place[] = [];
+    const fields: FieldRef[] = [];
     for (const layer of layersOf(whole)) {
       // The same symbol for the corresponding layer of an identically constructed object.
       const symbol = Symbol.for(`layer ${this.#layers.size}`);
       this.#layers.set(layer, symbol).set(symbol, layer);
       for (const [name, value] of Object.entries(layer))
-        if (layersOf(value).length === 0) places.push({ layer, name, isShared: SHARED.has(name) });
+        if (layersOf(value).length === 0) fields.push({ layer, name, isShared: SHARED.has(name) });
         // References between layers are not part of a state, so a step that changes one throws.
         else Object.defineProperty(layer, name, { writable: false });
     }
-    const counts = places.filter(({ name }) => !IGNORED.has(name));
+    const counts = fields.filter(({ name }) => !IGNORED.has(name));
     this.width = counts.length;
-    this.#places = [...counts, ...places.filter(({ name }) => IGNORED.has(name))];
-    this.#present = places.map(() => undefined);
-    this.#numbers = new Int32Array(places.length).fill(-1);
-    this.#state = new Int32Array(places.length);
+    this.#fields = [...counts, ...fields.filter(({ name }) => IGNORED.has(name))];
+    this.#present = fields.map(() => undefined);
+    this.#numbers = new Int32Array(fields.length).fill(-1);
+    this.#state = new Int32Array(fields.length);
   }
 
   /** The current state. The array is valid until the next call. */
   state(): Int32Array {
     const state = this.#state;
-    const places = this.#places;
+    const fields = this.#fields;
     const numbers = this.#numbers;
     const present = this.#present;
-    for (let at = 0; at < places.length; at += 1) {
-      const { layer, name, isShared } = places[at]!;
+    for (let at = 0; at < fields.length; at += 1) {
+      const { layer, name, isShared } = fields[at]!;
       const value = layer[name];
       const isFixed = isShared || typeof value !== 'object' || value === null;
       let number = numbers[at]!;
@@ -100,9 +100,9 @@ export class Restorable<T extends object> {
   }
 
   #put(at: number, number: number): void {
-    const { layer, name, isShared } = this.#places[at]!;
+    const { layer, name, isShared } = this.#fields[at]!;
     const kept = this.#values.at(number);
-    const value = isShared ? kept : partOf(kept, this.#layers);
+    const value = isShared ? kept : cloneValue(kept, this.#layers);
     this.#present[at] = value;
     this.#numbers[at] = number;
     layer[name] = value;

@@ -140,7 +140,7 @@ class Search {
   }
 
   #meetReached(): void {
-    this.#met.fetch();
+    this.#met.prefetch();
     let at = 0;
     this.#reached.eachState((state) => {
       if (this.#met.addNoted()) this.#meet(this.#steps[at]!, this.#steps[at + 1]!, state);

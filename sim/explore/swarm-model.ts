@@ -16,14 +16,14 @@ import {
   FREEZE,
   fullBudgets,
   LOSS,
-  left,
   RELEASE,
   REQUEST,
+  remainingBudget,
   TIME_OUT,
 } from './bounds.ts';
+import { type Fact, Histories } from './history.ts';
 import { IntegerTable } from './integer-table.ts';
 import { CAN, FIRST_MESSAGE, Locals } from './locals.ts';
-import { type Fact, Histories } from './promises.ts';
 import type { Model } from './search.ts';
 
 /** Offsets within a state. */
@@ -139,15 +139,15 @@ export class SwarmModel implements Model {
     const asleep = this.#overdue(state, this.#timesMs[state[AT.time]!]!);
     this.#memberSteps(state, asleep, emit);
     this.#deliveries(state, asleep, emit);
-    if (left(state[AT.budgets]!, TIME_OUT) > 0) this.#timeOuts(state, asleep, emit);
+    if (remainingBudget(state[AT.budgets]!, TIME_OUT) > 0) this.#timeOuts(state, asleep, emit);
   }
 
   /** Transitions that a member or its body initiates. */
   #memberSteps(state: Int32Array, asleep: number, emit: Emit): void {
     const nowMs = this.#timesMs[state[AT.time]!]!;
-    const crashes = left(state[AT.budgets]!, CRASH);
-    const requests = left(state[AT.more]!, REQUEST);
-    const releases = left(state[AT.more]!, RELEASE);
+    const crashes = remainingBudget(state[AT.budgets]!, CRASH);
+    const requests = remainingBudget(state[AT.more]!, REQUEST);
+    const releases = remainingBudget(state[AT.more]!, RELEASE);
     for (let member = 0; member < this.members; member += 1) {
       const local = state[AT.members + member]!;
       const can = this.locals.can[local]!;
@@ -212,7 +212,7 @@ export class SwarmModel implements Model {
     asleep: number,
     emit: Emit,
   ): void {
-    const losses = left(state[AT.budgets]!, LOSS);
+    const losses = remainingBudget(state[AT.budgets]!, LOSS);
     // Enumerates the proper subsets of the `hearers` mask.
     for (let missed = 0; missed !== hearers; missed = (missed - hearers) & hearers) {
       const cost = bitCount(missed);
@@ -222,7 +222,7 @@ export class SwarmModel implements Model {
       this.#draft.spend(AT.budgets, cost * LOSS);
       emit(frameAction(ACTION.deliver, message, missed), this.#draft.row, this.#draft.length);
     }
-    if (left(state[AT.budgets]!, DUPLICATE) === 0) return;
+    if (remainingBudget(state[AT.budgets]!, DUPLICATE) === 0) return;
     this.#begin(state, -1, hearers);
     this.#addCopies(message, asleep);
     this.#draft.spend(AT.budgets, DUPLICATE);
@@ -288,7 +288,7 @@ export class SwarmModel implements Model {
    */
   #timeOuts(state: Int32Array, asleep: number, emit: Emit): void {
     const nowMs = this.#timesMs[state[AT.time]!]!;
-    const freezes = left(state[AT.more]!, FREEZE);
+    const freezes = remainingBudget(state[AT.more]!, FREEZE);
     const seen: number[] = [];
     for (let member = 0; member < this.members; member += 1)
       for (const atMs of this.locals.deadlinesMs[state[AT.members + member]!]!) {
@@ -341,17 +341,17 @@ class Draft {
     this.#length = length;
   }
 
-  at(place: number): number {
-    return this.#row[place]!;
+  at(index: number): number {
+    return this.#row[index]!;
   }
 
-  set(place: number, value: number): void {
-    this.#row[place] = value;
+  set(index: number, value: number): void {
+    this.#row[index] = value;
   }
 
   /** Subtracts from a word of budgets. */
-  spend(place: number, amount: number): void {
-    this.#row[place]! -= amount;
+  spend(index: number, amount: number): void {
+    this.#row[index]! -= amount;
   }
 
   /** Inserts a frame or a copy among those in flight, in sorted order. */

@@ -12,9 +12,9 @@ import { IntegerTable } from './integer-table.ts';
  * Objects that are referenced by identity instead of being copied into a value. Maps each object to
  * the symbol that is stored for it, and each symbol back to its object.
  */
-export type Others = ReadonlyMap<unknown, unknown>;
+export type LayerSymbols = ReadonlyMap<unknown, unknown>;
 
-const NOBODY: Others = new Map();
+const NO_LAYERS: LayerSymbols = new Map();
 
 type Fields = Record<string, unknown>;
 
@@ -32,7 +32,7 @@ export class Values {
     return this.#values[number];
   }
 
-  numberOf(value: unknown, others = NOBODY): number {
+  numberOf(value: unknown, others = NO_LAYERS): number {
     if (typeof value !== 'object' || value === null) return this.#numberOfSimple(value);
     const isOther = isLayer(value) && others.get(value);
     if (isOther) return this.#numberOfSimple(isOther);
@@ -63,14 +63,14 @@ export class Values {
     return number;
   }
 
-  #numberOfRow(first: number, value: object, others: Others): number {
+  #numberOfRow(first: number, value: object, others: LayerSymbols): number {
     const length = this.#length - first;
     this.#length = first;
     const low = hashLow(this.#row, length, first);
     const high = hashHigh(this.#row, length, first);
     let number = this.#objects.get(low, high, length);
     if (number < 0) {
-      number = this.#values.push(partOf(value, others)) - 1;
+      number = this.#values.push(cloneValue(value, others)) - 1;
       this.#objects.set(low, high, length, number);
     }
     return number;
@@ -85,27 +85,31 @@ export class Values {
 /** A deep copy of an object with all its layers. */
 export function copyOf<T>(whole: T): T {
   const layers = new Map<unknown, unknown>();
-  return partOf(whole, layers, layers) as T;
+  return cloneValue(whole, layers, layers) as T;
 }
 
 /**
  * A mutable deep copy, with `others` swapped for their counterparts. `met` collects the copied
  * layers, which may reference each other.
  */
-export function partOf(value: unknown, others: Others, met?: Map<unknown, unknown>): unknown {
+export function cloneValue(
+  value: unknown,
+  others: LayerSymbols,
+  met?: Map<unknown, unknown>,
+): unknown {
   if (typeof value === 'symbol') return others.get(value);
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
     const clone = value.slice();
     for (let at = 0; at < clone.length; at += 1)
-      if (isPart(clone[at])) clone[at] = partOf(clone[at], others, met);
+      if (isPart(clone[at])) clone[at] = cloneValue(clone[at], others, met);
     return clone;
   }
   if (value instanceof Set) return new Set(inOrder([...value], byKey));
   if (value instanceof Map) {
     const clone = new Map<unknown, unknown>();
     for (const [key, item] of inOrder([...value], byEntry))
-      clone.set(key, partOf(item, others, met));
+      clone.set(key, cloneValue(item, others, met));
     return clone;
   }
   const other = isLayer(value) && others.get(value);
@@ -117,7 +121,7 @@ export function partOf(value: unknown, others: Others, met?: Map<unknown, unknow
   if (isLayer(value)) met?.set(value, clone);
   for (const name of Object.keys(value)) {
     const field = (value as Fields)[name];
-    if (isPart(field)) clone[name] = partOf(field, others, met);
+    if (isPart(field)) clone[name] = cloneValue(field, others, met);
   }
   return clone;
 }
@@ -134,7 +138,7 @@ export function isLayer(value: object): boolean {
 }
 
 /** Whether a copy still equals its original, including the order of its maps and sets. */
-export function isLike(copy: unknown, value: unknown, others: Others): boolean {
+export function isLike(copy: unknown, value: unknown, others: LayerSymbols): boolean {
   if (typeof value === 'symbol') return others.get(value) === copy;
   if (typeof copy !== 'object' || typeof value !== 'object' || copy === null || value === null)
     return copy === value;

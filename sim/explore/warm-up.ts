@@ -8,33 +8,33 @@
 import type { Member, MemberIndex } from '../../src/protocol/index.ts';
 import { ACTION } from './actions.ts';
 import type { Bounds } from './bounds.ts';
-import { FIRST_MESSAGE, type Said } from './locals.ts';
-import type { Fact } from './promises.ts';
+import type { Fact } from './history.ts';
+import { FIRST_MESSAGE, type SentMessage } from './locals.ts';
 import { SwarmModel } from './swarm-model.ts';
 
 /** The steady state takes a few hundred steps. */
-const MOST_STEPS = 10_000;
+const MAX_STEPS = 10_000;
 
 /** By then the handshakes are over, and the beat has slowed down. */
 const SETTLED_MS = 2415;
 
 /** A model whose search starts in the steady state, or where `bounds.start` specifies. */
-export function calmSwarm(bounds: Bounds): SwarmModel {
+export function warmedUpModel(bounds: Bounds): SwarmModel {
   const model = new SwarmModel(bounds);
-  const calm = new Calm(model);
+  const calm = new WarmUp(model);
   calm.settle();
   if (bounds.start === 'two-tokens') calm.splitTokens();
   calm.startSearch();
   return model;
 }
 
-class Calm {
+class WarmUp {
   readonly #model: SwarmModel;
   readonly #members: number[];
   readonly #inFlight: { message: number; to: number }[] = [];
   readonly #facts: Fact[] = [];
   /** Which frames get through. */
-  #reaches: (said: Said, to: number) => boolean = () => true;
+  #reaches: (said: SentMessage, to: number) => boolean = () => true;
   #nowMs = 0;
 
   constructor(model: SwarmModel) {
@@ -79,8 +79,7 @@ class Calm {
 
   #runUntil(isDone: () => boolean): void {
     for (let steps = 0; !isDone(); steps += 1) {
-      if (steps === MOST_STEPS)
-        throw new Error(`no start for the search after ${MOST_STEPS} steps`);
+      if (steps === MAX_STEPS) throw new Error(`no start for the search after ${MAX_STEPS} steps`);
       const copy = this.#inFlight.shift();
       if (copy) this.#step(copy.to, FIRST_MESSAGE + copy.message);
       else this.#tick();

@@ -2,7 +2,7 @@
 import { RobotBody } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Cuts } from './cuts.ts';
+import type { LinkCuts } from './cuts.ts';
 
 export class Coverage {
   /** Number of active faults that limit the coverage. */
@@ -11,9 +11,9 @@ export class Coverage {
   /** Robots that are out of range, each with the function that reconnects it. */
   private readonly away = new Map<Host, () => void>();
   private readonly swarm: Swarm;
-  private readonly cuts: Cuts;
+  private readonly cuts: LinkCuts;
 
-  constructor(swarm: Swarm, cuts: Cuts) {
+  constructor(swarm: Swarm, cuts: LinkCuts) {
     this.swarm = swarm;
     this.cuts = cuts;
   }

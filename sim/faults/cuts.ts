@@ -1,7 +1,7 @@
 /** Reference-counts cut links, so that two faults can cut the same link and end independently. */
 import type { Air } from '../air/air.ts';
 
-export class Cuts {
+export class LinkCuts {
   private readonly air: Air;
   private readonly stations: number;
   private readonly counts: Uint16Array;
@@ -19,10 +19,10 @@ export class Cuts {
       for (let to = 0; to < this.stations; to += 1)
         if (from !== to && separates(from, to)) links.push([from, to]);
     for (const [from, to] of links) this.change(from, to, 1);
-    let mended = false;
+    let isRestored = false;
     return () => {
-      if (mended) return;
-      mended = true;
+      if (isRestored) return;
+      isRestored = true;
       for (const [from, to] of links) this.change(from, to, -1);
     };
   }

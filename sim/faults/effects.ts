@@ -6,12 +6,12 @@ import type { Weather } from '../air/weather.ts';
 import { RobotBody } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { coreOf, servedAllTheSame } from './core.ts';
 import { Coverage } from './coverage.ts';
-import { Cuts } from './cuts.ts';
-import { MISHAPS } from './frames.ts';
-import { Person } from './person.ts';
-import { Recorder } from './recorder.ts';
+import { LinkCuts } from './cuts.ts';
+import { FRAME_FAULTS } from './frames.ts';
+import { Operator } from './operator.ts';
+import { FrameRecorder } from './recorder.ts';
+import { servableAfterHeal, servableDespiteFaults } from './servable.ts';
 
 /** Body time until a person finds a robot that died on the pad. */
 const FOUND_AFTER_MS = 10 * 60_000;
@@ -32,26 +32,28 @@ interface Lasting {
 
 export class FaultEffects {
   readonly swarm: Swarm;
-  readonly recorder: Recorder | null;
+  readonly recorder: FrameRecorder | null;
   /** Number of heals so far. */
   heals = 0;
   private readonly options: EffectsOptions;
-  readonly cuts: Cuts;
+  readonly cuts: LinkCuts;
   readonly coverage: Coverage;
   /** The router does not restart again before this time. */
   routerUpAtMs = 0;
-  readonly person: Person;
-  private mends: (() => unknown)[] = [];
+  readonly operator: Operator;
+  private undos: (() => unknown)[] = [];
   private weathers = 0;
 
   constructor(swarm: Swarm, options: EffectsOptions) {
     this.swarm = swarm;
     this.options = options;
-    this.person = new Person(swarm);
-    this.cuts = new Cuts(swarm.air, swarm.hosts.length + 1);
+    this.operator = new Operator(swarm);
+    this.cuts = new LinkCuts(swarm.air, swarm.hosts.length + 1);
     this.coverage = new Coverage(swarm, this.cuts);
-    this.recorder = options.records ? new Recorder(swarm, options.sendAgain ?? (() => {})) : null;
-    this.clearUp();
+    this.recorder = options.records
+      ? new FrameRecorder(swarm, options.sendAgain ?? (() => {}))
+      : null;
+    this.resetWeather();
   }
 
   host(name: string): Host | null {
@@ -64,7 +66,7 @@ export class FaultEffects {
   }
 
   /** Takes a member down and restarts it after `forMs`, or never if that is null. */
-  down({ member, forMs }: Lasting, fall: (host: Host) => void): void {
+  takeDown({ member, forMs }: Lasting, fall: (host: Host) => void): void {
     const host = this.host(member);
     if (!host) return;
     fall(host);
@@ -72,14 +74,14 @@ export class FaultEffects {
       host.dead = true;
       return;
     }
-    const { life } = host;
+    const { incarnation } = host;
     this.swarm.schedule.after(forMs, () => {
-      if (host.life === life) host.start();
+      if (host.incarnation === incarnation) host.start();
     });
   }
 
   /** Kills a robot where it is. A person rescues it later. */
-  die(name: string): void {
+  killOnPad(name: string): void {
     const host = this.host(name);
     if (!host) return;
     host.crash('died', false);
@@ -92,33 +94,33 @@ export class FaultEffects {
 
   /** Sets the weather. No probability falls below that of `clearAir`. */
   setWeather(weather: Readonly<Weather>, forMs: number | null): void {
-    this.swarm.air.weather = over(this.options.clearAir, weather);
+    this.swarm.air.weather = withFloors(this.options.clearAir, weather);
     this.weathers += 1;
     const { weathers } = this;
     // If later weather has replaced this one, its own end applies.
-    this.end(() => weathers === this.weathers && this.clearUp(), forMs);
+    this.endAfter(() => weathers === this.weathers && this.resetWeather(), forMs);
   }
 
-  private clearUp(): void {
+  private resetWeather(): void {
     this.swarm.air.weather = { ...this.options.clearAir };
   }
 
   /**
    * Starts a fault on a member. `begin` returns the undo, which runs after `forMs` or at a heal.
    */
-  last({ member, forMs }: Lasting, begin: (host: Host) => () => unknown): void {
+  applyToMember({ member, forMs }: Lasting, begin: (host: Host) => () => unknown): void {
     const host = this.host(member);
-    if (host) this.end(begin(host), forMs);
+    if (host) this.endAfter(begin(host), forMs);
   }
 
-  end(mend: () => unknown, forMs: number | null): void {
-    this.mends.push(mend);
+  endAfter(undo: () => unknown, forMs: number | null): void {
+    this.undos.push(undo);
     if (forMs === null) return;
     this.swarm.schedule.after(forMs, () => {
       // A heal has already ended the fault.
-      if (!this.mends.includes(mend)) return;
-      this.mends = this.mends.filter((other) => other !== mend);
-      mend();
+      if (!this.undos.includes(undo)) return;
+      this.undos = this.undos.filter((other) => other !== undo);
+      undo();
     });
   }
 
@@ -130,9 +132,9 @@ export class FaultEffects {
   heal(): void {
     const { swarm } = this;
     this.heals += 1;
-    for (const mend of this.mends) mend();
-    this.mends = [];
-    this.clearUp();
+    for (const undo of this.undos) undo();
+    this.undos = [];
+    this.resetWeather();
     const bound = swarm.options.drift;
     const { requestBelow, chargeTo } = swarm.options.charging;
     for (const host of swarm.processes) {
@@ -140,31 +142,31 @@ export class FaultEffects {
       if (Math.abs(host.clock.rate - 1) > bound) host.changeClock((clock) => clock.setRate(1));
       const { body } = host;
       if (host.dead && body instanceof RobotBody) body.carryAway(chargeTo);
-      makeHungry(host, requestBelow);
+      drainBattery(host, requestBelow);
       host.start();
     }
-    swarm.onHeal(coreOf(swarm));
+    swarm.onHeal(servableAfterHeal(swarm));
   }
 
   /** Declares the current faults permanent. Robots that can still be served now need a charge. */
   settle(): void {
     const { swarm, coverage } = this;
-    const core = coverage.nearPads(() => servedAllTheSame(swarm, !coverage.isLimited));
+    const servable = coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited));
     const { requestBelow } = this.swarm.options.charging;
-    for (const host of core) makeHungry(host, requestBelow);
-    this.swarm.onSettle(core);
+    for (const host of servable) drainBattery(host, requestBelow);
+    this.swarm.onSettle(servable);
   }
 }
 
-function makeHungry({ body, dead }: Host, percent: number): void {
+function drainBattery({ body, dead }: Host, percent: number): void {
   if (!dead && body instanceof RobotBody && body.onPad === null) body.carryAway(percent);
 }
 
 /** Raises each probability of `weather` to at least that of `clear`. */
-function over(clear: Readonly<Weather>, weather: Readonly<Weather>): Weather {
-  const most = Object.values(MISHAPS).map(({ weather: share }) => [
+function withFloors(clear: Readonly<Weather>, weather: Readonly<Weather>): Weather {
+  const floors = Object.values(FRAME_FAULTS).map(({ weather: share }) => [
     share,
     Math.max(clear[share], weather[share]),
   ]);
-  return { ...weather, ...Object.fromEntries(most) };
+  return { ...weather, ...Object.fromEntries(floors) };
 }

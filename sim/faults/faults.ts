@@ -3,32 +3,32 @@
  * derived from their records. To add a fault, add a record to the file for its category.
  */
 
-import type { Mishap } from '../air/fate.ts';
-import { spokenTime } from '../scenario/duration.ts';
+import type { FrameFault } from '../air/decisions.ts';
+import { formatDuration } from '../scenario/duration.ts';
 import {
   count,
   frame,
   mappingText,
   moment,
   otherMember,
-  readWords,
-  type Words,
-  writeWords,
-} from '../scenario/words.ts';
+  readFields,
+  type ScriptFields,
+  writeFields,
+} from '../scenario/fields.ts';
 import type { FaultNote } from '../world/observer.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
 import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
-import { FAULTS_BEYOND } from './beyond.ts';
 import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
-import { type FrameMishap, MISHAPS } from './frames.ts';
+import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
 import type { EventKind, EventOf, FaultKind } from './kind.ts';
 import { LASTING_EVENTS, LASTING_FAULTS } from './lasting.ts';
 import { MACHINE_EVENTS, MACHINE_FAULTS } from './machines.ts';
 import { MEMBERSHIP_EVENTS, MEMBERSHIP_FAULTS } from './membership.ts';
-import { PEOPLE_EVENTS, PEOPLE_FAULTS } from './people.ts';
+import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
 import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
+import { UNTOLERATED_FAULTS } from './untolerated.ts';
 
 /** The faults that a storm mixes. Seeds draw by position, so the order must not change. */
 const ALL = {
@@ -36,9 +36,9 @@ const ALL = {
   ...AIR_FAULTS,
   ...MACHINE_FAULTS,
   ...BODY_FAULTS,
-  ...PEOPLE_FAULTS,
+  ...OPERATOR_FAULTS,
   ...LASTING_FAULTS,
-  ...FAULTS_BEYOND,
+  ...UNTOLERATED_FAULTS,
   ...MEMBERSHIP_FAULTS,
   ...SITE_FAULTS,
   ...IMPERFECT_FAULTS,
@@ -51,7 +51,7 @@ export const FAULTS: Readonly<Record<FaultName, FaultKind<TimedEvent>>> = ALL;
 export const FAULT_NAMES = Object.keys(FAULTS) as FaultName[];
 
 /** The faults that `all` stands for: every guarantee holds under them. */
-export const ALL_FAULTS = FAULT_NAMES.filter((name) => !FAULTS[name].isApart);
+export const ALL_FAULTS = FAULT_NAMES.filter((name) => !FAULTS[name].isOptIn);
 
 /**
  * Expands a list of names into distinct faults in canonical order. Seeds draw from the result, so
@@ -74,7 +74,7 @@ const EVENTS = {
   ...AIR_EVENTS,
   ...MACHINE_EVENTS,
   ...BODY_EVENTS,
-  ...PEOPLE_EVENTS,
+  ...OPERATOR_EVENTS,
   ...MEMBERSHIP_EVENTS,
   ...SITE_EVENTS,
   ...IMPERFECT_EVENTS,
@@ -88,18 +88,18 @@ const EVENTS = {
 export type TimedEvent = EventOf<typeof EVENTS>;
 
 /** An entry of a script. Any random run can be written as such a list, and then shrunk. */
-export type ScenarioEvent = TimedEvent | FrameMishap;
+export type ScenarioEvent = TimedEvent | FrameFaultEvent;
 export type EventName = ScenarioEvent['do'];
 
-export const EVENT_NAMES = [...Object.keys(EVENTS), ...Object.keys(MISHAPS)] as EventName[];
+export const EVENT_NAMES = [...Object.keys(EVENTS), ...Object.keys(FRAME_FAULTS)] as EventName[];
 
-export function isMishap(event: ScenarioEvent): event is FrameMishap {
-  return isOfFrame(event.do);
+export function isFrameFault(event: ScenarioEvent): event is FrameFaultEvent {
+  return isFrameFaultName(event.do);
 }
 
 /** A frame fault occurs when its frame is sent, so it has no time. */
-export function isOfFrame(name: EventName): name is Mishap {
-  return Object.hasOwn(MISHAPS, name);
+export function isFrameFaultName(name: EventName): name is FrameFault {
+  return Object.hasOwn(FRAME_FAULTS, name);
 }
 
 /** The record of an event. Its functions must be called only with events of that name. */
@@ -108,7 +108,7 @@ export function kindOf(name: TimedEvent['do']): EventKind {
 }
 
 const AT = moment('When, counted from the start of the run');
-const OF_MISHAPS = {
+const FRAME_FAULT_FIELDS = {
   to: otherMember('At which member'),
   copy: count(
     'copy',
@@ -118,10 +118,11 @@ const OF_MISHAPS = {
 };
 
 /** The fields of an event by their keys in a file, the time first. */
-export function wordsOf(name: EventName): Words {
-  if (!isOfFrame(name)) return { at: AT, [name]: kindOf(name).whom, ...kindOf(name).with };
-  const what = `${MISHAPS[name].words}: sender/boot/sequence, as a trace names it`;
-  return { [name]: frame(what), ...OF_MISHAPS };
+export function fieldsOf(name: EventName): ScriptFields {
+  if (!isFrameFaultName(name))
+    return { at: AT, [name]: kindOf(name).target, ...kindOf(name).fields };
+  const what = `${FRAME_FAULTS[name].description}: sender/boot/sequence, as a trace names it`;
+  return { [name]: frame(what), ...FRAME_FAULT_FIELDS };
 }
 
 /** Converts an event that has already been validated against its fields. */
@@ -129,35 +130,35 @@ export function readEvent(
   name: EventName,
   given: Readonly<Record<string, unknown>>,
 ): ScenarioEvent {
-  return { do: name, ...readWords(wordsOf(name), given) } as ScenarioEvent;
+  return { do: name, ...readFields(fieldsOf(name), given) } as ScenarioEvent;
 }
 
 /** Formats an event as one line of a script. */
 export function eventText(event: ScenarioEvent): string {
-  return mappingText(writeWords(wordsOf(event.do), event));
+  return mappingText(writeFields(fieldsOf(event.do), event));
 }
 
 /** The members that an event names, each with its key and path in the script. */
-export function namedIn(event: ScenarioEvent) {
-  return Object.entries(wordsOf(event.do)).flatMap(([key, { property, shape, names, anyPad }]) => {
+export function membersNamedIn(event: ScenarioEvent) {
+  return Object.entries(fieldsOf(event.do)).flatMap(([key, { property, shape, names, anyPad }]) => {
     const value = property === null ? null : event[property as keyof ScenarioEvent];
     const ids = value === null || !names ? [] : names(value);
-    return ids.map((id, place) => ({
+    return ids.map((id, index) => ({
       ...{ id, key, anyPad: anyPad ?? false },
-      path: shape.is === 'list' ? [key, place] : [key],
+      path: shape.is === 'list' ? [key, index] : [key],
     }));
   });
 }
 
 /** Describes an event for traces and reports. */
 export function noteOf(event: TimedEvent): FaultNote {
-  const what = kindOf(event.do).says(event);
+  const what = kindOf(event.do).describe(event);
   const forMs = 'forMs' in event ? event.forMs : null;
   return {
     fault: event.do,
-    members: namedIn(event).flatMap(({ id, key }) => (key === event.do ? [id] : [])),
+    members: membersNamedIn(event).flatMap(({ id, key }) => (key === event.do ? [id] : [])),
     forMs,
-    what: forMs === null ? what : `${what} for ${spokenTime(forMs)}`,
+    what: forMs === null ? what : `${what} for ${formatDuration(forMs)}`,
   };
 }
 
@@ -166,7 +167,7 @@ export function lastsUntil(name: string): 'heal' | 'start' | null {
   if (!Object.hasOwn(EVENTS, name)) return null;
   const kind = kindOf(name as TimedEvent['do']);
   if (kind.endsWithStart) return 'start';
-  return Object.hasOwn(kind.with, 'for') ? 'heal' : null;
+  return Object.hasOwn(kind.fields, 'for') ? 'heal' : null;
 }
 
 /** The parts of a scenario that determine its faults. */
@@ -176,20 +177,20 @@ interface FaultPlan extends Pick<SwarmOptions, 'guard'> {
 }
 
 /** Whether any random fault or scripted event of a scenario matches. */
-function some(
+function anyFault(
   { faults, script }: FaultPlan,
   ofFault: (kind: FaultKind<TimedEvent>) => boolean | undefined,
   ofEvent: (kind: EventKind, event: TimedEvent) => boolean | undefined,
 ): boolean {
   return (
     faults.some((name) => ofFault(FAULTS[name])) ||
-    script.some((event) => !isMishap(event) && ofEvent(kindOf(event.do), event))
+    script.some((event) => !isFrameFault(event) && ofEvent(kindOf(event.do), event))
   );
 }
 
 /** Whether the scenario takes a clock outside the drift bound. */
 export function breaksClocks(scenario: FaultPlan, bound: number): boolean {
-  return some(
+  return anyFault(
     scenario,
     (kind) => kind.breaksClocks,
     (kind, event) => kind.breaksClocks?.(event, scenario, bound),
@@ -207,7 +208,7 @@ export function hasImperfectBodies({ faults, script }: FaultPlan): boolean {
 
 /** Whether the scenario replays frames. */
 export function needsRecorder(scenario: FaultPlan): boolean {
-  return some(
+  return anyFault(
     scenario,
     (kind) => kind.needsRecorder,
     (kind) => kind.needsRecorder,
@@ -218,7 +219,7 @@ export function needsRecorder(scenario: FaultPlan): boolean {
 export function mayRepeat(scenario: FaultPlan): boolean {
   return (
     scenario.script.some((event) => event.do === 'double') ||
-    some(
+    anyFault(
       scenario,
       (kind) => kind.repeats,
       (kind, event) => kind.repeats?.(event),

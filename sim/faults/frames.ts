@@ -1,26 +1,26 @@
 /** Frame faults, which hit one copy of a frame, with the `Weather` probability of each. */
-import type { Mishap } from '../air/fate.ts';
+import type { FrameFault } from '../air/decisions.ts';
 
-export const MISHAPS: Readonly<
+export const FRAME_FAULTS: Readonly<
   Record<
-    Mishap,
+    FrameFault,
     {
-      readonly words: string;
+      readonly description: string;
       readonly weather: 'loss' | 'duplication' | 'late' | 'flips' | 'cuts' | 'merges';
     }
   >
 > = {
-  lose: { words: 'This frame does not arrive', weather: 'loss' },
-  double: { words: 'This frame arrives twice', weather: 'duplication' },
-  delay: { words: 'This frame comes late', weather: 'late' },
-  flip: { words: 'A bit of this frame flips', weather: 'flips' },
-  cut: { words: 'This frame is cut short', weather: 'cuts' },
-  merge: { words: 'This frame runs into the next one', weather: 'merges' },
+  lose: { description: 'This frame does not arrive', weather: 'loss' },
+  double: { description: 'This frame arrives twice', weather: 'duplication' },
+  delay: { description: 'This frame comes late', weather: 'late' },
+  flip: { description: 'A bit of this frame flips', weather: 'flips' },
+  cut: { description: 'This frame is cut short', weather: 'cuts' },
+  merge: { description: 'This frame runs into the next one', weather: 'merges' },
 };
 
 /** A fault of one copy of a frame at one receiver. */
-export interface FrameMishap {
-  readonly do: Mishap;
+export interface FrameFaultEvent {
+  readonly do: FrameFault;
   /** The frame's name: sender/boot/sequence, such as `r2/3/17`. */
   readonly frame: string;
   readonly to: string;

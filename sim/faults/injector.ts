@@ -3,13 +3,13 @@
  * the run can be repeated from the list.
  */
 
-import { Course } from '../scenario/course.ts';
 import { memberIds } from '../scenario/scenario.ts';
+import { ScriptState } from '../scenario/script-state.ts';
 import type { Chance } from '../world/chance.ts';
 import type { Swarm } from '../world/swarm.ts';
+import type { FaultContext } from './context.ts';
 import { type EffectsOptions, FaultEffects } from './effects.ts';
 import { kindOf, noteOf, type TimedEvent } from './faults.ts';
-import type { Scene } from './scene.ts';
 
 export interface InjectorOptions extends EffectsOptions {
   /** Receives each event as it is injected. */
@@ -20,34 +20,34 @@ export class FaultInjector {
   readonly swarm: Swarm;
   readonly effects: FaultEffects;
   private readonly log: InjectorOptions['log'];
-  private readonly course: Course;
+  private readonly scriptState: ScriptState;
 
   constructor(swarm: Swarm, options: InjectorOptions) {
     this.swarm = swarm;
     this.effects = new FaultEffects(swarm, options);
     this.log = options.log;
-    this.course = new Course(memberIds(swarm.options));
+    this.scriptState = new ScriptState(memberIds(swarm.options));
   }
 
   /** The context for triggering random faults that draw from `chance`. */
-  contextFor(chance: Chance): Scene<TimedEvent> {
+  contextFor(random: Chance): FaultContext<TimedEvent> {
     const { beatMs } = this.swarm.options.timing;
-    return { injector: this.effects, chance, beatMs, inject: (event) => this.act(event) };
+    return { effects: this.effects, random, beatMs, inject: (event) => this.inject(event) };
   }
 
   /** Schedules an event for its time. */
-  plan(event: TimedEvent): void {
+  schedule(event: TimedEvent): void {
     this.swarm.schedule.at(event.atMs, () =>
-      this.act({ ...event, atMs: this.swarm.schedule.nowMs }),
+      this.inject({ ...event, atMs: this.swarm.schedule.nowMs }),
     );
   }
 
   /** Injects an event now. Skips an impossible one, such as the crash of a member that is down. */
-  act(event: TimedEvent): void {
+  inject(event: TimedEvent): void {
     const kind = kindOf(event.do);
-    if (kind.follow?.(event, this.course) ?? null) return;
+    if (kind.validate?.(event, this.scriptState) ?? null) return;
     this.log?.(event);
     this.swarm.onFault(noteOf(event));
-    kind.does(event, this.effects);
+    kind.apply(event, this.effects);
   }
 }

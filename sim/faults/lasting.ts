@@ -4,35 +4,35 @@
  */
 
 import { majority, padOf } from '../../src/protocol/index.ts';
-import { everybody } from '../scenario/words.ts';
+import { everybody } from '../scenario/fields.ts';
 import type { AIR_EVENTS } from './air.ts';
 import type { BODY_EVENTS } from './bodies.ts';
-import { isFit } from './core.ts';
+import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MACHINE_EVENTS } from './machines.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
-import type { PEOPLE_EVENTS } from './people.ts';
+import type { OPERATOR_EVENTS } from './operator-actions.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
-import { act, beats, later, type Scene, some } from './scene.ts';
+import { isFit } from './servable.ts';
 
 export const LASTING_EVENTS = {
   heal: event({
-    whom: everybody('All faults end, and everybody who runs must be served'),
-    with: {},
-    says: () => 'all faults end',
-    follow(_, course) {
-      course.heal();
+    target: everybody('All faults end, and everybody who runs must be served'),
+    fields: {},
+    describe: () => 'all faults end',
+    validate(_, scriptState) {
+      scriptState.heal();
       return null;
     },
-    does: (_, injector) => injector.heal(),
+    apply: (_, effects) => effects.heal(),
   }),
   settle: event({
-    whom: everybody(
+    target: everybody(
       'What is wrong stays so, and whoever can be served all the same must be, from now on',
     ),
-    with: {},
-    says: () => 'what is wrong now stays so',
-    does: (_, injector) => injector.settle(),
+    fields: {},
+    describe: () => 'what is wrong now stays so',
+    apply: (_, effects) => effects.settle(),
   }),
 };
 
@@ -45,81 +45,82 @@ type Injected = EventOf<
     typeof BODY_EVENTS &
     typeof MACHINE_EVENTS &
     typeof MEMBERSHIP_EVENTS &
-    typeof PEOPLE_EVENTS &
+    typeof OPERATOR_EVENTS &
     typeof PROCESS_EVENTS
 >;
 
 export const LASTING_FAULTS = {
   lasting: {
-    words:
+    description:
       'what stays wrong: links that are not there, slow members, media and cards, pads and robots that are gone for good',
-    strike(scene) {
-      const [least, most] = LASTING;
-      const count = least + scene.chance.below(most - least + 1);
-      for (let fault = 0; fault < count; fault += 1) scene.chance.pick(KINDS)(scene);
+    trigger(context) {
+      const [min, max] = LASTING;
+      const count = min + context.random.below(max - min + 1);
+      for (let fault = 0; fault < count; fault += 1) context.random.pick(KINDS)(context);
     },
-    isApart: true,
+    isOptIn: true,
     lasts: true,
   },
 } satisfies FaultTable<Injected>;
 
-const KINDS: readonly ((scene: Scene<Injected>) => void)[] = [
-  (scene) => cutLink(scene, false),
-  (scene) => cutLink(scene, true),
-  (scene) =>
-    act(scene, {
+const KINDS: readonly ((context: FaultContext<Injected>) => void)[] = [
+  (context) => cutLink(context, false),
+  (context) => cutLink(context, true),
+  (context) =>
+    inject(context, {
       do: 'slow',
-      member: some(scene).name,
-      byMs: beats(scene, 0.02, 0.8),
+      member: randomHost(context).name,
+      byMs: randomBeats(context, 0.02, 0.8),
       forMs: null,
     }),
-  (scene) =>
-    act(scene, {
+  (context) =>
+    inject(context, {
       do: 'slow-disk',
-      member: some(scene).name,
-      byMs: beats(scene, 0.1, 1),
+      member: randomHost(context).name,
+      byMs: randomBeats(context, 0.1, 1),
       forMs: null,
     }),
-  (scene) => act(scene, { do: 'slow-air', byMs: beats(scene, 0.05, 0.8), forMs: null }),
+  (context) =>
+    inject(context, { do: 'slow-air', byMs: randomBeats(context, 0.05, 0.8), forMs: null }),
   buildWall,
   loseRobot,
   losePad,
 ];
 
 /** Cuts the link between two members, in one direction or both. */
-function cutLink(scene: Scene<Injected>, isMutual: boolean): void {
-  const one = some(scene);
-  const { name: other } = scene.chance.pick(
-    scene.injector.swarm.processes.filter((host) => host !== one),
+function cutLink(context: FaultContext<Injected>, isMutual: boolean): void {
+  const one = randomHost(context);
+  const { name: other } = context.random.pick(
+    context.effects.swarm.processes.filter((host) => host !== one),
   );
-  act(scene, { do: 'deafen', member: one.name, to: other, forMs: null });
-  if (isMutual) act(scene, { do: 'deafen', member: other, to: one.name, forMs: null });
+  inject(context, { do: 'deafen', member: one.name, to: other, forMs: null });
+  if (isMutual) inject(context, { do: 'deafen', member: other, to: one.name, forMs: null });
 }
 
 /** Separates two random groups. The remaining members still hear both. */
-function buildWall(scene: Scene<Injected>): void {
-  const { injector, chance } = scene;
+function buildWall(context: FaultContext<Injected>): void {
+  const { effects, random } = context;
   const sides: [string[], string[], string[]] = [[], [], []];
-  for (const { name } of injector.swarm.processes) chance.pick(sides).push(name);
+  for (const { name } of effects.swarm.processes) random.pick(sides).push(name);
   const [left, right] = sides;
   for (const one of left)
     for (const other of right) {
-      act(scene, { do: 'deafen', member: one, to: other, forMs: null });
-      act(scene, { do: 'deafen', member: other, to: one, forMs: null });
+      inject(context, { do: 'deafen', member: one, to: other, forMs: null });
+      inject(context, { do: 'deafen', member: other, to: one, forMs: null });
     }
 }
 
 /** Crashes a robot permanently or stops it gracefully. A majority remains. */
-function loseRobot(scene: Scene<Injected>): void {
-  const { injector, chance } = scene;
-  const { robots } = injector.swarm.members;
+function loseRobot(context: FaultContext<Injected>): void {
+  const { effects, random } = context;
+  const { robots } = effects.swarm.members;
   const fit = robots.filter(({ alive, dead, disk }) => alive && !dead && !disk.lost);
   if (fit.length <= majority(robots.length)) return;
-  const { name } = chance.pick(fit);
-  if (chance.happens(0.5)) act(scene, { do: 'crash', member: name, forMs: null, torn: false });
-  else act(scene, { do: 'travel', robot: name, forMs: null });
-  if (chance.happens(0.5))
-    later(scene, beats(scene, 50, 500), {
+  const { name } = random.pick(fit);
+  if (random.happens(0.5)) inject(context, { do: 'crash', member: name, forMs: null, torn: false });
+  else inject(context, { do: 'travel', robot: name, forMs: null });
+  if (random.happens(0.5))
+    injectLater(context, randomBeats(context, 50, 500), {
       do: 'change-members',
       robot: name,
       how: 'remove',
@@ -128,18 +129,18 @@ function loseRobot(scene: Scene<Injected>): void {
 }
 
 /** Takes a pad out of use by a crash, a hardware fault or a hold. Another pad remains. */
-function losePad(scene: Scene<Injected>): void {
-  const { chance, injector } = scene;
-  const pads = injector.swarm.processes.filter(
-    (host) => host.name.startsWith('p') && isFit(injector.swarm, host),
+function losePad(context: FaultContext<Injected>): void {
+  const { random, effects } = context;
+  const pads = effects.swarm.processes.filter(
+    (host) => host.name.startsWith('p') && isFit(effects.swarm, host),
   );
   if (pads.length < 2) return;
-  const { name, index, role } = chance.pick(pads);
-  const { lease } = role!.describe().pads[padOf(injector.swarm.roster, index)!]!;
-  const how = chance.below(3);
-  if (how === 0) act(scene, { do: 'crash', member: name, forMs: null, torn: false });
+  const { name, index, role } = random.pick(pads);
+  const { lease } = role!.describe().pads[padOf(effects.swarm.roster, index)!]!;
+  const how = random.below(3);
+  if (how === 0) inject(context, { do: 'crash', member: name, forMs: null, torn: false });
   // Only a free pad breaks. A robot that does not know a pad's charge rate yet would wait there for
   // ten minutes, which is days for these fast bodies.
-  else if (how === 1 && !lease) act(scene, { do: 'break-pad', member: name, forMs: null });
-  else act(scene, { do: 'hold-pad', pad: name, forMs: null });
+  else if (how === 1 && !lease) inject(context, { do: 'break-pad', member: name, forMs: null });
+  else inject(context, { do: 'hold-pad', pad: name, forMs: null });
 }

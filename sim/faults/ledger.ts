@@ -8,46 +8,51 @@
  */
 import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import { headerOf } from '../../src/wire/frame.ts';
-import type { Fate, Mishap } from '../air/fate.ts';
+import type { DecisionSource, FrameFault } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
-import { hashOfText, settle, stir } from '../world/chance.ts';
-import type { FrameMishap } from './frames.ts';
+import { finalizeHash, hashOfText, mixHash } from '../world/chance.ts';
+import type { FrameFaultEvent } from './frames.ts';
 
-export interface LedgerOptions {
+export interface DecisionLedgerOptions {
   readonly seed: number;
   /** Ids by roster index. */
   readonly names: readonly string[];
   /** Faults that occur in addition to the random ones. */
-  readonly script: readonly FrameMishap[];
+  readonly script: readonly FrameFaultEvent[];
   /** Receives each fault that occurs. */
-  readonly log: ((mishap: FrameMishap) => void) | null;
+  readonly log: ((frameFault: FrameFaultEvent) => void) | null;
 }
 
-export class Ledger implements Fate {
-  private readonly options: LedgerOptions;
+export class DecisionLedger implements DecisionSource {
+  private readonly options: DecisionLedgerOptions;
   private readonly questions = new Map<string, number>();
   private readonly scripted = new Set<string>();
   /** The copy number of a transmission that is not the first with its frame name. */
   private readonly copies = new WeakMap<Uint8Array, number>();
   private readonly sent = new Map<string, number>();
 
-  constructor(options: LedgerOptions) {
+  constructor(options: DecisionLedgerOptions) {
     this.options = options;
-    for (const mishap of options.script)
-      this.scripted.add(`${mishap.do} ${mishap.frame} ${mishap.to} ${mishap.copy}`);
+    for (const frameFault of options.script)
+      this.scripted.add(`${frameFault.do} ${frameFault.frame} ${frameFault.to} ${frameFault.copy}`);
   }
 
-  strikes(mishap: Mishap, transmission: Transmission, to: number, probability: number): boolean {
+  occurs(
+    frameFault: FrameFault,
+    transmission: Transmission,
+    to: number,
+    probability: number,
+  ): boolean {
     const { log, names } = this.options;
     const name = names[to];
     // The replay station is not a member, so what it receives does not matter.
     if (name === undefined) return false;
-    const byChance = this.fraction(mishap, transmission, to) < probability;
-    if (!byChance && this.scripted.size === 0) return false;
+    const isRandomHit = this.fraction(frameFault, transmission, to) < probability;
+    if (!isRandomHit && this.scripted.size === 0) return false;
     const frame = nameOfFrame(names, transmission.bytes);
     const copy = this.copies.get(transmission.bytes) ?? 1;
-    const hit = byChance || this.scripted.has(`${mishap} ${frame} ${name} ${copy}`);
-    if (hit && log && frame !== null) log({ do: mishap, frame, to: name, copy });
+    const hit = isRandomHit || this.scripted.has(`${frameFault} ${frame} ${name} ${copy}`);
+    if (hit && log && frame !== null) log({ do: frameFault, frame, to: name, copy });
     return hit;
   }
 
@@ -72,9 +77,10 @@ export class Ledger implements Fate {
       this.questions.set(purpose, question);
     }
     const header = headerOf(transmission.bytes);
-    if (header === null) return settle(stir(stir(question, transmission.number), to)) / 2 ** 32;
+    if (header === null)
+      return finalizeHash(mixHash(mixHash(question, transmission.number), to)) / 2 ** 32;
     const word = (header.source << 24) | (to << 16) | header.boot;
-    return settle(stir(stir(question, word), header.sequence)) / 2 ** 32;
+    return finalizeHash(mixHash(mixHash(question, word), header.sequence)) / 2 ** 32;
   }
 }
 

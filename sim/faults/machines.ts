@@ -1,21 +1,28 @@
 /** Machine faults: clock errors, exhausted duty cycles, slow processes and slow disks. */
 
-import { spokenTime } from '../scenario/duration.ts';
-import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/words.ts';
+import { formatDuration } from '../scenario/duration.ts';
+import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/fields.ts';
+import {
+  type FaultContext,
+  inject,
+  injectLater,
+  randomBeats,
+  randomHost,
+  shuffled,
+} from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
-import { act, beats, later, type Scene, shuffled, some } from './scene.ts';
 
 const by = late('How late');
 
 export const MACHINE_EVENTS = {
   slow: event({
-    whom: member('It acts late'),
-    with: { by, for: lasting },
-    says: (it) => `${it.member} does all ${spokenTime(it.byMs)} late`,
-    follow: (it, course) => course.beginAwake(it, 'slow'),
-    does: (it, injector) =>
-      injector.last(it, (host) => {
+    target: member('It acts late'),
+    fields: { by, for: lasting },
+    describe: (it) => `${it.member} does all ${formatDuration(it.byMs)} late`,
+    validate: (it, scriptState) => scriptState.beginAwake(it, 'slow'),
+    apply: (it, effects) =>
+      effects.applyToMember(it, (host) => {
         host.slowMs = it.byMs;
         return () => {
           host.slowMs = 0;
@@ -23,12 +30,12 @@ export const MACHINE_EVENTS = {
       }),
   }),
   'slow-disk': event({
-    whom: member('Whatever it writes down takes long'),
-    with: { by, for: lasting },
-    says: (it) => `the disk of ${it.member} takes ${spokenTime(it.byMs)}`,
-    follow: (it, course) => course.begin(it, 'slow to write'),
-    does: (it, injector) =>
-      injector.last(it, ({ disk }) => {
+    target: member('Whatever it writes down takes long'),
+    fields: { by, for: lasting },
+    describe: (it) => `the disk of ${it.member} takes ${formatDuration(it.byMs)}`,
+    validate: (it, scriptState) => scriptState.begin(it, 'slow to write'),
+    apply: (it, effects) =>
+      effects.applyToMember(it, ({ disk }) => {
         disk.slowMs = it.byMs;
         return () => {
           disk.slowMs = null;
@@ -36,27 +43,27 @@ export const MACHINE_EVENTS = {
       }),
   }),
   drift: event({
-    whom: member('Its clock goes wrong from now on'),
-    with: { rate: rate('By this fraction; below 0 it is slow', MAX_DRIFT) },
-    says: (it) => `the clock of ${it.member} runs at ${(1 + it.rate).toFixed(4)}`,
-    does: (it, injector) =>
-      injector.host(it.member)?.changeClock((clock) => clock.setRate(1 + it.rate)),
+    target: member('Its clock goes wrong from now on'),
+    fields: { rate: rate('By this fraction; below 0 it is slow', MAX_DRIFT) },
+    describe: (it) => `the clock of ${it.member} runs at ${(1 + it.rate).toFixed(4)}`,
+    apply: (it, effects) =>
+      effects.host(it.member)?.changeClock((clock) => clock.setRate(1 + it.rate)),
     breaksClocks: (it, _, bound) => Math.abs(it.rate) > bound,
   }),
   step: event({
-    whom: member('Its clock jumps'),
-    with: { by: shift('Ahead, or back with a -') },
-    says: (it) => `the clock of ${it.member} jumps by ${spokenTime(it.byMs)}`,
-    does: (it, injector) => injector.host(it.member)?.changeClock((clock) => clock.step(it.byMs)),
+    target: member('Its clock jumps'),
+    fields: { by: shift('Ahead, or back with a -') },
+    describe: (it) => `the clock of ${it.member} jumps by ${formatDuration(it.byMs)}`,
+    apply: (it, effects) => effects.host(it.member)?.changeClock((clock) => clock.step(it.byMs)),
     breaksClocks: (it, { guard }) => guard === 'robots' || it.byMs < 0,
   }),
   exhaust: event({
-    whom: member('Its radio has used up its air time'),
-    with: {},
-    says: (it) => `${it.member} has used up its air time`,
-    does(it, injector) {
-      const host = injector.host(it.member);
-      if (host) injector.swarm.air.exhaustDutyCycle(host.station);
+    target: member('Its radio has used up its air time'),
+    fields: {},
+    describe: (it) => `${it.member} has used up its air time`,
+    apply(it, effects) {
+      const host = effects.host(it.member);
+      if (host) effects.swarm.air.exhaustDutyCycle(host.station);
     },
   }),
 };
@@ -66,55 +73,54 @@ type Injected = EventOf<typeof MACHINE_EVENTS & typeof PROCESS_EVENTS>;
 
 export const MACHINE_FAULTS = {
   drift: {
-    words: 'a clock begins to go faster or slower, within the bound',
-    strike(scene) {
-      const bound = scene.injector.swarm.options.drift;
-      const { name } = some(scene);
-      act(scene, { do: 'drift', member: name, rate: scene.chance.between(-bound, bound) });
+    description: 'a clock begins to go faster or slower, within the bound',
+    trigger(context) {
+      const bound = context.effects.swarm.options.drift;
+      const { name } = randomHost(context);
+      inject(context, { do: 'drift', member: name, rate: context.random.between(-bound, bound) });
     },
   },
   'clock-step': {
-    words: 'the clock of a robot jumps ahead',
+    description: 'the clock of a robot jumps ahead',
     // Only if that clock grants no leases and a sensor detects the body. Any other step would
     // violate the drift bound.
-    strike(scene) {
-      const { injector, chance } = scene;
-      if (injector.swarm.options.guard !== 'controller' || injector.swarm.sensorless.size > 0)
-        return;
-      const { name } = chance.pick(injector.swarm.robots);
-      act(scene, { do: 'step', member: name, byMs: beats(scene, 0.1, 30) });
+    trigger(context) {
+      const { effects, random } = context;
+      if (effects.swarm.options.guard !== 'controller' || effects.swarm.sensorless.size > 0) return;
+      const { name } = random.pick(effects.swarm.robots);
+      inject(context, { do: 'step', member: name, byMs: randomBeats(context, 0.1, 30) });
     },
   },
   'duty-cycle': {
-    words: 'a radio has used up the air time that the law allows it',
-    strike: (scene) => act(scene, { do: 'exhaust', member: some(scene).name }),
+    description: 'a radio has used up the air time that the law allows it',
+    trigger: (context) => inject(context, { do: 'exhaust', member: randomHost(context).name }),
   },
   'restart-storm': {
-    words: 'several members start again and again, at the same time',
-    strike: restartStorm,
+    description: 'several members start again and again, at the same time',
+    trigger: restartStorm,
   },
   'slow-member': {
-    words: 'a member acts on everything later than the others',
-    strike: (scene) =>
-      act(scene, {
+    description: 'a member acts on everything later than the others',
+    trigger: (context) =>
+      inject(context, {
         do: 'slow',
-        member: some(scene).name,
-        byMs: beats(scene, 0.02, 0.8),
-        forMs: beats(scene, 1, 30),
+        member: randomHost(context).name,
+        byMs: randomBeats(context, 0.02, 0.8),
+        forMs: randomBeats(context, 1, 30),
       }),
   },
 } satisfies FaultTable<Injected>;
 
-function restartStorm(scene: Scene<Injected>): void {
-  const { injector, chance } = scene;
-  const { processes } = injector.swarm;
-  const struck = shuffled(scene, processes).slice(0, 1 + chance.below(processes.length));
+function restartStorm(context: FaultContext<Injected>): void {
+  const { effects, random } = context;
+  const { processes } = effects.swarm;
+  const struck = shuffled(context, processes).slice(0, 1 + random.below(processes.length));
   for (const host of struck) {
     let fromNow = 0;
-    for (let time = 1 + chance.below(5); time > 0; time -= 1) {
-      const forMs = beats(scene, 0.01, 1);
-      later(scene, fromNow, { do: 'crash', member: host.name, forMs, torn: false });
-      fromNow += forMs + beats(scene, 0.01, 4);
+    for (let time = 1 + random.below(5); time > 0; time -= 1) {
+      const forMs = randomBeats(context, 0.01, 1);
+      injectLater(context, fromNow, { do: 'crash', member: host.name, forMs, torn: false });
+      fromNow += forMs + randomBeats(context, 0.01, 4);
     }
   }
 }

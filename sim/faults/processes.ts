@@ -1,37 +1,37 @@
 /** Process faults: crashes, freezes, power loss and lost disks. */
 
 import { majority } from '../../src/protocol/index.ts';
-import { down, flag, lasting, member } from '../scenario/words.ts';
+import { down, flag, lasting, member } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
-import { sparePlaces } from '../world/rosters.ts';
+import { spareSlots } from '../world/rosters.ts';
 import type { Swarm } from '../world/swarm.ts';
+import { type FaultContext, inject, randomBeats, randomHost } from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
-import { act, beats, type Scene, some } from './scene.ts';
 
 export const PROCESS_EVENTS = {
   crash: event({
-    whom: member('It stops at once'),
-    with: { for: down, torn: flag('torn', 'The file of its state is left torn') },
-    says: (it) => `${it.member} stops${it.torn ? ' in the middle of a write' : ''}`,
-    follow: (it, course) => course.goDown(it),
-    does: (it, injector) => injector.down(it, (host) => host.crash('fault', it.torn)),
+    target: member('It stops at once'),
+    fields: { for: down, torn: flag('torn', 'The file of its state is left torn') },
+    describe: (it) => `${it.member} stops${it.torn ? ' in the middle of a write' : ''}`,
+    validate: (it, scriptState) => scriptState.goDown(it),
+    apply: (it, effects) => effects.takeDown(it, (host) => host.crash('fault', it.torn)),
     endsWithStart: true,
   }),
   'lose-disk': event({
-    whom: member('It stops at once, and forgets what it had written down'),
-    with: { for: down },
-    says: (it) => `${it.member} loses its disk`,
-    follow: (it, course) => course.goDown(it),
-    does: (it, injector) => injector.down(it, (host) => host.loseDisk()),
+    target: member('It stops at once, and forgets what it had written down'),
+    fields: { for: down },
+    describe: (it) => `${it.member} loses its disk`,
+    validate: (it, scriptState) => scriptState.goDown(it),
+    apply: (it, effects) => effects.takeDown(it, (host) => host.loseDisk()),
     endsWithStart: true,
   }),
   freeze: event({
-    whom: member('It stands still, and goes on later'),
-    with: { for: lasting },
-    says: (it) => `${it.member} stands still`,
-    follow: (it, course) => course.beginAwake(it, 'frozen'),
-    does: (it, injector) =>
-      injector.last(it, (host) => {
+    target: member('It stands still, and goes on later'),
+    fields: { for: lasting },
+    describe: (it) => `${it.member} stands still`,
+    validate: (it, scriptState) => scriptState.beginAwake(it, 'frozen'),
+    apply: (it, effects) =>
+      effects.applyToMember(it, (host) => {
         host.freeze();
         return () => host.thaw();
       }),
@@ -43,31 +43,40 @@ type Injected = EventOf<typeof PROCESS_EVENTS>;
 
 export const PROCESS_FAULTS = {
   crash: {
-    words: 'a member stops at once, and starts again after a while',
-    strike: (scene) =>
-      act(scene, {
+    description: 'a member stops at once, and starts again after a while',
+    trigger: (context) =>
+      inject(context, {
         do: 'crash',
-        member: some(scene).name,
-        forMs: beats(scene, 0.03, 17),
+        member: randomHost(context).name,
+        forMs: randomBeats(context, 0.03, 17),
         torn: false,
       }),
   },
   'power-loss': {
-    words: 'the power fails in the middle of a write, so that the file of its state is torn',
-    strike: powerLoss,
+    description: 'the power fails in the middle of a write, so that the file of its state is torn',
+    trigger: powerLoss,
   },
   'lost-disk': {
-    words: 'a member starts again without what it had written down',
-    strike(scene) {
-      const host = some(scene);
-      if (mayLoseDisk(scene, host))
-        act(scene, { do: 'lose-disk', member: host.name, forMs: beats(scene, 0.03, 10) });
+    description: 'a member starts again without what it had written down',
+    trigger(context) {
+      const host = randomHost(context);
+      if (mayLoseDisk(context, host))
+        inject(context, {
+          do: 'lose-disk',
+          member: host.name,
+          forMs: randomBeats(context, 0.03, 10),
+        });
     },
   },
   freeze: {
-    words: 'a member stands still, hears nothing, and goes on later as if nothing had happened',
-    strike: (scene) =>
-      act(scene, { do: 'freeze', member: some(scene).name, forMs: beats(scene, 0.06, 20) }),
+    description:
+      'a member stands still, hears nothing, and goes on later as if nothing had happened',
+    trigger: (context) =>
+      inject(context, {
+        do: 'freeze',
+        member: randomHost(context).name,
+        forMs: randomBeats(context, 0.06, 20),
+      }),
   },
 } satisfies FaultTable<Injected>;
 
@@ -75,40 +84,40 @@ export const PROCESS_FAULTS = {
 const WRITE_MS = 1;
 
 /** Waits for a write, and cuts the power in the middle of it. */
-function powerLoss(scene: Scene<Injected>): void {
-  const { injector, chance, beatMs } = scene;
-  const { schedule } = injector.swarm;
-  const host = some(scene);
-  const forMs = beats(scene, 0.03, 10);
-  const torn = chance.happens(0.3);
-  const { heals } = injector;
+function powerLoss(context: FaultContext<Injected>): void {
+  const { effects, random, beatMs } = context;
+  const { schedule } = effects.swarm;
+  const host = randomHost(context);
+  const forMs = randomBeats(context, 0.03, 10);
+  const torn = random.happens(0.3);
+  const { heals } = effects;
   const untilMs = schedule.nowMs + 20 * beatMs;
   // A distinct instant, because a script cannot order simultaneous events.
-  const laterMs = chance.between(0, WRITE_MS);
+  const laterMs = random.between(0, WRITE_MS);
   host.disk.onWrite = () =>
     schedule.after(laterMs, () => {
-      if (!host.alive || schedule.nowMs > untilMs || heals !== injector.heals) return;
-      act(scene, {
+      if (!host.alive || schedule.nowMs > untilMs || heals !== effects.heals) return;
+      inject(context, {
         do: 'crash',
         member: host.name,
         forMs,
-        torn: torn && mayLoseDisk(scene, host),
+        torn: torn && mayLoseDisk(context, host),
       });
     });
 }
 
 /** A majority of the robots must keep their disks. A controller may lose its disk at any time. */
-export function mayLoseDisk({ injector }: Scene, host: Host): boolean {
-  const { members, options, robots: all } = injector.swarm;
+export function mayLoseDisk({ effects }: FaultContext, host: Host): boolean {
+  const { members, options, robots: all } = effects.swarm;
   if (options.anonymous && host.isRobot) {
     // Each lost disk uses up a slot permanently.
     const lost = all.reduce((sum, { lostDisks }) => sum + lostDisks, 0);
-    return lost < sparePlaces(all.length);
+    return lost < spareSlots(all.length);
   }
   const { robots } = members;
   if (!host.isRobot || host.disk.lost || !robots.includes(host)) return true;
   const fit = robots.filter((robot) => !robot.disk.lost && !robot.dead).length;
-  return fit > majority(robots.length) + (mayChange(injector.swarm) ? 1 : 0);
+  return fit > majority(robots.length) + (mayChange(effects.swarm) ? 1 : 0);
 }
 
 /** A pending change may need a majority of a larger roster. */

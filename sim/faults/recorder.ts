@@ -1,7 +1,7 @@
 /** A replay attacker: records the frames of a channel and later resends them unchanged. */
 import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import { headerOf } from '../../src/wire/frame.ts';
-import { senderOf } from '../scenario/words.ts';
+import { senderOf } from '../scenario/fields.ts';
 import type { Swarm } from '../world/swarm.ts';
 
 const KEPT = 2000;
@@ -18,7 +18,7 @@ interface Recorded {
   readonly bytes: Uint8Array;
 }
 
-export class Recorder {
+export class FrameRecorder {
   private readonly swarm: Swarm;
   private readonly sendAgain: (bytes: Uint8Array) => void;
   /** A ring buffer of the newest frames. */
@@ -50,11 +50,11 @@ export class Recorder {
     for (const { bytes } of found) {
       const copy = bytes.slice();
       if (to !== 'all') {
-        this.swarm.whisper(to, copy);
+        this.swarm.deliverDirect(to, copy);
         continue;
       }
       this.sendAgain(copy);
-      this.swarm.air.send(this.swarm.stranger, copy);
+      this.swarm.air.send(this.swarm.replayStation, copy);
     }
   }
 

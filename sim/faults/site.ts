@@ -1,12 +1,19 @@
 /** Site faults: router restarts, limited coverage, switched-off robots and restored backups. */
 
 import { dockedLeaseOf, majority, RECONNECT_BEATS, type Timing } from '../../src/protocol/index.ts';
-import { controller, down, everybody, lasting, member, robot } from '../scenario/words.ts';
+import { controller, down, everybody, lasting, member, robot } from '../scenario/fields.ts';
 import { Chance } from '../world/chance.ts';
+import {
+  type FaultContext,
+  inject,
+  injectLater,
+  randomBeats,
+  randomHost,
+  shuffled,
+} from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import { mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';
-import { act, beats, later, type Scene, shuffled, some } from './scene.ts';
 
 /** After an outage members reconnect one by one, within this time. */
 export function reconnectMs(timing: Timing): number {
@@ -15,34 +22,34 @@ export function reconnectMs(timing: Timing): number {
 
 export const SITE_EVENTS = {
   'router-restart': event({
-    whom: everybody('Nobody hears anybody; afterwards the members reconnect one by one'),
-    with: { for: lasting },
-    says: () => 'the network is down',
-    does({ forMs }, injector) {
-      const { seed, options, processes } = injector.swarm;
-      const chance = new Chance(seed, 'reconnect');
+    target: everybody('Nobody hears anybody; afterwards the members reconnect one by one'),
+    fields: { for: lasting },
+    describe: () => 'the network is down',
+    apply({ forMs }, effects) {
+      const { seed, options, processes } = effects.swarm;
+      const random = new Chance(seed, 'reconnect');
       for (const { station } of processes) {
         const backMs =
-          forMs === null ? null : forMs + chance.between(0, reconnectMs(options.timing));
-        injector.end(
-          injector.cuts.cut((from, to) => from === station || to === station),
+          forMs === null ? null : forMs + random.between(0, reconnectMs(options.timing));
+        effects.endAfter(
+          effects.cuts.cut((from, to) => from === station || to === station),
           backMs,
         );
       }
     },
   }),
   'pad-coverage': event({
-    whom: everybody('The radio reaches only robots that are on a pad or wait near one'),
-    with: { for: lasting },
-    says: () => 'the radio reaches only as far as the pads',
-    does: ({ forMs }, injector) => injector.end(injector.coverage.limit(), forMs),
+    target: everybody('The radio reaches only robots that are on a pad or wait near one'),
+    fields: { for: lasting },
+    describe: () => 'the radio reaches only as far as the pads',
+    apply: ({ forMs }, effects) => effects.endAfter(effects.coverage.limit(), forMs),
   }),
   'switch-off': event({
-    whom: { ...robot('Somebody switches it off, and on again'), property: 'member' as const },
-    with: { for: lasting },
-    says: (it) => `${it.member} is switched off`,
-    does: (it, injector) =>
-      injector.last(it, (host) => {
+    target: { ...robot('Somebody switches it off, and on again'), property: 'member' as const },
+    fields: { for: lasting },
+    describe: (it) => `${it.member} is switched off`,
+    apply: (it, effects) =>
+      effects.applyToMember(it, (host) => {
         if (host.dead) return () => {};
         host.crash('switched off', false);
         host.dead = true;
@@ -53,13 +60,13 @@ export const SITE_EVENTS = {
       }),
   }),
   'remove-sensor': event({
-    whom: controller('It has no contact sensor, like most factory docks'),
-    with: { for: lasting },
-    says: (it) => `${it.member} has no contact sensor`,
-    follow: (it, course) => course.begin(it, 'without its sensor'),
-    does: (it, injector) =>
-      injector.last(it, (host) => {
-        const { sensorless } = injector.swarm;
+    target: controller('It has no contact sensor, like most factory docks'),
+    fields: { for: lasting },
+    describe: (it) => `${it.member} has no contact sensor`,
+    validate: (it, scriptState) => scriptState.begin(it, 'without its sensor'),
+    apply: (it, effects) =>
+      effects.applyToMember(it, (host) => {
+        const { sensorless } = effects.swarm;
         sensorless.add(host.index);
         host.onPadBody();
         return () => {
@@ -69,18 +76,18 @@ export const SITE_EVENTS = {
       }),
   }),
   'back-up': event({
-    whom: member('Somebody copies its disk'),
-    with: {},
-    says: (it) => `the disk of ${it.member} is copied`,
-    does: (it, injector) => injector.host(it.member)?.disk.backUp(),
+    target: member('Somebody copies its disk'),
+    fields: {},
+    describe: (it) => `the disk of ${it.member} is copied`,
+    apply: (it, effects) => effects.host(it.member)?.disk.backUp(),
   }),
   restore: event({
-    whom: member('It stops at once, and its disk is overwritten with the last copy'),
-    with: { for: down },
-    says: (it) => `${it.member} is restored from its backup`,
-    follow: (it, course) => course.goDown(it),
-    does: (it, injector) =>
-      injector.down(it, (host) => {
+    target: member('It stops at once, and its disk is overwritten with the last copy'),
+    fields: { for: down },
+    describe: (it) => `${it.member} is restored from its backup`,
+    validate: (it, scriptState) => scriptState.goDown(it),
+    apply: (it, effects) =>
+      effects.takeDown(it, (host) => {
         host.crash('restored', false);
         host.disk.restore();
         host.lostDisks += 1;
@@ -94,35 +101,37 @@ type Injected = EventOf<typeof SITE_EVENTS & typeof MEMBERSHIP_EVENTS & typeof P
 
 export const SITE_FAULTS = {
   'router-restart': {
-    words: 'the network is down for everybody, mostly for a third to half of the docked lease',
-    strike: restartRouter,
-    isApart: true,
+    description:
+      'the network is down for everybody, mostly for a third to half of the docked lease',
+    trigger: restartRouter,
+    isOptIn: true,
   },
   'pad-coverage': {
-    words: 'the radio reaches only robots that are on a pad or wait near one, until the next heal',
-    strike: (scene) => act(scene, { do: 'pad-coverage', forMs: null }),
-    isApart: true,
+    description:
+      'the radio reaches only robots that are on a pad or wait near one, until the next heal',
+    trigger: (context) => inject(context, { do: 'pad-coverage', forMs: null }),
+    isOptIn: true,
     lasts: true,
   },
   'most-off': {
-    words: 'so many robots are switched off that no majority is left, until the next heal',
-    strike: switchMostOff,
-    isApart: true,
+    description: 'so many robots are switched off that no majority is left, until the next heal',
+    trigger: switchMajorityOff,
+    isOptIn: true,
     lasts: true,
   },
   'no-contact-sensor': {
-    words: 'pads cannot detect a robot on their contacts, so leases alone keep robots apart',
-    strike(scene) {
-      for (const { name, isRobot } of scene.injector.swarm.processes)
+    description: 'pads cannot detect a robot on their contacts, so leases alone keep robots apart',
+    trigger(context) {
+      for (const { name, isRobot } of context.effects.swarm.processes)
         if (!isRobot && name.startsWith('p'))
-          act(scene, { do: 'remove-sensor', member: name, forMs: null });
+          inject(context, { do: 'remove-sensor', member: name, forMs: null });
     },
-    isApart: true,
+    isOptIn: true,
   },
   'restored-backup': {
-    words: 'a member starts from a copy of its disk that is at least one start old',
-    strike: restoreBackup,
-    isApart: true,
+    description: 'a member starts from a copy of its disk that is at least one start old',
+    trigger: restoreBackup,
+    isOptIn: true,
   },
 } satisfies FaultTable<Injected>;
 
@@ -130,50 +139,55 @@ export const SITE_FAULTS = {
 const LONG_OUTAGES = 0.2;
 
 /** One at a time: a router that is down cannot restart. */
-function restartRouter(scene: Scene<Injected>): void {
-  const { injector, chance } = scene;
-  const { schedule, options } = injector.swarm;
-  if (schedule.nowMs < injector.routerUpAtMs) return;
+function restartRouter(context: FaultContext<Injected>): void {
+  const { effects, random } = context;
+  const { schedule, options } = effects.swarm;
+  if (schedule.nowMs < effects.routerUpAtMs) return;
   const leaseMs = dockedLeaseOf(options.timing);
-  const share = chance.happens(LONG_OUTAGES) ? chance.between(1, 2) : chance.between(1 / 3, 1 / 2);
-  injector.routerUpAtMs = schedule.nowMs + (share + 1 / 2) * leaseMs;
-  act(scene, { do: 'router-restart', forMs: share * leaseMs });
+  const share = random.happens(LONG_OUTAGES) ? random.between(1, 2) : random.between(1 / 3, 1 / 2);
+  effects.routerUpAtMs = schedule.nowMs + (share + 1 / 2) * leaseMs;
+  inject(context, { do: 'router-restart', forMs: share * leaseMs });
 }
 
 /** Robots that are charging stay on. */
-function switchMostOff(scene: Scene<Injected>): void {
-  const { chance, injector } = scene;
-  const { robots } = injector.swarm.members;
-  const left = 1 + chance.below(Math.max(1, majority(robots.length) - 1));
+function switchMajorityOff(context: FaultContext<Injected>): void {
+  const { random, effects } = context;
+  const { robots } = effects.swarm.members;
+  const left = 1 + random.below(Math.max(1, majority(robots.length) - 1));
   const running = robots.filter(({ alive }) => alive);
   const away = running.filter(({ body }) => body?.report().place === 'away');
-  for (const { name } of shuffled(scene, away).slice(0, Math.max(0, running.length - left)))
-    if (chance.happens(0.5)) act(scene, { do: 'switch-off', member: name, forMs: null });
-    else act(scene, { do: 'travel', robot: name, forMs: null });
+  for (const { name } of shuffled(context, away).slice(0, Math.max(0, running.length - left)))
+    if (random.happens(0.5)) inject(context, { do: 'switch-off', member: name, forMs: null });
+    else inject(context, { do: 'travel', robot: name, forMs: null });
 }
 
 /** The member restarts in between, because a backup of the current boot is undetectable. */
-function restoreBackup(scene: Scene<Injected>): void {
-  const { injector, chance } = scene;
-  const { schedule, crypto, processes } = injector.swarm;
-  const host = some(scene);
+function restoreBackup(context: FaultContext<Injected>): void {
+  const { effects, random } = context;
+  const { schedule, crypto, processes } = effects.swarm;
+  const host = randomHost(context);
   const { name, disk } = host;
   if (!host.alive || disk.stored(crypto) === null) return;
-  act(scene, { do: 'back-up', member: name });
+  inject(context, { do: 'back-up', member: name });
   const { backup } = disk;
   const { boot } = disk.stored(crypto)!;
   let afterMs = 0;
-  for (let starts = 1 + chance.below(3); starts > 0; starts -= 1) {
-    later(scene, afterMs, { do: 'crash', member: name, forMs: scene.beatMs, torn: false });
-    afterMs += beats(scene, 5, 15);
+  for (let starts = 1 + random.below(3); starts > 0; starts -= 1) {
+    injectLater(context, afterMs, {
+      do: 'crash',
+      member: name,
+      forMs: context.beatMs,
+      torn: false,
+    });
+    afterMs += randomBeats(context, 5, 15);
   }
-  const forMs = beats(scene, 0.03, 10);
-  const { heals } = injector;
+  const forMs = randomBeats(context, 0.03, 10);
+  const { heals } = effects;
   schedule.after(afterMs, () => {
     const isKnown = processes.some(
       (other) => (other.disk.stored(crypto)?.peers[host.index]?.hello?.boot ?? 0) > boot,
     );
-    if (heals === injector.heals && disk.backup === backup && isKnown && mayLoseDisk(scene, host))
-      act(scene, { do: 'restore', member: name, forMs });
+    if (heals === effects.heals && disk.backup === backup && isKnown && mayLoseDisk(context, host))
+      inject(context, { do: 'restore', member: name, forMs });
   });
 }

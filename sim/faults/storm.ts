@@ -5,15 +5,15 @@
 
 import { majority } from '../../src/protocol/index.ts';
 import { Chance } from '../world/chance.ts';
+import { type FaultContext, randomBodyMinutes } from './context.ts';
 import { FAULTS, type FaultName, type TimedEvent } from './faults.ts';
 import type { FaultInjector } from './injector.ts';
-import { bodyMinutes, type Scene } from './scene.ts';
 
 export interface StormOptions {
   readonly faults: readonly FaultName[];
   readonly forMs: number;
   /** Maximum time from a heal until all robots are served (`servedWithinMs`). */
-  readonly peaceMs: number;
+  readonly recoveryMs: number;
   /** Whether all robots have been served since the heal. */
   readonly served: () => boolean;
   /** Cancels the liveness deadlines of the last heal, because new faults begin. */
@@ -32,23 +32,23 @@ const GAP_MINUTES = [0.1, 4] as const;
 /** Time for a graceful stop to finish. */
 const SETTLING_BEATS = [5, 30] as const;
 /** Share of the storms that kill a robot permanently, while enough robots remain. */
-const DEATHS = 0.15;
+const DEATH_SHARE = 0.15;
 /** Factors for the gap between faults. With long gaps the swarm recovers in between. */
 const SPREADS = [1, 1, 3, 10] as const;
 /** Light frame loss between storms, and its probability. */
-const DRIZZLE = { loss: 0.05, probability: 0.5 };
+const CALM_LOSS = { loss: 0.05, probability: 0.5 };
 
 export class Storms {
   private readonly injector: FaultInjector;
   private readonly options: StormOptions;
-  private readonly chance: Chance;
-  private readonly scene: Scene<TimedEvent>;
+  private readonly random: Chance;
+  private readonly context: FaultContext<TimedEvent>;
   /** Operator actions draw from a separate stream, which keeps existing seeds stable. */
-  private readonly people: Scene<TimedEvent>;
-  private readonly bodies: Scene<TimedEvent>;
-  private readonly ofBodies: readonly FaultName[];
+  private readonly operator: FaultContext<TimedEvent>;
+  private readonly bodies: FaultContext<TimedEvent>;
+  private readonly bodyFaults: readonly FaultName[];
   private readonly drawn: readonly FaultName[];
-  private readonly ofPeople: readonly FaultName[];
+  private readonly operatorFaults: readonly FaultName[];
   private readonly lasting: readonly FaultName[];
   private endsAtMs = 0;
   private spread = 1;
@@ -56,16 +56,16 @@ export class Storms {
   constructor(injector: FaultInjector, options: StormOptions) {
     this.injector = injector;
     this.options = options;
-    this.chance = new Chance(injector.swarm.seed, 'storm');
+    this.random = new Chance(injector.swarm.seed, 'storm');
     const { seed } = injector.swarm;
-    this.scene = injector.contextFor(this.chance);
-    this.people = injector.contextFor(new Chance(seed, 'people'));
-    const isOfPeople = (fault: FaultName): boolean => FAULTS[fault].share !== undefined;
-    this.ofPeople = options.faults.filter(isOfPeople);
+    this.context = injector.contextFor(this.random);
+    this.operator = injector.contextFor(new Chance(seed, 'people'));
+    const isOperatorFault = (fault: FaultName): boolean => FAULTS[fault].share !== undefined;
+    this.operatorFaults = options.faults.filter(isOperatorFault);
     this.lasting = options.faults.filter((fault) => FAULTS[fault].lasts);
     this.bodies = injector.contextFor(new Chance(seed, 'bodies'));
-    this.ofBodies = options.faults.filter((fault) => FAULTS[fault].inBodyTime);
-    const apart = [...this.ofPeople, ...this.lasting, ...this.ofBodies];
+    this.bodyFaults = options.faults.filter((fault) => FAULTS[fault].inBodyTime);
+    const apart = [...this.operatorFaults, ...this.lasting, ...this.bodyFaults];
     this.drawn = options.faults.filter((fault) => !apart.includes(fault));
   }
 
@@ -74,86 +74,87 @@ export class Storms {
     if (this.options.faults.length === 0) return;
     const { schedule } = this.injector.swarm;
     const isCalm = this.lasting.length === this.options.faults.length;
-    schedule.after(this.beats([2, 15]), () => (isCalm ? this.last() : this.blow()));
+    schedule.after(this.beats([2, 15]), () => (isCalm ? this.triggerLasting() : this.beginStorm()));
   }
 
-  private blow(): void {
+  private beginStorm(): void {
     const { schedule } = this.injector.swarm;
-    const { forMs, peaceMs } = this.options;
-    const longerMs = this.ofBodies.length > 0 ? bodyMinutes(this.bodies, ...STORM_MINUTES) : 0;
+    const { forMs, recoveryMs } = this.options;
+    const longerMs =
+      this.bodyFaults.length > 0 ? randomBodyMinutes(this.bodies, ...STORM_MINUTES) : 0;
     const stormMs = this.beats(STORM_BEATS) + longerMs;
     // A run that is too short for a storm and a recovery has a storm for half its time.
-    const lastEndMs = Math.max(forMs - peaceMs, forMs / 2);
+    const lastEndMs = Math.max(forMs - recoveryMs, forMs / 2);
     this.endsAtMs = Math.min(schedule.nowMs + stormMs, lastEndMs);
     if (schedule.nowMs >= this.endsAtMs) return;
     this.options.interrupt();
-    this.spread = this.chance.pick(SPREADS);
-    this.strike();
-    if (this.ofBodies.length > 0) this.strikeBodies(this.injector.effects.heals);
+    this.spread = this.random.pick(SPREADS);
+    this.triggerNext();
+    if (this.bodyFaults.length > 0) this.triggerBodyFault(this.injector.effects.heals);
   }
 
-  private strikeBodies(heals: number): void {
+  private triggerBodyFault(heals: number): void {
     const { injector, bodies } = this;
     if (heals !== injector.effects.heals) return;
-    FAULTS[bodies.chance.pick(this.ofBodies)].strike(bodies);
-    const gapMs = this.spread * bodyMinutes(bodies, ...GAP_MINUTES);
-    injector.swarm.schedule.after(gapMs, () => this.strikeBodies(heals));
+    FAULTS[bodies.random.pick(this.bodyFaults)].trigger(bodies);
+    const gapMs = this.spread * randomBodyMinutes(bodies, ...GAP_MINUTES);
+    injector.swarm.schedule.after(gapMs, () => this.triggerBodyFault(heals));
   }
 
-  private strike(): void {
-    const { chance, scene, people, drawn } = this;
+  private triggerNext(): void {
+    const { random, context, operator, drawn } = this;
     const { schedule } = this.injector.swarm;
     if (schedule.nowMs >= this.endsAtMs) {
-      this.calm();
+      this.endStorm();
       return;
     }
-    if (drawn.length > 0) FAULTS[chance.pick(drawn)].strike(scene);
-    for (const { share = 1, strike } of this.ofPeople.map((fault) => FAULTS[fault]))
-      if (drawn.length === 0 || people.chance.happens(share)) strike(people);
-    schedule.after(this.spread * this.beats(GAP_BEATS), () => this.strike());
+    if (drawn.length > 0) FAULTS[random.pick(drawn)].trigger(context);
+    for (const { share = 1, trigger } of this.operatorFaults.map((fault) => FAULTS[fault]))
+      if (drawn.length === 0 || operator.random.happens(share)) trigger(operator);
+    schedule.after(this.spread * this.beats(GAP_BEATS), () => this.triggerNext());
   }
 
-  private calm(): void {
-    const { injector, chance } = this;
+  private endStorm(): void {
+    const { injector, random } = this;
     const { schedule } = injector.swarm;
-    if (chance.happens(DEATHS)) this.bury();
-    injector.act({ do: 'heal', atMs: schedule.nowMs });
-    const wet = chance.happens(DRIZZLE.probability) && this.options.faults.includes('loss');
-    if (wet) injector.swarm.air.weather.loss = DRIZZLE.loss;
-    if (this.lasting.length > 0) this.last();
-    this.watch();
+    if (random.happens(DEATH_SHARE)) this.killRobot();
+    injector.inject({ do: 'heal', atMs: schedule.nowMs });
+    const wet = random.happens(CALM_LOSS.probability) && this.options.faults.includes('loss');
+    if (wet) injector.swarm.air.weather.loss = CALM_LOSS.loss;
+    if (this.lasting.length > 0) this.triggerLasting();
+    this.awaitRecovery();
   }
 
   /** Injects the faults that last until the next heal or the end of the run. */
-  private last(): void {
-    const { injector, people } = this;
-    for (const fault of this.lasting) FAULTS[fault].strike(people);
+  private triggerLasting(): void {
+    const { injector, operator } = this;
+    for (const fault of this.lasting) FAULTS[fault].trigger(operator);
     const { heals } = injector.effects;
     injector.swarm.schedule.after(this.beats(SETTLING_BEATS), () => {
       if (heals === injector.effects.heals)
-        injector.act({ do: 'settle', atMs: injector.swarm.schedule.nowMs });
+        injector.inject({ do: 'settle', atMs: injector.swarm.schedule.nowMs });
     });
   }
 
   /** Kills one robot permanently, provided that a majority with intact disks remains. */
-  private bury(): void {
+  private killRobot(): void {
     const { swarm } = this.injector;
     const { members, options, schedule } = swarm;
     const fit = members.robots.filter((host) => !host.dead && !host.disk.lost);
     const spare = options.late ? 1 : 0;
     if (fit.length <= majority(members.robots.length) + spare) return;
-    const member = this.chance.pick(fit).name;
-    this.injector.act({ do: 'crash', atMs: schedule.nowMs, member, forMs: null, torn: false });
+    const member = this.random.pick(fit).name;
+    this.injector.inject({ do: 'crash', atMs: schedule.nowMs, member, forMs: null, torn: false });
   }
 
   /** The next storm waits until all robots have been served. */
-  private watch(): void {
+  private awaitRecovery(): void {
     const { schedule } = this.injector.swarm;
-    const next = this.options.served() ? () => this.blow() : () => this.watch();
+    const next = this.options.served() ? () => this.beginStorm() : () => this.awaitRecovery();
     schedule.after(this.beats([1, CALM_BEATS]), next);
   }
 
   private beats([low, high]: readonly [number, number]): number {
-    return this.chance.between(low, high) * this.scene.beatMs;
+    return this.random.between(low, high) * this.context.beatMs;
   }
 }

@@ -5,17 +5,17 @@
 
 import { ConfigError, problemText } from '../../firmware/config/config-error.ts';
 import { chargingOf } from '../../firmware/config/defaults.ts';
-import { locate, newIn, withCause } from '../../firmware/config/finding.ts';
+import { locate, withCause, withoutReported } from '../../firmware/config/finding.ts';
 import { isMapping } from '../../firmware/config/path.ts';
-import { chargingFractions } from '../../firmware/config/sense.ts';
 import type { Setting } from '../../firmware/config/settings.ts';
 import { checkAgainst } from '../../firmware/config/shape.ts';
 import {
-  type FileWords,
+  type FileHints,
   parseSource,
   readSource,
   type Source,
 } from '../../firmware/config/source.ts';
+import { chargingFractions } from '../../firmware/config/validate.ts';
 import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { type FaultName, faultsOf, type ScenarioEvent } from '../faults/faults.ts';
@@ -24,8 +24,8 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { readScript } from './script.ts';
-import { checkSense, timingIn } from './sense.ts';
 import { stallsIn } from './stalls.ts';
+import { timingIn, validateScenario } from './validation.ts';
 
 /** A command-line setting that overrides the file's. */
 export interface OptionSetting extends Setting {
@@ -34,7 +34,7 @@ export interface OptionSetting extends Setting {
   readonly value: unknown;
 }
 
-const SCENARIO_FILE: FileWords = {
+const SCENARIO_FILE: FileHints = {
   missing: 'mend the path of the scenario',
   folder: 'name the file in it, for instance calm.yaml',
   empty: 'begin with a line such as robots: 5',
@@ -48,8 +48,11 @@ export function readScenario(
 ): Scenario {
   const source = readSource(path, SCENARIO_FILE);
   const scenario = scenarioOf(source, options);
-  const doubts = [...source.suspects, ...locate(chargingFractions(source.value), source, options)];
-  for (const doubt of doubts) onWarning(problemText(doubt));
+  const warnings = [
+    ...source.suspects,
+    ...locate(chargingFractions(source.value), source, options),
+  ];
+  for (const warning of warnings) onWarning(problemText(warning));
   return scenario;
 }
 
@@ -67,8 +70,11 @@ function scenarioOf(source: Source, options: readonly OptionSetting[]): Scenario
   for (const option of options) applyOption(value, option);
   const shape = checkAgainst(scenarioShape, value);
   const script = readScript(value);
-  const wrong = [...(Array.isArray(shape) ? shape : []), ...script.findings];
-  const findings = [...wrong, ...newIn(checkSense(value, script.events), wrong)];
+  const shapeFindings = [...(Array.isArray(shape) ? shape : []), ...script.findings];
+  const findings = [
+    ...shapeFindings,
+    ...withoutReported(validateScenario(value, script.events), shapeFindings),
+  ];
   if (findings.length > 0 || Array.isArray(shape)) {
     throw new ConfigError(source.shown, withCause(locate(findings, source, options), source));
   }

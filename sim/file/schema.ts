@@ -8,10 +8,10 @@ import { swarmSchema } from '../../firmware/config/schema.ts';
 import { jsonSchemaText } from '../../firmware/config/schema-json.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
+import * as fields from '../scenario/fields.ts';
 import { LIMITS, PROMISES } from '../scenario/scenario.ts';
-import * as fields from '../scenario/words.ts';
+import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';
 import { stallsSchema } from './stalls.ts';
-import { schemaOf, VERBS } from './verbs.ts';
 
 const member = (help: string, example?: string) =>
   schemaOf(fields.member(help, example)) as z.ZodType<string>;
@@ -20,16 +20,16 @@ const span = (help: string, example: string) =>
 const probability = (help: string, example: number) =>
   schemaOf(fields.probability('share', help, example)) as z.ZodType<number>;
 
-function count(description: string, least: number, most: number, example: number) {
+function count(description: string, min: number, max: number, example: number) {
   return z
     .int()
-    .min(least)
-    .max(most)
+    .min(min)
+    .max(max)
     .optional()
     .meta({ description, examples: [example] });
 }
 
-const faultList = FAULT_NAMES.map((name) => `${name}: ${FAULTS[name].words}`).join('\n');
+const faultList = FAULT_NAMES.map((name) => `${name}: ${FAULTS[name].description}`).join('\n');
 
 const faults = z
   .union([
@@ -203,7 +203,7 @@ export function scenarioSchemaJson(): string {
   const whole = z.strictObject({
     ...settings,
     script: z
-      .array(z.union(Object.values(VERBS)))
+      .array(z.union(Object.values(EVENT_SCHEMAS)))
       .optional()
       .meta(SCRIPT),
   });

@@ -8,12 +8,12 @@ import { suggestion } from '../../firmware/config/nearest.ts';
 import { describe, isMapping, type Path, pathText, valueAt } from '../../firmware/config/path.ts';
 import { checkAgainst } from '../../firmware/config/shape.ts';
 import {
-  isOfFrame,
+  isFrameFaultName,
   EVENT_NAMES as NAMES,
   readEvent,
   type ScenarioEvent,
 } from '../faults/faults.ts';
-import { COMPANIONS, VERBS } from './verbs.ts';
+import { EVENT_SCHEMAS, FIELD_KEYS } from './event-schemas.ts';
 
 export interface ReadScript {
   /** Null for each entry that is invalid. */
@@ -40,18 +40,18 @@ function readOne(root: unknown, path: Path): ScenarioEvent | Finding[] {
     return [{ path, what, mend: 'write for instance - { at: 10s, crash: r2, for: 3s }' }];
   }
   const [name, ...others] = NAMES.filter((candidate) => Object.hasOwn(value, candidate));
-  if (name === undefined) return [verbMissing(value, path)];
+  if (name === undefined) return [missingEventName(value, path)];
   if (others.length > 0) {
     const what = `${text} has ${[name, ...others].join(' and ')}`;
     return [{ path, what, mend: 'make an entry of its own for each' }];
   }
-  const given = checkAgainst(VERBS[name], root, path);
+  const given = checkAgainst(EVENT_SCHEMAS[name], root, path);
   if (!Array.isArray(given)) return readEvent(name, given);
-  return isOfFrame(name) ? given.map(timeless) : given;
+  return isFrameFaultName(name) ? given.map(explainFrameFaultTime) : given;
 }
 
-function verbMissing(value: Readonly<Record<string, unknown>>, path: Path): Finding {
-  const unknown = Object.keys(value).find((key) => !COMPANIONS.has(key));
+function missingEventName(value: Readonly<Record<string, unknown>>, path: Path): Finding {
+  const unknown = Object.keys(value).find((key) => !FIELD_KEYS.has(key));
   if (unknown === undefined) {
     const what = `${pathText(path)} does not say what happens`;
     return { path, what, mend: `add one of: ${NAMES.join(', ')}` };
@@ -61,7 +61,7 @@ function verbMissing(value: Readonly<Record<string, unknown>>, path: Path): Find
 }
 
 /** Explains that a frame fault has no time, instead of reporting an unknown key. */
-function timeless(finding: Finding): Finding {
+function explainFrameFaultTime(finding: Finding): Finding {
   if (finding.path.at(-1) !== 'at') return finding;
   const what = `${pathText(finding.path)} says when, but a frame has its mishap when it is sent`;
   return { ...finding, what, mend: 'leave out at' };

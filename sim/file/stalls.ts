@@ -6,7 +6,7 @@ import type { StallPattern } from '../../src/radio/profile.ts';
 import { WIFI_STALLS } from '../../src/radio/profiles.ts';
 import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';
 import { stallsOf } from '../scenario/defaults.ts';
-import { timeText } from '../scenario/duration.ts';
+import { formatExactDuration } from '../scenario/duration.ts';
 import type { RadioName } from '../scenario/scenario.ts';
 
 function durationError(fix: string): (issue: { readonly input?: unknown }) => string {
@@ -69,14 +69,20 @@ export function validateStalls(given: StallsFile, radio: RadioName): Finding[] {
   const range = ['stalls', 'for'];
   if (stallsOf(radio) === null) {
     const what = `the radio ${radio} has no stalls`;
-    const mend = 'choose the radio wifi, or turn stalls off with stalls: none or --no-stalls';
-    return [{ path: ['stalls'], also: [every, range, ['radio']], what, mend }];
+    const fix = 'choose the radio wifi, or turn stalls off with stalls: none or --no-stalls';
+    return [{ path: ['stalls'], also: [every, range, ['radio']], what, mend: fix }];
   }
   if (minMs > maxMs) {
-    const what = `the shortest stall (${timeText(minMs)}) is longer than the longest (${timeText(maxMs)})`;
-    return [{ path: range, what, mend: `write ${timeText(maxMs)}..${timeText(minMs)}` }];
+    const what = `the shortest stall (${formatExactDuration(minMs)}) is longer than the longest (${formatExactDuration(maxMs)})`;
+    return [
+      {
+        path: range,
+        what,
+        mend: `write ${formatExactDuration(maxMs)}..${formatExactDuration(minMs)}`,
+      },
+    ];
   }
   if (maxMs < everyMs) return [];
-  const what = `a stall of ${timeText(maxMs)} every ${timeText(everyMs)} would never end`;
+  const what = `a stall of ${formatExactDuration(maxMs)} every ${formatExactDuration(everyMs)} would never end`;
   return [{ path: every, also: [range], what, mend: 'make stalls shorter, or less frequent' }];
 }

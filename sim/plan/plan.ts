@@ -3,7 +3,7 @@ import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { type Outlook, outlookOf } from './queue.ts';
 
 /** The battery and travel figures of a robot. */
-export interface RobotLife {
+export interface DutyProfile {
   /** Work time on a full battery. */
   readonly batteryMs: number;
   /** From empty to full. */
@@ -34,15 +34,15 @@ export interface Plan extends Choice {
 }
 
 /** The largest acceptable share of a robot's time spent waiting. */
-export const MOST_WAITING = 0.05;
+export const MAX_WAIT_SHARE = 0.05;
 
-export function planOf(robots: number, pads: number, life: RobotLife): Plan {
+export function planOf(robots: number, pads: number, profile: DutyProfile): Plan {
   const tried = (someRobots: number, somePads: number): Choice =>
-    choiceOf(someRobots, somePads, life);
+    choiceOf(someRobots, somePads, profile);
   const choice = tried(robots, pads);
   return {
     robots,
-    isInReach: life.wayMs < reserveMs(life),
+    isInReach: profile.wayMs < reserveMs(profile),
     ...choice,
     mostRobots: last(pads, MAX_ROBOTS, (more) => tried(more, pads).isEnough),
     fewestPads: fewest(robots, (some) => tried(robots, some).isEnough),
@@ -51,12 +51,12 @@ export function planOf(robots: number, pads: number, life: RobotLife): Plan {
 }
 
 /** How long the battery still lasts when a robot asks for a pad. */
-export function reserveMs({ batteryMs, requestBelow }: RobotLife): number {
+export function reserveMs({ batteryMs, requestBelow }: DutyProfile): number {
   return (batteryMs * requestBelow) / 100;
 }
 
-function choiceOf(robots: number, pads: number, life: RobotLife): Choice {
-  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo } = life;
+function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
+  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo } = profile;
   const used = (chargeTo - requestBelow) / 100;
   const outlook = outlookOf({
     robots,
@@ -64,14 +64,14 @@ function choiceOf(robots: number, pads: number, life: RobotLife): Choice {
     workMs: used * batteryMs,
     visitMs: used * chargeMs + wayMs,
   });
-  return { pads, ...outlook, isEnough: outlook.waitShare <= MOST_WAITING };
+  return { pads, ...outlook, isEnough: outlook.waitShare <= MAX_WAIT_SHARE };
 }
 
 /** The fewest pads that are enough. `isEnough` is monotonic, so a binary search finds them. */
 function fewest(robots: number, isEnough: (pads: number) => boolean): number | null {
-  const most = Math.min(robots, MAX_PADS);
-  if (!isEnough(most)) return null;
-  return last(0, most, (pads) => pads === 0 || !isEnough(pads)) + 1;
+  const max = Math.min(robots, MAX_PADS);
+  if (!isEnough(max)) return null;
+  return last(0, max, (pads) => pads === 0 || !isEnough(pads)) + 1;
 }
 
 /** Binary search for the last number up to `to` for which `holds` is true. It holds for `from`. */

@@ -39,23 +39,23 @@ export function outlookOf({ robots, pads, workMs, visitMs }: Fleet): Outlook {
   const others = robots - 1;
   /** The cycle without waiting. All times below are in visits. */
   const apart = workMs / visitMs + 1;
-  const most = Math.max(0, Math.ceil((others + 1 - pads) / pads));
+  const max = Math.max(0, Math.ceil((others + 1 - pads) / pads));
   const waitIn = (round: number): number => {
     let sum = 0;
-    for (let step = 0.5; step < most * STEPS; step += 1) {
-      const chance = waitsLonger(step / STEPS, others, pads, round);
-      sum += chance;
-      if (chance < NEVER) break;
+    for (let step = 0.5; step < max * STEPS; step += 1) {
+      const probability = waitsLonger(step / STEPS, others, pads, round);
+      sum += probability;
+      if (probability < NEVER) break;
     }
     return sum / STEPS;
   };
   // Find the fixed point: longer cycles shorten the queue, and a longer queue lengthens the cycles.
   // The pads' capacity gives a lower bound.
-  const least = Math.max(0, robots / pads - apart);
+  const min = Math.max(0, robots / pads - apart);
   const isLonger = (tried: number): boolean => waitIn(apart + tried) > tried;
-  const wait = isLonger(least) ? balance(least, most, isLonger) : least;
+  const wait = isLonger(min) ? bisect(min, max, isLonger) : min;
   const round = apart + wait;
-  const long = balance(0, most, (tried) => waitsLonger(tried, others, pads, round) > RARE);
+  const long = bisect(0, max, (tried) => waitsLonger(tried, others, pads, round) > RARE);
   return {
     waitMs: wait * visitMs,
     longWaitMs: (long + Math.max(0, wait - waitIn(round))) * visitMs,
@@ -66,7 +66,7 @@ export function outlookOf({ robots, pads, workMs, visitMs }: Fleet): Outlook {
 }
 
 /** Where `isMore` turns from true to false. */
-function balance(from: number, to: number, isMore: (tried: number) => boolean): number {
+function bisect(from: number, to: number, isMore: (tried: number) => boolean): number {
   let [low, high] = [from, to];
   for (let halving = 0; halving < HALVINGS; halving += 1) {
     const middle = (low + high) / 2;
@@ -94,8 +94,8 @@ function waitsLonger(wait: number, others: number, pads: number, round: number):
     const next = new Float64Array(others + 1);
     for (let count = 0; count <= others; count += 1) {
       if (asked[count]! < NEVER) continue;
-      spread(others - count, share, (more, chance) => {
-        const part = asked[count]! * chance;
+      eachBinomial(others - count, share, (more, probability) => {
+        const part = asked[count]! * probability;
         if (count + more >= visits * pads) found += part;
         else next[count + more]! += part;
       });
@@ -109,14 +109,18 @@ function waitsLonger(wait: number, others: number, pads: number, round: number):
 }
 
 /** Enumerates the binomial distribution for `count` trials with probability `share`. */
-function spread(count: number, share: number, tell: (came: number, chance: number) => void): void {
+function eachBinomial(
+  count: number,
+  share: number,
+  visit: (came: number, probability: number) => void,
+): void {
   if (share >= 1) {
-    tell(count, 1);
+    visit(count, 1);
     return;
   }
-  let chance = (1 - share) ** count;
+  let probability = (1 - share) ** count;
   for (let came = 0; came <= count; came += 1) {
-    tell(came, chance);
-    chance *= (share / (1 - share)) * ((count - came) / (came + 1));
+    visit(came, probability);
+    probability *= (share / (1 - share)) * ((count - came) / (came + 1));
   }
 }

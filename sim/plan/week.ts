@@ -12,7 +12,7 @@ import { scenarioWith } from '../scenario/defaults.ts';
 import { memberIds, type Scenario } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
 import type { Bodies } from '../world/swarm-options.ts';
-import type { RobotLife } from './plan.ts';
+import type { DutyProfile } from './plan.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -61,9 +61,9 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
 }
 
 /** A week without faults for the robots of `roost plan`. Their work times vary by 20 %. */
-export function calmWeekOf(life: RobotLife, options: WeekOptions): Scenario {
+export function calmWeekOf(profile: DutyProfile, options: WeekOptions): Scenario {
   const { seed, robots, pads, days } = options;
-  const { batteryMs, chargeMs, wayMs: driveMs, requestBelow, chargeTo } = life;
+  const { batteryMs, chargeMs, wayMs: driveMs, requestBelow, chargeTo } = profile;
   const used = (chargeTo - requestBelow) / 100;
   const times = { workMs: used * batteryMs, chargeMs: used * chargeMs, driveMs };
   return scenarioWith({
@@ -78,15 +78,15 @@ const DOWN_MS = [MINUTE_MS, 30 * MINUTE_MS] as const;
 
 /** Each member crashes once a day, at a random time. */
 function crashes(scenario: Scenario, days: number): TimedEvent[] {
-  const chance = new Chance(scenario.seed, 'daily crashes');
+  const random = new Chance(scenario.seed, 'daily crashes');
   const found = Array.from({ length: days }, (_, day) =>
     memberIds(scenario).map((member): TimedEvent => {
-      const atMs = Math.round((day + chance.between(0, 1)) * DAY_MS);
+      const atMs = Math.round((day + random.between(0, 1)) * DAY_MS);
       return {
         do: 'crash',
         atMs,
         member,
-        forMs: Math.round(chance.between(...DOWN_MS)),
+        forMs: Math.round(random.between(...DOWN_MS)),
         torn: false,
       };
     }),

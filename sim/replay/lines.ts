@@ -10,7 +10,7 @@ export interface TextLine {
 }
 
 /** Far longer than any record. */
-export const MOST_LINE_BYTES = 16 * 1024 * 1024;
+export const MAX_LINE_BYTES = 16 * 1024 * 1024;
 const LINE_END = 0x0a;
 const FROM_TRACE = 'give a file that was written by --trace';
 
@@ -50,7 +50,7 @@ async function* allLinesOf(path: string): AsyncGenerator<TextLine> {
     }
     rest.push(chunk.subarray(start));
     restBytes += chunk.length - start;
-    if (restBytes > MOST_LINE_BYTES)
+    if (restBytes > MAX_LINE_BYTES)
       throw new TraceError(number + 1, 'this line has no end', FROM_TRACE);
   }
   if (restBytes > 0) yield { number: number + 1, text: lastOf(rest), ended: false };

@@ -6,7 +6,7 @@ import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
 import { VERBS } from '../../src/roles/orders.ts';
 import type { RoleInput } from '../../src/roles/role.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
-import type { Life } from '../../src/runtime/life.ts';
+import type { Incarnation } from '../../src/runtime/incarnation.ts';
 
 const word = z.int().min(0).max(0xffffffff);
 const count = z.int().min(0);
@@ -14,8 +14,8 @@ const duration = z.number().min(0);
 const percent = z.number().min(0).max(100);
 
 const durable = z.custom<Durable>().superRefine((value, context) => {
-  const wrong = DURABLE(value);
-  if (wrong) context.addIssue({ code: 'custom', path: [...wrong.path], message: wrong.what });
+  const problem = DURABLE(value);
+  if (problem) context.addIssue({ code: 'custom', path: [...problem.path], message: problem.what });
 });
 
 const robot = z.object({
@@ -85,7 +85,7 @@ const start = {
   seed: word,
 };
 
-const life = z
+const incarnation = z
   .discriminatedUnion('role', [
     z.object({
       ...start,
@@ -105,7 +105,7 @@ const life = z
   .refine(({ role, config }) => (role === 'robot') === isRobot(config.roster, config.self), {
     error: 'it is not the role of self',
     path: ['role'],
-  }) satisfies z.ZodType<Life>;
+  }) satisfies z.ZodType<Incarnation>;
 
 const memberOrder = z.discriminatedUnion('how', [
   z.object({ how: z.literal('add'), id: z.string(), place: count, rank: count }),
@@ -129,13 +129,13 @@ const input = z.discriminatedUnion('type', [
 ]) satisfies z.ZodType<RoleInput>;
 
 /** The value, or an error such as `config.timing.leaseMs: expected number, received string`. */
-export type Checked<T> = { readonly value: T } | { readonly wrong: string };
+export type Checked<T> = { readonly value: T } | { readonly problem: string };
 
-export function checkLife(record: unknown): Checked<Life> {
-  return check(life, record);
+export function validateIncarnation(record: unknown): Checked<Incarnation> {
+  return check(incarnation, record);
 }
 
-export function checkInput(value: unknown): Checked<RoleInput> {
+export function validateInput(value: unknown): Checked<RoleInput> {
   return check(input, value);
 }
 
@@ -145,5 +145,5 @@ function check<T>(schema: z.ZodType<T>, value: unknown): Checked<T> {
   const [issue] = result.error.issues;
   const path = issue?.path.join('.') ?? '';
   const message = (issue?.message ?? 'not as expected').replace(/^Invalid input: /, '');
-  return { wrong: path === '' ? message : `${path}: ${message}` };
+  return { problem: path === '' ? message : `${path}: ${message}` };
 }

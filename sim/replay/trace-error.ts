@@ -4,8 +4,8 @@ export class TraceError extends Error {
   /** Counted from 1; null where the trace as a whole is meant. */
   readonly line: number | null;
 
-  constructor(line: number | null, what: string, mend: string) {
-    super(`${what}; ${mend}`);
+  constructor(line: number | null, what: string, fix: string) {
+    super(`${what}; ${fix}`);
     this.line = line;
   }
 }

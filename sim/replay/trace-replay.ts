@@ -3,15 +3,15 @@
  * is replayed as soon as its records are complete, so memory use does not grow with the trace.
  */
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
-import type { Life } from '../../src/runtime/life.ts';
+import type { Incarnation } from '../../src/runtime/incarnation.ts';
 import { RECORD_FORMAT } from '../../src/runtime/recorder.ts';
 import { isRecord } from '../../src/runtime/trace.ts';
 import { WIRE_VERSION } from '../../src/wire/frame.ts';
-import { isGiven, isNoise } from './given.ts';
-import { type Difference, LifeReplay } from './life-replay.ts';
+import { type Difference, IncarnationReplay } from './incarnation-replay.ts';
+import { isInput, isNoise } from './inputs.ts';
 import { type Line, readLine } from './line.ts';
 import type { TextLine } from './lines.ts';
-import { checkLife } from './shapes.ts';
+import { validateIncarnation } from './shapes.ts';
 import { TraceError } from './trace-error.ts';
 
 export interface ReplayResult {
@@ -33,7 +33,7 @@ export interface ReplayResult {
 const WORLD = 'world';
 
 interface Member {
-  readonly replay: LifeReplay;
+  readonly replay: IncarnationReplay;
   /** The newest input, with the records that have followed it so far. */
   batch: [Line, ...Line[]] | null;
   lastSeq: number;
@@ -44,8 +44,8 @@ export class TraceReplay {
   private readonly members = new Map<string, Member>();
   /** All members that have a record in the trace. */
   private readonly names = new Set<string>();
-  private readonly places = new Map<string, MemberIndex>();
-  private readonly replays: LifeReplay[] = [];
+  private readonly indices = new Map<string, MemberIndex>();
+  private readonly replays: IncarnationReplay[] = [];
   private readonly versions = new Set<string>();
   private cutLine: number | null = null;
 
@@ -68,15 +68,15 @@ export class TraceReplay {
     if (event === 'life') this.note(line);
     if (this.only !== null && from !== this.only) return;
     if (event === 'life') this.begin(line, member);
-    else if (member) this.goOn(member, line);
-    else throw withoutLife(line);
+    else if (member) this.append(member, line);
+    else throw missingStartError(line);
   }
 
   /** After the last line. Throws TraceError when there was nothing to replay. */
   end(): ReplayResult {
     for (const member of this.members.values()) flush(member, null);
     if (this.replays.length === 0) throw this.nothing();
-    const sum = (count: (replay: LifeReplay) => number) =>
+    const sum = (count: (replay: IncarnationReplay) => number) =>
       this.replays.reduce((total, replay) => total + count(replay), 0);
     return {
       lives: this.replays.length,
@@ -94,24 +94,24 @@ export class TraceReplay {
   /** Remembers a member's index, because the replayed members may refer to it. */
   private note({ record }: Line): void {
     const { self } = (record.config ?? {}) as { readonly self?: unknown };
-    if (typeof self === 'number') this.places.set(record.from, self);
+    if (typeof self === 'number') this.indices.set(record.from, self);
   }
 
   private begin(line: Line, former: Member | undefined): void {
     if (former) flush(former, null);
-    const life = lifeOf(line);
-    const replay = new LifeReplay(life, this.places);
-    this.versions.add(life.roost);
+    const incarnation = incarnationOf(line);
+    const replay = new IncarnationReplay(incarnation, this.indices);
+    this.versions.add(incarnation.roost);
     this.replays.push(replay);
     this.members.set(line.record.from, { replay, batch: null, lastSeq: line.record.seq });
   }
 
-  private goOn(member: Member, line: Line): void {
+  private append(member: Member, line: Line): void {
     const { number, record } = line;
     if (record.seq !== member.lastSeq + 1) throw gap(line, member.lastSeq);
     member.lastSeq = record.seq;
     if (isNoise(record)) return;
-    if (isGiven(record)) {
+    if (isInput(record)) {
       flush(member, line);
       member.batch = [line];
     } else if (member.batch) member.batch.push(line);
@@ -154,7 +154,7 @@ function isCut(text: string): boolean {
   }
 }
 
-function withoutLife({ number, record }: Line): TraceError {
+function missingStartError({ number, record }: Line): TraceError {
   const { from, event } = record;
   if (isRecord(event))
     return new TraceError(
@@ -184,7 +184,7 @@ function gap({ number, record }: Line, lastSeq: number): TraceError {
   );
 }
 
-function lifeOf(line: Line): Life {
+function incarnationOf(line: Line): Incarnation {
   const { number, record } = line;
   const { from, format, wire, roost } = record;
   const recorder = typeof roost === 'string' ? `roost ${roost}` : 'the roost that recorded it';
@@ -195,17 +195,17 @@ function lifeOf(line: Line): Life {
         `format ${RECORD_FORMAT} and wire version ${WIRE_VERSION}`,
       `replay it with ${recorder}`,
     );
-  const checked = checkLife(record);
-  const wrong = 'value' in checked ? nameProblem(checked.value, from) : checked.wrong;
-  if ('value' in checked && wrong === null) return checked.value;
+  const checked = validateIncarnation(record);
+  const problem = 'value' in checked ? nameProblem(checked.value, from) : checked.problem;
+  if ('value' in checked && problem === null) return checked.value;
   throw new TraceError(
     number,
-    `the 'life' record of ${from} is not whole: ${wrong}`,
+    `the 'life' record of ${from} is not whole: ${problem}`,
     'give the trace as it was written',
   );
 }
 
-function nameProblem({ config }: Life, from: string): string | null {
+function nameProblem({ config }: Incarnation, from: string): string | null {
   const name = memberId(config.roster, config.self);
   return name === from ? null : `config.self: it is ${name}`;
 }

@@ -2,48 +2,48 @@
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
 import { groupOf } from '../../viewer/kinds.ts';
+import { markerOf } from '../../viewer/markers.ts';
 import type {
   ArrivalColumns,
-  Fate,
+  DeliveryOutcome,
+  EventColumns,
   FrameColumns,
-  HappeningColumns,
   Model,
-  Wrong,
+  Violation,
 } from '../../viewer/model.ts';
-import { signOf } from '../../viewer/signs.ts';
 import type { Span } from '../../viewer/span.ts';
-import { WordTable } from '../../viewer/word-table.ts';
-import { type Cast, castOf } from './cast.ts';
-import { fateOf, HEARD } from './fates.ts';
+import { StringTable } from '../../viewer/string-table.ts';
+import { deliveryOutcomeOf, HEARD } from './delivery-outcomes.ts';
+import { describeMessage } from './describe-message.ts';
 import { timesOf } from './faults.ts';
 import { focusOf } from './focus.ts';
 import { type FrameTable, framesOf } from './frames.ts';
 import type { ReportInput } from './input.ts';
-import { type Stretches, stretchesOf } from './lanes.ts';
-import { messageWords } from './message-words.ts';
+import { type RunSpans, spansOf } from './lanes.ts';
+import { type Participants, participantsOf } from './participants.ts';
 import { type Line, type Transcript, transcriptOf } from './transcript.ts';
 
 /** The model, and the data for the text around the diagram. */
-export interface Built {
+export interface BuiltReport {
   readonly model: Model;
-  readonly cast: Cast;
-  readonly stretches: Stretches;
+  readonly participants: Participants;
+  readonly spans: RunSpans;
   readonly transcript: Transcript;
 }
 
-export function buildModel(input: ReportInput): Built {
+export function buildModel(input: ReportInput): BuiltReport {
   const { robots, pads, records, failure } = input;
-  const cast = castOf(robots, pads, records);
+  const participants = participantsOf(robots, pads, records);
   const whole = wholeOf(records, input);
   const table = framesOf(records);
-  const transcript = transcriptOf(records, cast, table.refs);
-  const stretches = stretchesOf(records, cast, whole, (record) => transcript.lineOf[record] ?? -1);
-  const words = new WordTable();
+  const transcript = transcriptOf(records, participants, table.refs);
+  const spans = spansOf(records, participants, whole, (record) => transcript.lineOf[record] ?? -1);
+  const strings = new StringTable();
   const columns = {
-    ...frameColumns(table, cast, words),
-    ...happeningColumns(transcript, words),
+    ...frameColumns(table, participants, strings),
+    ...eventColumns(transcript, strings),
   };
-  const wrongAt = (atMs: number): Wrong['line'] => {
+  const violationLineAt = (atMs: number): Violation['line'] => {
     const last = records.findLastIndex(
       ({ mono }, record) => mono <= atMs && transcript.lineOf[record]! >= 0,
     );
@@ -53,7 +53,7 @@ export function buildModel(input: ReportInput): Built {
     whole,
     failure,
     framesMs: table.frames.map(({ sentMs }) => sentMs),
-    clashes: stretches.clashes,
+    clashes: spans.clashes,
     healsMs: timesOf(records, 'heal').map(({ mono }) => mono),
   });
   const model: Model = {
@@ -62,21 +62,28 @@ export function buildModel(input: ReportInput): Built {
     offsetMs: null,
     known: 'heard',
     wrongs: failure
-      ? [{ name: failure.promise, atMs: exact(failure.atMs), line: wrongAt(failure.atMs), focus }]
+      ? [
+          {
+            name: failure.promise,
+            atMs: exact(failure.atMs),
+            line: violationLineAt(failure.atMs),
+            focus,
+          },
+        ]
       : [],
-    members: cast.members.map((id) => ({ id, robot: robots.includes(id) })),
-    lanes: stretches.lanes.map((lane) => ({ ...lane, bars: lane.bars.map(roundedBar) })),
-    memberBars: stretches.memberBars.map(roundedBar),
+    members: participants.members.map((id) => ({ id, robot: robots.includes(id) })),
+    lanes: spans.lanes.map((lane) => ({ ...lane, bars: lane.bars.map(roundedBar) })),
+    memberBars: spans.memberBars.map(roundedBar),
     batteries: [...batteriesOf(records)].map(([robot, points]) => ({
-      member: cast.placeOf(robot),
+      member: participants.indexOf(robot),
       atMs: points.map(({ atMs }) => exact(atMs)),
       percent: points.map(({ percent }) => exact(percent)),
     })),
     ...columns,
-    words: words.list,
+    words: strings.list,
     lines: transcript.lines.map(lineNumber),
   };
-  return { model, cast, stretches, transcript };
+  return { model, participants, spans, transcript };
 }
 
 /** From the first kept record of the run to the last record or the failure. */
@@ -102,61 +109,63 @@ function lineNumber(line: Line): number {
     case 'arrival':
       return 3 * line.arrival + 1;
     case 'happening':
-      return 3 * line.happening + 2;
+      return 3 * line.event + 2;
   }
 }
 
 function frameColumns(
   { frames, arrivals }: FrameTable,
-  cast: Cast,
-  words: WordTable,
+  participants: Participants,
+  strings: StringTable,
 ): Pick<Model, 'frames' | 'arrivals' | 'kinds' | 'fates'> {
-  const kinds = new WordTable();
-  const fateNames = new WordTable();
-  fateNames.placeOf(HEARD.name);
-  const fates: Fate[] = [HEARD];
+  const kinds = new StringTable();
+  const outcomeNames = new StringTable();
+  outcomeNames.indexOf(HEARD.name);
+  const outcomes: DeliveryOutcome[] = [HEARD];
   const frameLists: FrameColumns = {
     name: frames.map(({ name }) => name),
-    sender: frames.map(({ sender }) => cast.placeOf(sender)),
-    kind: frames.map(({ kind }) => kinds.placeOf(kind)),
+    sender: frames.map(({ sender }) => participants.indexOf(sender)),
+    kind: frames.map(({ kind }) => kinds.indexOf(kind)),
     bytes: frames.map(({ bytes }) => bytes),
-    words: frames.map(({ message }) => words.placeOf(message ? messageWords(message, cast) : '')),
+    words: frames.map(({ message }) =>
+      strings.indexOf(message ? describeMessage(message, participants) : ''),
+    ),
     sentMs: frames.map(({ sentMs }) => exact(sentMs)),
     seenSent: frames.map(({ seenSent }) => (seenSent ? 1 : 0)),
   };
   const arrivalLists: ArrivalColumns = {
     frame: arrivals.map(({ frame }) => frame),
-    to: arrivals.map(({ to }) => cast.placeOf(to)),
+    to: arrivals.map(({ to }) => participants.indexOf(to)),
     atMs: arrivals.map(({ atMs }) => exact(atMs)),
     fate: arrivals.map((arrival) => {
-      const fate = fateOf(arrival);
-      const place = fateNames.placeOf(fate.name);
-      fates[place] ??= fate;
-      return place;
+      const outcome = deliveryOutcomeOf(arrival);
+      const index = outcomeNames.indexOf(outcome.name);
+      outcomes[index] ??= outcome;
+      return index;
     }),
   };
   return {
     frames: frameLists,
     arrivals: arrivalLists,
     kinds: kinds.list.map((name) => ({ name, group: groupOf(name) })),
-    fates,
+    fates: outcomes,
   };
 }
 
-function happeningColumns(
-  { happenings }: Transcript,
-  words: WordTable,
+function eventColumns(
+  { events }: Transcript,
+  strings: StringTable,
 ): Pick<Model, 'happenings' | 'sorts'> {
-  const sorts = new WordTable();
-  const lists: HappeningColumns = {
-    atMs: happenings.map(({ atMs }) => exact(atMs)),
-    member: happenings.map(({ member }) => member),
-    sort: happenings.map(({ sort }) => sorts.placeOf(sort)),
-    words: happenings.map((happening) => words.placeOf(happening.words)),
+  const sorts = new StringTable();
+  const lists: EventColumns = {
+    atMs: events.map(({ atMs }) => exact(atMs)),
+    member: events.map(({ member }) => member),
+    sort: events.map(({ sort }) => sorts.indexOf(sort)),
+    words: events.map((event) => strings.indexOf(event.text)),
   };
   return {
     happenings: lists,
-    sorts: sorts.list.map((name) => ({ name, sign: signOf(name) })),
+    sorts: sorts.list.map((name) => ({ name, sign: markerOf(name) })),
   };
 }
 

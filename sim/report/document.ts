@@ -6,7 +6,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { escaped } from './html.ts';
+import { escapeHtml } from './html.ts';
 
 /** The monitor has a dark-mode button; a report follows the system setting instead. */
 const DARK = /:root\[data-theme="dark"\] (\{[^}]*\})/g;
@@ -31,7 +31,7 @@ export function documentOf({ title, style, script, body }: Page): string {
 <meta http-equiv="Content-Security-Policy" content="${policy(script, styles)}">
 <meta name="color-scheme" content="light dark">
 <meta name="referrer" content="no-referrer">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>${styles}</style>
 </head>
 <body>

@@ -18,9 +18,9 @@ export interface Evidence {
 }
 
 /** The most arrows that are still distinguishable on a screen. */
-const MOST_FRAMES = 120;
+const MAX_FRAMES = 120;
 /** The fewest frames that still explain a failure. */
-const FEWEST_FRAMES = 25;
+const MIN_FRAMES = 25;
 /** Room after the failure and before the beginning, as a share of the time in between. */
 const MARGIN = 0.12;
 /** The default span if there are no frames to give a time scale. */
@@ -32,8 +32,8 @@ export function focusOf({ whole, failure, framesMs, clashes, healsMs }: Evidence
   const before = framesMs.filter((sentMs) => sentMs <= atMs);
   const back = (count: number): number =>
     before.length === 0 ? atMs - BLIND_MS : before[Math.max(0, before.length - count)]!;
-  const begunMs = beginningOf(failure, clashes, healsMs) ?? back(FEWEST_FRAMES);
-  const fromMs = Math.min(Math.max(begunMs, back(MOST_FRAMES)), back(FEWEST_FRAMES));
+  const begunMs = beginningOf(failure, clashes, healsMs) ?? back(MIN_FRAMES);
+  const fromMs = Math.min(Math.max(begunMs, back(MAX_FRAMES)), back(MIN_FRAMES));
   const marginMs = Math.max(1, atMs - fromMs) * MARGIN;
   return { fromMs: Math.max(whole.fromMs, fromMs - marginMs), toMs: atMs + marginMs };
 }

@@ -5,8 +5,8 @@
 import type { Message } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { isOfWorld, numberOf, textOf } from '../../viewer/fields.ts';
-import type { FateGroup } from '../../viewer/model.ts';
-import { isSame } from '../replay/same.ts';
+import type { OutcomeGroup } from '../../viewer/model.ts';
+import { isSame } from '../replay/compare.ts';
 
 export interface SentFrame {
   /** `r2/3/17`; empty for an unreadable frame. */
@@ -26,7 +26,7 @@ export interface Arrival {
   /** Null if the frame never left its sender. */
   readonly to: string | null;
   readonly atMs: number;
-  readonly group: FateGroup;
+  readonly group: OutcomeGroup;
   /** Why it was refused or lost; empty when it was heard. */
   readonly reason: string;
 }

@@ -1,11 +1,11 @@
 /** The header of a report: verdict, outcomes, explanation, repeat command and faults. */
 import { formatCount, formatSeconds, plural } from '../../src/runtime/format.ts';
 import { describeCauses, formatShare, outcomeWarning } from '../campaign/outcomes.ts';
-import type { Built } from './build-model.ts';
-import { escaped } from './html.ts';
+import type { BuiltReport } from './build-model.ts';
+import { explainGuarantee } from './guarantees.ts';
+import { escapeHtml } from './html.ts';
 import type { ReportInput } from './input.ts';
 import type { LeftOut } from './kept.ts';
-import { promiseWords } from './promises.ts';
 import { lastBefore, type StoryLine } from './story.ts';
 
 const STORY_LINES = 9;
@@ -14,18 +14,18 @@ export function secondsOf(ms: number): string {
   return formatSeconds(ms, 3);
 }
 
-export function headHtml(input: ReportInput, built: Built): string {
+export function headHtml(input: ReportInput, built: BuiltReport): string {
   const { title, failure, left } = input;
   return `<header>
 <p class="eyebrow">Roost simulator: report of a run</p>
-<h1>${verdictHtml(input)} <span class="title">${escaped(title)}</span></h1>
+<h1>${verdictHtml(input)} <span class="title">${escapeHtml(title)}</span></h1>
 ${outcomesHtml(input)}
 ${failure ? failureHtml(failure) : '<p class="broke">Nothing that the protocol promises was broken in this run.</p>'}
 ${leftOutHtml(left)}
 <div class="cards">
 <section class="card" aria-labelledby="repeat">
 <h2 id="repeat">Repeat this run</h2>
-<div class="command"><code id="command">${escaped(input.command)}</code>
+<div class="command"><code id="command">${escapeHtml(input.command)}</code>
 <button type="button" data-copy="command">Copy</button></div>
 ${figuresHtml(input)}
 </section>
@@ -37,7 +37,7 @@ ${faultsHtml(built, left.allBeforeMs > 0)}
 
 function verdictHtml({ failure, outcomes }: ReportInput): string {
   if (failure)
-    return `<span class="verdict broken">${failure.promise === 'crash' ? 'The code failed' : `Broken: ${escaped(failure.promise)}`}</span>`;
+    return `<span class="verdict broken">${failure.promise === 'crash' ? 'The code failed' : `Broken: ${escapeHtml(failure.promise)}`}</span>`;
   return outcomeWarning(outcomes) === null
     ? '<span class="verdict kept">All promises kept</span>'
     : '<span class="verdict poor">Poor outcome</span>';
@@ -55,7 +55,7 @@ function outcomesHtml({ outcomes: figures, workShare }: ReportInput): string {
     workShare === null ? '' : tile('Time at work', formatShare(workShare)),
   ];
   const causes = describeCauses(figures).map(
-    ([cause, count]) => `<li><b>${formatCount(count)}</b> interrupted: ${escaped(cause)}</li>`,
+    ([cause, count]) => `<li><b>${formatCount(count)}</b> interrupted: ${escapeHtml(cause)}</li>`,
   );
   return `<section class="outcomes" aria-label="Outcomes">
 <dl>${tiles.join('')}</dl>
@@ -64,11 +64,11 @@ ${causes.length === 0 ? '' : `<ul>${causes.join('')}</ul>`}
 }
 
 function failureHtml({ promise, atMs, what }: NonNullable<ReportInput['failure']>): string {
-  const { name, meaning, look } = promiseWords(promise);
-  return `<p class="broke"><strong>At ${secondsOf(atMs)}:</strong> <span>${escaped(what)}</span></p>
+  const { name, meaning, look } = explainGuarantee(promise);
+  return `<p class="broke"><strong>At ${secondsOf(atMs)}:</strong> <span>${escapeHtml(what)}</span></p>
 <dl class="meaning">
-<div><dt>${escaped(promise === 'crash' ? 'What this means' : `${promise}, ${name}`)}</dt><dd>${escaped(meaning)}</dd></div>
-<div><dt>Where to look</dt><dd>${escaped(look)}</dd></div>
+<div><dt>${escapeHtml(promise === 'crash' ? 'What this means' : `${promise}, ${name}`)}</dt><dd>${escapeHtml(meaning)}</dd></div>
+<div><dt>Where to look</dt><dd>${escapeHtml(look)}</dd></div>
 </dl>`;
 }
 
@@ -90,16 +90,17 @@ function figuresHtml({ commit, robots, pads, records, summary, scenario }: Repor
     ...Object.entries(summary),
   ];
   const rows = figures.map(
-    ([name, value]) => `<div><dt>${escaped(name)}</dt><dd>${escaped(String(value))}</dd></div>`,
+    ([name, value]) =>
+      `<div><dt>${escapeHtml(name)}</dt><dd>${escapeHtml(String(value))}</dd></div>`,
   );
   return `<dl class="figures">${rows.join('')}</dl>
 <details><summary>The scenario</summary>
-<pre id="scenario" tabindex="0">${escaped(scenario)}</pre>
+<pre id="scenario" tabindex="0">${escapeHtml(scenario)}</pre>
 <button type="button" data-copy="scenario">Copy the scenario</button></details>`;
 }
 
-function storyHtml({ transcript, cast }: Built, atMs: number): string {
-  const lines = lastBefore(transcript, cast.members, atMs, STORY_LINES);
+function storyHtml({ transcript, participants }: BuiltReport, atMs: number): string {
+  const lines = lastBefore(transcript, participants.members, atMs, STORY_LINES);
   return `<section class="card" aria-labelledby="story">
 <h2 id="story">What happened last</h2>
 <ol class="story">${lines.map(storyLineHtml).join('')}</ol>
@@ -107,14 +108,14 @@ function storyHtml({ transcript, cast }: Built, atMs: number): string {
 }
 
 function storyLineHtml(story: StoryLine): string {
-  return `<li>${timeButton(story.atMs, story.line)} <span>${storyWords(story)}</span></li>`;
+  return `<li>${timeButton(story.atMs, story.line)} <span>${storyTextHtml(story)}</span></li>`;
 }
 
-export function storyWords({ who, words, times, others }: StoryLine): string {
-  const name = who === '' ? '' : `<b>${escaped(who)}</b> `;
+export function storyTextHtml({ who, text, times, others }: StoryLine): string {
+  const name = who === '' ? '' : `<b>${escapeHtml(who)}</b> `;
   const same = others.length === 1 ? '; so does' : '; so do';
-  const more = others.length === 0 ? '' : `${same} ${escaped(others.join(', '))}`;
-  return `${name}${escaped(words)}${times > 1 ? ` (${times} times)` : ''}${more}`;
+  const more = others.length === 0 ? '' : `${same} ${escapeHtml(others.join(', '))}`;
+  return `${name}${escapeHtml(text)}${times > 1 ? ` (${times} times)` : ''}${more}`;
 }
 
 /** A time as a button that jumps to its transcript line, or as plain text if there is none. */
@@ -124,11 +125,11 @@ export function timeButton(atMs: number, line: number): string {
   return `<button type="button" class="time" data-line="${line}">${text}</button>`;
 }
 
-function faultsHtml({ stretches, transcript }: Built, isCut: boolean): string {
-  const { faults } = stretches;
+function faultsHtml({ spans, transcript }: BuiltReport, isCut: boolean): string {
+  const { faults } = spans;
   const rows = faults.map(({ fromMs, what, record }) => {
     const line = transcript.lineOf[record] ?? -1;
-    return `<li>${timeButton(fromMs, line)} <span>${escaped(what)}</span></li>`;
+    return `<li>${timeButton(fromMs, line)} <span>${escapeHtml(what)}</span></li>`;
   });
   const list =
     faults.length === 0

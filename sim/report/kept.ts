@@ -4,7 +4,7 @@
  * run.
  */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { eventWords } from '../../viewer/event-words.ts';
+import { describeEvent } from '../../viewer/describe-event.ts';
 import { WORLD } from '../../viewer/fields.ts';
 
 /** Times in milliseconds; 0: nothing was left out. */
@@ -15,36 +15,36 @@ export interface LeftOut {
   readonly allBeforeMs: number;
 }
 
-const MOST_RECORDS = 120_000;
+const MAX_RECORDS = 120_000;
 
 export class KeptRecords {
-  private readonly most: number;
+  private readonly max: number;
   private records: TraceRecord[] = [];
   private left: LeftOut = { framesBeforeMs: 0, allBeforeMs: 0 };
 
-  constructor(most = MOST_RECORDS) {
-    this.most = most;
+  constructor(max = MAX_RECORDS) {
+    this.max = max;
   }
 
   add(record: TraceRecord): void {
     this.records.push(record);
-    if (this.records.length >= 2 * this.most) this.thin();
+    if (this.records.length >= 2 * this.max) this.thin();
   }
 
   end(): { readonly records: readonly TraceRecord[]; readonly left: LeftOut } {
-    if (this.records.length > this.most) this.thin();
+    if (this.records.length > this.max) this.thin();
     return { records: this.records, left: this.left };
   }
 
   private thin(): void {
     // A run of weeks has too many events as well. Reserve half of the limit for frames.
-    const told = this.records.filter((record) => !isBulk(record));
-    const first = told[told.length - Math.floor(this.most / 2)];
-    if (first !== undefined && told[0] !== first) {
+    const events = this.records.filter((record) => !isBulk(record));
+    const first = events[events.length - Math.floor(this.max / 2)];
+    if (first !== undefined && events[0] !== first) {
       this.records.splice(0, this.records.indexOf(first));
       this.left = { framesBeforeMs: first.mono, allBeforeMs: first.mono };
     }
-    let over = this.records.length - this.most;
+    let over = this.records.length - this.max;
     this.records = this.records.filter((record) => {
       if (over <= 0 || !isBulk(record)) return true;
       over -= 1;
@@ -57,5 +57,5 @@ export class KeptRecords {
 /** Frames, and what only a replay needs. */
 function isBulk(record: TraceRecord): boolean {
   if (record.frame !== undefined) return true;
-  return record.event !== 'battery' && eventWords(record, record.from === WORLD) === null;
+  return record.event !== 'battery' && describeEvent(record, record.from === WORLD) === null;
 }

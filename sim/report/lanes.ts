@@ -3,22 +3,22 @@ import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { numberIn } from '../../viewer/hues.ts';
 import { type Bar, type Lane, laneOf } from '../../viewer/model.ts';
 import { rowsOf, type Span } from '../../viewer/span.ts';
-import type { Cast } from './cast.ts';
+import { downtimesOf } from './downtime.ts';
 import { type EpochSpan, epochsOf, leadershipsOf } from './epochs.ts';
 import { type FaultSpan, faultsOf } from './faults.ts';
 import { grantsOf, leasesOf } from './leases.ts';
-import { livesOf } from './life.ts';
 import { type Belief, beliefsOf, type Clash, clashesOf } from './occupancy.ts';
-import { placesOf, tokenStepsOf, type Wait, waitsOf } from './token.ts';
+import type { Participants } from './participants.ts';
+import { queuePositionsOf, tokenStepsOf, type Wait, waitsOf } from './token.ts';
 
 /** More rows would push the rest off the screen. Any overflow shares the last row. */
-const MOST_ROWS = 6;
+const MAX_ROWS = 6;
 
 /** How many queue positions are shown, including the holder's. */
-const MOST_PLACES = 10;
+const MAX_POSITIONS = 10;
 
 /** All time spans of a run, by kind. */
-export interface Stretches {
+export interface RunSpans {
   readonly faults: readonly FaultSpan[];
   readonly beliefs: readonly Belief[];
   readonly clashes: readonly Clash[];
@@ -28,53 +28,53 @@ export interface Stretches {
 
 export type LineOf = (record: number) => number;
 
-export function stretchesOf(
+export function spansOf(
   records: readonly TraceRecord[],
-  cast: Cast,
+  participants: Participants,
   whole: Span,
   lineOf: LineOf,
-): Stretches {
+): RunSpans {
   const endMs = whole.toMs;
   const faults = faultsOf(records, endMs);
   const beliefs = beliefsOf(records, endMs);
   const clashes = clashesOf(beliefs);
   const epochs = epochsOf(records, endMs);
   const waits = waitsOf(records, endMs);
-  const make: Make = { cast, lineOf };
-  const pads = cast.pads.flatMap((pad) => [
-    beliefLane(pad, beliefs, clashes, make),
-    leaseLane(pad, records, endMs, make),
-    tokenLane(pad, records, endMs, make),
+  const context: LaneContext = { participants, lineOf };
+  const pads = participants.pads.flatMap((pad) => [
+    beliefLane(pad, beliefs, clashes, context),
+    leaseLane(pad, records, endMs, context),
+    tokenLane(pad, records, endMs, context),
   ]);
   return {
     faults,
     beliefs,
     clashes,
-    lanes: [faultLane(faults, make), ...pads, leaderLane(leadershipsOf(epochs), make)],
+    lanes: [faultLane(faults, context), ...pads, leaderLane(leadershipsOf(epochs), context)],
     memberBars: [
-      ...stateBars(records, whole, make),
-      ...epochBars(epochs, make),
-      ...waitBars(waits, make),
+      ...stateBars(records, whole, context),
+      ...epochBars(epochs, context),
+      ...waitBars(waits, context),
       ...beliefs.map((belief) => ({
-        ...beliefBar(belief, make),
-        row: cast.placeOf(belief.robot),
+        ...beliefBar(belief, context),
+        row: participants.indexOf(belief.robot),
         paint: 'inside' as const,
       })),
     ],
   };
 }
 
-interface Make {
-  readonly cast: Cast;
+interface LaneContext {
+  readonly participants: Participants;
   readonly lineOf: LineOf;
 }
 
 function inRows<T extends Span>(spans: readonly T[], bar: (span: T) => Omit<Bar, 'row'>): Bar[] {
-  const rows = rowsOf(spans, MOST_ROWS);
+  const rows = rowsOf(spans, MAX_ROWS);
   return spans.map((span, index) => ({ ...bar(span), row: rows[index]! }));
 }
 
-function faultLane(faults: readonly FaultSpan[], { lineOf }: Make): Lane {
+function faultLane(faults: readonly FaultSpan[], { lineOf }: LaneContext): Lane {
   const bars = inRows(faults, ({ fromMs, toMs, fault, members, what, record }) => ({
     fromMs,
     toMs,
@@ -98,11 +98,11 @@ function beliefLane(
   pad: string,
   all: readonly Belief[],
   clashes: readonly Clash[],
-  make: Make,
+  context: LaneContext,
 ): Lane {
   const bars = inRows(
     all.filter((belief) => belief.pad === pad),
-    (belief) => beliefBar(belief, make),
+    (belief) => beliefBar(belief, context),
   );
   const overlaps = clashes.filter((clash) => clash.pad === pad);
   return laneOf({
@@ -126,7 +126,7 @@ function beliefLane(
   });
 }
 
-function beliefBar(belief: Belief, { lineOf }: Make): Omit<Bar, 'row'> {
+function beliefBar(belief: Belief, { lineOf }: LaneContext): Omit<Bar, 'row'> {
   const { pad, robot, fence, fromMs, toMs, renewals, end, record } = belief;
   return {
     fromMs,
@@ -144,9 +144,9 @@ function leaseLane(
   pad: string,
   records: readonly TraceRecord[],
   endMs: number,
-  { cast, lineOf }: Make,
+  { participants, lineOf }: LaneContext,
 ): Lane {
-  const acceptors = cast.members.includes(pad) ? 1 : cast.robots.length;
+  const acceptors = participants.members.includes(pad) ? 1 : participants.robots.length;
   const leases = leasesOf(records, endMs).filter((lease) => lease.pad === pad);
   const bars = inRows(grantsOf(leases), (grant): Omit<Bar, 'row'> => {
     const share = acceptors === 1 ? '' : ` ${grant.acceptors} of ${acceptors}`;
@@ -176,35 +176,35 @@ function tokenLane(
   pad: string,
   records: readonly TraceRecord[],
   endMs: number,
-  { cast, lineOf }: Make,
+  { participants, lineOf }: LaneContext,
 ): Lane {
-  const steps = tokenStepsOf(records, cast, endMs).filter((step) => step.pad === pad);
-  const places = placesOf(steps).filter(({ place }) => place < MOST_PLACES);
-  const bars = places.map(
-    ({ robot, place, fence, fromMs, toMs, record }): Bar => ({
+  const steps = tokenStepsOf(records, participants, endMs).filter((step) => step.pad === pad);
+  const positions = queuePositionsOf(steps).filter(({ position }) => position < MAX_POSITIONS);
+  const bars = positions.map(
+    ({ robot, position, fence, fromMs, toMs, record }): Bar => ({
       fromMs,
       toMs,
-      row: place,
+      row: position,
       paint: 'robot',
       index: numberIn(robot),
-      strength: place === 0 ? 1 : 0.35,
-      label: place === 0 ? `${robot} ${fence}` : robot,
+      strength: position === 0 ? 1 : 0.35,
+      label: position === 0 ? `${robot} ${fence}` : robot,
       words:
-        place === 0
+        position === 0
           ? `the token of ${pad} is with ${robot}, newest fence ${fence}`
-          : `${robot} is number ${place} in the queue for ${pad}`,
+          : `${robot} is number ${position} in the queue for ${pad}`,
       line: lineOf(record),
     }),
   );
   return laneOf({
     id: `token ${pad}`,
     title: `Token, queue of ${pad}`,
-    help: `The first row has the token (or is sent it); those below wait in this order. At most ${MOST_PLACES} are shown.`,
+    help: `The first row has the token (or is sent it); those below wait in this order. At most ${MAX_POSITIONS} are shown.`,
     bars,
   });
 }
 
-function leaderLane(leaderships: readonly EpochSpan[], { lineOf }: Make): Lane {
+function leaderLane(leaderships: readonly EpochSpan[], { lineOf }: LaneContext): Lane {
   return laneOf({
     id: 'leaders',
     title: 'Leaders',
@@ -222,11 +222,15 @@ function leaderLane(leaderships: readonly EpochSpan[], { lineOf }: Make): Lane {
   });
 }
 
-function stateBars(records: readonly TraceRecord[], whole: Span, { cast, lineOf }: Make): Bar[] {
-  return livesOf(records, whole).map(({ member, state, reason, record, fromMs, toMs }) => ({
+function stateBars(
+  records: readonly TraceRecord[],
+  whole: Span,
+  { participants, lineOf }: LaneContext,
+): Bar[] {
+  return downtimesOf(records, whole).map(({ member, state, reason, record, fromMs, toMs }) => ({
     fromMs,
     toMs,
-    row: cast.placeOf(member),
+    row: participants.indexOf(member),
     paint: state,
     index: 0,
     strength: 1,
@@ -236,11 +240,11 @@ function stateBars(records: readonly TraceRecord[], whole: Span, { cast, lineOf 
   }));
 }
 
-function epochBars(epochs: readonly EpochSpan[], { cast, lineOf }: Make): Bar[] {
+function epochBars(epochs: readonly EpochSpan[], { participants, lineOf }: LaneContext): Bar[] {
   return epochs.map(({ member, leader, epoch, fromMs, toMs, record }) => ({
     fromMs,
     toMs,
-    row: cast.placeOf(member),
+    row: participants.indexOf(member),
     paint: 'epoch',
     index: epoch,
     strength: 1,
@@ -250,11 +254,11 @@ function epochBars(epochs: readonly EpochSpan[], { cast, lineOf }: Make): Bar[] 
   }));
 }
 
-function waitBars(waits: readonly Wait[], { cast, lineOf }: Make): Bar[] {
+function waitBars(waits: readonly Wait[], { participants, lineOf }: LaneContext): Bar[] {
   return waits.map(({ robot, pad, served, fromMs, toMs, record }) => ({
     fromMs,
     toMs,
-    row: cast.placeOf(robot),
+    row: participants.indexOf(robot),
     paint: 'waiting',
     index: 0,
     strength: 1,

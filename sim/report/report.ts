@@ -1,11 +1,11 @@
 /** Renders the HTML report of a simulated run: what happened, when, and between which members. */
-import { type Built, buildModel } from './build-model.ts';
+import { type BuiltReport, buildModel } from './build-model.ts';
 import { documentOf, viewerFile } from './document.ts';
-import { headHtml, storyWords, timeButton } from './head.ts';
+import { headHtml, storyTextHtml, timeButton } from './head.ts';
 import { embeddedJson } from './html.ts';
 import type { ReportInput } from './input.ts';
 import { pageScript } from './script.ts';
-import { mainHappenings } from './story.ts';
+import { mainEvents } from './story.ts';
 
 export type { ReportInput } from './input.ts';
 
@@ -37,11 +37,11 @@ ${tableHtml(built)}
 const TABLE_ROWS = 400;
 
 /** The main events as a table: an accessible alternative to the diagram. */
-function tableHtml({ transcript, cast }: Built): string {
-  const { lines, leftOut } = mainHappenings(transcript, cast.members, TABLE_ROWS);
+function tableHtml({ transcript, participants }: BuiltReport): string {
+  const { lines, leftOut } = mainEvents(transcript, participants.members, TABLE_ROWS);
   const rows = lines.map(
     (story) =>
-      `<tr><td>${timeButton(story.atMs, story.line)}</td><td>${storyWords(story)}</td></tr>`,
+      `<tr><td>${timeButton(story.atMs, story.line)}</td><td>${storyTextHtml(story)}</td></tr>`,
   );
   const cut =
     leftOut === 0

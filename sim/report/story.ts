@@ -1,11 +1,11 @@
 /** Summarizes the events before a failure, or the main events of a run, in a few lines. */
-import type { Happening, Transcript } from './transcript.ts';
+import type { Transcript, TranscriptEvent } from './transcript.ts';
 
 export interface StoryLine {
   readonly atMs: number;
   /** The name of the member; empty for the world. */
   readonly who: string;
-  readonly words: string;
+  readonly text: string;
   /** How many identical events followed each other. */
   readonly times: number;
   /** Other members that did the same immediately afterwards. */
@@ -37,13 +37,13 @@ export function lastBefore(
   const lines = storyOf(
     transcript,
     members,
-    (happening) => happening.atMs <= atMs && (happening.main || CLOSE_UP.has(happening.sort)),
+    (event) => event.atMs <= atMs && (event.main || CLOSE_UP.has(event.sort)),
   );
   return lines.slice(-count);
 }
 
 /** The last `count` main events of the run, oldest first. */
-export function mainHappenings(
+export function mainEvents(
   transcript: Transcript,
   members: readonly string[],
   count: number,
@@ -53,20 +53,20 @@ export function mainHappenings(
 }
 
 function storyOf(
-  { happenings, lines }: Transcript,
+  { events, lines }: Transcript,
   members: readonly string[],
-  tells: (happening: Happening) => boolean,
+  isRelevant: (event: TranscriptEvent) => boolean,
 ): StoryLine[] {
   const story: (StoryLine & { times: number; others: string[] })[] = [];
-  lines.forEach((told, line) => {
-    if (told.is !== 'happening') return;
-    const happening = happenings[told.happening]!;
-    if (!tells(happening)) return;
-    const { atMs, member, words } = happening;
+  lines.forEach((entry, line) => {
+    if (entry.is !== 'happening') return;
+    const event = events[entry.event]!;
+    if (!isRelevant(event)) return;
+    const { atMs, member, text } = event;
     const who = members[member] ?? '';
     const last = story.at(-1);
-    if (last?.words !== words || (last.who === '') !== (who === ''))
-      story.push({ atMs, who, words, times: 1, others: [], line });
+    if (last?.text !== text || (last.who === '') !== (who === ''))
+      story.push({ atMs, who, text, times: 1, others: [], line });
     else if (last.who === who && last.others.length === 0) last.times += 1;
     else if (last.who !== who && !last.others.includes(who)) last.others.push(who);
   });

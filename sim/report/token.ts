@@ -7,7 +7,7 @@ import { type Hold, isControllerFence } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { fenceOf, isOfWorld, numberOf, textOf, textsOf, WORLD } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
-import type { Cast } from './cast.ts';
+import type { Participants } from './participants.ts';
 
 export interface TokenStep extends Span {
   readonly pad: string;
@@ -19,10 +19,10 @@ export interface TokenStep extends Span {
 }
 
 /** A robot's position in the queue of one pad. The holder has position 0. */
-export interface Place extends Span {
+export interface QueuePosition extends Span {
   readonly pad: string;
   readonly robot: string;
-  readonly place: number;
+  readonly position: number;
   readonly fence: string;
   readonly record: number;
 }
@@ -35,7 +35,7 @@ export interface Wait extends Span {
   readonly record: number;
 }
 
-interface Told extends Omit<TokenStep, 'toMs'> {
+interface TokenUpdate extends Omit<TokenStep, 'toMs'> {
   /** Orders tokens, but not the passes of one token. */
   readonly generation: number;
 }
@@ -43,47 +43,49 @@ interface Told extends Omit<TokenStep, 'toMs'> {
 /** Each pad's token states in order of time, each lasting until the next. */
 export function tokenStepsOf(
   records: readonly TraceRecord[],
-  cast: Cast,
+  participants: Participants,
   endMs: number,
 ): readonly TokenStep[] {
-  const newest = new Map<string, Told>();
+  const newest = new Map<string, TokenUpdate>();
   const steps: TokenStep[] = [];
   records.forEach((record, index) => {
-    const told = record.from === WORLD ? null : toldBy(record, index, cast, newest);
-    if (!told) return;
-    const before = newest.get(told.pad);
-    if (before && before.generation > told.generation) return;
-    if (before && told.fromMs > before.fromMs) steps.push({ ...before, toMs: told.fromMs });
-    newest.set(told.pad, told);
+    const update =
+      record.from === WORLD ? null : tokenUpdateOf(record, index, participants, newest);
+    if (!update) return;
+    const before = newest.get(update.pad);
+    if (before && before.generation > update.generation) return;
+    if (before && update.fromMs > before.fromMs) steps.push({ ...before, toMs: update.fromMs });
+    newest.set(update.pad, update);
   });
-  for (const told of newest.values()) steps.push({ ...told, toMs: Math.max(endMs, told.fromMs) });
+  for (const update of newest.values())
+    steps.push({ ...update, toMs: Math.max(endMs, update.fromMs) });
   return steps;
 }
 
-function toldBy(
+function tokenUpdateOf(
   record: TraceRecord,
   index: number,
-  cast: Cast,
-  newest: ReadonlyMap<string, Told>,
-): Told | null {
+  participants: Participants,
+  newest: ReadonlyMap<string, TokenUpdate>,
+): TokenUpdate | null {
   const { mono: fromMs, from, event } = record;
   const pad = textOf(record, 'pad') ?? '';
   const fence = fenceOf(record) ?? '';
-  const told = { pad, generation: generationOf(record), fence, fromMs, record: index };
+  const update = { pad, generation: generationOf(record), fence, fromMs, record: index };
   // A controller never holds the token that it issues.
   if (event === 'mint' && record.reason !== 'last-resort')
-    return { ...told, holder: from, queue: [] };
+    return { ...update, holder: from, queue: [] };
   if (event === 'token')
     return {
-      ...told,
+      ...update,
       holder: textOf(record, 'to') ?? '?',
       queue: textsOf(record, 'queue'),
     };
   if (event !== 'tx' || record.kind !== 'hold') return null;
   const hold = record.message as Hold | undefined;
-  const before = hold && newest.get(cast.pads[hold.pad] ?? '');
+  const before = hold && newest.get(participants.pads[hold.pad] ?? '');
   if (!before || before.holder !== from) return null;
-  const asking = hold.asking.map((member) => cast.nameOf(member));
+  const asking = hold.asking.map((member) => participants.nameOf(member));
   const added = asking.filter((robot) => !before.queue.includes(robot));
   if (added.length === 0) return null;
   return { ...before, queue: [...before.queue, ...added], fromMs, record: index };
@@ -96,23 +98,31 @@ function generationOf(record: TraceRecord): number {
 }
 
 /** Merges consecutive steps in which a robot keeps its position. */
-export function placesOf(steps: readonly TokenStep[]): readonly Place[] {
+export function queuePositionsOf(steps: readonly TokenStep[]): readonly QueuePosition[] {
   return [...Map.groupBy(steps, (step) => step.pad).values()].flatMap((ofPad) => {
-    const places: (Omit<Place, 'toMs'> & { toMs: number })[] = [];
-    let line: typeof places = [];
+    const positions: (Omit<QueuePosition, 'toMs'> & { toMs: number })[] = [];
+    let line: typeof positions = [];
     for (const { pad, holder, queue, fence, fromMs, toMs, record } of ofPad) {
-      line = [holder, ...queue].map((robot, place) => {
-        const kept = line[place];
+      line = [holder, ...queue].map((robot, position) => {
+        const kept = line[position];
         if (kept?.robot === robot) {
           kept.toMs = toMs;
           return kept;
         }
-        const taken: (typeof places)[number] = { pad, robot, place, fence, fromMs, toMs, record };
-        places.push(taken);
+        const taken: (typeof positions)[number] = {
+          pad,
+          robot,
+          position,
+          fence,
+          fromMs,
+          toMs,
+          record,
+        };
+        positions.push(taken);
         return taken;
       });
     }
-    return places;
+    return positions;
   });
 }
 

@@ -1,22 +1,22 @@
 /** The transcript: one line for each record that is of interest to a reader, in order of time. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { eventWords } from '../../viewer/event-words.ts';
+import { describeEvent } from '../../viewer/describe-event.ts';
 import { textOf, WORLD } from '../../viewer/fields.ts';
-import type { Cast } from './cast.ts';
 import type { FrameRef } from './frames.ts';
+import type { Participants } from './participants.ts';
 
-export interface Happening {
+export interface TranscriptEvent {
   readonly atMs: number;
   /** Index among the members; -1 for the world. */
   readonly member: number;
   readonly sort: string;
-  readonly words: string;
+  readonly text: string;
   /** The event belongs in the short summary of the run. */
   readonly main: boolean;
 }
 
 export interface Transcript {
-  readonly happenings: readonly Happening[];
+  readonly events: readonly TranscriptEvent[];
   readonly lines: readonly Line[];
   /** By record index: the record's line, or -1. */
   readonly lineOf: readonly number[];
@@ -24,7 +24,7 @@ export interface Transcript {
   readonly leftOut: number;
 }
 
-export type Line = FrameRef | { readonly is: 'happening'; readonly happening: number };
+export type Line = FrameRef | { readonly is: 'happening'; readonly event: number };
 
 const MAIN = new Set([
   'fault',
@@ -44,18 +44,18 @@ const MAIN = new Set([
 
 export function transcriptOf(
   records: readonly TraceRecord[],
-  cast: Cast,
+  participants: Participants,
   refs: ReadonlyMap<number, FrameRef>,
 ): Transcript {
-  const happenings: Happening[] = [];
+  const events: TranscriptEvent[] = [];
   const lines: Line[] = [];
   const lineOf: number[] = [];
   let leftOut = 0;
   records.forEach((record, index) => {
     const ref = refs.get(index);
     const ofWorld = record.from === WORLD;
-    const words = ref ? null : eventWords(record, ofWorld);
-    if (!ref && words === null) {
+    const text = ref ? null : describeEvent(record, ofWorld);
+    if (!ref && text === null) {
       if (!(ofWorld && record.event === 'battery')) leftOut += 1;
       lineOf.push(-1);
       return;
@@ -65,16 +65,16 @@ export function transcriptOf(
       lines.push(ref);
       return;
     }
-    lines.push({ is: 'happening', happening: happenings.length });
-    happenings.push({
+    lines.push({ is: 'happening', event: events.length });
+    events.push({
       atMs: record.mono,
-      member: cast.placeOf(ofWorld ? memberOf(record) : record.from),
+      member: participants.indexOf(ofWorld ? memberOf(record) : record.from),
       sort: record.event,
-      words: words!,
+      text: text!,
       main: MAIN.has(record.event) || (record.event === 'leader' && record.leader === record.from),
     });
   });
-  return { happenings, lines, lineOf, leftOut };
+  return { events, lines, lineOf, leftOut };
 }
 
 /** The member that a record of the world is about. Faults stay with the world. */

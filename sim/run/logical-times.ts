@@ -32,13 +32,13 @@ export class LogicalTimes {
    * `affected` members. An event that affects no member follows everything so far and advances no
    * clock.
    */
-  ofWorld(befallen: readonly string[]): number {
+  ofWorld(affected: readonly string[]): number {
     const before =
-      befallen.length === 0
+      affected.length === 0
         ? [...this.members.values()]
-        : befallen.map((member) => this.members.get(member) ?? START);
+        : affected.map((member) => this.members.get(member) ?? START);
     const time = tick(Math.max(START, ...before));
-    for (const member of befallen) this.members.set(member, time);
+    for (const member of affected) this.members.set(member, time);
     return time;
   }
 }

@@ -25,7 +25,7 @@ export class Recording implements Observer {
     this.swarm = swarm;
     this.names = swarm.names;
     this.sink = sink;
-    this.tellBatteries();
+    this.emitBatteries();
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -42,50 +42,50 @@ export class Recording implements Observer {
   }
 
   onStart(host: Host): void {
-    this.tell('start', { member: host.name }, [host.name]);
+    this.emit('start', { member: host.name }, [host.name]);
   }
 
   onDown(host: Host, reason: string): void {
-    this.tell('down', { member: host.name, reason }, [host.name]);
+    this.emit('down', { member: host.name, reason }, [host.name]);
   }
 
   onFreeze(host: Host): void {
-    this.tell('freeze', { member: host.name }, [host.name]);
+    this.emit('freeze', { member: host.name }, [host.name]);
   }
 
   onThaw(host: Host): void {
-    this.tell('thaw', { member: host.name }, [host.name]);
+    this.emit('thaw', { member: host.name }, [host.name]);
   }
 
   onLost(_from: number, to: number | null, bytes: Uint8Array, reason: string): void {
     const frame = nameOfFrame(this.names, bytes);
     const receiver = to === null ? 'all' : (this.swarm.hosts[to]?.name ?? 'all');
-    if (frame !== null) this.tell('lost', { frame, to: receiver, reason });
+    if (frame !== null) this.emit('lost', { frame, to: receiver, reason });
   }
 
   onFault({ fault, members, forMs, what }: FaultNote): void {
-    if (fault === 'heal') this.tell('heal', { what });
+    if (fault === 'heal') this.emit('heal', { what });
     else
-      this.tell('fault', { fault, members, what, ...(forMs === null ? {} : { forMs }) }, members);
+      this.emit('fault', { fault, members, what, ...(forMs === null ? {} : { forMs }) }, members);
   }
 
   /** Records a violation, as the last record of the trace. */
   onBroken(promise: string, what: string): void {
-    this.tell('broken', { promise, what });
+    this.emit('broken', { promise, what });
   }
 
-  private tellBatteries(): void {
+  private emitBatteries(): void {
     for (const robot of this.swarm.robots)
       if (robot.body instanceof RobotBody)
-        this.tell('battery', { robot: robot.name, percent: robot.body.batteryPercent });
+        this.emit('battery', { robot: robot.name, percent: robot.body.batteryPercent });
     const { beatMs } = this.swarm.options.timing;
-    this.swarm.schedule.after(BATTERY_BEATS * beatMs, () => this.tellBatteries());
+    this.swarm.schedule.after(BATTERY_BEATS * beatMs, () => this.emitBatteries());
   }
 
-  private tell(
+  private emit(
     event: string,
     fields: Readonly<Record<string, unknown>>,
-    befallen: readonly string[] = [],
+    affected: readonly string[] = [],
   ): void {
     const { nowMs } = this.swarm.schedule;
     this.sink({
@@ -97,7 +97,7 @@ export class Recording implements Observer {
       seq: this.next('world'),
       event,
       ...fields,
-      lamport: this.times.ofWorld(befallen),
+      lamport: this.times.ofWorld(affected),
     });
   }
 

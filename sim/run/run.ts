@@ -22,7 +22,7 @@ export interface RunResult {
   readonly entryFrames: number;
   readonly deliveries: number;
   /** Scheduled events that have run. */
-  readonly happenings: number;
+  readonly eventCount: number;
   readonly sometimes: SometimesCounts;
   /** Longest time from a heal to the next admission (L3), milliseconds. */
   readonly worstResumptionMs: number;
@@ -72,7 +72,7 @@ export class Run {
   }
 
   result(): RunResult {
-    return together(this.zones.map(resultOf));
+    return combineResults(this.zones.map(resultOf));
   }
 }
 
@@ -85,7 +85,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
     frames: Object.fromEntries(tally.frames),
     entryFrames: tally.entries === 0 ? 0 : tally.forEntries.frames,
     deliveries: swarm.deliveries,
-    happenings: swarm.schedule.happened,
+    eventCount: swarm.schedule.eventCount,
     sometimes: sometimes.total(),
     worstResumptionMs: checks.resumption.worstMs,
     worstOvertaking: checks.overtaking.worst,
@@ -94,10 +94,10 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
 }
 
 /** Combines the results of a run's zones, given in order. */
-export function together(zones: readonly RunResult[]): RunResult {
+export function combineResults(zones: readonly RunResult[]): RunResult {
   const sum = (of: (zone: RunResult) => number): number =>
     zones.reduce((total, zone) => total + of(zone), 0);
-  const most = (of: (zone: RunResult) => number): number => Math.max(...zones.map(of));
+  const max = (of: (zone: RunResult) => number): number => Math.max(...zones.map(of));
   const frames: Record<string, number> = {};
   for (const zone of zones)
     for (const [kind, sent] of Object.entries(zone.frames))
@@ -110,10 +110,10 @@ export function together(zones: readonly RunResult[]): RunResult {
     frames,
     entryFrames: sum(({ entryFrames }) => entryFrames),
     deliveries: sum(({ deliveries }) => deliveries),
-    happenings: sum(({ happenings }) => happenings),
+    eventCount: sum(({ eventCount }) => eventCount),
     sometimes: sumCounts(zones.map(({ sometimes }) => sometimes)),
-    worstResumptionMs: most(({ worstResumptionMs }) => worstResumptionMs),
-    worstOvertaking: most(({ worstOvertaking }) => worstOvertaking),
+    worstResumptionMs: max(({ worstResumptionMs }) => worstResumptionMs),
+    worstOvertaking: max(({ worstOvertaking }) => worstOvertaking),
     traceHash: zones.map(({ traceHash }) => traceHash).reduce(joined),
   };
 }
@@ -128,12 +128,12 @@ function firstOf(zones: readonly { readonly failure: Failure | null }[]): Failur
 function advanceZone(swarm: Swarm, untilMs: number): void {
   const { schedule } = swarm;
   let instantMs = -1;
-  let happened = 0;
+  let eventCount = 0;
   const stop = (): boolean => {
     if (schedule.nowMs !== instantMs) {
       instantMs = schedule.nowMs;
-      happened = schedule.happened;
-    } else if (schedule.happened - happened > STUCK_AFTER) {
+      eventCount = schedule.eventCount;
+    } else if (schedule.eventCount - eventCount > STUCK_AFTER) {
       throw new Error(`time stands still at ${instantMs} ms`);
     }
     return swarm.failure !== null;

@@ -9,7 +9,7 @@ import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 
 /** Not counted for an entry: beats, their answers, elections, joining (protocol.md section 10). */
-export const APART: ReadonlySet<MessageKind> = new Set<MessageKind>([
+export const UPKEEP_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>([
   'beat',
   'hold',
   'election',
@@ -42,7 +42,7 @@ export class Tally implements Observer {
 
   onSay(host: Host, message: Message, _frame: Frame, bytes: Uint8Array): void {
     this.frames.set(message.kind, (this.frames.get(message.kind) ?? 0) + 1);
-    const isUpkeep = APART.has(message.kind) || this.isRenewal(host, message);
+    const isUpkeep = UPKEEP_KINDS.has(message.kind) || this.isRenewal(host, message);
     const kept = isUpkeep ? 'upkeep' : 'forEntries';
     this[kept] = withFrame(this[kept], this.radio, bytes.length);
   }

@@ -3,25 +3,25 @@
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { CALM, type Weather } from '../air/weather.ts';
-import { type Checks, watchPromises } from '../checks/checks.ts';
-import { servedWithinMs } from '../checks/l1.ts';
-import { TakenOnce } from '../checks/once.ts';
+import { AtMostOnceDelivery } from '../checks/at-most-once.ts';
+import { type Checks, installChecks } from '../checks/checks.ts';
+import { servedWithinMs } from '../checks/eventual-admission.ts';
 import { Sometimes } from '../checks/sometimes.ts';
 import {
   breaksClocks,
   hasImperfectBodies,
-  isMishap,
+  isFrameFault,
   mayRepeat,
   needsRecorder,
   type ScenarioEvent,
 } from '../faults/faults.ts';
-import { type FrameMishap, MISHAPS } from '../faults/frames.ts';
+import { FRAME_FAULTS, type FrameFaultEvent } from '../faults/frames.ts';
 import { FaultInjector } from '../faults/injector.ts';
-import { Ledger } from '../faults/ledger.ts';
+import { DecisionLedger } from '../faults/ledger.ts';
 import { Storms } from '../faults/storm.ts';
-import { placesOf, type Scenario, timingNumbers } from '../scenario/scenario.ts';
-import { settle, stir } from '../world/chance.ts';
-import { Digest } from '../world/digest.ts';
+import { idsByRosterIndex, type Scenario, timingNumbers } from '../scenario/scenario.ts';
+import { finalizeHash, mixHash } from '../world/chance.ts';
+import { TraceDigest } from '../world/digest.ts';
 import type { Schedule } from '../world/schedule.ts';
 import { Swarm } from '../world/swarm.ts';
 import type { RunOptions } from './options.ts';
@@ -31,7 +31,7 @@ export interface Zone {
   readonly swarm: Swarm;
   readonly checks: Checks;
   readonly sometimes: Sometimes;
-  readonly digest: Digest;
+  readonly digest: TraceDigest;
   readonly tally: Tally;
 }
 
@@ -50,10 +50,15 @@ export function makeZone(
   number: number,
   options: RunOptions,
 ): Zone {
-  const seed = number === 0 ? scenario.seed : settle(stir(scenario.seed, number));
+  const seed = number === 0 ? scenario.seed : finalizeHash(mixHash(scenario.seed, number));
   const log = options.onDecision ?? null;
-  const mishaps = scenario.script.filter(isMishap);
-  const ledger = new Ledger({ seed, names: placesOf(scenario), script: mishaps, log });
+  const frameFaults = scenario.script.filter(isFrameFault);
+  const ledger = new DecisionLedger({
+    seed,
+    names: idsByRosterIndex(scenario),
+    script: frameFaults,
+    log,
+  });
   const swarm = new Swarm(schedule, options.crypto, ledger, {
     seed,
     zone: `z${number + 1}`,
@@ -77,22 +82,22 @@ export function makeZone(
     version: options.version ?? 'unknown',
     makeBody: null,
   });
-  placeMembers(swarm, scenario);
+  applyTopology(swarm, scenario);
   const bound = timingNumbers(scenario).drift;
-  const checks = watchPromises(swarm, {
+  const checks = installChecks(swarm, {
     clocksWithinBound: scenario.drift <= bound && !breaksClocks(scenario, bound),
     undisturbed: scenario.faults.length === 0 && scenario.script.length === 0,
     faultsAreNoted: true,
   });
   if (mayRepeat(scenario)) {
     swarm.watchTaken = true;
-    swarm.observers.push(new TakenOnce(swarm));
+    swarm.observers.push(new AtMostOnceDelivery(swarm));
   }
   const zone = {
     swarm,
     checks,
     sometimes: new Sometimes(swarm),
-    digest: new Digest(schedule),
+    digest: new TraceDigest(schedule),
     tally: new Tally(swarm),
   };
   swarm.observers.push(zone.sometimes, zone.digest, zone.tally);
@@ -101,7 +106,7 @@ export function makeZone(
     // A member without its disk reuses boot numbers, and therefore frame names.
     onSay: (host, _message, _frame, bytes) => host.disk.lost && ledger.sendAgain(bytes),
   });
-  injectFaults(zone, ledger, scenario, mishaps, log);
+  injectFaults(zone, ledger, scenario, frameFaults, log);
   const { slotMs, beatMs } = timingNumbers(scenario);
   // Identical robots start one by one, so the first storm hits during slot allocation.
   swarm.startAll(scenario.anonymous ? SWITCHING_ON_BEATS * beatMs : 2 * slotMs);
@@ -115,22 +120,22 @@ function radioOf({ radio, stalls }: Scenario): RadioProfile {
 
 function injectFaults(
   { swarm, checks }: Zone,
-  ledger: Ledger,
+  ledger: DecisionLedger,
   scenario: Scenario,
-  mishaps: readonly FrameMishap[],
+  frameFaults: readonly FrameFaultEvent[],
   log: ((event: ScenarioEvent) => void) | null,
 ): void {
   const injector = new FaultInjector(swarm, {
     records: needsRecorder(scenario),
     sendAgain: (bytes) => ledger.sendAgain(bytes),
-    clearAir: clearAirFor(mishaps),
+    clearAir: clearAirFor(frameFaults),
     log,
   });
-  for (const event of scenario.script) if (!isMishap(event)) injector.plan(event);
+  for (const event of scenario.script) if (!isFrameFault(event)) injector.schedule(event);
   new Storms(injector, {
     faults: scenario.faults,
     forMs: scenario.forMs,
-    peaceMs: servedWithinMs(swarm),
+    recoveryMs: servedWithinMs(swarm),
     served: () => checks.served.done && checks.charged.done,
     interrupt: () => {
       checks.served.interrupt();
@@ -141,7 +146,7 @@ function injectFaults(
 }
 
 /** Applies the scenario's gains and hidden terminals. */
-function placeMembers(swarm: Swarm, scenario: Scenario): void {
+function applyTopology(swarm: Swarm, scenario: Scenario): void {
   const indexOf = (name: string): number => swarm.hostOf(name)!.station;
   for (const { from, to, gainDb } of scenario.gains)
     swarm.air.setGain(indexOf(from), indexOf(to), gainDb);
@@ -152,7 +157,7 @@ function placeMembers(swarm: Swarm, scenario: Scenario): void {
 }
 
 /** Calm weather in which the frame faults of a script can still occur. */
-function clearAirFor(mishaps: readonly FrameMishap[]): Weather {
-  const floors = mishaps.map((mishap) => [MISHAPS[mishap.do].weather, FLOOR]);
+function clearAirFor(frameFaults: readonly FrameFaultEvent[]): Weather {
+  const floors = frameFaults.map((frameFault) => [FRAME_FAULTS[frameFault.do].weather, FLOOR]);
   return { ...CALM, ...Object.fromEntries(floors) };
 }

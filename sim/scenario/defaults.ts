@@ -48,9 +48,9 @@ export function scenarioWith(parts: Partial<Scenario> = {}): Scenario {
   };
   const timing = given.timing ?? given.radio;
   // At least one robot must be a member from the start.
-  const some = (needed: 'late' | 'visitors', most: number, others: number) =>
+  const some = (needed: 'late' | 'visitors', max: number, others: number) =>
     given.faults.some((fault) => FAULTS[fault].needs === needed)
-      ? Math.max(0, Math.min(most, given.robots - 1 - others))
+      ? Math.max(0, Math.min(max, given.robots - 1 - others))
       : 0;
   const late = given.late ?? some('late', LATE, given.visitors ?? 0);
   const visitors = given.visitors ?? some('visitors', VISITORS, late);

@@ -9,7 +9,7 @@ import { formatSeconds } from '../../src/runtime/format.ts';
 const UNITS_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const;
 
 /** The shortest text that parses back to the finite value `ms`. */
-export function timeText(ms: number): string {
+export function formatExactDuration(ms: number): string {
   const size = Math.abs(ms);
   if (ms === 0) return '0s';
   let best = `${plain(size)}ms`;
@@ -32,7 +32,7 @@ function plain(size: number): string {
 }
 
 /** For people: `250 ms`, `12.5 s`. */
-export function spokenTime(ms: number): string {
+export function formatDuration(ms: number): string {
   return Math.abs(ms) < 1000 ? `${ms.toFixed(0)} ms` : formatSeconds(ms, 1);
 }
 
@@ -42,7 +42,7 @@ const ROUGH = [
 ] as const;
 
 /** Rounded for people: 0.4 s, 12 s, 19 min, 1 h 40 min, 2 d 3 h. */
-export function roughTime(ms: number): string {
+export function formatRoughDuration(ms: number): string {
   if (ms < 9950) return `${Number((ms / 1000).toFixed(1))} s`;
   if (ms < 59_500) return `${Math.round(ms / 1000)} s`;
   for (const [unitMs, unit, part, partMs] of ROUGH) {

@@ -6,10 +6,10 @@
 import { MAX_OVERTAKES, MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
-import type { Charging } from '../../src/roles/robot.ts';
+import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
 import type { Bodies } from '../world/swarm-options.ts';
-import { MAX_DRIFT, MAX_REPLAYS } from './words.ts';
+import { MAX_DRIFT, MAX_REPLAYS } from './fields.ts';
 
 /** Every radio has a timing profile of the same name. */
 export type RadioName = TimingProfile;
@@ -47,7 +47,7 @@ export interface Scenario {
   readonly bodies: Bodies | null;
   /** Maximum rate error of the clocks, as a fraction. */
   readonly drift: number;
-  readonly charging: Charging;
+  readonly charging: ChargingSettings;
   /** L2: how often a request may be overtaken. */
   readonly maxOvertakes: number;
   /** Mixed at random, by the seed. */
@@ -101,14 +101,14 @@ export function timingNumbers({
 }
 
 /** Ids by roster index: visitors and late robots come after the pads. */
-export function placesOf({
+export function idsByRosterIndex({
   robots,
   pads,
   guard,
   late,
   visitors,
   corridors = 0,
-}: Members & Pick<Scenario, 'late' | 'visitors'>): string[] {
+}: MemberCounts & Pick<Scenario, 'late' | 'visitors'>): string[] {
   const settled = robots - late - visitors;
   if (settled === robots) return memberIds({ robots, pads, guard, corridors });
   const ids = memberIds({ robots, pads, guard: 'controller', corridors });
@@ -116,11 +116,11 @@ export function placesOf({
 }
 
 /** The settings that determine the member ids. */
-export type Members = Pick<Scenario, 'robots' | 'pads' | 'guard'> &
+export type MemberCounts = Pick<Scenario, 'robots' | 'pads' | 'guard'> &
   Partial<Pick<Scenario, 'corridors'>>;
 
 /** Ids of all members of a zone: the robots and the controllers of pads and corridors. */
-export function memberIds({ robots, pads, guard, corridors = 0 }: Members): string[] {
+export function memberIds({ robots, pads, guard, corridors = 0 }: MemberCounts): string[] {
   const isGuarded = guard === 'controller';
   return [
     ...numbered('r', robots),
@@ -130,7 +130,7 @@ export function memberIds({ robots, pads, guard, corridors = 0 }: Members): stri
 }
 
 /** Ids of the pads and corridors of a zone, with or without a controller. */
-export function placeIds({ pads, corridors = 0 }: Members): string[] {
+export function padAndCorridorIds({ pads, corridors = 0 }: MemberCounts): string[] {
   return [...numbered('p', pads), ...numbered('w', corridors)];
 }
 

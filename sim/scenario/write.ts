@@ -9,9 +9,9 @@ import { eventText, faultNames } from '../faults/faults.ts';
 import type { Failure } from '../world/failure.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { stallsOf } from './defaults.ts';
-import { timeText } from './duration.ts';
+import { formatExactDuration } from './duration.ts';
+import { listText, mappingText } from './fields.ts';
 import type { Gain, Scenario } from './scenario.ts';
-import { listText, mappingText } from './words.ts';
 
 /** The failure that a shrunk scenario reproduces. */
 export interface SeedFailure extends Failure {
@@ -34,7 +34,7 @@ export function scenarioText(scenario: Scenario, comment: readonly string[] = []
 export function failureComment(failure: SeedFailure): string[] {
   const { promise, atMs, what, seed, commit, command } = failure;
   return [
-    `${promise} is broken at ${timeText(atMs)}: ${what}`,
+    `${promise} is broken at ${formatExactDuration(atMs)}: ${what}`,
     `seed ${seed}, commit ${commit ?? 'unknown'}`,
     `repeat: ${command}`,
   ];
@@ -56,7 +56,7 @@ function settings(scenario: Scenario): string[] {
     ...(stallsOf(scenario.radio) === null ? [] : [`stalls: ${stallsText(scenario.stalls)}`]),
     `timing: ${typeof timing === 'string' ? timing : mappingText(Object.entries(timing))}`,
     `zones: ${scenario.zones}`,
-    `for: ${timeText(scenario.forMs)}`,
+    `for: ${formatExactDuration(scenario.forMs)}`,
     `speed: ${scenario.speed}`,
     ...(scenario.bodies === null ? [] : [`bodies: ${bodiesText(scenario.bodies)}`]),
     `drift: ${scenario.drift}`,
@@ -73,13 +73,17 @@ function settings(scenario: Scenario): string[] {
 function stallsText(stalls: StallPattern | null): string {
   if (stalls === null) return 'none';
   const { everyMs, minMs, maxMs } = stalls;
-  return `{ every: ${timeText(everyMs)}, for: ${timeText(minMs)}..${timeText(maxMs)} }`;
+  return `{ every: ${formatExactDuration(everyMs)}, for: ${formatExactDuration(minMs)}..${formatExactDuration(maxMs)} }`;
 }
 
 function bodiesText({ workMs, chargeMs, driveMs, nearMs, restShare, differ }: Bodies): string {
   const times = {
-    ...{ work: timeText(workMs), charge: timeText(chargeMs), drive: timeText(driveMs) },
-    ...(nearMs === undefined ? {} : { near: timeText(nearMs) }),
+    ...{
+      work: formatExactDuration(workMs),
+      charge: formatExactDuration(chargeMs),
+      drive: formatExactDuration(driveMs),
+    },
+    ...(nearMs === undefined ? {} : { near: formatExactDuration(nearMs) }),
   };
   return mappingText(Object.entries({ ...times, rest: restShare, differ }));
 }

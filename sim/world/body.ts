@@ -2,13 +2,13 @@
  * A simulated robot's body. It outlives the member's process, stays in place while the process is
  * down or frozen, may have defects, and stops when its battery is empty.
  */
-import type { BodyCommand, BodyReport, Place } from '../../src/roles/body.ts';
+import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
 import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The host of a body, which receives the body's reports. */
-export interface Carrier {
+export interface BodyOwner {
   readonly index: number;
   readonly name: string;
   readonly nowMs: number;
@@ -17,7 +17,7 @@ export interface Carrier {
   /** The body has made or broken contact with a pad. */
   onContacts(): void;
   /** Only with corridors: the body's dock state at `pad` has changed. */
-  onPlace(place: Place, pad: number): void;
+  onPlace(place: DockState, pad: number): void;
   /** Whether the contacts of a pad give charge. */
   givesCharge(pad: number): boolean;
   /** Whether another body is on the contacts of a pad. */
@@ -51,7 +51,7 @@ export interface RobotBodyOptions extends VirtualBodyOptions {
 }
 
 /** Added to each wake-up time so that rounding never wakes the body early. */
-const HAIR_MS = 1e-6;
+const EPSILON_MS = 1e-6;
 const STOP: BodyCommand = { do: 'stop' };
 const WORK: BodyCommand = { do: 'work' };
 
@@ -64,16 +64,16 @@ export class RobotBody implements SimulatedBody {
   onPad: number | null = null;
   /** The pad that the body is heading for or visited last. */
   pad = 0;
-  private readonly carrier: Carrier;
+  private readonly owner: BodyOwner;
   private readonly options: RobotBodyOptions;
   private readonly listener: BodyListener | null;
   private model: VirtualBody;
   /** The true state at the last change. */
-  private shown: BodyReport;
+  private truth: BodyReport;
   /** The last report to the role, including sensor defects. */
   private reported: BodyReport;
-  private planned = 0;
-  /** Work time of earlier models, which `putAway` has replaced. */
+  private generation = 0;
+  /** Work time of earlier models, which `replaceModel` has replaced. */
   private workedBeforeMs = 0;
   /** The current command, which a defect may be holding back. */
   private goal = WORK;
@@ -84,14 +84,14 @@ export class RobotBody implements SimulatedBody {
   private namesPad = false;
   private hasPower = true;
 
-  constructor(carrier: Carrier, options: RobotBodyOptions, listener: BodyListener | null = null) {
-    this.carrier = carrier;
+  constructor(owner: BodyOwner, options: RobotBodyOptions, listener: BodyListener | null = null) {
+    this.owner = owner;
     this.options = options;
     this.listener = listener;
-    this.model = new VirtualBody(options, carrier.nowMs);
-    this.shown = this.model.report(carrier.nowMs);
-    this.reported = this.shown;
-    this.plan();
+    this.model = new VirtualBody(options, owner.nowMs);
+    this.truth = this.model.report(owner.nowMs);
+    this.reported = this.truth;
+    this.scheduleUpdate();
   }
 
   get undockMs(): number {
@@ -99,10 +99,10 @@ export class RobotBody implements SimulatedBody {
   }
 
   report(): BodyReport {
-    return this.sense(this.model.report(this.carrier.nowMs));
+    return this.applySensorDefects(this.model.report(this.owner.nowMs));
   }
 
-  private sense(truth: BodyReport): BodyReport {
+  private applySensorDefects(truth: BodyReport): BodyReport {
     const isDocked = truth.place === 'docked';
     const report = distort(truth, this.defects, isDocked && this.takesCharge);
     const namesPad = this.namesPad && isDocked && report.place === 'docked';
@@ -115,43 +115,43 @@ export class RobotBody implements SimulatedBody {
 
   setDefects(change: Partial<Defects>): void {
     this.defects = { ...this.defects, ...change };
-    if ('pause' in change) this.model.setPower(this.takesCharge, this.carrier.nowMs);
+    if ('pause' in change) this.model.setPower(this.takesCharge, this.owner.nowMs);
     if (this.isHeld && !this.isHalted) this.steer();
     else this.holdIfBlocked();
-    if (this.defects.dockInverted && this.place !== 'away') this.isOutOfControl = true;
-    this.look();
+    if (this.defects.dockInverted && this.dockState !== 'away') this.isOutOfControl = true;
+    this.update();
   }
 
   /** Switches the power of the contacts under the body. */
   setPower(on: boolean): void {
     this.hasPower = on;
-    this.model.setPower(this.takesCharge, this.carrier.nowMs);
-    this.carrier.schedule.after(0, () => this.look());
+    this.model.setPower(this.takesCharge, this.owner.nowMs);
+    this.owner.schedule.after(0, () => this.update());
   }
 
   /** The true level, for observers. `report` would advance the model and change its rounding. */
   get batteryPercent(): number | null {
-    return this.shown.batteryPercent;
+    return this.truth.batteryPercent;
   }
 
   /** The true dock state. */
-  get place(): Place {
-    return this.shown.place;
+  get dockState(): DockState {
+    return this.truth.place;
   }
 
   /** The body is on a pad, driving to or from one, or waiting beside one. */
   get isNearPad(): boolean {
-    return this.shown.place !== 'away' || this.goal.do === 'wait';
+    return this.truth.place !== 'away' || this.goal.do === 'wait';
   }
 
   /** Total work time in virtual milliseconds. */
   get workedMs(): number {
-    return this.workedBeforeMs + this.model.workedMs(this.carrier.nowMs);
+    return this.workedBeforeMs + this.model.workedMs(this.owner.nowMs);
   }
 
   command(command: BodyCommand): void {
     this.listener?.onDrive(command);
-    if (this.ignores(command)) this.isOutOfControl ||= this.truePlace() !== 'away';
+    if (this.ignores(command)) this.isOutOfControl ||= this.currentDockState() !== 'away';
     else this.obey(command);
   }
 
@@ -159,7 +159,7 @@ export class RobotBody implements SimulatedBody {
     const { defects } = this;
     if (command.do === 'stop' && defects.ignoresStop)
       this.defects = { ...defects, ignoresStop: false };
-    if (command.do === 'leave' && defects.leavesToIgnore > 0 && this.truePlace() !== 'away')
+    if (command.do === 'leave' && defects.leavesToIgnore > 0 && this.currentDockState() !== 'away')
       this.defects = { ...defects, leavesToIgnore: defects.leavesToIgnore - 1 };
     return this.defects !== defects;
   }
@@ -171,18 +171,18 @@ export class RobotBody implements SimulatedBody {
     this.isHalted = false;
     this.steer();
     // Deferred: a report is a separate input and must not arrive during the command.
-    this.carrier.schedule.after(0, () => this.look());
+    this.owner.schedule.after(0, () => this.update());
   }
 
   private steer(): void {
     const { model, goal, defects } = this;
-    const { nowMs } = this.carrier;
-    const place = this.truePlace();
+    const { nowMs } = this.owner;
+    const dockState = this.currentDockState();
     this.isHeld = false;
-    if (!defects.driveFault && (defects.stuck !== 'both' || place === 'away')) {
+    if (!defects.driveFault && (defects.stuck !== 'both' || dockState === 'away')) {
       // Work and waiting happen away from the pads, so both cancel a self-docking trip.
       const isCalledAway = goal.do === 'work' || goal.do === 'wait';
-      if (this.isSelfDocking && isCalledAway && place === 'approaching')
+      if (this.isSelfDocking && isCalledAway && dockState === 'approaching')
         model.command({ do: 'leave' }, nowMs);
       model.command(goal, nowMs);
     }
@@ -191,21 +191,21 @@ export class RobotBody implements SimulatedBody {
 
   private holdIfBlocked(): void {
     const { driveFault, stuck } = this.defects;
-    const place = this.truePlace();
-    const isImmobile = driveFault || (stuck === 'both' && place !== 'away');
-    if (!isImmobile && (stuck === null || place !== 'approaching')) return;
-    this.model.command(STOP, this.carrier.nowMs);
+    const dockState = this.currentDockState();
+    const isImmobile = driveFault || (stuck === 'both' && dockState !== 'away');
+    if (!isImmobile && (stuck === null || dockState !== 'approaching')) return;
+    this.model.command(STOP, this.owner.nowMs);
     this.isHeld = true;
-    if (isImmobile && place !== 'away') this.isOutOfControl = true;
+    if (isImmobile && dockState !== 'away') this.isOutOfControl = true;
   }
 
-  private truePlace(): Place {
-    return this.model.report(this.carrier.nowMs).place;
+  private currentDockState(): DockState {
+    return this.model.report(this.owner.nowMs).place;
   }
 
   halt(): void {
     this.isHalted = true;
-    this.model.command(STOP, this.carrier.nowMs);
+    this.model.command(STOP, this.owner.nowMs);
   }
 
   /** Imperfect bodies and those with a custom pace resume work. Others wait for a command. */
@@ -215,7 +215,7 @@ export class RobotBody implements SimulatedBody {
 
   /** Drives to a pad without a command, as real robots do for rain or a button press. */
   selfDock(pad: number, namesPad: boolean): void {
-    if (this.truePlace() !== 'away' || this.defects.driveFault) return;
+    if (this.currentDockState() !== 'away' || this.defects.driveFault) return;
     this.obey({ do: 'approach', pad });
     this.namesPad = namesPad;
     this.isSelfDocking = true;
@@ -224,88 +224,89 @@ export class RobotBody implements SimulatedBody {
 
   /** A person puts the body on a free pad. */
   putOnPad(pad: number, namesPad: boolean): void {
-    if (this.onPad !== null || this.carrier.isTaken(pad)) return;
+    if (this.onPad !== null || this.owner.isTaken(pad)) return;
     this.pad = pad;
     this.namesPad = namesPad;
     this.isOutOfControl = true;
-    this.model.putOnPad(this.carrier.nowMs);
-    this.shown = { ...this.shown, place: 'away' };
-    this.look();
+    this.model.putOnPad(this.owner.nowMs);
+    this.truth = { ...this.truth, place: 'away' };
+    this.update();
   }
 
   /** Leaves the pad without a command. */
   driveOff(): void {
-    if (this.truePlace() !== 'docked' || this.isHeld) return;
+    if (this.currentDockState() !== 'docked' || this.isHeld) return;
     this.isOutOfControl = true;
     this.obey({ do: 'leave' });
   }
 
   /** A person carries the body off the pad and swaps its battery. A resting body keeps resting. */
   carryAway(batteryPercent: number): void {
-    this.putAway(batteryPercent);
-    this.look();
+    this.replaceModel(batteryPercent);
+    this.update();
   }
 
-  private putAway(batteryPercent: number): void {
+  private replaceModel(batteryPercent: number): void {
     this.workedBeforeMs = this.workedMs;
-    this.model = new VirtualBody({ ...this.options, batteryPercent }, this.carrier.nowMs);
-    if (this.defects.pause !== null) this.model.setPower(false, this.carrier.nowMs);
+    this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
+    if (this.defects.pause !== null) this.model.setPower(false, this.owner.nowMs);
     if (this.goal.do === 'approach' || this.goal.do === 'leave') this.goal = WORK;
     this.isHalted = false;
     this.steer();
   }
 
-  private look(): void {
-    for (const report of this.model.news(this.shown, this.carrier.nowMs)) this.show(report);
-    this.plan();
+  private update(): void {
+    for (const report of this.model.reportsSince(this.truth, this.owner.nowMs))
+      this.publish(report);
+    this.scheduleUpdate();
   }
 
-  private show(found: BodyReport): void {
-    const before = this.shown;
+  private publish(found: BodyReport): void {
+    const before = this.truth;
     let truth = found;
     if (truth.place === 'docked' && before.place === 'approaching' && this.misses()) {
       this.missesNext = false;
-      if (this.options.corridors) this.model.miss(this.carrier.nowMs);
-      else this.putAway(truth.batteryPercent ?? 0);
-      truth = this.model.report(this.carrier.nowMs);
+      if (this.options.corridors) this.model.miss(this.owner.nowMs);
+      else this.replaceModel(truth.batteryPercent ?? 0);
+      truth = this.model.report(this.owner.nowMs);
     }
     const moved = truth.place !== before.place;
-    if (moved || this.options.corridors) this.touch();
-    if (moved && this.options.corridors) this.carrier.onPlace(truth.place, this.pad);
+    if (moved || this.options.corridors) this.updateContact();
+    if (moved && this.options.corridors) this.owner.onPlace(truth.place, this.pad);
     if (moved && truth.place === 'away') this.isOutOfControl = this.isSelfDocking = false;
-    this.shown = truth;
-    const report = this.sense(truth);
+    this.truth = truth;
+    const report = this.applySensorDefects(truth);
     if (isSame(report, this.reported)) return;
     this.reported = report;
     this.listener?.onReport(report);
-    this.carrier.onBody(report);
+    this.owner.onBody(report);
   }
 
   private misses(): boolean {
     const { imperfect, corridors } = this.options;
     if (this.missesNext || this.defects.missesDocks) return true;
-    return (!!imperfect || !!corridors) && this.carrier.isTaken(this.pad);
+    return (!!imperfect || !!corridors) && this.owner.isTaken(this.pad);
   }
 
-  private touch(): void {
-    const onPad = this.model.isOnContacts(this.carrier.nowMs) ? this.pad : null;
+  private updateContact(): void {
+    const onPad = this.model.isOnContacts(this.owner.nowMs) ? this.pad : null;
     if (onPad === this.onPad) return;
     this.onPad = onPad;
     if (onPad !== null) {
-      this.hasPower = this.carrier.givesCharge(onPad);
-      this.model.setPower(this.takesCharge, this.carrier.nowMs);
+      this.hasPower = this.owner.givesCharge(onPad);
+      this.model.setPower(this.takesCharge, this.owner.nowMs);
     }
-    this.carrier.onContacts();
+    this.owner.onContacts();
   }
 
   /** Schedules an update for the next change of the report. */
-  private plan(): void {
-    const changeMs = this.model.nextChangeMs(this.carrier.nowMs);
+  private scheduleUpdate(): void {
+    const changeMs = this.model.nextChangeMs(this.owner.nowMs);
     if (!Number.isFinite(changeMs)) return;
-    this.planned += 1;
-    const plan = this.planned;
-    this.carrier.schedule.at(changeMs + HAIR_MS, () => {
-      if (plan === this.planned) this.look();
+    this.generation += 1;
+    const generation = this.generation;
+    this.owner.schedule.at(changeMs + EPSILON_MS, () => {
+      if (generation === this.generation) this.update();
     });
   }
 }
@@ -329,7 +330,7 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
 }
 
 /** A body that always wants the pad and charges instantly, to measure the protocol alone. */
-export function eagerBody(carrier: Carrier, pauseMs: () => number): SimulatedBody {
+export function eagerBody(owner: BodyOwner, pauseMs: () => number): SimulatedBody {
   const away: BodyReport = {
     place: 'away',
     batteryPercent: 10,
@@ -341,10 +342,10 @@ export function eagerBody(carrier: Carrier, pauseMs: () => number): SimulatedBod
   let moves = 0;
   const become = (next: Partial<BodyReport>, delayMs: number): void => {
     const move = moves;
-    carrier.schedule.after(delayMs, () => {
+    owner.schedule.after(delayMs, () => {
       if (move !== moves) return;
       report = { ...report, ...next };
-      carrier.onBody(report);
+      owner.onBody(report);
     });
   };
   return {

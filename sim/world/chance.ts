@@ -39,7 +39,7 @@ export class Chance {
 }
 
 /** Mixes one word into a 32-bit hash (the mixing step of MurmurHash3, Appleby 2011). */
-export function stir(hash: number, word: number): number {
+export function mixHash(hash: number, word: number): number {
   let mixed = Math.imul(word, 0xcc9e2d51);
   mixed = Math.imul((mixed << 15) | (mixed >>> 17), 0x1b873593);
   const turned = hash ^ mixed;
@@ -47,7 +47,7 @@ export function stir(hash: number, word: number): number {
 }
 
 /** Avalanches a hash over all 32 bits: 0 .. 2^32-1. */
-export function settle(hash: number): number {
+export function finalizeHash(hash: number): number {
   let mixed = hash ^ (hash >>> 16);
   mixed = Math.imul(mixed, 0x85ebca6b);
   mixed ^= mixed >>> 13;
@@ -57,7 +57,7 @@ export function settle(hash: number): number {
 
 /** A seeded 32-bit hash of a string. */
 export function hashOfText(seed: number, text: string): number {
-  let hash = stir(0, seed);
-  for (let at = 0; at < text.length; at += 1) hash = stir(hash, text.charCodeAt(at));
-  return settle(hash);
+  let hash = mixHash(0, seed);
+  for (let at = 0; at < text.length; at += 1) hash = mixHash(hash, text.charCodeAt(at));
+  return finalizeHash(hash);
 }

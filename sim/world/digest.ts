@@ -5,15 +5,15 @@
 import type { Message } from '../../src/protocol/index.ts';
 import { isRecord, type TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
-import { settle, stir } from './chance.ts';
+import { finalizeHash, mixHash } from './chance.ts';
 import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
 import type { Schedule } from './schedule.ts';
 
 const time = new Float64Array(1);
-const words = new Uint32Array(time.buffer);
+const timeBits = new Uint32Array(time.buffer);
 
-export class Digest implements Observer {
+export class TraceDigest implements Observer {
   private readonly schedule: Schedule;
   private high = 0;
   private low = 0x9e3779b9;
@@ -23,7 +23,7 @@ export class Digest implements Observer {
   }
 
   onSay(host: Host, _message: Message, frame: Frame): void {
-    this.stir(host.index, frame.tag[0]);
+    this.add(host.index, frame.tag[0]);
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -32,23 +32,23 @@ export class Digest implements Observer {
     const fence = 'fence' in event && typeof event.fence === 'object' ? event.fence : null;
     let name = event.event.length;
     for (let at = 0; at < event.event.length; at += 1)
-      name = stir(name, event.event.charCodeAt(at));
-    this.stir(host.index + 256, name + (fence ? fence.epoch * 65_536 + fence.counter : 0));
+      name = mixHash(name, event.event.charCodeAt(at));
+    this.add(host.index + 256, name + (fence ? fence.epoch * 65_536 + fence.counter : 0));
   }
 
   onDown(host: Host): void {
-    this.stir(host.index + 512, host.life);
+    this.add(host.index + 512, host.incarnation);
   }
 
   /** 16 hexadecimal digits. */
   get text(): string {
-    const half = (word: number): string => settle(word).toString(16).padStart(8, '0');
+    const half = (word: number): string => finalizeHash(word).toString(16).padStart(8, '0');
     return half(this.high) + half(this.low);
   }
 
-  private stir(what: number, word: number): void {
+  private add(what: number, word: number): void {
     time[0] = this.schedule.nowMs;
-    this.high = stir(stir(stir(this.high, what), word), words[0]!);
-    this.low = stir(stir(stir(this.low, words[1]!), word), this.high);
+    this.high = mixHash(mixHash(mixHash(this.high, what), word), timeBits[0]!);
+    this.low = mixHash(mixHash(mixHash(this.low, timeBits[1]!), word), this.high);
   }
 }

@@ -11,9 +11,9 @@ import {
 } from '../../src/wire/frame.ts';
 
 /** A power of two above the number of frames in flight. Evicted frames are decoded again. */
-const KEPT = 256;
+const CAPACITY = 256;
 
-export class Frames {
+export class FrameCache {
   readonly codec: FrameCodec;
   /** Parallel ring buffers of the newest frames. */
   private readonly bytes: Uint8Array[] = [];
@@ -23,16 +23,16 @@ export class Frames {
   private latest = 0;
 
   constructor(options: FrameCodecOptions) {
-    this.codec = new FrameCodec({ ...options, crypto: withMemory(options.crypto) });
+    this.codec = new FrameCodec({ ...options, crypto: withHmacCache(options.crypto) });
   }
 
   open(bytes: Uint8Array): Frame | DropReason {
     if (this.bytes[this.latest] === bytes) return this.frames[this.latest]!;
-    for (let age = 1; age <= KEPT; age += 1) {
-      const place = (this.next - age) & (KEPT - 1);
-      if (this.bytes[place] !== bytes) continue;
-      this.latest = place;
-      return this.frames[place]!;
+    for (let age = 1; age <= CAPACITY; age += 1) {
+      const index = (this.next - age) & (CAPACITY - 1);
+      if (this.bytes[index] !== bytes) continue;
+      this.latest = index;
+      return this.frames[index]!;
     }
     const frame = this.codec.open(bytes);
     if (typeof frame !== 'string') this.keep(bytes, frame);
@@ -43,12 +43,12 @@ export class Frames {
     this.bytes[this.next] = bytes;
     this.frames[this.next] = frame;
     this.latest = this.next;
-    this.next = (this.next + 1) & (KEPT - 1);
+    this.next = (this.next + 1) & (CAPACITY - 1);
   }
 }
 
 /** Caches the last HMAC, because each frame is opened right after it is sealed. */
-function withMemory(crypto: Crypto): Crypto {
+function withHmacCache(crypto: Crypto): Crypto {
   let made: { key: Uint8Array; name: Uint8Array; covered: Uint8Array; tag: Uint8Array } | null =
     null;
   return {

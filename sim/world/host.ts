@@ -4,7 +4,7 @@
  */
 
 import {
-  atNewPlace,
+  atNewSlot,
   type Durable,
   isRobot,
   type MemberConfig,
@@ -14,23 +14,23 @@ import {
   padOf,
 } from '../../src/protocol/index.ts';
 import type { TransmitQueue } from '../../src/radio/transmit.ts';
-import type { BodyReport, PadCommand, PadReport, Place } from '../../src/roles/body.ts';
+import type { BodyReport, DockState, PadCommand, PadReport } from '../../src/roles/body.ts';
 import type { MemberOrder, Verb } from '../../src/roles/orders.ts';
-import type { Charging } from '../../src/roles/robot.ts';
+import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { Role } from '../../src/roles/role.ts';
 import { Driver } from '../../src/runtime/driver.ts';
-import { type Life, roleOf } from '../../src/runtime/life.ts';
+import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
-import { Alarm } from './alarm.ts';
-import type { Carrier, SimulatedBody } from './body.ts';
+import type { BodyOwner, SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import { DriftingClock } from './clock.ts';
 import { Disk, SavedState } from './disk.ts';
-import { HostPlaces, type SlotHost } from './places.ts';
+import { LocalTimer } from './local-timer.ts';
 import type { Schedule } from './schedule.ts';
+import { HostSlots, type SlotHost } from './slots.ts';
 
 /** Capacity of the receive buffer of a slow or frozen process. */
 const MAX_INBOX = 1000;
@@ -47,10 +47,10 @@ const AWAY: BodyReport = {
 };
 
 /** The transmit queue in front of a member's radio module. */
-export type Outlet = Pick<TransmitQueue, 'send'>;
+export type TransmitPort = Pick<TransmitQueue, 'send'>;
 
 /** What a host needs from its swarm: the radio channel, the pads and the observers. */
-export interface Surroundings {
+export interface HostEnvironment {
   readonly seed: number;
   readonly schedule: Schedule;
   readonly crypto: Crypto;
@@ -60,7 +60,7 @@ export interface Surroundings {
   readonly watchTaken: boolean;
   readonly options: {
     readonly version: string;
-    readonly charging: Charging;
+    readonly charging: ChargingSettings;
     readonly diskMs: number;
     readonly traceFrames: boolean;
     /** Robots are identical and get their slots at run time. */
@@ -68,13 +68,13 @@ export interface Surroundings {
   };
   makeBody(host: Host): SimulatedBody;
   /** The queue that paces the member's frames on a shared radio; null if none is needed. */
-  makeOutlet(host: Host): Outlet | null;
+  makeTransmitQueue(host: Host): TransmitPort | null;
   padReport(member: number): PadReport;
   /** A pad's process has received a sensor report. */
   onPadReport(host: Host, report: PadReport): void;
   onPadCommand(host: Host, command: PadCommand): void;
   onClock(host: Host): void;
-  onPlace(host: Host, place: Place, pad: number): void;
+  onPlace(host: Host, dockState: DockState, pad: number): void;
   givesCharge(pad: number): boolean;
   /** Whether the body of a host other than `host` is on the contacts of a pad. */
   isTaken(pad: number, host: Host): boolean;
@@ -91,16 +91,16 @@ export interface Surroundings {
   fail(promise: string, what: string): void;
 }
 
-export class Host implements Carrier, SlotHost {
+export class Host implements BodyOwner, SlotHost {
   /** The machine's station number on the air. */
   readonly station: number;
   /** The roster index; outside the roster while the robot has no slot. */
   index: MemberIndex;
   readonly name: string;
-  private readonly surroundings: Surroundings;
+  private readonly environment: HostEnvironment;
   config: MemberConfig;
   /** Null if the configuration assigns the slots. */
-  readonly places: HostPlaces | null;
+  readonly slots: HostSlots | null;
   readonly clock: DriftingClock;
   readonly disk: Disk;
   readonly isRobot: boolean;
@@ -120,46 +120,46 @@ export class Host implements Carrier, SlotHost {
   /** This incarnation found its state file torn. */
   startedTorn = false;
   /** Counts the starts of the process. */
-  life = 0;
+  incarnation = 0;
   /** How often the disk was lost or possibly torn. */
   lostDisks = 0;
   /** Frames dropped by earlier incarnations, by reason. */
   private readonly droppedBefore: Record<string, number> = {};
   /** The transmit queue of this incarnation. */
-  outlet: Outlet | null = null;
+  outlet: TransmitPort | null = null;
   private link: Link | null = null;
   /** The slot to which the state on disk belongs. */
-  private stateOf: MemberIndex;
+  private storedSlot: MemberIndex;
   /** Inputs not yet handled; null if there are none. */
   private inbox: (() => void)[] | null = null;
   private saves = 0;
   /** The host was stopped by a swarm shutdown and has not restarted since. */
-  retires = false;
-  private readonly alarm: Alarm;
+  isShutDown = false;
+  private readonly timer: LocalTimer;
 
-  constructor(surroundings: Surroundings, config: MemberConfig, rate: number, offsetMs: number) {
-    this.surroundings = surroundings;
+  constructor(environment: HostEnvironment, config: MemberConfig, rate: number, offsetMs: number) {
+    this.environment = environment;
     this.station = config.self;
     this.index = config.self;
-    this.stateOf = config.self;
+    this.storedSlot = config.self;
     this.name = memberId(config.roster, config.self);
     this.config = config;
     this.isRobot = isRobot(config.roster, config.self);
-    this.clock = new DriftingClock(surroundings.schedule, rate, offsetMs);
-    this.alarm = new Alarm(surroundings.schedule, this.clock, () =>
-      this.act(this.life, () => this.driver?.feed({ type: 'tick' })),
+    this.clock = new DriftingClock(environment.schedule, rate, offsetMs);
+    this.timer = new LocalTimer(environment.schedule, this.clock, () =>
+      this.act(this.incarnation, () => this.driver?.feed({ type: 'tick' })),
     );
-    this.disk = new Disk(surroundings.schedule);
+    this.disk = new Disk(environment.schedule);
     const guard = padOf(config.roster, config.self);
-    this.places = surroundings.options.anonymous ? new HostPlaces(this, surroundings, guard) : null;
+    this.slots = environment.options.anonymous ? new HostSlots(this, environment, guard) : null;
   }
 
   get schedule(): Schedule {
-    return this.surroundings.schedule;
+    return this.environment.schedule;
   }
 
   get nowMs(): number {
-    return this.surroundings.schedule.nowMs;
+    return this.environment.schedule.nowMs;
   }
 
   /** Alive and not frozen. */
@@ -174,176 +174,176 @@ export class Host implements Carrier, SlotHost {
   /** Starts the process from the state on disk, unless it is running or has no power. */
   start(): void {
     if (this.alive || this.dead || this.body?.report().batteryPercent === 0) return;
-    this.life += 1;
+    this.incarnation += 1;
     this.alive = true;
     this.awakeSinceMs = this.nowMs;
     this.thawedAtMs = null;
-    this.retires = false;
-    this.outlet = this.surroundings.makeOutlet(this);
-    if (!this.places) this.takePart();
-    else this.seekPlace(this.places);
+    this.isShutDown = false;
+    this.outlet = this.environment.makeTransmitQueue(this);
+    if (!this.slots) this.startMember();
+    else this.acquireSlot(this.slots);
   }
 
-  private seekPlace(places: HostPlaces): void {
-    const place = places.start();
-    if (!this.isRobot) this.takePart();
-    else if (place !== null) this.sit(place, false);
+  private acquireSlot(slots: HostSlots): void {
+    const slot = slots.start();
+    if (!this.isRobot) this.startMember();
+    else if (slot !== null) this.takeSlot(slot, false);
     else {
       // An index outside the roster.
       this.index = memberCount(this.config.roster) + this.station;
-      this.body ??= this.surroundings.makeBody(this);
+      this.body ??= this.environment.makeBody(this);
       if (this.body.report().place !== 'away') this.body.command({ do: 'leave' });
     }
   }
 
   /** Starts the member in its confirmed slot. `isNew`: the slot has just been allocated. */
-  sit(place: MemberIndex, isNew: boolean): void {
+  takeSlot(slot: MemberIndex, isNew: boolean): void {
     // Votes and admissions from another slot do not apply to this one.
-    if (place !== this.stateOf) this.disk.renew();
-    this.stateOf = place;
-    this.index = place;
-    this.config = { ...this.config, self: place };
-    this.takePart(isNew);
+    if (slot !== this.storedSlot) this.disk.renew();
+    this.storedSlot = slot;
+    this.index = slot;
+    this.config = { ...this.config, self: slot };
+    this.startMember(isNew);
   }
 
   /** Creates the role, link and driver from the state on disk. */
-  private takePart(isNew = false): void {
-    const { surroundings, config, index, name } = this;
-    const chance = new Chance(surroundings.seed, `life ${name} ${this.life}`);
+  private startMember(isNew = false): void {
+    const { environment, config, index, name } = this;
+    const random = new Chance(environment.seed, `life ${name} ${this.incarnation}`);
     const { durable: loaded, torn } = this.disk.load(
-      surroundings.crypto,
-      1 + chance.below(0xfffffff0),
+      environment.crypto,
+      1 + random.below(0xfffffff0),
     );
     this.startedTorn = torn;
-    const durable = isNew ? atNewPlace(loaded) : loaded;
-    const seed = chance.uint32();
+    const durable = isNew ? atNewSlot(loaded) : loaded;
+    const seed = random.uint32();
     if (this.body) this.body.resume?.();
-    else if (this.isRobot) this.body = surroundings.makeBody(this);
+    else if (this.isRobot) this.body = environment.makeBody(this);
     const report = this.body?.report() ?? AWAY;
-    const start = { roost: surroundings.options.version, config, durable, seed };
-    const lived: Life = this.isRobot
-      ? { ...start, role: 'robot', charging: surroundings.options.charging, report }
-      : { ...start, role: 'pad', report: surroundings.padReport(index) };
-    this.role = roleOf(lived);
-    this.link = new Link(surroundings.codec, index);
-    this.driver = this.drive(this.role, this.link, lived);
-    surroundings.onStart(this);
-    if (lived.role === 'pad') surroundings.onPadReport(this, lived.report);
+    const start = { roost: environment.options.version, config, durable, seed };
+    const startRecord: Incarnation = this.isRobot
+      ? { ...start, role: 'robot', charging: environment.options.charging, report }
+      : { ...start, role: 'pad', report: environment.padReport(index) };
+    this.role = createRole(startRecord);
+    this.link = new Link(environment.codec, index);
+    this.driver = this.drive(this.role, this.link, startRecord);
+    environment.onStart(this);
+    if (startRecord.role === 'pad') environment.onPadReport(this, startRecord.report);
     const offPad = this.isRobot && report.place === 'away';
     this.driver.feed({ type: 'start', offPad, reason: 'start' });
   }
 
-  private drive(role: Role, link: Link, lived: Life): Driver {
-    const { surroundings, index, life } = this;
-    this.alarm.cancel();
+  private drive(role: Role, link: Link, startRecord: Incarnation): Driver {
+    const { environment, index, incarnation } = this;
+    this.timer.cancel();
     return new Driver(
       role,
       {
         clock: this.clock,
-        alarm: this.alarm,
-        store: { save: (durable) => this.save(durable, life) },
+        timer: this.timer,
+        store: { save: (durable) => this.save(durable, incarnation) },
         radio: {
-          mtuBytes: surroundings.mtuBytes,
+          mtuBytes: environment.mtuBytes,
           send: (bytes) => this.transmit(bytes),
           close: async () => {},
         },
         link,
         body: (this.body ?? {
-          command: (command: PadCommand) => surroundings.onPadCommand(this, command),
+          command: (command: PadCommand) => environment.onPadCommand(this, command),
         }) as never,
       },
       {
-        onEvent: (event) => surroundings.onEvent(this, event),
+        onEvent: (event) => environment.onEvent(this, event),
         onReply: () => {},
         onFinished: () => this.end(),
-        onAside: () => {},
-        onTwin: (reason) =>
-          surroundings.fail('crash', `${this.name} takes another for its twin: ${reason}`),
+        onServiceFrame: () => {},
+        onDuplicateIdentity: (reason) =>
+          environment.fail('crash', `${this.name} takes another for its twin: ${reason}`),
       },
       {
         self: index,
         roster: this.config.roster,
-        traceFrames: surroundings.options.traceFrames,
-        life: lived,
+        traceFrames: environment.options.traceFrames,
+        life: startRecord,
       },
     );
   }
 
-  private save(durable: Durable, life: number): PromiseLike<void> {
-    const { seed, options, crypto } = this.surroundings;
+  private save(durable: Durable, incarnation: number): PromiseLike<void> {
+    const { seed, options, crypto } = this.environment;
     this.saves += 1;
     const takesMs = new Chance(seed, `save ${this.name} ${this.saves}`).between(0, options.diskMs);
     const state = new SavedState(durable, crypto);
-    return this.disk.saved(state, takesMs, (act) => this.act(life, act));
+    return this.disk.saved(state, takesMs, (act) => this.act(incarnation, act));
   }
 
   transmit(bytes: Uint8Array): void {
-    this.surroundings.transmit(this, bytes);
+    this.environment.transmit(this, bytes);
   }
 
   /** Receives a decoded frame. */
   hear(frame: Frame, bytes: number): void {
-    if (this.frozen || this.behind) this.act(this.life, () => this.take(frame, bytes));
+    if (this.frozen || this.isBacklogged) this.act(this.incarnation, () => this.take(frame, bytes));
     else this.take(frame, bytes);
   }
 
   private take(frame: Frame, bytes: number): void {
     const { message } = frame;
-    if (message.kind === 'seat') this.places?.hear(message);
+    if (message.kind === 'seat') this.slots?.hear(message);
     if (!this.link) return;
     const received = this.link.accept(frame);
-    if (this.surroundings.watchTaken && received.type === 'message')
-      this.surroundings.onTake(this, frame);
+    if (this.environment.watchTaken && received.type === 'message')
+      this.environment.onTake(this, frame);
     this.driver?.take(received, bytes);
   }
 
   /** Receives bytes that are not a valid frame of this zone. */
   hearNoise(reason: string, bytes: number): void {
-    this.act(this.life, () => this.driver?.drop(reason, bytes));
+    this.act(this.incarnation, () => this.driver?.drop(reason, bytes));
   }
 
   onBody(report: BodyReport): void {
-    if (report.batteryPercent === 0) this.surroundings.onEmpty(this);
-    this.act(this.life, () => this.driver?.feed({ type: 'body', report }));
+    if (report.batteryPercent === 0) this.environment.onEmpty(this);
+    this.act(this.incarnation, () => this.driver?.feed({ type: 'body', report }));
   }
 
   onContacts(): void {
-    this.surroundings.onContacts(this);
+    this.environment.onContacts(this);
   }
 
-  onPlace(place: Place, pad: number): void {
-    this.surroundings.onPlace(this, place, pad);
+  onPlace(dockState: DockState, pad: number): void {
+    this.environment.onPlace(this, dockState, pad);
   }
 
   givesCharge(pad: number): boolean {
-    return this.surroundings.givesCharge(pad);
+    return this.environment.givesCharge(pad);
   }
 
   isTaken(pad: number): boolean {
-    return this.surroundings.isTaken(pad, this);
+    return this.environment.isTaken(pad, this);
   }
 
   /** Delivers an operator's command. */
   command(verb: Verb, pad?: number, member?: MemberOrder): void {
     const input = { type: 'command', verb, ticket: 0, pad, member } as const;
-    this.act(this.life, () => {
-      this.surroundings.onCommand(this, verb);
+    this.act(this.incarnation, () => {
+      this.environment.onCommand(this, verb);
       this.driver?.feed(input);
     });
   }
 
   /** Delivers the current sensor report to a pad's controller. */
   onPadBody(): void {
-    const { surroundings } = this;
-    const report = surroundings.padReport(this.index);
-    this.act(this.life, () => {
-      surroundings.onPadReport(this, report);
+    const { environment } = this;
+    const report = environment.padReport(this.index);
+    this.act(this.incarnation, () => {
+      environment.onPadReport(this, report);
       this.driver?.feed({ type: 'pad-body', report });
     });
   }
 
   /** The process is slow or has a backlog. */
-  get behind(): boolean {
+  get isBacklogged(): boolean {
     return this.slowMs > 0 || this.inbox !== null;
   }
 
@@ -351,43 +351,43 @@ export class Host implements Carrier, SlotHost {
    * Runs `what` in order: immediately, late on a slow member, or at the thaw. Does nothing if the
    * given incarnation has ended.
    */
-  act(life: number, what: () => void): void {
-    if (life !== this.life || !this.alive) return;
-    if (!this.frozen && !this.behind) {
+  act(incarnation: number, what: () => void): void {
+    if (incarnation !== this.incarnation || !this.alive) return;
+    if (!this.frozen && !this.isBacklogged) {
       what();
       return;
     }
     this.inbox ??= [];
     if (this.inbox.length >= MAX_INBOX) return;
     this.inbox.push(what);
-    if (!this.frozen) this.schedule.after(this.slowMs, () => this.work(life));
+    if (!this.frozen) this.schedule.after(this.slowMs, () => this.work(incarnation));
   }
 
-  private work(life: number): void {
-    if (life !== this.life || this.frozen || !this.inbox) return;
+  private work(incarnation: number): void {
+    if (incarnation !== this.incarnation || this.frozen || !this.inbox) return;
     const next = this.inbox.shift()!;
     if (this.inbox.length === 0) this.inbox = null;
     next();
   }
 
   /** Stops the member as part of a swarm shutdown. */
-  retire(): void {
-    this.retires = true;
+  shutDown(): void {
+    this.isShutDown = true;
     this.stop('the swarm is shut down');
   }
 
   /** Stops the member gracefully: a robot leaves the pad first. */
   stop(reason: string): void {
-    this.act(this.life, () => this.driver?.feed({ type: 'stop', reason, now: false }));
+    this.act(this.incarnation, () => this.driver?.feed({ type: 'stop', reason, now: false }));
   }
 
   /** After a graceful stop, the process lingers until its last frames and saves are complete. */
   private end(): void {
-    const { life } = this;
-    if (this.retires) this.driver?.feed({ type: 'rest' });
+    const { incarnation } = this;
+    if (this.isShutDown) this.driver?.feed({ type: 'rest' });
     const lingerMs = Math.max(LINGER_MS, LINGER_SLOTS * this.config.timing.slotMs);
     this.schedule.after(lingerMs, () => {
-      if (life === this.life) this.crash('stopped', false);
+      if (incarnation === this.incarnation) this.crash('stopped', false);
     });
   }
 
@@ -395,7 +395,7 @@ export class Host implements Carrier, SlotHost {
   loseDisk(): void {
     this.crash('lost disk', false);
     this.disk.wipe();
-    this.places?.file.wipe();
+    this.slots?.file.wipe();
     this.lostDisks += 1;
   }
 
@@ -408,13 +408,13 @@ export class Host implements Carrier, SlotHost {
     this.driver = null;
     this.role = null;
     this.link = null;
-    this.places?.stop(torn);
+    this.slots?.stop(torn);
     if (torn) this.lostDisks += 1;
     this.frozen = false;
     this.inbox = null;
     this.disk.cutPower(torn);
     this.body?.halt();
-    this.surroundings.onDown(this, reason);
+    this.environment.onDown(this, reason);
   }
 
   /** Frames received and dropped since the run began, by reason. */
@@ -427,7 +427,7 @@ export class Host implements Carrier, SlotHost {
   freeze(): void {
     if (!this.alive || this.frozen) return;
     this.frozen = true;
-    this.surroundings.onFreeze(this);
+    this.environment.onFreeze(this);
   }
 
   thaw(): void {
@@ -435,17 +435,17 @@ export class Host implements Carrier, SlotHost {
     this.frozen = false;
     this.awakeSinceMs = this.nowMs;
     this.thawedAtMs = this.nowMs;
-    this.surroundings.onThaw(this);
-    const { inbox, life } = this;
+    this.environment.onThaw(this);
+    const { inbox, incarnation } = this;
     this.inbox = null;
-    for (const what of inbox ?? []) if (life === this.life && this.alive) what();
+    for (const what of inbox ?? []) if (incarnation === this.incarnation && this.alive) what();
   }
 
   /** Changes the clock's rate or offset, and reschedules the timers that depend on it. */
   changeClock(change: (clock: DriftingClock) => void): void {
     change(this.clock);
-    this.alarm.clockChanged();
-    this.surroundings.onClock(this);
+    this.timer.clockChanged();
+    this.environment.onClock(this);
   }
 }
 

@@ -3,9 +3,9 @@ import type { ExitReason, Message } from '../../src/protocol/index.ts';
 import type {
   BodyCommand,
   BodyReport,
+  DockState,
   PadCommand,
   PadReport,
-  Place,
 } from '../../src/roles/body.ts';
 import type { Verb } from '../../src/roles/orders.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -31,7 +31,7 @@ export interface Observer {
   /** A body reports to its robot's process, truthfully or not. */
   onReport?(host: Host, report: BodyReport): void;
   /** Only with corridors: a body's dock state at `pad` has changed. */
-  onPlace?(host: Host, place: Place, pad: number): void;
+  onPlace?(host: Host, dockState: DockState, pad: number): void;
   /** A body has come onto the contacts of a pad. */
   onDock?(host: Host): void;
   /** A charge has ended. `cause` is null if it was completed. */
@@ -47,9 +47,9 @@ export interface Observer {
   /** A fault was injected or has ended. */
   onFault?(fault: FaultNote): void;
   /** All faults have ended: these robots must be served (L1). */
-  onHeal?(core: readonly Host[]): void;
+  onHeal?(servable: readonly Host[]): void;
   /** The current faults are permanent. These robots must still be served at every request. */
-  onSettle?(core: readonly Host[]): void;
+  onSettle?(servable: readonly Host[]): void;
 }
 
 /** An injected fault, as shown in reports. */
@@ -62,7 +62,7 @@ export interface FaultNote {
 }
 
 /** Caches observers by callback, because events are frequent and most observers handle few. */
-export class Audience {
+export class ObserverIndex {
   private readonly observers: readonly Observer[];
   private readonly listening = new Map<keyof Observer, readonly Observer[]>();
   /** Length and last element of `observers` when the cache was filled, to detect changes. */

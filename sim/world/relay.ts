@@ -6,7 +6,7 @@ import type { PadCommand } from '../../src/roles/body.ts';
 import type { DriftingClock } from './clock.ts';
 import type { Schedule } from './schedule.ts';
 
-export class Relay {
+export class PadRelay {
   private readonly schedule: Schedule;
   private readonly clock: DriftingClock;
   private readonly onChange: (closed: boolean) => void;
@@ -14,7 +14,7 @@ export class Relay {
   private broken = false;
   private shown = false;
   /** True time of the next scheduled update. */
-  private looksAtMs = Number.NEGATIVE_INFINITY;
+  private updateAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(schedule: Schedule, clock: DriftingClock, onChange: (closed: boolean) => void) {
     this.schedule = schedule;
@@ -28,34 +28,34 @@ export class Relay {
 
   command(command: PadCommand): void {
     this.untilMs = command.on ? command.untilMs : Number.NEGATIVE_INFINITY;
-    this.look();
+    this.update();
   }
 
   setBroken(broken: boolean): void {
     this.broken = broken;
-    this.look();
+    this.update();
   }
 
   /** Re-evaluates the state. Call it when the clock has jumped or changed its rate. */
-  look(): void {
+  update(): void {
     const { closed } = this;
-    if (closed) this.plan();
+    if (closed) this.scheduleUpdate();
     if (closed === this.shown) return;
     this.shown = closed;
     this.onChange(closed);
   }
 
   /** Schedules an update for the deadline, which may have been extended by then. */
-  private plan(): void {
+  private scheduleUpdate(): void {
     const { schedule } = this;
     const { nowMs } = schedule;
-    const endsAtMs = Math.max(this.clock.trueMs(this.untilMs), nowMs) + HAIR_MS;
+    const endsAtMs = Math.max(this.clock.trueMs(this.untilMs), nowMs) + EPSILON_MS;
     // An earlier update will schedule the next one.
-    if (this.looksAtMs > nowMs && this.looksAtMs <= endsAtMs) return;
-    this.looksAtMs = endsAtMs;
-    schedule.at(endsAtMs, () => this.look());
+    if (this.updateAtMs > nowMs && this.updateAtMs <= endsAtMs) return;
+    this.updateAtMs = endsAtMs;
+    schedule.at(endsAtMs, () => this.update());
   }
 }
 
 /** Added to the deadline so that rounding never triggers the update early. */
-const HAIR_MS = 1e-6;
+const EPSILON_MS = 1e-6;

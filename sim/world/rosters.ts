@@ -5,8 +5,8 @@ import { majority, type RobotEntry, type Roster } from '../../src/protocol/index
  * How many slots stay unused at the start in a swarm of identical robots. Each lost disk uses up
  * one slot, and a majority of the slots must stay in use.
  */
-export function sparePlaces(places: number): number {
-  return Math.ceil((places - majority(places)) / 2);
+export function spareSlots(slots: number): number {
+  return Math.ceil((slots - majority(slots)) / 2);
 }
 
 export function makeRoster(
@@ -35,7 +35,7 @@ export function makeRoster(
 
 /** The pads form a ring: each is reached through its own corridor and the next one. */
 function corridorsOf(pad: number, corridors: number): string[] {
-  const ids = [pad, pad + 1].map((place) => `w${(place % corridors) + 1}`);
+  const ids = [pad, pad + 1].map((index) => `w${(index % corridors) + 1}`);
   return [...new Set(ids)];
 }
 
@@ -44,7 +44,7 @@ function robotEntry(index: number): RobotEntry {
 }
 
 /** Appends robots to the roster: visitors, or with `out` robots that have yet to be added. */
-export function withLater(roster: Roster, count: number, as: 'visitor' | 'out'): Roster {
+export function appendRobots(roster: Roster, count: number, as: 'visitor' | 'out'): Roster {
   if (count === 0) return roster;
   const { robots, later = [] } = roster;
   const more = Array.from({ length: count }, (_, index) => ({

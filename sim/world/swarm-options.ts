@@ -2,7 +2,7 @@
 
 import type { Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
-import type { Charging } from '../../src/roles/robot.ts';
+import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { BodyPace } from '../../src/roles/virtual-body.ts';
 import type { SimulatedBody } from './body.ts';
 import type { Host } from './host.ts';
@@ -32,7 +32,7 @@ export interface SwarmOptions {
   readonly bodies: Bodies | null;
   /** Bodies may get defects: they collide on a pad, and S8, S9, L5 and L6 are checked. */
   readonly imperfectBodies?: boolean;
-  readonly charging: Charging;
+  readonly charging: ChargingSettings;
   readonly maxOvertakes: number;
   /** Maximum duration of a save. */
   readonly diskMs: number;

@@ -13,34 +13,34 @@ import {
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { TransmitQueue } from '../../src/radio/transmit.ts';
-import type { PadCommand, PadReport, Place } from '../../src/roles/body.ts';
+import type { DockState, PadCommand, PadReport } from '../../src/roles/body.ts';
 import type { Verb } from '../../src/roles/orders.ts';
 import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { isAside } from '../../src/wire/aside.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
+import { isServiceFrame } from '../../src/wire/service-frames.ts';
 import { Air } from '../air/air.ts';
-import type { Fate } from '../air/fate.ts';
+import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
 import { type BodyListener, RobotBody, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import type { Failure } from './failure.ts';
-import { Frames } from './frames.ts';
-import { Host, type Outlet, type Surroundings } from './host.ts';
-import { Members } from './members.ts';
-import { Audience, type FaultNote, type Interruption, type Observer } from './observer.ts';
+import { FrameCache } from './frames.ts';
+import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
+import { Membership } from './membership.ts';
+import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
-import { SLOWEST, undockOf, withSettleTime } from './pace.ts';
-import { Relay } from './relay.ts';
-import { makeRoster, sparePlaces, withLater } from './rosters.ts';
+import { MIN_SPEED_FACTOR, undockMsOf, withSettleTime } from './pace.ts';
+import { PadRelay } from './relay.ts';
+import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 
 /** Body time until a person finds a robot with an empty battery. */
 const RESCUE_MS = 30 * 60_000;
 
-export class Swarm implements Surroundings {
+export class Swarm implements HostEnvironment {
   readonly options: SwarmOptions;
   readonly schedule: Schedule;
   readonly crypto: Crypto;
@@ -52,7 +52,7 @@ export class Swarm implements Surroundings {
   /** The hosts that run a process. */
   readonly processes: readonly Host[];
   readonly robots: readonly Host[];
-  readonly members: Members;
+  readonly members: Membership;
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
   /** Whether to notify observers of each accepted frame, which is expensive. */
@@ -63,15 +63,15 @@ export class Swarm implements Surroundings {
   failure: Failure | null = null;
   /** Controllers whose pads have no contact sensor at present. */
   readonly sensorless = new Set<MemberIndex>();
-  private readonly frames: Frames;
-  private readonly audience = new Audience(this.observers);
+  private readonly frames: FrameCache;
+  private readonly observerIndex = new ObserverIndex(this.observers);
   private readonly contacts: boolean[];
   /** Only pads with a controller have a relay. */
-  private readonly relays: readonly Relay[];
+  private readonly relays: readonly PadRelay[];
   /** Why a pad is not safe to use, by pad. */
   private readonly padFaults: (string | null)[];
 
-  constructor(schedule: Schedule, crypto: Crypto, fate: Fate, given: SwarmOptions) {
+  constructor(schedule: Schedule, crypto: Crypto, decisions: DecisionSource, given: SwarmOptions) {
     const timed = { ...given, timing: withDockedLease(given.timing, given.speed) };
     const options = { ...timed, charging: withSettleTime(given) };
     this.options = options;
@@ -80,9 +80,9 @@ export class Swarm implements Surroundings {
     const { seed, robots, pads, guard, timing, drift, maxOvertakes, speed, zone } = options;
     const { corridors = 0, late = 0, visitors = 0 } = options;
     const settled = makeRoster(robots - late - visitors, pads, guard, corridors);
-    const first = withLater(settled, visitors, 'visitor');
-    this.roster = withLater(first, late, 'out');
-    this.frames = new Frames({
+    const first = appendRobots(settled, visitors, 'visitor');
+    this.roster = appendRobots(first, late, 'out');
+    this.frames = new FrameCache({
       crypto,
       swarmKey: new Uint8Array(32).fill(7),
       keyId: 1,
@@ -94,36 +94,36 @@ export class Swarm implements Surroundings {
     this.contacts = this.roster.pads.map(() => false);
     const guarded = this.roster.pads.filter((pad) => pad.guard === 'controller').length;
     const members = late + visitors > 0 ? memberCount(this.roster) : robots + guarded;
-    const chance = new Chance(seed, 'clocks');
-    const undockMs = options.makeBody ? 0 : undockOf(speed, corridors);
+    const random = new Chance(seed, 'clocks');
+    const undockMs = options.makeBody ? 0 : undockMsOf(speed, corridors);
     this.hosts = Array.from({ length: members }, (_, self) => {
       const roster = self < memberCount(first) ? first : this.roster;
       const config = { roster, timing, self, maxOvertakes, undockMs };
-      const rate = 1 + chance.between(-drift, drift);
-      return new Host(this, config, rate, chance.between(0, 1e6));
+      const rate = 1 + random.between(-drift, drift);
+      return new Host(this, config, rate, random.between(0, 1e6));
     });
     this.robots = this.hosts.filter((host) => host.isRobot);
     if (options.anonymous)
-      for (const host of this.robots.slice(robots - sparePlaces(robots))) host.dead = true;
+      for (const host of this.robots.slice(robots - spareSlots(robots))) host.dead = true;
     const controllers = this.hosts.slice(first.robots.length, first.robots.length + guarded);
     this.processes = this.hosts.filter((host) => host.isRobot || controllers.includes(host));
-    this.members = new Members(first, this.hosts, crypto);
+    this.members = new Membership(first, this.hosts, crypto);
     this.observers.push(this.members, this.outcomes);
     this.padFaults = this.roster.pads.map(() => null);
     this.relays = controllers.map(
-      ({ clock }, pad) => new Relay(schedule, clock, (closed) => this.onPower(pad, closed)),
+      ({ clock }, pad) => new PadRelay(schedule, clock, (closed) => this.onPower(pad, closed)),
     );
     this.air = new Air({
       profile: options.radio,
       // The extra station replays recorded frames.
       stations: members + 1,
       timeline: schedule,
-      fate,
+      decisions,
       listener: {
         onHear: (to, bytes, transmission) => this.deliver(to, bytes, transmission),
-        onLost: (to, transmission, reason) => this.tellLost(transmission, to, reason),
+        onLost: (to, transmission, reason) => this.reportLost(transmission, to, reason),
         onUnsent: (from, bytes, reason) => {
-          for (const observer of this.audience.of('onLost'))
+          for (const observer of this.observerIndex.of('onLost'))
             observer.onLost(from, null, bytes, reason);
         },
       },
@@ -154,15 +154,15 @@ export class Swarm implements Surroundings {
   }
 
   /** The extra station that replays recorded frames. */
-  get stranger(): number {
+  get replayStation(): number {
     return this.hosts.length;
   }
 
   /** Starts every process at a random time within `spreadMs`. */
   startAll(spreadMs: number): void {
-    const chance = new Chance(this.seed, 'start');
+    const random = new Chance(this.seed, 'start');
     for (const host of this.processes)
-      this.schedule.after(chance.between(0, spreadMs), () => host.start());
+      this.schedule.after(random.between(0, spreadMs), () => host.start());
   }
 
   /** Sends a member's frame. */
@@ -173,18 +173,19 @@ export class Swarm implements Surroundings {
       return;
     }
     const { message } = frame;
-    if (!isAside(message))
-      for (const observer of this.audience.of('onSay')) observer.onSay(host, message, frame, bytes);
+    if (!isServiceFrame(message))
+      for (const observer of this.observerIndex.of('onSay'))
+        observer.onSay(host, message, frame, bytes);
     if (host.outlet) host.outlet.send(bytes);
     else this.air.send(host.station, bytes);
   }
 
   /** Creates the real transmit queue, which only a shared medium needs. */
-  makeOutlet(host: Host): Outlet | null {
+  makeTransmitQueue(host: Host): TransmitPort | null {
     const { radio } = this.options;
     if (radio.medium === 'switched') return null;
     const { schedule } = this;
-    const { life } = host;
+    const { incarnation } = host;
     return new TransmitQueue({
       profile: radio,
       timeline: {
@@ -192,12 +193,12 @@ export class Swarm implements Surroundings {
           return schedule.nowMs;
         },
         // A frozen process runs its timers after the thaw; a dead one never does.
-        at: (atMs, act) => schedule.at(atMs, () => host.act(life, act)),
+        at: (atMs, act) => schedule.at(atMs, () => host.act(incarnation, act)),
       },
       completion: 'computed',
       put: (bytes) => this.air.send(host.station, bytes),
       onUnsent: (bytes, reason) => {
-        for (const observer of this.audience.of('onLost'))
+        for (const observer of this.observerIndex.of('onLost'))
           observer.onLost(host.station, null, bytes, reason);
       },
     });
@@ -207,7 +208,7 @@ export class Swarm implements Surroundings {
     const host = this.hosts[to];
     if (!host) return;
     if (!host.alive) {
-      this.tellLost(transmission, to, 'down');
+      this.reportLost(transmission, to, 'down');
       return;
     }
     this.deliveries += 1;
@@ -217,27 +218,27 @@ export class Swarm implements Surroundings {
   }
 
   /** Delivers bytes to one member only, as a weak transmitter next to it would. */
-  whisper(name: string, bytes: Uint8Array): void {
+  deliverDirect(name: string, bytes: Uint8Array): void {
     const host = this.hostOf(name);
     const { nowMs } = this.schedule;
     const times = { startMs: nowMs, endMs: nowMs };
     if (host)
-      this.deliver(host.station, bytes, { number: -1, from: this.stranger, bytes, ...times });
+      this.deliver(host.station, bytes, { number: -1, from: this.replayStation, bytes, ...times });
   }
 
-  private tellLost(transmission: Transmission, to: number, reason: string): void {
-    if (to === this.stranger) return;
-    for (const observer of this.audience.of('onLost'))
+  private reportLost(transmission: Transmission, to: number, reason: string): void {
+    if (to === this.replayStation) return;
+    for (const observer of this.observerIndex.of('onLost'))
       observer.onLost(transmission.from, to, transmission.bytes, reason);
   }
 
   makeBody(host: Host): SimulatedBody {
     return makeBody(host, this.options, {
       onDrive: (command) => {
-        for (const observer of this.audience.of('onDrive')) observer.onDrive(host, command);
+        for (const observer of this.observerIndex.of('onDrive')) observer.onDrive(host, command);
       },
       onReport: (report) => {
-        for (const observer of this.audience.of('onReport')) observer.onReport(host, report);
+        for (const observer of this.observerIndex.of('onReport')) observer.onReport(host, report);
       },
     });
   }
@@ -267,8 +268,8 @@ export class Swarm implements Surroundings {
     return this.robots.some((robot) => robot !== host && robot.body?.onPad === pad);
   }
 
-  onPlace(host: Host, place: Place, pad: number): void {
-    for (const observer of this.audience.of('onPlace')) observer.onPlace(host, place, pad);
+  onPlace(host: Host, dockState: DockState, pad: number): void {
+    for (const observer of this.observerIndex.of('onPlace')) observer.onPlace(host, dockState, pad);
   }
 
   private onPower(pad: number, closed: boolean): void {
@@ -277,23 +278,24 @@ export class Swarm implements Surroundings {
   }
 
   onPadReport(host: Host, report: PadReport): void {
-    for (const observer of this.audience.of('onPadReport')) observer.onPadReport(host, report);
+    for (const observer of this.observerIndex.of('onPadReport')) observer.onPadReport(host, report);
   }
 
   onPadCommand(host: Host, command: PadCommand): void {
-    for (const observer of this.audience.of('onPadCommand')) observer.onPadCommand(host, command);
+    for (const observer of this.observerIndex.of('onPadCommand'))
+      observer.onPadCommand(host, command);
     this.relays[padOf(this.roster, host.index)!]?.command(command);
   }
 
   onClock(host: Host): void {
     const pad = padOf(this.roster, host.index);
-    if (pad !== null) this.relays[pad]?.look();
+    if (pad !== null) this.relays[pad]?.update();
   }
 
   /** A body has made or broken contact with a pad. */
   onContacts(host: Host): void {
     if (host.body?.onPad != null)
-      for (const observer of this.audience.of('onDock')) observer.onDock(host);
+      for (const observer of this.observerIndex.of('onDock')) observer.onDock(host);
     this.roster.pads.forEach((_, pad) => {
       const contact = this.robots.some((robot) => robot.body?.onPad === pad);
       if (contact === this.contacts[pad]) return;
@@ -310,57 +312,57 @@ export class Swarm implements Surroundings {
 
   /** A person carries the robot away, gives it a fresh battery and switches it on. */
   rescue(host: Host, afterMs: number): void {
-    const { life } = host;
+    const { incarnation } = host;
     this.schedule.after(afterMs, () => {
-      if (host.alive || host.life !== life) return;
+      if (host.alive || host.incarnation !== incarnation) return;
       if (host.body instanceof RobotBody) host.body.carryAway(this.options.charging.chargeTo);
       host.start();
     });
   }
 
   onEvent(host: Host, event: TraceEvent): void {
-    for (const observer of this.audience.of('onEvent')) observer.onEvent(host, event);
+    for (const observer of this.observerIndex.of('onEvent')) observer.onEvent(host, event);
   }
 
   onChargeEnd(host: Host, cause: Interruption | null): void {
-    for (const observer of this.audience.of('onChargeEnd')) observer.onChargeEnd(host, cause);
+    for (const observer of this.observerIndex.of('onChargeEnd')) observer.onChargeEnd(host, cause);
   }
 
   onCommand(host: Host, verb: Verb): void {
-    for (const observer of this.audience.of('onCommand')) observer.onCommand(host, verb);
+    for (const observer of this.observerIndex.of('onCommand')) observer.onCommand(host, verb);
   }
 
   onTake(host: Host, frame: Frame): void {
-    for (const observer of this.audience.of('onTake')) observer.onTake(host, frame);
+    for (const observer of this.observerIndex.of('onTake')) observer.onTake(host, frame);
   }
 
   onStart(host: Host): void {
-    for (const observer of this.audience.of('onStart')) observer.onStart(host);
+    for (const observer of this.observerIndex.of('onStart')) observer.onStart(host);
   }
 
   onDown(host: Host, reason: string): void {
     this.air.stationDown(host.station);
-    for (const observer of this.audience.of('onDown')) observer.onDown(host, reason);
+    for (const observer of this.observerIndex.of('onDown')) observer.onDown(host, reason);
   }
 
   onFreeze(host: Host): void {
-    for (const observer of this.audience.of('onFreeze')) observer.onFreeze(host);
+    for (const observer of this.observerIndex.of('onFreeze')) observer.onFreeze(host);
   }
 
   onThaw(host: Host): void {
-    for (const observer of this.audience.of('onThaw')) observer.onThaw(host);
+    for (const observer of this.observerIndex.of('onThaw')) observer.onThaw(host);
   }
 
   onFault(note: FaultNote): void {
-    for (const observer of this.audience.of('onFault')) observer.onFault(note);
+    for (const observer of this.observerIndex.of('onFault')) observer.onFault(note);
   }
 
-  onHeal(core: readonly Host[]): void {
-    for (const observer of this.audience.of('onHeal')) observer.onHeal(core);
+  onHeal(servable: readonly Host[]): void {
+    for (const observer of this.observerIndex.of('onHeal')) observer.onHeal(servable);
   }
 
-  onSettle(core: readonly Host[]): void {
-    for (const observer of this.audience.of('onSettle')) observer.onSettle(core);
+  onSettle(servable: readonly Host[]): void {
+    for (const observer of this.observerIndex.of('onSettle')) observer.onSettle(servable);
   }
 
   fail(promise: string, what: string): void {
@@ -375,21 +377,21 @@ function makeBody(host: Host, options: SwarmOptions, listener: BodyListener): Si
   return new RobotBody(host, { ...model, imperfect: options.imperfectBodies ?? false }, listener);
 }
 
-function modelOf(options: SwarmOptions, chance: Chance): VirtualBodyOptions {
+function modelOf(options: SwarmOptions, random: Chance): VirtualBodyOptions {
   const { speed, bodies, corridors = 0 } = options;
   const { requestBelow, chargeTo } = options.charging;
   if (!bodies)
     return {
-      speed: speed * chance.between(SLOWEST, 1.2),
-      batteryPercent: chance.between(requestBelow, requestBelow + 20),
+      speed: speed * random.between(MIN_SPEED_FACTOR, 1.2),
+      batteryPercent: random.between(requestBelow, requestBelow + 20),
       requestBelow,
       chargeTo,
-      measures: chance.happens(0.5),
+      measures: random.happens(0.5),
       corridors: corridors > 0,
     };
   const { differ, ...pace } = bodies;
-  const workMs = pace.workMs * chance.between(1 - differ, 1 + differ);
+  const workMs = pace.workMs * random.between(1 - differ, 1 + differ);
   // Stagger the fleet: each robot starts at a random point between two charges.
-  const batteryPercent = chance.between(requestBelow, chargeTo);
+  const batteryPercent = random.between(requestBelow, chargeTo);
   return { speed, batteryPercent, requestBelow, chargeTo, pace: { ...pace, workMs } };
 }

@@ -38,7 +38,7 @@ export class AcceptorStore {
   }
 
   /** The docked lease that was live when the previous boot ended, or null. */
-  get formerDocked(): DockedRecord | null {
+  get restoredDocked(): DockedRecord | null {
     const { docked } = this.record;
     return docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null;
   }

@@ -35,7 +35,7 @@ import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Services } from './service.ts';
 import type { ReleaseReason } from './step.ts';
 import { dockedLeaseOf, quarantineMs, renewAfterMs } from './timing.ts';
-import { passPatienceMs } from './token.ts';
+import { passTimeoutMs } from './token.ts';
 import type { View } from './view.ts';
 
 export interface Lease extends Occupant {
@@ -58,7 +58,7 @@ const RESUMED = { docked: true, revoked: false, unconfirmed: true } as const;
 type Refusal = Pick<Refuse, 'reason' | 'waitMs'>;
 
 /** The layers that all pads of a member share. */
-interface Zone {
+interface SharedLayers {
   readonly context: Context;
   readonly services: Services;
   readonly presence: Presence;
@@ -85,7 +85,12 @@ export class Acceptor {
   private readonly view: View;
 
   /** `stoppedCleanly`: the previous incarnation recorded that it left no live lease. */
-  constructor({ context, services, presence }: Zone, pad: PadIndex, view: View, rested: boolean) {
+  constructor(
+    { context, services, presence }: SharedLayers,
+    pad: PadIndex,
+    view: View,
+    stoppedCleanly: boolean,
+  ) {
     this.context = context;
     this.services = services;
     this.presence = presence;
@@ -95,18 +100,18 @@ export class Acceptor {
     this.revocation = new Revocation(context, pad, view);
     this.store = new AcceptorStore(context, pad);
     const { timing, now } = context;
-    const { record, formerDocked, isEmpty } = this.store;
+    const { record, restoredDocked, isEmpty } = this.store;
     this.highest = record.ceiling;
     this.newestEpoch = this.rosterEpoch();
-    if (formerDocked) {
-      const { robot, boot, fence } = formerDocked;
+    if (restoredDocked) {
+      const { robot, boot, fence } = restoredDocked;
       const lengthMs = record.leaseMs;
       const untilMs = now + quarantineMs(lengthMs, timing.drift);
       this.lease = { robot, boot, fence, untilMs, lengthMs, ...RESUMED };
       context.setTimer('lease', untilMs, pad);
     }
-    const unknownMs = Math.max(timing.leaseMs, formerDocked ? 0 : record.leaseMs);
-    this.quarantine = new Quarantine(context, pad, rested ? 0 : unknownMs);
+    const unknownMs = Math.max(timing.leaseMs, restoredDocked ? 0 : record.leaseMs);
+    this.quarantine = new Quarantine(context, pad, stoppedCleanly ? 0 : unknownMs);
     // A controller with an empty disk will admit again, so it must outwait any forgotten lease. A
     // robot that lost its disk does not admit.
     if (isEmpty && !this.isRobot) this.quarantine.assumeDockedLease();
@@ -138,11 +143,11 @@ export class Acceptor {
    * A controller with a new disk asks the leader to win a new epoch, and repeats the request until
    * it may admit (docs/protocol.md, "Starting again").
    */
-  askForEpoch(): void {
+  requestEpoch(): void {
     const { context, pad, view } = this;
     if (this.mayAdmit) return;
-    context.promise({ kind: 'stuck', pad, fence: view.fence, disk: context.durable.disk });
-    context.setTimer('epoch', context.now + passPatienceMs(context), pad);
+    context.sendDurable({ kind: 'stuck', pad, fence: view.fence, disk: context.durable.disk });
+    context.setTimer('epoch', context.now + passTimeoutMs(context), pad);
   }
 
   noteSensors(contact: boolean | null, faulty: boolean): void {
@@ -155,7 +160,7 @@ export class Acceptor {
   }
 
   /** No lease is live, including any that a previous incarnation may have granted. */
-  get isAtRest(): boolean {
+  get hasNoLiveLease(): boolean {
     return !this.lease && this.quarantine.isOver;
   }
 
@@ -166,7 +171,7 @@ export class Acceptor {
     if (service !== 'open') context.event({ event: 'service', pad, service });
     if (!this.isRobot && !this.mayAdmit)
       context.setTimer('epoch', context.now + context.timing.beatMs, pad);
-    if (this.lease) this.showLease();
+    if (this.lease) this.outputLease();
     this.trackQuarantine();
   }
 
@@ -178,7 +183,7 @@ export class Acceptor {
     this.store.setFloor(0);
     if (this.lease) this.refuseRenewal(this.lease);
     this.trackQuarantine();
-    if (!this.isRobot) this.askForEpoch();
+    if (!this.isRobot) this.requestEpoch();
   }
 
   /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
@@ -223,7 +228,7 @@ export class Acceptor {
    * Answers an ENTER: grants or renews a lease, or refuses with a fence to exceed or a time to
    * wait.
    */
-  decide(from: MemberIndex, boot: number, enter: Enter): void {
+  handleEnter(from: MemberIndex, boot: number, enter: Enter): void {
     const { context, pad } = this;
     const { now, timing } = context;
     const { fence, attempt } = enter;
@@ -249,7 +254,7 @@ export class Acceptor {
     this.commit(fence);
     if (!before || before.unconfirmed)
       context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
-    this.showLease();
+    this.outputLease();
     this.view.noteLease(from, fence, leaseMs);
     this.answers.send({ kind: 'admit', ...answer, leaseMs });
   }
@@ -340,7 +345,7 @@ export class Acceptor {
   }
 
   /** Ends the lease of a robot that has restarted and reports that it is off the pad. */
-  releaseFormerLife(robot: MemberIndex, boot: number): void {
+  releaseOldIncarnation(robot: MemberIndex, boot: number): void {
     if (this.lease?.robot === robot && this.lease.boot < boot) this.endLease('restarted');
   }
 
@@ -349,11 +354,11 @@ export class Acceptor {
     if (!lease) return;
     this.lease = null;
     if (longLease) this.commit();
-    context.withdraw('admit', pad);
+    context.cancelAnswer('admit', pad);
     this.highest = newest(this.highest, lease.fence);
     context.clearTimer('lease', pad);
     context.event({ event: 'release', pad, fence: lease.fence, robot: lease.robot, reason });
-    this.showLease();
+    this.outputLease();
     this.services.dropGuest(pad, lease.robot);
   }
 
@@ -371,7 +376,7 @@ export class Acceptor {
     context.setTimer('overdue', context.now + everyMs, pad);
   }
 
-  private showLease(): void {
+  private outputLease(): void {
     const { lease, longLease, pad, context } = this;
     if (longLease) {
       const overdueMs = OVERDUE_AFTER * renewAfterMs(longLease.lengthMs, context.timing);
@@ -404,7 +409,7 @@ export class Acceptor {
     const { occupant, lease } = this;
     if (!occupant) return;
     // A staggered ADMIT may still be waiting. It must not be sent after the REFUSE (S4).
-    this.context.withdraw('admit', this.pad);
+    this.context.cancelAnswer('admit', this.pad);
     if (lease?.robot === occupant.robot) this.refuseRenewal(lease);
     this.raiseEpoch(this.revocation.begin(occupant));
     this.announceRevoked();
@@ -419,7 +424,7 @@ export class Acceptor {
   private refuseRenewal(lease: Lease): void {
     this.lease = { ...lease, revoked: true };
     if (this.longLease) this.commit();
-    this.showLease();
+    this.outputLease();
   }
 
   announceRevoked(): void {

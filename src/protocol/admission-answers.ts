@@ -2,7 +2,7 @@
  * Schedules an acceptor's ADMIT and REFUSE messages. On a passive pad every robot answers the same
  * ENTER, so the answers are staggered (docs/protocol.md, "Staggered answers").
  */
-import { type Context, Overheard } from './context.ts';
+import { AnswerCounter, type Context } from './context.ts';
 import { NO_FENCE } from './fence.ts';
 import type { Admit, Refuse } from './message.ts';
 import {
@@ -16,14 +16,14 @@ import {
 
 export class AdmissionAnswers {
   /** The other acceptors that have admitted the attempt that this acceptor admitted last. */
-  private readonly overheard: Overheard;
+  private readonly overheard: AnswerCounter;
   private readonly context: Context;
   private readonly pad: PadIndex;
 
   constructor(context: Context, pad: PadIndex) {
     this.context = context;
     this.pad = pad;
-    this.overheard = new Overheard(context);
+    this.overheard = new AnswerCounter(context);
   }
 
   /**
@@ -35,15 +35,15 @@ export class AdmissionAnswers {
     const { context, pad } = this;
     const { roster, self } = context;
     const to = message.robot;
-    if (message.kind === 'admit') this.overheard.begin(attemptName(message));
+    if (message.kind === 'admit') this.overheard.begin(attemptKey(message));
     if (to === self) {
-      context.promise(message, { air: false, self: true });
+      context.sendDurable(message, { air: false, self: true });
       return;
     }
     const robots = memberCount(roster) - roster.pads.length;
     const after = (robotOrder(roster, self) - robotOrder(roster, to) + robots) % robots;
-    const place = isRobot(roster, self) ? (after + message.attempt - 2) % (robots - 1) : 0;
-    context.answer({ name: 'admit', place, pad, durable: true }, message);
+    const position = isRobot(roster, self) ? (after + message.attempt - 2) % (robots - 1) : 0;
+    context.answer({ name: 'admit', position, pad, durable: true }, message);
   }
 
   /** Broadcasts an unsolicited REFUSE that says how long `robot` still occupies the pad. */
@@ -51,9 +51,9 @@ export class AdmissionAnswers {
     const { context, pad } = this;
     const { roster, self } = context;
     const entry = { robot, fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
-    const place = isRobot(roster, self) ? robotOrder(roster, self) : 0;
+    const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
     context.answer(
-      { name: 'admit', place, pad, durable: false },
+      { name: 'admit', position, pad, durable: false },
       { kind: 'refuse', pad, ...entry, reason: 'occupied', waitMs },
     );
   }
@@ -61,11 +61,11 @@ export class AdmissionAnswers {
   /** Cancels our pending answer once a quorum of other acceptors has admitted the attempt. */
   overhear(from: MemberIndex, admit: Admit): void {
     const { context, pad } = this;
-    const admits = this.overheard.count(attemptName(admit), from);
-    if (admits >= admissionQuorum(context.roster, pad)) context.withdraw('admit', pad);
+    const admits = this.overheard.count(attemptKey(admit), from);
+    if (admits >= admissionQuorum(context.roster, pad)) context.cancelAnswer('admit', pad);
   }
 }
 
-function attemptName({ robot, fence, attempt }: Admit): string {
+function attemptKey({ robot, fence, attempt }: Admit): string {
   return `${robot}/${fence.epoch}/${fence.counter}/${attempt}`;
 }

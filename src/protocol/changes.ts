@@ -31,7 +31,7 @@ export type RosterChange =
   | { readonly do: 'remove'; readonly place: MemberIndex }
   | { readonly do: 'rank'; readonly place: MemberIndex; readonly rank: number };
 
-export interface MadeChange {
+export interface CommittedChange {
   /** The epoch of the leader that proposed or committed the change. */
   readonly epoch: number;
   readonly change: RosterChange;
@@ -40,72 +40,73 @@ export interface MadeChange {
 /** Placeholder for an unused index below a used one. */
 const VACANT: RobotEntry = { id: '', rank: 0, out: true };
 
-export function rosterAfter(first: Roster, made: readonly MadeChange[]): Roster {
-  return made.reduce((roster, { change }) => changed(roster, change), first);
+export function rosterAfter(first: Roster, committed: readonly CommittedChange[]): Roster {
+  return committed.reduce((roster, { change }) => applyChange(roster, change), first);
 }
 
 /** Returns the next version of the roster. */
-export function changed(roster: Roster, change: RosterChange): Roster {
-  const { place } = change;
-  const { id, rank, disk } = robotAt(roster, place) ?? VACANT;
+export function applyChange(roster: Roster, change: RosterChange): Roster {
+  const { place: member } = change;
+  const { id, rank, disk } = robotAt(roster, member) ?? VACANT;
   const known = disk === undefined ? { id, rank } : { id, rank, disk };
   switch (change.do) {
     case 'add':
-      return withRobot(roster, place, { id: change.id, rank: change.rank, disk: change.disk });
+      return withRobot(roster, member, { id: change.id, rank: change.rank, disk: change.disk });
     case 'replace':
-      return withRobot(roster, place, { ...known, disk: change.disk });
+      return withRobot(roster, member, { ...known, disk: change.disk });
     case 'remove':
-      return withRobot(roster, place, { ...known, out: true });
+      return withRobot(roster, member, { ...known, out: true });
     case 'rank':
-      return withRobot(roster, place, { ...known, rank: change.rank });
+      return withRobot(roster, member, { ...known, rank: change.rank });
   }
 }
 
-function withRobot(roster: Roster, place: MemberIndex, robot: RobotEntry): Roster {
-  if (place < roster.robots.length) return { ...roster, robots: roster.robots.with(place, robot) };
+function withRobot(roster: Roster, member: MemberIndex, robot: RobotEntry): Roster {
+  if (member < roster.robots.length)
+    return { ...roster, robots: roster.robots.with(member, robot) };
   const later = [...(roster.later ?? [])];
-  const index = place - roster.robots.length - roster.pads.length;
+  const index = member - roster.robots.length - roster.pads.length;
   while (later.length <= index) later.push(VACANT);
   later[index] = robot;
   return { ...roster, later };
 }
 
 /** Returns why the change is invalid for this roster, as text for the operator, or null. */
-export function whyNotChange(roster: Roster, change: RosterChange): string | null {
-  const { place } = change;
-  const robot = robotAt(roster, place);
-  const name = memberId(roster, place);
+export function validateChange(roster: Roster, change: RosterChange): string | null {
+  const { place: member } = change;
+  const robot = robotAt(roster, member);
+  const name = memberId(roster, member);
   if (robot?.visitor)
     return `${name} is a visitor here, as the swarm file has it, and no change makes it more`;
-  if (change.do === 'add') return whyNotAdd(roster, change, robot);
+  if (change.do === 'add') return validateAdd(roster, change, robot);
   if (!robot || robot.out) return `${name} is no robot of the swarm`;
   if (change.do === 'remove' && robotCount(roster) === 1) return `${name} is the last robot`;
   if (change.do === 'replace' && robot.disk === change.disk)
     return `${name} is a member with the disk that it has`;
-  return change.do === 'rank' ? whyNotRank(roster, change.rank, place) : null;
+  return change.do === 'rank' ? validateRank(roster, change.rank, member) : null;
 }
 
-function whyNotAdd(
+function validateAdd(
   roster: Roster,
-  { place, id, rank }: RosterChange & { readonly do: 'add' },
+  { place: member, id, rank }: RosterChange & { readonly do: 'add' },
   robot: RobotEntry | undefined,
 ): string | null {
   if (robot && !robot.out && robot.id === id) return `${id} is a member already`;
   const taken = robot !== undefined && robot.id !== '' && robot.id !== id;
-  const isPads = robot === undefined && place < roster.robots.length + roster.pads.length;
-  if (taken || isPads)
-    return `the place of ${id} in the swarm file is that of ${memberId(roster, place)}: keep the lines of robots that left, and add new ones at the end`;
-  if (place >= MAX_ROBOTS)
+  const isPadIndex = robot === undefined && member < roster.robots.length + roster.pads.length;
+  if (taken || isPadIndex)
+    return `the place of ${id} in the swarm file is that of ${memberId(roster, member)}: keep the lines of robots that left, and add new ones at the end`;
+  if (member >= MAX_ROBOTS)
     return `no place is left: a zone has ${MAX_ROBOTS}, and gives each to one robot alone`;
-  const namesake = memberOf(roster, id);
-  if (namesake !== null && namesake !== place) return `${id} has another place in the swarm`;
-  return whyNotRank(roster, rank, place);
+  const existing = memberOf(roster, id);
+  if (existing !== null && existing !== member) return `${id} has another place in the swarm`;
+  return validateRank(roster, rank, member);
 }
 
-function whyNotRank(roster: Roster, rank: number, place: MemberIndex): string | null {
-  const places = [...roster.robots, ...roster.pads.map(() => VACANT), ...(roster.later ?? [])];
-  const equal = places.findIndex(
-    (entry, other) => other !== place && !entry.out && !entry.visitor && entry.rank === rank,
+function validateRank(roster: Roster, rank: number, member: MemberIndex): string | null {
+  const entries = [...roster.robots, ...roster.pads.map(() => VACANT), ...(roster.later ?? [])];
+  const equal = entries.findIndex(
+    (entry, other) => other !== member && !entry.out && !entry.visitor && entry.rank === rank,
   );
   return equal < 0 ? null : `${memberId(roster, equal)} has rank ${rank}: ranks are distinct`;
 }
@@ -115,11 +116,15 @@ function whyNotRank(roster: Roster, rank: number, place: MemberIndex): string | 
  * next roster as well. Any two quorums then intersect, whichever of the two versions each one used
  * (Ongaro & Ousterhout 2014, joint consensus).
  */
-export function isQuorum(roster: Roster, agreed: MadeChange | undefined, group: Group): boolean {
+export function isQuorum(
+  roster: Roster,
+  agreed: CommittedChange | undefined,
+  group: Group,
+): boolean {
   if (!agreed) return isMajority(roster, group);
   const { change } = agreed;
   // A robot whose disk is being replaced votes with its new disk, which counts only in the next
   // roster.
   const renewed = change.do === 'replace' ? change.place : null;
-  return isMajority(roster, group, renewed) && isMajority(changed(roster, change), group);
+  return isMajority(roster, group, renewed) && isMajority(applyChange(roster, change), group);
 }

@@ -39,10 +39,10 @@ export interface MemberConfig {
 }
 
 /** Options for an answer that several members send to the same frame. */
-interface Answering {
+interface AnswerOptions {
   readonly name: AnswerName;
   /** The number of members that answer first. */
-  readonly place: number;
+  readonly position: number;
   readonly pad?: PadIndex;
   /** Send only after the state is on disk. */
   readonly durable: boolean;
@@ -55,19 +55,19 @@ const HEARD_BY_ACCEPTORS: ReadonlySet<MessageKind> = new Set(['enter', 'exit', '
  * A new disk that must act before it has joined takes a random boot number above this. Few members
  * boot this often, so the number is unlikely to have been used with an earlier disk.
  */
-const FORMER_BOOTS = 1000;
+const RANDOM_BOOT_BASE = 1000;
 
 /**
  * How many unanswered requests the first robot in the roster overhears before it helps the sender.
  * Each later robot waits for two more.
  */
-const CALLS = 5;
+const HELP_THRESHOLD = 5;
 
 /** A silence of this many idle beats may be an outage. */
 const OUTAGE_BEATS = 3;
 
-const NOTHING: readonly Output[] = [];
-const NOBODY: ReadonlySet<MemberIndex> = new Set();
+const NO_OUTPUTS: readonly Output[] = [];
+const NO_MEMBERS: ReadonlySet<MemberIndex> = new Set();
 
 export class Context {
   readonly config: MemberConfig;
@@ -88,7 +88,7 @@ export class Context {
    * Robots that appear to have stopped: each passed its token to a robot that had not requested it,
    * and has been silent since.
    */
-  departed: ReadonlySet<MemberIndex> = NOBODY;
+  departed: ReadonlySet<MemberIndex> = NO_MEMBERS;
   /**
    * No member answered our HELLO, and none has been heard since. A deaf member does not lead, hold
    * the token, send requests or claim.
@@ -106,7 +106,7 @@ export class Context {
   /** The roster after all committed changes; null if there are none. */
   private laterRoster: Roster | null = null;
   /** Staggered answers that have not been sent yet, keyed by the timer that sends them. */
-  private waiting: Map<TimerKey, Send> | null = null;
+  private pendingAnswers: Map<TimerKey, Send> | null = null;
 
   constructor(config: MemberConfig, durable: Durable, seed: number) {
     this.config = config;
@@ -132,12 +132,12 @@ export class Context {
   }
 
   /** Switches to `roster`. The change that produced it must already be in the durable state. */
-  goBy(roster: Roster): void {
+  setRoster(roster: Roster): void {
     this.laterRoster = roster;
   }
 
   /** The `roster` field of CLAIM and BEAT. Omitted at version 0 with no change pending. */
-  get told(): { readonly roster?: RosterState } {
+  get rosterField(): { readonly roster?: RosterState } {
     const { version } = this;
     const agreed = this.durable.agreed?.epoch ?? 0;
     return version === 0 && agreed === 0 ? {} : { roster: { version, agreed } };
@@ -156,22 +156,22 @@ export class Context {
    * A new disk counts boots from 1 again. While this is true, the member could mistake a TOKEN
    * addressed to an incarnation with a lost disk for its own.
    */
-  get isMistakable(): boolean {
+  get mayReuseBoot(): boolean {
     const { standing, boot } = this.durable;
-    return standing === 'joining' && boot <= FORMER_BOOTS;
+    return standing === 'joining' && boot <= RANDOM_BOOT_BASE;
   }
 
   /** Whether this member may request the pad and take its token. */
-  mayAsk(pad: PadIndex): boolean {
-    const { roster, self, durable, isMistakable } = this;
+  mayRequest(pad: PadIndex): boolean {
+    const { roster, self, durable, mayReuseBoot } = this;
     // On a passive pad, too few answers to join also means too few to be admitted.
     const isHeard = durable.standing !== 'joining' || roster.pads[pad]!.guard === 'controller';
-    return isHeard && !isMistakable && mayEnter(roster, self, pad);
+    return isHeard && !mayReuseBoot && mayEnter(roster, self, pad);
   }
 
   /** A random boot number that an incarnation with an earlier disk is unlikely to have used. */
   unusedBoot(): number {
-    return FORMER_BOOTS + 1 + (this.uint32() % (4 * FORMER_BOOTS));
+    return RANDOM_BOOT_BASE + 1 + (this.uint32() % (4 * RANDOM_BOOT_BASE));
   }
 
   /** Whether this robot is a voter, or becomes one through the pending `change`. */
@@ -182,8 +182,8 @@ export class Context {
   }
 
   /** How many unanswered requests this robot overhears before it helps the sender. */
-  get callsLeftToOthers(): number {
-    return CALLS + 2 * robotOrder(this.roster, this.self);
+  get helpThreshold(): number {
+    return HELP_THRESHOLD + 2 * robotOrder(this.roster, this.self);
   }
 
   /** No other member has been heard for a whole lease. */
@@ -208,8 +208,8 @@ export class Context {
   }
 
   /** Records a message from another member, which ends any deafness or outage. */
-  noteHearing(from: MemberIndex): void {
-    if (this.departed.has(from)) this.departed = this.departedBut(from);
+  notePeerHeard(from: MemberIndex): void {
+    if (this.departed.has(from)) this.departed = this.departedWithout(from);
     const { beatMs, idleFactor } = this.timing;
     const isBack = this.now - this.heardAtMs > OUTAGE_BEATS * beatMs * idleFactor;
     if (isBack && Number.isFinite(this.heardAtMs)) this.reconnectedAtMs = this.now;
@@ -222,9 +222,9 @@ export class Context {
     this.departed = new Set(this.departed).add(robot);
   }
 
-  private departedBut(robot: MemberIndex): ReadonlySet<MemberIndex> {
+  private departedWithout(robot: MemberIndex): ReadonlySet<MemberIndex> {
     const others = [...this.departed].filter((other) => other !== robot);
-    return others.length > 0 ? new Set(others) : NOBODY;
+    return others.length > 0 ? new Set(others) : NO_MEMBERS;
   }
 
   noteEpoch(epoch: number): void {
@@ -238,7 +238,7 @@ export class Context {
 
   drain(): readonly Output[] {
     const drained = this.outputs;
-    if (!drained) return NOTHING;
+    if (!drained) return NO_OUTPUTS;
     this.outputs = null;
     return drained;
   }
@@ -257,7 +257,7 @@ export class Context {
   }
 
   /** Sends a promise: a message that leaves only after all earlier saves are on disk (S5). */
-  promise(message: Message, to = { air: true, self: false }): void {
+  sendDurable(message: Message, to = { air: true, self: false }): void {
     this.output({ do: 'send', message, durable: true, ...to });
   }
 
@@ -275,32 +275,32 @@ export class Context {
    * Broadcasts an answer that other members also send, delayed until its position in the order of
    * answers. Replaces a pending answer with the same name and pad.
    */
-  answer({ name, place, pad, durable }: Answering, message: Message): void {
-    this.withdraw(name, pad);
+  answer({ name, position, pad, durable }: AnswerOptions, message: Message): void {
+    this.cancelAnswer(name, pad);
     const send: Send = { do: 'send', message, durable, air: true, self: false };
-    const waitMs = place * this.timing.staggerMs;
+    const waitMs = position * this.timing.staggerMs;
     if (waitMs === 0) {
       this.output(send);
       return;
     }
     const key = timerKey(`answer-${name}`, pad);
-    this.waiting ??= new Map();
-    this.waiting.set(key, send);
+    this.pendingAnswers ??= new Map();
+    this.pendingAnswers.set(key, send);
     this.timers.set(key, this.now + waitMs);
   }
 
   /** Cancels a pending staggered answer. */
-  withdraw(name: AnswerName, pad?: PadIndex): void {
-    if (!this.waiting) return;
+  cancelAnswer(name: AnswerName, pad?: PadIndex): void {
+    if (!this.pendingAnswers) return;
     const key = timerKey(`answer-${name}`, pad);
-    if (this.waiting.delete(key)) this.timers.delete(key);
+    if (this.pendingAnswers.delete(key)) this.timers.delete(key);
   }
 
   /** Sends the staggered answer that was waiting for this timer. Returns false if there is none. */
-  sendWaiting(key: TimerKey): boolean {
-    const send = this.waiting?.get(key);
+  sendPendingAnswer(key: TimerKey): boolean {
+    const send = this.pendingAnswers?.get(key);
     if (!send) return false;
-    this.waiting!.delete(key);
+    this.pendingAnswers!.delete(key);
     this.output(send);
     return true;
   }
@@ -336,7 +336,7 @@ export class Context {
  * Counts the members that have already sent the answer that this member is about to send, so that a
  * redundant answer can be cancelled. Does nothing unless answers are staggered.
  */
-export class Overheard {
+export class AnswerCounter {
   private readonly context: Context;
   /** Identifies the request that is being answered. */
   private to = '';

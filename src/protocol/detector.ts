@@ -15,16 +15,16 @@ export interface Watch {
   lateMs: number;
   lateDeviationMs: number;
   /** Intervals added to the timeout because of false suspicions. */
-  patience: number;
+  extraIntervals: number;
   suspected: boolean;
 }
 
 /** Missed intervals before suspicion. One lost frame must not trigger it. */
 const MISSES = 2;
-const MAX_PATIENCE = 6;
+const MAX_EXTRA_INTERVALS = 6;
 /** Added for each false suspicion. Every other sign of life subtracts the decay below. */
-const PATIENCE_STEP = 0.5;
-const PATIENCE_DECAY = 1 / 64;
+const EXTRA_INTERVALS_STEP = 0.5;
+const EXTRA_INTERVALS_DECAY = 1 / 64;
 
 export function startWatch(nowMs: number, intervalMs: number): Watch {
   return {
@@ -32,7 +32,7 @@ export function startWatch(nowMs: number, intervalMs: number): Watch {
     intervalMs,
     lateMs: 0,
     lateDeviationMs: 0,
-    patience: 0,
+    extraIntervals: 0,
     suspected: false,
   };
 }
@@ -42,22 +42,28 @@ export function startWatch(nowMs: number, intervalMs: number): Watch {
  * falsely suspected.
  */
 export function noteSign(watch: Watch, nowMs: number, nextIntervalMs: number): boolean {
-  const wrong = watch.suspected;
+  const wasSuspected = watch.suspected;
   const lateMs = Math.max(0, nowMs - watch.heardAtMs - watch.intervalMs);
-  if (wrong) watch.patience = Math.min(MAX_PATIENCE, watch.patience + PATIENCE_STEP);
+  if (wasSuspected)
+    watch.extraIntervals = Math.min(
+      MAX_EXTRA_INTERVALS,
+      watch.extraIntervals + EXTRA_INTERVALS_STEP,
+    );
   else {
-    watch.patience = Math.max(0, watch.patience - PATIENCE_DECAY);
+    watch.extraIntervals = Math.max(0, watch.extraIntervals - EXTRA_INTERVALS_DECAY);
     watch.lateDeviationMs += (Math.abs(lateMs - watch.lateMs) - watch.lateDeviationMs) / 4;
     watch.lateMs += (lateMs - watch.lateMs) / 8;
   }
   watch.heardAtMs = nowMs;
   watch.intervalMs = nextIntervalMs;
   watch.suspected = false;
-  return wrong;
+  return wasSuspected;
 }
 
 /** The time at which a silent member is suspected. `marginMs` covers one exchange on the medium. */
 export function suspectAtMs(watch: Watch, marginMs: number): number {
   const adaptedMs = Math.min(watch.intervalMs, watch.lateMs + 4 * watch.lateDeviationMs);
-  return watch.heardAtMs + watch.intervalMs * (MISSES + watch.patience) + marginMs + adaptedMs;
+  return (
+    watch.heardAtMs + watch.intervalMs * (MISSES + watch.extraIntervals) + marginMs + adaptedMs
+  );
 }

@@ -2,7 +2,7 @@
  * The state that a member keeps on disk (docs/protocol.md, "Starting again"). All other state is
  * lost in a restart. Field names are part of the stored format.
  */
-import type { MadeChange } from './changes.ts';
+import type { CommittedChange } from './changes.ts';
 import type { Fence } from './fence.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 
@@ -77,9 +77,9 @@ export interface Durable {
   readonly acceptors: Readonly<Record<PadIndex, AcceptorRecord>>;
   readonly peers: Readonly<Record<MemberIndex, PeerRecord>>;
   /** The committed roster changes, in order; absent if there are none. */
-  readonly changes?: readonly MadeChange[] | undefined;
+  readonly changes?: readonly CommittedChange[] | undefined;
   /** The next roster change, which this robot has agreed to but not yet seen committed. */
-  readonly agreed?: MadeChange | undefined;
+  readonly agreed?: CommittedChange | undefined;
   /** A controller stores its own pad here, a robot the passive pads. Absent until first used. */
   readonly closures?: Closures | undefined;
 }
@@ -101,7 +101,7 @@ export function freshDurable(disk: number): Durable {
  * The initial state of a robot that has just settled in a slot (slots/allocator.ts). No promise was
  * ever made from that slot, so the robot needs no witnesses. Any other state is returned unchanged.
  */
-export function atNewPlace(durable: Durable): Durable {
+export function atNewSlot(durable: Durable): Durable {
   const isFresh = durable.standing === 'joining' && durable.boot === 0;
   return isFresh ? { ...durable, standing: 'member' } : durable;
 }
@@ -113,7 +113,7 @@ export function atNewPlace(durable: Durable): Durable {
  * A marked acceptor admits no robot, and the next incarnation clears the mark before it promises
  * anything. A mark is therefore never on disk while a lease may be live (S1).
  */
-export function markedAtRest(
+export function withCleanStopMarks(
   { acceptors }: Durable,
   pads: readonly PadIndex[],
 ): Pick<Durable, 'acceptors'> {
@@ -122,13 +122,16 @@ export function markedAtRest(
 }
 
 /** The pads that a planned stop has marked. */
-export function restedPads({ acceptors }: Durable): ReadonlySet<PadIndex> {
-  const rested = Object.entries(acceptors).filter(([, { atRest }]) => atRest);
-  return new Set(rested.map(([pad]) => Number(pad)));
+export function cleanlyStoppedPads({ acceptors }: Durable): ReadonlySet<PadIndex> {
+  const marked = Object.entries(acceptors).filter(([, { atRest }]) => atRest);
+  return new Set(marked.map(([pad]) => Number(pad)));
 }
 
 /** The acceptor records without the marks of a planned stop. */
-export function awakened({ acceptors }: Durable): Pick<Durable, 'acceptors'> {
-  const awake = Object.entries(acceptors).map(([pad, { atRest: _, ...record }]) => [pad, record]);
-  return { acceptors: Object.fromEntries(awake) as Record<PadIndex, AcceptorRecord> };
+export function withoutCleanStopMarks({ acceptors }: Durable): Pick<Durable, 'acceptors'> {
+  const unmarked = Object.entries(acceptors).map(([pad, { atRest: _, ...record }]) => [
+    pad,
+    record,
+  ]);
+  return { acceptors: Object.fromEntries(unmarked) as Record<PadIndex, AcceptorRecord> };
 }

@@ -7,40 +7,41 @@
  * has at most one leader regardless of timing (S2, S5). Higher ranks answer an ELECTION in earlier
  * time slots, so one ANSWER suppresses the rest.
  */
-import { Attendance, maxBackOffMs } from './attendance.ts';
+
 import { isQuorum } from './changes.ts';
-import { type Context, Overheard } from './context.ts';
-import { CLAIM_SENDS, claimMs, Following, type Leadership } from './following.ts';
+import { AnswerCounter, type Context } from './context.ts';
+import { CLAIM_SENDS, claimMs, Follower, type Leadership } from './follower.ts';
+import { MajorityTracker, maxBackOffMs } from './majority-tracker.ts';
 import type { Claim, PadKnowledge, Vote } from './message.ts';
 import { type MemberIndex, majority, outranks, ranksAbove, robotCount } from './roster.ts';
 
 type Phase = 'follower' | 'asking' | 'claiming' | 'leading';
 
 /** After this many failed elections a robot stops deferring to higher ranks. */
-const DEFERENCES = 2;
+const MAX_DEFERRALS = 2;
 /** After repeated failures, another robot's claim is given this fraction of the back-off to win. */
 const CLAIM_SHARE = 1 / 4;
 
 export class Election {
-  readonly following: Following;
+  readonly follower: Follower;
   phase: Phase = 'follower';
   /** The leader or candidate that an operator has appointed; null when ranks decide. */
   appointed: MemberIndex | null = null;
   /** The votes for this robot's newest claim, with each voter's knowledge of the tokens. */
   votes = new Map<MemberIndex, readonly PadKnowledge[]>();
   private claimsSent = 0;
-  private readonly attendance: Attendance;
+  private readonly majorityTracker: MajorityTracker;
   /** Consecutive elections that produced no leader. */
   private failures = 0;
   /** The votes overheard for another robot's claim. */
-  private readonly overheard: Overheard;
+  private readonly overheard: AnswerCounter;
   private readonly context: Context;
 
   constructor(context: Context) {
     this.context = context;
-    this.following = new Following(context);
-    this.attendance = new Attendance(context);
-    this.overheard = new Overheard(context);
+    this.follower = new Follower(context);
+    this.majorityTracker = new MajorityTracker(context);
+    this.overheard = new AnswerCounter(context);
   }
 
   get isLeading(): boolean {
@@ -48,29 +49,29 @@ export class Election {
   }
 
   get leader(): Leadership | null {
-    return this.following.leader;
+    return this.follower.leader;
   }
 
   get hearsLeader(): boolean {
-    return this.isLeading || this.following.hearsLeader;
+    return this.isLeading || this.follower.hearsLeader;
   }
 
   /**
    * Elections keep failing: claim only when the back-off ends, not in response to each ELECTION.
    */
-  private get isTired(): boolean {
-    return this.failures > DEFERENCES;
+  private get isBackingOff(): boolean {
+    return this.failures > MAX_DEFERRALS;
   }
 
   /** Starts waiting for a leader. Called when this member starts as a voter or becomes one. */
-  takePart(): void {
+  awaitLeader(): void {
     const { timing, answersMs } = this.context;
-    if (!this.leader) this.following.expect(3 * timing.slotMs + 4 * answersMs);
+    if (!this.leader) this.follower.awaitLeader(3 * timing.slotMs + 4 * answersMs);
   }
 
   /** The leader has been silent for too long, or no leader was ever heard. */
   onLeaderTimer(): void {
-    this.following.suspect();
+    this.follower.suspect();
     this.start();
   }
 
@@ -82,14 +83,14 @@ export class Election {
     const { self, roster, epochSeen } = context;
     if (!context.votes || this.isLeading) return;
     const abstains = context.isDeaf || (context.isNewcomer && appointed !== self);
-    if (abstains || (this.isTired && !this.attendance.shouldClaim())) {
+    if (abstains || (this.isBackingOff && !this.majorityTracker.shouldClaim())) {
       if (!abstains) context.send({ kind: 'election', epoch: epochSeen });
       this.expectWinner();
       return;
     }
     context.event({ event: 'election', epoch: epochSeen });
     const above = ranksAbove(roster, self);
-    if (above === 0 || appointed === self || this.isTired) {
+    if (above === 0 || appointed === self || this.isBackingOff) {
       this.claim();
       return;
     }
@@ -101,14 +102,14 @@ export class Election {
 
   /** Records that `robot` takes part in an election. A restored majority resets the back-off. */
   noteVoter(robot: MemberIndex): void {
-    if (!this.attendance.note(robot)) return;
+    if (!this.majorityTracker.noteVoter(robot)) return;
     this.forgetFailures();
-    if (this.phase === 'follower') this.following.expect(this.context.timing.slotMs);
+    if (this.phase === 'follower') this.follower.awaitLeader(this.context.timing.slotMs);
   }
 
   private forgetFailures(): void {
     this.failures = 0;
-    this.attendance.reset();
+    this.majorityTracker.reset();
   }
 
   /** No higher rank answered in time. */
@@ -117,12 +118,12 @@ export class Election {
   }
 
   /** Handles ELECTION. A higher rank answers in its time slot, unless a still higher one does. */
-  hearElection(from: MemberIndex, epoch: number): void {
+  handleElection(from: MemberIndex, epoch: number): void {
     const { context } = this;
     context.noteEpoch(epoch);
     if (!context.votes || this.isLeading) return;
     if (outranks(context.roster, context.self, from) && !context.isNewcomer) this.answerInTurn();
-    else if (this.phase === 'asking') this.standDown();
+    else if (this.phase === 'asking') this.deferToOther();
     else if (this.phase === 'follower') this.expectWinner();
   }
 
@@ -137,19 +138,19 @@ export class Election {
   onReplyTimer(): void {
     if (this.isLeading || this.phase === 'claiming') return;
     this.context.send({ kind: 'answer', epoch: this.context.epochSeen });
-    if (!this.hearsLeader && !this.isTired) this.claim();
+    if (!this.hearsLeader && !this.isBackingOff) this.claim();
   }
 
-  hearAnswer(from: MemberIndex, epoch: number): void {
+  handleAnswer(from: MemberIndex, epoch: number): void {
     const { context } = this;
     context.noteEpoch(epoch);
     if (!outranks(context.roster, from, context.self)) return;
     context.clearTimer('reply');
-    context.withdraw('refusal');
-    if (this.phase === 'asking' && this.failures < DEFERENCES) this.standDown();
+    context.cancelAnswer('refusal');
+    if (this.phase === 'asking' && this.failures < MAX_DEFERRALS) this.deferToOther();
   }
 
-  private standDown(): void {
+  private deferToOther(): void {
     this.phase = 'follower';
     this.context.clearTimer('answers');
     this.expectWinner();
@@ -158,9 +159,9 @@ export class Election {
 
   /** Gives another candidate time to win. The wait grows with each failed election. */
   private expectWinner(): void {
-    const waitMs = this.grownMs(claimMs(this.context));
-    if (this.isTired) this.takeTurns(waitMs);
-    else this.following.expect(waitMs);
+    const waitMs = this.backOffMs(claimMs(this.context));
+    if (this.isBackingOff) this.scheduleRandomClaim(waitMs);
+    else this.follower.awaitLeader(waitMs);
   }
 
   /**
@@ -168,7 +169,7 @@ export class Election {
    * voters to win. Another robot's claim postpones ours only briefly. Otherwise a robot that hears
    * every claim would never make its own.
    */
-  private takeTurns(waitMs: number): void {
+  private scheduleRandomClaim(waitMs: number): void {
     const { context } = this;
     const ownMs = context.now + (0.5 + context.fraction() / 2) * waitMs;
     const dueMs = context.timers.get('leader') ?? ownMs;
@@ -180,7 +181,7 @@ export class Election {
    * Doubles a wait for each failed election, up to a cap. Waits thus outgrow the real delays of the
    * medium and the disks, and a timing profile that is too fast only makes elections slower.
    */
-  private grownMs(ms: number): number {
+  private backOffMs(ms: number): number {
     return Math.min(
       Math.max(ms, maxBackOffMs(this.context)),
       ms * 2 ** Math.min(this.failures, 10),
@@ -198,7 +199,7 @@ export class Election {
   }
 
   /** Stops being a candidate or leader, and waits for the next leader. */
-  giveWay(): void {
+  stepDown(): void {
     if (this.phase === 'follower') return;
     this.phase = 'follower';
     for (const timer of ['answers', 'votes', 'beat', 'roster'] as const)
@@ -216,7 +217,7 @@ export class Election {
     this.votes = new Map();
     this.claimsSent = 0;
     for (const timer of ['leader', 'answers', 'reply', 'beat'] as const) context.clearTimer(timer);
-    for (const answer of ['vote', 'refusal'] as const) context.withdraw(answer);
+    for (const answer of ['vote', 'refusal'] as const) context.cancelAnswer(answer);
     context.persist({ epoch, votedFor: context.self });
     this.sendClaim();
   }
@@ -227,8 +228,8 @@ export class Election {
     // The claim loops back after the save, so our own vote counts only once it is on disk (S2).
     const { epoch } = context.durable;
     const appointed = this.appointed === context.self ? { appointed: true as const } : {};
-    const message: Claim = { kind: 'claim', epoch, ...appointed, ...context.told };
-    context.promise(message, { air: true, self: true });
+    const message: Claim = { kind: 'claim', epoch, ...appointed, ...context.rosterField };
+    context.sendDurable(message, { air: true, self: true });
     context.setTimer('votes', context.now + 2 * context.timing.slotMs + context.answersMs);
   }
 
@@ -244,19 +245,19 @@ export class Election {
     this.phase = 'follower';
     this.failures += 1;
     // An appointed robot that cannot win must not block the others.
-    if (this.appointed === context.self && this.failures >= DEFERENCES) this.appointed = null;
-    if (this.isTired) {
+    if (this.appointed === context.self && this.failures >= MAX_DEFERRALS) this.appointed = null;
+    if (this.isBackingOff) {
       this.expectWinner();
       return;
     }
     const { slotMs } = context.timing;
-    const spreadMs = this.grownMs(2 * slotMs + context.answersMs);
+    const spreadMs = this.backOffMs(2 * slotMs + context.answersMs);
     // Votes may still be in flight and a new claim discards them, so wait at least half the spread.
-    this.following.expect(slotMs + (0.5 + context.fraction() / 2) * spreadMs);
+    this.follower.awaitLeader(slotMs + (0.5 + context.fraction() / 2) * spreadMs);
   }
 
   /** Handles CLAIM: votes at most once per epoch, saving the vote before sending it, or refuses. */
-  hearClaim(from: MemberIndex, claim: Claim, knowledge: readonly PadKnowledge[]): void {
+  handleClaim(from: MemberIndex, claim: Claim, knowledge: readonly PadKnowledge[]): void {
     const { context } = this;
     const { durable, self } = context;
     const { epoch, appointed } = claim;
@@ -278,9 +279,9 @@ export class Election {
     this.expectWinner();
     if (!again) this.failures += 1;
     // A candidate that repeats its claim may not hear the first voters, so suppress no votes.
-    this.overheard.begin(again ? '' : claimName(from, epoch));
+    this.overheard.begin(again ? '' : claimKey(from, epoch));
     context.answer(
-      { name: 'vote', place: this.placeAfter(from), durable: true },
+      { name: 'vote', position: this.answerPosition(from), durable: true },
       { kind: 'vote', epoch, candidate: from, pads: knowledge },
     );
   }
@@ -294,7 +295,7 @@ export class Election {
     const leader = this.isLeading ? self : this.leader?.member;
     if (this.hearsLeader && leader !== undefined)
       return from !== leader && (this.appointed === leader || !outranks(roster, from, leader));
-    return outranks(roster, self, from) && !isNewcomer && this.failures < DEFERENCES;
+    return outranks(roster, self, from) && !isNewcomer && this.failures < MAX_DEFERRALS;
   }
 
   /** Refuses a claim with ANSWER. A higher rank that hears no leader then claims for itself. */
@@ -308,19 +309,19 @@ export class Election {
       return;
     }
     context.answer(
-      { name: 'refusal', place: this.placeAfter(from), durable: false },
+      { name: 'refusal', position: this.answerPosition(from), durable: false },
       { kind: 'answer', epoch: context.epochSeen },
     );
-    if (wouldLead && !this.isTired) this.claim();
+    if (wouldLead && !this.isBackingOff) this.claim();
   }
 
   /** This robot's position among the answers to a claim, which are ordered by rank. */
-  private placeAfter(candidate: MemberIndex): number {
+  private answerPosition(candidate: MemberIndex): number {
     return ranksAbove(this.context.roster, this.context.self, candidate);
   }
 
   /** Counts a vote. Returns true if this robot's claim now has a quorum. */
-  hearVote(from: MemberIndex, vote: Vote): boolean {
+  handleVote(from: MemberIndex, vote: Vote): boolean {
     const { context } = this;
     context.noteEpoch(vote.epoch);
     const mine = vote.candidate === context.self && vote.epoch === context.durable.epoch;
@@ -333,8 +334,8 @@ export class Election {
   /** Cancels our pending vote once the candidate has a majority without it. */
   private overhearVote(from: MemberIndex, { candidate, epoch }: Vote): void {
     const { context } = this;
-    const votes = 1 + this.overheard.count(claimName(candidate, epoch), from);
-    if (votes >= majority(robotCount(context.roster))) context.withdraw('vote');
+    const votes = 1 + this.overheard.count(claimKey(candidate, epoch), from);
+    if (votes >= majority(robotCount(context.roster))) context.cancelAnswer('vote');
   }
 
   get hasMajority(): boolean {
@@ -359,7 +360,7 @@ export class Election {
     const { epoch } = context.durable;
     this.phase = 'leading';
     this.forgetFailures();
-    this.following.lead(epoch);
+    this.follower.lead(epoch);
     for (const timer of ['votes', 'answers', 'reply', 'leader', 'takeover'] as const)
       context.clearTimer(timer);
     context.event({ event: 'leader', leader: context.self, epoch });
@@ -370,7 +371,7 @@ export class Election {
    * Handles COORDINATOR or BEAT. `intervalMs` is the time until the sender's next beat. Returns
    * false if the message is ignored because it is stale or conflicts with the known leader.
    */
-  hearLeader(from: MemberIndex, epoch: number, intervalMs: number, appointed = false): boolean {
+  handleLeader(from: MemberIndex, epoch: number, intervalMs: number, appointed = false): boolean {
     const { context, leader } = this;
     context.noteEpoch(epoch);
     if (leader && epoch < leader.epoch) return false;
@@ -381,25 +382,25 @@ export class Election {
     // A claim for a later epoch may still win, so its candidate keeps campaigning.
     const claims = this.phase === 'claiming' && context.durable.epoch > epoch;
     if (!claims) this.appointed = appointed ? from : null;
-    this.following.noteSign(from, epoch, intervalMs);
+    this.follower.noteSign(from, epoch, intervalMs);
     if (appointed) context.clearTimer('takeover');
     if (claims) return true;
     if (this.phase !== 'follower')
       for (const timer of ['answers', 'votes'] as const) context.clearTimer(timer);
     this.phase = 'follower';
     this.forgetFailures();
-    context.withdraw('vote');
-    this.following.expectSign();
+    context.cancelAnswer('vote');
+    this.follower.awaitNextBeat();
     return true;
   }
 
   /** The leader that this robot outranks has been followed for long enough to take over. */
   onTakeoverTimer(): void {
     if (this.phase !== 'follower' || this.appointed === this.leader?.member) return;
-    if (this.following.tryTakeover()) this.claim();
+    if (this.follower.tryTakeover()) this.claim();
   }
 }
 
-function claimName(candidate: MemberIndex, epoch: number): string {
+function claimKey(candidate: MemberIndex, epoch: number): string {
   return `${candidate}/${epoch}`;
 }

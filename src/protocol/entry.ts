@@ -55,7 +55,7 @@ export class Entry {
   /** The entry was revoked or the robot was removed from the roster, so renewals have stopped. */
   private dismissed = false;
   /** `must-leave` has been output for the current lease. */
-  private told = false;
+  private leaveNotified = false;
   /** When a quorum last answered one attempt, with ADMIT or REFUSE. Initially the entry's start. */
   private answeredAtMs: number;
   private readonly context: Context;
@@ -74,8 +74,8 @@ export class Entry {
     this.fence = fence;
     this.released = released;
     // Leave the acceptors at least one beat to answer.
-    const mostMs = UNANSWERED_LEASES * context.timing.leaseMs - context.timing.beatMs;
-    this.answeredAtMs = context.now - Math.min(waitedMs, mostMs);
+    const maxMs = UNANSWERED_LEASES * context.timing.leaseMs - context.timing.beatMs;
+    this.answeredAtMs = context.now - Math.min(waitedMs, maxMs);
   }
 
   /** The time since a quorum last answered. */
@@ -84,9 +84,9 @@ export class Entry {
   }
 
   /** The robot is not admitted, and no quorum has answered for so long that it should yield. */
-  get isInVain(): boolean {
-    const mostMs = UNANSWERED_LEASES * this.context.timing.leaseMs;
-    return this.untilMs === null && this.waitedMs >= mostMs;
+  get hasTimedOut(): boolean {
+    const maxMs = UNANSWERED_LEASES * this.context.timing.leaseMs;
+    return this.untilMs === null && this.waitedMs >= maxMs;
   }
 
   get mayRenew(): boolean {
@@ -105,18 +105,19 @@ export class Entry {
     if (this.docked || this.untilMs === null || timing.dockedLeaseMs === undefined) return;
     this.docked = true;
     this.lastAttempt += DOCKED_ATTEMPTS;
-    if (this.mayRenew && (this.orphaned || dockedLeaseOf(timing) > timing.leaseMs)) this.ask();
+    if (this.mayRenew && (this.orphaned || dockedLeaseOf(timing) > timing.leaseMs))
+      this.sendEnter();
   }
 
   /** Brings a scheduled ENTER forward to `atMs`. */
-  askBy(atMs: number): void {
+  sendEnterBy(atMs: number): void {
     const { context, pad } = this;
     if (atMs < (context.timers.get(timerKey('enter', pad)) ?? atMs))
       context.setTimer('enter', atMs, pad);
   }
 
   /** Sends the next ENTER. After admission this is a renewal. */
-  ask(): void {
+  sendEnter(): void {
     const { context, pad } = this;
     const { timing, now } = context;
     this.lastAttempt += 1;
@@ -135,7 +136,7 @@ export class Entry {
       fence: this.fence,
       attempt: this.lastAttempt,
       released: this.released,
-      ...this.countedBy(),
+      ...this.rosterField(),
     });
     const waitMs = this.answerTimeMs() * Math.min(8, 1.5 ** (this.unanswered - 1));
     context.setTimer('enter', now + Math.min(waitMs, timing.leaseMs / 4), pad);
@@ -144,7 +145,7 @@ export class Entry {
   /**
    * On a passive pad, the robot and its acceptors must count quorums by the same roster version.
    */
-  private countedBy(): { roster?: number } {
+  private rosterField(): { roster?: number } {
     const { roster, version } = this.context;
     return version > 0 && roster.pads[this.pad]!.guard === 'robots' ? { roster: version } : {};
   }
@@ -182,7 +183,7 @@ export class Entry {
     const first = this.untilMs === null;
     this.untilMs = untilMs;
     this.unanswered = 0;
-    this.told = false;
+    this.leaveNotified = false;
     context.event({ event: first ? 'enter' : 'renew', pad, fence: this.fence, untilMs });
     const departMs = untilMs - context.config.undockMs - timing.slotMs;
     if (this.mayRenew) this.planRenewal(leaseMs, departMs - now);
@@ -234,9 +235,9 @@ export class Entry {
   }
 
   /** Tells the role to leave, because the lease was not renewed in time. */
-  tellToLeave(): void {
-    if (!this.untilMs || this.told) return;
-    this.told = true;
+  notifyMustLeave(): void {
+    if (!this.untilMs || this.leaveNotified) return;
+    this.leaveNotified = true;
     const revoked = this.dismissed ? { revoked: true as const } : {};
     this.context.output({ do: 'must-leave', pad: this.pad, byMs: this.untilMs, ...revoked });
   }
@@ -245,10 +246,10 @@ export class Entry {
   leaveNow(): void {
     this.dismissed = true;
     this.context.clearTimer('enter', this.pad);
-    this.tellToLeave();
+    this.notifyMustLeave();
   }
 
-  sayExit(): void {
+  sendExit(): void {
     this.context.send({ kind: 'exit', pad: this.pad, fence: this.fence });
   }
 

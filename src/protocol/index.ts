@@ -14,10 +14,10 @@
  * - passive pad: a pad without a controller, guarded by a majority of the robots.
  * - role, body: the code that drives a member (src/roles), and the hardware that it controls.
  */
-export { changed, type MadeChange, type RosterChange, rosterAfter } from './changes.ts';
+export { applyChange, type CommittedChange, type RosterChange, rosterAfter } from './changes.ts';
 export type { MemberConfig } from './context.ts';
 export { noteSign, startWatch, suspectAtMs } from './detector.ts';
-export { atNewPlace, type Durable, freshDurable } from './durable.ts';
+export { atNewSlot, type Durable, freshDurable } from './durable.ts';
 export { compareFences, type Fence, isControllerFence, isSame, NO_FENCE } from './fence.ts';
 export { lastResortMs } from './last-resort.ts';
 export { RECONNECT_BEATS } from './leader.ts';
@@ -43,18 +43,9 @@ export {
 } from './message.ts';
 export type { PadFacts } from './pad.ts';
 export {
-  MAX_GIVEN,
-  newBook,
-  type PlaceBook,
-  type Seat,
-  type SeatMessage,
-  withNewDisk,
-} from './places/book.ts';
-export { Seating, type SeatingConfig, type SeatingInput } from './places/seating.ts';
-export {
   bootOf,
+  incarnationOf,
   isQueued,
-  lifeOf,
   MAX_OVERTAKES,
   nOf,
   type Queue,
@@ -93,6 +84,19 @@ export {
   robotMembers,
 } from './roster.ts';
 export { serviceOn } from './service.ts';
+export {
+  SlotAllocator,
+  type SlotAllocatorConfig,
+  type SlotAllocatorInput,
+} from './slots/allocator.ts';
+export {
+  MAX_GRANTS,
+  newLedger,
+  type SlotClaim,
+  type SlotLedger,
+  type SlotMessage,
+  withNewDisk,
+} from './slots/ledger.ts';
 export type {
   ExitReason,
   LeaveReason,

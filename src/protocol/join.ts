@@ -23,17 +23,17 @@ import { Rounds } from './rounds.ts';
 import type { Heard } from './step.ts';
 
 /** How many HELLOs a member sends if no witness answers and nothing else requires more. */
-const HELLOS = 4;
+const INITIAL_HELLOS = 4;
 /** After this many HELLOs without a new answer, every peer in range is assumed to have answered. */
 const HELLOS_TO_JOIN = 6;
 /** Minimum beats between HELLOs to an unverified peer, so that replays cannot flood the channel. */
 const HELLO_BEATS = 8;
 /** With staggered answers, one introduction covers all new disks heard within this many rounds. */
-const ROUNDS_OF_NEW = 8;
+const INTRODUCTION_ROUNDS = 8;
 /** Maximum answers per WELCOME, so that it fits the smallest radio frame (XBee: 100 bytes). */
-const ANSWERS = 7;
+const MAX_ANSWERS = 7;
 /** Time slots to wait for another process with the same identity to answer. */
-const TWIN_SLOTS = 4;
+const DUPLICATE_WAIT_SLOTS = 4;
 
 const NO_WITNESSES =
   'too few of the first members are left to say whether this one had other state before: it may charge, but it neither votes nor admits until it is taken in anew';
@@ -58,7 +58,7 @@ export class Join {
   /** Peers that were heard but have not yet proved that they are alive. */
   private readonly unproven = new Set<MemberIndex>();
   /** Answers for the next WELCOME, by recipient. */
-  private readonly owed = new Map<MemberIndex, WelcomeAnswer>();
+  private readonly pendingAnswers = new Map<MemberIndex, WelcomeAnswer>();
   /**
    * Answers that told an acceptor that the body may be on its pad. Resent once the body has left.
    */
@@ -72,7 +72,7 @@ export class Join {
   /**
    * The highest boot known to belong to a lost disk, which this member must exceed; otherwise null.
    */
-  private forgottenBoot: number | null = null;
+  private lostDiskBoot: number | null = null;
   /** The body is known not to be on any pad. */
   offPad = false;
   /** The disk existed before this process started, and has not yet been exposed as a backup. */
@@ -98,7 +98,7 @@ export class Join {
     this.heardHellos = 0;
     this.witnesses = new Set();
     this.answered = new Set();
-    this.forgottenBoot = null;
+    this.lostDiskBoot = null;
     this.before = context.durable.peers;
     this.startedAtMs = context.now;
     this.rounds.begin();
@@ -106,7 +106,7 @@ export class Join {
   }
 
   /** Starts a new incarnation, without a process restart, under a boot number above `known`. */
-  private goBeyond(known: number, offPad: boolean): void {
+  private advanceBoot(known: number, offPad: boolean): void {
     const boot = Math.min(MAX_BOOT, known + 1);
     this.formerNonces.add(this.nonce);
     this.context.persist({ boot });
@@ -116,13 +116,14 @@ export class Join {
 
   /** The body has left the pad that it started on. Acceptors may now end their quarantine. */
   leftPad(): void {
-    const { context, owed, provisional } = this;
+    const { context, pendingAnswers, provisional } = this;
     this.offPad = true;
     this.sendHello();
-    for (const [to, answer] of provisional) if (!owed.has(to)) owed.set(to, answer);
+    for (const [to, answer] of provisional)
+      if (!pendingAnswers.has(to)) pendingAnswers.set(to, answer);
     provisional.clear();
-    if (owed.size > 0 && !context.timers.has('welcome'))
-      this.rounds.speak('welcome', context.now + context.timing.slotMs);
+    if (pendingAnswers.size > 0 && !context.timers.has('welcome'))
+      this.rounds.schedule('welcome', context.now + context.timing.slotMs);
   }
 
   /** `askAll` also asks peers that have already answered, to test whether any is reachable. */
@@ -134,7 +135,7 @@ export class Join {
     const { disk, standing } = context.durable;
     // Only the disk that held a lease can prove that the lease's incarnation has ended (S1).
     const offPad = this.offPad && standing === 'member';
-    context.promise({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
+    context.sendDurable({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
     context.clearTimer('hello');
     if (this.needsAnswers) this.expectAnswers();
   }
@@ -152,7 +153,7 @@ export class Join {
 
   /** Whether to repeat HELLO: to finish joining, to be heard at all, or to verify a peer. */
   private get needsAnswers(): boolean {
-    const unheard = this.witnesses.size === 0 && this.hellosSent < HELLOS;
+    const unheard = this.witnesses.size === 0 && this.hellosSent < INITIAL_HELLOS;
     return this.context.durable.standing === 'joining' || unheard || this.unproven.size > 0;
   }
 
@@ -160,16 +161,16 @@ export class Join {
     const { context } = this;
     const { slotMs, beatMs } = context.timing;
     // Back off exponentially: the peer may never answer, or may be a replay.
-    const mostMs = context.durable.standing === 'joining' ? 4 * beatMs : 400 * beatMs;
-    const doubledMs = Math.min(mostMs, 2 * slotMs * 2 ** this.hellosSent);
+    const maxMs = context.durable.standing === 'joining' ? 4 * beatMs : 400 * beatMs;
+    const doubledMs = Math.min(maxMs, 2 * slotMs * 2 ** this.hellosSent);
     const waitMs = (doubledMs + context.answersMs) * (1 + context.fraction() / 2);
-    this.askBy(context.now + waitMs);
+    this.scheduleHello(context.now + waitMs);
   }
 
   /** Schedules a HELLO for `atMs`, unless one is due sooner. */
-  private askBy(atMs: number): void {
+  private scheduleHello(atMs: number): void {
     const dueMs = this.context.timers.get('hello');
-    if (dueMs === undefined || dueMs > atMs) this.rounds.speak('hello', atMs);
+    if (dueMs === undefined || dueMs > atMs) this.rounds.schedule('hello', atMs);
   }
 
   /**
@@ -183,9 +184,9 @@ export class Join {
       context.persist({ standing: 'outsider' });
       context.event({ event: 'alarm', reason: NO_WITNESSES });
     }
-    if (waits && context.isMistakable && this.heardHellos >= HELLOS_TO_JOIN) {
+    if (waits && context.mayReuseBoot && this.heardHellos >= HELLOS_TO_JOIN) {
       context.event({ event: 'alarm', reason: FEW_ANSWERS });
-      this.goBeyond(context.unusedBoot(), this.offPad);
+      this.advanceBoot(context.unusedBoot(), this.offPad);
       return true;
     }
     if (this.needsAnswers) this.sendHello();
@@ -193,12 +194,12 @@ export class Join {
   }
 
   /** Schedules a HELLO that asks an unverified peer to prove that it is alive. */
-  hearUnproven(peer: MemberIndex): void {
+  handleUnproven(peer: MemberIndex): void {
     const { context, unproven } = this;
     if (unproven.has(peer) && context.timers.has('hello')) {
       // The peer keeps sending. It may have missed our HELLO, or its answer may have been lost.
       const soonestMs = this.helloAtMs + HELLO_BEATS * context.timing.beatMs + context.answersMs;
-      this.askBy(Math.max(context.now, soonestMs));
+      this.scheduleHello(Math.max(context.now, soonestMs));
       return;
     }
     unproven.add(peer);
@@ -207,10 +208,10 @@ export class Join {
   }
 
   /** Queues an answer to HELLO. Answers are batched. Returns whether the HELLO's nonce is new. */
-  hearHello(from: MemberIndex, boot: number, hello: Hello): boolean {
+  handleHello(from: MemberIndex, boot: number, hello: Hello): boolean {
     const { context } = this;
     const { timers, timing, self, now } = context;
-    this.rounds.hear(from);
+    this.rounds.synchronize(from);
     const before = context.durable.peers[from];
     const isNew = before?.hello?.nonce !== hello.nonce;
     recordPeer(context, from, boot, hello);
@@ -218,44 +219,48 @@ export class Join {
     const isNewDisk = before?.disk !== hello.disk;
     if (isNewDisk && context.durable.standing === 'member' && !timers.has('introduce')) {
       const turnMs = (1 + self) * timing.slotMs;
-      this.rounds.speak('introduce', now + Math.max(turnMs, ROUNDS_OF_NEW * context.answersMs));
+      this.rounds.schedule(
+        'introduce',
+        now + Math.max(turnMs, INTRODUCTION_ROUNDS * context.answersMs),
+      );
     }
     if (hello.asks && !hello.asks.includes(self)) return isNew;
-    this.owed.set(from, answerTo(context, from, boot, hello));
+    this.pendingAnswers.set(from, answerTo(context, from, boot, hello));
     if (timers.has('welcome')) return isNew;
     // Without staggering a little jitter suffices. With it, leave the first position to any member
     // that must react to the HELLO.
     const spreadMs = context.isStaggered
       ? timing.staggerMs / 2
       : context.fraction() * timing.slotMs;
-    this.rounds.speak('welcome', now + spreadMs);
+    this.rounds.schedule('welcome', now + spreadMs);
     return isNew;
   }
 
   /** Announces this member's disk number without requesting answers. */
   introduce(): void {
     const { disk } = this.context.durable;
-    this.context.promise({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks: [] });
+    this.context.sendDurable({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks: [] });
   }
 
   /** Sends the queued answers. `leased` lists the pads for which this robot holds a lease. */
   onWelcomeTimer(leased: readonly PadIndex[]): void {
-    const { context, owed } = this;
+    const { context, pendingAnswers } = this;
     const { roster, self, version } = context;
     const all = roster.pads.map((_, pad) => pad);
     const guards = (member: MemberIndex): boolean =>
       all.some((pad) => isAcceptor(roster, member, pad));
-    const reports = isRobot(roster, self) && [...owed.keys()].some(guards);
+    const reports = isRobot(roster, self) && [...pendingAnswers.keys()].some(guards);
     // The lease report takes the space of one answer.
-    const answers = [...owed.values()].slice(0, reports ? ANSWERS - 1 : ANSWERS);
+    const answers = [...pendingAnswers.values()].slice(0, reports ? MAX_ANSWERS - 1 : MAX_ANSWERS);
     for (const answer of answers) {
-      owed.delete(answer.to);
+      pendingAnswers.delete(answer.to);
       if (reports && !this.offPad && guards(answer.to)) this.provisional.set(answer.to, answer);
     }
     const leases = { version, pads: this.offPad ? leased : all };
     if (answers.length > 0)
-      context.promise({ kind: 'welcome', answers, ...(reports && { leases }) });
-    if (owed.size > 0) this.rounds.speak('welcome', context.now + context.timing.slotMs);
+      context.sendDurable({ kind: 'welcome', answers, ...(reports && { leases }) });
+    if (pendingAnswers.size > 0)
+      this.rounds.schedule('welcome', context.now + context.timing.slotMs);
   }
 
   /**
@@ -263,22 +268,22 @@ export class Join {
    * that heard its boot number would drop our frames as old unless ours is higher, so a full member
    * moves beyond it. Returns true if the boot number changed.
    */
-  hearOwnHello(boot: number, hello: Hello): boolean {
+  handleOwnHello(boot: number, hello: Hello): boolean {
     const { context } = this;
     const { standing, boot: own, disk } = context.durable;
     // A late echo of our own HELLO. Answering it would stop this process.
     if (this.formerNonces.has(hello.nonce)) return false;
     const answer = { to: context.self, nonce: hello.nonce, boot: own, otherDisk: true };
-    context.promise({ kind: 'welcome', answers: [answer] });
+    context.sendDurable({ kind: 'welcome', answers: [answer] });
     if (standing !== 'member') {
       // The HELLO may be a replay from a lost disk. Peers that accept it would drop our frames as
       // old.
-      if (hello.disk !== disk) this.hearLaterBoot(boot);
+      if (hello.disk !== disk) this.handleLaterBoot(boot);
       return false;
     }
     if (boot < own) return false;
     // `offPad` was known only at the start. The body may be on a pad by now.
-    this.goBeyond(boot, false);
+    this.advanceBoot(boot, false);
     return true;
   }
 
@@ -288,12 +293,12 @@ export class Join {
    * that boot, and a live duplicate will answer the new HELLO. Returns true if the boot number
    * changed now.
    */
-  hearOwnFrame(boot: number): boolean {
+  handleOwnFrame(boot: number): boolean {
     if (this.context.durable.standing !== 'member') {
-      this.forget(boot);
+      this.noteLostDiskBoot(boot);
       return false;
     }
-    this.goBeyond(boot, false);
+    this.advanceBoot(boot, false);
     return true;
   }
 
@@ -302,20 +307,20 @@ export class Join {
    * would drop our frames forever, so move beyond that boot. A full member ignores this, because
    * its disk records all of its boots.
    */
-  hearLaterBoot(boot: number): void {
+  handleLaterBoot(boot: number): void {
     const { standing, boot: own } = this.context.durable;
-    if (standing !== 'member' && boot > own) this.forget(boot);
+    if (standing !== 'member' && boot > own) this.noteLostDiskBoot(boot);
   }
 
   /**
    * Records that `boot` belonged to a lost disk. Waits before acting, so that a live duplicate has
    * time to answer.
    */
-  private forget(boot: number): void {
+  private noteLostDiskBoot(boot: number): void {
     const { context } = this;
-    this.forgottenBoot = Math.max(this.forgottenBoot ?? 0, boot);
+    this.lostDiskBoot = Math.max(this.lostDiskBoot ?? 0, boot);
     if (context.timers.has('forgotten')) return;
-    const waitMs = TWIN_SLOTS * context.timing.slotMs + context.answersMs;
+    const waitMs = DUPLICATE_WAIT_SLOTS * context.timing.slotMs + context.answersMs;
     context.setTimer('forgotten', context.now + waitMs);
   }
 
@@ -344,19 +349,19 @@ export class Join {
    * Handles WELCOME. An answer to this incarnation's HELLO proves that its sender is alive. Returns
    * true if this member has just become a full member.
    */
-  hearWelcome({ from, boot, sequence }: Heard, welcome: Welcome): boolean {
+  handleWelcome({ from, boot, sequence }: Heard, welcome: Welcome): boolean {
     const { context, formerNonces } = this;
     const { self, roster } = context;
     const answer = this.answerIn(welcome);
     if (from === self) {
-      this.hearLaterBoot(boot);
+      this.handleLaterBoot(boot);
       // Stop immediately, even on a late answer. Peers would mistake this duplicate for the
       // original.
       if (answer || welcome.answers.some(({ to, nonce }) => to === self && formerNonces.has(nonce)))
         context.output({ do: 'twin', reason: 'another process answered under the same id' });
       return false;
     }
-    this.rounds.hear(from);
+    this.rounds.synchronize(from);
     if (!answer) return false;
     context.output({ do: 'prove', peer: from, boot, sequence });
     // The swarm kept running, so leave leadership to it. A robot in a crash loop must not lead.
@@ -367,7 +372,7 @@ export class Join {
     this.unproven.delete(from);
     recordPeer(context, from, boot, null);
     if (answer.otherDisk && context.durable.standing !== 'member') {
-      this.forget(answer.boot);
+      this.noteLostDiskBoot(answer.boot);
       return false;
     }
     if (isWitness(context, from)) this.witnesses.add(from);
@@ -379,7 +384,7 @@ export class Join {
    */
   becomeMember(): boolean {
     const { context } = this;
-    if (context.durable.standing !== 'joining' || this.forgottenBoot !== null) return false;
+    if (context.durable.standing !== 'joining' || this.lostDiskBoot !== null) return false;
     if (this.witnesses.size < witnessQuorum(context)) return false;
     context.persist({ standing: 'member' });
     return true;
@@ -393,15 +398,15 @@ export class Join {
   onForgottenTimer(): boolean {
     const { context } = this;
     const { durable } = context;
-    const known = this.forgottenBoot;
+    const known = this.lostDiskBoot;
     if (known === null) return false;
     if (durable.standing === 'joining') {
       context.persist({ standing: 'outsider' });
       context.event({ event: 'alarm', reason: LOST_STATE });
     }
-    this.forgottenBoot = null;
+    this.lostDiskBoot = null;
     if (durable.boot > known) return false;
-    this.goBeyond(known, this.offPad);
+    this.advanceBoot(known, this.offPad);
     return true;
   }
 }

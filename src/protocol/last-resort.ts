@@ -9,13 +9,13 @@ import type { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';
 import { CONTROLLER_COUNTERS, type Fence, isSame, NO_FENCE } from './fence.ts';
 import type { TokenPass } from './message.ts';
-import { lifeOf } from './queue.ts';
+import { incarnationOf } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
-import { toldServed } from './token.ts';
+import { lastServedToSend } from './token.ts';
 import type { View } from './view.ts';
 
 /** A robot that sends REQUESTs. */
-interface Caller {
+interface Requester {
   readonly boot: number;
   /** When its current series of requests began, and when the last one arrived. */
   readonly sinceMs: number;
@@ -53,7 +53,7 @@ export function answerTimeoutMs(context: Context): number {
 }
 
 export class LastResort {
-  private readonly callers = new Map<MemberIndex, Caller>();
+  private readonly requesters = new Map<MemberIndex, Requester>();
   /** For each robot, how many of its turns in a row found the pad leased to another robot. */
   private readonly blocked = new Map<MemberIndex, { fence: Fence; turns: number }>();
   /** The last token issued; null once any robot sends ENTER. */
@@ -73,24 +73,24 @@ export class LastResort {
 
   /** Records which robots a HOLD or TOKEN lists as queued. */
   noteQueue(robots: readonly MemberIndex[]): void {
-    for (const [robot, caller] of this.callers)
-      if (caller.isQueued !== robots.includes(robot))
-        this.callers.set(robot, { ...caller, isQueued: !caller.isQueued });
+    for (const [robot, requester] of this.requesters)
+      if (requester.isQueued !== robots.includes(robot))
+        this.requesters.set(robot, { ...requester, isQueued: !requester.isQueued });
   }
 
   /**
    * Handles ENTER, which shows that a token is in use. If holders or the leader keep skipping a
    * robot that they cannot hear, issues a token to that robot between two turns and returns it.
    */
-  hearEnter(from: MemberIndex, fence: Fence, acceptor: Acceptor): TokenPass | null {
-    const { callers, context, view } = this;
-    callers.delete(from);
+  handleEnter(from: MemberIndex, fence: Fence, acceptor: Acceptor): TokenPass | null {
+    const { requesters, context, view } = this;
+    requesters.delete(from);
     this.countBlockedTurn(from, fence, acceptor);
     this.offer = null;
-    if (callers.size === 0) return null;
+    if (requesters.size === 0) return null;
     this.activeAtMs = context.now;
-    if (!acceptor.isAtRest) return null;
-    const [passedOver] = [...callers].find((entry) => this.isPassedOver(...entry)) ?? [];
+    if (!acceptor.hasNoLiveLease) return null;
+    const [passedOver] = [...requesters].find((entry) => this.isPassedOver(...entry)) ?? [];
     if (passedOver === undefined) return null;
     view.putHolderFirst();
     const others = view.waiting().filter(({ robot }) => robot !== passedOver);
@@ -104,71 +104,82 @@ export class LastResort {
       this.blocked.set(robot, { fence, turns: (before?.turns ?? 0) + 1 });
   }
 
-  private isPassedOver(robot: MemberIndex, caller: Caller): boolean {
+  private isPassedOver(robot: MemberIndex, requester: Requester): boolean {
     const lostTurns = this.blocked.get(robot)?.turns ?? 0;
     if (lostTurns >= MAX_LOST_TURNS && this.view.isAwaitedBy(robot)) return true;
-    const waitedMs = this.context.now - caller.sinceMs;
-    return !caller.isQueued && this.isCalling(caller) && waitedMs >= this.timeoutOf(caller, true);
+    const waitedMs = this.context.now - requester.sinceMs;
+    return (
+      !requester.isQueued &&
+      this.isRequesting(requester) &&
+      waitedMs >= this.timeoutOf(requester, true)
+    );
   }
 
   /**
    * Handles a request from a robot that the pad would serve. Returns the token if one was issued.
    */
-  hearRequest(
+  handleRequest(
     from: MemberIndex,
     boot: number,
     acceptor: Acceptor,
     hasLeader: boolean,
   ): TokenPass | null {
     const { context, offer, view } = this;
-    const caller = this.noteCall(from, boot);
-    if (!acceptor.isAtRest) {
-      this.explainQuarantine(from, caller, acceptor);
+    const requester = this.noteRequest(from, boot);
+    if (!acceptor.hasNoLiveLease) {
+      this.explainQuarantine(from, requester, acceptor);
       return null;
     }
-    const waitedMs = context.now - Math.max(caller.sinceMs, this.activeAtMs);
-    if (waitedMs >= this.timeoutOf(caller, hasLeader)) return this.issue(acceptor, this.takeLine());
+    const waitedMs = context.now - Math.max(requester.sinceMs, this.activeAtMs);
+    if (waitedMs >= this.timeoutOf(requester, hasLeader))
+      return this.issue(acceptor, this.takeLine());
     if (offer?.to === from && offer.toBoot === boot && isSame(offer.fence, view.fence))
-      context.promise(offer);
+      context.sendDurable(offer);
     return null;
   }
 
-  private timeoutOf({ offers }: Caller, hasLeader: boolean): number {
+  private timeoutOf({ offers }: Requester, hasLeader: boolean): number {
     const factor = (hasLeader ? LEADER_FACTOR : 1) * 2 ** Math.min(offers, MAX_DOUBLINGS);
     return factor * timeoutMs(this.context);
   }
 
-  private noteCall(from: MemberIndex, boot: number): Caller {
+  private noteRequest(from: MemberIndex, boot: number): Requester {
     const { now } = this.context;
-    const found = this.callers.get(from);
+    const found = this.requesters.get(from);
     const known = found?.boot === boot ? found : null;
-    const sinceMs = known && this.isCalling(known) ? known.sinceMs : now;
-    const caller = {
+    const sinceMs = known && this.isRequesting(known) ? known.sinceMs : now;
+    const requester = {
       boot,
       sinceMs,
       lastMs: now,
       offers: known?.offers ?? 0,
       isQueued: known?.isQueued ?? false,
     };
-    this.callers.set(from, caller);
-    return caller;
+    this.requesters.set(from, requester);
+    return requester;
   }
 
-  private isCalling({ lastMs }: Caller): boolean {
+  private isRequesting({ lastMs }: Requester): boolean {
     return this.context.now - lastMs <= timeoutMs(this.context) / 2;
   }
 
   /**
    * Reports the quarantine unasked. Without a token no robot sends ENTER, so none would be told.
    */
-  private explainQuarantine(robot: MemberIndex, { sinceMs }: Caller, acceptor: Acceptor): void {
+  private explainQuarantine(robot: MemberIndex, { sinceMs }: Requester, acceptor: Acceptor): void {
     const { context, pad } = this;
     const { now, timing, answersMs } = context;
     const { isOver, untilMs } = acceptor.quarantine;
     if (isOver || now < Math.max(sinceMs + 2 * timing.beatMs, this.noticeAtMs)) return;
     this.noticeAtMs = now + NOTICE_BEATS * timing.beatMs + 4 * answersMs;
     const entry = { robot, fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
-    context.promise({ kind: 'refuse', pad, ...entry, reason: 'quarantine', waitMs: untilMs - now });
+    context.sendDurable({
+      kind: 'refuse',
+      pad,
+      ...entry,
+      reason: 'quarantine',
+      waitMs: untilMs - now,
+    });
   }
 
   /**
@@ -178,12 +189,17 @@ export class LastResort {
   private takeLine(): MemberIndex[] {
     const { view } = this;
     view.putHolderFirst();
-    const calling = new Map([...this.callers].filter(([, caller]) => this.isCalling(caller)));
+    const requesting = new Map(
+      [...this.requesters].filter(([, requester]) => this.isRequesting(requester)),
+    );
     const waiting = view.waiting().map(({ robot }) => robot);
-    for (const robot of waiting) if (!calling.has(robot)) view.noteLastServed(robot);
+    for (const robot of waiting) if (!requesting.has(robot)) view.noteLastServed(robot);
     // Append robots that are still requesting although the view has them as served.
-    const line = new Set([...waiting.filter((robot) => calling.has(robot)), ...calling.keys()]);
-    return [...line].sort((a, b) => calling.get(a)!.offers - calling.get(b)!.offers);
+    const line = new Set([
+      ...waiting.filter((robot) => requesting.has(robot)),
+      ...requesting.keys(),
+    ]);
+    return [...line].sort((a, b) => requesting.get(a)!.offers - requesting.get(b)!.offers);
   }
 
   /**
@@ -192,7 +208,7 @@ export class LastResort {
   private issue(acceptor: Acceptor, line: readonly MemberIndex[]): TokenPass {
     const { context, pad, view } = this;
     const [to, ...others] = line as [MemberIndex, ...MemberIndex[]];
-    const caller = this.callers.get(to)!;
+    const requester = this.requesters.get(to)!;
     const epoch = Math.max(context.epochSeen, acceptor.highestKnown.epoch) + 1;
     const fence = {
       epoch,
@@ -201,19 +217,19 @@ export class LastResort {
     acceptor.reserve(fence);
     const queue = others.map((robot) => ({
       robot,
-      life: lifeOf(context.boots[robot] ?? 0),
+      life: incarnationOf(context.boots[robot] ?? 0),
       urgency: view.heard[robot]?.urgency ?? 0,
       overtaken: 0,
     }));
-    const lastServed = toldServed({ fence, lastServed: view.lastServed }, to);
+    const lastServed = lastServedToSend({ fence, lastServed: view.lastServed }, to);
     const token = { fence, released: null, lastServed, queue };
-    this.offer = { kind: 'token', pad, to, toBoot: caller.boot, ...token };
-    this.callers.set(to, { ...caller, sinceMs: context.now, offers: caller.offers + 1 });
+    this.offer = { kind: 'token', pad, to, toBoot: requester.boot, ...token };
+    this.requesters.set(to, { ...requester, sinceMs: context.now, offers: requester.offers + 1 });
     this.blocked.delete(to);
     this.activeAtMs = context.now;
     context.event({ event: 'mint', pad, fence, reason: 'last-resort' });
     context.event({ event: 'token', pad, fence, to, queue: others });
-    context.promise(this.offer);
+    context.sendDurable(this.offer);
     return this.offer;
   }
 }

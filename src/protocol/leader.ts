@@ -14,7 +14,7 @@ import type { Beat, Coordinator, MessageKind } from './message.ts';
 import type { Pad } from './pad.ts';
 import { type MemberIndex, type PadIndex, padOf } from './roster.ts';
 import type { MintReason } from './step.ts';
-import { whereTokensAre } from './token-summary.ts';
+import { beatSummary } from './token-summary.ts';
 import type { View } from './view.ts';
 
 /** A token to mint once a new epoch is won. */
@@ -27,12 +27,12 @@ interface PendingMint {
 /** The leader's watch on the token holder of one pad. */
 interface Watched {
   /** The presumed holder; null if no watch has been started. */
-  whom: MemberIndex | null;
+  watchedMember: MemberIndex | null;
   watch: Watch | null;
 }
 
 /** No holder is known. The leader waits briefly for one to appear before it mints. */
-const NOBODY = -1;
+const NO_HOLDER = -1;
 /** Messages that prove possession of the token. REQUEST does not: its sender lacks the token. */
 const SHOWS_POSSESSION: ReadonlySet<MessageKind> = new Set(['hold', 'enter', 'exit']);
 /** A live occupant has renewed, and been heard to be admitted, within this fraction of a lease. */
@@ -57,7 +57,7 @@ export class Leader {
   /**
    * For each new controller disk, how many epoch requests were heard while this robot did not lead.
    */
-  private readonly calls = new Map<number, number>();
+  private readonly epochRequests = new Map<number, number>();
   private readonly context: Context;
   private readonly election: Election;
   private readonly pads: readonly Pad[];
@@ -77,7 +77,7 @@ export class Leader {
     election.win(this.claimDisk);
     this.claimDisk = 0;
     this.paceMs = context.timing.beatMs;
-    this.watched ??= this.pads.map(() => ({ whom: null, watch: null }));
+    this.watched ??= this.pads.map(() => ({ watchedMember: null, watch: null }));
     for (const pad of this.pads) this.learnFromVotes(pad, silent);
     this.pending = NOTHING_PENDING;
     context.setTimer('beat', context.now + context.timing.slotMs);
@@ -105,7 +105,7 @@ export class Leader {
     const found = reports.some(
       ({ holds, fence }) => holds && compareFences(fence, view.fence) === 0,
     );
-    this.watched![index] = { whom: null, watch: null };
+    this.watched![index] = { watchedMember: null, watch: null };
     const isLost = silent !== null && view.holder === silent && !found;
     let reason: MintReason | null = isLost ? 'holder-silent' : null;
     if (pending && (!found || pending.disk !== 0)) reason = pending.reason;
@@ -164,7 +164,7 @@ export class Leader {
       this.mint(pad, reason);
       return;
     }
-    this.plan(pad, reason, disk);
+    this.planMint(pad, reason, disk);
     this.claimDisk = disk;
     election.claim();
   }
@@ -180,14 +180,14 @@ export class Leader {
   }
 
   /** Schedules a mint for the next epoch that this robot wins. */
-  private plan({ index }: Pad, reason: MintReason, disk: number): void {
+  private planMint({ index }: Pad, reason: MintReason, disk: number): void {
     this.pending = new Map(this.pending).set(index, { reason, disk });
   }
 
   /** Claims a new epoch and mints in it, because the tokens of these pads are void. */
-  replaceAnew(pads: readonly Pad[], reason: MintReason): void {
+  replaceInNewEpoch(pads: readonly Pad[], reason: MintReason): void {
     if (pads.length === 0 || !this.election.isLeading) return;
-    for (const pad of pads) this.plan(pad, reason, 0);
+    for (const pad of pads) this.planMint(pad, reason, 0);
     this.election.claim();
   }
 
@@ -196,19 +196,19 @@ export class Leader {
    * controller and the leader cannot hear each other. A robot that hears the controller then
    * appoints itself, so that no higher rank takes the lead back.
    */
-  hearPadAsking(pad: Pad, disk: number): void {
-    const { context, election, calls } = this;
+  handleEpochRequest(pad: Pad, disk: number): void {
+    const { context, election, epochRequests } = this;
     if (election.isLeading) {
       this.replaceToken(pad, 'pad-lost-disk', disk);
       return;
     }
     if (!context.votes) return;
-    const called = (calls.get(disk) ?? 0) + 1;
-    calls.set(disk, called);
+    const requestCount = (epochRequests.get(disk) ?? 0) + 1;
+    epochRequests.set(disk, requestCount);
     // Back off exponentially: try when the count reaches 1, 2, 4, ... times the threshold.
-    const rounds = called / context.callsLeftToOthers;
+    const rounds = requestCount / context.helpThreshold;
     if (!Number.isInteger(Math.log2(rounds)) || rounds < 1) return;
-    this.plan(pad, 'pad-lost-disk', disk);
+    this.planMint(pad, 'pad-lost-disk', disk);
     this.claimDisk = disk;
     election.appoint();
   }
@@ -231,10 +231,10 @@ export class Leader {
     pad.dropOlder(epoch);
     turn.token.mint(fence);
     view.observe(fence, context.self);
-    turn.settleOldWish();
+    turn.settleCancelledRequest();
     context.event({ event: 'mint', pad: index, fence, reason });
     turn.proceed();
-    if (!turn.entry) turn.token.sayHold();
+    if (!turn.entry) turn.token.sendHold();
     this.watchHolder(pad);
   }
 
@@ -245,8 +245,8 @@ export class Leader {
   noteSign(pad: Pad, from: MemberIndex, kind: MessageKind): void {
     const { context } = this;
     const { holder } = pad.view;
-    const { watch, whom } = this.watched![pad.index]!;
-    if (!watch || whom === null || whom !== holder) this.watchHolder(pad);
+    const { watch, watchedMember } = this.watched![pad.index]!;
+    if (!watch || watchedMember === null || watchedMember !== holder) this.watchHolder(pad);
     else if (from === holder && SHOWS_POSSESSION.has(kind)) {
       if (noteSign(watch, context.now, watch.intervalMs))
         context.event({ event: 'trust', member: from });
@@ -262,16 +262,16 @@ export class Leader {
     const watched = this.watched![index]!;
     if (holder === null || holder === context.self) {
       const lost = holder === null || !pad.turn.hasToken;
-      if (lost && watched.whom === NOBODY) return;
-      watched.whom = lost ? NOBODY : context.self;
+      if (lost && watched.watchedMember === NO_HOLDER) return;
+      watched.watchedMember = lost ? NO_HOLDER : context.self;
       watched.watch = null;
       if (lost) context.setTimer('holder', context.now + 2 * context.timing.beatMs, index);
       else context.clearTimer('holder', index);
       return;
     }
-    const patience = watched.watch?.patience ?? 0;
-    watched.watch = { ...startWatch(context.now, this.paceMs), patience };
-    watched.whom = holder;
+    const extraIntervals = watched.watch?.extraIntervals ?? 0;
+    watched.watch = { ...startWatch(context.now, this.paceMs), extraIntervals };
+    watched.watchedMember = holder;
     this.setHolderTimer(index, watched.watch);
   }
 
@@ -292,7 +292,7 @@ export class Leader {
       return;
     }
     const watched = this.watched![index]!;
-    watched.whom = null;
+    watched.watchedMember = null;
     if (holder !== null && holder !== context.self && watched.watch) {
       watched.watch.suspected = true;
       context.event({ event: 'suspect', member: holder });
@@ -312,20 +312,20 @@ export class Leader {
       epoch: election.leader!.epoch,
       idle,
       ...(election.appointed === context.self ? { appointed: true } : {}),
-      pads: whereTokensAre(context, pads),
-      ...context.told,
+      pads: beatSummary(context, pads),
+      ...context.rosterField,
     });
     context.setTimer('beat', context.now + intervalMs);
     this.setPace(intervalMs);
     // Other holders answer after receiving the BEAT, so our own HOLD goes one position later.
     for (const { turn, view, index } of pads)
-      if (!view.isHolderDocked) turn.token.sayHold(index + 1);
+      if (!view.isHolderDocked) turn.token.sendHold(index + 1);
   }
 
   /** Handles another robot's COORDINATOR. Returns whether it was accepted. */
-  hearCoordinator(from: MemberIndex, { epoch, disk }: Coordinator): boolean {
+  handleCoordinator(from: MemberIndex, { epoch, disk }: Coordinator): boolean {
     const { context, election, pads } = this;
-    if (!election.hearLeader(from, epoch, context.timing.beatMs)) return false;
+    if (!election.handleLeader(from, epoch, context.timing.beatMs)) return false;
     this.end();
     const own = padOf(context.roster, context.self);
     if (own !== null && disk !== 0 && disk === context.durable.disk)
@@ -334,12 +334,12 @@ export class Leader {
   }
 
   /** Handles another robot's BEAT. */
-  hearBeat(from: MemberIndex, { epoch, idle, appointed, pads }: Beat): void {
-    if (!this.election.hearLeader(from, epoch, this.intervalMs(idle), appointed)) return;
+  handleBeat(from: MemberIndex, { epoch, idle, appointed, pads }: Beat): void {
+    if (!this.election.handleLeader(from, epoch, this.intervalMs(idle), appointed)) return;
     this.end();
     for (const pad of this.pads) {
-      const told = pads[pad.index];
-      if (told) pad.hearBeat(from, told.fence, told.holder);
+      const reported = pads[pad.index];
+      if (reported) pad.handleBeat(from, reported.fence, reported.holder);
     }
   }
 
@@ -361,7 +361,7 @@ export class Leader {
   }
 
   /** Leaves the idle pace, because a robot wants a pad. */
-  hasten(): void {
+  speedUp(): void {
     const { context } = this;
     const { beatMs } = context.timing;
     if (!this.election.isLeading) return;

@@ -8,16 +8,21 @@
  * Each layer owns its state and depends only on the layers below it. A layer returns what other
  * layers need to know, and the member passes it on.
  */
-import { maxBackOffMs } from './attendance.ts';
+
 import type { RosterChange } from './changes.ts';
 import { Context, type MemberConfig } from './context.ts';
-import { awakened, type Durable, markedAtRest, restedPads } from './durable.ts';
+import { dispatchMessage, type Layers, speedUpBeat } from './dispatch.ts';
+import {
+  cleanlyStoppedPads,
+  type Durable,
+  withCleanStopMarks,
+  withoutCleanStopMarks,
+} from './durable.ts';
 import { Election } from './election.ts';
-import type { Leadership } from './following.ts';
-import { hastenBeat, hear, type Layers } from './hear.ts';
+import type { Leadership } from './follower.ts';
 import { Join } from './join.ts';
 import { Leader } from './leader.ts';
-import { Lines } from './lines.ts';
+import { maxBackOffMs } from './majority-tracker.ts';
 import { Membership } from './membership.ts';
 import { Pad, type PadFacts } from './pad.ts';
 import { MAX_BOOT } from './peers.ts';
@@ -25,15 +30,16 @@ import { Presence } from './presence.ts';
 import { isAcceptor, isRobot, type MemberIndex, outranks, type PadIndex } from './roster.ts';
 import { Services } from './service.ts';
 import type { MemberInput, Output } from './step.ts';
-import { ringOf, type ZoneTimer } from './timers.ts';
-import { passPatienceMs } from './token.ts';
+import { parseTimerKey, type ZoneTimer } from './timers.ts';
+import { passTimeoutMs } from './token.ts';
+import { WaitingLines } from './waiting-lines.ts';
 
 /** More timers than this in one step mean that a timer keeps rescheduling itself. */
 const MAX_TIMERS_A_STEP = 1000;
 
 /** Boot numbers on the wire end at 65,535. Warn the operator while some thousands are left. */
 const WARNED_BOOT = 60_000;
-const FEW_STARTS =
+const FEW_BOOTS_LEFT =
   'this member was started more than 60,000 times, and falls silent after 65,535: remove it from the swarm, and add it under a new id';
 
 const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
@@ -43,13 +49,13 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
       ({ turn, view, index }) =>
         turn.want !== null && (view.fence.epoch > 0 || pads[index]!.guard === 'controller'),
     );
-    if (layers.join.onHelloTimer(waits)) askAgain(layers);
+    if (layers.join.onHelloTimer(waits)) renewRequests(layers);
   },
   introduce: ({ join }) => join.introduce(),
   welcome: ({ join, pads }) =>
     join.onWelcomeTimer(pads.filter(({ turn }) => turn.entry?.untilMs).map(({ index }) => index)),
   forgotten: (layers) => {
-    if (layers.join.onForgottenTimer()) askAgain(layers);
+    if (layers.join.onForgottenTimer()) renewRequests(layers);
   },
   leader: ({ election }) => election.onLeaderTimer(),
   answers: ({ election }) => election.onAnswersTimer(),
@@ -58,17 +64,17 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   takeover: ({ election }) => election.onTakeoverTimer(),
   beat: ({ leader, election, services, pads }) => {
     leader.onBeatTimer();
-    if (election.isLeading) services.tend((pad) => pads[pad]!.isQuiet);
+    if (election.isLeading) services.finishDraining((pad) => pads[pad]!.isQuiet);
   },
-  closed: ({ services, election }) => services.tell(election.isLeading),
+  closed: ({ services, election }) => services.sendClosed(election.isLeading),
   present: ({ presence }) => presence.onTimer(),
-  roster: ({ membership }) => membership.pursue(),
-  news: ({ membership }) => membership.onNewsTimer(),
+  roster: ({ membership }) => membership.advanceChange(),
+  news: ({ membership }) => membership.onCatchUpTimer(),
 };
 
 /** The boot number has changed, so open requests need numbers from the new boot. */
-function askAgain({ pads }: Layers): void {
-  for (const { turn } of pads) turn.askAgain();
+function renewRequests({ pads }: Layers): void {
+  for (const { turn } of pads) turn.renewRequest();
 }
 
 /** A read-only view of the member's state. */
@@ -80,9 +86,9 @@ export class Member {
    */
   readonly layers: Layers;
   /** The waiting line of each pad. */
-  readonly lines: Lines;
+  readonly lines: WaitingLines;
   /** The boot numbers are exhausted, so the member stays silent. */
-  private isSpent = false;
+  private isOutOfBoots = false;
 
   /**
    * `durable` is the stored state, and `seed` is 32 random bits. The first input must be `start`.
@@ -96,7 +102,7 @@ export class Member {
     const leader = new Leader(context, election, pads);
     const membership = new Membership(context, election, leader, pads);
     const join = new Join(context);
-    this.lines = new Lines(
+    this.lines = new WaitingLines(
       context,
       pads.map(({ view }) => view),
     );
@@ -108,7 +114,7 @@ export class Member {
    */
   step(input: MemberInput, nowMs: number): readonly Output[] {
     const { context } = this.layers;
-    if (this.isSpent) return context.drain();
+    if (this.isOutOfBoots) return context.drain();
     context.now = Math.max(context.now, nowMs);
     if (context.timers.isDue(context.now)) this.catchUp();
     this.handle(input);
@@ -121,7 +127,7 @@ export class Member {
    */
   private catchUp(): void {
     this.endOverdueEntries();
-    this.forgiveFrozenTime();
+    this.extendTimeoutsAfterFreeze();
     this.fireTimers();
   }
 
@@ -147,8 +153,8 @@ export class Member {
   /**
    * Returns why this member cannot make the roster change now, as text for the operator, or null.
    */
-  whyNotChange(change: RosterChange): string | null {
-    return this.layers.membership.whyNot(change);
+  validateChange(change: RosterChange): string | null {
+    return this.layers.membership.validate(change);
   }
 
   /** Increases whenever the known state of a pad changes. */
@@ -184,7 +190,7 @@ export class Member {
   /** The member has a new disk, and may not request the pad until more peers have answered. */
   isJoining(pad: PadIndex): boolean {
     const { context } = this.layers;
-    return context.durable.standing === 'joining' && !context.mayAsk(pad);
+    return context.durable.standing === 'joining' && !context.mayRequest(pad);
   }
 
   padId(pad: PadIndex): string {
@@ -198,20 +204,20 @@ export class Member {
         this.start(input.offPad, input.reason);
         break;
       case 'message':
-        hear(this.layers, input);
+        dispatchMessage(this.layers, input);
         break;
       case 'stranger':
-        join.hearUnproven(input.from);
+        join.handleUnproven(input.from);
         break;
       case 'own-hello':
-        if (join.hearOwnHello(input.boot, input.hello)) askAgain(this.layers);
+        if (join.handleOwnHello(input.boot, input.hello)) renewRequests(this.layers);
         break;
       case 'own-frame':
-        if (join.hearOwnFrame(input.boot)) askAgain(this.layers);
+        if (join.handleOwnFrame(input.boot)) renewRequests(this.layers);
         break;
       case 'want':
-        pads[input.pad]?.turn.ask(input.urgency);
-        hastenBeat(this.layers);
+        pads[input.pad]?.turn.request(input.urgency);
+        speedUpBeat(this.layers);
         break;
       case 'cancel':
         pads[input.pad]?.turn.cancel();
@@ -239,7 +245,7 @@ export class Member {
         break;
       case 'service':
         pads[input.pad]?.setService(input.service);
-        services.tell(election.isLeading);
+        services.sendClosed(election.isLeading);
         break;
       case 'lead':
         election.appoint();
@@ -258,22 +264,25 @@ export class Member {
   private start(offPad: boolean, reason: string): void {
     const { context, join, pads, election } = this.layers;
     const { durable, roster, self } = context;
-    if (durable.boot >= WARNED_BOOT) context.event({ event: 'alarm', reason: FEW_STARTS });
+    if (durable.boot >= WARNED_BOOT) context.event({ event: 'alarm', reason: FEW_BOOTS_LEFT });
     // Peers would drop any reused boot number as a replay, so send nothing.
-    this.isSpent = durable.boot >= MAX_BOOT;
-    if (this.isSpent) return;
-    const rested = restedPads(durable);
-    context.persist({ boot: durable.boot + 1, ...(rested.size > 0 ? awakened(durable) : {}) });
+    this.isOutOfBoots = durable.boot >= MAX_BOOT;
+    if (this.isOutOfBoots) return;
+    const cleanPads = cleanlyStoppedPads(durable);
+    context.persist({
+      boot: durable.boot + 1,
+      ...(cleanPads.size > 0 ? withoutCleanStopMarks(durable) : {}),
+    });
     context.event({ event: 'boot', reason });
     join.start(offPad);
     for (const pad of pads) {
       if (!isAcceptor(roster, self, pad.index)) continue;
-      const acceptor = pad.guard(rested.has(pad.index));
+      const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));
       acceptor.begin();
       if (offPad && isRobot(roster, self))
         acceptor.noteReport(self, { version: context.version, pads: [] });
     }
-    if (join.becomeMember() || context.votes) election.takePart();
+    if (join.becomeMember() || context.votes) election.awaitLeader();
   }
 
   /**
@@ -281,7 +290,7 @@ export class Member {
    * its lease runs out instead.
    */
   private stop(reason: string): void {
-    const heir = this.heir();
+    const successor = this.successor();
     this.layers.context.clearTimer('present');
     for (const { turn, index } of this.layers.pads) {
       // Peers would interpret a later frame as this robot's return.
@@ -289,7 +298,7 @@ export class Member {
       if (turn.entry?.untilMs) turn.abandon();
       else {
         turn.cancel();
-        if (heir !== null) turn.token.handOver(heir);
+        if (successor !== null) turn.token.handOver(successor);
       }
     }
     this.layers.context.event({ event: 'stop', reason });
@@ -299,12 +308,12 @@ export class Member {
    * The robot that receives an idle token when this one stops: the leader, or else the highest
    * known rank. Robots that appear to have stopped are chosen only if there is no other.
    */
-  private heir(): MemberIndex | null {
+  private successor(): MemberIndex | null {
     const { roster, self, departed, known, present } = this.layers.context;
     const leader = this.leader?.member ?? self;
     if (leader !== self && !departed.has(leader)) return leader;
-    const heirs = present.length > 0 ? present : known;
-    return heirs.sort((a, b) => (outranks(roster, a, b) ? -1 : 1))[0] ?? null;
+    const candidates = present.length > 0 ? present : known;
+    return candidates.sort((a, b) => (outranks(roster, a, b) ? -1 : 1))[0] ?? null;
   }
 
   /**
@@ -315,10 +324,10 @@ export class Member {
     const { context, pads } = this.layers;
     const { durable } = context;
     const resting = pads.filter(
-      ({ acceptor, index }) => durable.acceptors[index] && acceptor?.isAtRest,
+      ({ acceptor, index }) => durable.acceptors[index] && acceptor?.hasNoLiveLease,
     );
     context.persist(
-      markedAtRest(
+      withCleanStopMarks(
         durable,
         resting.map(({ index }) => index),
       ),
@@ -336,7 +345,7 @@ export class Member {
   /**
    * After a process freeze, peers only seem silent. Extends their timeouts so they can be heard.
    */
-  private forgiveFrozenTime(): void {
+  private extendTimeoutsAfterFreeze(): void {
     const { timers, now, timing } = this.layers.context;
     const deadlineMs = timers.nextDeadlineMs();
     if (deadlineMs === null || now - deadlineMs < timing.beatMs) return;
@@ -349,19 +358,19 @@ export class Member {
     for (let fired = 0; fired < MAX_TIMERS_A_STEP; fired += 1) {
       const key = context.timers.takeDue(context.now);
       if (key === null) return;
-      if (context.sendWaiting(key)) continue;
-      const ring = ringOf(key);
-      if (ring.pad === null) {
-        ON_ZONE_TIMER[ring.timer](this.layers);
+      if (context.sendPendingAnswer(key)) continue;
+      const parsed = parseTimerKey(key);
+      if (parsed.pad === null) {
+        ON_ZONE_TIMER[parsed.timer](this.layers);
         continue;
       }
-      const pad = pads[ring.pad]!;
-      if (ring.timer === 'holder') {
+      const pad = pads[parsed.pad]!;
+      if (parsed.timer === 'holder') {
         leader.onHolderTimer(pad);
         continue;
       }
-      const needs = pad.ring(ring.timer);
-      if (needs === 'no-answer') this.doubtHearing();
+      const needs = pad.onTimer(parsed.timer);
+      if (needs === 'no-answer') this.checkReception();
       else if (needs) leader.replaceToken(pad, needs);
     }
     throw new Error(`a timer of member ${context.self} keeps setting itself`);
@@ -372,7 +381,7 @@ export class Member {
    * If none does, the robot may be able to send but not receive. It then gives up leadership,
    * tokens and claims, and only repeats HELLO until it hears a member.
    */
-  private doubtHearing(): void {
+  private checkReception(): void {
     const { context, join, election, pads } = this.layers;
     const askedMs = context.now - join.helloAtMs;
     if (
@@ -382,9 +391,9 @@ export class Member {
       join.sendHello(true);
       return;
     }
-    if (context.isDeaf || askedMs < passPatienceMs(context) + 2 * context.answersMs) return;
+    if (context.isDeaf || askedMs < passTimeoutMs(context) + 2 * context.answersMs) return;
     context.isDeaf = true;
-    election.giveWay();
+    election.stepDown();
     for (const { turn } of pads) turn.loseToken();
   }
 }

@@ -15,17 +15,17 @@
  * immediately, and the others only if the leader does not.
  */
 import {
-  changed,
+  applyChange,
+  type CommittedChange,
   isQuorum,
-  type MadeChange,
   type RosterChange,
   rosterAfter,
-  whyNotChange,
+  validateChange,
 } from './changes.ts';
 import type { Context } from './context.ts';
 import type { Standing } from './durable.ts';
 import type { Election } from './election.ts';
-import { claimMs } from './following.ts';
+import { claimMs } from './follower.ts';
 import type { Leader } from './leader.ts';
 import {
   type Change,
@@ -50,7 +50,7 @@ import { quarantineMs } from './timing.ts';
 /**
  * Message kinds that are accepted from a sender that is not a member in our version of the roster.
  */
-const OF_OUTSIDERS: ReadonlySet<MessageKind> = new Set([
+const NON_MEMBER_KINDS: ReadonlySet<MessageKind> = new Set([
   'hello',
   'welcome',
   'vote',
@@ -72,7 +72,7 @@ export class Membership {
    */
   private settledAtMs: number | null = null;
   /** A version that a peer lacks. This member sends it unless another member does so first. */
-  private owed: number | null = null;
+  private catchUpVersion: number | null = null;
   /** When this member last asked for missing changes. */
   private askedAtMs = Number.NEGATIVE_INFINITY;
   private readonly context: Context;
@@ -88,22 +88,22 @@ export class Membership {
   }
 
   /** Returns why this member cannot make the change now, as text for the operator, or null. */
-  whyNot(change: RosterChange): string | null {
+  validate(change: RosterChange): string | null {
     if (!this.election.isLeading) return 'this robot does not lead';
     if (this.wanted || this.context.durable.agreed)
       return 'another change is under way: wait for it';
-    return whyNotChange(this.context.roster, change);
+    return validateChange(this.context.roster, change);
   }
 
   /** Starts a change on an operator's command. Does nothing if the change is not allowed now. */
   propose(change: RosterChange): void {
-    if (this.whyNot(change) !== null) return;
+    if (this.validate(change) !== null) return;
     this.wanted = change;
-    this.pursue();
+    this.advanceChange();
   }
 
   /** On the leader, advances the pending change, if there is one. */
-  pursue(): void {
+  advanceChange(): void {
     const { context, election } = this;
     if (!election.isLeading) {
       this.wanted = null;
@@ -119,7 +119,7 @@ export class Membership {
       const waitMs = this.settlesInMs();
       if (waitMs === null) {
         // Members answer with HAVE, which shows when the last change has settled.
-        this.tellMade(context.version);
+        this.sendCommitted(context.version);
         return;
       }
       if (waitMs > 0) {
@@ -139,7 +139,7 @@ export class Membership {
     }
     const version = context.version + 1;
     // The proposal loops back after the save, so our own agreement counts only once it is on disk.
-    context.promise(
+    context.sendDurable(
       { kind: 'change', version, epoch, made: false, change },
       { air: true, self: true },
     );
@@ -174,11 +174,11 @@ export class Membership {
     agreeing.add(from);
     if (!agreeing.has(context.self) || !isQuorum(context.roster, agreed, agreeing)) return;
     this.install(agreed);
-    this.tellMade(context.version);
+    this.sendCommitted(context.version);
     // The change has voided the tokens of passive pads.
     const { roster } = context;
     const guarded = this.pads.filter(({ index }) => roster.pads[index]!.guard === 'robots');
-    this.leader.replaceAnew(guarded, 'roster');
+    this.leader.replaceInNewEpoch(guarded, 'roster');
   }
 
   /** Records that `from` has stored the current version. */
@@ -191,47 +191,47 @@ export class Membership {
     const before = rosterAfter(config.roster, durable.changes!.slice(0, -1));
     if (!isMajority(roster, having) || !isMajority(before, having)) return;
     this.settledAtMs = context.now;
-    this.pursue();
+    this.advanceChange();
   }
 
   /** Applies a committed change and switches to the new roster version. */
-  private install({ epoch, change }: MadeChange): void {
+  private install({ epoch, change }: CommittedChange): void {
     const { context, election } = this;
-    const { following } = election;
-    const { place } = change;
+    const { follower } = election;
+    const { place: member } = change;
     const { durable, votes: didVote } = context;
-    const roster = changed(context.roster, change);
+    const roster = applyChange(context.roster, change);
     const changes = [...(durable.changes ?? []), { epoch, change }];
     context.persist({ changes, agreed: undefined, standing: standingIn(roster, context) });
-    context.goBy(roster);
+    context.setRoster(roster);
     this.agreeing.clear();
     this.having.clear();
     this.settledAtMs = null;
     context.noteEpoch(epoch);
     const { version } = context;
-    context.event({ event: 'roster', version, change: change.do, who: memberId(roster, place) });
+    context.event({ event: 'roster', version, change: change.do, who: memberId(roster, member) });
     for (const pad of this.pads) {
-      if (!mayEnter(roster, place, pad.index)) pad.forget(place);
+      if (!mayEnter(roster, member, pad.index)) pad.forget(member);
       // Void older tokens. The new acceptors may include none of those that admitted the highest
       // fence, and must not admit an older one after it (S4).
-      if (roster.pads[pad.index]!.guard === 'robots') pad.changeGuards(epoch + 1);
+      if (roster.pads[pad.index]!.guard === 'robots') pad.changeAcceptors(epoch + 1);
     }
     // A candidate's votes were for the old roster, and a robot that no longer votes cannot lead.
-    if (!election.isLeading || !context.votes) election.giveWay();
+    if (!election.isLeading || !context.votes) election.stepDown();
     if (!context.votes) return;
-    if (election.leader && election.phase === 'follower') following.reconsiderTakeover();
-    if (!didVote && !election.leader) following.expect(claimMs(context));
+    if (election.leader && election.phase === 'follower') follower.reconsiderTakeover();
+    if (!didVote && !election.leader) follower.awaitLeader(claimMs(context));
   }
 
   /**
    * Whether to accept a message from a non-member. If not, asks for missing changes, because the
    * sender may have been added without our knowledge.
    */
-  mayHearOutsider(from: MemberIndex, message: Message): boolean {
+  acceptsFromNonMember(from: MemberIndex, message: Message): boolean {
     const { roster, self } = this.context;
-    if (from === self || OF_OUTSIDERS.has(message.kind)) return true;
+    if (from === self || NON_MEMBER_KINDS.has(message.kind)) return true;
     if (isPadMessage(message) && mayEnter(roster, from, message.pad)) return true;
-    this.askForNews();
+    this.requestChanges();
     return false;
   }
 
@@ -240,8 +240,8 @@ export class Membership {
    */
   private noteVersion(version: number): void {
     const own = this.context.version;
-    if (version > own) this.askForNews();
-    if (version < own) this.owe(version + 1);
+    if (version > own) this.requestChanges();
+    if (version < own) this.scheduleCatchUp(version + 1);
   }
 
   /**
@@ -249,30 +249,30 @@ export class Membership {
    * lacks a change which may be committed is sent that change. Otherwise it could win with a
    * majority of an obsolete roster (S7).
    */
-  knowsEnough({ version, agreed }: RosterState = FIRST_ROSTER): boolean {
+  isUpToDate({ version, agreed }: RosterState = FIRST_ROSTER): boolean {
     const { context } = this;
     this.noteVersion(version);
     if (version !== context.version) return false;
     const known = context.durable.agreed?.epoch ?? 0;
     // The pending change may make this robot a voter, and the election may need its vote.
     if (agreed > known && !context.votes && padOf(context.roster, context.self) === null)
-      this.askForNews();
+      this.requestChanges();
     if (agreed >= known) return true;
-    this.tellProposal();
+    this.sendProposal();
     return false;
   }
 
   /** Sends the pending change that this robot has agreed to, as a staggered answer. */
-  private tellProposal(): void {
+  private sendProposal(): void {
     const { context } = this;
     const { agreed } = context.durable;
     if (!agreed) return;
     const change: Change = { kind: 'change', version: context.version + 1, made: false, ...agreed };
-    context.answer({ name: 'refusal', place: context.self, durable: false }, change);
+    context.answer({ name: 'refusal', position: context.self, durable: false }, change);
   }
 
   /** Broadcasts the committed change that produced `version`. */
-  private tellMade(version: number): void {
+  private sendCommitted(version: number): void {
     const { epoch, change } = this.context.durable.changes![version - 1]!;
     this.context.send({ kind: 'change', version, epoch, made: true, change });
   }
@@ -281,14 +281,14 @@ export class Membership {
    * Sends HAVE, which peers answer with missing changes. At most once per beat, because they may be
    * equally far behind.
    */
-  private askForNews(): void {
+  private requestChanges(): void {
     const { now, timing } = this.context;
     if (now - this.askedAtMs < timing.beatMs) return;
     this.askedAtMs = now;
-    this.sayHave();
+    this.sendHave();
   }
 
-  private sayHave(): void {
+  private sendHave(): void {
     const { context } = this;
     const { agreed, epoch } = context.durable;
     const have: Have = {
@@ -297,10 +297,10 @@ export class Membership {
       // Withhold the agreement after moving to a later epoch: the older leader must not count it.
       agreed: agreed?.epoch === epoch ? epoch : 0,
     };
-    context.answer({ name: 'have', place: context.self, durable: true }, have);
+    context.answer({ name: 'have', position: context.self, durable: true }, have);
   }
 
-  hearHave(from: MemberIndex, have: Have): void {
+  handleHave(from: MemberIndex, have: Have): void {
     const { context } = this;
     if (have.version !== context.version) {
       this.noteVersion(have.version);
@@ -308,44 +308,44 @@ export class Membership {
     }
     this.noteHaving(from);
     const { agreed } = context.durable;
-    if (have.agreed === 0 && agreed?.change.place === from) this.tellProposal();
+    if (have.agreed === 0 && agreed?.change.place === from) this.sendProposal();
     if (have.agreed !== 0 && have.agreed === this.election.leader?.epoch) this.noteAgreed(from);
   }
 
   /** Schedules sending `version` to a peer that lacks it: the leader first, the others in turn. */
-  private owe(version: number): void {
+  private scheduleCatchUp(version: number): void {
     const { context } = this;
-    this.owed = Math.min(version, this.owed ?? version);
+    this.catchUpVersion = Math.min(version, this.catchUpVersion ?? version);
     if (context.timers.has('news')) return;
     const { slotMs, staggerMs } = context.timing;
     const turns = this.election.isLeading ? 0 : 2 + context.self;
     context.setTimer('news', context.now + turns * Math.max(slotMs, staggerMs));
   }
 
-  onNewsTimer(): void {
-    const { owed } = this;
-    this.owed = null;
-    if (owed !== null) this.tellMade(owed);
+  onCatchUpTimer(): void {
+    const { catchUpVersion } = this;
+    this.catchUpVersion = null;
+    if (catchUpVersion !== null) this.sendCommitted(catchUpVersion);
   }
 
-  hearChange(from: MemberIndex, message: Change): void {
+  handleChange(from: MemberIndex, message: Change): void {
     const { context } = this;
     const { version, made } = message;
     if (from === context.self) {
       this.noteAgreed(from);
       return;
     }
-    if (made && version === this.owed) {
-      this.owed = null;
+    if (made && version === this.catchUpVersion) {
+      this.catchUpVersion = null;
       context.clearTimer('news');
     }
-    if (version > context.version + 1) this.askForNews();
+    if (version > context.version + 1) this.requestChanges();
     else if (version === context.version + 1) {
       if (made) {
         this.install(message);
-        this.sayHave();
-      } else this.hearProposal(message);
-    } else if (from === this.election.leader?.member) this.sayHave();
+        this.sendHave();
+      } else this.handleProposal(message);
+    } else if (from === this.election.leader?.member) this.sendHave();
   }
 
   /**
@@ -354,37 +354,37 @@ export class Membership {
    * Two kinds of robot store a proposal of an older epoch anyway: a candidate, which was refused
    * for lacking it and must propose it again if it wins, and a robot that the change makes a voter.
    */
-  private hearProposal({ epoch, change }: Change): void {
+  private handleProposal({ epoch, change }: Change): void {
     const { context, election } = this;
     const { durable } = context;
     if (!context.mayVote(change)) return;
     const isNews = epoch > (durable.agreed?.epoch ?? 0);
     if (isNews && this.hasFormerLease) return;
     if (epoch < durable.epoch) {
-      const looks = election.phase === 'claiming' || election.phase === 'asking';
-      if (!isNews || !(looks || !context.votes)) {
+      const isCandidate = election.phase === 'claiming' || election.phase === 'asking';
+      if (!isNews || !(isCandidate || !context.votes)) {
         const answer = { kind: 'answer', epoch: durable.epoch } as const;
-        context.answer({ name: 'refusal', place: context.self, durable: false }, answer);
+        context.answer({ name: 'refusal', position: context.self, durable: false }, answer);
         return;
       }
       context.persist({ agreed: { epoch, change } });
-      this.letLead();
+      this.stepDown();
       return;
     }
     if (isNews) context.persist({ agreed: { epoch, change } });
     if (epoch > durable.epoch) {
       context.persist({ epoch, votedFor: null });
-      this.letLead();
+      this.stepDown();
     }
-    this.sayHave();
+    this.sendHave();
   }
 
   /** Steps down, because another robot has a newer epoch or proposal. */
-  private letLead(): void {
+  private stepDown(): void {
     const { context, election } = this;
     context.noteEpoch(context.durable.epoch);
     if (election.phase !== 'follower') context.clearTimer('reply');
-    election.giveWay();
+    election.stepDown();
   }
 
   /**
@@ -392,11 +392,16 @@ export class Membership {
    * change that this robot agreed to was not committed and never will be, because a majority
    * without it has voted since.
    */
-  hearLeader(epoch: number, told: RosterState = FIRST_ROSTER): void {
+  handleLeader(epoch: number, reported: RosterState = FIRST_ROSTER): void {
     const { context } = this;
     const { agreed } = context.durable;
-    this.noteVersion(told.version);
-    if (agreed && told.agreed === 0 && told.version === context.version && agreed.epoch < epoch)
+    this.noteVersion(reported.version);
+    if (
+      agreed &&
+      reported.agreed === 0 &&
+      reported.version === context.version &&
+      agreed.epoch < epoch
+    )
       context.persist({ agreed: undefined });
   }
 }

@@ -73,7 +73,7 @@ export class Pad implements PadFacts {
   serveAsLastResort(from: MemberIndex, boot: number, hasLeader: boolean): void {
     const { lastResort, acceptor, services, index } = this;
     if (!lastResort || !acceptor || services.refusalOf(index, from)) return;
-    this.noteIssued(lastResort.hearRequest(from, boot, acceptor, hasLeader));
+    this.noteIssued(lastResort.handleRequest(from, boot, acceptor, hasLeader));
   }
 
   private noteIssued(pass: TokenPass | null): void {
@@ -85,7 +85,7 @@ export class Pad implements PadFacts {
   /**
    * Handles a message from another member. The caller passes a REFUSE to `handleRefuse` as well.
    */
-  hear(from: MemberIndex, boot: number, message: PadMessage): TokenLoss | null {
+  handleMessage(from: MemberIndex, boot: number, message: PadMessage): TokenLoss | null {
     const { view, turn, acceptor, context } = this;
     const { token } = turn;
     this.noteEpoch(epochOf(message));
@@ -93,7 +93,7 @@ export class Pad implements PadFacts {
       case 'request':
         view.noteRequest(from, requestNumber(boot, message.n), message.urgency);
         turn.proceed();
-        turn.hearRequest(from);
+        turn.handleRequest(from);
         if (acceptor) this.services.turnAway(this.index, from);
         return null;
       case 'token':
@@ -102,7 +102,7 @@ export class Pad implements PadFacts {
         if (!view.isAwaitedBy(message.to)) context.noteDeparture(from);
         view.notePass(message);
         this.lastResort?.noteQueue(message.queue.map(({ robot }) => robot));
-        turn.hearToken(message);
+        turn.handleToken(message);
         if (message.to !== context.self) token.overhear(from, message);
         if (message.released) acceptor?.release(from, message.released);
         return null;
@@ -118,21 +118,21 @@ export class Pad implements PadFacts {
         token.noteArrival(from, message.fence);
         return null;
       case 'stuck':
-        return this.hearStuck(message);
+        return this.handleStuck(message);
       case 'enter':
         view.noteEnter(from, message.fence);
         token.noteArrival(from, message.fence);
         // A controller with a new disk admits no token until it has an epoch of its own.
         if (acceptor?.mayAdmit && this.lastResort)
-          this.noteIssued(this.lastResort.hearEnter(from, message.fence, acceptor));
-        acceptor?.decide(from, boot, message);
+          this.noteIssued(this.lastResort.handleEnter(from, message.fence, acceptor));
+        acceptor?.handleEnter(from, boot, message);
         return null;
       case 'admit':
         view.noteAdmit(message);
         token.noteArrival(message.robot, message.fence);
         acceptor?.overhearAdmit(from, message);
         turn.requests.noteAnswer();
-        turn.hearAdmit(from, message);
+        turn.handleAdmit(from, message);
         return null;
       case 'refuse':
         view.noteRefusal(message);
@@ -142,7 +142,8 @@ export class Pad implements PadFacts {
         return this.noteReleased(message);
       case 'exit':
         // The holder of a newer token may have been waiting for this robot to leave.
-        if (view.docked?.robot === from && !view.isHolderDocked) turn.entry?.askBy(context.now);
+        if (view.docked?.robot === from && !view.isHolderDocked)
+          turn.entry?.sendEnterBy(context.now);
         view.noteExit(from, message.fence);
         acceptor?.release(from, message.fence);
         return null;
@@ -152,13 +153,13 @@ export class Pad implements PadFacts {
   /**
    * Handles one of this member's own messages, looped back because it is an acceptor of the pad.
    */
-  hearSelf(boot: number, message: PadMessage): TokenLoss | null {
+  handleOwnMessage(boot: number, message: PadMessage): TokenLoss | null {
     const { self } = this.context;
-    if (message.kind === 'enter') this.acceptor?.decide(self, boot, message);
+    if (message.kind === 'enter') this.acceptor?.handleEnter(self, boot, message);
     if (message.kind === 'exit') this.acceptor?.release(self, message.fence);
     if (message.kind === 'token' && message.released)
       this.acceptor?.release(self, message.released);
-    if (message.kind === 'admit') this.turn.hearAdmit(self, message);
+    if (message.kind === 'admit') this.turn.handleAdmit(self, message);
     if (message.kind !== 'refuse') return null;
     if (message.reason === 'released') this.noteEpoch(message.highest.epoch);
     return this.noteReleased(message);
@@ -171,11 +172,11 @@ export class Pad implements PadFacts {
     return compareFences(highest, this.view.fence) >= 0 ? 'released' : null;
   }
 
-  private hearStuck({ disk, fence }: Stuck): TokenLoss | null {
+  private handleStuck({ disk, fence }: Stuck): TokenLoss | null {
     if (disk !== 0) return 'pad-lost-disk';
     const { token } = this.turn;
     // The token did arrive, but its sender missed the acknowledgement.
-    if (token.held && compareFences(token.held.fence, fence) >= 0) token.sayHold();
+    if (token.held && compareFences(token.held.fence, fence) >= 0) token.sendHold();
     else if (compareFences(fence, this.view.fence) >= 0) return 'token-stuck';
     return null;
   }
@@ -195,19 +196,19 @@ export class Pad implements PadFacts {
   /**
    * Passes a REFUSE to this robot's turn, and drops the token if the refusal names a newer epoch.
    */
-  hearRefuse(from: MemberIndex, refuse: Refuse): void {
-    if (!this.turn.hearRefuse(from, refuse)) return;
+  handleRefuse(from: MemberIndex, refuse: Refuse): void {
+    if (!this.turn.handleRefuse(from, refuse)) return;
     this.view.observe({ epoch: refuse.highest.epoch, counter: 0 }, null);
     this.dropOlder(refuse.highest.epoch);
   }
 
   /** Handles this pad's part of a BEAT. The holder answers with HOLD, staggered by pad index. */
-  hearBeat(from: MemberIndex, fence: Fence, holder: MemberIndex | null): void {
+  handleBeat(from: MemberIndex, fence: Fence, holder: MemberIndex | null): void {
     this.noteEpoch(fence.epoch);
     this.view.observe(fence, holder);
     this.turn.token.noteArrival(from, fence);
     // A leader that knows of the docked lease omits the pad, and expects no answer.
-    if (fence.epoch > 0 || !this.view.isHolderDocked) this.turn.token.sayHold(this.index);
+    if (fence.epoch > 0 || !this.view.isHolderDocked) this.turn.token.sendHold(this.index);
   }
 
   /** Records a token epoch. A newer epoch voids older tokens (S4). */
@@ -229,7 +230,7 @@ export class Pad implements PadFacts {
    * Handles one of this pad's timers; `holder` belongs to the leader. Returns any problem that the
    * member must act on.
    */
-  ring(timer: Exclude<PadTimer, 'holder'>): TokenLoss | 'no-answer' | null {
+  onTimer(timer: Exclude<PadTimer, 'holder'>): TokenLoss | 'no-answer' | null {
     const { turn, acceptor } = this;
     switch (timer) {
       case 'request':
@@ -237,12 +238,12 @@ export class Pad implements PadFacts {
       case 'pass':
         return turn.token.repeatPass() ? 'token-stuck' : null;
       case 'carry':
-        turn.token.carryOn();
+        turn.token.forward();
         return null;
       case 'enter':
         return turn.repeatEntry() ? 'no-answer' : null;
       case 'depart':
-        turn.entry?.tellToLeave();
+        turn.entry?.notifyMustLeave();
         return null;
       case 'expire':
         turn.leave('lease-over');
@@ -263,7 +264,7 @@ export class Pad implements PadFacts {
         acceptor?.announceRevoked();
         return null;
       case 'epoch':
-        acceptor?.askForEpoch();
+        acceptor?.requestEpoch();
         return null;
     }
   }
@@ -271,9 +272,9 @@ export class Pad implements PadFacts {
   /**
    * Makes this member an acceptor. `stoppedCleanly`: the previous incarnation left no live lease.
    */
-  guard(rested: boolean): Acceptor {
+  becomeAcceptor(stoppedCleanly: boolean): Acceptor {
     const { context, services, presence, index, view } = this;
-    this.acceptor = new Acceptor({ context, services, presence }, index, view, rested);
+    this.acceptor = new Acceptor({ context, services, presence }, index, view, stoppedCleanly);
     this.formerRosterUntilMs = this.acceptor.lease?.untilMs ?? 0;
     return this.acceptor;
   }
@@ -281,9 +282,9 @@ export class Pad implements PadFacts {
   /**
    * Applies a roster change to a passive pad: updates the acceptor and voids epochs below `epoch`.
    */
-  changeGuards(epoch: number): void {
+  changeAcceptors(epoch: number): void {
     const { roster, self } = this.context;
-    if (isAcceptor(roster, self, this.index)) this.acceptor ??= this.guard(false);
+    if (isAcceptor(roster, self, this.index)) this.acceptor ??= this.becomeAcceptor(false);
     else {
       this.acceptor?.endLease('released');
       this.acceptor = null;
@@ -321,20 +322,20 @@ export class Pad implements PadFacts {
   }
 
   /** A member has restarted, so its previous incarnation's requests and token are gone. */
-  forgetFormerLife(robot: MemberIndex, boot: number): void {
-    this.view.forgetFormerLife(robot, boot);
-    this.turn.token.forgetFormerLife(robot, boot);
+  forgetOldIncarnation(robot: MemberIndex, boot: number): void {
+    this.view.forgetOldIncarnation(robot, boot);
+    this.turn.token.forgetOldIncarnation(robot, boot);
     // The restarted member knows nothing of the docked lease until it hears a renewal.
     const { now, timing, answersMs } = this.context;
     const { entry } = this.turn;
-    if (entry?.docked) entry.askBy(now + timing.beatMs + 2 * answersMs);
+    if (entry?.docked) entry.sendEnterBy(now + timing.beatMs + 2 * answersMs);
   }
 
   /** Removes a robot that may no longer use the pad. */
   forget(robot: MemberIndex): void {
     this.view.forget(robot);
     this.turn.token.leaveQueue(robot);
-    if (robot === this.context.self) this.turn.leaveForGood();
+    if (robot === this.context.self) this.turn.leavePermanently();
   }
 
   /** As far as this member knows, the token is idle and no robot requests or uses the pad. */

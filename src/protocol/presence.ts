@@ -88,7 +88,10 @@ export class Presence {
   }
 
   /** Handles PRESENT. Returns the pads that the sender has left. */
-  hear({ from: robot, boot, sequence }: Heard, pads: readonly PadIndex[]): readonly PadIndex[] {
+  handlePresent(
+    { from: robot, boot, sequence }: Heard,
+    pads: readonly PadIndex[],
+  ): readonly PadIndex[] {
     const { context } = this;
     const last = this.sightings.find((each) => each.robot === robot);
     if (last?.boot === boot && last.sequence > sequence) return [];
@@ -99,7 +102,7 @@ export class Presence {
   }
 
   /** A robot has restarted and is not on any pad. */
-  forgetFormerLife(robot: MemberIndex, boot: number): void {
+  forgetOldIncarnation(robot: MemberIndex, boot: number): void {
     const isPast = (each: Sighting): boolean => each.robot === robot && each.boot !== boot;
     if (this.sightings.some(isPast))
       this.sightings = this.sightings.filter((each) => !isPast(each));

@@ -43,10 +43,10 @@ export interface QueueEntry {
 export type Queue = readonly QueueEntry[];
 
 /** The number of consecutive incarnations that a queue entry can distinguish. */
-const LIVES = 4;
+const INCARNATIONS = 4;
 
-export function lifeOf(boot: number): number {
-  return boot % LIVES;
+export function incarnationOf(boot: number): number {
+  return boot % INCARNATIONS;
 }
 
 /**
@@ -54,14 +54,19 @@ export function lifeOf(boot: number): number {
  * request from the same or a later incarnation before the holder learns of the restart, and such an
  * entry must stay.
  */
-function isFormer(entry: QueueEntry, boot: number, most: number): boolean {
-  const livesAgo = (lifeOf(boot) - entry.life + LIVES) % LIVES;
-  return livesAgo > 0 && livesAgo <= most;
+function isFormer(entry: QueueEntry, boot: number, max: number): boolean {
+  const bootsAgo = (incarnationOf(boot) - entry.life + INCARNATIONS) % INCARNATIONS;
+  return bootsAgo > 0 && bootsAgo <= max;
 }
 
 /** Removes the robot's request if it is from one of the `max` incarnations before `boot`. */
-export function withoutFormerLife(queue: Queue, robot: MemberIndex, boot: number, most = 2): Queue {
-  const isOver = (entry: QueueEntry) => entry.robot === robot && isFormer(entry, boot, most);
+export function withoutOldIncarnation(
+  queue: Queue,
+  robot: MemberIndex,
+  boot: number,
+  max = 2,
+): Queue {
+  const isOver = (entry: QueueEntry) => entry.robot === robot && isFormer(entry, boot, max);
   return queue.some(isOver) ? queue.filter((entry) => !isOver(entry)) : queue;
 }
 
@@ -82,18 +87,18 @@ export function enqueue(
   { robot, life, urgency }: Pick<QueueEntry, 'robot' | 'life' | 'urgency'>,
   maxOvertakes: number,
 ): Queue {
-  const standing = queue.findIndex((entry) => entry.robot === robot);
-  if (standing >= 0 && queue[standing]!.urgency >= urgency) return queue;
+  const current = queue.findIndex((entry) => entry.robot === robot);
+  if (current >= 0 && queue[current]!.urgency >= urgency) return queue;
   // An entry whose urgency has increased moves forward from its current position.
-  const from = standing >= 0 ? standing : queue.length;
-  const overtaken = standing >= 0 ? queue[standing]!.overtaken : 0;
-  let place = from;
-  while (place > 0 && mayOvertake(queue[place - 1]!, urgency, maxOvertakes)) place -= 1;
+  const from = current >= 0 ? current : queue.length;
+  const overtaken = current >= 0 ? queue[current]!.overtaken : 0;
+  let position = from;
+  while (position > 0 && mayOvertake(queue[position - 1]!, urgency, maxOvertakes)) position -= 1;
   return [
-    ...queue.slice(0, place),
+    ...queue.slice(0, position),
     { robot, life, urgency, overtaken },
-    ...queue.slice(place, from).map((entry) => ({ ...entry, overtaken: entry.overtaken + 1 })),
-    ...queue.slice(standing >= 0 ? from + 1 : from),
+    ...queue.slice(position, from).map((entry) => ({ ...entry, overtaken: entry.overtaken + 1 })),
+    ...queue.slice(current >= 0 ? from + 1 : from),
   ];
 }
 

@@ -72,7 +72,7 @@ export class Requests {
     const { isDeaf, answersMs } = context;
     const { beatMs, retryMs } = context.timing;
     want.isNamed = false;
-    if (isDeaf || !context.mayAsk(pad)) {
+    if (isDeaf || !context.mayRequest(pad)) {
       // This robot could not take the token yet.
       want.unansweredSinceMs = null;
       context.setTimer('request', context.now + (isDeaf ? beatMs : retryMs), pad);
@@ -84,9 +84,9 @@ export class Requests {
     want.tries += 1;
     want.unansweredSinceMs ??= context.now;
     // The holder of a free pad answers immediately, that of an occupied pad after the next beat.
-    const patientMs = 1.5 * beatMs + 4 * answersMs;
+    const maxWaitMs = 1.5 * beatMs + 4 * answersMs;
     const soonMs = retryMs * 2 ** want.tries + answersMs;
-    const waitMs = view.inside ? patientMs : Math.min(patientMs, soonMs);
+    const waitMs = view.inside ? maxWaitMs : Math.min(maxWaitMs, soonMs);
     context.setTimer('request', context.now + waitMs * (1 + context.fraction() / 4), pad);
   }
 
@@ -98,15 +98,15 @@ export class Requests {
       this.awaitNaming();
       return false;
     }
-    const isInVain =
+    const hasTimedOut =
       context.now - (want.unansweredSinceMs ?? context.now) >= answerTimeoutMs(context);
-    if (isInVain && !context.hearsNobody) {
+    if (hasTimedOut && !context.hearsNobody) {
       // The network works but the pad does not answer, so another pad may be better.
       view.noteSilence();
       want.unansweredSinceMs = null;
     }
     this.send(want);
-    return context.isDeaf || (isInVain && context.hearsNobody);
+    return context.isDeaf || (hasTimedOut && context.hearsNobody);
   }
 
   /** Resets the unanswered time, because the pad's acceptors or token were heard. */
@@ -155,7 +155,7 @@ export class Requests {
   }
 
   /** Requests the token under this robot's own id, only to pass it on to `robot`. */
-  askFor(robot: MemberIndex): void {
+  requestOnBehalfOf(robot: MemberIndex): void {
     const { view, pad, context } = this;
     const { self, durable } = context;
     const own = view.heard[self]?.number ?? 0;

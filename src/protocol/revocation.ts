@@ -5,7 +5,7 @@
 import type { Context } from './context.ts';
 import type { Fence } from './fence.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
-import { passPatienceMs } from './token.ts';
+import { passTimeoutMs } from './token.ts';
 import type { View } from './view.ts';
 
 /** An entry that an operator can revoke. */
@@ -43,11 +43,11 @@ export class Revocation {
       this.pending = null;
       return;
     }
-    context.promise(
+    context.sendDurable(
       { kind: 'refuse', pad, robot, fence, attempt: 0, reason: 'released', highest, waitMs: 0 },
       // A robot loops the REFUSE back, because it may itself be the holder, occupant or leader.
       { air: true, self: isRobot(context.roster, context.self) },
     );
-    context.setTimer('revoke', context.now + passPatienceMs(context), pad);
+    context.setTimer('revoke', context.now + passTimeoutMs(context), pad);
   }
 }

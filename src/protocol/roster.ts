@@ -110,19 +110,19 @@ export function robotOrder(roster: Roster, robot: MemberIndex): number {
 }
 
 /** All robots in the roster, including those that are not currently members. */
-export function allRobots({ robots, later = NOBODY }: Roster): readonly RobotEntry[] {
+export function allRobots({ robots, later = NO_ROBOTS }: Roster): readonly RobotEntry[] {
   return later.length === 0 ? robots : [...robots, ...later];
 }
 
 /** The number of robots that currently count in majorities. */
-export function robotCount({ robots, later = NOBODY }: Roster): number {
+export function robotCount({ robots, later = NO_ROBOTS }: Roster): number {
   let count = 0;
   for (const robot of robots) if (counts(robot)) count += 1;
   for (const robot of later) if (counts(robot)) count += 1;
   return count;
 }
 
-const NOBODY: readonly RobotEntry[] = [];
+const NO_ROBOTS: readonly RobotEntry[] = [];
 
 /** The roster index of a pad's controller. */
 export function controllerOf(roster: Roster, pad: PadIndex): MemberIndex {
@@ -141,7 +141,7 @@ export function memberId(roster: Roster, member: MemberIndex): string {
 }
 
 /** All ids, in roster order. */
-export function memberIds({ robots, pads, later = NOBODY }: Roster): string[] {
+export function memberIds({ robots, pads, later = NO_ROBOTS }: Roster): string[] {
   return [...robots, ...pads, ...later].map(({ id }) => id);
 }
 

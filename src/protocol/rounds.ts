@@ -28,7 +28,7 @@ export class Rounds {
   /**
    * Synchronizes to a frame from `from`, which ends one stagger interval after its position begins.
    */
-  hear(from: MemberIndex): void {
+  synchronize(from: MemberIndex): void {
     const { context } = this;
     if (context.isStaggered) this.beganAtMs = context.now - (from + 1) * context.timing.staggerMs;
   }
@@ -36,21 +36,21 @@ export class Rounds {
   /**
    * Sets the timer to `fromMs` or, with staggering, to this member's next free position from then.
    */
-  speak(introduction: Introduction, fromMs: number): void {
+  schedule(introduction: Introduction, fromMs: number): void {
     const { context } = this;
     context.setTimer(
       introduction,
-      context.isStaggered ? this.placeAt(introduction, fromMs) : fromMs,
+      context.isStaggered ? this.nextPositionMs(introduction, fromMs) : fromMs,
     );
   }
 
-  private placeAt(introduction: Introduction, fromMs: number): number {
+  private nextPositionMs(introduction: Introduction, fromMs: number): number {
     const { timers, timing, self, answersMs } = this.context;
     const others = INTRODUCTIONS.filter((other) => other !== introduction);
     const isTaken = (atMs: number): boolean =>
       others.some((other) => Math.abs((timers.get(other) ?? 0) - atMs) < timing.staggerMs / 2);
-    const placeMs = this.beganAtMs + self * timing.staggerMs;
-    let atMs = placeMs + Math.ceil((fromMs - placeMs) / answersMs) * answersMs;
+    const positionMs = this.beganAtMs + self * timing.staggerMs;
+    let atMs = positionMs + Math.ceil((fromMs - positionMs) / answersMs) * answersMs;
     while (isTaken(atMs)) atMs += answersMs;
     return atMs;
   }

@@ -22,7 +22,7 @@ const NO_CLOSURES: Closures = { at: NO_FENCE, guests: {} };
 /** How many beats a robot that is not a guest avoids a draining pad. */
 const TURNED_AWAY_BEATS = 20;
 /** The leader repeats CLOSED after this many beats. */
-const AGAIN_BEATS = 20;
+const REPEAT_BEATS = 20;
 
 /** A pad's service state according to the durable state. */
 export function serviceOn({ closures }: Durable, pad: PadIndex): Service {
@@ -71,7 +71,7 @@ export class Services {
     const { epoch } = durable;
     const others = Object.entries(known).filter(([other]) => Number(other) !== pad);
     const all = guests === null ? others : [...others, [pad, guests] as const];
-    this.take({
+    this.saveClosures({
       at: at.epoch === epoch ? next(at) : { epoch, counter: 1 },
       guests: Object.fromEntries(all),
     });
@@ -101,12 +101,12 @@ export class Services {
     const guests = this.guestsOf(pad);
     if (guests === null || guests === 'who-waits') return;
     const { now, timing } = this.context;
-    const patienceMs = 2 * timing.beatMs * timing.idleFactor;
+    const timeoutMs = 2 * timing.beatMs * timing.idleFactor;
     for (const guest of guests) {
       // The timeout of a guest that has never been named starts now.
       const namedMs = waits(guest) ? now : (this.guestsNamedMs.get(guest) ?? now);
       this.guestsNamedMs.set(guest, namedMs);
-      if (now - namedMs > patienceMs) this.dropGuest(pad, guest);
+      if (now - namedMs > timeoutMs) this.dropGuest(pad, guest);
     }
   }
 
@@ -119,11 +119,11 @@ export class Services {
     if (!refusal || this.isShared) return;
     // The robot has no entry yet, so the refusal names none.
     const entry = { fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
-    this.context.promise({ kind: 'refuse', pad, robot, ...entry, ...refusal });
+    this.context.sendDurable({ kind: 'refuse', pad, robot, ...entry, ...refusal });
   }
 
   /** Saves new closures, and emits an event for each pad whose state changed. */
-  private take(closures: Closures): void {
+  private saveClosures(closures: Closures): void {
     const { context } = this;
     const { pads } = context.roster;
     const before = pads.map((_, pad) => this.of(pad));
@@ -140,15 +140,15 @@ export class Services {
   }
 
   /** Broadcasts CLOSED. The leader also schedules its repetition. */
-  tell(leads: boolean): void {
+  sendClosed(leads: boolean): void {
     const { context } = this;
     const { closures } = context.durable;
     if (!closures || !this.isShared) return;
     const pads = Object.keys(closures.guests).map(Number);
     const are = (service: Service) => pads.filter((pad) => this.of(pad) === service);
     const { at } = closures;
-    context.promise({ kind: 'closed', at, held: are('held'), draining: are('draining') });
-    if (leads) context.setTimer('closed', context.now + AGAIN_BEATS * context.timing.beatMs);
+    context.sendDurable({ kind: 'closed', at, held: are('held'), draining: are('draining') });
+    if (leads) context.setTimer('closed', context.now + REPEAT_BEATS * context.timing.beatMs);
     else context.clearTimer('closed');
   }
 
@@ -156,7 +156,7 @@ export class Services {
    * Schedules CLOSED for a leader or peer that may be out of date. Hearing it from another robot
    * first cancels it.
    */
-  expect(): void {
+  scheduleClosed(): void {
     const { context } = this;
     if (!context.durable.closures || !this.isShared) return;
     const { slotMs, staggerMs } = context.timing;
@@ -164,12 +164,12 @@ export class Services {
     context.setTimer('closed', context.now + 2 * slotMs + turnMs + context.self * staggerMs);
   }
 
-  hear({ at, held, draining }: ClosedPads, leads: boolean): void {
+  handleClosed({ at, held, draining }: ClosedPads, leads: boolean): void {
     const { context } = this;
     if (!this.isShared) return;
     const order = compareFences(at, (context.durable.closures ?? NO_CLOSURES).at);
     if (order < 0) {
-      this.expect();
+      this.scheduleClosed();
       return;
     }
     if (!leads) context.clearTimer('closed');
@@ -178,23 +178,23 @@ export class Services {
       ...held.map((pad) => [pad, []] as const),
       ...draining.map((pad) => [pad, 'who-waits'] as const),
     ];
-    this.take({ at, guests: Object.fromEntries(guests) });
+    this.saveClosures({ at, guests: Object.fromEntries(guests) });
   }
 
   /**
    * Called by the leader at each beat. Puts a draining pad on hold once no robot is left to serve.
    */
-  tend(isQuiet: (pad: PadIndex) => boolean): void {
+  finishDraining(isQuiet: (pad: PadIndex) => boolean): void {
     const { context } = this;
     const { closures } = context.durable;
     if (!closures) return;
     // This robot has just become leader, so no repetition is scheduled yet.
-    if (!context.timers.has('closed')) this.expect();
+    if (!context.timers.has('closed')) this.scheduleClosed();
     const drained = context.roster.pads
       .map((_, pad) => pad)
       .filter((pad) => closures.guests[pad] === 'who-waits' && isQuiet(pad));
     if (drained.length === 0) return;
     for (const pad of drained) this.setGuests(pad, []);
-    this.tell(true);
+    this.sendClosed(true);
   }
 }

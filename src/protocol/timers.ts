@@ -68,11 +68,11 @@ export function timerKey(name: Name, pad: PadIndex | undefined): TimerKey {
 }
 
 /** A parsed timer key: a zone timer, or a timer of one pad. */
-export type Ring =
+export type ParsedTimerKey =
   | { readonly timer: ZoneTimer; readonly pad: null }
   | { readonly timer: PadTimer; readonly pad: PadIndex };
 
-export function ringOf(key: TimerKey): Ring {
+export function parseTimerKey(key: TimerKey): ParsedTimerKey {
   const [timer, pad] = key.split('/');
   return pad === undefined
     ? { timer: timer as ZoneTimer, pad: null }

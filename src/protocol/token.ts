@@ -12,14 +12,14 @@ import type { TokenPass } from './message.ts';
 import {
   bootOf,
   enqueue,
-  lifeOf,
+  incarnationOf,
   type Queue,
   type RequestNumber,
-  withoutFormerLife,
+  withoutOldIncarnation,
   withoutRobot,
 } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
-import { newestServed, reaching, type View } from './view.ts';
+import { newestServed, paddedTo, type View } from './view.ts';
 
 interface Token {
   fence: Fence;
@@ -38,25 +38,25 @@ interface Passing {
 }
 
 /** A TOKEN between two other members, and how many copies its sender has been heard to send. */
-interface Overheard {
+interface OverheardToken {
   readonly pass: TokenPass;
   readonly from: MemberIndex;
   copies: number;
   /** This robot has forwarded it. */
-  carried: boolean;
+  forwarded: boolean;
 }
 
 /**
  * A TOKEN that its sender repeats this often is not reaching its receiver. Fewer copies can be
  * explained by ordinary loss.
  */
-const COPIES_IN_VAIN = 4;
+const FORWARD_AFTER_COPIES = 4;
 /** Up to this many robots, a TOKEN carries all of LN. Beyond that only a part fits in the frame. */
 const SMALL_SWARM = 16;
-const SERVED_TOLD = 12;
+const SERVED_PER_TOKEN = 12;
 
 /** How long the receiver of a TOKEN may stay silent before the sender reports STUCK. */
-export function passPatienceMs({ timing }: Context): number {
+export function passTimeoutMs({ timing }: Context): number {
   return 2 * timing.beatMs + timing.slotMs;
 }
 
@@ -67,7 +67,7 @@ export class PadToken {
   passing: Passing | null = null;
   /** The newest fence at which this incarnation held the token. Prevents taking a TOKEN twice. */
   taken: Fence = NO_FENCE;
-  private overheard: Overheard | null = null;
+  private overheard: OverheardToken | null = null;
   private readonly context: Context;
   private readonly pad: PadIndex;
   private readonly view: View;
@@ -85,7 +85,7 @@ export class PadToken {
     const { context, pad } = this;
     const { durable, self } = context;
     return (
-      context.mayAsk(pad) &&
+      context.mayRequest(pad) &&
       pass.to === self &&
       pass.toBoot === durable.boot &&
       isNewer(pass.fence, this.taken) &&
@@ -101,8 +101,8 @@ export class PadToken {
     this.passing = null;
     this.held = {
       fence: pass.fence,
-      lastServed: reaching(newestServed(this.view.lastServed, pass.lastServed), self),
-      queue: withoutRobot(this.ofPresentLives(pass.queue), self),
+      lastServed: paddedTo(newestServed(this.view.lastServed, pass.lastServed), self),
+      queue: withoutRobot(this.withoutOldRequests(pass.queue), self),
       released: pass.released,
     };
     return true;
@@ -112,8 +112,8 @@ export class PadToken {
   mint(fence: Fence): void {
     this.held = {
       fence,
-      lastServed: reaching(this.view.lastServed, this.context.self),
-      queue: this.ofPresentLives(this.view.queue),
+      lastServed: paddedTo(this.view.lastServed, this.context.self),
+      queue: this.withoutOldRequests(this.view.queue),
       released: null,
     };
     this.taken = fence;
@@ -123,11 +123,11 @@ export class PadToken {
    * Removes the requests of each robot's previous incarnation. Looks only one back: in two bits,
    * two incarnations ago equals two ahead, and the queue may be newer than our knowledge.
    */
-  private ofPresentLives(queue: Queue): Queue {
+  private withoutOldRequests(queue: Queue): Queue {
     const { boots } = this.context;
     return queue.reduce((left, { robot }) => {
       const boot = boots[robot];
-      return boot === undefined ? left : withoutFormerLife(left, robot, boot, 1);
+      return boot === undefined ? left : withoutOldIncarnation(left, robot, boot, 1);
     }, queue);
   }
 
@@ -140,7 +140,7 @@ export class PadToken {
       const { number, urgency } = view.heard[robot]!;
       held.queue = enqueue(
         held.queue,
-        { robot, life: lifeOf(bootOf(number)), urgency },
+        { robot, life: incarnationOf(bootOf(number)), urgency },
         maxOvertakes,
       );
     }
@@ -186,12 +186,12 @@ export class PadToken {
       toBoot: context.boots[head.robot] ?? 0,
       fence: this.advance(),
       released: held.released,
-      lastServed: toldServed(held, context.self),
+      lastServed: lastServedToSend(held, context.self),
       queue: withoutRobot(held.queue, head.robot),
     };
-    context.withdraw('hold', pad);
+    context.cancelAnswer('hold', pad);
     this.held = null;
-    this.passing = { pass, tries: 1, giveUpAtMs: context.now + passPatienceMs(context) };
+    this.passing = { pass, tries: 1, giveUpAtMs: context.now + passTimeoutMs(context) };
     this.view.notePass(pass);
     const queue = pass.queue.map((entry) => entry.robot);
     context.event({ event: 'token', pad, fence: pass.fence, to: pass.to, queue });
@@ -199,13 +199,13 @@ export class PadToken {
     context.setTimer('pass', context.now + context.timing.retryMs, pad);
   }
 
-  /** Passes the token on, to `heir` if the queue is empty. Used when this robot stops or yields. */
-  handOver(heir: MemberIndex): void {
+  /** Passes the token on, to `successor` if the queue is empty. Used when this robot stops or yields. */
+  handOver(successor: MemberIndex): void {
     const { held } = this;
     if (!held) return;
     if (held.queue.length === 0) {
-      const life = lifeOf(this.context.boots[heir] ?? 0);
-      held.queue = [{ robot: heir, life, urgency: 0, overtaken: 0 }];
+      const life = incarnationOf(this.context.boots[successor] ?? 0);
+      held.queue = [{ robot: successor, life, urgency: 0, overtaken: 0 }];
     }
     this.passOn();
   }
@@ -247,7 +247,7 @@ export class PadToken {
   overhear(from: MemberIndex, pass: TokenPass): void {
     const { context, pad, overheard } = this;
     if (!overheard || isNewer(pass.fence, overheard.pass.fence)) {
-      this.overheard = { pass, from, copies: 1, carried: false };
+      this.overheard = { pass, from, copies: 1, forwarded: false };
       return;
     }
     if (!isSame(pass.fence, overheard.pass.fence)) return;
@@ -259,12 +259,12 @@ export class PadToken {
     overheard.copies += 1;
     const isUnderWay = isSame(this.view.fence, pass.fence);
     // A sender that cannot reach the receiver may not hear its acknowledgement either.
-    if (overheard.carried && !isUnderWay)
+    if (overheard.forwarded && !isUnderWay)
       context.send({ kind: 'passed', pad, fence: this.view.fence });
     else if (
-      !overheard.carried &&
+      !overheard.forwarded &&
       isUnderWay &&
-      overheard.copies >= COPIES_IN_VAIN &&
+      overheard.copies >= FORWARD_AFTER_COPIES &&
       context.votes
     )
       context.setTimer(
@@ -274,16 +274,16 @@ export class PadToken {
       );
   }
 
-  carryOn(): void {
+  forward(): void {
     const { overheard, context, view } = this;
     if (!overheard || !isSame(view.fence, overheard.pass.fence)) return;
-    overheard.carried = true;
+    overheard.forwarded = true;
     context.send(overheard.pass);
   }
 
   /** A robot has restarted. Drops its old request, and gives up on a TOKEN that was sent to it. */
-  forgetFormerLife(robot: MemberIndex, boot: number): void {
-    if (this.held) this.held.queue = withoutFormerLife(this.held.queue, robot, boot);
+  forgetOldIncarnation(robot: MemberIndex, boot: number): void {
+    if (this.held) this.held.queue = withoutOldIncarnation(this.held.queue, robot, boot);
     if (this.passing?.pass.to !== robot) return;
     this.passing.giveUpAtMs = this.context.now;
     this.repeatPass();
@@ -296,11 +296,11 @@ export class PadToken {
       this.context.clearTimer('pass', this.pad);
     }
     if (this.held && this.held.fence.epoch < epoch) this.held = null;
-    if (!this.held) this.context.withdraw('hold', this.pad);
+    if (!this.held) this.context.cancelAnswer('hold', this.pad);
   }
 
   /** If this robot holds the token, sends HOLD with the robots that it knows to be waiting. */
-  sayHold(place = 0): void {
+  sendHold(position = 0): void {
     const { context, pad, held, view } = this;
     if (!held) return;
     const asking = [
@@ -308,7 +308,7 @@ export class PadToken {
       ...view.unqueued(held.lastServed, held.queue),
     ].filter((robot) => robot !== context.self);
     context.answer(
-      { name: 'hold', place, pad, durable: false },
+      { name: 'hold', position, pad, durable: false },
       { kind: 'hold', pad, fence: held.fence, asking },
     );
   }
@@ -321,7 +321,7 @@ export class PadToken {
     const { context, pad, view } = this;
     if (pass.toBoot !== context.durable.boot)
       context.send({ kind: 'stuck', pad, fence: pass.fence, disk: 0 });
-    else if (this.held) this.sayHold();
+    else if (this.held) this.sendHold();
     else if (isNewer(view.fence, pass.fence))
       context.send({ kind: 'passed', pad, fence: view.fence });
   }
@@ -331,13 +331,16 @@ export class PadToken {
  * The part of LN that a TOKEN carries. In a large swarm this is the sender's own number and a
  * window that rotates with the fence counter. Receivers keep what they know of the other robots.
  */
-export function toldServed(
+export function lastServedToSend(
   token: { readonly fence: Fence; readonly lastServed: readonly RequestNumber[] },
   self: MemberIndex,
 ): RequestNumber[] {
   const robots = token.lastServed.length;
   if (robots <= SMALL_SWARM) return [...token.lastServed];
-  const first = (token.fence.counter * SERVED_TOLD) % robots;
-  const isTold = (robot: MemberIndex) => (robot - first + robots) % robots < SERVED_TOLD - 1;
-  return token.lastServed.map((number, robot) => (robot === self || isTold(robot) ? number : 0));
+  const first = (token.fence.counter * SERVED_PER_TOKEN) % robots;
+  const isIncluded = (robot: MemberIndex) =>
+    (robot - first + robots) % robots < SERVED_PER_TOKEN - 1;
+  return token.lastServed.map((number, robot) =>
+    robot === self || isIncluded(robot) ? number : 0,
+  );
 }

@@ -55,7 +55,7 @@ export class Turn {
    * Requests the pad, or raises the urgency of the open request. A robot that the pad last failed
    * to answer requests with urgency 0, so that it overtakes no other robot.
    */
-  ask(wanted: Urgency): void {
+  request(wanted: Urgency): void {
     const { want, view, context, requests } = this;
     const urgency = view.silence.times > 0 ? 0 : wanted;
     if (want) {
@@ -85,7 +85,7 @@ export class Turn {
    * Requests again under a new number. Needed after a new token, which may not know of this robot,
    * and after a change of boot number.
    */
-  askAgain(): void {
+  renewRequest(): void {
     const { want, entry, requests } = this;
     if (want && !entry) requests.renew(want);
   }
@@ -93,7 +93,7 @@ export class Turn {
   /** Handles the list of waiting robots in a HOLD or TOKEN, which may acknowledge our request. */
   noteNames(epoch: number, names: readonly MemberIndex[]): void {
     const { context, want } = this;
-    this.view.endCalls(names);
+    this.view.resetRequestCounts(names);
     if (!want || this.entry || epoch < this.view.fence.epoch || !names.includes(context.self))
       return;
     this.requests.noteNamed(want, epoch);
@@ -159,7 +159,7 @@ export class Turn {
       this.token.absorbRequests();
       if (held.queue.length > 0) return;
     }
-    entry.sayExit();
+    entry.sendExit();
   }
 
   /** Marks this robot's own request as served. */
@@ -185,7 +185,7 @@ export class Turn {
    * This robot was removed from the roster. Its lease will not be renewed, so it leaves
    * immediately.
    */
-  leaveForGood(): void {
+  leavePermanently(): void {
     const { entry, token } = this;
     if (entry?.untilMs) {
       entry.orphaned = true;
@@ -220,26 +220,26 @@ export class Turn {
     const fence = token.advance();
     this.entry = new Entry(context, pad, fence, token.held!.released, view.silence.waitedMs);
     view.noteOwnEntry(fence);
-    this.entry.ask();
+    this.entry.sendEnter();
   }
 
   /**
    * Handles TOKEN. A robot that takes the token enters, passes it on, or acknowledges it with HOLD.
    */
-  hearToken(pass: TokenPass): void {
+  handleToken(pass: TokenPass): void {
     const { context, token, want } = this;
     if (token.take(pass)) {
       const { held } = token;
       // Another incarnation was served under this number. The current request is still open.
       if (want && want.number <= (held!.lastServed[context.self] ?? 0))
         held!.lastServed[context.self] = want.number - 1;
-      this.settleOldWish();
+      this.settleCancelledRequest();
       // The robot still has an entry under an older token, and must finish that first.
-      if (this.entry) token.sayHold();
+      if (this.entry) token.sendHold();
       else if (want) this.enter();
       else {
         this.proceed();
-        token.sayHold();
+        token.sendHold();
       }
       return;
     }
@@ -249,7 +249,7 @@ export class Turn {
   }
 
   /** Marks a request as served if it was cancelled while the token was elsewhere. */
-  settleOldWish(): void {
+  settleCancelledRequest(): void {
     const { context, token, want, view } = this;
     const own = view.heard[context.self];
     if (!token.held || !own || want) return;
@@ -263,11 +263,11 @@ export class Turn {
     const { entry, token, context, pad } = this;
     if (!token.held || entry?.untilMs) return;
     token.held = null;
-    context.withdraw('hold', pad);
+    context.cancelAnswer('hold', pad);
     if (entry) this.giveUp(entry);
     // The silence was not the pad's fault.
     this.view.noteCutShort(0);
-    this.askAgain();
+    this.renewRequest();
   }
 
   /** Ends an entry that was never admitted. */
@@ -275,7 +275,7 @@ export class Turn {
     this.entry = null;
     this.view.noteCutShort(entry.waitedMs);
     entry.end('lease-over');
-    entry.sayExit();
+    entry.sendExit();
   }
 
   /** Voids this robot's token and entry if their epoch is below `epoch` (S4). */
@@ -287,24 +287,24 @@ export class Turn {
       if (entry.untilMs === null) this.giveUp(entry);
       else if (!entry.mayRenew) context.clearTimer('enter', pad);
     }
-    if (want && want.namedEpoch < epoch) this.askAgain();
+    if (want && want.namedEpoch < epoch) this.renewRequest();
   }
 
   /**
    * Handles another robot's REQUEST. If the holder keeps omitting that robot, it may not hear it.
    * This robot then requests the token under its own id, only to pass it on.
    */
-  hearRequest(from: MemberIndex): void {
+  handleRequest(from: MemberIndex): void {
     const { view, context, entry, token } = this;
     // A docked holder answers no BEAT, so it acknowledges the request immediately.
-    if (entry?.docked && view.isHolderDocked) token.sayHold();
-    if (view.countCall(from) % context.callsLeftToOthers !== 0 || !view.hasHolderMissedCalls)
+    if (entry?.docked && view.isHolderDocked) token.sendHold();
+    if (view.countRequest(from) % context.helpThreshold !== 0 || !view.hasHolderMissedRequests)
       return;
     if (this.want || this.hasToken || !context.votes || !view.isAwaitedBy(from)) return;
-    this.requests.askFor(from);
+    this.requests.requestOnBehalfOf(from);
   }
 
-  hearAdmit(from: MemberIndex, admit: Admit): void {
+  handleAdmit(from: MemberIndex, admit: Admit): void {
     const { entry, pad, context, exited } = this;
     // A controller admits a newer fence only after the previous lease has ended.
     if (exited && isNewer(admit.fence, exited.fence) && !isRobot(context.roster, from))
@@ -318,7 +318,7 @@ export class Turn {
   }
 
   /** Handles a REFUSE of this robot's entry. Returns true if the refusal names a newer epoch. */
-  hearRefuse(from: MemberIndex, refuse: Refuse): boolean {
+  handleRefuse(from: MemberIndex, refuse: Refuse): boolean {
     const { entry, token, context } = this;
     if (!entry || refuse.robot !== context.self || !isSame(entry.fence, refuse.fence)) return false;
     const { highest, reason } = refuse;
@@ -353,14 +353,14 @@ export class Turn {
     const { entry, want, context } = this;
     if (!entry?.mayRenew) return false;
     if (this.letsOccupantGoFirst(entry)) return false;
-    const isInVain = want !== null && entry.isInVain;
+    const hasTimedOut = want !== null && entry.hasTimedOut;
     // Do not yield during an outage: the token would be lost, and with it the order of the queue.
-    if (isInVain && !context.hearsNobody) {
+    if (hasTimedOut && !context.hearsNobody) {
       this.yieldTurn(entry);
       return false;
     }
-    entry.ask();
-    return isInVain;
+    entry.sendEnter();
+    return hasTimedOut;
   }
 
   /**
@@ -374,7 +374,7 @@ export class Turn {
       return false;
     this.endEntry(entry, 'done');
     this.proceed();
-    this.ask(want.urgency);
+    this.request(want.urgency);
     return true;
   }
 

@@ -10,12 +10,12 @@ import { compareFences, type Fence, isNewer, isSame, NO_FENCE } from './fence.ts
 import type { Admit, PadKnowledge, Refuse, RefuseReason, TokenPass } from './message.ts';
 import {
   bootOf,
+  incarnationOf,
   isQueued,
-  lifeOf,
   type Queue,
   type RequestNumber,
   type Urgency,
-  withoutFormerLife,
+  withoutOldIncarnation,
   withoutRobot,
 } from './queue.ts';
 import type { MemberIndex } from './roster.ts';
@@ -34,14 +34,14 @@ export interface Waiting {
 }
 
 /** Refusals that may last until an operator acts or a robot without a lease leaves. */
-const OF_NO_USE: ReadonlySet<RefuseReason> = new Set(['fault', 'held', 'contact']);
+const UNUSABLE_REASONS: ReadonlySet<RefuseReason> = new Set(['fault', 'held', 'contact']);
 /** After this many beats an unusable pad is tried again. */
 const FAULTY_BEATS = 60;
 /**
  * Beats for which a robot avoids a pad that did not answer it. Doubles each time, up to the cap.
  */
 const SILENCE_BEATS = 60;
-const MOST_SILENCE_BEATS = 64 * SILENCE_BEATS;
+const MAX_SILENCE_BEATS = 64 * SILENCE_BEATS;
 /** Queue entries per VOTE across all pads, so that it fits in one frame. */
 const QUEUES_IN_VOTE = 24;
 
@@ -62,7 +62,7 @@ interface Docked {
 }
 
 /** Shared by all views, because most frames read it while it is empty. */
-const NO_CALLS: ReadonlyMap<MemberIndex, number> = new Map();
+const NO_REQUEST_COUNTS: ReadonlyMap<MemberIndex, number> = new Map();
 
 const NO_SILENCE: Silence = { times: 0, untilMs: Number.NEGATIVE_INFINITY, waitedMs: 0 };
 
@@ -83,12 +83,12 @@ export class View {
   /** The docked lease. Tracked separately from the token, because it survives a newer token. */
   private lease: Docked | null = null;
   /** How many REQUESTs each robot has sent since a holder last named it. */
-  private calls: ReadonlyMap<MemberIndex, number> = NO_CALLS;
+  private requestCounts: ReadonlyMap<MemberIndex, number> = NO_REQUEST_COUNTS;
   /**
    * The holder omitted a requesting robot. It is alive, so requesting on that robot's behalf may
    * help.
    */
-  hasHolderMissedCalls = false;
+  hasHolderMissedRequests = false;
   /** The newest known entry, and the request that it serves. */
   private entry: {
     readonly fence: Fence;
@@ -145,10 +145,10 @@ export class View {
     if (order > 0 && fence.epoch === this.lease?.fence.epoch) this.lease = null;
     this.fence = fence;
     this.holder = holder;
-    this.noteNews();
+    this.noteChange();
   }
 
-  private noteNews(): void {
+  private noteChange(): void {
     this.context.news += 1;
   }
 
@@ -162,25 +162,25 @@ export class View {
     this.setHeard(robot, { number, urgency, heardAtMs });
   }
 
-  countCall(robot: MemberIndex): number {
-    const calls = (this.calls.get(robot) ?? 0) + 1;
-    this.calls = new Map(this.calls).set(robot, calls);
-    return calls;
+  countRequest(robot: MemberIndex): number {
+    const count = (this.requestCounts.get(robot) ?? 0) + 1;
+    this.requestCounts = new Map(this.requestCounts).set(robot, count);
+    return count;
   }
 
   /** Resets the request counts of robots that a holder has named or that have entered. */
-  endCalls(robots: readonly MemberIndex[]): void {
-    if (this.calls.size === 0) return;
-    const others = [...this.calls].filter(([robot]) => !robots.includes(robot));
-    this.calls = others.length === 0 ? NO_CALLS : new Map(others);
-    this.hasHolderMissedCalls = others.length > 0;
+  resetRequestCounts(robots: readonly MemberIndex[]): void {
+    if (this.requestCounts.size === 0) return;
+    const others = [...this.requestCounts].filter(([robot]) => !robots.includes(robot));
+    this.requestCounts = others.length === 0 ? NO_REQUEST_COUNTS : new Map(others);
+    this.hasHolderMissedRequests = others.length > 0;
   }
 
   private setHeard(robot: MemberIndex, request: HeardRequest | null): void {
     const heard = [...this.heard];
     heard[robot] = request;
     this.heard = heard;
-    this.noteNews();
+    this.noteChange();
   }
 
   /** Records a TOKEN, unless a newer fence is known. */
@@ -190,7 +190,7 @@ export class View {
     this.lastServed = newestServed(this.lastServed, pass.lastServed);
     this.queue = pass.queue;
     this.inside = null;
-    this.noteNews();
+    this.noteChange();
   }
 
   /** Whether `robot` is known to be waiting for the token. */
@@ -202,7 +202,7 @@ export class View {
 
   /** Records an ENTER, which is taken to serve the robot's newest known request. */
   noteEnter(robot: MemberIndex, fence: Fence): void {
-    this.endCalls([robot]);
+    this.resetRequestCounts([robot]);
     this.observe(fence, robot);
     if (!this.entry || isNewer(fence, this.entry.fence))
       this.entry = { fence, robot, number: this.heard[robot]?.number ?? 0 };
@@ -226,7 +226,7 @@ export class View {
     this.insideAtMs = this.context.now;
     if (this.inside && isSame(this.inside, fence)) return;
     this.inside = fence;
-    this.noteNews();
+    this.noteChange();
   }
 
   /** Records this robot's own entry. */
@@ -237,9 +237,9 @@ export class View {
 
   noteRefusal({ reason, robot, waitMs }: Refuse): void {
     const { now, timing, self } = this.context;
-    if (OF_NO_USE.has(reason)) this.faultyUntilMs = now + FAULTY_BEATS * timing.beatMs;
+    if (UNUSABLE_REASONS.has(reason)) this.faultyUntilMs = now + FAULTY_BEATS * timing.beatMs;
     if (reason === 'draining' && robot === self) this.turnedAwayUntilMs = now + waitMs;
-    this.noteNews();
+    this.noteChange();
   }
 
   /** A robot that blocked the pad has left it. */
@@ -265,14 +265,14 @@ export class View {
   noteOutside(fence: Fence): void {
     if (this.lease && isSame(this.lease.fence, fence)) {
       this.lease = null;
-      this.noteNews();
+      this.noteChange();
     }
     if (this.inside && compareFences(this.inside, fence) <= 0) this.leaveEmpty();
   }
 
   private leaveEmpty(): void {
     this.inside = null;
-    this.noteNews();
+    this.noteChange();
   }
 
   /**
@@ -287,11 +287,11 @@ export class View {
   /** Marks the robot's requests up to `number` as served. */
   noteServed(robot: MemberIndex, number: RequestNumber): void {
     if (number <= (this.lastServed[robot] ?? 0)) return;
-    const lastServed = reaching(this.lastServed, robot);
+    const lastServed = paddedTo(this.lastServed, robot);
     lastServed[robot] = number;
     this.lastServed = lastServed;
     if ((this.heard[robot]?.number ?? 0) <= number) this.queue = withoutRobot(this.queue, robot);
-    this.noteNews();
+    this.noteChange();
   }
 
   /** Marks the robot's newest known request as served. */
@@ -307,7 +307,7 @@ export class View {
     const { holder: robot } = this;
     const heard = robot === null ? null : this.heard[robot];
     if (robot === null || !heard || heard.number <= (this.lastServed[robot] ?? 0)) return;
-    const life = lifeOf(bootOf(heard.number));
+    const life = incarnationOf(bootOf(heard.number));
     const first = { robot, life, urgency: heard.urgency, overtaken: 0 };
     this.queue = [first, ...withoutRobot(this.queue, robot)];
   }
@@ -316,7 +316,7 @@ export class View {
   noteSilence(): void {
     const { now, timing } = this.context;
     const times = this.silence.times + 1;
-    const beats = Math.min(MOST_SILENCE_BEATS, SILENCE_BEATS * 2 ** (times - 1));
+    const beats = Math.min(MAX_SILENCE_BEATS, SILENCE_BEATS * 2 ** (times - 1));
     this.silence = { times, untilMs: now + beats * timing.beatMs, waitedMs: 0 };
   }
 
@@ -331,12 +331,12 @@ export class View {
   }
 
   /** Forgets the request and the docked lease of a robot's previous incarnation. */
-  forgetFormerLife(robot: MemberIndex, boot: number): void {
+  forgetOldIncarnation(robot: MemberIndex, boot: number): void {
     const heard = this.heard[robot];
     if (heard && bootOf(heard.number) < boot) this.setHeard(robot, null);
-    this.queue = withoutFormerLife(this.queue, robot, boot);
+    this.queue = withoutOldIncarnation(this.queue, robot, boot);
     if (this.lease?.robot === robot) this.lease = null;
-    this.noteNews();
+    this.noteChange();
   }
 
   /** Forgets the request of a robot that was removed from the roster. */
@@ -371,7 +371,7 @@ export class View {
   }
 
   /** This pad's part of a VOTE in a zone with `pads` pads. */
-  told(holds: boolean, pads: number): PadKnowledge {
+  summary(holds: boolean, pads: number): PadKnowledge {
     const queue = this.queue.slice(0, Math.floor(QUEUES_IN_VOTE / pads));
     return { fence: this.fence, holder: this.holder, holds, queue };
   }
@@ -383,20 +383,20 @@ export class View {
       this.queue = known.queue;
     } else if (known.holds && compareFences(known.fence, this.fence) === 0)
       this.holder = known.holder;
-    this.noteNews();
+    this.noteChange();
   }
 }
 
 /** Merges two LN arrays by taking each robot's maximum, because LN only increases. */
 export function newestServed(
   known: readonly RequestNumber[],
-  told: readonly RequestNumber[],
+  received: readonly RequestNumber[],
 ): readonly RequestNumber[] {
   let newest: RequestNumber[] | null = null;
-  for (let robot = 0; robot < told.length; robot += 1) {
-    const number = told[robot] ?? 0;
+  for (let robot = 0; robot < received.length; robot += 1) {
+    const number = received[robot] ?? 0;
     if (number <= (known[robot] ?? 0)) continue;
-    newest ??= reaching(known, told.length - 1);
+    newest ??= paddedTo(known, received.length - 1);
     newest[robot] = number;
   }
   return newest ?? known;
@@ -405,7 +405,7 @@ export function newestServed(
 /**
  * A copy padded with zeros to include `robot`, which may have been added after the array was made.
  */
-export function reaching(numbers: readonly RequestNumber[], robot: MemberIndex): RequestNumber[] {
+export function paddedTo(numbers: readonly RequestNumber[], robot: MemberIndex): RequestNumber[] {
   const copy = [...numbers];
   while (copy.length <= robot) copy.push(0);
   return copy;

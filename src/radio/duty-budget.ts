@@ -17,11 +17,11 @@ import type { DutyCycleRule } from './profile.ts';
 export type FrameClass = 'coordination' | 'report';
 
 /** The bucket's capacity and initial level, as shares of one period's budget. */
-const SAVED_SHARE = 0.1;
-const GIFT_SHARE = 0.005;
+const CAPACITY_SHARE = 0.1;
+const INITIAL_SHARE = 0.005;
 /** The limit holds for up to this many restarts in one period. */
 export const RESTARTS = 10;
-const INFLOW_SHARE = 1 - SAVED_SHARE - RESTARTS * GIFT_SHARE;
+const INFLOW_SHARE = 1 - CAPACITY_SHARE - RESTARTS * INITIAL_SHARE;
 
 /** The share of the budget that reports may use. */
 const REPORT_SHARE = 0.5;
@@ -46,9 +46,9 @@ export class DutyBudget {
   constructor({ rule, lagMs, nowMs }: DutyBudgetOptions) {
     const budgetMs = rule.share * rule.windowMs;
     const sizes = {
-      capacityMs: SAVED_SHARE * budgetMs,
+      capacityMs: CAPACITY_SHARE * budgetMs,
       perMs: (INFLOW_SHARE * budgetMs) / (rule.windowMs + lagMs),
-      levelMs: GIFT_SHARE * budgetMs,
+      levelMs: INITIAL_SHARE * budgetMs,
     };
     this.all = new Bucket(sizes, nowMs);
     this.reports = new Bucket(

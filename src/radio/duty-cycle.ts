@@ -20,7 +20,7 @@ export class DutyCycle {
 
   /** Deducts air time from the station's budget. Returns false if too little is left. */
   spend(station: number, nowMs: number, airMs: number): boolean {
-    this.turn(station, nowMs);
+    this.advanceWindow(station, nowMs);
     if (this.usedMs[station]! + airMs > this.budgetMs) return false;
     this.usedMs[station]! += airMs;
     return true;
@@ -28,17 +28,17 @@ export class DutyCycle {
 
   /** Uses up the station's budget for the current window. */
   exhaust(station: number, nowMs: number): void {
-    this.turn(station, nowMs);
+    this.advanceWindow(station, nowMs);
     this.usedMs[station] = this.budgetMs;
   }
 
   /** Restores the station's full budget for the current window. */
   refill(station: number, nowMs: number): void {
-    this.turn(station, nowMs);
+    this.advanceWindow(station, nowMs);
     this.usedMs[station] = 0;
   }
 
-  private turn(station: number, nowMs: number): void {
+  private advanceWindow(station: number, nowMs: number): void {
     const window = Math.floor(nowMs / this.windowMs);
     if (this.windows[station] === window) return;
     this.windows[station] = window;

@@ -57,7 +57,7 @@ const LEASE_FRAMES_PER_ANSWER = 4;
 /**
  * Frame times per repeated frame: the original, the repetition, the hold-off after it, and jitter.
  */
-const RELAYED_FRAMES = 4;
+const REPEATED_FRAMES = 4;
 
 /** The timing for a medium that carries frames concurrently, each in `frameMs`. */
 function paced(frameMs: number): Timing {
@@ -78,7 +78,7 @@ function paced(frameMs: number): Timing {
  * and a member stays silent once it has heard enough other answers.
  */
 function shared(frameMs: number, { robots, passive, relayed }: Sharers): Timing {
-  const takenMs = Math.ceil(relayed ? RELAYED_FRAMES * frameMs : frameMs);
+  const takenMs = Math.ceil(relayed ? REPEATED_FRAMES * frameMs : frameMs);
   const answers = passive ? robots : 0;
   return {
     ...paced(takenMs),

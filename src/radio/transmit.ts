@@ -180,7 +180,7 @@ export class TransmitQueue {
   private isFree(): boolean {
     const freeMs = Math.max(this.freeMs, this.heldOffMs);
     if (this.options.timeline.nowMs >= freeMs) return true;
-    this.lookAgain(freeMs);
+    this.scheduleWake(freeMs);
     return false;
   }
 
@@ -199,7 +199,7 @@ export class TransmitQueue {
     const { nowMs } = timeline;
     const readyMs = this.pace.readyMs(nowMs);
     if (readyMs > nowMs) {
-      this.lookAgain(readyMs);
+      this.scheduleWake(readyMs);
       return false;
     }
     const report = this.nextReport();
@@ -210,7 +210,7 @@ export class TransmitQueue {
     this.pace.taken(nowMs, report.length);
     if (report.length > profile.mtuBytes) onUnsent(report, 'too-long');
     else if (this.launch(report, 'report')) return true;
-    this.lookAgain(this.pace.readyMs(nowMs)); // the source may have another one
+    this.scheduleWake(this.pace.readyMs(nowMs)); // the source may have another one
     return false;
   }
 
@@ -235,7 +235,7 @@ export class TransmitQueue {
     return this.options.holdOffMs?.(bytes) ?? 0;
   }
 
-  private lookAgain(atMs: number): void {
+  private scheduleWake(atMs: number): void {
     const { planned } = this;
     const soonestMs = planned.at(-1);
     if (!Number.isFinite(atMs) || (soonestMs !== undefined && soonestMs <= atMs)) return;

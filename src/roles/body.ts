@@ -7,11 +7,11 @@
 import type { PadIndex } from '../protocol/index.ts';
 
 /** The position of a robot relative to a pad. */
-export type Place = 'away' | 'approaching' | 'docked' | 'leaving';
+export type DockState = 'away' | 'approaching' | 'docked' | 'leaving';
 
 /** The complete state of a robot's body, sent on every change. */
 export interface BodyReport {
-  readonly place: Place;
+  readonly place: DockState;
   /** The pad under the robot, if known. Matters when the robot has docked without a turn. */
   readonly pad?: PadIndex | undefined;
   /** The body has not reported a position, so `place` is the adapter's conservative guess. */

@@ -11,7 +11,7 @@ import {
 } from '../protocol/index.ts';
 
 /** What a member has overheard of one pad. */
-export interface PadShown {
+export interface PadStatus {
   readonly pad: string;
   readonly fence: readonly [epoch: number, counter: number];
   readonly holder: string | null;
@@ -25,11 +25,11 @@ export interface PadShown {
   readonly lease?: string | null;
 }
 
-export interface MemberShown extends Record<string, unknown> {
-  readonly pads: readonly PadShown[];
+export interface MemberStatus extends Record<string, unknown> {
+  readonly pads: readonly PadStatus[];
 }
 
-export function describeMember({ facts, leader, pads }: Member): MemberShown {
+export function describeMember({ facts, leader, pads }: Member): MemberStatus {
   const { roster, durable, version, self } = facts;
   const name = (member: MemberIndex | null | undefined) =>
     member === null || member === undefined ? null : memberId(roster, member);
@@ -39,7 +39,7 @@ export function describeMember({ facts, leader, pads }: Member): MemberShown {
     leader: name(leader?.member),
     epoch: leader?.epoch ?? 0,
     ...(isMember(roster, self) ? {} : { member: false }),
-    ...(version === 0 ? {} : { roster: shownRoster(roster, version) }),
+    ...(version === 0 ? {} : { roster: describeRoster(roster, version) }),
     pads: pads.map(({ index, view, acceptor, service }) => ({
       pad: roster.pads[index]!.id,
       fence: [view.fence.epoch, view.fence.counter],
@@ -53,7 +53,7 @@ export function describeMember({ facts, leader, pads }: Member): MemberShown {
 }
 
 /** The roster after a membership change: the rank of each robot, by id. */
-function shownRoster(roster: Roster, version: number) {
+function describeRoster(roster: Roster, version: number) {
   const robots = robotMembers(roster).map((robot) => robotAt(roster, robot)!);
   return { version, robots: Object.fromEntries(robots.map(({ id, rank }) => [id, rank])) };
 }

@@ -9,8 +9,8 @@ export class Occupancy {
   pad: PadIndex | null = null;
   isOnPad = false;
   /** A body that starts with a fault may not know its position, and must not block every pad. */
-  private hasBeenSound = false;
-  private saidDocked = false;
+  private hasKnownPosition = false;
+  private reportedDocked = false;
   /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
   private announced = NONE;
@@ -21,12 +21,12 @@ export class Occupancy {
   }
 
   /** `boundFor` is the pad that the body was sent to, if any. */
-  look({ raw, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
+  update({ raw, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
     const { pads } = this;
-    this.hasBeenSound ||= raw.fault === null || raw.place === 'away';
-    if (raw.place === 'docked' && !this.saidDocked) this.arrivedAt = boundFor;
-    this.saidDocked = raw.place === 'docked';
-    const isOnPad = (mayBeDocked || wasDocked) && this.hasBeenSound && !raw.isPlaceGuessed;
+    this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
+    if (raw.place === 'docked' && !this.reportedDocked) this.arrivedAt = boundFor;
+    this.reportedDocked = raw.place === 'docked';
+    const isOnPad = (mayBeDocked || wasDocked) && this.hasKnownPosition && !raw.isPlaceGuessed;
     if (!isOnPad) this.pad = null;
     else if (raw.place === 'docked' && raw.pad !== undefined && pads.includes(raw.pad))
       this.pad = raw.pad;
@@ -38,7 +38,7 @@ export class Occupancy {
    * The pads to announce, or null if unchanged. `leased` is the pad for which the robot has a
    * lease.
    */
-  news(leased: PadIndex | null): readonly PadIndex[] | null {
+  takeAnnouncement(leased: PadIndex | null): readonly PadIndex[] | null {
     const { isOnPad, pad, announced } = this;
     const isCovered = !isOnPad || (pad !== null && pad === leased);
     const pads = isCovered ? NONE : pad === null ? this.pads : [pad];

@@ -41,8 +41,8 @@ type Answer = MemberInput | string | null;
 export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>> = {
   charge: { robot: charge, pad: () => BARE_CONTACTS },
   release: { robot: leavePad, pad: takePad },
-  hold: { robot: hold, pad: (member, pad) => putInto('held', member, pad) },
-  resume: { robot: resume, pad: (member, pad) => putInto('open', member, pad) },
+  hold: { robot: hold, pad: (member, pad) => setService('held', member, pad) },
+  resume: { robot: resume, pad: (member, pad) => setService('open', member, pad) },
   drain: { robot: () => 'only a pad is drained: hold the robot', pad: drain },
   lead: { robot: lead },
   stop: {},
@@ -101,7 +101,7 @@ export class StandingOrders {
 export interface OrderedPad {
   readonly member: Member;
   /** Passes an input to the protocol. */
-  readonly tell: (input: MemberInput) => void;
+  readonly submit: (input: MemberInput) => void;
 }
 
 /** The parts of a robot that commands read and change. */
@@ -119,22 +119,22 @@ export interface OrderedRobot extends OrderedPad {
 }
 
 /** Executes a command on a robot. Returns the reason for a refusal, or null. */
-export function obeyAsRobot(robot: OrderedRobot, given: CommandInput): string | null {
+export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): string | null {
   const { verb, pad } = given;
   return pad === undefined
-    ? carryOut(robot, ORDERS[verb].robot(robot, given))
-    : obeyAboutPad(robot, verb, pad);
+    ? applyAnswer(robot, ORDERS[verb].robot(robot, given))
+    : executePadCommand(robot, verb, pad);
 }
 
 /** Executes a command that targets a pad. Returns the reason for a refusal, or null. */
-export function obeyAboutPad(asked: OrderedPad, verb: Verb, pad: PadIndex): string | null {
+export function executePadCommand(asked: OrderedPad, verb: Verb, pad: PadIndex): string | null {
   const order = ORDERS[verb].pad;
-  return order ? carryOut(asked, order(asked.member, pad)) : NOT_OF_PADS;
+  return order ? applyAnswer(asked, order(asked.member, pad)) : NOT_OF_PADS;
 }
 
-function carryOut({ tell }: OrderedPad, answer: Answer): string | null {
+function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
   if (answer === null || typeof answer === 'string') return answer;
-  tell(answer);
+  submit(answer);
   return null;
 }
 
@@ -187,12 +187,12 @@ export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   return member.pads[pad]!.acceptor?.occupant ? null : `${member.padId(pad)} is free`;
 }
 
-function putInto(service: Service, member: Member, pad: PadIndex): Answer {
+function setService(service: Service, member: Member, pad: PadIndex): Answer {
   return whyNotAsk(member, pad) ?? { type: 'service', pad, service };
 }
 
 function drain(member: Member, pad: PadIndex): Answer {
-  const answer = putInto('draining', member, pad);
+  const answer = setService('draining', member, pad);
   const isHeld = typeof answer !== 'string' && member.pads[pad]!.service === 'held';
   return isHeld ? `${member.padId(pad)} is on hold already` : answer;
 }
@@ -204,26 +204,26 @@ function changeMembers({ member }: OrderedRobot, { member: order }: CommandInput
   if (elsewhere !== null) return elsewhere;
   const { roster, self, durable } = member.facts;
   const { how, id } = order;
-  const place = how === 'add' ? order.place : memberOf(roster, id);
-  if (place === null) return `${id} is no robot of the swarm`;
-  const disk = place === self ? durable.disk : durable.peers[place]?.bootDisk;
-  const change = changeOf(order, place, disk ?? 0);
-  const reason = member.whyNotChange(change);
+  const index = how === 'add' ? order.place : memberOf(roster, id);
+  if (index === null) return `${id} is no robot of the swarm`;
+  const disk = index === self ? durable.disk : durable.peers[index]?.bootDisk;
+  const change = changeOf(order, index, disk ?? 0);
+  const reason = member.validateChange(change);
   if (reason !== null) return reason;
   if ('disk' in change && !disk) return `${id} was not heard yet: start it, and ask again`;
   return { type: 'change', change };
 }
 
-function changeOf(order: MemberOrder, place: MemberIndex, disk: number): RosterChange {
+function changeOf(order: MemberOrder, index: MemberIndex, disk: number): RosterChange {
   switch (order.how) {
     case 'add':
-      return { do: 'add', place, id: order.id, rank: order.rank, disk };
+      return { do: 'add', place: index, id: order.id, rank: order.rank, disk };
     case 'replace':
-      return { do: 'replace', place, disk };
+      return { do: 'replace', place: index, disk };
     case 'remove':
-      return { do: 'remove', place };
+      return { do: 'remove', place: index };
     case 'rank':
-      return { do: 'rank', place, rank: order.rank };
+      return { do: 'rank', place: index, rank: order.rank };
   }
 }
 

@@ -8,7 +8,7 @@ import type { PadReport } from './body.ts';
 /** Without contact this long after admission, either the robot is lost or the sensor has failed. */
 export const NO_CONTACT_MS = 120_000;
 
-const STRANGER = 'something stands on the pad without a lease';
+const UNLEASED_CONTACT = 'something stands on the pad without a lease';
 const MISSED = 'a robot has the pad and does not come onto its contacts';
 
 export class PadAlarms {
@@ -20,17 +20,20 @@ export class PadAlarms {
   private missing: { readonly robot: MemberIndex; readonly alarmAtMs: number } | null = null;
 
   /** Returns a new alarm to report, or null. `leased` is the robot that holds the lease. */
-  look(report: PadReport, leased: MemberIndex | null, nowMs: number): string | null {
+  update(report: PadReport, leased: MemberIndex | null, nowMs: number): string | null {
     if (leased === null || report.contact !== false) this.missing = null;
     else if (this.missing?.robot !== leased)
       this.missing = { robot: leased, alarmAtMs: nowMs + NO_CONTACT_MS };
-    const stranger = report.contact === true && leased === null;
+    const hasUnleasedContact = report.contact === true && leased === null;
     const missed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
     this.nextDeadlineMs = this.missing && !missed ? this.missing.alarmAtMs : null;
     const alarm =
-      report.fault ?? (stranger ? STRANGER : null) ?? (missed ? MISSED : null) ?? report.alarm;
-    const isNews = alarm !== null && alarm !== this.current;
+      report.fault ??
+      (hasUnleasedContact ? UNLEASED_CONTACT : null) ??
+      (missed ? MISSED : null) ??
+      report.alarm;
+    const isNew = alarm !== null && alarm !== this.current;
     this.current = alarm;
-    return isNews ? alarm : null;
+    return isNew ? alarm : null;
   }
 }

@@ -12,7 +12,7 @@ export interface RequestParts {
   readonly occupancy: Occupancy;
   readonly orders: StandingOrders;
   /** Passes an input to the protocol and handles the outputs. */
-  readonly tell: (input: MemberInput) => void;
+  readonly submit: (input: MemberInput) => void;
 }
 
 export class PadRequest {
@@ -37,12 +37,12 @@ export class PadRequest {
     if (battery.isFull) orders.resumes = false;
     if (kept !== null) this.pad = kept;
     else if (orders.commanded) this.pad = battery.bestPad(member, () => false);
-    else this.pad = battery.callsFor(member, nowMs, orders.resumes);
+    else this.pad = battery.padToRequest(member, nowMs, orders.resumes);
     if (this.pad === null) return false;
     motion.enterPhase('requesting');
     battery.noteRequest();
-    this.getReady(nowMs);
-    this.ask();
+    this.prepare(nowMs);
+    this.sendRequests();
     return true;
   }
 
@@ -52,7 +52,7 @@ export class PadRequest {
     const { pad } = occupancy;
     if (pad === null || motion.report.place !== 'docked' || orders.stopping !== null) return null;
     if (battery.isUnknown || battery.isFull || member.isTurnedAway(pad)) return null;
-    return battery.planner.keepsOff(pad, nowMs) ? null : pad;
+    return battery.planner.isBackingOff(pad, nowMs) ? null : pad;
   }
 
   /** Requests only the pad that the body is already on. */
@@ -62,21 +62,21 @@ export class PadRequest {
     this.cancel();
     this.pad = pad;
     this.parts.motion.enterPhase('requesting');
-    this.ask();
+    this.sendRequests();
   }
 
   /** Updates the pending request. Returns false if it should be withdrawn. */
   wait(nowMs: number): boolean {
     const { battery, orders, member } = this.parts;
     if (orders.keepOff || battery.isUnknown) return false;
-    if (!orders.commanded && !orders.resumes && battery.withdraws(member)) return false;
+    if (!orders.commanded && !orders.resumes && battery.shouldWithdraw(member)) return false;
     if (battery.shouldMove(member, this.pad!, nowMs)) return this.move();
-    this.getReady(nowMs);
-    battery.callForHelp(`waits for ${member.padId(this.pad!)}`);
-    if (battery.isMoreUrgentThan(this.urgency)) this.ask();
+    this.prepare(nowMs);
+    battery.alarmIfCritical(`waits for ${member.padId(this.pad!)}`);
+    if (battery.isMoreUrgentThan(this.urgency)) this.sendRequests();
     if (this.other !== null) return true;
     this.other = battery.betterPad(member, this.pad!, nowMs);
-    if (this.other !== null) this.ask(this.urgency);
+    if (this.other !== null) this.sendRequests(this.urgency);
     return true;
   }
 
@@ -88,19 +88,19 @@ export class PadRequest {
   cancel(): void {
     const { pad } = this;
     this.pad = null;
-    if (pad !== null) this.parts.tell({ type: 'cancel', pad });
+    if (pad !== null) this.parts.submit({ type: 'cancel', pad });
   }
 
   dropOther(): void {
     const pad = this.other;
     this.other = null;
-    if (pad !== null) this.parts.tell({ type: 'cancel', pad });
+    if (pad !== null) this.parts.submit({ type: 'cancel', pad });
   }
 
-  private ask(urgency = this.parts.battery.urgency): void {
+  private sendRequests(urgency = this.parts.battery.urgency): void {
     this.urgency = urgency;
     for (const pad of [this.pad, this.other])
-      if (pad !== null) this.parts.tell({ type: 'want', pad, urgency });
+      if (pad !== null) this.parts.submit({ type: 'want', pad, urgency });
   }
 
   /** Drops an unusable pad in favor of the second request. Returns false if there is none. */
@@ -116,12 +116,16 @@ export class PadRequest {
   }
 
   /** A robot that requested early keeps working until its battery is low or it must move closer. */
-  private getReady(nowMs: number): void {
+  private prepare(nowMs: number): void {
     const { battery, member, motion, orders } = this.parts;
     const pad = this.pad!;
     // Between two visits, the queue position is briefly unknown.
     if (motion.waitsFor(pad) && !member.pads[pad]!.view.inside) return;
-    if (orders.commanded || !battery.isPlenty || battery.shouldComeNear(member, pad, nowMs))
+    if (
+      orders.commanded ||
+      !battery.isAboveRequestLevel ||
+      battery.shouldComeNear(member, pad, nowMs)
+    )
       motion.wait(pad, member.lines.before(pad));
   }
 }

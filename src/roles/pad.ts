@@ -17,8 +17,8 @@ import {
   padOf,
 } from '../protocol/index.ts';
 import type { PadCommand, PadReport } from './body.ts';
-import { describeMember, type MemberShown } from './describe.ts';
-import { type CommandInput, obeyAboutPad } from './orders.ts';
+import { describeMember, type MemberStatus } from './describe.ts';
+import { type CommandInput, executePadCommand } from './orders.ts';
 import { PadAlarms } from './pad-alarms.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
 
@@ -95,7 +95,7 @@ export class PadController implements Role {
     return earlier(member.nextDeadlineMs(), ownMs);
   }
 
-  describe(): MemberShown {
+  describe(): MemberStatus {
     const { contact, fault } = this.report;
     const alarm = this.alarms.current;
     return {
@@ -127,21 +127,21 @@ export class PadController implements Role {
         this.lease = null;
         this.setWake(null);
         this.switchPower();
-        this.tell({ type: 'stop', reason: input.reason });
+        this.submit({ type: 'stop', reason: input.reason });
         this.outputs.push({ do: 'finished' });
         break;
       case 'command':
-        this.tell({ type: 'tick' });
-        this.outputs.push({ do: 'reply', ticket: input.ticket, error: this.obey(input) });
+        this.submit({ type: 'tick' });
+        this.outputs.push({ do: 'reply', ticket: input.ticket, error: this.execute(input) });
         break;
       case 'body':
         break;
       default:
-        this.tell(input);
-        if (input.type === 'start') this.tellContact();
+        this.submit(input);
+        if (input.type === 'start') this.submitContact();
     }
     this.switchPower();
-    this.watch();
+    this.updateAlarms();
     const outputs = this.outputs;
     this.outputs = [];
     return outputs;
@@ -151,11 +151,11 @@ export class PadController implements Role {
     const hasLeft = this.report.contact === true && report.contact !== true;
     this.report = report;
     if (hasLeft || report.contact === false || report.fault !== null) this.setWake(null);
-    this.tellContact();
+    this.submitContact();
   }
 
   /** Executes an operator command. Returns the reason for a refusal, or null. */
-  private obey({ verb, pad }: CommandInput): string | null {
+  private execute({ verb, pad }: CommandInput): string | null {
     if (pad !== undefined && pad !== this.pad) return 'that is another pad: ask it';
     if (this.stopped) return 'the pad is stopping';
     if (verb === 'charge') return this.wake();
@@ -163,8 +163,8 @@ export class PadController implements Role {
       this.setWake(null);
       if (verb === 'release') return null;
     }
-    const tell = (told: MemberInput): void => this.tell(told);
-    return obeyAboutPad({ member: this.member, tell }, verb, this.pad);
+    const submit = (input: MemberInput): void => this.submit(input);
+    return executePadCommand({ member: this.member, submit }, verb, this.pad);
   }
 
   /** Powers a flat robot that an operator has put on the pad. Returns why not, or null. */
@@ -190,21 +190,21 @@ export class PadController implements Role {
     const seconds = untilMs === null ? 0 : WAKE_MS / 1000;
     this.outputs.push({ do: 'role-event', event: { event: 'wake', pad: this.pad, seconds } });
     this.switchPower();
-    this.tellContact();
+    this.submitContact();
   }
 
-  private tell(input: MemberInput): void {
-    for (const output of this.member.step(input, this.nowMs)) this.take(output);
+  private submit(input: MemberInput): void {
+    for (const output of this.member.step(input, this.nowMs)) this.handleOutput(output);
   }
 
   /** A robot that is being woken blocks the pad, whether or not a sensor detects it. */
-  private tellContact(): void {
+  private submitContact(): void {
     const { contact, fault } = this.report;
     const isBlocked = this.wakeUntilMs !== null || contact;
-    this.tell({ type: 'contact', pad: this.pad, contact: isBlocked, faulty: fault !== null });
+    this.submit({ type: 'contact', pad: this.pad, contact: isBlocked, faulty: fault !== null });
   }
 
-  private take(output: Output): void {
+  private handleOutput(output: Output): void {
     switch (output.do) {
       case 'lease':
         if (!this.stopped) this.lease = output.lease;
@@ -231,10 +231,10 @@ export class PadController implements Role {
     this.outputs.push({ do: 'pad-body', command });
   }
 
-  private watch(): void {
+  private updateAlarms(): void {
     // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
     const report = this.wakeUntilMs === null ? this.report : { ...this.report, contact: null };
-    const reason = this.alarms.look(report, this.lease?.robot ?? null, this.nowMs);
+    const reason = this.alarms.update(report, this.lease?.robot ?? null, this.nowMs);
     if (reason !== null) this.outputs.push({ do: 'event', event: { event: 'alarm', reason } });
   }
 }

@@ -23,7 +23,7 @@ const CAUSES = [
 type Cause = (typeof CAUSES)[number];
 
 /** A silent gauge is reported as an alarm of the body instead (sensors.ts). */
-const OF_GAUGE: Readonly<Record<GaugeProblem | 'frozen', string | null>> = {
+const GAUGE_MESSAGES: Readonly<Record<GaugeProblem | 'frozen', string | null>> = {
   silent: null,
   biased: 'jumps up on the charger and falls back afterwards, so charges end by an estimate',
   erratic: 'keeps jumping and returning',
@@ -33,12 +33,12 @@ const OF_GAUGE: Readonly<Record<GaugeProblem | 'frozen', string | null>> = {
 export class RobotAlarms {
   private readonly reasons = new Map<Cause, string>();
   private readonly robot: string;
-  private readonly tell: (reason: string) => void;
+  private readonly emit: (reason: string) => void;
 
   /** `robot` is the robot's id. `emit` is called once for each new alarm. */
-  constructor(robot: string, tell: (reason: string) => void) {
+  constructor(robot: string, emit: (reason: string) => void) {
     this.robot = robot;
-    this.tell = tell;
+    this.emit = emit;
   }
 
   /** The most severe alarm other than a fault, or null. */
@@ -66,7 +66,7 @@ export class RobotAlarms {
     this.set('battery', null);
   }
 
-  gotNothing(pad: string, verdict: 'no-charge' | 'no-gain'): void {
+  chargeStalled(pad: string, verdict: 'no-charge' | 'no-gain'): void {
     const what =
       verdict === 'no-charge'
         ? `no charge flows on ${pad}`
@@ -106,7 +106,7 @@ export class RobotAlarms {
   }
 
   noteGauge(problem: GaugeProblem | 'frozen' | null): void {
-    const what = problem && OF_GAUGE[problem];
+    const what = problem && GAUGE_MESSAGES[problem];
     this.set('gauge', what && `the battery gauge of ${this.robot} ${what}`);
   }
 
@@ -123,6 +123,6 @@ export class RobotAlarms {
     const before = this.reasons.get(cause);
     if (reason === null) this.reasons.delete(cause);
     else this.reasons.set(cause, reason);
-    if (reason !== null && reason !== before) this.tell(reason);
+    if (reason !== null && reason !== before) this.emit(reason);
   }
 }

@@ -13,18 +13,24 @@ import {
 } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
+import type { QueueDemand } from './charging/charge-verdict.ts';
+import { targetPercent } from './charging/charge-verdict.ts';
 import type { Activity } from './charging/consumption.ts';
 import type { Gauge } from './charging/gauge.ts';
-import type { Others } from './charging/how-far.ts';
-import { goalOf } from './charging/how-far.ts';
-import { type Charging, isCritical, isGaugeLost, SETTLE_MS, urgencyOf } from './charging/levels.ts';
-import { MOST_URGENT, type Need, POLICIES, type Policy } from './charging/policy.ts';
-import { choosePad, type PadOffer, weightOf } from './charging/which-pad.ts';
+import {
+  type ChargingSettings,
+  isCritical,
+  isGaugeLost,
+  SETTLE_MS,
+  urgencyOf,
+} from './charging/levels.ts';
+import { choosePad, type PadOffer, weightOf } from './charging/pad-selection.ts';
+import { MAX_URGENCY, type Need, POLICIES, type Policy } from './charging/policy.ts';
 import type { RobotAlarms } from './robot-alarms.ts';
 import type { Phase } from './role.ts';
 
 /** A second request is worth its frames only if it gains this many queue positions. */
-const GAIN = 2;
+const MIN_POSITIONS_GAINED = 2;
 /** A rise of this much without charging shows that the request was caused by a dip. */
 const RECOVERED_PERCENT = 5;
 /** A gauge that sags under every load would otherwise keep the robot from ever charging. */
@@ -32,7 +38,7 @@ const MAX_WITHDRAWALS = 3;
 /** A gauge is frozen when work that usually takes this much has not moved it. */
 const FROZEN_PERCENT = 30;
 /** Bounds on that time, in multiples of `settleMs`: ten minutes and four hours by default. */
-const FROZEN_SETTLES = { least: 200, most: 4800 } as const;
+const FROZEN_SETTLES = { min: 200, max: 4800 } as const;
 
 export class RobotBattery implements Need {
   readonly planner: ChargePlanner;
@@ -44,12 +50,12 @@ export class RobotBattery implements Need {
   private askedAtPercent = 0;
   private withdrawals = 0;
   private readonly gauge: Gauge;
-  private readonly levels: Charging;
+  private readonly levels: ChargingSettings;
   private readonly alarms: RobotAlarms;
   private readonly policy: Policy;
   private report: BodyReport;
 
-  constructor(levels: Charging, alarms: RobotAlarms, gauge: Gauge, report: BodyReport) {
+  constructor(levels: ChargingSettings, alarms: RobotAlarms, gauge: Gauge, report: BodyReport) {
     this.gauge = gauge;
     this.levels = levels;
     this.policy = POLICIES[levels.policy ?? 'level'];
@@ -74,11 +80,11 @@ export class RobotBattery implements Need {
   }
 
   get isFull(): boolean {
-    return (this.percent ?? 0) >= this.levels.chargeTo && !this.gauge.lift.isAboutToFall;
+    return (this.percent ?? 0) >= this.levels.chargeTo && !this.gauge.bias.isAboutToFall;
   }
 
   /** The level is above `requestBelow`, so the robot need not save energy. */
-  get isPlenty(): boolean {
+  get isAboveRequestLevel(): boolean {
     return this.percent !== null && this.percent > this.levels.requestBelow;
   }
 
@@ -102,22 +108,22 @@ export class RobotBattery implements Need {
     return this.planner.idleShare;
   }
 
-  /** Whether a waiting robot should repeat its request, whose last urgency was `said`. */
-  isMoreUrgentThan(said: Urgency): boolean {
+  /** Whether a waiting robot should repeat its request, whose last urgency was `announced`. */
+  isMoreUrgentThan(announced: Urgency): boolean {
     const { urgency } = this;
-    return urgency > said && (this.policy.looksAhead || urgency === MOST_URGENT);
+    return urgency > announced && (this.policy.looksAhead || urgency === MAX_URGENCY);
   }
 
   /** Learns the duration of other robots' turns from the member's view of the pads. */
   overhear({ pads }: Member, nowMs: number): void {
-    this.planner.heard.look(pads, nowMs);
+    this.planner.overheardTurns.observe(pads, nowMs);
   }
 
   /** Processes a body report. `pad` is the robot's current pad, if any. */
-  look(report: BodyReport, activity: Activity, pad: PadIndex | null, nowMs: number): void {
+  observe(report: BodyReport, activity: Activity, pad: PadIndex | null, nowMs: number): void {
     this.report = report;
-    const isLifted = activity !== 'resting' && this.gauge.lift.isMoving(nowMs);
-    this.planner.look(report, isLifted ? null : activity, nowMs);
+    const isLifted = activity !== 'resting' && this.gauge.bias.isMoving(nowMs);
+    this.planner.observe(report, isLifted ? null : activity, nowMs);
     this.isCritical = isCritical(report.batteryPercent, this.levels, this.isCritical);
     if (!this.isCritical) this.alarms.recovered();
     this.alarms.noteBody(report);
@@ -134,10 +140,10 @@ export class RobotBattery implements Need {
     this.workingSinceMs = isWatched ? (this.workingSinceMs ?? nowMs) : null;
     const usualMs = Math.max(
       FROZEN_PERCENT / (planner.drawPerMs ?? 0),
-      FROZEN_SETTLES.least * settleMs,
+      FROZEN_SETTLES.min * settleMs,
     );
     const sinceMs = Math.max(this.workingSinceMs ?? Number.POSITIVE_INFINITY, gauge.changedAtMs);
-    const atMs = sinceMs + Math.min(usualMs, FROZEN_SETTLES.most * settleMs);
+    const atMs = sinceMs + Math.min(usualMs, FROZEN_SETTLES.max * settleMs);
     this.frozenAtMs = nowMs < atMs ? atMs : Number.POSITIVE_INFINITY;
     this.alarms.noteGauge(nowMs >= atMs ? 'frozen' : gauge.problem);
   }
@@ -148,11 +154,11 @@ export class RobotBattery implements Need {
   }
 
   /** Whether to withdraw the request because the level has recovered without charging. */
-  withdraws({ lines }: Member): boolean {
+  shouldWithdraw({ lines }: Member): boolean {
     const { percent, askedAtPercent, withdrawals, planner } = this;
     if ((percent ?? 0) < askedAtPercent + RECOVERED_PERCENT || withdrawals >= MAX_WITHDRAWALS)
       return false;
-    if (planner.asks(percent, lines.mostAhead)) return false;
+    if (planner.shouldRequest(percent, lines.maxAhead)) return false;
     this.withdrawals += 1;
     return true;
   }
@@ -161,14 +167,15 @@ export class RobotBattery implements Need {
    * The pad to request; null if none is needed or all are in backoff. With `resumes`, a pad is
    * needed at any level.
    */
-  callsFor(member: Member, nowMs: number, resumes: boolean): PadIndex | null {
+  padToRequest(member: Member, nowMs: number, resumes: boolean): PadIndex | null {
     const { planner, percent } = this;
-    if (resumes) return this.bestPad(member, (each) => planner.keepsOff(each, nowMs));
+    if (resumes) return this.bestPad(member, (each) => planner.isBackingOff(each, nowMs));
     // If there is time even for the longest queue, skip the search for the shortest.
-    if (!planner.mayAsk(percent) || !planner.asks(percent, member.lines.mostAhead)) return null;
-    const pad = this.bestPad(member, (each) => planner.keepsOff(each, nowMs));
+    if (!planner.mayRequest(percent) || !planner.shouldRequest(percent, member.lines.maxAhead))
+      return null;
+    const pad = this.bestPad(member, (each) => planner.isBackingOff(each, nowMs));
     if (pad === null) return null;
-    return planner.asks(percent, member.lines.ahead(pad)) ? pad : null;
+    return planner.shouldRequest(percent, member.lines.ahead(pad)) ? pad : null;
   }
 
   /**
@@ -180,8 +187,8 @@ export class RobotBattery implements Need {
       .map(({ index }) => index)
       .filter((pad) => !isCorridor(roster, pad) && !avoids(pad) && !member.isTurnedAway(pad));
     if (pads.length <= 1) return pads[0] ?? null;
-    const sound = pads.filter((pad) => !member.isOutOfOrder(pad));
-    const offers = (sound.length > 0 ? sound : pads).map((pad) => this.offer(member, pad));
+    const working = pads.filter((pad) => !member.isOutOfOrder(pad));
+    const offers = (working.length > 0 ? working : pads).map((pad) => this.offer(member, pad));
     return choosePad(offers, this.planner.visitMs);
   }
 
@@ -206,9 +213,9 @@ export class RobotBattery implements Need {
    * Whether a decision may change with time alone: a pad is being avoided, or the robot is next at
    * `pad`.
    */
-  goesByClock(member: Member, pad: PadIndex | null, nowMs: number): boolean {
+  dependsOnTime(member: Member, pad: PadIndex | null, nowMs: number): boolean {
     if (this.planner.nextTryMs(nowMs) !== null) return true;
-    if (pad !== null && this.isPlenty && member.lines.before(pad) === 1) return true;
+    if (pad !== null && this.isAboveRequestLevel && member.lines.before(pad) === 1) return true;
     return member.pads.some(
       ({ index }) => member.isTurnedAway(index) || member.isOutOfOrder(index),
     );
@@ -216,13 +223,13 @@ export class RobotBattery implements Need {
 
   /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
   betterPad(member: Member, pad: PadIndex, nowMs: number): PadIndex | null {
-    const ahead = member.lines.before(pad) - GAIN;
+    const ahead = member.lines.before(pad) - MIN_POSITIONS_GAINED;
     // Only the first robot that gains switches. Those behind it re-evaluate after its request.
     const gains = ({ index }: PadFacts) => index !== pad && member.lines.ahead(index) === ahead;
     if (ahead < 0 || !member.pads.some(gains)) return null;
     const other = this.bestPad(
       member,
-      (each) => each === pad || this.planner.keepsOff(each, nowMs),
+      (each) => each === pad || this.planner.isBackingOff(each, nowMs),
     );
     if (other === null || member.isOutOfOrder(other)) return null;
     return member.lines.ahead(other) === ahead ? other : null;
@@ -232,33 +239,38 @@ export class RobotBattery implements Need {
   shouldMove(member: Member, pad: PadIndex, nowMs: number): boolean {
     if (member.isTurnedAway(pad)) return true;
     if (!member.isOutOfOrder(pad)) return false;
-    const other = this.bestPad(member, (each) => this.planner.keepsOff(each, nowMs));
+    const other = this.bestPad(member, (each) => this.planner.isBackingOff(each, nowMs));
     return other !== null && !member.isOutOfOrder(other);
   }
 
   /** Why the docked robot should leave; null while it should stay. */
   reasonToLeave(member: Member, pad: PadIndex, nowMs: number): LeaveReason | null {
     const { planner, percent, gauge } = this;
-    planner.noteReach(!member.isRenewalOverdue(pad), nowMs);
-    const verdict = planner.verdict(percent, this.others(member, pad), nowMs, gauge.isSaturated);
+    planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
+    const verdict = planner.verdict(
+      percent,
+      this.queueDemand(member, pad),
+      nowMs,
+      gauge.isSaturated,
+    );
     if (verdict === 'stay') return null;
     if (verdict === 'full' || verdict === 'flat' || verdict === 'give-way') return 'done';
-    planner.gaveNothing(pad, verdict, nowMs);
+    planner.noteStall(pad, verdict, nowMs);
     if (verdict === 'paused') return 'paused';
-    this.alarms.gotNothing(member.padId(pad), verdict);
+    this.alarms.chargeStalled(member.padId(pad), verdict);
     return 'no-charge';
   }
 
-  private others(member: Member, pad: PadIndex): Others {
+  private queueDemand(member: Member, pad: PadIndex): QueueDemand {
     const waiting = member.lines.waitingAt(pad);
-    const urgentWaits = waiting.some(({ urgency }) => urgency === MOST_URGENT);
-    const others = { urgentWaits, isWanted: waiting.length > 0 };
-    if (!this.policy.looksAhead) return others;
-    return { ...others, goal: goalOf(this.levels, waiting.length) };
+    const urgentWaits = waiting.some(({ urgency }) => urgency === MAX_URGENCY);
+    const queueDemand = { urgentWaits, isWanted: waiting.length > 0 };
+    if (!this.policy.looksAhead) return queueDemand;
+    return { ...queueDemand, goal: targetPercent(this.levels, waiting.length) };
   }
 
   /** Raises the parked alarm if the battery is critical. `what` says what the robot does next. */
-  callForHelp(what: string): void {
+  alarmIfCritical(what: string): void {
     if (this.isCritical) this.alarms.parked(this.percent, what);
   }
 }

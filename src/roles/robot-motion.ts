@@ -13,7 +13,7 @@ const MAX_APPROACHES = 3;
 const MAX_MISSED_TURNS = 3;
 
 /** Counts missed approaches within a turn, and consecutive turns lost to them. */
-class Docking {
+class DockingAttempts {
   /** The body has started the most recently commanded approach. */
   underWay = false;
   private approaches = 0;
@@ -60,7 +60,7 @@ export class RobotMotion {
    */
   private doubtUntilMs: number | null = null;
   private readonly doubtMs: number;
-  private readonly docking = new Docking();
+  private readonly docking = new DockingAttempts();
   private readonly emit: (output: RoleOutput) => void;
 
   /** `doubtMs` after an aborted approach, a body that still reports `away` counts as clear. */
@@ -107,7 +107,7 @@ export class RobotMotion {
     return Number.isFinite(doubtUntilMs) && doubtUntilMs! > nowMs ? doubtUntilMs : null;
   }
 
-  hear(report: BodyReport): void {
+  update(report: BodyReport): void {
     const { place, fault } = this.report;
     const hasMoved = report.place !== place && report.place !== 'away';
     if (this.driven.do === 'stop' && (hasMoved || report.fault !== fault))
@@ -131,7 +131,7 @@ export class RobotMotion {
 
   /** Tells the body that its turn at `pad` comes after `ahead` other robots. */
   wait(pad: PadIndex, ahead: number): void {
-    this.getClear();
+    this.clearAfterStart();
     const { driven } = this;
     if (driven.do !== 'wait' || driven.pad !== pad || driven.ahead !== ahead)
       this.drive({ do: 'wait', pad, ahead });
@@ -144,7 +144,7 @@ export class RobotMotion {
 
   /** Stops the body to save the remaining charge. */
   park(): void {
-    this.getClear();
+    this.clearAfterStart();
     this.stop();
   }
 
@@ -166,7 +166,7 @@ export class RobotMotion {
    * A robot that needs a pad right after a restart may have been approaching one. It must not wait
    * there, in the path of other robots.
    */
-  private getClear(): void {
+  private clearAfterStart(): void {
     if (this.isNew) this.drive({ do: 'leave' });
   }
 
@@ -199,7 +199,7 @@ export class RobotMotion {
   }
 
   /** Decides what follows a missed approach. */
-  missed(): ReturnType<Docking['missed']> {
+  missed(): ReturnType<DockingAttempts['missed']> {
     return this.docking.missed();
   }
 
@@ -216,7 +216,7 @@ export class RobotMotion {
   }
 
   /** Leaves a pad that the robot has no right to be on. */
-  getOff(): void {
+  vacate(): void {
     this.enterPhase('leaving');
     this.drive({ do: 'leave' });
   }

@@ -115,10 +115,10 @@ export class RobotStateMachine {
   }
 
   /** Whether a decision may change with time alone. */
-  get goesByClock(): boolean {
+  get dependsOnTime(): boolean {
     const { motion, orders, battery, member } = this.parts;
     const isIdle = (motion.isFree || this.isWaiting) && orders.stopping === null;
-    return !isIdle || this.dueMs !== null || battery.goesByClock(member, this.pad, this.nowMs);
+    return !isIdle || this.dueMs !== null || battery.dependsOnTime(member, this.pad, this.nowMs);
   }
 
   /** Runs the current phase, and any that follow from it, until the phase is stable. */
@@ -137,9 +137,9 @@ export class RobotStateMachine {
   }
 
   private announce(): void {
-    const { occupancy, tell } = this.parts;
-    const pads = this.finished ? null : occupancy.news(this.inside ? this.pad : null);
-    if (pads) tell({ type: 'present', pads });
+    const { occupancy, submit } = this.parts;
+    const pads = this.finished ? null : occupancy.takeAnnouncement(this.inside ? this.pad : null);
+    if (pads) submit({ type: 'present', pads });
   }
 
   private act(): void {
@@ -159,7 +159,7 @@ export class RobotStateMachine {
     switch (motion.phase) {
       case 'working':
       case 'parked':
-        if (orders.stopping === null && !this.request.begin(this.nowMs)) this.goOn();
+        if (orders.stopping === null && !this.request.begin(this.nowMs)) this.continueWithoutPad();
         break;
       case 'requesting':
       case 'waiting':
@@ -170,7 +170,7 @@ export class RobotStateMachine {
         this.takeTurn();
         break;
       case 'leaving':
-        if (motion.deadline.isOver(this.nowMs)) this.insist();
+        if (motion.deadline.isOver(this.nowMs)) this.handleOverdueLeave();
         break;
       case 'fault':
         if (!this.inside) this.request.cancel();
@@ -203,7 +203,7 @@ export class RobotStateMachine {
     else if (motion.deadline.isOver(this.nowMs)) {
       alarms.timedOut(member.padId(pad), motion.deadline.limitMs);
       motion.deadline.timeouts += 1;
-      battery.planner.didNotArrive(pad, this.nowMs);
+      battery.planner.noteFailedApproach(pad, this.nowMs);
       this.leave('timed-out');
     }
   }
@@ -241,7 +241,7 @@ export class RobotStateMachine {
   private giveUpDocking(isAlarming: boolean): void {
     const { alarms, member, battery } = this.parts;
     if (isAlarming) alarms.cannotDock(member.padId(this.pad!));
-    battery.planner.didNotArrive(this.pad!, this.nowMs);
+    battery.planner.noteFailedApproach(this.pad!, this.nowMs);
     this.leave('missed-dock');
   }
 
@@ -280,11 +280,11 @@ export class RobotStateMachine {
     else this.request.cancel();
     // Docking shows that the robot, or the operator who put it there, wants a charge.
     orders.resumes = !orders.held && motion.report.place !== 'leaving';
-    motion.getOff();
+    motion.vacate();
   }
 
   /** Handles an overdue `leave`. A body that stays docked without a lease may as well charge. */
-  private insist(): void {
+  private handleOverdueLeave(): void {
     const { motion, alarms } = this.parts;
     // The body is not yet known to be clear, and may still turn up on a pad.
     if (motion.report.place === 'away') {
@@ -314,13 +314,13 @@ export class RobotStateMachine {
   }
 
   private arrive(): void {
-    const { motion, battery, alarms, orders, tell } = this.parts;
+    const { motion, battery, alarms, orders, submit } = this.parts;
     alarms.docked();
     alarms.blocksNothing();
     battery.planner.docked(motion.report, this.pad!, this.nowMs);
     motion.docked(this.nowMs);
     orders.resumes = false;
-    tell({ type: 'docked', pad: this.pad! });
+    submit({ type: 'docked', pad: this.pad! });
   }
 
   /** Leaves the pad, or aborts the approach. */
@@ -347,7 +347,7 @@ export class RobotStateMachine {
   }
 
   private release(): void {
-    const { orders, battery, motion, tell } = this.parts;
+    const { orders, battery, motion, submit } = this.parts;
     const { pad, inside, reason, request } = this;
     request.pad = null;
     this.inside = false;
@@ -355,7 +355,7 @@ export class RobotStateMachine {
     motion.cleared();
     const mayAsk = motion.isFree && !orders.keepOff && !battery.isUnknown && !battery.isFull;
     const resumes = inside && mayAsk && (reason === 'not-renewed' || reason === 'pad-occupied');
-    if (inside && pad !== null) tell({ type: 'leave', pad, reason, resumes });
+    if (inside && pad !== null) submit({ type: 'leave', pad, reason, resumes });
     if (motion.isFree) request.begin(this.nowMs, resumes ? pad : null);
   }
 
@@ -369,17 +369,17 @@ export class RobotStateMachine {
   }
 
   /** Continues without a request for a pad. */
-  private goOn(): void {
+  private continueWithoutPad(): void {
     const { battery, orders } = this.parts;
     const retries = !orders.held && battery.planner.nextTryMs(this.nowMs) !== null;
     this.workOrPark();
-    battery.callForHelp(retries ? 'waits to try a pad again' : 'brings itself no further');
+    battery.alarmIfCritical(retries ? 'waits to try a pad again' : 'brings itself no further');
   }
 
   /** The body has reported a fault. */
   fail(): void {
     const { motion, battery } = this.parts;
-    if (motion.phase === 'approaching') battery.planner.didNotArrive(this.pad!, this.nowMs);
+    if (motion.phase === 'approaching') battery.planner.noteFailedApproach(this.pad!, this.nowMs);
     if (motion.isAtPad) this.endVisit('fault');
     motion.fail(this.nowMs);
   }
@@ -390,16 +390,16 @@ export class RobotStateMachine {
     const isDocked = motion.report.place === 'docked';
     const hasTurn = this.inside && !this.mustLeave && occupancy.pad === this.pad;
     if (isDocked && hasTurn && this.reason === 'fault' && orders.stopping === null) this.arrive();
-    else if (!motion.isClear(this.nowMs)) motion.getOff();
+    else if (!motion.isClear(this.nowMs)) motion.vacate();
     else this.left();
   }
 
   /** Stops the role. A pad that the body is still on is not released. */
   finish(): void {
-    const { tell, emit, orders } = this.parts;
+    const { submit, emit, orders } = this.parts;
     if (this.finished) return;
     this.finished = true;
-    tell({ type: 'stop', reason: orders.stopping ?? 'stopped' });
+    submit({ type: 'stop', reason: orders.stopping ?? 'stopped' });
     emit({ do: 'finished' });
   }
 }

@@ -14,10 +14,11 @@ import {
   type Output,
 } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
-import { type Charging, SETTLE_MS } from './charging/levels.ts';
-import { describeMember, type MemberShown } from './describe.ts';
+import { type ChargingSettings, SETTLE_MS } from './charging/levels.ts';
+import { CorridorRoute } from './corridor-route.ts';
+import { describeMember, type MemberStatus } from './describe.ts';
 import { Occupancy } from './occupancy.ts';
-import { type OrderedRobot, obeyAsRobot, StandingOrders } from './orders.ts';
+import { executeRobotCommand, type OrderedRobot, StandingOrders } from './orders.ts';
 import { RobotAlarms } from './robot-alarms.ts';
 import { activityOf, RobotBattery } from './robot-battery.ts';
 import { RobotMotion } from './robot-motion.ts';
@@ -25,9 +26,8 @@ import { RobotStateMachine } from './robot-state-machine.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
 import { Sensors } from './sensors.ts';
 import { WaitStatus } from './wait-status.ts';
-import { Way } from './way.ts';
 
-export type { Charging } from './charging/levels.ts';
+export type { ChargingSettings } from './charging/levels.ts';
 
 const NOTHING: readonly RoleOutput[] = [];
 /** Time for the token to reach a robot that is already on a free pad. */
@@ -42,23 +42,23 @@ export class Robot implements Role {
   private readonly motion: RobotMotion;
   private readonly orders = new StandingOrders();
   private readonly machine: RobotStateMachine;
-  private readonly way: Way;
+  private readonly route: CorridorRoute;
   private readonly waitStatus: WaitStatus;
   /** The parts that operator commands read and change. */
   private readonly ordered: OrderedRobot;
   /** Nothing has changed since the last decision, and time alone cannot change it. */
   private isSettled = false;
   /** The member's change counter at the last decision. */
-  private heeded = 0;
+  private seenChanges = 0;
   /** The body has not been clear of the pads since the previous incarnation. */
-  private formerPlace = false;
+  private isOnPadSinceStart = false;
   private outputs: RoleOutput[] = [];
 
   constructor(
     config: MemberConfig,
     durable: Durable,
     seed: number,
-    charging: Charging,
+    charging: ChargingSettings,
     report: BodyReport,
   ) {
     const leaving = {
@@ -78,20 +78,20 @@ export class Robot implements Role {
     this.battery = new RobotBattery(charging, this.alarms, this.sensors.gauge, report);
     const emit = (output: RoleOutput): number => this.outputs.push(output);
     this.motion = new RobotMotion(report, config.timing.leaseMs, approachMs, (output) =>
-      output.do === 'body' ? this.way.command(output.command) : emit(output),
+      output.do === 'body' ? this.route.command(output.command) : emit(output),
     );
     const { member, battery, motion, orders, alarms, occupancy } = this;
-    const tell = (input: MemberInput): void => this.tell(input);
+    const submit = (input: MemberInput): void => this.submit(input);
     const graceMs = Math.max(settleMs, CLAIM_BEATS * config.timing.beatMs);
-    const parts = { member, battery, motion, orders, alarms, occupancy, graceMs, tell, emit };
+    const parts = { member, battery, motion, orders, alarms, occupancy, graceMs, submit, emit };
     this.machine = new RobotStateMachine(parts);
     this.ordered = {
-      ...{ member, tell, orders, motion, battery, leave: () => this.machine.leave('released') },
+      ...{ member, submit, orders, motion, battery, leave: () => this.machine.leave('released') },
     };
-    this.way = new Way({
+    this.route = new CorridorRoute({
       roster: config.roster,
-      place: () => motion.report.place,
-      tell,
+      dockState: () => motion.report.place,
+      submit,
       drive: (command) => this.drive(command, leaving.undockMs),
       turnRound: () => this.machine.leave('not-renewed'),
     });
@@ -103,16 +103,16 @@ export class Robot implements Role {
   nextDeadlineMs(): number | null {
     const never = Number.POSITIVE_INFINITY;
     const ownMs = this.isSettled ? null : this.machine.dueMs;
-    const atMs = Math.min(this.member.nextDeadlineMs() ?? never, ownMs ?? never, this.lookAtMs);
+    const atMs = Math.min(this.member.nextDeadlineMs() ?? never, ownMs ?? never, this.recheckAtMs);
     return atMs === never ? null : atMs;
   }
 
   /** When the last report must be evaluated again. */
-  private get lookAtMs(): number {
+  private get recheckAtMs(): number {
     return Math.min(this.sensors.dueMs, this.battery.frozenAtMs);
   }
 
-  describe(): MemberShown {
+  describe(): MemberStatus {
     const { phase, report } = this.motion;
     const { batteryPercent: battery, place, charging, fault } = report;
     const alarm = this.alarms.shown;
@@ -126,32 +126,32 @@ export class Robot implements Role {
     this.machine.nowMs = nowMs;
     switch (input.type) {
       case 'body':
-        this.tell({ type: 'tick' });
+        this.submit({ type: 'tick' });
         this.noteBody(input.report);
         break;
       case 'command':
-        this.tell({ type: 'tick' });
+        this.submit({ type: 'tick' });
         this.outputs.push({
           do: 'reply',
           ticket: input.ticket,
-          error: obeyAsRobot(this.ordered, input),
+          error: executeRobotCommand(this.ordered, input),
         });
         break;
       case 'stop':
-        this.tell({ type: 'tick' });
+        this.submit({ type: 'tick' });
         this.orders.stopping = input.reason;
         if (input.now) this.machine.finish();
         break;
       case 'pad-body':
         break;
       default:
-        this.hand(input);
+        this.stepMember(input);
         if (input.type === 'start') this.begin();
-        if (input.type === 'message') this.waitStatus.hear(input.from, input.message, nowMs);
+        if (input.type === 'message') this.waitStatus.observe(input.from, input.message, nowMs);
     }
-    if (nowMs >= this.lookAtMs) this.noteBody(this.sensors.raw);
-    if (!this.isSettled || this.member.news !== this.heeded) this.decide();
-    this.waitStatus.update(this.way.asked ?? this.machine.awaitedPad, nowMs);
+    if (nowMs >= this.recheckAtMs) this.noteBody(this.sensors.raw);
+    if (!this.isSettled || this.member.news !== this.seenChanges) this.decide();
+    this.waitStatus.update(this.route.asked ?? this.machine.awaitedPad, nowMs);
     if (this.outputs.length === 0) return NOTHING;
     const outputs = this.outputs;
     this.outputs = [];
@@ -160,12 +160,12 @@ export class Robot implements Role {
 
   private decide(): void {
     // Read before deciding: the robot's own inputs to the protocol count as changes too.
-    this.heeded = this.member.news;
+    this.seenChanges = this.member.news;
     this.isSettled = true;
     this.machine.decide();
-    this.way.settle();
+    this.route.settle();
     this.battery.watchGauge(this.motion.driven.do === 'work', this.machine.nowMs);
-    if (this.outputs.length > 0 || this.machine.goesByClock) this.isSettled = false;
+    if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
   }
 
   /** A move's timeout starts when the body receives the command, which a corridor may delay. */
@@ -177,20 +177,20 @@ export class Robot implements Role {
   }
 
   /** Passes one of the robot's own requests or notifications to the protocol. */
-  private tell(input: MemberInput): void {
+  private submit(input: MemberInput): void {
     this.isSettled = false;
-    if (input.type === 'stop') this.way.end();
-    this.hand(input);
+    if (input.type === 'stop') this.route.end();
+    this.stepMember(input);
   }
 
   /** Steps the protocol and handles its outputs. */
-  private hand(input: MemberInput): void {
-    for (const output of this.member.step(input, this.machine.nowMs)) this.take(output);
+  private stepMember(input: MemberInput): void {
+    for (const output of this.member.step(input, this.machine.nowMs)) this.handleOutput(output);
   }
 
-  private take(output: Output): void {
+  private handleOutput(output: Output): void {
     this.isSettled = false;
-    if (this.way.take(output)) return;
+    if (this.route.handleOutput(output)) return;
     switch (output.do) {
       case 'named':
         this.machine.named();
@@ -214,43 +214,43 @@ export class Robot implements Role {
   /** A body that is on a pad after a restart has no lease, so it must leave first. */
   private begin(): void {
     const { report } = this.motion;
-    this.look(report);
+    this.applyReport(report);
     if (report.fault) this.machine.fail();
     if (report.place === 'away') return;
-    this.formerPlace = true;
+    this.isOnPadSinceStart = true;
     // The restart interrupted a charge, unless the body has a fault and may not know its position.
     this.orders.resumes = report.place === 'docked' && !report.fault;
-    if (!report.fault) this.motion.getOff();
+    if (!report.fault) this.motion.vacate();
   }
 
   private noteBody(raw: BodyReport): void {
-    const { fault, place } = this.look(raw);
+    const { fault, place } = this.applyReport(raw);
     if (fault && this.motion.phase !== 'fault') this.machine.fail();
     else if (!fault && this.motion.phase === 'fault') {
       // A robot that was carried to a pad charges once it can drive.
-      if (place === 'docked' && !this.formerPlace && this.machine.pad === null)
+      if (place === 'docked' && !this.isOnPadSinceStart && this.machine.pad === null)
         this.orders.resumes = true;
       this.machine.recover();
     }
-    if (place === 'away' && this.formerPlace) {
-      this.formerPlace = false;
-      this.tell({ type: 'off-pad' });
+    if (place === 'away' && this.isOnPadSinceStart) {
+      this.isOnPadSinceStart = false;
+      this.submit({ type: 'off-pad' });
     }
   }
 
   /** Filters a raw report, passes it to all parts, and returns the filtered report. */
-  private look(raw: BodyReport): BodyReport {
+  private applyReport(raw: BodyReport): BodyReport {
     const { motion, machine, sensors, occupancy } = this;
     const { problem } = sensors.gauge;
     sensors.update(raw, motion.driven.do, machine.isLeaseEnding, machine.nowMs);
     // The last charge ended on a false reading.
     if (problem !== 'biased' && sensors.gauge.problem === 'biased') this.orders.resumes = true;
-    const report = sensors.believed;
-    occupancy.look(sensors, motion.expectedPad);
-    if (report.place === 'docked') this.way.standsOn(occupancy.pad);
-    motion.hear(report);
+    const report = sensors.filtered;
+    occupancy.update(sensors, motion.expectedPad);
+    if (report.place === 'docked') this.route.standsOn(occupancy.pad);
+    motion.update(report);
     const activity = activityOf(report, motion.phase, motion.driven.do);
-    this.battery.look(report, activity, machine.pad, machine.nowMs);
+    this.battery.observe(report, activity, machine.pad, machine.nowMs);
     this.alarms.noteDockSignal(sensors.isDockErratic);
     this.isSettled = false;
     return report;

@@ -1,7 +1,7 @@
 /** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
-import type { MemberShown } from './describe.ts';
+import type { MemberStatus } from './describe.ts';
 import type { CommandInput } from './orders.ts';
 
 /** A robot's phase, as reported in the `body` event. */
@@ -84,5 +84,5 @@ export interface Role {
   /** When the role needs a `tick`; null for never. */
   nextDeadlineMs(): number | null;
   /** The role's state, for telemetry. */
-  describe(): MemberShown;
+  describe(): MemberStatus;
 }

@@ -2,7 +2,7 @@
  * Debounces the reports of a robot's body. No decision rests on a single reading: a change that the
  * last command does not explain must persist before it is accepted.
  */
-import type { BodyCommand, BodyReport, Place } from './body.ts';
+import type { BodyCommand, BodyReport, DockState } from './body.ts';
 import { Gauge } from './charging/gauge.ts';
 
 /** Fractions of `settleMs`. Contact bounce is shorter than battery sag. */
@@ -34,13 +34,13 @@ class Debounced<Value> {
 export class Sensors {
   /** The latest unfiltered report. */
   raw: BodyReport;
-  believed: BodyReport;
+  filtered: BodyReport;
   readonly gauge: Gauge;
   /** When `update` must be called again with the same report; infinite for never. */
   dueMs = Number.POSITIVE_INFINITY;
   /** The body is on a pad or still leaving it. One that approaches again may dock anywhere. */
   wasDocked: boolean;
-  private readonly place: Debounced<Place>;
+  private readonly place: Debounced<DockState>;
   private readonly charging: Debounced<boolean | null>;
   private falseDockings = 0;
   /** Until this time, an `away` that was accepted immediately may turn out to be a bounce. */
@@ -49,7 +49,7 @@ export class Sensors {
 
   constructor(report: BodyReport, settleMs: number) {
     this.raw = report;
-    this.believed = report;
+    this.filtered = report;
     this.gauge = new Gauge(report.batteryPercent, settleMs);
     this.place = new Debounced(report.place);
     this.charging = new Debounced(report.charging);
@@ -64,7 +64,7 @@ export class Sensors {
 
   /** True at the first sign of docking: other robots must keep off before this one acts on it. */
   get mayBeDocked(): boolean {
-    return this.believed.place === 'docked' || (this.raw.place === 'docked' && !this.isDockErratic);
+    return this.filtered.place === 'docked' || (this.raw.place === 'docked' && !this.isDockErratic);
   }
 
   /** `driven` is the last command. With `isLeaseEnding`, a departure is not debounced. */
@@ -99,7 +99,7 @@ export class Sensors {
     charging.update(report.charging, isMeasured ? SIGNAL_SHARE * settleMs : 0, nowMs);
     gauge.update(report.batteryPercent, isDocked, report.fault !== null, nowMs);
     this.dueMs = Math.min(gauge.dueMs, place.dueMs, charging.dueMs);
-    this.believed = {
+    this.filtered = {
       ...report,
       place: place.value,
       charging: charging.value,
@@ -108,10 +108,10 @@ export class Sensors {
     };
   }
 
-  private shareFor(said: Place, driven: BodyCommand['do'], isLeaseEnding: boolean): number {
+  private shareFor(reported: DockState, driven: BodyCommand['do'], isLeaseEnding: boolean): number {
     if (driven !== 'leave' && this.place.value === 'docked') return SIGNAL_SHARE;
-    if (said === 'away' && this.wasDocked) return isLeaseEnding ? 0 : CLEAR_SHARE;
+    if (reported === 'away' && this.wasDocked) return isLeaseEnding ? 0 : CLEAR_SHARE;
     if (driven === 'leave') return 0;
-    return said === 'docked' && driven !== 'approach' ? SIGNAL_SHARE : 0;
+    return reported === 'docked' && driven !== 'approach' ? SIGNAL_SHARE : 0;
   }
 }

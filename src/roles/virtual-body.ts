@@ -3,7 +3,7 @@
  * It needs no ticks. The state at any time is computed from the last change, and `nextChangeMs`
  * gives the time of the next one.
  */
-import type { BodyCommand, BodyReport, Place } from './body.ts';
+import type { BodyCommand, BodyReport, DockState } from './body.ts';
 
 /** A body's durations at real-time speed. */
 export interface BodyPace {
@@ -48,7 +48,7 @@ const UNDOCK_MS = 500;
 const CORRIDOR_MS = 10_000;
 const ROUNDING = 1e-6;
 /** A change is scheduled this much late, so that rounding never makes it early. */
-const HAIR_MS = 1e-3;
+const EPSILON_MS = 1e-3;
 
 /** The time to clear the pad and its corridors at this speed. */
 export function virtualUndockMs(speed: number, corridors = false): number {
@@ -64,7 +64,7 @@ export class VirtualBody {
   private readonly measures: boolean;
   private readonly corridorMs: number;
   readonly undockMs: number;
-  private place: Place = 'away';
+  private dockState: DockState = 'away';
   /** An approach has started since the last call of `reportsSince`. */
   private hasSetOut = false;
   /** The travel time to the pad from the position at `sinceMs`. */
@@ -99,7 +99,7 @@ export class VirtualBody {
   report(nowMs: number): BodyReport {
     this.advance(nowMs);
     return {
-      place: this.place,
+      place: this.dockState,
       batteryPercent: Math.floor(this.percent + ROUNDING),
       charging: this.measures ? this.isCharging : null,
       fault: null,
@@ -111,9 +111,9 @@ export class VirtualBody {
    * The reports that follow `previous`, in order. Even an approach that was aborted immediately is
    * reported.
    */
-  news(told: BodyReport, nowMs: number): BodyReport[] {
+  reportsSince(previous: BodyReport, nowMs: number): BodyReport[] {
     const report = this.report(nowMs);
-    const turned = this.hasSetOut && told.place === 'away' && report.place === 'away';
+    const turned = this.hasSetOut && previous.place === 'away' && report.place === 'away';
     this.hasSetOut = false;
     return turned ? [{ ...report, place: 'approaching' }, report] : [report];
   }
@@ -132,12 +132,14 @@ export class VirtualBody {
 
   isOnContacts(nowMs: number): boolean {
     this.advance(nowMs);
-    return this.place === 'docked' || (this.place === 'leaving' && nowMs < this.offContactsAtMs);
+    return (
+      this.dockState === 'docked' || (this.dockState === 'leaving' && nowMs < this.offContactsAtMs)
+    );
   }
 
   /** Simulates an approach that misses the contacts: the body drives out again. */
   miss(nowMs: number): void {
-    this.place = 'leaving';
+    this.dockState = 'leaving';
     this.arrivesAtMs = nowMs + this.corridorMs;
     this.offContactsAtMs = nowMs;
   }
@@ -145,7 +147,7 @@ export class VirtualBody {
   /** Simulates an operator putting the robot on a pad. */
   putOnPad(nowMs: number): void {
     this.advance(nowMs);
-    this.place = 'docked';
+    this.dockState = 'docked';
     this.arrivesAtMs = null;
   }
 
@@ -153,14 +155,14 @@ export class VirtualBody {
     this.advance(nowMs);
     this.task = command.do === 'wait' || command.do === 'stop' ? command.do : 'work';
     if (command.do === 'stop') this.stop(nowMs);
-    else if (command.do === 'approach' && this.place === 'away') {
-      this.place = 'approaching';
+    else if (command.do === 'approach' && this.dockState === 'away') {
+      this.dockState = 'approaching';
       this.hasSetOut = true;
       this.arrivesAtMs = nowMs + this.farMs;
-    } else if (command.do === 'approach' && this.place === 'approaching')
+    } else if (command.do === 'approach' && this.dockState === 'approaching')
       this.arrivesAtMs ??= nowMs + this.farMs;
-    else if (command.do === 'leave' && this.place === 'approaching') this.turnRound(nowMs);
-    else if (command.do === 'leave' && this.place !== 'away') this.leave(nowMs);
+    else if (command.do === 'leave' && this.dockState === 'approaching') this.turnRound(nowMs);
+    else if (command.do === 'leave' && this.dockState !== 'away') this.leave(nowMs);
   }
 
   private stop(nowMs: number): void {
@@ -173,14 +175,14 @@ export class VirtualBody {
     const leftMs = Math.max(0, (this.arrivesAtMs ?? nowMs) - nowMs);
     const deepMs = this.corridorMs - leftMs;
     this.farMs = Math.max(leftMs, this.nearMs);
-    this.place = deepMs > 0 ? 'leaving' : 'away';
+    this.dockState = deepMs > 0 ? 'leaving' : 'away';
     this.arrivesAtMs = deepMs > 0 ? nowMs + deepMs : null;
     this.offContactsAtMs = nowMs;
   }
 
   private leave(nowMs: number): void {
     const touches = this.isOnContacts(nowMs);
-    this.place = 'leaving';
+    this.dockState = 'leaving';
     if (this.arrivesAtMs !== null) return;
     this.arrivesAtMs = nowMs + (touches ? this.undockMs : this.corridorMs);
     if (touches) this.offContactsAtMs = this.arrivesAtMs - this.corridorMs;
@@ -193,14 +195,16 @@ export class VirtualBody {
     const shown = Math.floor(this.percent + ROUNDING);
     const step = rate > 0 ? shown + 1 - ROUNDING - this.percent : this.percent - shown + ROUNDING;
     const atLimit = rate > 0 ? this.percent >= 100 : this.percent <= 0;
-    const percentMs = atLimit ? Number.POSITIVE_INFINITY : nowMs + step / Math.abs(rate) + HAIR_MS;
+    const percentMs = atLimit
+      ? Number.POSITIVE_INFINITY
+      : nowMs + step / Math.abs(rate) + EPSILON_MS;
     const offMs = this.offContactsAtMs > nowMs ? this.offContactsAtMs : Number.POSITIVE_INFINITY;
     return Math.min(percentMs, offMs, this.arrivesAtMs ?? Number.POSITIVE_INFINITY);
   }
 
   private ratePerMs(): number {
     if (this.isCharging) return this.chargePerMs;
-    return -this.drainPerMs * (this.resting || this.place === 'docked' ? this.restShare : 1);
+    return -this.drainPerMs * (this.resting || this.dockState === 'docked' ? this.restShare : 1);
   }
 
   /** Working moves the body away from the pads, and waiting moves it closer. */
@@ -216,7 +220,7 @@ export class VirtualBody {
   }
 
   private get isCharging(): boolean {
-    return this.place === 'docked' && this.powered;
+    return this.dockState === 'docked' && this.powered;
   }
 
   private advance(nowMs: number): void {
@@ -224,8 +228,8 @@ export class VirtualBody {
     if (arrival !== null && arrival <= nowMs) {
       this.flow(arrival);
       this.arrivesAtMs = null;
-      if (this.place === 'leaving') this.farMs = this.nearMs;
-      this.place = this.place === 'approaching' ? 'docked' : 'away';
+      if (this.dockState === 'leaving') this.farMs = this.nearMs;
+      this.dockState = this.dockState === 'approaching' ? 'docked' : 'away';
     }
     this.flow(nowMs);
   }
@@ -233,7 +237,7 @@ export class VirtualBody {
   private flow(toMs: number): void {
     const flowed = this.percent + this.ratePerMs() * (toMs - this.sinceMs);
     this.percent = Math.min(100, Math.max(0, flowed));
-    if (this.place === 'away') this.move(Math.max(0, toMs - this.sinceMs));
+    if (this.dockState === 'away') this.move(Math.max(0, toMs - this.sinceMs));
     this.sinceMs = Math.max(this.sinceMs, toMs);
   }
 }

@@ -20,7 +20,7 @@ import {
 } from '../protocol/index.ts';
 import type { Wait, WaitReason } from './role.ts';
 
-const OF_REFUSALS: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
+const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   quarantine: 'pad-starting',
   contact: 'pad-blocked',
   fault: 'pad-fault',
@@ -32,7 +32,7 @@ const OF_REFUSALS: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
 const TIMED: ReadonlySet<WaitReason> = new Set(['pad-starting', 'occupant-silent']);
 
 /** Message kinds sent only by robots that can act as acceptors. */
-const OF_VOTERS: ReadonlySet<MessageKind> = new Set([
+const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
   'admit',
   'refuse',
   'election',
@@ -75,10 +75,10 @@ export class WaitStatus {
     return this.wait;
   }
 
-  hear(from: MemberIndex, message: Message, nowMs: number): void {
+  observe(from: MemberIndex, message: Message, nowMs: number): void {
     const { kind } = message;
     if (kind === 'refuse' && message.reason === 'lost-disk' && !this.isController(from)) return;
-    if (OF_VOTERS.has(kind) || kind === 'enter' || this.isController(from))
+    if (VOTER_KINDS.has(kind) || kind === 'enter' || this.isController(from))
       this.heardAtMs[from] = nowMs;
     if (!isPadMessage(message)) return;
     const isOver = kind === 'exit' && this.refusals[message.pad]?.reason === 'occupant-silent';
@@ -87,7 +87,7 @@ export class WaitStatus {
     // A draining pad still serves other robots.
     if (message.reason === 'draining' && message.robot !== this.member.facts.self) return;
     const isOverdue = message.reason === 'occupied' && message.attempt === 0;
-    const reason = isOverdue ? 'occupant-silent' : OF_REFUSALS[message.reason];
+    const reason = isOverdue ? 'occupant-silent' : REASON_BY_REFUSAL[message.reason];
     const lastsMs = reason && TIMED.has(reason) ? message.waitMs : Number.POSITIVE_INFINITY;
     this.refusals[message.pad] = reason ? { reason, untilMs: nowMs + lastsMs } : null;
   }

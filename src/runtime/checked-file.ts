@@ -8,7 +8,7 @@
  */
 import { characters, hex, utf8 } from '../wire/bytes.ts';
 import type { Crypto } from '../wire/crypto.ts';
-import { type Shape, wrongText } from './shape.ts';
+import { formatIssue, type Shape } from './shape.ts';
 
 /** One kind of file. Code only sees values that are migrated to the newest version. */
 export interface Format {
@@ -73,15 +73,15 @@ export function decodeChecked(crypto: Crypto, format: Format, bytes: Uint8Array)
     const value = steps
       .slice(version - 1)
       .reduce((older, step) => step.up(older as never), JSON.parse(json));
-    const wrong = shape(value);
-    return wrong ? senseless(wrongText(wrong)) : { state: 'intact', value };
+    const issue = shape(value);
+    return issue ? invalidContent(formatIssue(issue)) : { state: 'intact', value };
   } catch {
-    return senseless('nobody can read it');
+    return invalidContent('nobody can read it');
   }
 }
 
 /** A valid checksum rules out disk damage. A person or a faulty release wrote this content. */
-function senseless(what: string): Checked {
+function invalidContent(what: string): Checked {
   return damaged(`its checksum fits, but ${what}`);
 }
 

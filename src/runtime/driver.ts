@@ -10,21 +10,21 @@
  */
 import type { Durable, MemberIndex, Message, Roster } from '../protocol/index.ts';
 import type { Role, RoleInput, RoleOutput } from '../roles/role.ts';
-import type { Aside, AsideKind } from '../wire/aside.ts';
 import type { Frame } from '../wire/frame.ts';
 import type { Link, Received } from '../wire/link.ts';
+import type { ServiceFrame, ServiceFrameKind } from '../wire/service-frames.ts';
 import type { StateStore } from './durable-file.ts';
 import { byKind, count, type FrameCounts } from './frame-counts.ts';
 import type { Health } from './health.ts';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 import { Outbox, type Outgoing } from './outbox.ts';
-import type { Alarm, Body, Clock, PadBody, Radio } from './ports.ts';
+import type { Body, Clock, PadBody, Radio, Timer } from './ports.ts';
 import { Recorder } from './recorder.ts';
 import type { TraceEvent } from './trace.ts';
 
 export interface DriverPorts {
   readonly clock: Clock;
-  readonly alarm: Alarm;
+  readonly timer: Timer;
   readonly store: StateStore;
   readonly radio: Radio;
   readonly link: Link;
@@ -40,11 +40,11 @@ export interface DriverListener {
   /** The role has stopped gracefully. `again`: restart it under a new boot number. */
   onFinished(again: boolean): void;
   /** A service frame arrived from `from`, sent in that member's `boot`. */
-  onAside(from: MemberIndex, aside: Aside, boot: number): void;
+  onServiceFrame(from: MemberIndex, serviceFrame: ServiceFrame, boot: number): void;
   /** A protocol frame arrived from a verified peer. */
   onHeard?(from: MemberIndex): void;
   /** Another process uses this member's identity, so this one must stop. */
-  onTwin(reason: string): void;
+  onDuplicateIdentity(reason: string): void;
 }
 
 export interface DriverOptions {
@@ -55,7 +55,7 @@ export interface DriverOptions {
    */
   readonly traceFrames: boolean;
   /** The role's initial state. A trace can be replayed only if it contains this. */
-  readonly life?: Life;
+  readonly life?: Incarnation;
   /** Observes sent and received messages. */
   readonly health?: Health;
 }
@@ -68,7 +68,13 @@ type Arrival =
   | { readonly type: 'saved'; readonly save: number };
 
 /** A placeholder that consumes a sequence number and is never sent. */
-const STAND_IN: Aside = { kind: 'report', number: 0, part: 0, parts: 1, bytes: new Uint8Array() };
+const PLACEHOLDER: ServiceFrame = {
+  kind: 'report',
+  number: 0,
+  part: 0,
+  parts: 1,
+  bytes: new Uint8Array(),
+};
 
 const RENEWAL: RoleInput = { type: 'stop', reason: 'sequence numbers used up', now: false };
 
@@ -129,23 +135,23 @@ export class Driver {
     if (!this.started && input.type === 'command')
       this.listener.onReply(input.ticket, 'the member is still starting');
     if (this.closed || !this.started) return;
-    if (this.draining) this.keep(input);
+    if (this.draining) this.enqueueArrival(input);
     else this.drain(input);
   }
 
   /** Handles a raw frame from the radio. */
   hear(bytes: Uint8Array): void {
     if (this.closed || !this.started) return;
-    if (this.draining) this.keep({ type: 'frame', bytes });
+    if (this.draining) this.enqueueArrival({ type: 'frame', bytes });
     else this.take(this.ports.link.receive(bytes), bytes.length);
   }
 
   /** Handles a frame of length `bytes` that the link has already processed. */
   take(received: Received, bytes: number): void {
     if (this.closed || !this.started) return;
-    if (this.draining) this.keep({ type: 'received', received, bytes });
+    if (this.draining) this.enqueueArrival({ type: 'received', received, bytes });
     else {
-      const input = this.judge(received, bytes);
+      const input = this.toInput(received, bytes);
       if (input) this.drain(input);
     }
   }
@@ -154,41 +160,41 @@ export class Driver {
    * Seals a service frame for immediate sending. Null if it is too long or sending is not allowed
    * now.
    */
-  sealAside(aside: Aside): Uint8Array | null {
-    if (!this.maySealAside()) return null;
+  sealServiceFrame(serviceFrame: ServiceFrame): Uint8Array | null {
+    if (!this.maySealServiceFrame()) return null;
     const { link } = this.ports;
-    const frame = link.seal(aside);
-    if (frame) count(this.sent, aside.kind);
-    this.recorder?.aside(aside.kind, this.options.self, this.boot, link.lastSequence);
+    const frame = link.seal(serviceFrame);
+    if (frame) count(this.sent, serviceFrame.kind);
+    this.recorder?.serviceFrame(serviceFrame.kind, this.options.self, this.boot, link.lastSequence);
     return frame;
   }
 
   /**
    * Consumes the sequence number of a service frame during a replay, where its content is unknown.
    */
-  skipAside(kind: AsideKind): void {
-    if (!this.maySealAside()) return;
+  skipServiceFrame(kind: ServiceFrameKind): void {
+    if (!this.maySealServiceFrame()) return;
     const { link } = this.ports;
-    link.seal(STAND_IN);
-    this.recorder?.aside(kind, this.options.self, this.boot, link.lastSequence);
+    link.seal(PLACEHOLDER);
+    this.recorder?.serviceFrame(kind, this.options.self, this.boot, link.lastSequence);
   }
 
-  private maySealAside(): boolean {
+  private maySealServiceFrame(): boolean {
     if (this.closed || !this.started || !this.outbox.isBootSaved) return false;
     return !this.ports.link.nearlyExhausted;
   }
 
   /** Stops all stepping and sending. */
   close(): void {
-    if (this.started && !this.closed) this.recorder?.tell({ event: 'closed' });
+    if (this.started && !this.closed) this.recorder?.emit({ event: 'closed' });
     this.closed = true;
-    this.ports.alarm.set(null);
+    this.ports.timer.set(null);
   }
 
   /** Counts input that was dropped unread or is not an authentic frame. */
   drop(reason: string, bytes: number): void {
     this.countDrop(reason);
-    if (this.started) this.recorder?.tell({ event: 'drop', reason, bytes });
+    if (this.started) this.recorder?.emit({ event: 'drop', reason, bytes });
   }
 
   private countDrop(reason: string): void {
@@ -196,7 +202,7 @@ export class Driver {
   }
 
   /** Counts and traces a frame. Returns the role's input for it, if there is one. */
-  private judge(received: Received, bytes: number): RoleInput | null {
+  private toInput(received: Received, bytes: number): RoleInput | null {
     switch (received.type) {
       case 'drop':
         this.refuse(received.reason, received.frame, bytes);
@@ -210,7 +216,7 @@ export class Driver {
         if (received.proven) this.listener.onHeard?.(received.from);
         break;
       case 'aside':
-        this.noteAside(received.aside, received.frame);
+        this.noteServiceFrame(received.aside, received.frame);
         return null;
       case 'own-hello':
       case 'own-frame':
@@ -221,10 +227,10 @@ export class Driver {
   }
 
   /** A service frame is not an input. It is traced because it advances the replay guard. */
-  private noteAside(aside: Aside, { source, boot, sequence }: Frame): void {
-    count(this.heard, aside.kind);
-    this.recorder?.aside(aside.kind, source, boot, sequence);
-    this.listener.onAside(source, aside, boot);
+  private noteServiceFrame(serviceFrame: ServiceFrame, { source, boot, sequence }: Frame): void {
+    count(this.heard, serviceFrame.kind);
+    this.recorder?.serviceFrame(serviceFrame.kind, source, boot, sequence);
+    this.listener.onServiceFrame(source, serviceFrame, boot);
   }
 
   private refuse(reason: string, frame: Frame | null, bytes: number): void {
@@ -238,7 +244,7 @@ export class Driver {
   }
 
   /** Queues an arrival until the current outputs have been executed. */
-  private keep(arrival: Arrival): void {
+  private enqueueArrival(arrival: Arrival): void {
     this.arrivals.push(arrival);
     this.hasMore = true;
   }
@@ -265,7 +271,7 @@ export class Driver {
     if (this.closed) return;
     const dueMs = this.role.nextDeadlineMs();
     if (this.recorder) this.dueMs = dueMs;
-    this.ports.alarm.set(dueMs);
+    this.ports.timer.set(dueMs);
   }
 
   private step(input: RoleInput): void {
@@ -273,7 +279,7 @@ export class Driver {
     this.recorder?.input(input, nowMs, this.dueMs, input === RENEWAL);
     for (const output of this.role.step(input, nowMs)) {
       if (this.closed) return;
-      this.carryOut(output);
+      this.execute(output);
     }
   }
 
@@ -283,9 +289,9 @@ export class Driver {
     this.dueMs = this.role.nextDeadlineMs();
     switch (arrival.type) {
       case 'frame':
-        return this.judge(this.ports.link.receive(arrival.bytes), arrival.bytes.length);
+        return this.toInput(this.ports.link.receive(arrival.bytes), arrival.bytes.length);
       case 'received':
-        return this.judge(arrival.received, arrival.bytes);
+        return this.toInput(arrival.received, arrival.bytes);
       case 'saved':
         this.noteSaved(arrival.save);
         return null;
@@ -294,7 +300,7 @@ export class Driver {
     }
   }
 
-  private carryOut(output: RoleOutput): void {
+  private execute(output: RoleOutput): void {
     this.recorder?.output(output, this.renewing);
     switch (output.do) {
       case 'send':
@@ -319,7 +325,7 @@ export class Driver {
         this.startBoot(output.boot);
         break;
       case 'twin':
-        this.listener.onTwin(output.reason);
+        this.listener.onDuplicateIdentity(output.reason);
         break;
       case 'body':
         (this.ports.body as Body).command(output.command);
@@ -342,7 +348,7 @@ export class Driver {
     if (durable.boot !== this.boot) this.startBoot(durable.boot);
     this.ports.store.save(durable).then(
       () => {
-        this.keep({ type: 'saved', save });
+        this.enqueueArrival({ type: 'saved', save });
         if (!this.draining) this.drain(null);
       },
       // The store reports its own errors. Messages that need this save wait until a later one succeeds.
@@ -351,7 +357,7 @@ export class Driver {
   }
 
   private noteSaved(save: number): void {
-    this.recorder?.tell({ event: 'saved', save });
+    this.recorder?.emit({ event: 'saved', save });
     for (const outgoing of this.outbox.noteSaved(save)) {
       if (this.closed) return;
       this.transmit(outgoing);
@@ -396,7 +402,7 @@ export class Driver {
     } else {
       const reason = link.exhausted ? 'sequence-exhausted' : 'oversized';
       this.countDrop(reason);
-      this.recorder?.tell({ event: 'drop', reason, bytes: 0, kind });
+      this.recorder?.emit({ event: 'drop', reason, bytes: 0, kind });
     }
     if (link.nearlyExhausted && !this.renewing) {
       this.renewing = true;

@@ -15,8 +15,8 @@ export function frameNameOf(sender: string, { boot, sequence }: Omit<FrameHeader
 export function parseFrameName(roster: Roster, name: string): FrameHeader | null {
   const match = /^(.+)\/(\d{1,5})\/(\d{1,8})$/.exec(name);
   // A robot that was added after this roster is named by its index, as `#7`.
-  const place = match ? /^#(\d{1,2})$/.exec(match[1]!) : null;
-  const source = place ? Number(place[1]) : match && memberOf(roster, match[1]!);
+  const index = match ? /^#(\d{1,2})$/.exec(match[1]!) : null;
+  const source = index ? Number(index[1]) : match && memberOf(roster, match[1]!);
   if (!match || source === null) return null;
   return { source, boot: Number(match[2]), sequence: Number(match[3]) };
 }

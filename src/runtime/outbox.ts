@@ -48,7 +48,7 @@ export class Outbox {
 
   /** Returns true if the message may be sent now. Otherwise queues it. */
   isReady(outgoing: Outgoing): boolean {
-    if (this.restsOnDisk(outgoing)) return true;
+    if (this.isSaved(outgoing)) return true;
     this.waiting.push(outgoing);
     if (this.waiting.length > MAX_WAITING) this.waiting.shift();
     return false;
@@ -60,12 +60,12 @@ export class Outbox {
    */
   noteSaved(save: number): Outgoing[] {
     this.saved = Math.max(this.saved, save);
-    const ready = this.waiting.filter((outgoing) => this.restsOnDisk(outgoing));
-    this.waiting = this.waiting.filter((outgoing) => !this.restsOnDisk(outgoing));
+    const ready = this.waiting.filter((outgoing) => this.isSaved(outgoing));
+    this.waiting = this.waiting.filter((outgoing) => !this.isSaved(outgoing));
     return ready;
   }
 
-  private restsOnDisk({ needs }: Outgoing): boolean {
+  private isSaved({ needs }: Outgoing): boolean {
     return Math.max(needs, this.bootSave) <= this.saved;
   }
 }

@@ -35,7 +35,7 @@ export interface Clock {
 }
 
 /** A one-shot timer that fires when the clock reaches the time that was set last. */
-export interface Alarm {
+export interface Timer {
   /** Replaces the deadline, in milliseconds of the clock. Null cancels it. */
   set(atMs: number | null): void;
 }

@@ -11,7 +11,7 @@ import type { Content } from '../wire/codec.ts';
 import { type Frame, type FrameHeader, WIRE_VERSION } from '../wire/frame.ts';
 import type { Received } from '../wire/link.ts';
 import { frameName } from './frame-name.ts';
-import type { Life } from './life.ts';
+import type { Incarnation } from './incarnation.ts';
 
 /** The format version of the records below. A reader rejects any other. */
 export const RECORD_FORMAT = 1;
@@ -54,7 +54,7 @@ export type FrameEvent =
 /** Trace events that exist only for replay. Times are on the member's own clock. */
 export type RecordEvent =
   | FrameEvent
-  | ({ readonly event: 'life'; readonly format: number; readonly wire: number } & Life)
+  | ({ readonly event: 'life'; readonly format: number; readonly wire: number } & Incarnation)
   /** `due` is the wake-up time that the member had requested. */
   | { readonly event: 'timer'; readonly at: number; readonly due: number | null }
   | { readonly event: 'input'; readonly at: number; readonly input: RoleInput }
@@ -84,19 +84,19 @@ export type RecordEvent =
 
 export class Recorder {
   /** Emits a complete record. */
-  readonly tell: (event: RecordEvent) => void;
+  readonly emit: (event: RecordEvent) => void;
   private readonly roster: Roster;
   private known: Durable | null = null;
   /** The frame from which the next input was made. */
   private heard: { readonly header: FrameHeader; message: Content; bytes: number } | null = null;
 
-  constructor(roster: Roster, tell: (event: RecordEvent) => void) {
+  constructor(roster: Roster, emit: (event: RecordEvent) => void) {
     this.roster = roster;
-    this.tell = tell;
+    this.emit = emit;
   }
 
-  start(life: Life): void {
-    this.tell({ event: 'life', format: RECORD_FORMAT, wire: WIRE_VERSION, ...life });
+  start(incarnation: Incarnation): void {
+    this.emit({ event: 'life', format: RECORD_FORMAT, wire: WIRE_VERSION, ...incarnation });
   }
 
   /** Notes that the next input comes from a frame of length `bytes`. */
@@ -111,7 +111,7 @@ export class Recorder {
 
   /** Records an authentic frame that was dropped. */
   refuse(reason: string, frame: Frame, bytes: number): void {
-    this.tell({ event: 'drop', reason, bytes, ...this.named(frame, frame.message) });
+    this.emit({ event: 'drop', reason, bytes, ...this.named(frame, frame.message) });
   }
 
   /** Records the input that is stepped at `at`. `own`: an output caused it. */
@@ -122,11 +122,11 @@ export class Recorder {
       const { bytes } = heard;
       const named = this.named(heard.header, heard.message);
       const proven = input.type !== 'message' || input.proven;
-      if (input.type !== 'stranger') this.tell({ event: 'rx', bytes, ...named, proven, at });
-      else this.tell({ event: 'drop', reason: 'unproven', bytes, ...named, at });
-    } else if (input.type === 'tick') this.tell({ event: 'timer', at, due });
-    else if (own || input.type === 'message') this.tell({ event: 'own', at, input });
-    else this.tell({ event: 'input', at, input });
+      if (input.type !== 'stranger') this.emit({ event: 'rx', bytes, ...named, proven, at });
+      else this.emit({ event: 'drop', reason: 'unproven', bytes, ...named, at });
+    } else if (input.type === 'tick') this.emit({ event: 'timer', at, due });
+    else if (own || input.type === 'message') this.emit({ event: 'own', at, input });
+    else this.emit({ event: 'input', at, input });
   }
 
   /** Records an output that is not traced elsewhere. `again`: a finished member will restart. */
@@ -134,28 +134,28 @@ export class Recorder {
     switch (output.do) {
       case 'event':
         if ('untilMs' in output.event)
-          this.tell({ event: 'lease', endsAtMs: output.event.untilMs });
+          this.emit({ event: 'lease', endsAtMs: output.event.untilMs });
         break;
       case 'prove': {
         const { peer: source, boot, sequence } = output;
-        this.tell({ event: 'prove', frame: frameName(this.roster, { source, boot, sequence }) });
+        this.emit({ event: 'prove', frame: frameName(this.roster, { source, boot, sequence }) });
         break;
       }
       case 'reboot':
-        this.tell({ event: 'reboot', next: output.boot });
+        this.emit({ event: 'reboot', next: output.boot });
         break;
       case 'twin':
-        this.tell({ event: 'twin', reason: output.reason });
+        this.emit({ event: 'twin', reason: output.reason });
         break;
       case 'body':
       case 'pad-body':
-        this.tell({ event: 'command', command: output.command });
+        this.emit({ event: 'command', command: output.command });
         break;
       case 'reply':
-        this.tell({ event: 'reply', ticket: output.ticket, error: output.error });
+        this.emit({ event: 'reply', ticket: output.ticket, error: output.error });
         break;
       case 'finished':
-        this.tell({ event: 'finished', again });
+        this.emit({ event: 'finished', again });
         break;
       case 'send':
       case 'persist':
@@ -165,18 +165,18 @@ export class Recorder {
   }
 
   persist(save: number, durable: Durable): void {
-    this.tell({ event: 'persist', save, change: changeOf(this.known, durable) });
+    this.emit({ event: 'persist', save, change: changeOf(this.known, durable) });
     this.known = durable;
   }
 
   sent(message: Content, source: MemberIndex, boot: number, sequence: number, bytes: number): void {
     const frame = frameName(this.roster, { source, boot, sequence });
-    this.tell({ event: 'tx', kind: message.kind, bytes, frame, message });
+    this.emit({ event: 'tx', kind: message.kind, bytes, frame, message });
   }
 
-  aside(kind: string, source: MemberIndex, boot: number, sequence: number): void {
+  serviceFrame(kind: string, source: MemberIndex, boot: number, sequence: number): void {
     const frame = frameName(this.roster, { source, boot, sequence });
-    this.tell({ event: 'aside', kind, frame });
+    this.emit({ event: 'aside', kind, frame });
   }
 
   private named(header: FrameHeader, message: Content) {

@@ -4,7 +4,7 @@
  */
 
 /** The path of an invalid value, and what is wrong with it. */
-export interface Wrong {
+export interface ValidationIssue {
   readonly path: readonly string[];
   readonly what: string;
 }
@@ -12,7 +12,7 @@ export interface Wrong {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A validator. Returns null if the value is valid. */
-export type Shape = (value: unknown) => Wrong | null;
+export type Shape = (value: unknown) => ValidationIssue | null;
 
 export const WHOLE = one('no whole number', (value) => Number.isSafeInteger(value) && value! >= 0);
 export const DURATION = one('no number', (value) => typeof value === 'number' && value >= 0);
@@ -48,27 +48,27 @@ export function either(first: Shape, other: Shape): Shape {
 export function fields(shapes: Readonly<Record<string, Shape>>): Shape {
   const entries = Object.entries(shapes);
   return (value) =>
-    OBJECT(value) ?? firstWrong(entries, ([name, shape]) => [name, shape((value as Fields)[name])]);
+    OBJECT(value) ?? firstIssue(entries, ([name, shape]) => [name, shape((value as Fields)[name])]);
 }
 
 export function list(shape: Shape): Shape {
   return (value) =>
     LIST(value) ??
-    firstWrong(Object.entries(value as Fields), ([index, entry]) => [index, shape(entry)]);
+    firstIssue(Object.entries(value as Fields), ([index, entry]) => [index, shape(entry)]);
 }
 
 /** A record keyed by member index or pad index. */
 export function byIndex(shape: Shape): Shape {
   return (value) =>
     OBJECT(value) ??
-    firstWrong(Object.entries(value as Fields), ([name, entry]) => [
+    firstIssue(Object.entries(value as Fields), ([name, entry]) => [
       name,
       INDEX(name) ?? shape(entry),
     ]);
 }
 
 /** Formats an issue, such as `acceptors.0.ceiling is missing`. */
-export function wrongText({ path, what }: Wrong): string {
+export function formatIssue({ path, what }: ValidationIssue): string {
   return `${path.join('.') || 'it'} ${what}`;
 }
 
@@ -80,13 +80,13 @@ function one(not: string, fits: (value: never) => boolean): Shape {
   };
 }
 
-function firstWrong<Entry>(
+function firstIssue<Entry>(
   entries: readonly Entry[],
-  look: (entry: Entry) => readonly [name: string, wrong: Wrong | null],
-): Wrong | null {
+  validate: (entry: Entry) => readonly [name: string, wrong: ValidationIssue | null],
+): ValidationIssue | null {
   for (const entry of entries) {
-    const [name, wrong] = look(entry);
-    if (wrong) return { path: [name, ...wrong.path], what: wrong.what };
+    const [name, issue] = validate(entry);
+    if (issue) return { path: [name, ...issue.path], what: issue.what };
   }
   return null;
 }

@@ -26,13 +26,13 @@ function pushCodePoint(bytes: number[], code: number): void {
 }
 
 /** An argument count that every JavaScript engine accepts. */
-const MOST_CHARACTERS = 4096;
+const MAX_CHARACTERS = 4096;
 
 /** Decodes one character per byte, which is correct for ASCII. */
 export function characters(bytes: Uint8Array): string {
   let text = '';
-  for (let at = 0; at < bytes.length; at += MOST_CHARACTERS) {
-    const part = bytes.subarray(at, at + MOST_CHARACTERS);
+  for (let at = 0; at < bytes.length; at += MAX_CHARACTERS) {
+    const part = bytes.subarray(at, at + MAX_CHARACTERS);
     text += String.fromCharCode.apply(null, part as unknown as number[]);
   }
   return text;

@@ -13,37 +13,37 @@ const WORD = 2 ** 32;
 const MAX_HIGH_WORD = 0xffff;
 
 export function packChange(change: RosterChange): Field[] {
-  const { place } = change;
+  const { place: member } = change;
   switch (change.do) {
     case 'add':
-      return [ADD, place, utf8(change.id), ...rankFields(change.rank), change.disk];
+      return [ADD, member, utf8(change.id), ...rankFields(change.rank), change.disk];
     case 'replace':
-      return [REPLACE, place, change.disk];
+      return [REPLACE, member, change.disk];
     case 'remove':
-      return [REMOVE, place];
+      return [REMOVE, member];
     case 'rank':
-      return [RANK, place, ...rankFields(change.rank)];
+      return [RANK, member, ...rankFields(change.rank)];
   }
 }
 
-export function unpackChange(fields: FieldReader, places: number): RosterChange {
+export function unpackChange(fields: FieldReader, memberCount: number): RosterChange {
   const what = fields.uint(RANK);
-  const place = fields.index(places);
+  const member = fields.index(memberCount);
   switch (what) {
     case ADD:
       return {
         do: 'add',
-        place,
+        place: member,
         id: nameOf(fields.bytes()),
         rank: readRank(fields),
         disk: fields.uint(),
       };
     case REPLACE:
-      return { do: 'replace', place, disk: fields.uint() };
+      return { do: 'replace', place: member, disk: fields.uint() };
     case REMOVE:
-      return { do: 'remove', place };
+      return { do: 'remove', place: member };
     default:
-      return { do: 'rank', place, rank: readRank(fields) };
+      return { do: 'rank', place: member, rank: readRank(fields) };
   }
 }
 

@@ -14,7 +14,6 @@ import type {
   RosterState,
   Urgency,
 } from '../protocol/index.ts';
-import { ASIDE_CODECS, type Aside } from './aside.ts';
 import { equalBytes } from './bytes.ts';
 import { packChange, unpackChange } from './change-fields.ts';
 import {
@@ -36,10 +35,11 @@ import {
   unpackMembers,
   unpackQueue,
 } from './packing.ts';
+import { SERVICE_FRAME_CODECS, type ServiceFrame } from './service-frames.ts';
 import { WELCOME_CODEC } from './welcome-fields.ts';
 
 /** Any message that a frame can carry. */
-export type Content = Message | Aside;
+export type Content = Message | ServiceFrame;
 export type ContentKind = Content['kind'];
 
 type Of<K extends MessageKind> = Extract<Message, { kind: K }>;
@@ -261,12 +261,12 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     ],
     read: (f, bounds) => {
       const epoch = f.uint();
-      const ways = f.uint(3);
-      const idle = (ways & 1) !== 0;
+      const flags = f.uint(3);
+      const idle = (flags & 1) !== 0;
       const pads: { fence: { epoch: number; counter: number }; holder: number | null }[] = [];
       for (let pad = 0; pad < bounds.pads; pad += 1)
         pads.push({ fence: f.fence(), holder: f.indexOrNull(bounds.robots) });
-      const appointed = ways & 2 ? { appointed: true as const } : {};
+      const appointed = flags & 2 ? { appointed: true as const } : {};
       return { kind: 'beat', epoch, idle, ...appointed, pads, ...readRoster(f) };
     },
   },
@@ -305,7 +305,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
 
 const CODECS = Object.entries({
   ...MESSAGE_CODECS,
-  ...ASIDE_CODECS,
+  ...SERVICE_FRAME_CODECS,
 }) as unknown as readonly (readonly [ContentKind, Codec<Content>])[];
 
 // Separate maps: reading these properties from the codec objects repeatedly deoptimizes V8.

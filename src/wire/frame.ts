@@ -13,12 +13,12 @@ import {
   memberId,
   type Roster,
 } from '../protocol/index.ts';
-import { ADMINISTRATOR, FIRST_KEY_KIND, LAST_KEY_KIND, NEWCOMER } from './aside.ts';
 import { equalBytes, utf8 } from './bytes.ts';
 import { type Content, decodeBody, encodeBody, kindNumber, kindOf } from './codec.ts';
 import type { Crypto } from './crypto.ts';
 import type { Bounds } from './fields.ts';
 import { type KeyRing, namespaceOf, ringOfOne, sendingKey } from './keyring.ts';
+import { ADMINISTRATOR, FIRST_KEY_KIND, LAST_KEY_KIND, NEWCOMER } from './service-frames.ts';
 
 /** The version of the frame format, in the top two bits of each frame. */
 export const WIRE_VERSION = 1;
@@ -90,7 +90,7 @@ export class FrameCodec {
   /** By key id. */
   private tables: (KeyTable | undefined)[] = [];
   private sending!: KeyTable;
-  private sendsUnder = 0;
+  private sendingKeyId = 0;
   private revoked: ReadonlySet<MemberIndex> = new Set();
   /** By member: the MAC key that it shares with the administrator, derived on demand. */
   private readonly privateKeys = new Map<MemberIndex, Uint8Array>();
@@ -130,7 +130,7 @@ export class FrameCodec {
 
   /** The id of the key used for sending. */
   get sendingId(): number {
-    return this.sendsUnder;
+    return this.sendingKeyId;
   }
 
   /** Switches to another key ring of the same swarm. */
@@ -142,7 +142,7 @@ export class FrameCodec {
       tables[id] = known && equalBytes(known.key, key) ? known : this.tableOf(id, key);
     }
     this.tables = tables;
-    this.sendsUnder = ring.sendingId;
+    this.sendingKeyId = ring.sendingId;
     this.sending = tables[ring.sendingId]!;
   }
 
@@ -164,13 +164,13 @@ export class FrameCodec {
       }
       case 'seat': {
         const zone = this.resources.get(ZONE)!;
-        return this.write(header, message, this.sendsUnder, ZONE, this.sending.newcomer, zone);
+        return this.write(header, message, this.sendingKeyId, ZONE, this.sending.newcomer, zone);
       }
       default: {
         const resource = isPadMessage(message) ? message.pad : ZONE;
         const key = this.sending.tagging(header.source);
         const name = this.resources.get(resource)!;
-        return this.write(header, message, this.sendsUnder, resource, key, name);
+        return this.write(header, message, this.sendingKeyId, resource, key, name);
       }
     }
   }
@@ -227,7 +227,7 @@ export class FrameCodec {
     const table = this.tables[keyId];
     if (table === undefined) return 'unknown-key';
     const { source } = header;
-    if (source === NEWCOMER) return this.openSeat(bytes, header, table);
+    if (source === NEWCOMER) return this.openSlotMessage(bytes, header, table);
     const number = bytes[0]! & 0x3f;
     const aboutKeys = number >= FIRST_KEY_KIND && number <= LAST_KEY_KIND;
     if (aboutKeys && source === ADMINISTRATOR) return this.openRoll(bytes, header, table);
@@ -251,7 +251,11 @@ export class FrameCodec {
   }
 
   /** Opens a SEAT, whose sender may have no slot yet. */
-  private openSeat(bytes: Uint8Array, header: FrameHeader, table: KeyTable): Frame | DropReason {
+  private openSlotMessage(
+    bytes: Uint8Array,
+    header: FrameHeader,
+    table: KeyTable,
+  ): Frame | DropReason {
     if (kindOf(bytes[0]! & 0x3f) !== 'seat') return 'unknown-kind';
     if (bytes[4] !== ZONE) return 'unknown-pad';
     return this.read(bytes, header, table.newcomer, this.resources.get(ZONE)!);

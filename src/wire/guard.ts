@@ -82,10 +82,10 @@ export class ReplayGuard {
   /**
    * Marks an offset in the window. Returns false if it was already marked or is outside the window.
    */
-  private mark(row: number, place: number): boolean {
-    if (place >= WINDOW) return false;
-    const word = row + (place < 32 ? LOW : HIGH);
-    const bit = 1 << (place % 32);
+  private mark(row: number, offset: number): boolean {
+    if (offset >= WINDOW) return false;
+    const word = row + (offset < 32 ? LOW : HIGH);
+    const bit = 1 << (offset % 32);
     const heard = this.rows[word]!;
     if ((heard & bit) !== 0) return false;
     this.rows[word] = heard | bit;

@@ -3,10 +3,10 @@
  * are authentic and not replayed.
  */
 import type { Hello, MemberIndex, Message } from '../protocol/index.ts';
-import { ADMINISTRATOR, type Aside, isAside, NEWCOMER } from './aside.ts';
 import type { Content } from './codec.ts';
 import { type DropReason, type Frame, type FrameCodec, MAX_SEQUENCE, tagOf } from './frame.ts';
 import { ReplayGuard, type Verdict } from './guard.ts';
+import { ADMINISTRATOR, isServiceFrame, NEWCOMER, type ServiceFrame } from './service-frames.ts';
 
 /** The outcome of receiving a frame. */
 export type Received =
@@ -19,7 +19,7 @@ export type Received =
       /** False for a HELLO or WELCOME from a peer that has not yet proved that it is alive. */
       readonly proven: boolean;
     }
-  | { readonly type: 'aside'; readonly aside: Aside; readonly frame: Frame }
+  | { readonly type: 'aside'; readonly aside: ServiceFrame; readonly frame: Frame }
   /** The frame is authentic, but its sender is unverified, so it may be a replay. */
   | { readonly type: 'stranger'; readonly from: MemberIndex; readonly frame: Frame }
   | {
@@ -115,10 +115,10 @@ export class Link {
     const { source, boot, sequence, message } = frame;
     if (source === this.self) return this.acceptOwn(frame);
     // Administrator messages and slot claims are idempotent, so they need no replay guard.
-    if ((source === ADMINISTRATOR || source === NEWCOMER) && isAside(message))
+    if ((source === ADMINISTRATOR || source === NEWCOMER) && isServiceFrame(message))
       return { type: 'aside', aside: message, frame };
     const verdict = this.guard.check(source, boot, sequence);
-    if (isAside(message)) {
+    if (isServiceFrame(message)) {
       if (verdict === 'fresh') return { type: 'aside', aside: message, frame };
       if (verdict === 'unproven') return { type: 'stranger', from: source, frame };
       return { type: 'drop', reason: verdict, frame };

@@ -19,9 +19,9 @@ import { MAX_BOOT, Malformed } from './fields.ts';
 /** Two bytes per entry: incarnation (2 bits) and robot (6), then urgency (2) and overtakes (6). */
 export function packQueue(queue: Queue): Uint8Array {
   const bytes = new Uint8Array(queue.length * 2);
-  queue.forEach((entry, place) => {
-    bytes[2 * place] = (entry.life << 6) | entry.robot;
-    bytes[2 * place + 1] = (entry.urgency << 6) | Math.min(entry.overtaken, MAX_OVERTAKES);
+  queue.forEach((entry, position) => {
+    bytes[2 * position] = (entry.life << 6) | entry.robot;
+    bytes[2 * position + 1] = (entry.urgency << 6) | Math.min(entry.overtaken, MAX_OVERTAKES);
   });
   return bytes;
 }
@@ -115,16 +115,16 @@ export function packLastServed(lastServed: readonly RequestNumber[]): Uint8Array
   const bytes: number[] = [];
   pushVarint(bytes, baseBoot);
   pushVarint(bytes, nOf(base));
-  let untold = 0;
+  let omitted = 0;
   for (const number of lastServed) {
     if (number === 0) {
-      untold += 1;
+      omitted += 1;
       continue;
     }
-    if (untold > 0) {
+    if (omitted > 0) {
       pushVarint(bytes, 0);
-      pushVarint(bytes, untold);
-      untold = 0;
+      pushVarint(bytes, omitted);
+      omitted = 0;
     }
     if (bootOf(number) === baseBoot) pushVarint(bytes, 1 + 2 * (nOf(number) - nOf(base)));
     else {
@@ -138,7 +138,7 @@ export function packLastServed(lastServed: readonly RequestNumber[]): Uint8Array
 export function unpackLastServed(
   bytes: Uint8Array,
   robots: number,
-  atLeast = robots,
+  minLength = robots,
 ): RequestNumber[] {
   const reader = new VarintReader(bytes);
   const baseBoot = reader.next(MAX_BOOT);
@@ -147,12 +147,12 @@ export function unpackLastServed(
   while (!reader.done) {
     const code = reader.next(2 * MAX_N + 2);
     if (code === 0)
-      for (let untold = reader.next(robots); untold > 0; untold -= 1) lastServed.push(0);
+      for (let omitted = reader.next(robots); omitted > 0; omitted -= 1) lastServed.push(0);
     else if (code % 2 === 1) lastServed.push(numberOf(baseBoot, baseN + (code - 1) / 2));
     else lastServed.push(numberOf(reader.next(MAX_BOOT), (code - 2) / 2));
     if (lastServed.length > robots) throw new Malformed();
   }
-  while (lastServed.length < atLeast) lastServed.push(0);
+  while (lastServed.length < minLength) lastServed.push(0);
   return lastServed;
 }
 

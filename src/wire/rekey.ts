@@ -10,7 +10,6 @@
  * switches that arrive during a save are ignored, because their senders repeat them.
  */
 import type { MemberIndex } from '../protocol/index.ts';
-import type { Keyed } from './aside.ts';
 import {
   isSameKey,
   type KeyRing,
@@ -22,6 +21,7 @@ import {
   withKey,
   withoutOlder,
 } from './keyring.ts';
+import type { Keyed } from './service-frames.ts';
 
 export type RekeyInput =
   /** The administrator offers a key that was wrapped for this member. */
@@ -81,7 +81,7 @@ export class Rekey {
   private saving: Saving | null = null;
   private saveFromMs = Number.NEGATIVE_INFINITY;
   private aloneAtMs: number | null = null;
-  private toldBehindMs = Number.NEGATIVE_INFINITY;
+  private reportedBehindMs = Number.NEGATIVE_INFINITY;
   private answeredAtMs = Number.NEGATIVE_INFINITY;
   /** A peer has been heard using our sending key. */
   private isAmongOthers = false;
@@ -138,19 +138,19 @@ export class Rekey {
       this.answerAgain(ticket, false, nowMs);
       return;
     }
-    const reason = this.reasonAgainst(key, known);
+    const reason = this.rejectionReason(key, known);
     if (reason !== null) {
       this.answerAgain(ticket, true, nowMs);
       // An offer is repeated until it is answered, so report it only once.
       if (this.refused !== `${reason} ${key.id}`)
-        this.tell({ what: 'refused', keyId: key.id, reason });
+        this.report({ what: 'refused', keyId: key.id, reason });
       this.refused = `${reason} ${key.id}`;
       return;
     }
     this.save(withKey(this.ring, key), { ticket, keyId: key.id }, nowMs);
   }
 
-  private reasonAgainst(key: RingKey, known: RingKey | null): RefusedOffer | null {
+  private rejectionReason(key: RingKey, known: RingKey | null): RefusedOffer | null {
     if (known) return 'other-key';
     if (key.id < this.ring.sendingId) return 'older';
     return key.revoked.includes(this.self) ? 'self-revoked' : null;
@@ -179,12 +179,12 @@ export class Rekey {
     this.ring = saved.ring;
     this.outputs.push({ do: 'adopt', ring: this.ring });
     if (saved.offer) {
-      this.tell({ what: 'got', keyId: saved.offer.keyId });
+      this.report({ what: 'got', keyId: saved.offer.keyId });
       this.answer(saved.offer.ticket, false);
     }
     if (this.ring.sendingId === before) return;
     this.isAmongOthers = false;
-    this.tell({ what: 'switched', keyId: this.ring.sendingId });
+    this.report({ what: 'switched', keyId: this.ring.sendingId });
     this.aloneAtMs = nowMs + sendingKey(this.ring).overlapMs;
   }
 
@@ -198,23 +198,24 @@ export class Rekey {
     if (ring === this.ring) return;
     this.ring = ring;
     this.outputs.push({ do: 'adopt', ring });
-    this.tell({ what: 'alone', keyId: ring.sendingId });
+    this.report({ what: 'alone', keyId: ring.sendingId });
     this.saving = { ring, offer: null };
     this.outputs.push({ do: 'save', ring });
   }
 
   private noteUnknown(keyId: number, nowMs: number): void {
-    if (keyId < this.ring.sendingId) this.takeAlong(nowMs);
-    if (keyId <= this.ring.sendingId || nowMs < this.toldBehindMs + LEFT_BEHIND_PAUSE_MS) return;
-    this.toldBehindMs = nowMs;
-    this.tell({ what: 'left-behind', keyId });
+    if (keyId < this.ring.sendingId) this.repeatRoll(nowMs);
+    if (keyId <= this.ring.sendingId || nowMs < this.reportedBehindMs + LEFT_BEHIND_PAUSE_MS)
+      return;
+    this.reportedBehindMs = nowMs;
+    this.report({ what: 'left-behind', keyId });
   }
 
   /**
    * Peers send with an older key and none with ours, so the administrator's ROLL may have reached
    * only this member. Repeat it, because a pad's controller sends nothing unless it is addressed.
    */
-  private takeAlong(nowMs: number): void {
+  private repeatRoll(nowMs: number): void {
     if (this.isAmongOthers || nowMs < this.rolledAtMs + ROLL_PAUSE_MS) return;
     this.rolledAtMs = nowMs;
     this.outputs.push({ do: 'roll', keyId: this.ring.sendingId });
@@ -238,7 +239,7 @@ export class Rekey {
     this.outputs.push({ do: 'answer', answer });
   }
 
-  private tell(news: KeyNews): void {
+  private report(news: KeyNews): void {
     this.outputs.push({ do: 'tell', news });
   }
 }

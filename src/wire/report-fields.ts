@@ -6,10 +6,10 @@
 import { isRobot, type MemberIndex, type PadIndex, type Roster } from '../protocol/index.ts';
 import { type Plain, type PlainFields, plainFields, plainOf } from './report.ts';
 
-const LIFE = { boot: 0, standing: 'member', leader: null, epoch: 0 } as const;
+const MEMBER_DEFAULTS = { boot: 0, standing: 'member', leader: null, epoch: 0 } as const;
 
 /** The default fields, in the order of the state topic. */
-const ROBOT_USUAL: PlainFields = {
+const ROBOT_DEFAULTS: PlainFields = {
   phase: 'working',
   battery: null,
   place: 'away',
@@ -17,22 +17,22 @@ const ROBOT_USUAL: PlainFields = {
   fault: null,
   alarm: null,
   held: false,
-  ...LIFE,
+  ...MEMBER_DEFAULTS,
 };
-const PAD_USUAL: PlainFields = {
+const PAD_DEFAULTS: PlainFields = {
   phase: 'free',
   power: false,
   contact: null,
   fault: null,
   alarm: null,
-  ...LIFE,
+  ...MEMBER_DEFAULTS,
 };
 
-function usualOf(roster: Roster, member: MemberIndex): PlainFields {
-  return isRobot(roster, member) ? ROBOT_USUAL : PAD_USUAL;
+function defaultsOf(roster: Roster, member: MemberIndex): PlainFields {
+  return isRobot(roster, member) ? ROBOT_DEFAULTS : PAD_DEFAULTS;
 }
 
-function usualPad(roster: Roster, pad: PadIndex): PlainFields {
+function padDefaults(roster: Roster, pad: PadIndex): PlainFields {
   return { pad: roster.pads[pad]!.id, fence: [0, 0], holder: null, queue: [], occupied: false };
 }
 
@@ -43,17 +43,17 @@ export function packState(
   described: Readonly<Record<string, unknown>>,
 ): PlainFields {
   const { pads, ...own } = plainFields(described);
-  const packed = without(usualOf(roster, member), own);
+  const packed = without(defaultsOf(roster, member), own);
   if (!Array.isArray(pads) || pads.length !== roster.pads.length) return packed;
   return { ...packed, pads: pads.map((pad, index) => packPad(roster, index, pad)) };
 }
 
 function packPad(roster: Roster, index: PadIndex, pad: Plain): Plain {
-  return isFields(pad) ? without(usualPad(roster, index), pad) : pad;
+  return isFields(pad) ? without(padDefaults(roster, index), pad) : pad;
 }
 
 /** Fields of the state topic that only the gateway may set. */
-const OF_THE_GATEWAY: ReadonlySet<string> = new Set(['v', 'id', 'frames', 'via']);
+const GATEWAY_FIELDS: ReadonlySet<string> = new Set(['v', 'id', 'frames', 'via']);
 
 /** Restores the full state. Returns null if the fields are not a valid state. */
 export function unpackState(
@@ -62,16 +62,16 @@ export function unpackState(
   packed: PlainFields,
 ): PlainFields | null {
   const { pads, ...own } = packed;
-  const usual = usualOf(roster, member);
+  const defaults = defaultsOf(roster, member);
   if (!Array.isArray(pads) || pads.length !== roster.pads.length) return null;
-  if (!pads.every(isFields) || !fits(usual, own) || hasAny(own, OF_THE_GATEWAY)) return null;
+  if (!pads.every(isFields) || !fits(defaults, own) || hasAny(own, GATEWAY_FIELDS)) return null;
   const whole: PlainFields[] = [];
   for (const [index, pad] of pads.entries()) {
-    const usualOne = usualPad(roster, index);
+    const usualOne = padDefaults(roster, index);
     if (!fits(usualOne, pad)) return null;
     whole.push({ ...usualOne, ...pad });
   }
-  return { ...usual, ...own, pads: whole };
+  return { ...defaults, ...own, pads: whole };
 }
 
 /** An event received over the radio. */
@@ -114,11 +114,11 @@ export function unpackEvent(packed: PlainFields): ShownEvent | null {
   if (left !== null && typeof left !== 'number') return null;
   if (hasAny(others, STAMP)) return null;
   const { pad, ...rest } = others;
-  const place = pad === undefined ? {} : { pad };
+  const padField = pad === undefined ? {} : { pad };
   if (fence === undefined)
-    return { event, boot, seq, ageMs: age, leftMs: left, fields: { ...place, ...rest } };
+    return { event, boot, seq, ageMs: age, leftMs: left, fields: { ...padField, ...rest } };
   if (!isFence(fence)) return null;
-  const fields = { ...place, epoch: fence[0], fence, ...rest };
+  const fields = { ...padField, epoch: fence[0], fence, ...rest };
   return { event, boot, seq, ageMs: age, leftMs: left, fields };
 }
 
@@ -137,16 +137,16 @@ function isFields(value: Plain | undefined): value is PlainFields {
 }
 
 /** The fields that differ from their defaults. */
-function without(usual: PlainFields, fields: PlainFields): PlainFields {
+function without(defaults: PlainFields, fields: PlainFields): PlainFields {
   return Object.fromEntries(
-    Object.entries(fields).filter(([field, value]) => !isSame(usual[field], value)),
+    Object.entries(fields).filter(([field, value]) => !isSame(defaults[field], value)),
   );
 }
 
 /** Whether each known field has the type of its default. Null is compatible with any scalar. */
-function fits(usual: PlainFields, fields: PlainFields): boolean {
+function fits(defaults: PlainFields, fields: PlainFields): boolean {
   return Object.entries(fields).every(([field, value]) => {
-    const known = Object.hasOwn(usual, field) ? usual[field] : undefined;
+    const known = Object.hasOwn(defaults, field) ? defaults[field] : undefined;
     if (known === undefined) return true;
     if (Array.isArray(known)) return field === 'fence' ? isFence(value) : Array.isArray(value);
     if (known === null || value === null) return !isFields(value) && !Array.isArray(value);

@@ -10,7 +10,7 @@ import { Decoder, Encoder } from 'cbor-x';
 import { type MemberIndex, memberCount, type Roster } from '../protocol/index.ts';
 import { equalBytes } from './bytes.ts';
 import { Malformed } from './fields.ts';
-import { FIELDS, fieldNumber, ReportWords } from './report-words.ts';
+import { FIELDS, fieldNumber, ReportDictionary } from './report-dictionary.ts';
 
 /** The values that a report can carry. Numbers are integers from 0 to 2^32-1. */
 export type Plain = null | boolean | number | string | readonly Plain[] | PlainFields;
@@ -81,11 +81,11 @@ function textOf(text: string): string {
 type Packed = null | boolean | number | string | Packed[] | Map<number | string, Packed>;
 
 export class ReportCodec {
-  private readonly words: ReportWords;
+  private readonly dictionary: ReportDictionary;
   private readonly members: number;
 
   constructor(roster: Roster) {
-    this.words = new ReportWords(roster);
+    this.dictionary = new ReportDictionary(roster);
     this.members = memberCount(roster);
   }
 
@@ -117,14 +117,14 @@ export class ReportCodec {
     if (what === undefined) throw new Malformed();
     if (typeof gateway !== 'number' || !Number.isInteger(gateway)) throw new Malformed();
     if (gateway < 0 || gateway >= this.members) throw new Malformed();
-    const most = what === 'events' ? MAX_EVENTS : 1;
-    if (packed.length < 1 || packed.length > most) throw new Malformed();
+    const max = what === 'events' ? MAX_EVENTS : 1;
+    if (packed.length < 1 || packed.length > max) throw new Malformed();
     return { what, gateway, fields: packed.map((each) => this.unpackFields(each, 0)) };
   }
 
   private pack(value: Plain): Packed {
     if (typeof value === 'string') {
-      const number = this.words.numberOf(value);
+      const number = this.dictionary.numberOf(value);
       return number === undefined ? value : -1 - number;
     }
     if (typeof value !== 'object' || value === null) return value;
@@ -147,7 +147,7 @@ export class ReportCodec {
   private unpackNumber(value: number): number | string {
     if (!Number.isInteger(value) || value > MAX_UINT) throw new Malformed();
     if (value >= 0) return value;
-    const word = this.words.wordOf(-1 - value);
+    const word = this.dictionary.wordOf(-1 - value);
     if (word === undefined) throw new Malformed();
     return word;
   }

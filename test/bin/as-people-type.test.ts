@@ -3,11 +3,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { brokerUrl, commaSeparated, refuseTypesetOptions } from '../../bin/arguments.ts';
+import { brokerUrl, commaSeparated, rejectTypographicDashes } from '../../bin/arguments.ts';
 import { run as init } from '../../bin/commands/init/action.ts';
 import { mergeFiles } from '../../bin/commands/sim/merge.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
-import { noRuns } from '../../sim/campaign/summary.ts';
+import { emptySummary } from '../../sim/campaign/summary.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const folder = scratchFolder();
@@ -36,7 +36,10 @@ test.each([
 test('runs that are given twice are not counted twice', () => {
   const write = (name: string, cpuSeconds: number) => {
     const path = join(folder, name);
-    writeFileSync(path, `\uFEFF${JSON.stringify({ ...noRuns(null), seeds: 2, cpuSeconds })}\r\n`);
+    writeFileSync(
+      path,
+      `\uFEFF${JSON.stringify({ ...emptySummary(null), seeds: 2, cpuSeconds })}\r\n`,
+    );
     return path;
   };
   const [one, other, copy] = [write('1.json', 1), write('2.json', 2), write('3.json', 1)];
@@ -61,15 +64,15 @@ test('a list of ids may have spaces in it, and a comma at its end', () => {
 });
 
 test('dashes of a word processor are told', () => {
-  const told =
-    (...words: string[]) =>
+  const output =
+    (...args: string[]) =>
     () =>
-      refuseTypesetOptions(words);
-  expect(told('check', '–c', 'x')).toThrowErrorMatchingInlineSnapshot(
+      rejectTypographicDashes(args);
+  expect(output('check', '–c', 'x')).toThrowErrorMatchingInlineSnapshot(
     `[ExitError: '–c' begins with another dash than options do; type -c]`,
   );
-  expect(told('sim', '—seed', '3')).toThrow('--seed');
-  expect(told('robot', '-c', 'Sommer – Herbst.yaml')).not.toThrow();
+  expect(output('sim', '—seed', '3')).toThrow('--seed');
+  expect(output('robot', '-c', 'Sommer – Herbst.yaml')).not.toThrow();
 });
 
 test('a wrong URL is repeated only where it has no password', () => {

@@ -149,8 +149,8 @@ describe('errors', () => {
   });
 
   test('name commands as they can be typed here, and what is piped on as ever', async () => {
-    const words = ['check', '-c', 'none.yaml', '--json'];
-    const { stdout, stderr } = await run(LAUNCHER, words, { cwd: folder });
+    const args = ['check', '-c', 'none.yaml', '--json'];
+    const { stdout, stderr } = await run(LAUNCHER, args, { cwd: folder });
     expect(stderr).toContain(` ${LAUNCHER} init`);
     expect(stdout).toContain(' roost init');
     const help = await run(LAUNCHER, ['help', 'sim'], { cwd: folder });

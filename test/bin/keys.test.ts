@@ -66,13 +66,13 @@ function beside(...args: string[]): Promise<Outcome> {
 }
 
 /**
- * Runs a command that gives up on silent members after `patience`. That option also limits the time
+ * Runs a command that gives up on silent members after `timeout`. That option also limits the time
  * to connect, which a busy machine may exceed, so the timer for that never fires here.
  */
-async function givingUpAfter(patience: string, ...args: string[]): Promise<Outcome> {
+async function givingUpAfter(timeout: string, ...args: string[]): Promise<Outcome> {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   try {
-    return await here(...args, '--patience', patience);
+    return await here(...args, '--patience', timeout);
   } finally {
     vi.useRealTimers();
   }

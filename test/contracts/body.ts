@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import type { BodyCommand, BodyReport, Place } from '../../src/roles/body.ts';
+import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
 import type { Body } from '../../src/runtime/ports.ts';
 
 /** A body that is away, in a world where driving forward leads onto a pad with power. */
@@ -21,7 +21,7 @@ export interface BodyUnderTest {
 }
 
 /** Time for a report to be delivered after the change that caused it. */
-const TOLD_MS = 20;
+const REPORT_WITHIN_MS = 20;
 const MISREAD_PERCENT = 12;
 
 export interface BodyContractOptions {
@@ -56,7 +56,7 @@ export function bodyContract(
       await under.end();
     }
   };
-  const at = (under: BodyUnderTest, place: Place) =>
+  const at = (under: BodyUnderTest, place: DockState) =>
     under.until(`the body is ${place}`, () => under.body.report().place === place);
   const dock = async (under: BodyUnderTest): Promise<void> => {
     under.body.command({ do: 'approach', pad: 0 });
@@ -67,8 +67,8 @@ export function bodyContract(
     if (motors !== null) expect(motors).toBe(wanted);
   };
   /** Every dock state since the start, without repeats. */
-  const places = (under: BodyUnderTest): Place[] => {
-    const seen: Place[] = ['away', ...under.reports.map(({ place }) => place)];
+  const places = (under: BodyUnderTest): DockState[] => {
+    const seen: DockState[] = ['away', ...under.reports.map(({ place }) => place)];
     return seen.filter((place, index) => place !== seen[index - 1]);
   };
 
@@ -85,11 +85,11 @@ export function bodyContract(
     test('an approach ends docked, with the motors off, and it stays there', () =>
       withBody(async (under) => {
         under.body.command({ do: 'approach', pad: 0 });
-        await under.pass(TOLD_MS);
+        await under.pass(REPORT_WITHIN_MS);
         expect(under.body.report().place).toBe('approaching');
         motorsAre(under, 'forward');
         await at(under, 'docked');
-        await under.pass(TOLD_MS);
+        await under.pass(REPORT_WITHIN_MS);
         motorsAre(under, 'off');
         await under.pass(5000);
         expect(under.body.report()).toMatchObject({ place: 'docked', fault: null });
@@ -102,13 +102,13 @@ export function bodyContract(
         await under.pass(1000);
         under.body.command({ do: 'leave' });
         const fromMs = under.nowMs();
-        await under.pass(TOLD_MS);
+        await under.pass(REPORT_WITHIN_MS);
         // A fast body may have arrived already, so the sequence of states is checked at the end.
         expect(['leaving', 'away']).toContain(under.body.report().place);
         motorsAre(under, 'backward');
         await at(under, 'away');
-        expect(under.nowMs() - fromMs).toBeLessThanOrEqual(under.body.undockMs + TOLD_MS);
-        await under.pass(TOLD_MS);
+        expect(under.nowMs() - fromMs).toBeLessThanOrEqual(under.body.undockMs + REPORT_WITHIN_MS);
+        await under.pass(REPORT_WITHIN_MS);
         motorsAre(under, 'off');
         expect(places(under)).toEqual(['away', 'approaching', 'docked', 'leaving', 'away']);
       }));
@@ -131,7 +131,7 @@ export function bodyContract(
         await under.pass(500);
         under.body.command({ do: 'leave' });
         await at(under, 'away');
-        await under.pass(TOLD_MS);
+        await under.pass(REPORT_WITHIN_MS);
         motorsAre(under, 'off');
         await under.pass(4000);
         expect(under.body.report().place).toBe('away');
@@ -142,7 +142,7 @@ export function bodyContract(
         under.body.command({ do: 'approach', pad: 0 });
         await under.pass(500);
         under.body.command({ do: 'stop' });
-        await under.pass(TOLD_MS);
+        await under.pass(REPORT_WITHIN_MS);
         motorsAre(under, 'off');
         await under.pass(4000);
         expect(under.body.report().place).toBe('approaching');
@@ -165,7 +165,7 @@ export function bodyContract(
         // A body that has just started may be halfway to a pad. Only then can `leave` come first.
         for (const command of ['work', 'leave', 'wait', 'stop', 'leave'] as const) {
           under.body.command(commandTo(command));
-          await under.pass(TOLD_MS);
+          await under.pass(REPORT_WITHIN_MS);
           motorsAre(under, 'off');
           expect(under.body.report()).toMatchObject({ place: 'away', fault: null });
         }
@@ -227,7 +227,7 @@ export function bodyContract(
         await under.pass(500);
         motorsAre(under, 'forward');
         await under.body.close();
-        await under.pass(TOLD_MS);
+        await under.pass(REPORT_WITHIN_MS);
         motorsAre(under, 'off');
         const before = under.reports.length;
         await under.pass(5000);

@@ -5,18 +5,18 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Candidate } from '../../sim/compare/baselines/election/candidates.ts';
-import { type Electorate, electorateOf } from '../../sim/compare/election/electorate.ts';
+import { type ElectionRun, startElectionRun } from '../../sim/compare/election/election-run.ts';
 import { PROFILES } from '../../sim/compare/profiles.ts';
-import type { Place } from '../../sim/compare/world.ts';
+import type { RunSetup } from '../../sim/compare/world.ts';
 
 const SIZES = [3, 4, 5, 9, 16, 33, 64];
 
-export function placeWith(parts: Partial<Place> = {}): Place {
+export function setupWith(parts: Partial<RunSetup> = {}): RunSetup {
   return { profile: PROFILES.lan[0]!, medium: 'broadcast', robots: 5, seed: 1, ...parts };
 }
 
 /** Crashes the leader, and returns its successor. */
-function replaceLeader({ reign, schedule, timing }: Electorate): number | null {
+function replaceLeader({ reign, schedule, timing }: ElectionRun): number | null {
   const { leader } = reign;
   reign.crash(leader!);
   reign.settle(schedule.nowMs + 20 * timing.beatMs);
@@ -27,7 +27,7 @@ function replaceLeader({ reign, schedule, timing }: Electorate): number | null {
 export function electionContract(candidate: Candidate): void {
   describe(`${candidate.name} is an election`, () => {
     test.each(SIZES)('%i robots agree on one of them, and on another when it crashes', (robots) => {
-      const electorate = electorateOf(candidate, placeWith({ robots }));
+      const electorate = startElectionRun(candidate, setupWith({ robots }));
       expect(electorate.reign.leader).not.toBeNull();
       electorate.pass(20);
       expect(replaceLeader(electorate)).not.toBeNull();
@@ -39,7 +39,7 @@ export function electionContract(candidate: Candidate): void {
     test.each(['broadcast', 'unicast'] as const)(
       'one after the other crashes as long as a majority is up, and comes back (%s)',
       (medium) => {
-        const electorate = electorateOf(candidate, placeWith({ robots: 7, medium }));
+        const electorate = startElectionRun(candidate, setupWith({ robots: 7, medium }));
         const { reign, pass } = electorate;
         const crashed: number[] = [];
         for (let crashes = 0; crashes < 3; crashes += 1) {
@@ -56,7 +56,7 @@ export function electionContract(candidate: Candidate): void {
     );
 
     test('nothing is sent for elections while the leader is well', () => {
-      const { reign, pass } = electorateOf(candidate, placeWith());
+      const { reign, pass } = startElectionRun(candidate, setupWith());
       pass(20);
       const { leader, group } = reign;
       const { frames } = group;

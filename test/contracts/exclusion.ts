@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import type { Contender } from '../../sim/compare/baselines/exclusion/contenders.ts';
 import { MEDIA } from '../../sim/compare/baselines/medium.ts';
 import { PROFILES } from '../../sim/compare/profiles.ts';
-import { frameMsAt, type Place, stageOf } from '../../sim/compare/world.ts';
+import { frameMsAt, type RunSetup, stageOf } from '../../sim/compare/world.ts';
 
 const [LAN] = PROFILES.lan;
 const [LORA] = PROFILES['lora-sf7'];
 const HOUR_MS = 3_600_000;
 
 export function exclusionContract(contender: Contender): void {
-  const stage = (place: Partial<Place>, wants: 'all' | 'one', stayMs = 0) => {
-    const full: Place = { profile: LAN!, robots: 5, medium: 'broadcast', seed: 1, ...place };
+  const stage = (setup: Partial<RunSetup>, wants: 'all' | 'one', stayMs = 0) => {
+    const full: RunSetup = { profile: LAN!, robots: 5, medium: 'broadcast', seed: 1, ...setup };
     return stageOf(contender, full, { wants, stayMs, pauseMs: frameMsAt(full.profile) });
   };
 
@@ -20,12 +20,12 @@ export function exclusionContract(contender: Contender): void {
       ...MEDIA.flatMap((medium) => [2, 3, 7, 16, 40].map((robots) => ({ medium, robots }))),
     ])(
       '$robots robots, $medium: all come onto the pad, again and again, one at a time',
-      (place) => {
-        const { contest, until } = stage(place, 'all');
-        until(6 * place.robots, HOUR_MS);
+      (setup) => {
+        const { contest, until } = stage(setup, 'all');
+        until(6 * setup.robots, HOUR_MS);
         expect(contest.overlapMs).toBeNull();
         const times = Array.from(
-          { length: place.robots },
+          { length: setup.robots },
           (_, robot) => contest.entries.filter((entry) => entry.robot === robot).length,
         );
         expect(Math.min(...times)).toBeGreaterThanOrEqual(2);
@@ -49,8 +49,8 @@ export function exclusionContract(contender: Contender): void {
     });
 
     test.each([1, 2, 3])('a third of all frames is lost, seed %i', (seed) => {
-      const place = { seed, mayLose: true, weather: { loss: 0.3 } };
-      const { contest, until } = stage(place, 'all', 200);
+      const setup = { seed, mayLose: true, weather: { loss: 0.3 } };
+      const { contest, until } = stage(setup, 'all', 200);
       until(40, HOUR_MS);
       expect(contest.overlapMs).toBeNull();
       expect(new Set(contest.entries.map(({ robot }) => robot)).size).toBe(5);

@@ -210,7 +210,7 @@ export function padBodyContract(
     test('closing it opens the relay, and nothing is told afterwards', () =>
       withHands(async (pad, hands) => {
         await flow(pad, hands, 10_000);
-        const told = pad.reports.length;
+        const countBefore = pad.reports.length;
         const closed = pad.body.close();
         await pad.pass(OFF_WITHIN_MS);
         expect(hands.relayClosed()).toBe(false);
@@ -219,7 +219,7 @@ export function padBodyContract(
         await pad.pass(1000);
         await closed;
         expect(hands.relayClosed()).toBe(false);
-        expect(pad.reports).toHaveLength(told);
+        expect(pad.reports).toHaveLength(countBefore);
       }));
   });
 }

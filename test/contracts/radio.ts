@@ -9,7 +9,7 @@ import { until } from '../support/until.ts';
 export interface Air {
   open(listener: RadioListener): Radio;
   fail(): Promise<void>;
-  mend(): Promise<void>;
+  restore(): Promise<void>;
   dispose(): Promise<void>;
 }
 
@@ -138,7 +138,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       await allUp(a, b);
       let isDown = true;
       await air.fail();
-      onTestFinished(() => (isDown ? air.mend() : undefined));
+      onTestFinished(() => (isDown ? air.restore() : undefined));
       await until('both tell it', () => !isUp(a) && !isUp(b), 10_000);
       expect(a.links.at(-1)!.reason).toMatch(/\w+ \w+/);
       for (let i = 0; i < 20; i++) {
@@ -146,7 +146,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
         await sleep(5);
       }
       isDown = false;
-      await air.mend();
+      await air.restore();
       await allUp(a, b);
       await sendUntilHeard(a, bytes(1), b);
       await sendUntilHeard(b, bytes(2), a);
@@ -161,14 +161,14 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       const closing = a.radio.close();
       await closing;
       await a.radio.close();
-      const told = a.links.length;
+      const countBefore = a.links.length;
       a.radio.send(bytes(0xee));
       b.radio.send(bytes(0x02));
       await until('what was sent before the close is heard', () => b.heard.includes('01'));
       await sleep(100);
       expect(a.heard).not.toContain('02');
       expect(b.heard).toEqual(expect.not.arrayContaining(['ee']));
-      expect(a.links).toHaveLength(told);
+      expect(a.links).toHaveLength(countBefore);
     });
 
     test('closing before the link is up ends it all the same', async () => {

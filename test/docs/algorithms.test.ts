@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shownCommands } from '../../scripts/shown-commands.ts';
-import { LESSONS } from '../../sim/compare/experiments/lessons.ts';
+import { EXPERIMENTS } from '../../sim/compare/experiments/experiments.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { WHOLE } from '../support/whole.ts';
 
@@ -16,12 +16,12 @@ const shown = shownCommands(page);
 
 test('the tour shows what it speaks of', () => {
   expect(shown.length).toBeGreaterThan(8);
-  expect(shown.map(({ line }) => line)).toEqual(expect.arrayContaining(lessons));
+  expect(shown.map(({ line }) => line)).toEqual(expect.arrayContaining(experiments));
 });
 
-const lessons = LESSONS.map(({ name }) => `compare ${name}`);
+const experiments = EXPERIMENTS.map(({ name }) => `compare ${name}`);
 
-test.each(WHOLE ? shown : shown.filter(({ line }) => lessons.includes(line)))(
+test.each(WHOLE ? shown : shown.filter(({ line }) => experiments.includes(line)))(
   'roost $line',
   async ({ line, output }) => {
     const { code, stdout, stderr } = await roostHere(line.split(' '));

@@ -25,12 +25,12 @@ function keysOf(schema: Schema): string[] {
 
 test('every setting is in the table', () => {
   const tables = page.split('\n').filter((line) => line.startsWith('|') || line.startsWith('A '));
-  const words = new Set(tables.join('\n').match(/\w+/g));
+  const labels = new Set(tables.join('\n').match(/\w+/g));
   const keys = (['robot', 'pad'] as const).flatMap((role) =>
     keysOf(JSON.parse(boardSchemaJson(role))),
   );
   expect(keys.length).toBeGreaterThan(50);
-  expect([...new Set(keys)].filter((key) => !words.has(key))).toEqual([]);
+  expect([...new Set(keys)].filter((key) => !labels.has(key))).toEqual([]);
 });
 
 describe('defaults', () => {

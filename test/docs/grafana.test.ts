@@ -60,9 +60,9 @@ async function exposed(): Promise<Map<string, Set<string>>> {
       event,
       pad: 'p1',
     } as const;
-    metrics.told({ what: 'event', kind: 'robots', id: 'r1', event: record }, 1000 * index);
+    metrics.onTelemetry({ what: 'event', kind: 'robots', id: 'r1', event: record }, 1000 * index);
   }
-  metrics.frame('beat');
+  metrics.onFrame('beat');
   const series = new Map<string, Set<string>>();
   for (const line of (await metrics.text()).text.split('\n')) {
     const [, name, labels = ''] = /^([a-z_]+)(?:\{(.*)\})? /.exec(line) ?? [];

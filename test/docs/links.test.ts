@@ -6,7 +6,13 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
-const pages = ['README.md', 'CHANGELOG.md', ...globSync('docs/**/*.md', { cwd: root })];
+const pages = [
+  'README.md',
+  'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
+  ...globSync('docs/**/*.md', { cwd: root }),
+];
 
 /** The text without code blocks, in which nothing is a link. */
 function prose(page: string): string {
@@ -39,7 +45,8 @@ test.each(pages)('links of %s', (page) => {
 });
 
 test.each(pages)('files that %s names', (page) => {
-  const path = /`((?:src|firmware|hardware|bin|test|scripts|bench|docs)\/[\w./-]+)`/g;
+  const path =
+    /`((?:src|firmware|hardware|tools|sim|monitor|viewer|bin|test|scripts|bench|docs)\/[\w./-]+)`/g;
   const named = [...prose(page).matchAll(path)].map(([, file]) => file!);
   expect(named.filter((file) => file !== 'bin/roost' && !existsSync(join(root, file)))).toEqual([]);
 });

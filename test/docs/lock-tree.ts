@@ -20,35 +20,35 @@ export type LockFile = Readonly<Record<string, LockEntry>>;
 export function treeOf(lock: LockFile, roots: readonly string[]): Map<string, LockEntry> {
   const found = new Map<string, LockEntry>();
   const visit = (from: string, wanted: string): void => {
-    const place = placeOf(lock, from, wanted);
-    if (place === null)
+    const location = locationOf(lock, from, wanted);
+    if (location === null)
       throw new Error(`${wanted}, wanted by ${from || 'the project'}, is not there`);
-    if (found.has(place)) return;
-    const entry = lock[place]!;
-    found.set(place, entry);
+    if (found.has(location)) return;
+    const entry = lock[location]!;
+    found.set(location, entry);
     const wants = { ...entry.dependencies, ...entry.optionalDependencies };
-    for (const name of Object.keys(wants)) visit(place, name);
+    for (const name of Object.keys(wants)) visit(location, name);
   };
   for (const root of roots) visit('', root);
   return found;
 }
 
 /** Looks beside the package that asks, then further and further out. */
-function placeOf(lock: LockFile, from: string, wanted: string): string | null {
+function locationOf(lock: LockFile, from: string, wanted: string): string | null {
   for (
     let folder = from;
     ;
     folder = folder.slice(0, Math.max(0, folder.lastIndexOf('/node_modules/')))
   ) {
-    const place = folder === '' ? `node_modules/${wanted}` : `${folder}/node_modules/${wanted}`;
-    if (lock[place] !== undefined) return place;
+    const location = folder === '' ? `node_modules/${wanted}` : `${folder}/node_modules/${wanted}`;
+    if (lock[location] !== undefined) return location;
     if (folder === '') return null;
   }
 }
 
 /** `name@version` of an entry: the true name, where it stands in for another. */
-export function identityOf(place: string, entry: LockEntry): string {
+export function identityOf(location: string, entry: LockEntry): string {
   const name =
-    entry.name ?? place.slice(place.lastIndexOf('node_modules/') + 'node_modules/'.length);
+    entry.name ?? location.slice(location.lastIndexOf('node_modules/') + 'node_modules/'.length);
   return `${name}@${entry.version}`;
 }

@@ -3,16 +3,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PAD_WORDS } from '../../hardware/pad/pad-words.ts';
+import { PAD_MESSAGES } from '../../hardware/pad/pad-messages.ts';
 
 const root = join(import.meta.dirname, '../..');
 const page = readFileSync(join(root, 'docs/run/alarms.md'), 'utf8');
 
 /** As on the page: N for a number, PIN for a pin. */
-const said: readonly string[] = Object.values(PAD_WORDS).map((words) => {
-  if (typeof words === 'string') return words;
-  const text = (words as (...values: unknown[]) => string)(
-    ...(words === PAD_WORDS.unread ? [['PIN']] : [1.5, 3]),
+const said: readonly string[] = Object.values(PAD_MESSAGES).map((labels) => {
+  if (typeof labels === 'string') return labels;
+  const text = (labels as (...values: unknown[]) => string)(
+    ...(labels === PAD_MESSAGES.unread ? [['PIN']] : [1.5, 3]),
   );
   return text.replaceAll(/\d+(\.\d+)?/g, 'N');
 });
@@ -30,7 +30,7 @@ test('the alarms of the role, too', () => {
 
 test('what is wrong with a current sensor, too', () => {
   const source = readFileSync(join(root, 'hardware/drivers/current.ts'), 'utf8');
-  const troubles = [...source.matchAll(/`\$\{name\} ([^`]+)`/g)].map(([, text]) => text);
-  expect(troubles.length).toBeGreaterThan(1);
-  for (const trouble of troubles) expect(page).toContain(`| the current sensor at A0 ${trouble} |`);
+  const problems = [...source.matchAll(/`\$\{name\} ([^`]+)`/g)].map(([, text]) => text);
+  expect(problems.length).toBeGreaterThan(1);
+  for (const problem of problems) expect(page).toContain(`| the current sensor at A0 ${problem} |`);
 });

@@ -23,8 +23,8 @@ function keysOf(schema: unknown): string[] {
 
 test('every setting is told', () => {
   const text = pages.map((page) => readFileSync(join(docs, `${page}.md`), 'utf8')).join('\n');
-  const words = new Set(text.match(/[\w-]+/g));
+  const labels = new Set(text.match(/[\w-]+/g));
   const keys = new Set(keysOf(JSON.parse(schemaJson())));
   expect(keys.size).toBeGreaterThan(70);
-  expect([...keys].filter((key) => !words.has(key))).toEqual([]);
+  expect([...keys].filter((key) => !labels.has(key))).toEqual([]);
 });

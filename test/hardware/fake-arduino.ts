@@ -6,7 +6,7 @@
 
 import type { Level } from '../../hardware/board/board.ts';
 import type { SerialStream } from '../../hardware/link/serial-stream.ts';
-import type { Alarm } from '../../src/runtime/ports.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
 import { FakeDeadMan } from './fake-dead-man.ts';
 import {
   analogMapping,
@@ -38,7 +38,7 @@ export class FakeArduino {
   private analogReported = new Set<number>();
   private portsReported = new Set<number>();
   private deadMan: FakeDeadMan | null = null;
-  private readonly sampling: Alarm;
+  private readonly sampling: Timer;
   private samplingMs = 19;
   private port: FakePort | null = null;
   private received: number[] = [];
@@ -55,7 +55,7 @@ export class FakeArduino {
   constructor(time: HandTime, options: FakeArduinoOptions = ROOST) {
     this.time = time;
     this.options = options;
-    this.sampling = time.makeAlarm(() => this.sample());
+    this.sampling = time.makeTimer(() => this.sample());
     this.boot(1);
   }
 
@@ -66,7 +66,7 @@ export class FakeArduino {
     if (this.opensWithinMs > 0) {
       const { opensWithinMs, time } = this;
       await new Promise<void>((resolve) => {
-        time.makeAlarm(resolve).set(time.nowMs() + opensWithinMs);
+        time.makeTimer(resolve).set(time.nowMs() + opensWithinMs);
       });
     }
     if (this.port?.isOpen) throw new Error(`another process has the port ${path} open`);
@@ -75,7 +75,7 @@ export class FakeArduino {
       (bytes) => this.take(bytes),
       (closed) => {
         if (this.closesWithinMs === 0) queueMicrotask(closed);
-        else this.time.makeAlarm(closed).set(this.time.nowMs() + this.closesWithinMs);
+        else this.time.makeTimer(closed).set(this.time.nowMs() + this.closesWithinMs);
       },
     );
     return this.port;

@@ -1,6 +1,6 @@
 /** The dead-man of Roost's firmware, in the fake Arduino: as the frames describe it, and on time moved by hand. */
 
-import type { Alarm } from '../../src/runtime/ports.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
 import type { HandTime } from './hand-time.ts';
 
 interface Hands {
@@ -12,7 +12,7 @@ export class FakeDeadMan {
   private readonly time: HandTime;
   private readonly hands: Hands;
   private readonly resetCause: number;
-  private readonly alarm: Alarm;
+  private readonly timer: Timer;
   private readonly safe = new Map<number, number>();
   private timeoutMs = 0;
   private grantedUntilMs: number | null = null;
@@ -24,7 +24,7 @@ export class FakeDeadMan {
     this.time = time;
     this.hands = hands;
     this.resetCause = resetCause;
-    this.alarm = time.makeAlarm(() => this.trip());
+    this.timer = time.makeTimer(() => this.trip());
   }
 
   guards(pin: number): boolean {
@@ -55,7 +55,7 @@ export class FakeDeadMan {
           break;
         }
         this.grantedUntilMs = this.time.nowMs() + forMs;
-        this.alarm.set(this.grantedUntilMs);
+        this.timer.set(this.grantedUntilMs);
         break;
       }
       case 3:
@@ -66,12 +66,12 @@ export class FakeDeadMan {
 
   grantNothing(): void {
     this.grantedUntilMs = null;
-    this.alarm.set(null);
+    this.timer.set(null);
     for (const [pin, safe] of this.safe) this.hands.put(pin, safe);
   }
 
   end(): void {
-    this.alarm.set(null);
+    this.timer.set(null);
   }
 
   private trip(): void {

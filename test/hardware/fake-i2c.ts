@@ -51,12 +51,12 @@ export class FakeI2cIo extends FakeIo {
     const { absent } = this;
     const word = this.registers.get(register) ?? 0;
     const bytes = [word >> 8, word & 0xff];
-    const alarm = this.time.makeAlarm(() => {
+    const timer = this.time.makeTimer(() => {
       if (absent === 'silent') return;
       if (absent === 'stale') this.emit('string', 'I2C Read Error: Too few bytes received');
       this.emit(event, absent === 'empty' ? [] : bytes);
     });
-    alarm.set(this.time.nowMs() + this.delayMs);
+    timer.set(this.time.nowMs() + this.delayMs);
   }
 
   i2cStop(address: number): void {

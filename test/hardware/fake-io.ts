@@ -60,7 +60,7 @@ export class FakeIo extends EventEmitter implements Io {
   drive(pin: number, level: Level | null): void {
     if (level === null) this.driven.delete(pin);
     else this.driven.set(pin, level);
-    this.tell(pin);
+    this.emitReport(pin);
   }
 
   /** Volts at an analog pin, of 5 V full scale: told to whoever reads it, as the next sample. */
@@ -103,7 +103,7 @@ export class FakeIo extends EventEmitter implements Io {
     if (mode === MODES.OUTPUT || mode === MODES.PWM) record.value = 0;
     if (mode === MODES.PULLUP) this.pullUps.add(pin);
     else this.pullUps.delete(pin);
-    this.tell(pin);
+    this.emitReport(pin);
   }
 
   digitalWrite(pin: number, value: number): void {
@@ -111,7 +111,7 @@ export class FakeIo extends EventEmitter implements Io {
     if (record.mode === MODES.INPUT || record.mode === MODES.PULLUP) {
       if (value) this.pullUps.add(pin);
       else this.pullUps.delete(pin);
-      this.tell(pin);
+      this.emitReport(pin);
       return;
     }
     // As the GPIO plugin does it, for components that never ask for an output.
@@ -130,7 +130,7 @@ export class FakeIo extends EventEmitter implements Io {
 
   digitalRead(pin: number, callback: (value: number) => void): void {
     this.on(`digital-read-${pin}`, callback);
-    queueMicrotask(() => this.tell(pin));
+    queueMicrotask(() => this.emitReport(pin));
   }
 
   analogRead(channel: number, callback: (value: number) => void): void {
@@ -155,7 +155,7 @@ export class FakeIo extends EventEmitter implements Io {
     if (now !== before) this.onPin(pin, now);
   }
 
-  private tell(pin: number): void {
+  private emitReport(pin: number): void {
     const { mode } = this.pins[pin]!;
     if (mode !== MODES.INPUT && mode !== MODES.PULLUP) return;
     const level = this.driven.get(pin) ?? (this.pullUps.has(pin) ? 'high' : 'low');

@@ -7,7 +7,7 @@
 import '../../hardware/link/firmata-link.ts';
 import '../../hardware/link/gpio-link.ts';
 import { setImmediate as settled } from 'node:timers/promises';
-import type { Alarm, Clock } from '../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../src/runtime/ports.ts';
 
 interface Entry {
   atMs: number | null;
@@ -28,8 +28,8 @@ export class HandTime implements Clock {
     return this.timeMs;
   }
 
-  readonly makeAlarm = (ring: () => void): Alarm => {
-    const entry: Entry = { atMs: null, order: 0, ring };
+  readonly makeTimer = (fire: () => void): Timer => {
+    const entry: Entry = { atMs: null, order: 0, ring: fire };
     return {
       set: (atMs) => {
         entry.atMs = atMs;

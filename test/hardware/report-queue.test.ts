@@ -47,12 +47,12 @@ describe('a turn of the library that ends before the report timer fires', () => 
     const places: string[] = [];
     const robot = new Robot(() => {});
     const ports = {
-      ...{ clock: time, makeAlarm: time.makeAlarm, pads: ['p1'], crossingMs: 0 },
-      ...{ leaveMs: 900, mostLeaveMs: 900 },
+      ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1'], crossingMs: 0 },
+      ...{ leaveMs: 900, maxLeaveMs: 900 },
       memory: { remembered: null, store: { save: async () => {} } },
       onReport: ({ place }: BodyReport) => places.push(place),
     };
-    const body = robot.embody((say) => new OwnRobot(ports, say, 'no program yet'));
+    const body = robot.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
     robot.joined({ ended: new Promise(() => {}), close: async () => {} }).onTurn(take);
     await time.pass(1);
     places.length = 0;

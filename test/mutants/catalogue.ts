@@ -5,6 +5,7 @@
  */
 import { ADMISSION } from './catalogue/admission.ts';
 import { BODY } from './catalogue/body.ts';
+import { WAY } from './catalogue/corridors.ts';
 import { DOCKED } from './catalogue/docked.ts';
 import { FEW_ROBOTS } from './catalogue/few-robots.ts';
 import { LASTING } from './catalogue/lasting.ts';
@@ -12,12 +13,11 @@ import { LEAD } from './catalogue/lead.ts';
 import { MEMBERS } from './catalogue/members.ts';
 import { MEMORY } from './catalogue/memory.ts';
 import { ORDER } from './catalogue/order.ts';
-import { PLACES } from './catalogue/places.ts';
 import { POWER } from './catalogue/power.ts';
 import { RECOVERY } from './catalogue/recovery.ts';
+import { SLOTS } from './catalogue/slots.ts';
 import { SUPERVISION } from './catalogue/supervision.ts';
 import { UPKEEP } from './catalogue/upkeep.ts';
-import { WAY } from './catalogue/way.ts';
 import type { Mutant } from './mutant.ts';
 
 export type { Mutant } from './mutant.ts';
@@ -33,7 +33,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WAY,
   ...MEMBERS,
   ...UPKEEP,
-  ...PLACES,
+  ...SLOTS,
   ...DOCKED,
   ...FEW_ROBOTS,
   ...RECOVERY,

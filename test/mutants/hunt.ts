@@ -10,10 +10,10 @@ import { MUTANTS } from './catalogue.ts';
 const [, , name, only] = process.argv;
 const mutant = MUTANTS.find((candidate) => candidate.name === name);
 if (!mutant) throw new Error(`no such mutant: ${name}`);
-const ground = mutant.hunt;
-if (!ground) throw new Error(`${name} is left to exhaustive search`);
+const plan = mutant.hunt;
+if (!plan) throw new Error(`${name} is left to exhaustive search`);
 register(mutant);
 
 // The core must not be loaded before this point.
 const { hunt } = await import('./hunting.ts');
-process.stdout.write(JSON.stringify(hunt({ ...mutant, hunt: ground }, only !== 'find')));
+process.stdout.write(JSON.stringify(hunt({ ...mutant, hunt: plan }, only !== 'find')));

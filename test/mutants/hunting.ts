@@ -1,13 +1,13 @@
 /** The search behind hunt.ts. It loads the core, so import it only after applying the mutant. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { shrink, withoutChance } from '../../sim/campaign/shrink.ts';
+import { asScript, shrink } from '../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { PromiseName, Scenario } from '../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../sim/scenario/write.ts';
 import type { Failure } from '../../sim/world/failure.ts';
-import { groundOf } from './ground.ts';
-import { leastDecisions } from './least.ts';
+import { huntScenario } from './hunt-scenario.ts';
+import { minDecisions } from './min-decisions.ts';
 import type { Caught, Hunt, Mutant } from './mutant.ts';
 
 const crypto = nodeCrypto;
@@ -15,8 +15,8 @@ const crypto = nodeCrypto;
 export function hunt(mutant: Mutant & { readonly hunt: Hunt }, shrinks: boolean): Caught {
   const startedAtMs = performance.now();
   for (let seed = 1; seed <= mutant.hunt.withinSeeds; seed += 1) {
-    const scenario = groundOf(mutant.hunt, seed);
-    const failure = failureOf(scenario, mutant.hunt.mostRequests ?? null);
+    const scenario = huntScenario(mutant.hunt, seed);
+    const failure = failureOf(scenario, mutant.hunt.maxRequests ?? null);
     if (!failure) continue;
     const huntMs = performance.now() - startedAtMs;
     const { promise, atMs, what } = failure;
@@ -30,7 +30,7 @@ export function hunt(mutant: Mutant & { readonly hunt: Hunt }, shrinks: boolean)
       ...found,
       decisions: shrunk.decisions,
       length: shrunk.scenario.script.length,
-      least: leastDecisions(shrunk.scenario, decisionsOf(scenario), promise, play),
+      least: minDecisions(shrunk.scenario, decisionsOf(scenario), promise, play),
       tried: shrunk.tried,
       shrinkMs,
       text: scenarioText({ ...shrunk.scenario, expect: { promise: promise as PromiseName } }),
@@ -49,12 +49,12 @@ export function hunt(mutant: Mutant & { readonly hunt: Hunt }, shrinks: boolean)
   return { mutant: mutant.name, ...none, tried: 0, huntMs, shrinkMs: 0, text: null };
 }
 
-function failureOf(scenario: Scenario, mostRequests: number | null): Failure | null {
+function failureOf(scenario: Scenario, maxRequests: number | null): Failure | null {
   const made = play(scenario);
-  if (made.failure || mostRequests === null) return made.failure;
+  if (made.failure || maxRequests === null) return made.failure;
   const { entries, frames } = made.result();
   const requests = (frames.request ?? 0) / entries;
-  if (requests <= mostRequests) return null;
+  if (requests <= maxRequests) return null;
   return {
     promise: 'cost',
     atMs: scenario.forMs,
@@ -71,5 +71,5 @@ function play(scenario: Scenario): Run {
 function decisionsOf(scenario: Scenario): readonly ScenarioEvent[] {
   const decisions: ScenarioEvent[] = [];
   new Run(scenario, { crypto, onDecision: (decision) => decisions.push(decision) }).advance();
-  return withoutChance(scenario, decisions).script;
+  return asScript(scenario, decisions).script;
 }

@@ -37,7 +37,7 @@ export interface Hunt {
    */
   readonly badClocks?: boolean;
   /** More REQUEST frames per entry than this violate the cost bound of section 10. */
-  readonly mostRequests?: number;
+  readonly maxRequests?: number;
 }
 
 /** A hunt that must succeed within this many seeds. */

@@ -13,7 +13,7 @@ import { run as runScenario } from '../../sim/run/run.ts';
 import { run } from '../bin/run-roost.ts';
 import { WHOLE } from '../support/whole.ts';
 import { MUTANTS } from './catalogue.ts';
-import { groundOf } from './ground.ts';
+import { huntScenario } from './hunt-scenario.ts';
 import type { Caught } from './mutant.ts';
 
 const PROGRAM = join(import.meta.dirname, 'hunt.ts');
@@ -54,6 +54,8 @@ describe('caught by the simulator', () => {
   test.each(hunted)('$name', async ({ name, hunt }) => {
     const found = await caught.get(name)!;
     expect(found.seed, found.what).not.toBeNull();
+    // A mutant whose own code is out of date crashes, which shows nothing about the checks.
+    expect(found.what).not.toMatch(/^(Reference|Syntax)Error/);
     expect(found.seed).toBeLessThanOrEqual(hunt!.withinSeeds);
     // The text of the small run breaks the same promise; where all smaller choices were tried, few are left.
     if (found.least !== null)
@@ -65,7 +67,7 @@ describe('caught by the simulator', () => {
     for (const { name, hunt } of hunted) {
       const last = (await caught.get(name)!.catch(() => null))?.seed;
       for (let seed = WHOLE ? 1 : (last ?? 1); seed <= (last ?? 0); seed += 1) {
-        const { failure } = runScenario(groundOf(hunt!, seed), { crypto: nodeCrypto });
+        const { failure } = runScenario(huntScenario(hunt!, seed), { crypto: nodeCrypto });
         if (failure) broken.push(`${name}, seed ${seed}: ${failure.promise} ${failure.what}`);
       }
     }

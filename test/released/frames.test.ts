@@ -1,8 +1,8 @@
 /** Members of all releases hear each other: what they put on the air for a message is the same, to the byte. */
 
 import { expect, test } from 'vitest';
-import { ASIDE_CODECS } from '../../src/wire/aside.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
+import { SERVICE_FRAME_CODECS } from '../../src/wire/service-frames.ts';
 import { MESSAGES as KINDS } from '../src/wire/arbitraries.ts';
 import { OPTIONS } from './frames.ts';
 import { MESSAGES } from './messages.ts';
@@ -13,7 +13,7 @@ const codec = new FrameCodec(OPTIONS);
 test('each kind of message is among those that are tried', () => {
   const tried = Object.values(MESSAGES).map(([, { kind }]) => kind);
   expect([...new Set(tried)].sort()).toEqual(
-    [...Object.keys(KINDS), ...Object.keys(ASIDE_CODECS)].sort(),
+    [...Object.keys(KINDS), ...Object.keys(SERVICE_FRAME_CODECS)].sort(),
   );
 });
 

@@ -21,7 +21,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectAsync, type MqttClient } from 'mqtt';
-import { type Life, run } from '../integration/processes/run.ts';
+import { type RunningProcess, run } from '../integration/processes/run.ts';
 import { GuardBoard, makeFakeRelease } from '../support/guard-board.ts';
 import { startMosquitto } from '../support/mosquitto.ts';
 import { until } from '../support/until.ts';
@@ -30,7 +30,7 @@ import { framesOf } from './frames.ts';
 import { recordNames, recordTypes, recordUpdateCheck, recordUserSwarms } from './make-parts.ts';
 import { packed } from './packed.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 /** Of the one who asks for something through the monitor. */
 const TOKEN = 'of-this-swarm-alone-0123456789';
 
@@ -66,27 +66,27 @@ const out = join(import.meta.dirname, name);
 const scratch = mkdtempSync(join(tmpdir(), 'roost-released-'));
 const mosquitto = await startMosquitto();
 const client = await connectAsync(mosquitto.url);
-const lives = new Map<string, Life>();
+const children = new Map<string, RunningProcess>();
 
 /** Runs a command of the release to its end. */
-function tryRoost(cwd: string, ...words: readonly (string | number)[]) {
-  return spawnSync(join(release, 'bin/roost'), words.map(String), { cwd, encoding: 'utf8' });
+function tryRoost(cwd: string, ...argv: readonly (string | number)[]) {
+  return spawnSync(join(release, 'bin/roost'), argv.map(String), { cwd, encoding: 'utf8' });
 }
 
-function roost(cwd: string, ...words: readonly (string | number)[]): void {
-  const { status, stderr, stdout } = tryRoost(cwd, ...words);
-  if (status !== 0) throw new Error(`roost ${words.join(' ')}: ${stderr}${stdout}`);
+function roost(cwd: string, ...argv: readonly (string | number)[]): void {
+  const { status, stderr, stdout } = tryRoost(cwd, ...argv);
+  if (status !== 0) throw new Error(`roost ${argv.join(' ')}: ${stderr}${stdout}`);
 }
 
-function start(member: string, ...words: readonly string[]): Life {
-  const life = run(member, [join(release, 'bin/roost'), ...words]);
-  lives.set(member, life);
-  return life;
+function start(member: string, ...argv: readonly string[]): RunningProcess {
+  const child = run(member, [join(release, 'bin/roost'), ...argv]);
+  children.set(member, child);
+  return child;
 }
 
 async function end(signal: NodeJS.Signals, ...members: readonly string[]): Promise<void> {
-  for (const member of members) lives.get(member)!.signal(signal);
-  await Promise.all(members.map((member) => lives.get(member)!.ended));
+  for (const member of members) children.get(member)!.signal(signal);
+  await Promise.all(members.map((member) => children.get(member)!.ended));
 }
 
 interface State {
@@ -125,18 +125,18 @@ async function orchard(states: ReadonlyMap<string, State>): Promise<void> {
   writeFileSync(join(home, 'tokens'), `alice ${TOKEN}\n`, { mode: 0o600 });
   const hub = ['--http', '0', '--tokens', join(home, 'tokens'), '--history', history];
   const monitor = start('monitor', 'monitor', '-c', file, ...hub);
-  await until('the monitor', () => monitor.log().includes('http://'), PATIENCE_MS);
+  await until('the monitor', () => monitor.log().includes('http://'), TIMEOUT_MS);
   const trace = join(home, 'r2.ndjson');
   for (const member of ['p1', 'r1', 'r3']) begin(member);
   begin('r2', '--trace', trace, '--trace-frames');
-  await until('a leader', () => Boolean(state('r1')?.leader), PATIENCE_MS);
+  await until('a leader', () => Boolean(state('r1')?.leader), TIMEOUT_MS);
   for (const robot of ['r1', 'r2']) await tell(`robots/${robot}/cmd/charge`, {});
   await sleep(5000);
   await end('SIGTERM', 'r2');
   begin('r2');
   begin('r4');
   const isIn = () => tryRoost(home, 'member', 'add', 'r4').status === 0;
-  await until('r4 belongs to it', isIn, PATIENCE_MS);
+  await until('r4 belongs to it', isIn, TIMEOUT_MS);
   roost(home, 'member', 'rank', 'r1', 9);
   roost(home, 'rotate');
   // Only whoever leads can do it.
@@ -149,11 +149,11 @@ async function orchard(states: ReadonlyMap<string, State>): Promise<void> {
       state('r3')?.pads.some(({ pad, service }) => pad === 'p2' && service === 'held') ?? false
     );
   };
-  await until('p2 is out of service', isHeld, PATIENCE_MS);
+  await until('p2 is out of service', isHeld, TIMEOUT_MS);
   await end('SIGKILL', 'r4');
   rmSync(join(home, 'state/r4.state'));
   begin('r4');
-  await until('r4 is an outsider', () => state('r4')?.standing === 'outsider', PATIENCE_MS);
+  await until('r4 is an outsider', () => state('r4')?.standing === 'outsider', TIMEOUT_MS);
   const url = /http:\/\/127\.0\.0\.1:\d+/.exec(monitor.log())![0];
   for (const member of ['r1', 'r3']) {
     const headers = { authorization: `Bearer ${TOKEN}`, 'content-type': 'application/json' };
@@ -214,8 +214,8 @@ async function flock(): Promise<void> {
   start('pad', 'pad', 'p1', ...at('pad'), '--trace', trace, '--trace-frames');
   const robots = ['a', 'b', 'c'];
   for (const robot of robots) start(robot, 'robot', ...at(robot));
-  const settled = (robot: string) => lives.get(robot)!.log().includes('from now on');
-  await until('all have a place', () => robots.every(settled), PATIENCE_MS);
+  const settled = (robot: string) => children.get(robot)!.log().includes('from now on');
+  await until('all have a place', () => robots.every(settled), TIMEOUT_MS);
   await sleep(1000);
   await end('SIGTERM', 'pad', ...robots);
   mkdirSync(join(out, 'places'));
@@ -283,7 +283,7 @@ try {
   mkdirSync(join(out, 'traces'), { recursive: true });
   for (const part of chosen.length > 0 ? chosen : Object.keys(PARTS)) await PARTS[part]!();
 } finally {
-  for (const life of lives.values()) life.signal('SIGKILL');
+  for (const child of children.values()) child.signal('SIGKILL');
   await client.endAsync();
   await mosquitto.dispose();
   rmSync(scratch, { recursive: true, force: true });

@@ -8,9 +8,9 @@ import {
   type RosterChange,
   requestNumber,
 } from '../../src/protocol/index.ts';
-import { ADMINISTRATOR, NEWCOMER } from '../../src/wire/aside.ts';
 import type { Content } from '../../src/wire/codec.ts';
 import type { FrameHeader } from '../../src/wire/frame.ts';
+import { ADMINISTRATOR, NEWCOMER } from '../../src/wire/service-frames.ts';
 
 export const ROSTER: Roster = {
   robots: [1, 2, 3, 4].map((rank) => ({ id: `r${rank}`, rank })),

@@ -8,7 +8,7 @@ import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { History } from '../../monitor/history/history.ts';
 import type { SeriesName, TimelineAnswer } from '../../monitor/view/wire.ts';
 import { decodeDurable, encodeDurable } from '../../src/runtime/durable-file.ts';
-import { decodePlaces, encodePlaces } from '../../src/runtime/places-file.ts';
+import { decodeSlotLedger, encodeSlotLedger } from '../../src/runtime/slots-file.ts';
 import { kekOf, loadMaster } from '../../tools/keys/master.ts';
 import { makeStage } from '../sim/stage.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -50,9 +50,9 @@ describe.each(RELEASES)('of release $name', (release) => {
   });
 
   test.each(release.files('places'))('the book of places %s is, too', (name) => {
-    const loaded = decodePlaces(nodeCrypto, bytesOf(`places/${name}`));
+    const loaded = decodeSlotLedger(nodeCrypto, bytesOf(`places/${name}`));
     if (loaded.state !== 'intact') throw new Error(loaded.reason);
-    expect(Buffer.from(encodePlaces(nodeCrypto, loaded.book)).toString()).toBe(
+    expect(Buffer.from(encodeSlotLedger(nodeCrypto, loaded.book)).toString()).toBe(
       release.text(`places/${name}`),
     );
   });
@@ -77,12 +77,12 @@ describe.each(RELEASES)('of release $name', (release) => {
     writeFileSync(path, release.unpacked('history.sqlite.br'));
     const answers = JSON.parse(release.unpacked('history.json.br').toString());
     const { fromMs, toMs } = answers;
-    const troubles: string[] = [];
+    const problems: string[] = [];
     const history = new History({
       ...{ path, keepMs: 1e12, maxBytes: 1e8, wallMs: () => toMs },
-      onTrouble: (text) => troubles.push(text),
+      onWarning: (text) => problems.push(text),
     });
-    expect(troubles).toEqual([]);
+    expect(problems).toEqual([]);
     const span = { fromMs, toMs };
     const { queries } = history;
     // What still lasted then has ended since.
@@ -102,7 +102,7 @@ describe.each(RELEASES)('of release $name', (release) => {
     history.battery('r1', 50, toMs);
     history.flush();
     expect(history.status()).toMatchObject({ trouble: null, lost: 0 });
-    expect(troubles).toEqual([]);
+    expect(problems).toEqual([]);
     history.close();
   });
 });

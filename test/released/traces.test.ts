@@ -7,9 +7,9 @@ import { RELEASES } from './releases.ts';
 describe.each(RELEASES)('of release $name', (release) => {
   test.each(release.files('traces'))('%s', (name) => {
     const lines = release.unpacked(`traces/${name}`).toString().trimEnd().split('\n');
-    const lives = lines.filter((line) => line.includes('"event":"life"'));
+    const children = lines.filter((line) => line.includes('"event":"life"'));
     const result = replay(lines);
-    expect(result.lives).toBe(lives.length);
+    expect(result.lives).toBe(children.length);
     expect(result.steps).toBeGreaterThan(0);
     // The protocol may do better by now; who is who has not changed.
     for (const { expected, got } of result.differences)

@@ -1,7 +1,7 @@
 /** Robots that are all alike, in the simulator: they draw their places while everything goes wrong. */
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { mixed } from '../../sim/campaign/mix.ts';
+import { mixScenario } from '../../sim/campaign/mix.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
@@ -19,17 +19,17 @@ test('a calm swarm: each robot has a place, and all of them charge', () => {
   expect(result.failure).toBeNull();
   const { robots } = swarm as unknown as Swarm;
   const running = robots.filter(({ dead }) => !dead);
-  const places = running.map(({ index }) => index);
-  expect(new Set(places).size).toBe(5);
-  expect(Math.max(...places)).toBeLessThan(7);
+  const slots = running.map(({ index }) => index);
+  expect(new Set(slots).size).toBe(5);
+  expect(Math.max(...slots)).toBeLessThan(7);
   // Not those that the machines have by their numbers.
-  expect(places).not.toEqual(running.map(({ station }) => station));
+  expect(slots).not.toEqual(running.map(({ station }) => station));
   expect(result.entries).toBeGreaterThan(10);
 });
 
 describe('with all faults', () => {
   test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
-    const storm = mixed({ ...anonymous, faults: ALL_FAULTS }, seed, new Set());
+    const storm = mixScenario({ ...anonymous, faults: ALL_FAULTS }, seed, new Set());
     expect(run(storm, { crypto: nodeCrypto }).failure).toBeNull();
   });
 
@@ -37,12 +37,12 @@ describe('with all faults', () => {
     'a recording of a life of the pad that nobody heard does not stop it: seed %i',
     (seed) => {
       const long = scenarioWith({ anonymous: true, forMs: 30_000, faults: ALL_FAULTS });
-      expect(run(mixed(long, seed, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
+      expect(run(mixScenario(long, seed, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
     },
   );
 
   test('two robots with new disks are members at once, when no more than a majority is left (seed 2240)', () => {
     const long = scenarioWith({ anonymous: true, forMs: 180_000, faults: ALL_FAULTS });
-    expect(run(mixed(long, 2240, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
+    expect(run(mixScenario(long, 2240, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
   });
 });

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { CANNOT_DOCK, NO_CHARGE } from '../src/roles/alarms.ts';
 import { makeStage, type Stage, type StageOptions } from './stage.ts';
 
-interface Told {
+interface LoggedEvent {
   readonly robot: string;
   readonly atMs: number;
   readonly event: TraceEvent;
@@ -15,18 +15,18 @@ interface Told {
 
 function begin(options: StageOptions) {
   const stage = makeStage({ robots: 4, speed: 600, ...options });
-  const told: Told[] = [];
+  const logged: LoggedEvent[] = [];
   const { swarm, schedule } = stage;
   swarm.observers.push({
-    onEvent: (host, event) => told.push({ robot: host.name, atMs: schedule.nowMs, event }),
+    onEvent: (host, event) => logged.push({ robot: host.name, atMs: schedule.nowMs, event }),
   });
   const injector = new FaultInjector(swarm, { records: false, clearAir: CALM, log: null });
   /** The members that raised this alarm, once for each time. */
   const alarms = (reason: unknown): string[] =>
-    told.flatMap(({ robot, event }) =>
+    logged.flatMap(({ robot, event }) =>
       event.event === 'alarm' && event.reason === reason ? [robot] : [],
     );
-  return { ...stage, injector, logged: told, alarms };
+  return { ...stage, injector, logged, alarms };
 }
 
 const bodyOf = ({ swarm }: Stage, index: number) => swarm.robots[index]!.body as RobotBody;
@@ -58,17 +58,17 @@ describe('a robot that cannot dock', () => {
   it('calls for a person, once in each of its lives: its battery runs empty on the way', () => {
     const alarms = stage.alarms(CANNOT_DOCK);
     expect(new Set(alarms)).toEqual(new Set(['r1']));
-    expect(alarms.length).toBeLessThanOrEqual(stage.swarm.robots[0]!.life);
+    expect(alarms.length).toBeLessThanOrEqual(stage.swarm.robots[0]!.incarnation);
   });
 
   it('charges in its turn when it can again', () => {
-    let most = 0;
+    let max = 0;
     bodyOf(stage, 0).missesNext = false;
     steps(stage, 30_000, 20, () => {
-      most = Math.max(most, bodyOf(stage, 0).batteryPercent ?? 0);
+      max = Math.max(max, bodyOf(stage, 0).batteryPercent ?? 0);
     });
     // At least until it may give way to another that is about to run empty.
-    expect(most).toBeGreaterThan(62);
+    expect(max).toBeGreaterThan(62);
     expect(stage.swarm.failure).toBeNull();
   });
 });
@@ -81,7 +81,7 @@ describe('a pad that breaks', () => {
   while (stage.swarm.robots.every(({ body }) => body?.onPad == null)) stage.run(5);
   const onPad = stage.swarm.robots.find(({ body }) => body?.onPad === 0)!;
   const brokenAtMs = stage.schedule.nowMs;
-  stage.injector.act({ do: 'break-pad', atMs: brokenAtMs, member: 'p1', forMs: null });
+  stage.injector.inject({ do: 'break-pad', atMs: brokenAtMs, member: 'p1', forMs: null });
   const entries = stage.tally.entries;
   stage.run(12_000);
 
@@ -107,7 +107,7 @@ describe('a pad that breaks', () => {
   });
 
   it('is used again when it is mended, by all', () => {
-    stage.injector.act({ do: 'heal', atMs: stage.schedule.nowMs });
+    stage.injector.inject({ do: 'heal', atMs: stage.schedule.nowMs });
     const since = [...stage.tally.entriesOf];
     stage.run(40_000);
     stage.tally.entriesOf.forEach((count, robot) => {
@@ -122,7 +122,7 @@ describe('a gauge that is lost', () => {
   const stage = begin({ seed: 3 });
   stage.run(20_000);
   const atMs = stage.schedule.nowMs;
-  stage.injector.act({ do: 'lose-gauge', atMs, member: 'r2', forMs: 5000 });
+  stage.injector.inject({ do: 'lose-gauge', atMs, member: 'r2', forMs: 5000 });
   stage.run(1000);
 
   it('parks its robot, which does not wait any more', () => {
@@ -150,7 +150,7 @@ it('two pads: when one breaks, its queue moves to the other', () => {
   const stage = begin({ robots: 6, pads: 2, seed: 4 });
   stage.run(20_000);
   const atMs = stage.schedule.nowMs;
-  stage.injector.act({ do: 'break-pad', atMs, member: 'p1', forMs: null });
+  stage.injector.inject({ do: 'break-pad', atMs, member: 'p1', forMs: null });
   stage.run(10_000);
   const since = [...stage.tally.entriesOf];
   stage.run(40_000);

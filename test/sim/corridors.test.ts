@@ -1,10 +1,10 @@
 /** Robots, pads and the corridors between them: who gets through when, and what becomes of a robot that restarts or dies on the way. */
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
-import type { Place } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/body.ts';
 import { makeStage, type Stage, type StageOptions } from './stage.ts';
 
-interface Told {
+interface LoggedEvent {
   readonly atMs: number;
   readonly robot: string;
   readonly what: string;
@@ -13,30 +13,32 @@ interface Told {
 /** Two pads behind one corridor. */
 function begin(options: StageOptions = {}) {
   const stage = makeStage({ robots: 4, pads: 2, corridors: 1, ...options });
-  const told: Told[] = [];
-  const tell = (robot: string, what: string) =>
-    told.push({ atMs: stage.schedule.nowMs, robot, what });
+  const logged: LoggedEvent[] = [];
+  const log = (robot: string, what: string) =>
+    logged.push({ atMs: stage.schedule.nowMs, robot, what });
   stage.swarm.observers.push({
     onEvent: ({ name: robot }, event) => {
       if (event.event !== 'enter' && event.event !== 'exit') return;
       const pad = stage.swarm.roster.pads[event.pad]!.id;
-      tell(robot, `${event.event} ${pad}`);
+      log(robot, `${event.event} ${pad}`);
     },
-    onPlace: ({ name: robot }, place) => tell(robot, place),
+    onPlace: ({ name: robot }, place) => log(robot, place),
   });
   const of = (robot: string): string[] =>
-    told.flatMap((one) => (one.robot === robot ? [one.what] : []));
-  return { ...stage, logged: told, of };
+    logged.flatMap((one) => (one.robot === robot ? [one.what] : []));
+  return { ...stage, logged, of };
 }
 
 /** Lets time pass until some robot's body is there. */
-function until({ swarm, run }: Stage, place: Place): Host {
+function until({ swarm, run }: Stage, dockState: DockState): Host {
   for (let steps = 0; steps < 100_000; steps += 1) {
-    const found = swarm.robots.find((robot) => robot.alive && robot.body?.report().place === place);
+    const found = swarm.robots.find(
+      (robot) => robot.alive && robot.body?.report().place === dockState,
+    );
     if (found) return found;
     run(1);
   }
-  throw new Error(`nobody is ${place}`);
+  throw new Error(`nobody is ${dockState}`);
 }
 
 describe.each(['controller', 'robots'] as const)('a corridor that the %s guard', (guard) => {
@@ -96,8 +98,8 @@ describe('a robot that is frozen on its way, and thaws on the pad without a leas
   stage.run(10_000);
 
   it('waits for the corridor before it leaves', () => {
-    const told = stage.of(robot.name).filter((what) => !what.startsWith('exit'));
-    expect(told.slice(0, 3)).toEqual(['enter w1', 'leaving', 'away']);
+    const logged = stage.of(robot.name).filter((what) => !what.startsWith('exit'));
+    expect(logged.slice(0, 3)).toEqual(['enter w1', 'leaving', 'away']);
     expect(stage.swarm.failure).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 /** What an entry costs in frames on a broadcast medium, and a swarm at rest (protocol.md section 10). */
 import { expect, test } from 'vitest';
-import { APART } from '../../sim/run/tally.ts';
+import { UPKEEP_KINDS } from '../../sim/run/tally.ts';
 import { eagerBody } from '../../sim/world/body.ts';
 import { Chance } from '../../sim/world/chance.ts';
 import { makeStage } from './stage.ts';
@@ -18,12 +18,12 @@ interface Cost {
  * need no time on it; more than a thousand entries.
  */
 function costOfEntries(loss: number, forMs: number): Cost {
-  const chance = new Chance(SEED, 'pauses');
+  const random = new Chance(SEED, 'pauses');
   const stage = makeStage({
     seed: SEED,
     robots: 5,
     weather: { loss },
-    makeBody: (host) => eagerBody(host, () => chance.between(0.5, 2.5)),
+    makeBody: (host) => eagerBody(host, () => random.between(0.5, 2.5)),
   });
   const { tally, swarm } = stage;
   stage.run(4000);
@@ -36,7 +36,7 @@ function costOfEntries(loss: number, forMs: number): Cost {
   let frames = 0;
   for (const [kind, count] of tally.frames) {
     const sent = count - (before.get(kind) ?? 0);
-    if (APART.has(kind) || sent === 0) continue;
+    if (UPKEEP_KINDS.has(kind) || sent === 0) continue;
     parts.push(`${kind} ${(sent / entries).toFixed(2)}`);
     frames += sent;
   }

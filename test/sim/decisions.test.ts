@@ -1,7 +1,7 @@
 /** A robot decides anew when something is new, and not at each frame: nothing that it decides by may change unnoticed. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { mixed } from '../../sim/campaign/mix.ts';
+import { mixScenario } from '../../sim/campaign/mix.ts';
 import { faultsOf } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
@@ -9,7 +9,7 @@ import { Member } from '../../src/protocol/index.ts';
 
 const base = scenarioWith({ faults: faultsOf(['all', 'upkeep']), pads: 2, forMs: 60_000 });
 const hashOf = (seed: number): string =>
-  run(mixed(base, seed, new Set()), { crypto: nodeCrypto }).traceHash;
+  run(mixScenario(base, seed, new Set()), { crypto: nodeCrypto }).traceHash;
 
 /** Goes around each step of every member. */
 function around(look: (member: Member, step: () => void) => void): void {

@@ -1,8 +1,8 @@
 /** The seed decides everything: a run can be done again, from its seed, or from a script of what it did. */
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { mixed } from '../../sim/campaign/mix.ts';
-import { withoutChance } from '../../sim/campaign/shrink.ts';
+import { mixScenario } from '../../sim/campaign/mix.ts';
+import { asScript } from '../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { parseScenario } from '../../sim/file/read.ts';
@@ -14,7 +14,7 @@ import { scenarioText } from '../../sim/scenario/write.ts';
 
 const crypto = nodeCrypto;
 const base = scenarioWith({ faults: ALL_FAULTS, forMs: 60_000 });
-const scenarioOf = (seed: number): Scenario => mixed(base, seed, new Set());
+const scenarioOf = (seed: number): Scenario => mixScenario(base, seed, new Set());
 
 function traced(scenario: Scenario): { lines: string[]; result: RunResult } {
   const lines: string[] = [];
@@ -62,16 +62,16 @@ describe('the script of a run', () => {
   test.each([3, 12, 14, 18])('does the same without chance: seed %i', (seed) => {
     const { decisions, result } = decided(lossless(seed));
     expect(decisions.length).toBeGreaterThan(20);
-    const { happenings: _, ...again } = run(withoutChance(lossless(seed), decisions), { crypto });
+    const { eventCount: _, ...again } = run(asScript(lossless(seed), decisions), { crypto });
     expect(result).toMatchObject(again);
     // Without its script the seed alone does something else.
-    const alone = run(withoutChance(lossless(seed), []), { crypto });
+    const alone = run(asScript(lossless(seed), []), { crypto });
     expect(alone.traceHash).not.toBe(result.traceHash);
   });
 
   test('does the same when it was written down and read', () => {
     const { decisions, result } = decided(lossless(12));
-    const text = scenarioText(withoutChance(lossless(12), decisions));
+    const text = scenarioText(asScript(lossless(12), decisions));
     const again = run(parseScenario(text, 'script.yaml', []), { crypto });
     expect(again.traceHash).toBe(result.traceHash);
   });

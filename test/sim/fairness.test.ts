@@ -6,7 +6,7 @@ import type { Host } from '../../sim/world/host.ts';
 import { makeStage } from './stage.ts';
 
 /** Always wants the pad: some bodies are always about to run empty, others never. */
-function pushyBody(host: Host, chance: Chance): SimulatedBody {
+function pushyBody(host: Host, random: Chance): SimulatedBody {
   const low = host.index % 2 === 0 ? 5 : 34;
   let place: 'away' | 'docked' = 'away';
   let batteryPercent = low;
@@ -22,7 +22,7 @@ function pushyBody(host: Host, chance: Chance): SimulatedBody {
     onPad: null,
     report,
     command: (command) => {
-      if (command.do === 'approach') become('docked', 100, chance.between(0, 30));
+      if (command.do === 'approach') become('docked', 100, random.between(0, 30));
       if (command.do === 'leave') become('away', low, 0);
     },
     halt: () => {},
@@ -30,12 +30,12 @@ function pushyBody(host: Host, chance: Chance): SimulatedBody {
 }
 
 test.each([0, 1, 4])('a request is overtaken at most %i times', (maxOvertakes) => {
-  const chance = new Chance(9, 'pauses');
+  const random = new Chance(9, 'pauses');
   const stage = makeStage({
     seed: 9,
     robots: 8,
     maxOvertakes,
-    makeBody: (host) => pushyBody(host, chance),
+    makeBody: (host) => pushyBody(host, random),
   });
   const { swarm, schedule, tally } = stage;
   /** By robot: when its request was first heard in a queue, and who entered before it since. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runSeed } from '../../bin/commands/sim/run-seed.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { merged } from '../../sim/campaign/summary.ts';
+import { mergeSummaries } from '../../sim/campaign/summary.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
@@ -23,11 +23,11 @@ describe('robots and pads of a run', () => {
     expect(scarce.robots.map(({ id }) => id)).toEqual(
       Array.from({ length: 8 }, (_, index) => `r${index + 1}`),
     );
-    const most = (robots: typeof scarce.robots) =>
+    const max = (robots: typeof scarce.robots) =>
       Math.max(...robots.map(({ longestWaitMs }) => longestWaitMs));
     // A visit takes three seconds and more.
-    expect(most(scarce.robots)).toBeGreaterThan(9000);
-    expect(most(plenty.robots)).toBeLessThan(1000);
+    expect(max(scarce.robots)).toBeGreaterThan(9000);
+    expect(max(plenty.robots)).toBeLessThan(1000);
     const shares = [...plenty.robots, ...scarce.robots].map(({ workShare }) => workShare);
     expect(Math.min(...shares.slice(0, 2))).toBeGreaterThan(Math.max(...shares.slice(2)));
     for (const { lowestBattery } of scarce.robots) {
@@ -39,12 +39,12 @@ describe('robots and pads of a run', () => {
   });
 
   test('are added up by name: the worst, and the share of all time', () => {
-    const both = merged(scarce, plenty);
+    const both = mergeSummaries(scarce, plenty);
     const [one, other, sum] = [scarce, plenty, both].map(({ robots }) => robots[0]!);
     expect(both.robots).toHaveLength(8);
     expect(sum!.longestWaitMs).toBe(Math.max(one!.longestWaitMs, other!.longestWaitMs));
     expect(sum!.workShare).toBeCloseTo((one!.workShare + other!.workShare) / 2, 9);
-    expect(merged(plenty, scarce)).toEqual({ ...both, cpuSeconds: expect.any(Number) });
+    expect(mergeSummaries(plenty, scarce)).toEqual({ ...both, cpuSeconds: expect.any(Number) });
   });
 
   test('cost the run nothing: it goes on as without them', () => {
@@ -60,15 +60,15 @@ test('pads that are stopped in order wait for nothing', () => {
 });
 
 describe('what was not checked', () => {
-  const told = (parts: Partial<Scenario>) =>
+  const describeRun = (parts: Partial<Scenario>) =>
     summaryOf(parts).notChecked.map(({ promise, why }) => `${promise}: ${why}`);
 
   test('is nothing in a run that is long enough', () => {
-    expect(told({})).toEqual([]);
+    expect(describeRun({})).toEqual([]);
   });
 
   test('is who gets to a pad, when the run ends before that must be so', () => {
-    const short = told({ forMs: 5000 });
+    const short = describeRun({ forMs: 5000 });
     expect(short).toEqual([expect.stringMatching(/^L1: /)]);
     expect(short).toMatchInlineSnapshot(`
       [
@@ -78,9 +78,9 @@ describe('what was not checked', () => {
   });
 
   test('is two robots on one pad, with clocks that the swarm does not allow for', () => {
-    const wrong = told({ faults: ['drift-beyond'], forMs: 5000 });
-    expect(wrong[0]).toMatch(/^S1: /);
-    expect(wrong[0]).toMatchInlineSnapshot(
+    const drifting = describeRun({ faults: ['drift-beyond'], forMs: 5000 });
+    expect(drifting[0]).toMatch(/^S1: /);
+    expect(drifting[0]).toMatchInlineSnapshot(
       `"S1: two robots on one pad are not looked for, since clocks may be more wrong than the swarm allows for"`,
     );
   });

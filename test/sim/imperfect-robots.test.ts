@@ -1,8 +1,8 @@
 /** Each event that makes a robot imperfect, at real-life durations and with default settings. */
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { mixed } from '../../sim/campaign/mix.ts';
-import { withoutChance } from '../../sim/campaign/shrink.ts';
+import { mixScenario } from '../../sim/campaign/mix.ts';
+import { asScript } from '../../sim/campaign/shrink.ts';
 import {
   ALL_FAULTS,
   faultsOf,
@@ -206,7 +206,7 @@ describe('a robot that misreports', () => {
 
 describe('--faults bodies', () => {
   const scenarioOf = (seed: number, names: Parameters<typeof faultsOf>[0]) =>
-    mixed(scenarioWith({ faults: faultsOf(names), forMs: 240_000 }), seed, new Set());
+    mixScenario(scenarioWith({ faults: faultsOf(names), forMs: 240_000 }), seed, new Set());
 
   test('is not part of all', () => {
     expect(ALL_FAULTS).not.toContain('bodies');
@@ -222,7 +222,7 @@ describe('--faults bodies', () => {
     const events: ScenarioEvent[] = [];
     const drawn = run(scenario, { crypto: nodeCrypto, onDecision: (event) => events.push(event) });
     expect(new Set(events.map((event) => event.do).filter(isImperfection)).size).toBe(15);
-    const written = run(withoutChance(scenario, events), { crypto: nodeCrypto });
+    const written = run(asScript(scenario, events), { crypto: nodeCrypto });
     expect(written.traceHash).toBe(drawn.traceHash);
   });
 });

@@ -23,10 +23,10 @@ const CONTENT: BodyReport = {
 };
 
 /** A body that wants the pad when the test says so, and stays on it until it is told to leave. */
-class ToldBody implements SimulatedBody {
+class ScriptedBody implements SimulatedBody {
   readonly undockMs = 0;
   readonly onPad = null;
-  private told = CONTENT;
+  private commanded = CONTENT;
   private halts = 0;
   private readonly host: Host;
 
@@ -35,7 +35,7 @@ class ToldBody implements SimulatedBody {
   }
 
   report(): BodyReport {
-    return this.told;
+    return this.commanded;
   }
 
   command(command: { do: string }): void {
@@ -46,7 +46,7 @@ class ToldBody implements SimulatedBody {
   /** Who starts again is off the pad, and wants nothing. */
   halt(): void {
     this.halts += 1;
-    this.told = CONTENT;
+    this.commanded = CONTENT;
   }
 
   /** Runs low, or is full. */
@@ -54,8 +54,8 @@ class ToldBody implements SimulatedBody {
     const { halts } = this;
     this.host.schedule.after(0, () => {
       if (halts !== this.halts) return;
-      this.told = { ...this.told, ...change };
-      this.host.onBody(this.told);
+      this.commanded = { ...this.commanded, ...change };
+      this.host.onBody(this.commanded);
     });
   }
 }
@@ -65,7 +65,7 @@ function robots({ swarm }: Stage): { first: Host; second: Host; leader: Host } {
   return { first: first!, second: second!, leader: swarm.robots.at(-1)! };
 }
 
-const body = (host: Host): ToldBody => host.body as ToldBody;
+const body = (host: Host): ScriptedBody => host.body as ScriptedBody;
 
 /** Milliseconds from now until `host` is admitted. */
 function waitOf({ schedule, swarm, tally, run }: Stage, host: Host, limitMs: number): number {
@@ -81,9 +81,9 @@ function waitOf({ schedule, swarm, tally, run }: Stage, host: Host, limitMs: num
 }
 
 function worst(measure: (seed: number) => number): number {
-  let most = 0;
-  for (let seed = 1; seed <= SEEDS; seed += 1) most = Math.max(most, measure(seed));
-  return most;
+  let max = 0;
+  for (let seed = 1; seed <= SEEDS; seed += 1) max = Math.max(max, measure(seed));
+  return max;
 }
 
 describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
@@ -107,7 +107,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       radio: RADIO_PROFILES[radio],
       timing,
       speed,
-      makeBody: (host) => new ToldBody(host),
+      makeBody: (host) => new ScriptedBody(host),
     });
     stage.run(scaled(8000));
     return stage;
@@ -121,7 +121,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     stage.run(scaled(4000));
   }
 
-  function told(what: string, ms: number, boundMs: number): void {
+  function report(what: string, ms: number, boundMs: number): void {
     console.log(
       `recovery on ${radio}, ${what}: ${ms.toFixed(0)} ms at most, bound ${boundMs.toFixed(0)} ms`,
     );
@@ -137,7 +137,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
-    told('idle holder', ms, bound);
+    report('idle holder', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
@@ -151,7 +151,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       body(first).become({ batteryPercent: 20 });
       return waitOf(stage, first, scaled(10_000));
     });
-    told('leader that holds', ms, bound);
+    report('leader that holds', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
@@ -166,7 +166,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     });
     // REQUEST, TOKEN, ENTER, ADMIT; on a network all of them fit one slot.
     const bound = radio === 'lan' ? slotMs : 4 * slotMs;
-    told('leader that does not hold', ms, bound);
+    report('leader that does not hold', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
@@ -181,7 +181,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
-    told('leader and holder', ms, bound);
+    report('leader and holder', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
@@ -198,7 +198,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       first.crash('killed', false);
       return waitOf(stage, second, scaled(10_000));
     });
-    told('robot on the pad', ms, bound);
+    report('robot on the pad', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
@@ -215,7 +215,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       first.crash('killed', false);
       return waitOf(stage, second, 300_000);
     });
-    told('docked robot', ms, bound);
+    report('docked robot', ms, bound);
     expect(ms).toBeGreaterThan(170_000);
     expect(ms).toBeLessThanOrEqual(bound);
   });
@@ -231,7 +231,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
-    told('token and majority', ms, bound);
+    report('token and majority', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
@@ -248,7 +248,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
       first.start();
       return waitOf(stage, second, scaled(10_000));
     });
-    told('robot on the pad that starts again', ms, bound);
+    report('robot on the pad that starts again', ms, bound);
     expect(ms).toBeLessThanOrEqual(bound);
     expect(bound).toBeLessThan(detectionMs + electionMs);
   });

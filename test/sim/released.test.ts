@@ -16,7 +16,7 @@ type OfName<Name> = TraceEvent extends infer One
     : never
   : never;
 
-interface Told {
+interface LoggedEvent {
   readonly host: Host;
   readonly atMs: number;
   readonly event: TraceEvent;
@@ -25,13 +25,13 @@ interface Told {
 function begin(options: StageOptions) {
   const stage = makeStage({ robots: 4, speed: 300, ...options });
   const { swarm, schedule } = stage;
-  const told: Told[] = [];
+  const logged: LoggedEvent[] = [];
   swarm.observers.push({
-    onEvent: (host, event) => told.push({ host, atMs: schedule.nowMs, event }),
+    onEvent: (host, event) => logged.push({ host, atMs: schedule.nowMs, event }),
   });
   const injector = new FaultInjector(swarm, { records: false, clearAir: CALM, log: null });
   const heard = <Name extends TraceEvent['event']>(name: Name, sinceMs: number) =>
-    told.filter(({ atMs, event }) => event.event === name && atMs >= sinceMs) as (Told & {
+    logged.filter(({ atMs, event }) => event.event === name && atMs >= sinceMs) as (LoggedEvent & {
       readonly event: OfName<Name>;
     })[];
   /** Lets time pass until a robot charges while another waits. */
@@ -44,7 +44,7 @@ function begin(options: StageOptions) {
     }
     throw new Error('nobody waits');
   };
-  const release = () => injector.act({ do: 'release-pad', atMs: schedule.nowMs, pad: 'p1' });
+  const release = () => injector.inject({ do: 'release-pad', atMs: schedule.nowMs, pad: 'p1' });
   return { ...stage, heard, untilWanted, release };
 }
 

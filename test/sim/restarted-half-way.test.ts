@@ -8,20 +8,20 @@ const levels = { speed: 1, batteryPercent: 34, requestBelow: 35, chargeTo: 90 };
 
 /** After a restart a board knows no more than whether its dock contact is closed. */
 class Body extends RobotBody {
-  told: BodyCommand['do'][] = [];
+  commanded: BodyCommand['do'][] = [];
   private isNew = false;
   override report() {
     const report = super.report();
     return this.isNew && this.onPad === null ? { ...report, place: 'away' as const } : report;
   }
   override command(command: BodyCommand) {
-    this.told.push(command.do);
+    this.commanded.push(command.do);
     super.command(command);
   }
   override halt() {
     super.halt();
     this.isNew = true;
-    this.told = [];
+    this.commanded = [];
   }
 }
 
@@ -35,5 +35,5 @@ test('a robot that was on its way to a pad gets out of the way first', () => {
   run(3000);
   robot.start();
   run(10_000);
-  expect((robot.body as Body).told[0]).toBe('leave');
+  expect((robot.body as Body).commanded[0]).toBe('leave');
 });

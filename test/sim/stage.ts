@@ -1,8 +1,8 @@
 /** A simulated swarm for tests and benchmarks, with configurable bodies and weather. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { CALM, type Weather } from '../../sim/air/weather.ts';
-import { type Checks, watchPromises } from '../../sim/checks/checks.ts';
-import { Ledger } from '../../sim/faults/ledger.ts';
+import { type Checks, installChecks } from '../../sim/checks/checks.ts';
+import { DecisionLedger } from '../../sim/faults/ledger.ts';
 import { Tally } from '../../sim/run/tally.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { memberIds } from '../../sim/scenario/scenario.ts';
@@ -51,10 +51,10 @@ export function makeStage(options: StageOptions = {}): Stage {
   };
   const schedule = new Schedule();
   const names = memberIds(full);
-  const ledger = new Ledger({ seed: full.seed, names, script: [], log: null });
+  const ledger = new DecisionLedger({ seed: full.seed, names, script: [], log: null });
   const swarm = new Swarm(schedule, nodeCrypto, ledger, full);
   swarm.air.weather = { ...CALM, ...weather };
-  const checks = watchPromises(swarm, {
+  const checks = installChecks(swarm, {
     clocksWithinBound: true,
     undisturbed: false,
   });

@@ -61,10 +61,10 @@ export interface FakeHub {
   readonly pages: number;
   /** Of the history, in the order in which they came. */
   readonly asked: readonly URL[];
-  tell(change: Change): void;
+  emit(change: Change): void;
   /** Another swarm, on the same page. `commands`: as if this hub had tokens, or none. */
   show(view: SwarmView, commands?: boolean): void;
-  tellEvents(events: readonly HistoryEvent[]): void;
+  emitEvents(events: readonly HistoryEvent[]): void;
   /** The next delta gets lost on its way. */
   loseOne(): void;
   /** Says nothing any more, with connections open; until `wake`. */
@@ -185,7 +185,7 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
     },
     commands,
     asked,
-    tell(change) {
+    emit(change) {
       seq += 1;
       const delta: Delta = { type: 'delta', seq, atMs: Date.now(), ...change };
       view = applyDelta(view, delta);
@@ -197,7 +197,7 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
       takesCommands = mayCommand;
       say(snapshot());
     },
-    tellEvents: (events) => say({ type: 'events', events }),
+    emitEvents: (events) => say({ type: 'events', events }),
     loseOne() {
       losing = true;
     },

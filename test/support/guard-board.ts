@@ -137,8 +137,8 @@ export class GuardBoard {
   }
 
   /** A command of the guard: of the one on the board, or else of the first. */
-  slots(words: readonly string[], input: Buffer | string = ''): Ran {
-    return this.run([this.guard, ...words], input);
+  slots(argv: readonly string[], input: Buffer | string = ''): Ran {
+    return this.run([this.guard, ...argv], input);
   }
 
   get guard(): string {
@@ -158,9 +158,9 @@ export class GuardBoard {
   }
 
   /** Somebody has a deployment tried, and goes away as soon as the trial has begun. */
-  async tryAndGo(...words: readonly string[]): Promise<void> {
+  async tryAndGo(...argv: readonly string[]): Promise<void> {
     const env = { ...process.env, ...this.environment(), ...this.env };
-    const asks = spawn(this.guard, ['try', ...words], { env, stdio: 'ignore' });
+    const asks = spawn(this.guard, ['try', ...argv], { env, stdio: 'ignore' });
     const gone = new Promise((resolve) => asks.once('close', resolve));
     try {
       await until('the trial', () => this.must(['result']) === 'trial', 20_000);
@@ -179,10 +179,10 @@ export class GuardBoard {
   }
 
   /** Throws what it complained, unless it ends with 0. */
-  must(words: readonly string[], input: Buffer | string = ''): string {
-    const { code, stdout, stderr } = this.slots(words, input);
+  must(argv: readonly string[], input: Buffer | string = ''): string {
+    const { code, stdout, stderr } = this.slots(argv, input);
     if (code !== 0)
-      throw new Error(`slots ${words.join(' ')} ended with ${code}: ${stderr}${stdout}`);
+      throw new Error(`slots ${argv.join(' ')} ended with ${code}: ${stderr}${stdout}`);
     return stdout.trim();
   }
 

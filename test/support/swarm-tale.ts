@@ -29,7 +29,7 @@ interface Pad {
   untilMs: number;
   renewAtMs: number;
   counter: number;
-  tellAtMs: number;
+  reportAtMs: number;
   readonly queue: Robot[];
 }
 
@@ -41,14 +41,14 @@ interface Robot {
   battery: number;
   /** When it will be hungry. */
   asksAtMs: number;
-  tellAtMs: number;
+  reportAtMs: number;
   seq: number;
   sent: number;
 }
 
 const RENEW_MS = 1000;
 const LEASE_MS = 3000;
-const PAD_TELLS_MS = 3000;
+const PAD_REPORT_MS = 3000;
 const EPOCH = 7;
 
 export class SwarmTale {
@@ -57,7 +57,7 @@ export class SwarmTale {
   private readonly robots: Robot[] = [];
   private readonly pads: Pad[] = [];
   private state: number;
-  private told: Message[] = [];
+  private published: Message[] = [];
 
   constructor(options: TaleOptions, nowMs: number) {
     this.options = { seed: 1, changeEveryMs: 3000, workMs: 600_000, chargeMs: 20_000, ...options };
@@ -65,9 +65,9 @@ export class SwarmTale {
     this.startedAtMs = nowMs;
     const { robots, pads, zones, workMs, changeEveryMs } = this.options;
     for (let n = 0; n < pads; n += 1) {
-      const tellAtMs = nowMs + this.chance() * PAD_TELLS_MS;
+      const reportAtMs = nowMs + this.random() * PAD_REPORT_MS;
       const pad = { id: `p${n + 1}`, zone: `z${(n % zones) + 1}`, holder: null, queue: [] };
-      this.pads.push({ ...pad, untilMs: 0, renewAtMs: 0, counter: 0, tellAtMs });
+      this.pads.push({ ...pad, untilMs: 0, renewAtMs: 0, counter: 0, reportAtMs });
     }
     for (let n = 0; n < robots; n += 1) {
       // Robots of a zone share its pads.
@@ -75,9 +75,9 @@ export class SwarmTale {
       const near = this.pads.filter((pad) => pad.zone === zone);
       const pad = near[Math.floor(n / zones) % near.length] ?? this.pads[n % pads]!;
       this.robots.push({
-        ...{ id: `r${n + 1}`, zone, pad, phase: 'working', battery: 40 + this.chance() * 60 },
-        asksAtMs: nowMs + this.chance() * workMs,
-        tellAtMs: nowMs + this.chance() * changeEveryMs,
+        ...{ id: `r${n + 1}`, zone, pad, phase: 'working', battery: 40 + this.random() * 60 },
+        asksAtMs: nowMs + this.random() * workMs,
+        reportAtMs: nowMs + this.random() * changeEveryMs,
         ...{ seq: 0, sent: 0 },
       });
     }
@@ -85,7 +85,7 @@ export class SwarmTale {
 
   /** What everybody says at first. */
   begin(nowMs: number): Message[] {
-    this.told = [];
+    this.published = [];
     for (const pad of this.pads) {
       this.say(`pads/${pad.id}/availability`, 'online', true);
       this.padState(pad, nowMs);
@@ -94,15 +94,15 @@ export class SwarmTale {
       this.say(`robots/${robot.id}/availability`, 'online', true);
       this.robotState(robot, nowMs);
     }
-    return this.told;
+    return this.published;
   }
 
   /** What is said up to this moment. */
   step(nowMs: number): Message[] {
-    this.told = [];
+    this.published = [];
     for (const pad of this.pads) this.padStep(pad, nowMs);
     for (const robot of this.robots) this.robotStep(robot, nowMs);
-    return this.told;
+    return this.published;
   }
 
   private padStep(pad: Pad, nowMs: number): void {
@@ -111,7 +111,7 @@ export class SwarmTale {
       this.event(holder, 'exit', { pad: pad.id, reason: 'charged', ...fenceOf(pad) }, nowMs);
       holder.phase = 'working';
       holder.battery = 90;
-      holder.asksAtMs = nowMs + this.options.workMs * (0.5 + this.chance());
+      holder.asksAtMs = nowMs + this.options.workMs * (0.5 + this.random());
       pad.holder = null;
       this.robotState(holder, nowMs);
     } else if (holder !== null && nowMs >= pad.renewAtMs) {
@@ -127,7 +127,7 @@ export class SwarmTale {
     if (next) {
       pad.holder = next;
       pad.counter += 1;
-      pad.untilMs = nowMs + this.options.chargeMs * (0.7 + 0.6 * this.chance());
+      pad.untilMs = nowMs + this.options.chargeMs * (0.7 + 0.6 * this.random());
       pad.renewAtMs = nowMs + RENEW_MS;
       next.phase = 'charging';
       const until = this.mono(nowMs) + LEASE_MS;
@@ -136,7 +136,7 @@ export class SwarmTale {
       this.robotState(next, nowMs);
       this.padState(pad, nowMs);
     }
-    if (nowMs >= pad.tellAtMs) this.padState(pad, nowMs);
+    if (nowMs >= pad.reportAtMs) this.padState(pad, nowMs);
   }
 
   private robotStep(robot: Robot, nowMs: number): void {
@@ -149,7 +149,7 @@ export class SwarmTale {
       this.event(robot, 'body', { phase: 'waiting', battery: Math.round(robot.battery) }, nowMs);
       this.robotState(robot, nowMs);
     }
-    if (nowMs < robot.tellAtMs) return;
+    if (nowMs < robot.reportAtMs) return;
     const change = robot.phase === 'charging' ? 1 : -0.2;
     robot.battery = Math.max(12, Math.min(100, robot.battery + change));
     this.robotState(robot, nowMs);
@@ -157,7 +157,7 @@ export class SwarmTale {
 
   private robotState(robot: Robot, nowMs: number): void {
     const { id, zone, phase, battery, pad } = robot;
-    robot.tellAtMs = nowMs + this.options.changeEveryMs * (0.8 + 0.4 * this.chance());
+    robot.reportAtMs = nowMs + this.options.changeEveryMs * (0.8 + 0.4 * this.random());
     robot.sent += 1;
     const mono = this.mono(nowMs);
     const state = {
@@ -181,7 +181,7 @@ export class SwarmTale {
   }
 
   private padState(pad: Pad, nowMs: number): void {
-    pad.tellAtMs = nowMs + PAD_TELLS_MS;
+    pad.reportAtMs = nowMs + PAD_REPORT_MS;
     const { id, zone, holder } = pad;
     const state = {
       ...{ v: 1, id, zone, t: nowMs, mono: this.mono(nowMs) },
@@ -222,11 +222,11 @@ export class SwarmTale {
   }
 
   private say(path: string, payload: string, retain: boolean): void {
-    this.told.push({ topic: `roost/${this.options.swarm}/${path}`, payload, retain });
+    this.published.push({ topic: `roost/${this.options.swarm}/${path}`, payload, retain });
   }
 
   /** mulberry32: 0 to 1. */
-  private chance(): number {
+  private random(): number {
     this.state = (this.state + 0x6d2b79f5) >>> 0;
     let mixed = this.state;
     mixed = Math.imul(mixed ^ (mixed >>> 15), mixed | 1);

@@ -15,7 +15,7 @@ export interface TelemetrySourceOptions extends TaleOptions {
 }
 
 /** Resolves when everybody has said hello. */
-export async function tellSwarm(options: TelemetrySourceOptions): Promise<TelemetrySource> {
+export async function publishSwarm(options: TelemetrySourceOptions): Promise<TelemetrySource> {
   const client = await connectAsync(options.url, { queueQoSZero: false });
   const tale = new SwarmTale(options, Date.now());
   let published = 0;

@@ -2,18 +2,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hueOf, numberIn } from '../../viewer/hues.ts';
-import { fitted, lengthOf, rowsOf, showing, zoomed } from '../../viewer/span.ts';
+import { clampSpan, lengthOf, revealTime, rowsOf, zoomSpan } from '../../viewer/span.ts';
 import { dayAndTime, duration, spanText, ticksOf, timeText } from '../../viewer/times.ts';
 
 const HOUR_MS = 3_600_000;
 /** 21 November 2026, noon, universal time. */
 const NOON_MS = Date.UTC(2026, 10, 21, 12);
 
-const spanOf = (least: number) =>
+const spanOf = (min: number) =>
   fc
     .tuple(
       fc.double({ min: -1e6, max: 1e7, noNaN: true }),
-      fc.double({ min: least, max: 1e6, noNaN: true }),
+      fc.double({ min, max: 1e6, noNaN: true }),
     )
     .map(([fromMs, forMs]) => ({ fromMs, toMs: fromMs + forMs }));
 
@@ -21,7 +21,7 @@ describe('the window of time', () => {
   test('stays at the run, and is never empty', () => {
     fc.assert(
       fc.property(spanOf(0), spanOf(1), (wanted, run) => {
-        const { fromMs, toMs } = fitted(wanted, run);
+        const { fromMs, toMs } = clampSpan(wanted, run);
         const room = lengthOf(run) * 0.1;
         expect(fromMs).toBeGreaterThanOrEqual(run.fromMs - room);
         expect(toMs).toBeLessThanOrEqual(run.toMs + room);
@@ -32,16 +32,16 @@ describe('the window of time', () => {
 
   test('is left alone when it fits, and zooms around its anchor and back again', () => {
     const start = { fromMs: 100, toMs: 300 };
-    expect(fitted(start, { fromMs: 0, toMs: 1000 })).toEqual(start);
-    const near = zoomed(start, 0.5, 150);
+    expect(clampSpan(start, { fromMs: 0, toMs: 1000 })).toEqual(start);
+    const near = zoomSpan(start, 0.5, 150);
     expect(near).toEqual({ fromMs: 125, toMs: 225 });
-    expect(zoomed(near, 2, 150)).toEqual(start);
+    expect(zoomSpan(near, 2, 150)).toEqual(start);
   });
 
   test('moves only to what it does not show', () => {
     const start = { fromMs: 100, toMs: 300 };
-    expect(showing(start, 200)).toBe(start);
-    expect(showing(start, 900)).toEqual({ fromMs: 800, toMs: 1000 });
+    expect(revealTime(start, 200)).toBe(start);
+    expect(revealTime(start, 900)).toEqual({ fromMs: 800, toMs: 1000 });
   });
 });
 
@@ -98,8 +98,8 @@ describe('times in words', () => {
     [200_000, '3 min 20 s'],
     [2 * HOUR_MS + 300_000, '2 h 5 min'],
     [76 * HOUR_MS, '3 d 4 h'],
-  ])('%d ms is %s', (lengthMs, words) => {
-    expect(duration(lengthMs)).toBe(words);
+  ])('%d ms is %s', (lengthMs, text) => {
+    expect(duration(lengthMs)).toBe(text);
   });
 });
 

@@ -3,21 +3,27 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildModel } from '../../sim/report/build-model.ts';
 import type { Message } from '../../src/protocol/index.ts';
-import { type Act, acting, choosing, type Look, lineIn } from '../../viewer/acts.ts';
-import { Causes } from '../../viewer/causes.ts';
-import { Data } from '../../viewer/data.ts';
+import {
+  type Action,
+  applyAction,
+  selectedLine,
+  selectLine,
+  type ViewState,
+} from '../../viewer/actions.ts';
+import { Causality } from '../../viewer/causality.ts';
+import { DEFAULT_FILTER, FilteredModel, filterGroupsOf } from '../../viewer/filtered-model.ts';
 import { layoutOf, memberLines } from '../../viewer/layout.ts';
+import { ModelIndex } from '../../viewer/model-index.ts';
 import { lineText, sentenceOf } from '../../viewer/sentences.ts';
-import { AT_FIRST, boxesOf, Shown } from '../../viewer/shown.ts';
-import { fitted, lengthOf } from '../../viewer/span.ts';
+import { clampSpan, lengthOf } from '../../viewer/span.ts';
 import { brokenInput, rhythm, TraceWriter } from '../sim/report/sample.ts';
 import { type Event, execution, MEMBERS, pastsOf } from '../sim/run/execution.ts';
 
-const broken = new Data(buildModel(brokenInput()).model);
+const broken = new ModelIndex(buildModel(brokenInput()).model);
 
 describe('the data', () => {
   const dataOf = (beats: number) =>
-    new Data(buildModel(brokenInput({ records: rhythm(beats), failure: null })).model);
+    new ModelIndex(buildModel(brokenInput({ records: rhythm(beats), failure: null })).model);
 
   test('finds all frames that are on their way in a window', () => {
     const data = dataOf(900);
@@ -45,7 +51,7 @@ describe('the data', () => {
     const data = dataOf(40);
     const { frames, arrivals } = data.model;
     const all = frames.name.flatMap((_, frame) => [...data.arrivalsOf(frame)]);
-    expect(all.toSorted((a, b) => a - b)).toEqual(arrivals.frame.map((_, place) => place));
+    expect(all.toSorted((a, b) => a - b)).toEqual(arrivals.frame.map((_, index) => index));
   });
 
   test('finds a line again by its moment, or the nearest', () => {
@@ -53,19 +59,19 @@ describe('the data', () => {
       expect(broken.lineOf(broken.momentOf(line))).toBe(line);
     expect(broken.atMs[broken.lineOf({ atMs: 3110, nth: 0 })]).toBe(3100.25);
     expect(broken.lineOf({ atMs: 1e9, nth: 0 })).toBe(broken.atMs.length - 1);
-    const empty = new Data(buildModel(brokenInput({ records: [], failure: null })).model);
+    const empty = new ModelIndex(buildModel(brokenInput({ records: [], failure: null })).model);
     expect(empty.lineOf({ atMs: 5, nth: 0 })).toBe(-1);
   });
 
   test('tells the lines of a trace as sentences', () => {
-    const told = (atMs: number) => sentenceOf(broken, broken.lineAt(atMs));
-    expect(told(1001)).toMatchInlineSnapshot(
+    const sentenceAt = (atMs: number) => sentenceOf(broken, broken.lineAt(atMs));
+    expect(sentenceAt(1001)).toMatchInlineSnapshot(
       `"sends ENTER p1? Fence (1,2), attempt 1 → heard by r2 p1; lost: collision (r3)"`,
     );
-    expect(told(1001.25)).toMatchInlineSnapshot(
+    expect(sentenceAt(1001.25)).toMatchInlineSnapshot(
       `"hears ENTER p1? Fence (1,2), attempt 1, from r1"`,
     );
-    expect(told(3100.25)).toMatchInlineSnapshot(
+    expect(sentenceAt(3100.25)).toMatchInlineSnapshot(
       `"does not get ENTER p1? Fence (1,2), attempt 2, from r1 (cut, the link between the two is down)"`,
     );
     expect(lineText(broken, broken.lineAt(3601))).toMatchInlineSnapshot(
@@ -75,8 +81,10 @@ describe('the data', () => {
 });
 
 describe('what is shown', () => {
-  const linesWith = (choice: Partial<typeof AT_FIRST>) =>
-    [...new Shown(broken, { ...AT_FIRST, ...choice }).lines].map((line) => lineText(broken, line));
+  const linesWith = (choice: Partial<typeof DEFAULT_FILTER>) =>
+    [...new FilteredModel(broken, { ...DEFAULT_FILTER, ...choice }).lines].map((line) =>
+      lineText(broken, line),
+    );
 
   test('goes by boxes and by a text', () => {
     const all = linesWith({});
@@ -87,20 +95,22 @@ describe('what is shown', () => {
     const mint = sentenceOf(broken, broken.lineAt(3601));
     expect(linesWith({ search: ` R3  ${mint}` })).toEqual([]);
     expect(linesWith({ search: ` R3 ${mint} ` })).toHaveLength(1);
-    const names = boxesOf(broken).flatMap(({ of, names }) => names.map((name) => `${of} ${name}`));
+    const names = filterGroupsOf(broken).flatMap(({ of, names }) =>
+      names.map((name) => `${of} ${name}`),
+    );
     expect(names).toContain('fault partition');
     expect(linesWith({ hidden: new Set(names) }).every((text) => !/ r\d /.test(text))).toBe(true);
   });
 
   test('of 2,000 members those have a line of whom there is the most to tell', () => {
-    const robots = Array.from({ length: 2000 }, (_, place) => `r${place + 1}`);
+    const robots = Array.from({ length: 2000 }, (_, index) => `r${index + 1}`);
     const trace = new TraceWriter();
     for (const robot of robots) trace.at(1, robot, 'request', { pad: 'p1' });
     trace.at(2, 'r1999', 'request', { pad: 'p1' });
     const records = trace.records();
     const { model } = buildModel(brokenInput({ robots, records, failure: null }));
-    const data = new Data(model);
-    const shown = new Shown(data, AT_FIRST);
+    const data = new ModelIndex(model);
+    const shown = new FilteredModel(data, DEFAULT_FILTER);
     expect(shown.left).toBe(2000 - 150);
     expect(shown.members[1998]).toBe(true);
     const strips = layoutOf(data, new Set(), shown.members);
@@ -113,11 +123,11 @@ describe('what is shown', () => {
 
 describe('buttons and keys', () => {
   const { model } = broken;
-  const scene = { data: broken, shown: new Shown(broken, AT_FIRST), whole: model };
-  const first: Look = { view: fitted(model, model), chosen: null };
-  const after = (look: Look, ...acts: Act[]) =>
-    acts.reduce((now, act) => acting({ ...scene, look: now }, act), look);
-  const lineAfter = (look: Look) => lineIn({ data: broken, look });
+  const scene = { data: broken, shown: new FilteredModel(broken, DEFAULT_FILTER), whole: model };
+  const first: ViewState = { view: clampSpan(model, model), chosen: null };
+  const after = (look: ViewState, ...acts: Action[]) =>
+    acts.reduce((now, act) => applyAction({ ...scene, look: now }, act), look);
+  const lineAfter = (look: ViewState) => selectedLine({ data: broken, look });
 
   test('lead to what broke the promise with one press, and closer with the next', () => {
     const there = after(first, 'wrong');
@@ -138,7 +148,7 @@ describe('buttons and keys', () => {
     expect(lineAfter(after(there, 'clear'))).toBe(-1);
     const { view } = after(there, 'in', 'in', 'out', 'out');
     expect(view.fromMs).toBeCloseTo(there.view.fromMs);
-    const share = (look: Look) => (5000 - look.view.fromMs) / lengthOf(look.view);
+    const share = (look: ViewState) => (5000 - look.view.fromMs) / lengthOf(look.view);
     expect(share(after(there, 'in'))).toBeCloseTo(share(there));
   });
 
@@ -147,7 +157,7 @@ describe('buttons and keys', () => {
     expect(after(near, 'later', 'earlier').view.fromMs).toBeCloseTo(near.view.fromMs);
     expect(after(near, 'start').view.fromMs).toBe(model.fromMs);
     expect(after(near, 'end').view.toMs).toBe(model.toMs);
-    const far = choosing({ data: broken, look: after(near, 'start', 'in', 'in') }, 0);
+    const far = selectLine({ data: broken, look: after(near, 'start', 'in', 'in') }, 0);
     expect(far.view.fromMs).toBeLessThanOrEqual(broken.atMs[0]!);
   });
 });
@@ -178,7 +188,7 @@ test('lines are before, after or concurrent as the frames that were heard have i
       const { model, transcript } = buildModel(
         brokenInput({ robots: ROBOTS, records, failure: null }),
       );
-      const causes = new Causes(new Data(model));
+      const causes = new Causality(new ModelIndex(model));
       const lines = records.flatMap(({ event }, at) =>
         event === 'tx' ? [transcript.lineOf[at]!] : [],
       );

@@ -55,25 +55,25 @@ test.each([
   (yard) => {
     const stage = open(yard);
     const { swarm, run } = stage;
-    const chance = new Chance(yard.seed, 'links');
+    const random = new Chance(yard.seed, 'links');
     const fail = swarm.fail.bind(swarm);
     swarm.fail = (promise, what) => {
       if (!promise.startsWith('L')) fail(promise, what);
     };
     for (let round = 0; round < 100; round += 1) {
-      const share = chance.between(0, 0.7);
+      const share = random.between(0, 0.7);
       for (const from of swarm.hosts)
         for (const to of swarm.hosts)
           swarm.air.setLink(
             from.station,
             to.station,
-            chance.happens(from.isRobot && to.isRobot ? share : 0.7),
+            random.happens(from.isRobot && to.isRobot ? share : 0.7),
           );
-      for (const robot of swarm.robots) robot.command(chance.happens(0.6) ? 'charge' : 'release');
-      const member = swarm.hosts[chance.below(swarm.hosts.length)]!;
-      if (chance.happens(0.1)) member.crash('restart', false);
+      for (const robot of swarm.robots) robot.command(random.happens(0.6) ? 'charge' : 'release');
+      const member = swarm.hosts[random.below(swarm.hosts.length)]!;
+      if (random.happens(0.1)) member.crash('restart', false);
       member.start();
-      run(chance.between(2, 100) * swarm.options.timing.beatMs);
+      run(random.between(2, 100) * swarm.options.timing.beatMs);
     }
     expect(swarm.failure).toBeNull();
   },

@@ -42,13 +42,13 @@ test.each([
     run(MINUTE_MS);
     const seen = watchPads(yard);
     for (const member of swarm.hosts) {
-      const chance = new Chance(options.seed, `stalls ${member.name}`);
+      const random = new Chance(options.seed, `stalls ${member.name}`);
       for (
-        let atMs = chance.between(0, 4) * MINUTE_MS;
+        let atMs = random.between(0, 4) * MINUTE_MS;
         atMs < 70 * MINUTE_MS;
-        atMs += chance.between(2, 6) * MINUTE_MS
+        atMs += random.between(2, 6) * MINUTE_MS
       )
-        schedule.after(atMs, () => stall(yard, member, chance.between(1000, 8000)));
+        schedule.after(atMs, () => stall(yard, member, random.between(1000, 8000)));
     }
     run(70 * MINUTE_MS);
     expect([swarm.failure, seen.thrownOff]).toEqual([null, []]);

@@ -6,24 +6,27 @@
 import type { Path } from '../../firmware/config/path.ts';
 import type { AnalogCurrentBoard, CurrentBoard } from '../../hardware/board/board.ts';
 import { calibratedRatio } from '../../hardware/drivers/battery-calibration.ts';
-import { changeNumber } from './board-on-disk.ts';
+import { writeCalibration } from './board-file.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
-import { type Ground, waitFor } from './ground.ts';
-import { signed } from './rows.ts';
-import { confirm, DONE, failed, type Outcome } from './talk.ts';
+import { type BenchContext, waitFor } from './context.ts';
+import { confirm, DONE, failed, type Outcome } from './dialog.ts';
+import { formatAmps } from './rows.ts';
 
 /** Readings are averaged over this time, because one ADC step is 15 mV of battery voltage. */
 const LISTEN_MS = 2000;
 const EVERY_MS = 50;
-const LEAST_READINGS = 10;
+const MIN_READINGS = 10;
 /** An ACS712's offset is some tens of millivolts. More means a wiring fault or a real current. */
-const MOST_ZERO_SHIFT_VOLTS = 0.3;
+const MAX_ZERO_SHIFT_VOLTS = 0.3;
 
 const RATIO: Path = ['battery', 'volts', 'divider', 'ratio'];
 
-export async function calibrate(ground: Ground<RobotBench>, measured: number): Promise<Outcome> {
-  const { bench, talk } = ground;
+export async function calibrate(
+  context: BenchContext<RobotBench>,
+  measured: number,
+): Promise<Outcome> {
+  const { bench, dialog } = context;
   const { volts } = bench.board.battery;
   if (volts.kind !== 'divider') {
     return failed(
@@ -31,25 +34,25 @@ export async function calibrate(ground: Ground<RobotBench>, measured: number): P
       'usage',
     );
   }
-  talk.say('listening for 2 seconds; motors off');
+  dialog.print('listening for 2 seconds; motors off');
   bench.stop();
-  const readVolts = await average(ground, () => bench.readings().battery.volts);
+  const readVolts = await average(context, () => bench.readings().battery.volts);
   if (readVolts === null) return failed('the battery sensor gives no volts', 'timeout');
   const result = calibratedRatio({ ratio: volts.ratio, readVolts, measuredVolts: measured });
   if (!result.ok) return failed(result.problem, 'usage');
-  talk.say(
+  dialog.print(
     `reads ${readVolts.toFixed(3)} V, voltmeter ${measured} V: ratio ${volts.ratio} -> ${result.ratio}`,
   );
-  const refusal = await confirm(ground, 'Write the new ratio to the board file?');
+  const refusal = await confirm(context, 'Write the new ratio to the board file?');
   if (refusal !== null) return refusal;
-  for (const line of await changeNumber(ground.file, RATIO, result.ratio)) talk.say(line);
+  for (const line of await writeCalibration(context.file, RATIO, result.ratio)) dialog.print(line);
   const { board } = bench;
   const divider = { ...volts, ratio: result.ratio };
   bench.changeBoard({ ...board, battery: { ...board.battery, volts: divider } });
   return DONE;
 }
 
-interface ZeroOf {
+interface ZeroTarget {
   readonly sensor: CurrentBoard | null;
   readonly path: Path;
   amps(): number | null;
@@ -58,8 +61,8 @@ interface ZeroOf {
   changed(sensor: AnalogCurrentBoard): void;
 }
 
-export async function zero(ground: Ground): Promise<Outcome> {
-  const { bench, talk } = ground;
+export async function zero(context: BenchContext): Promise<Outcome> {
+  const { bench, dialog } = context;
   const of = bench.role === 'robot' ? zeroOfMotors(bench) : zeroOfPad(bench);
   const { sensor } = of;
   if (sensor?.kind !== 'analog') {
@@ -67,27 +70,27 @@ export async function zero(ground: Ground): Promise<Outcome> {
     return failed(`${why}: nothing to set`, 'usage');
   }
   of.rest();
-  talk.say('listening for 2 seconds; everything off');
-  const amps = await average(ground, of.amps);
+  dialog.print('listening for 2 seconds; everything off');
+  const amps = await average(context, of.amps);
   if (amps === null) return failed('the current sensor gives no reading', 'timeout');
   const shiftVolts = amps * sensor.voltsPerAmp;
-  if (Math.abs(shiftVolts) > MOST_ZERO_SHIFT_VOLTS) {
+  if (Math.abs(shiftVolts) > MAX_ZERO_SHIFT_VOLTS) {
     return failed(
-      `it reads ${signed(amps)} at rest, ${shiftVolts.toFixed(2)} V off: too much for an offset. Does a current ` +
+      `it reads ${formatAmps(amps)} at rest, ${shiftVolts.toFixed(2)} V off: too much for an offset. Does a current ` +
         'flow, or is the sensor another one than the board file says?',
       'usage',
     );
   }
   const zeroVolts = Number((sensor.zeroVolts + shiftVolts).toFixed(4));
-  talk.say(`reads ${signed(amps)} at rest: zeroVolts ${sensor.zeroVolts} -> ${zeroVolts}`);
-  const refusal = await confirm(ground, 'Write the new zero to the board file?');
+  dialog.print(`reads ${formatAmps(amps)} at rest: zeroVolts ${sensor.zeroVolts} -> ${zeroVolts}`);
+  const refusal = await confirm(context, 'Write the new zero to the board file?');
   if (refusal !== null) return refusal;
-  for (const line of await changeNumber(ground.file, of.path, zeroVolts)) talk.say(line);
+  for (const line of await writeCalibration(context.file, of.path, zeroVolts)) dialog.print(line);
   of.changed({ ...sensor, zeroVolts });
   return DONE;
 }
 
-function zeroOfMotors(bench: RobotBench): ZeroOf {
+function zeroOfMotors(bench: RobotBench): ZeroTarget {
   return {
     sensor: bench.board.drive.current,
     path: ['drive', 'current', 'analog', 'zeroVolts'],
@@ -98,7 +101,7 @@ function zeroOfMotors(bench: RobotBench): ZeroOf {
   };
 }
 
-function zeroOfPad(bench: PadBench): ZeroOf {
+function zeroOfPad(bench: PadBench): ZeroTarget {
   return {
     sensor: bench.board.current,
     path: ['current', 'analog', 'zeroVolts'],
@@ -109,15 +112,15 @@ function zeroOfPad(bench: PadBench): ZeroOf {
 }
 
 /** Returns null if there were too few readings, or after a stop. */
-async function average(ground: Ground, read: () => number | null): Promise<number | null> {
+async function average(context: BenchContext, read: () => number | null): Promise<number | null> {
   // Let the switching transient settle first.
-  await waitFor(ground, () => false, LISTEN_MS / 4);
+  await waitFor(context, () => false, LISTEN_MS / 4);
   const values: number[] = [];
-  for (let passedMs = 0; passedMs < LISTEN_MS && !ground.isStopped(); passedMs += EVERY_MS) {
-    await waitFor(ground, () => false, EVERY_MS);
+  for (let passedMs = 0; passedMs < LISTEN_MS && !context.isStopped(); passedMs += EVERY_MS) {
+    await waitFor(context, () => false, EVERY_MS);
     const value = read();
     if (value !== null) values.push(value);
   }
-  if (ground.isStopped() || values.length < LEAST_READINGS) return null;
+  if (context.isStopped() || values.length < MIN_READINGS) return null;
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }

@@ -2,7 +2,7 @@
 
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import type { PadReadings, RobotReadings } from './boards/readings.ts';
-import { signed } from './rows.ts';
+import { formatAmps } from './rows.ts';
 import type { Step } from './steps.ts';
 
 /** A battery current above this is charging rather than noise. */
@@ -47,7 +47,7 @@ export function robotDocking(board: RobotBoard, now: RobotReadings): Step<RobotR
         withinMs: CHARGE_WITHIN_MS,
         otherwise: 'has the pad power? (roost bench of the pad: relay close)',
         isSeen: ({ battery }) => (battery.amps ?? 0) > CHARGE_AMPS,
-        found: ({ battery }) => signed(battery.amps ?? 0),
+        found: ({ battery }) => formatAmps(battery.amps ?? 0),
       },
     });
   }
@@ -103,7 +103,7 @@ export function padDocking(board: PadBoard): Step<PadReadings>[] {
         withinMs: CHARGE_WITHIN_MS,
         otherwise: 'is the battery full? Does the robot touch both contacts?',
         isSeen: (readings) => (readings.current?.amps ?? 0) >= minAmps,
-        found: (readings) => signed(readings.current?.amps ?? 0),
+        found: (readings) => formatAmps(readings.current?.amps ?? 0),
       },
     });
   }
@@ -120,7 +120,7 @@ export function padDocking(board: PadBoard): Step<PadReadings>[] {
           const amps = readings.current?.amps ?? null;
           return amps !== null && amps < minAmps;
         },
-        found: (readings) => signed(readings.current?.amps ?? 0),
+        found: (readings) => formatAmps(readings.current?.amps ?? 0),
       },
     });
   }

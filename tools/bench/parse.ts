@@ -25,13 +25,13 @@ export type BenchCommand =
   | { readonly do: 'quit' };
 
 /** An invalid line. The message explains the error and the correct form. */
-export interface NoCommand {
+export interface InvalidCommand {
   readonly do: 'none';
   readonly wrong: string;
 }
 
 /** The longest time for which a command can switch anything on. */
-export const LONGEST_SECONDS = 10;
+export const MAX_ON_SECONDS = 10;
 
 const PATTERNS = Object.keys(LED_BEATS) as LedPattern[];
 
@@ -49,7 +49,7 @@ const OF_ROLE = {
     ['deadman', 'motors on, then silence: when does the board act?'],
   ],
   pad: [
-    ['relay close 5', `power by hand, for ${LONGEST_SECONDS} seconds at most; relay open`],
+    ['relay close 5', `power by hand, for ${MAX_ON_SECONDS} seconds at most; relay open`],
     ['dock', 'contact, power, current and off again, step by step'],
     ['zero', 'set the zero of the current sensor'],
     ['deadman', 'relay closed, then silence: when does the board act?'],
@@ -68,17 +68,17 @@ export function helpLines(role: Role): string[] {
   return rows.map(([form, what]) => `${form.padEnd(FORM_CELLS)} ${what}`);
 }
 
-export function parseBench(line: string, role: Role): BenchCommand | NoCommand {
-  const [verb = '', ...words] = line.trim().split(/\s+/);
+export function parseBench(line: string, role: Role): BenchCommand | InvalidCommand {
+  const [verb = '', ...args] = line.trim().split(/\s+/);
   switch (verb) {
     case 'relay':
-      return role === 'pad' ? relay(words) : wrong('a robot has no relay; help lists what it has');
+      return role === 'pad' ? relay(args) : invalid('a robot has no relay; help lists what it has');
     case 'motor':
     case 'calibrate':
-      if (role === 'pad') return wrong(`a pad has no ${OF_ROBOT[verb]}; help lists what it has`);
-      return verb === 'motor' ? motor(words) : calibrate(words);
+      if (role === 'pad') return invalid(`a pad has no ${OF_ROBOT[verb]}; help lists what it has`);
+      return verb === 'motor' ? motor(args) : calibrate(args);
     case 'led':
-      return led(words);
+      return led(args);
     case 'read':
     case 'zero':
     case 'dock':
@@ -86,23 +86,23 @@ export function parseBench(line: string, role: Role): BenchCommand | NoCommand {
     case 'stop':
     case 'help':
     case 'quit':
-      return words.length === 0 ? { do: verb } : wrong(`write ${verb} and nothing else`);
+      return args.length === 0 ? { do: verb } : invalid(`write ${verb} and nothing else`);
     case 'exit':
       return { do: 'quit' };
     default:
-      return wrong(`there is no command '${verb}'; help lists them`);
+      return invalid(`there is no command '${verb}'; help lists them`);
   }
 }
 
 const OF_ROBOT = { motor: 'motors', calibrate: 'battery' } as const;
 
-function relay([what, ...time]: readonly string[]): BenchCommand | NoCommand {
+function relay([what, ...time]: readonly string[]): BenchCommand | InvalidCommand {
   if (what === 'open' && time.length === 0) return { do: 'relay', closed: false };
-  const forMs = time.length === 0 ? LONGEST_SECONDS * 1000 : durationOf(time);
+  const forMs = time.length === 0 ? MAX_ON_SECONDS * 1000 : durationOf(time);
   if (what === 'close' && forMs !== null) return { do: 'relay', closed: true, forMs };
-  return wrong(
+  return invalid(
     durationAmbiguity(time.join(' ')) ??
-      `write relay open, or relay close 5: seconds, at most ${LONGEST_SECONDS}`,
+      `write relay open, or relay close 5: seconds, at most ${MAX_ON_SECONDS}`,
   );
 }
 
@@ -117,38 +117,39 @@ function motor([wheels, way, percent, ...time]: readonly string[]) {
     speedPercent >= 1 &&
     speedPercent <= 100;
   if (!isRight || forMs === null) {
-    return wrong(
+    return invalid(
       durationAmbiguity(time.join(' ')) ??
         `write motor left|right|both forward|back PERCENT SECONDS: 1 to 100 percent, at most ` +
-          `${LONGEST_SECONDS} s`,
+          `${MAX_ON_SECONDS} s`,
     );
   }
   return { do: 'motor', wheels, drive, speedPercent, forMs } as const;
 }
 
-function calibrate([volts, ...rest]: readonly string[]): BenchCommand | NoCommand {
+function calibrate([volts, ...rest]: readonly string[]): BenchCommand | InvalidCommand {
   const value = numberOf(volts?.replace(/V$/i, ''));
   if (value === null || rest.length > 0)
-    return wrong('write calibrate 7.62: volts, by a voltmeter at the battery');
+    return invalid('write calibrate 7.62: volts, by a voltmeter at the battery');
   return { do: 'calibrate', volts: value };
 }
 
-function led([name, ...rest]: readonly string[]): BenchCommand | NoCommand {
+function led([name, ...rest]: readonly string[]): BenchCommand | InvalidCommand {
   const pattern = PATTERNS.find((known) => known === name);
-  if (pattern === undefined || rest.length > 0) return wrong(`write led ${PATTERNS.join(' or ')}`);
+  if (pattern === undefined || rest.length > 0)
+    return invalid(`write led ${PATTERNS.join(' or ')}`);
   return { do: 'led', pattern };
 }
 
 /** Returns milliseconds. A number without a unit means seconds. */
-function durationOf(words: readonly string[]): number | null {
-  const ms = parseDuration(words.join(' ').replace(/^[\d.,]+$/, '$&s'));
-  return ms !== null && ms <= LONGEST_SECONDS * 1000 ? ms : null;
+function durationOf(args: readonly string[]): number | null {
+  const ms = parseDuration(args.join(' ').replace(/^[\d.,]+$/, '$&s'));
+  return ms !== null && ms <= MAX_ON_SECONDS * 1000 ? ms : null;
 }
 
 function numberOf(text: string | undefined): number | null {
   return text !== undefined && /^\d+(\.\d+)?$/.test(text) ? Number(text) : null;
 }
 
-function wrong(text: string): NoCommand {
+function invalid(text: string): InvalidCommand {
   return { do: 'none', wrong: text };
 }

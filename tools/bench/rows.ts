@@ -53,8 +53,8 @@ export function padRows(readings: PadReadings, board: PadBoard): Row[] {
   if (contact && board.contact)
     rows.push(contactRow('contact', contact, board.contact, 'a robot is there', 'nobody there'));
   const left = `${formatSeconds(relay.remainingMs, 1)} left`;
-  const told = relay.closed ? `told to close, ${left}` : 'told to open';
-  rows.push(row('relay', `${told} (${relay.pin})`, relay.closed ? 'on' : 'plain'));
+  const commanded = relay.closed ? `told to close, ${left}` : 'told to open';
+  rows.push(row('relay', `${commanded} (${relay.pin})`, relay.closed ? 'on' : 'plain'));
   if (feedback && board.relay.feedback) {
     const seen = contactRow(
       '  feedback',
@@ -63,7 +63,9 @@ export function padRows(readings: PadReadings, board: PadBoard): Row[] {
       'so is the relay',
       'so is the relay',
     );
-    rows.push(relay.trouble === null ? seen : row('  feedback', TROUBLE[relay.trouble], 'bad'));
+    rows.push(
+      relay.trouble === null ? seen : row('  feedback', RELAY_FAULTS[relay.trouble], 'bad'),
+    );
   }
   if (current && board.current) {
     const range = `expected ${board.minAmps} to ${board.maxAmps} A`;
@@ -73,7 +75,7 @@ export function padRows(readings: PadReadings, board: PadBoard): Row[] {
   return rows;
 }
 
-const TROUBLE = {
+const RELAY_FAULTS = {
   welded: 'is closed although it was told to open: welded?',
   silent: 'is open although it was told to close: coil, supply, or the wire of the feedback?',
 } as const;
@@ -90,15 +92,15 @@ function deadManRow({ kind, state }: BoardReading['deadMan']): Row {
   if (state === null) return row('dead-man', 'has not told anything yet');
   const { armed, granted, tripped, trips, timeoutMs, remainingMs, resetCause } = state;
   const still = tripped ? 'HAS SWITCHED OFF' : 'nothing granted';
-  const grantWords = granted ? `granted for ${remainingMs} ms` : still;
-  const words = [
+  const grantLabel = granted ? `granted for ${remainingMs} ms` : still;
+  const parts = [
     armed ? `armed, ${timeoutMs} ms` : 'NOT ARMED',
-    grantWords,
+    grantLabel,
     plural(trips, 'trip'),
     `started by ${causeOf(resetCause)}`,
   ];
   const tone = !armed || tripped ? 'bad' : granted ? 'on' : 'plain';
-  return row('dead-man', words.join(', '), tone);
+  return row('dead-man', parts.join(', '), tone);
 }
 
 /** Decodes the MCUSR reset flags. A boot loader may have cleared them. */
@@ -118,7 +120,7 @@ function batteryRow(
   board: RobotBoard,
 ): Row {
   const { volts: sensor } = board.battery;
-  const words = [
+  const parts = [
     volts === null ? 'no volts' : `${volts.toFixed(2)} V`,
     percent === null ? null : `${percent} %`,
     sensor.kind === 'divider' ? `${sampleAt(raw, sensor.pin)}, ratio ${sensor.ratio}` : null,
@@ -126,14 +128,14 @@ function batteryRow(
     sensor.kind === 'hwmon' ? `${sensor.chip} of the kernel` : null,
     fault,
   ];
-  const text = words.filter((word) => word !== null).join('   ');
+  const text = parts.filter((word) => word !== null).join('   ');
   return row('battery', text, fault === null ? 'plain' : 'bad');
 }
 
 function chargeRow({ amps, charging }: RobotReadings['battery']): Row {
   if (amps === null) return row('  current', 'none', 'bad');
   const way = amps < 0 ? 'out of it' : 'into it';
-  const text = `${signed(amps)} ${way}${charging ? ', charging' : ''}`;
+  const text = `${formatAmps(amps)} ${way}${charging ? ', charging' : ''}`;
   return row('  current', text, charging ? 'good' : 'plain');
 }
 
@@ -159,14 +161,14 @@ function ampsRow(
 ): Row {
   if (fault !== null) return row(label, fault, 'bad');
   const sample = board.kind === 'analog' ? `   ${sampleAt(raw, board.pin)}` : '';
-  return row(label, `${amps === null ? 'none' : signed(amps)}${sample}, ${range}`);
+  return row(label, `${amps === null ? 'none' : formatAmps(amps)}${sample}, ${range}`);
 }
 
 function sampleAt(raw: number | null, pin: string): string {
   return `sample ${raw ?? '?'} of 1023 at ${pin}`;
 }
 
-export function signed(amps: number): string {
+export function formatAmps(amps: number): string {
   const text = amps.toFixed(2);
   return `${amps >= 0 && text !== '-0.00' ? '+' : ''}${text === '-0.00' ? '+0.00' : text} A`;
 }

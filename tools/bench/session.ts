@@ -3,13 +3,13 @@
  * everything off immediately, even during another command.
  */
 
-import { BoardAway } from './boards/board-hold.ts';
-import { carryOut } from './carry-out.ts';
-import type { Ground } from './ground.ts';
+import { BoardAway } from './boards/board-session.ts';
+import type { BenchContext } from './context.ts';
+import { type Dialog, type Failure, failed, type Outcome } from './dialog.ts';
+import { executeCommand } from './execute.ts';
 import { parseBench } from './parse.ts';
-import { type Failure, failed, type Outcome, type Talk } from './talk.ts';
 
-export interface SessionTalk extends Omit<Talk, 'ask'> {
+export interface SessionDialog extends Omit<Dialog, 'ask'> {
   /** Shows a question while its answer is awaited. Called with null once the answer arrives. */
   question(text: string | null): void;
   /** Reports a failed command. */
@@ -17,18 +17,18 @@ export interface SessionTalk extends Omit<Talk, 'ask'> {
 }
 
 export class Session {
-  private readonly ground: Ground;
-  private readonly talk: SessionTalk;
+  private readonly context: BenchContext;
+  private readonly dialog: SessionDialog;
   private readonly lines = new LineQueue();
   private stopped = false;
 
-  constructor(ground: Omit<Ground, 'talk' | 'isStopped'>, talk: SessionTalk) {
-    this.talk = talk;
-    this.ground = {
-      ...ground,
-      talk: {
-        say: (text) => talk.say(text),
-        show: (readings) => talk.show(readings),
+  constructor(context: Omit<BenchContext, 'dialog' | 'isStopped'>, dialog: SessionDialog) {
+    this.dialog = dialog;
+    this.context = {
+      ...context,
+      dialog: {
+        print: (text) => dialog.print(text),
+        show: (readings) => dialog.show(readings),
         ask: (question) => this.ask(question),
       },
       isStopped: () => this.stopped,
@@ -48,14 +48,14 @@ export class Session {
   stop(): void {
     this.stopped = true;
     this.lines.clear();
-    const { bench } = this.ground;
+    const { bench } = this.context;
     try {
       if (bench.role === 'robot') bench.stop();
       else bench.openRelay();
-      this.talk.say('stopped, everything off');
+      this.dialog.print('stopped, everything off');
     } catch (error) {
       if (!(error instanceof BoardAway)) throw error;
-      this.talk.failed(error.message);
+      this.dialog.failed(error.message);
     }
   }
 
@@ -66,27 +66,27 @@ export class Session {
       const line = await this.lines.next();
       if (line === null || line.trim() === 'quit' || line.trim() === 'exit') return first;
       if (line.trim() === '') continue;
-      const outcome = await this.one(line);
+      const outcome = await this.runLine(line);
       if (outcome.ok) continue;
-      this.talk.failed(outcome.text);
+      this.dialog.failed(outcome.text);
       first ??= outcome.why;
     }
   }
 
   /** Parses and executes one line. */
-  one(line: string): Promise<Outcome> {
+  runLine(line: string): Promise<Outcome> {
     this.stopped = false;
-    const command = parseBench(line, this.ground.bench.role);
+    const command = parseBench(line, this.context.bench.role);
     if (command.do === 'none') return Promise.resolve(failed(command.wrong, 'usage'));
     if (command.do === 'stop' || command.do === 'quit')
       return Promise.resolve(failed('everything is off', 'usage'));
-    return carryOut(command, this.ground);
+    return executeCommand(command, this.context);
   }
 
   private async ask(question: string): Promise<string> {
-    this.talk.question(question);
+    this.dialog.question(question);
     const answer = await this.lines.next();
-    this.talk.question(null);
+    this.dialog.question(null);
     return answer ?? '';
   }
 }

@@ -5,10 +5,10 @@
 
 import type { LedPattern } from '../../hardware/drivers/led-patterns.ts';
 import { formatSeconds } from '../../src/runtime/format.ts';
-import { type Ground, waitFor } from './ground.ts';
-import { confirm, DONE, failed, type Outcome } from './talk.ts';
+import { type BenchContext, waitFor } from './context.ts';
+import { confirm, DONE, failed, type Outcome } from './dialog.ts';
 
-export type Act =
+export type StepAction =
   | { readonly do: 'nothing' }
   | { readonly do: 'led'; readonly pattern: LedPattern }
   | { readonly do: 'approach' | 'leave' }
@@ -18,7 +18,7 @@ export interface Step<Readings> {
   readonly title: string;
   /** A question to confirm first, for steps that move or power something. */
   readonly confirm?: string;
-  readonly act: Act;
+  readonly act: StepAction;
   /** What must be observed, and how soon. If absent, only the operator can judge the step. */
   readonly expect?: {
     readonly what: string;
@@ -31,42 +31,42 @@ export interface Step<Readings> {
   };
 }
 
-export interface Hands<Readings> {
+export interface StepDriver<Readings> {
   readings(): Readings;
   /** Returns a failure, or null on success. */
-  act(act: Act): Promise<Outcome | null>;
+  act(act: StepAction): Promise<Outcome | null>;
 }
 
-type Place = Omit<Ground, 'bench' | 'file'>;
+type StepContext = Omit<BenchContext, 'bench' | 'file'>;
 
 export async function runSteps<Readings>(
   steps: readonly Step<Readings>[],
-  hands: Hands<Readings>,
-  ground: Place,
+  driver: StepDriver<Readings>,
+  context: StepContext,
 ): Promise<Outcome> {
   let doubts = 0;
   for (const [index, step] of steps.entries()) {
-    const { talk } = ground;
-    talk.say(`${index + 1}/${steps.length} ${step.title}`);
-    if (ground.isStopped()) return failed('stopped', 'timeout');
-    const refusal = step.confirm === undefined ? null : await confirm(ground, step.confirm);
-    const trouble = refusal ?? (await hands.act(step.act));
-    if (trouble !== null) return trouble;
+    const { dialog } = context;
+    dialog.print(`${index + 1}/${steps.length} ${step.title}`);
+    if (context.isStopped()) return failed('stopped', 'timeout');
+    const refusal = step.confirm === undefined ? null : await confirm(context, step.confirm);
+    const failure = refusal ?? (await driver.act(step.act));
+    if (failure !== null) return failure;
     const { expect } = step;
     if (expect === undefined) continue;
-    const isSeen = await waitFor(ground, () => expect.isSeen(hands.readings()), expect.withinMs);
-    const found = expect.found === undefined ? '' : `: ${expect.found(hands.readings())}`;
-    if (isSeen) talk.say(`    seen: ${expect.what}${found}`);
-    else if (ground.isStopped()) return failed('stopped', 'timeout');
+    const isSeen = await waitFor(context, () => expect.isSeen(driver.readings()), expect.withinMs);
+    const found = expect.found === undefined ? '' : `: ${expect.found(driver.readings())}`;
+    if (isSeen) dialog.print(`    seen: ${expect.what}${found}`);
+    else if (context.isStopped()) return failed('stopped', 'timeout');
     else if (expect.otherwise === undefined) {
       const within = formatSeconds(expect.withinMs, 1);
       return failed(`NOT seen within ${within}: ${expect.what}${found}`, 'timeout');
     } else {
       doubts += 1;
-      talk.say(`    NOT seen: ${expect.what}${found}; ${expect.otherwise}`);
+      dialog.print(`    NOT seen: ${expect.what}${found}; ${expect.otherwise}`);
     }
   }
-  ground.talk.say(
+  context.dialog.print(
     doubts === 0 ? 'all steps done, all as it should be' : `all steps done, ${doubts} in doubt`,
   );
   return DONE;

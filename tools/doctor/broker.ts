@@ -3,9 +3,9 @@
 import { randomBytes } from 'node:crypto';
 import { readAuthority } from '../../firmware/mqtt/authority.ts';
 import type { BrokerCredentials } from '../../firmware/mqtt/broker-access.ts';
-import { describeBrokerTrouble } from '../../firmware/mqtt/broker-trouble.ts';
+import { describeBrokerError } from '../../firmware/mqtt/broker-errors.ts';
 import { type BrokerAddress, isSecure, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
-import { clientOpener, type OneLifeClient } from '../../firmware/mqtt/open-client.ts';
+import { type ClientConnection, clientOpener } from '../../firmware/mqtt/open-client.ts';
 import { publishPacket } from '../../firmware/mqtt/publish-packet.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
@@ -14,10 +14,10 @@ const ROUND_TRIPS = 9;
 /** By then a broker has closed a connection that a second one replaces. */
 const SECOND_MS = 100;
 
-type Trips = { readonly medianMs: number } | { readonly trouble: string; readonly mend: string };
+type Trips = { readonly medianMs: number } | { readonly problem: string; readonly mend: string };
 
 /** The identity with which to log in: a member, the monitor, or a shared or anonymous user. */
-export interface Asking {
+export interface BrokerLogin {
   readonly swarm: string;
   /** Null if members have no separate users. */
   readonly id: string | null;
@@ -28,34 +28,34 @@ export interface Asking {
 export async function brokerRow(
   use: string,
   url: string,
-  asking: Asking,
+  login: BrokerLogin,
   slotMs: number,
 ): Promise<Row> {
   const address = parseBrokerUrl(url);
   if (typeof address === 'string') return failed(use, address, 'mend the URL in the swarm file');
-  const ca = readAuthority(isSecure(address) ? asking.credentials.caFile : null);
-  if (typeof ca === 'string') return failed(use, ...halves(ca));
-  const trips = await measure(address, asking, ca);
-  if ('trouble' in trips) return failed(use, trips.trouble, trips.mend);
-  const as = asking.id === null ? '' : `, as ${asking.id}`;
+  const ca = readAuthority(isSecure(address) ? login.credentials.caFile : null);
+  if (typeof ca === 'string') return failed(use, ...splitMessage(ca));
+  const trips = await measure(address, login, ca);
+  if ('problem' in trips) return failed(use, trips.problem, trips.mend);
+  const as = login.id === null ? '' : `, as ${login.id}`;
   const detail = `${address.shown}${as}: a message and back takes ${trips.medianMs.toFixed(1)} ms`;
   if (trips.medianMs > slotMs) {
-    const mend = 'set timing: to a slower profile, or a longer slotMs';
-    return warn(use, `${detail}, longer than a slot of ${slotMs} ms`, mend);
+    const hint = 'set timing: to a slower profile, or a longer slotMs';
+    return warn(use, `${detail}, longer than a slot of ${slotMs} ms`, hint);
   }
   return ok(use, detail);
 }
 
 /** The error and the fix to report if the test times out at this stage. */
 interface Stage {
-  readonly trouble: string;
+  readonly problem: string;
   readonly mend: string;
 }
 
 /** Connects, subscribes to a private topic, and sends itself a few messages. */
 async function measure(
   address: BrokerAddress,
-  { swarm, id, credentials }: Asking,
+  { swarm, id, credentials }: BrokerLogin,
   ca: Buffer | null,
 ): Promise<Trips> {
   const nonce = randomBytes(4).toString('hex');
@@ -64,33 +64,33 @@ async function measure(
     connectTimeout: 2 * TIMEOUT_MS, // The timeout below fires first.
   };
   const open = await clientOpener(address);
-  const life = open(options, { ...credentials, ca });
+  const connection = open(options, { ...credentials, ca });
   // The topic contains the user's id, so that the access list can give each user its own.
   const topic = ['roost', swarm, 'doctor', ...(id === null ? [] : [id]), nonce].join('/');
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
-    trouble: 'does not answer',
+    problem: 'does not answer',
     mend: 'look at the address, the network, and whether it is an MQTT broker',
   };
   const late = new Promise<Trips>((resolve) => {
     timer = setTimeout(() => {
-      const trouble = `${address.shown} ${stage.trouble} within ${TIMEOUT_MS / 1000} s`;
-      resolve({ trouble, mend: stage.mend });
+      const problem = `${address.shown} ${stage.problem} within ${TIMEOUT_MS / 1000} s`;
+      resolve({ problem, mend: stage.mend });
     }, TIMEOUT_MS);
   });
   const noteStage = (next: Stage) => {
     stage = next;
   };
   const talk = { address, topic, caFile: credentials.caFile };
-  let trips = await Promise.race([late, converse(life, talk, noteStage)]);
+  let trips = await Promise.race([late, converse(connection, talk, noteStage)]);
   clearTimeout(timer);
   if ('medianMs' in trips && (credentials.user ?? address.userName) !== null) {
     const second = open({ ...options, clientId: `${options.clientId}-2` }, { ...credentials, ca });
-    if (await endsFirst(life, second)) trips = sameIds(address);
+    if (await endsFirst(connection, second)) trips = sameIds(address);
     second.reset();
   }
-  life.client.end();
-  life.reset();
+  connection.client.end();
+  connection.reset();
   return trips;
 }
 
@@ -98,7 +98,7 @@ async function measure(
  * Whether a second connection closes the first. A member needs several: radio, telemetry and a
  * feed.
  */
-function endsFirst(first: OneLifeClient, second: OneLifeClient): Promise<boolean> {
+function endsFirst(first: ClientConnection, second: ClientConnection): Promise<boolean> {
   return new Promise((resolve) => {
     first.client.once('close', () => resolve(true));
     second.client.on('error', () => resolve(false));
@@ -110,28 +110,28 @@ function endsFirst(first: OneLifeClient, second: OneLifeClient): Promise<boolean
 
 function sameIds({ shown }: BrokerAddress): Trips {
   return {
-    trouble: `${shown} ends a connection when this user makes a second one, and members have two or more`,
+    problem: `${shown} ends a connection when this user makes a second one, and members have two or more`,
     mend: 'let it take client ids as they are given: in mosquitto.conf, take out use_username_as_clientid',
   };
 }
 
 function converse(
-  { client }: OneLifeClient,
+  { client }: ClientConnection,
   { address, topic, caFile }: { address: BrokerAddress; topic: string; caFile: string | null },
   noteStage: (stage: Stage) => void,
 ): Promise<Trips> {
   return new Promise((resolve) => {
-    const give = (error: unknown) => resolve(troubleOf(address, error, caFile));
+    const give = (error: unknown) => resolve(failureOf(address, error, caFile));
     client.on('error', give);
     client.on('close', () => give(undefined));
     client.stream.on('error', give);
     client.on('connect', () => {
       const rights = `let this user publish and subscribe below roost/, as ${topic}`;
       client.subscribe(topic, { qos: 0 }, (error) => {
-        if (error) resolve({ trouble: `${address.shown} refuses to be listened to`, mend: rights });
+        if (error) resolve({ problem: `${address.shown} refuses to be listened to`, mend: rights });
         else {
           // Mosquitto silently drops messages that a user may not publish or read.
-          noteStage({ trouble: 'takes messages, but does not pass them on', mend: rights });
+          noteStage({ problem: 'takes messages, but does not pass them on', mend: rights });
           tripsOf(client, topic, resolve);
         }
       });
@@ -140,7 +140,7 @@ function converse(
 }
 
 function tripsOf(
-  client: OneLifeClient['client'],
+  client: ClientConnection['client'],
   topic: string,
   resolve: (trips: Trips) => void,
 ): void {
@@ -159,14 +159,14 @@ function tripsOf(
   send();
 }
 
-function troubleOf(address: BrokerAddress, error: unknown, caFile: string | null): Trips {
-  const [trouble, mend] = halves(describeBrokerTrouble(address, error, caFile));
-  return { trouble, mend };
+function failureOf(address: BrokerAddress, error: unknown, caFile: string | null): Trips {
+  const [problem, hint] = splitMessage(describeBrokerError(address, error, caFile));
+  return { problem, mend: hint };
 }
 
 /** Splits a message at its first semicolon into the error and the fix. */
-function halves(text: string): [trouble: string, mend: string] {
-  const [trouble, ...mend] = text.split('; ');
+function splitMessage(text: string): [trouble: string, mend: string] {
+  const [problem, ...hint] = text.split('; ');
   const fallback = 'look at the log of the broker, and at the address';
-  return [trouble!, mend.length === 0 ? fallback : mend.join('; ')];
+  return [problem!, hint.length === 0 ? fallback : hint.join('; ')];
 }

@@ -3,12 +3,12 @@
 import { ADMINISTRATOR_ID } from '../../firmware/config/key.ts';
 import { loadZones } from '../../firmware/config/load.ts';
 import { secretWarnings } from '../../firmware/config/secret-warnings.ts';
-import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { radioWarnings } from '../../firmware/radio/radio-fit.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { checkKeys } from '../keys/check-keys.ts';
-import { boardWarnings } from './board-fit.ts';
+import { boardWarnings } from './board-warnings.ts';
 
 /** Returns all zones. Throws a ConfigError that lists all problems. */
 export function checkedZones(file: string, set: readonly string[]): readonly SwarmConfig[] {
@@ -18,13 +18,13 @@ export function checkedZones(file: string, set: readonly string[]): readonly Swa
 }
 
 export function warningsOf(config: SwarmConfig): string[] {
-  const ids = [ADMINISTRATOR_ID, ALIKE_ID, ...memberIds(config.roster)];
+  const ids = [ADMINISTRATOR_ID, IDENTICAL_ID, ...memberIds(config.roster)];
   return [
     ...(config.warnings ?? []),
     ...secretWarnings(config, ids),
     ...radioWarnings(config),
     ...boardWarnings(config),
-    ...placesWarnings(config),
+    ...slotWarnings(config),
   ];
 }
 
@@ -32,7 +32,7 @@ export function warningsOf(config: SwarmConfig): string[] {
  * Without a pad controller that remembers slots, the robot count must not be exceeded
  * (docs/run/identical-robots.md).
  */
-function placesWarnings({ roster, anonymous }: SwarmConfig): string[] {
+function slotWarnings({ roster, anonymous }: SwarmConfig): string[] {
   if (!anonymous || roster.pads.some(({ guard }) => guard === 'controller')) return [];
   return [
     `no pad has a controller, so never switch on more than ${roster.robots.length} robots with this file: ` +

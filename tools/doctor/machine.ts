@@ -19,19 +19,19 @@ export function thisMachine(): Machine {
 
 export function nodeRow({ nodeVersion, pinnedNode: pinned }: Machine): Row {
   if (nodeVersion === pinned) return ok('node', `${nodeVersion}, the version tested with`);
-  const mend = 'run bin/roost of a checkout after npm ci, or the package built for the board';
+  const hint = 'run bin/roost of a checkout after npm ci, or the package built for the board';
   const detail = `${nodeVersion}; tested with ${pinned ?? 'none on this kind of machine'}`;
   // Node.js before 24 does not run TypeScript directly.
-  if (Number.parseInt(nodeVersion, 10) < 24) return failed('node', detail, mend);
-  return warn('node', detail, mend);
+  if (Number.parseInt(nodeVersion, 10) < 24) return failed('node', detail, hint);
+  return warn('node', detail, hint);
 }
 
 export function architectureRow({ platform, architecture }: Machine): Row {
   const text = `${platform} on ${architecture}`;
   const isTested = platform === 'linux' && ['x64', 'arm64'].includes(architecture);
   if (isTested) return ok('machine', text);
-  const mend = 'robots need 64-bit Linux: a Raspberry Pi 3 or newer with a 64-bit system';
-  return warn('machine', `${text} is not tested with`, mend);
+  const hint = 'robots need 64-bit Linux: a Raspberry Pi 3 or newer with a 64-bit system';
+  return warn('machine', `${text} is not tested with`, hint);
 }
 
 /** Input of `clockRow`. Tests supply their own. */

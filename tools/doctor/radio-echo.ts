@@ -10,7 +10,7 @@ import { NO_CREDENTIALS } from '../../firmware/mqtt/broker-access.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { realTimeline } from '../../firmware/platform/timeline.ts';
 import { longestSilenceMs, openRadio } from '../../firmware/radio/open-radio.ts';
-import { eaterOf } from '../../firmware/radio/serial/deaf-watch.ts';
+import { portConflictOf } from '../../firmware/radio/serial/silence-watch.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
 import { formatSeconds } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
@@ -21,14 +21,14 @@ import { failed, ok, type Row, warn } from './row.ts';
 const OPENING_MS = 5000;
 
 /** What was received until the first frame from the swarm, or the timeout. */
-interface Heard {
+interface ListenResult {
   /** Why the link is down. Null while it is up. */
-  trouble: string | null;
+  linkError: string | null;
   isUp: boolean;
   /** Id of the first member whose frame was authentic. */
   member: string | null;
   /** The number of frames that were damaged, or had another key or swarm. */
-  strangers: number;
+  rejectedFrames: number;
   /** The driver's warnings. */
   notices: string[];
 }
@@ -51,7 +51,7 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   const heard = await listen(config, id);
   const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
   if (!heard.isUp) {
-    const text = heard.trouble ?? 'the module does not answer';
+    const text = heard.linkError ?? 'the module does not answer';
     if (isDebugPlug(config.radio.serial!.path)) return failed('radio', text, DEBUG_PLUG);
     return failed(
       'radio',
@@ -61,15 +61,15 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   }
   if (heard.member !== null)
     return ok('radio', `the module answers, and ${heard.member} is heard${noted}`);
-  if (heard.strangers > 0) {
+  if (heard.rejectedFrames > 0) {
     return warn(
       'radio',
-      `the module answers; ${heard.strangers} frames came, but none under this swarm's key${noted}`,
+      `the module answers; ${heard.rejectedFrames} frames came, but none under this swarm's key${noted}`,
       "is it another swarm's channel, an old key, or noise? Compare key, zone and channel with those of the others",
     );
   }
-  const eater = await eaterOf(config.radio.serial!.path.replaceAll('%id', id));
-  if (eater !== null) return warn('radio', 'the module answers, but nobody was heard', eater);
+  const conflict = await portConflictOf(config.radio.serial!.path.replaceAll('%id', id));
+  if (conflict !== null) return warn('radio', 'the module answers, but nobody was heard', conflict);
   return warn(
     'radio',
     `the module answers, but nobody was heard in ${formatSeconds(longestListeningMs(config), 0)}${noted}`,
@@ -77,11 +77,17 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   );
 }
 
-function listen(config: SwarmConfig, id: string): Promise<Heard> {
+function listen(config: SwarmConfig, id: string): Promise<ListenResult> {
   const { swarm, zone, roster } = config;
   const { ring } = loadStartKeys(config, id);
   const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
-  const heard: Heard = { trouble: null, isUp: false, member: null, strangers: 0, notices: [] };
+  const heard: ListenResult = {
+    linkError: null,
+    isUp: false,
+    member: null,
+    rejectedFrames: 0,
+    notices: [],
+  };
   const timeline = realTimeline();
   const done = Promise.withResolvers<void>();
   const { radio } = openRadio({
@@ -94,18 +100,18 @@ function listen(config: SwarmConfig, id: string): Promise<Heard> {
     listener: {
       onFrame(bytes) {
         const frame = codec.open(bytes);
-        if (typeof frame === 'string') heard.strangers += 1;
+        if (typeof frame === 'string') heard.rejectedFrames += 1;
         else if (frame.source < memberCount(roster)) {
           heard.member ??= memberId(roster, frame.source);
           done.resolve();
         }
       },
       onDrop: () => {
-        heard.strangers += 1;
+        heard.rejectedFrames += 1;
       },
       onLink(up, reason) {
         heard.isUp = up;
-        heard.trouble = up ? null : reason;
+        heard.linkError = up ? null : reason;
         // The link would retry forever, so report the first failure.
         if (!up) done.resolve();
       },

@@ -16,13 +16,13 @@ export function ok(check: string, detail: string): Row {
 }
 
 /** A problem that does not stop a member from running. */
-export function warn(check: string, detail: string, mend: string): Row {
-  return { check, status: 'warn', detail, mend };
+export function warn(check: string, detail: string, hint: string): Row {
+  return { check, status: 'warn', detail, mend: hint };
 }
 
 /** A problem that stops a member from running. */
-export function failed(check: string, detail: string, mend: string): Row {
-  return { check, status: 'fail', detail, mend };
+export function failed(check: string, detail: string, hint: string): Row {
+  return { check, status: 'fail', detail, mend: hint };
 }
 
 const COLOURS = { ok: 'green', warn: 'yellow', fail: 'red' } as const;
@@ -31,10 +31,10 @@ const COLOURS = { ok: 'green', warn: 'yellow', fail: 'red' } as const;
 export function rowsText(rows: readonly Row[], stream: NodeJS.WriteStream): string {
   const width = Math.max(...rows.map(({ check }) => check.length));
   const indent = ' '.repeat(4 + 2 + width + 2);
-  const lines = rows.flatMap(({ check, status, detail, mend }) => {
+  const lines = rows.flatMap(({ check, status, detail, mend: hint }) => {
     const label = styleText(COLOURS[status], status.padEnd(4), { stream });
     const line = `${label}  ${check.padEnd(width)}  ${detail}`;
-    return mend === null ? [line] : [line, `${indent}${mend}`];
+    return hint === null ? [line] : [line, `${indent}${hint}`];
   });
   return `${lines.join('\n')}\n`;
 }

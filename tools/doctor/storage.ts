@@ -26,7 +26,7 @@ const BLOCK = Buffer.alloc(512, 1);
 export function stateRow(folder: string, slotMs: number): Row {
   const nearest = nearestExisting(folder);
   const shown = shownPath(folder);
-  const place = nearest === folder ? shown : `${shown} (to be made)`;
+  const label = nearest === folder ? shown : `${shown} (to be made)`;
   let flushMs: number;
   try {
     flushMs = measureFlushMs(nearest);
@@ -34,18 +34,18 @@ export function stateRow(folder: string, slotMs: number): Row {
     const { code, message } = error as NodeJS.ErrnoException;
     return failed(
       'state',
-      `${place} cannot be written: ${code ?? message}`,
+      `${label} cannot be written: ${code ?? message}`,
       'give this user the rights to it, or name another folder with state: or ROOST_STATE',
     );
   }
-  const detail = `${place}: a flushed write takes ${flushMs.toFixed(1)} ms`;
+  const detail = `${label}: a flushed write takes ${flushMs.toFixed(1)} ms`;
   if (IN_MEMORY.has(statfsSync(nearest).type)) {
-    const mend = 'name a folder on a disk or card with state: or ROOST_STATE';
-    return warn('state', `${place} is in memory, and gone after a power cut`, mend);
+    const hint = 'name a folder on a disk or card with state: or ROOST_STATE';
+    return warn('state', `${label} is in memory, and gone after a power cut`, hint);
   }
   if (flushMs > slotMs) {
-    const mend = 'take a faster card or disk, or a slower timing';
-    return warn('state', `${detail}, longer than a slot of ${slotMs} ms`, mend);
+    const hint = 'take a faster card or disk, or a slower timing';
+    return warn('state', `${detail}, longer than a slot of ${slotMs} ms`, hint);
   }
   return ok('state', detail);
 }

@@ -10,7 +10,7 @@ import { PassThrough } from 'node:stream';
 import type { BoardShell } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 
-export interface Held {
+export interface BoardLock {
   release(): Promise<void>;
 }
 
@@ -23,7 +23,7 @@ const HOLD = [
 ].join('\n');
 
 /** Rejects with a FlashError if the lock is taken. */
-export async function holdBoard(shell: BoardShell): Promise<Held> {
+export async function lockBoard(shell: BoardShell): Promise<BoardLock> {
   const input = new PassThrough();
   const first = Promise.withResolvers<string>();
   const running = shell.run(HOLD, { asRoot: true, input, onLine: first.resolve });

@@ -27,7 +27,7 @@ const PLAIN = /^[A-Za-z0-9._%@+-]+(\/[A-Za-z0-9._%@+-]+)*$/;
 /** Assigns each path in a swarm file its board path. Paths to the same file share one. */
 export class BoardPaths {
   private readonly folder: string;
-  private readonly places = new Map<string, string>();
+  private readonly assigned = new Map<string, string>();
 
   /** `folder` is the swarm file's folder. */
   constructor(folder: string) {
@@ -35,25 +35,25 @@ export class BoardPaths {
   }
 
   /** `written` is the path as it appears in the swarm file. */
-  placeOf(written: string): BoardPath {
+  boardPathOf(written: string): BoardPath {
     const path = resolve(this.folder, written);
-    const known = this.places.get(path);
-    const onBoard = known ?? this.newPlace(path, written);
-    this.places.set(path, onBoard);
+    const known = this.assigned.get(path);
+    const onBoard = known ?? this.allocatePath(path, written);
+    this.assigned.set(path, onBoard);
     return { written, onBoard };
   }
 
-  private newPlace(path: string, written: string): string {
+  private allocatePath(path: string, written: string): string {
     const near = relative(this.folder, path).split(sep).join(posix.sep);
     const isBelow = near !== '' && near !== '..' && !near.startsWith('../');
     const keeps = !isAbsolute(written) && isBelow && PLAIN.test(near);
     if (keeps && !OWN_NAMES.test(near.split('/')[0]!)) return near;
     const own = path.includes('%id') && !basename(path).includes('%id') ? '%id-' : '';
     const name = `${own}${basename(path).replace(/[^A-Za-z0-9._%@+-]/g, '_')}`;
-    const taken = new Set(this.places.values());
+    const taken = new Set(this.assigned.values());
     for (let number = 1; ; number++) {
-      const place = `files/${number === 1 ? '' : `${number}-`}${name}`;
-      if (!taken.has(place)) return place;
+      const candidate = `files/${number === 1 ? '' : `${number}-`}${name}`;
+      if (!taken.has(candidate)) return candidate;
     }
   }
 }

@@ -18,10 +18,10 @@ export interface RunOptions {
   /** Called with each line of stdout as it arrives. */
   readonly onLine?: (line: string) => void;
   /** Marks a cleanup command, which runs even after Ctrl-C. */
-  readonly isLast?: boolean;
+  readonly isCleanup?: boolean;
 }
 
-export interface Ran {
+export interface CommandResult {
   /** Null if the command was killed by a signal or did not finish. */
   readonly code: number | null;
   readonly stdout: string;
@@ -34,19 +34,19 @@ export interface BoardShell {
   /** The board's name in messages: `pi@r3.local` or `this machine`. */
   readonly shown: string;
   /** The command line that a user would type to run `command` on the board, for hints. */
-  byHand(command: string): string;
+  manualCommand(command: string): string;
   /** Rejects with a FlashError if the command could not start or was interrupted by Ctrl-C. */
-  run(script: string, options?: RunOptions): Promise<Ran>;
+  run(script: string, options?: RunOptions): Promise<CommandResult>;
   close(): Promise<void>;
 }
 
 /** Quotes arguments and joins them into a command line for any POSIX shell. */
-export function shellWords(words: readonly string[]): string {
-  return words.map(shellWord).join(' ');
+export function shellCommand(argv: readonly string[]): string {
+  return argv.map(shellWord).join(' ');
 }
 
 /** The last lines of a command's stderr (or else stdout), joined into one line. */
-export function complaintOf({ stdout, stderr }: Pick<Ran, 'stdout' | 'stderr'>): string {
+export function errorSummary({ stdout, stderr }: Pick<CommandResult, 'stdout' | 'stderr'>): string {
   const text = stderr.trim() === '' ? stdout : stderr;
   const lines = text
     .trim()
@@ -57,6 +57,6 @@ export function complaintOf({ stdout, stderr }: Pick<Ran, 'stdout' | 'stderr'>):
 }
 
 /** Logs a non-empty line of the board's output, indented. */
-export function tellTrimmed(tell: (line: string) => void, line: string): void {
-  if (line.trim() !== '') tell(`  ${line.trim()}`);
+export function logIndented(log: (line: string) => void, line: string): void {
+  if (line.trim() !== '') log(`  ${line.trim()}`);
 }

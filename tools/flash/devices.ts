@@ -21,14 +21,14 @@ export async function warnOfDevices(
     if (devices.some((path) => device.test(path)) && !groups.includes(group))
       warn(
         `${shell.shown} has no group ${group}, so the member may not use ${devices.find((path) => device.test(path))}: ` +
-          `a system of Raspberry Pi has it; elsewhere: ${shell.byHand(`sudo groupadd --system ${group}`)}, and a udev rule`,
+          `a system of Raspberry Pi has it; elsewhere: ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and a udev rule`,
       );
   const script = 'for device; do [ -e "$device" ] || echo "$device"; done';
   const { stdout } = await shell.run(script, { args: devices });
   for (const device of stdout.split('\n').filter((line) => line !== '')) {
-    const mend = device.startsWith('/dev/gpiochip')
+    const hint = device.startsWith('/dev/gpiochip')
       ? 'the swarm file gives it the pins of a Raspberry Pi'
       : 'plug it in, or mend the port in the swarm file';
-    warn(`${shell.shown} has no ${device}: ${mend}`);
+    warn(`${shell.shown} has no ${device}: ${hint}`);
   }
 }

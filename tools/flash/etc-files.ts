@@ -12,7 +12,7 @@ import { configError } from '../../firmware/config/config-error.ts';
 import { findMember } from '../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
 import { applySettings } from '../../firmware/config/settings.ts';
-import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
 import type { BoardConfig, SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { readZones } from '../../firmware/config/zones.ts';
@@ -21,7 +21,12 @@ import { radioBrokerUrl, radioDevice } from '../../firmware/radio/transports.ts'
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
-import { type EtcFile, type Named, type NamedFilesRequest, namedFiles } from './named-files.ts';
+import {
+  type EtcFile,
+  type NamedFiles,
+  type NamedFilesRequest,
+  namedFiles,
+} from './named-files.ts';
 
 export const MEMBER_ENV = 'member.env';
 const SWARM_FILE = 'swarm.yaml';
@@ -55,8 +60,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const member = memberToFlash(config, id);
   const role = isRobot(config.roster, member) ? 'robot' : 'pad';
   if (role === 'pad') needController(config, id);
-  const stays = staysOf(request, config);
-  const { files, text, changes } = stays.length === 1 ? stays[0]!.named : together(stays);
+  const stays = memberZones(request, config);
+  const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
   const configs = stays.map((stay) => stay.config);
   const hasPassword = configs
     .flatMap(({ radio, telemetry }) => [radioBrokerUrl(radio), telemetry?.mqtt])
@@ -87,11 +92,11 @@ export function etcFilesOf(request: EtcRequest): Etc {
 /** Identical robots are all flashed as `robot`, because their slots are not known yet. */
 function memberToFlash(config: SwarmConfig, id: string): MemberIndex {
   const { anonymous, roster, file } = config;
-  if (anonymous && id === ALIKE_ID) return 0;
+  if (anonymous && id === IDENTICAL_ID) return 0;
   const member = findMember(config, id);
   if (!anonymous || !isRobot(roster, member)) return member;
   const what = `its robots are all alike and draw their places, so no board can be made ${id}`;
-  throw configError(shownPath(file), what, `flash each of them as ${ALIKE_ID}`);
+  throw configError(shownPath(file), what, `flash each of them as ${IDENTICAL_ID}`);
 }
 
 function needController({ roster, file }: SwarmConfig, id: string): void {
@@ -104,15 +109,15 @@ function needController({ roster, file }: SwarmConfig, id: string): void {
 }
 
 /** A zone that the member may be in. */
-interface Stay {
+interface MemberZone {
   readonly config: SwarmConfig;
-  readonly named: Named;
+  readonly named: NamedFiles;
   /** A warning about the member's key in this zone, or null. */
   readonly warning: string | null;
 }
 
 /** Most members have one zone. A visitor has several, beginning with the one in which it starts. */
-function staysOf(request: EtcRequest, start: SwarmConfig): Stay[] {
+function memberZones(request: EtcRequest, start: SwarmConfig): MemberZone[] {
   const { config: path, set, id, env = process.env } = request;
   const choice = { set, member: start.anonymous ? undefined : id, isWhole: !start.anonymous };
   const { zones, set: settings } = readZones(path, choice);
@@ -130,7 +135,7 @@ function staysOf(request: EtcRequest, start: SwarmConfig): Stay[] {
 /**
  * Recombines the zones into one file. Each has its own folder, because keys and passwords differ.
  */
-function together(stays: readonly Stay[]): Pick<Named, 'files' | 'text' | 'changes'> {
+function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 'text' | 'changes'> {
   const zones = stays.map(({ config, named }) => {
     const { swarm: _, update: __, zone: ___, ...own } = named.value;
     return [config.zone, own] as const;

@@ -6,7 +6,7 @@ import { formatBytes } from '../../src/runtime/format.ts';
 import type { BoardShell } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 
-export interface Kept {
+export interface PreservedSettings {
   /** The board also runs the monitor. */
   readonly monitor: boolean;
   /** Settings that the user added to member.env. */
@@ -34,7 +34,7 @@ export interface Facts {
   /** Digest of the installed configuration (etc-files.ts). */
   readonly digest: string | null;
   /** Board-local settings, which flashing preserves. */
-  readonly kept: Kept;
+  readonly kept: PreservedSettings;
   /** The running member's health: `radio`, `store`, `body`, `pid`, ... Empty if none is running. */
   readonly health: Readonly<Record<string, string>>;
   /** All reported values, unparsed. */
@@ -85,18 +85,18 @@ export function parseFacts(text: string): Facts {
   };
 }
 
-export interface Demands {
-  readonly shell: Pick<BoardShell, 'shown' | 'byHand'>;
+export interface PreflightOptions {
+  readonly shell: Pick<BoardShell, 'shown' | 'manualCommand'>;
   readonly id: string;
   readonly nowMs: number;
   /** Continue even if the board runs a different member. */
   readonly force: boolean;
 }
 
-const MOST_CLOCK_MS = 60_000;
+const MAX_CLOCK_SKEW_MS = 60_000;
 
 /** The checks that apply to any release. Throws a FlashError for the first one that fails. */
-export function checkFacts(facts: Facts, demands: Demands): void {
+export function checkFacts(facts: Facts, demands: PreflightOptions): void {
   const { shell, id, nowMs, force } = demands;
   const { shown } = shell;
   const refuse = (what: string): never => {
@@ -118,8 +118,8 @@ export function checkFacts(facts: Facts, demands: Demands): void {
         `${facts.id} runs nowhere else)`,
     );
   const offMs = facts.clockMs === null ? 0 : facts.clockMs - nowMs;
-  if (Math.abs(offMs) > MOST_CLOCK_MS) {
-    const hand = shell.byHand(`sudo date -u -s @${Math.round(nowMs / 1000)}`);
+  if (Math.abs(offMs) > MAX_CLOCK_SKEW_MS) {
+    const hand = shell.manualCommand(`sudo date -u -s @${Math.round(nowMs / 1000)}`);
     refuse(
       `its clock is ${spanText(Math.abs(offMs))} ${offMs > 0 ? 'ahead of' : 'behind'} this machine's, so certificates and ` +
         `traces would not fit; set it, for instance: ${hand} (for good: timedatectl set-ntp true)`,
@@ -153,8 +153,6 @@ export function checkFit(
         '(sudo apt-get clean, sudo journalctl --vacuum-size=50M); nothing was changed on the board',
     );
 }
-
-export { formatBytes as sizeText };
 
 /** Formats a duration roughly, such as `3 minutes`. */
 function spanText(ms: number): string {

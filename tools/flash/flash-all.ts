@@ -10,13 +10,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor } from '../../firmware/platform/command-line.ts';
 import { allRobots, type Roster } from '../../src/protocol/index.ts';
-import { type Held, holdBoard } from './board-lock.ts';
+import { type BoardLock, lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
 import type { Facts } from './facts.ts';
 import type { FlashReport } from './flash-board.ts';
 import { FlashError } from './flash-error.ts';
 
-export interface AllRequest {
+export interface FlashAllRequest {
   /** In flashing order. */
   readonly ids: readonly string[];
   /** Rejects with a FlashError. */
@@ -27,7 +27,7 @@ export interface AllRequest {
   /** How long all members have to become healthy after a switch. */
   readonly waitMs: number;
   readonly dryRun: boolean;
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 /**
@@ -45,7 +45,7 @@ export function flashingOrder(roster: Roster, without: readonly string[]): strin
 interface Board {
   readonly id: string;
   readonly shell: BoardShell;
-  readonly held: Held | null;
+  readonly held: BoardLock | null;
   /** The member's health before the first board was flashed. */
   readonly health: Facts['health'];
 }
@@ -53,7 +53,7 @@ interface Board {
 const ASK_EVERY_MS = 1000;
 
 /** Rejects with a FlashError that lists which members have the release and which do not. */
-export async function flashAll(request: AllRequest): Promise<FlashReport[]> {
+export async function flashAll(request: FlashAllRequest): Promise<FlashReport[]> {
   const boards: Board[] = [];
   const reports: FlashReport[] = [];
   try {
@@ -76,10 +76,10 @@ export async function flashAll(request: AllRequest): Promise<FlashReport[]> {
 }
 
 /** Connects to a board and locks it. Flashing starts only once every board is locked. */
-async function reach({ open, facts, dryRun }: AllRequest, id: string): Promise<Board> {
+async function reach({ open, facts, dryRun }: FlashAllRequest, id: string): Promise<Board> {
   const shell = await open(id);
   try {
-    const held = dryRun ? null : await holdBoard(shell);
+    const held = dryRun ? null : await lockBoard(shell);
     const { health } = await facts(shell);
     return { id, shell, held, health };
   } catch (error) {
@@ -90,7 +90,7 @@ async function reach({ open, facts, dryRun }: AllRequest, id: string): Promise<B
 
 /** Waits until the flashed member hears its peers, if any are running, and none has degraded. */
 async function settle(
-  request: AllRequest,
+  request: FlashAllRequest,
   flashed: Board,
   boards: readonly Board[],
 ): Promise<void> {
@@ -144,7 +144,7 @@ function healthText(health: Facts['health']): string {
 }
 
 function withList(
-  { ids, dryRun }: AllRequest,
+  { ids, dryRun }: FlashAllRequest,
   boards: readonly Board[],
   reports: readonly FlashReport[],
   error: FlashError,
@@ -159,7 +159,7 @@ function withList(
         dryRun ? '' : ' The same command goes on, and passes over those that have the release.'
       }`;
   const members = { done: isEarly ? [] : done, notDone: isEarly ? ids : notDone };
-  return new FlashError(error.trouble, `${error.message}\n${list}`, {
+  return new FlashError(error.kind, `${error.message}\n${list}`, {
     cause: error,
     details: members,
   });

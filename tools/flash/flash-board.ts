@@ -10,15 +10,15 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/update/release.ts';
 import { formatBytes, formatSeconds } from '../../src/runtime/format.ts';
-import { holdBoard } from './board-lock.ts';
+import { lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
 import { warnOfDevices } from './devices.ts';
 import type { Etc } from './etc-files.ts';
-import { checkFacts, checkFit, type Facts, type Kept } from './facts.ts';
+import { checkFacts, checkFit, type Facts, type PreservedSettings } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
-import { prove } from './prove.ts';
 import { releaseTar } from './tar-stream.ts';
+import { runTrial } from './trial.ts';
 import { wireNotice } from './wire-notice.ts';
 
 /** A local release, verified against its checksum list. */
@@ -37,7 +37,7 @@ export interface FlashRequest {
   /**
    * Builds the member's configuration, given the board's preserved settings. Throws ConfigError.
    */
-  readonly etcFor: (kept: Kept) => Etc;
+  readonly etcFor: (kept: PreservedSettings) => Etc;
   /** For a board that has no guard yet. */
   readonly guard: GuardFiles;
   /** Builds or reads the release for an architecture. Its errors are passed through. */
@@ -50,7 +50,7 @@ export interface FlashRequest {
   /** True if the caller already holds the board's lock (board-lock.ts). */
   readonly isHeld?: boolean;
   /** Receives progress lines. */
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
   /** Receives non-fatal warnings. */
   readonly warn: (line: string) => void;
   readonly onBytes: (sent: number, total: number) => void;
@@ -77,9 +77,9 @@ export interface FlashReport {
 /** Space for the checksum list, folders, the configuration and concurrent system writes. */
 const MARGIN_BYTES = 32_000_000;
 /** The health required after a wire version change, when no peer can be heard yet. */
-const ALONE = 'radio=up,store=ok,body=ok';
+const ISOLATED_HEALTH = 'radio=up,store=ok,body=ok';
 
-const NOTHING_KEPT: Kept = { monitor: false, settings: {} };
+const NOTHING_PRESERVED: PreservedSettings = { monitor: false, settings: {} };
 
 /**
  * Rejects with a FlashError. The previous release then still runs, unless the message says
@@ -87,32 +87,32 @@ const NOTHING_KEPT: Kept = { monitor: false, settings: {} };
  */
 export async function flashBoard(request: FlashRequest): Promise<FlashReport> {
   const { shell, dryRun, isHeld = false } = request;
-  const held = dryRun || isHeld ? null : await holdBoard(shell);
+  const held = dryRun || isHeld ? null : await lockBoard(shell);
   let guard: Guard | null = null;
   try {
     guard = await Guard.of(shell, request.guard);
-    return await flashHeld(request, guard);
+    return await flashLocked(request, guard);
   } finally {
-    await guard?.leave();
+    await guard?.cleanUp();
     await held?.release();
   }
 }
 
-async function flashHeld(request: FlashRequest, guard: Guard): Promise<FlashReport> {
-  const { shell, id, dryRun, force, tell } = request;
+async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashReport> {
+  const { shell, id, dryRun, force, log } = request;
   const facts = await guard.facts();
-  tell(`${id} at ${shell.shown}: ${factsLine(facts)}`);
+  log(`${id} at ${shell.shown}: ${factsLine(facts)}`);
   checkFacts(facts, { shell, id, nowMs: Date.now(), force });
   // Do not inherit the monitor or the settings of a different member.
-  const etc = request.etcFor(facts.id === id ? facts.kept : NOTHING_KEPT);
+  const etc = request.etcFor(facts.id === id ? facts.kept : NOTHING_PRESERVED);
   await warnOfDevices(request, etc.devices, facts.groups);
   const release = await request.release(facts.arch as Manifest['arch']);
   const before = facts.current?.release ?? null;
   const running = await guard.wire();
   const isOtherWire = running !== null && running !== release.manifest.wire;
   const base = { id, board: shell.shown, release: release.id, before, isOtherWire };
-  if (isThere(facts, release, etc)) {
-    tell(`${id} runs ${release.id} with this configuration already: nothing to do`);
+  if (isUpToDate(facts, release, etc)) {
+    log(`${id} runs ${release.id} with this configuration already: nothing to do`);
     return {
       ...base,
       verdict: 'unchanged',
@@ -122,26 +122,26 @@ async function flashHeld(request: FlashRequest, guard: Guard): Promise<FlashRepo
       health: facts.health,
     };
   }
-  const load = loadFor(release, await guard.has());
+  const load = planTransfer(release, await guard.fileHashes());
   const notice = isOtherWire ? wireNotice(release.manifest, running) : null;
   if (notice !== null) request.warn(notice);
   checkFit(facts, shell, release.manifest, load.bytes + MARGIN_BYTES);
-  tell(loadLine(request, release, load));
+  log(describeTransfer(request, release, load));
   const sent = { filesSent: load.paths.length, bytesSent: load.bytes };
   if (dryRun) {
-    tell(
+    log(
       `would deploy ${release.id} with ${etc.files.map(({ path }) => path).join(', ')}, and try it`,
     );
     return { ...base, ...sent, verdict: 'planned', deployment: null, health: facts.health };
   }
   await send(request, guard, release, load, before);
-  const deployment = await staying(request, before, guard.deploy(release.id, etc.files));
-  const health = await prove(request, guard, {
+  const deployment = await beforeSwitch(request, before, guard.deploy(release.id, etc.files));
+  const health = await runTrial(request, guard, {
     release: release.id,
     deployment,
     before,
     role: etc.role,
-    need: isOtherWire ? ALONE : null,
+    need: isOtherWire ? ISOLATED_HEALTH : null,
   });
   return { ...base, ...sent, verdict: 'good', deployment, health };
 }
@@ -156,19 +156,23 @@ function factsLine({ arch, freeKib, current, id, health }: Facts): string {
 }
 
 /** Whether the board is healthy and already has this release and configuration. */
-function isThere({ current, digest, id, health }: Facts, release: LocalRelease, etc: Etc): boolean {
-  const isWell =
+function isUpToDate(
+  { current, digest, id, health }: Facts,
+  release: LocalRelease,
+  etc: Etc,
+): boolean {
+  const isHealthy =
     health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '');
-  return current?.release === release.id && digest === etc.digest && id === etc.id && isWell;
+  return current?.release === release.id && digest === etc.digest && id === etc.id && isHealthy;
 }
 
-interface Load {
+interface Transfer {
   /** The files that the board lacks, with SHA256SUMS first. */
   readonly paths: readonly string[];
   readonly bytes: number;
 }
 
-function loadFor(release: LocalRelease, there: ReadonlySet<string>): Load {
+function planTransfer(release: LocalRelease, there: ReadonlySet<string>): Transfer {
   const lacking = release.files.filter(({ sha256 }) => !there.has(sha256)).map(({ path }) => path);
   const paths = [SUMS_FILE, ...lacking];
   return {
@@ -177,10 +181,10 @@ function loadFor(release: LocalRelease, there: ReadonlySet<string>): Load {
   };
 }
 
-function loadLine(
+function describeTransfer(
   { dryRun }: FlashRequest,
   { id, files }: LocalRelease,
-  { paths, bytes }: Load,
+  { paths, bytes }: Transfer,
 ): string {
   const all = files.length + 1;
   const what = paths.length === all ? `all ${all}` : `${paths.length} of ${all}`;
@@ -191,18 +195,18 @@ async function send(
   request: FlashRequest,
   guard: Guard,
   { id, folder }: LocalRelease,
-  { paths, bytes }: Load,
+  { paths, bytes }: Transfer,
   before: string | null,
 ): Promise<void> {
   const beganMs = performance.now();
-  await staying(request, before, guard.bootstrap());
+  await beforeSwitch(request, before, guard.bootstrap());
   const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
-  await staying(request, before, guard.receive(id, tar));
-  request.tell(`sent in ${formatSeconds(performance.now() - beganMs, 1)}, and found whole there`);
+  await beforeSwitch(request, before, guard.receive(id, tar));
+  request.log(`sent in ${formatSeconds(performance.now() - beganMs, 1)}, and found whole there`);
 }
 
 /** Adds to any FlashError before the switch that the board still runs its previous release. */
-async function staying<T>(
+async function beforeSwitch<T>(
   { shell }: FlashRequest,
   before: string | null,
   act: Promise<T>,
@@ -212,9 +216,9 @@ async function staying<T>(
   } catch (error) {
     if (!(error instanceof FlashError)) throw error;
     const runs = before === null ? 'runs no firmware yet, as before' : `still runs ${before}`;
-    const again = error.trouble === 'refused' ? '' : '; type the same command again to go on';
+    const again = error.kind === 'refused' ? '' : '; type the same command again to go on';
     throw new FlashError(
-      error.trouble,
+      error.kind,
       `${error.message}; nothing was switched: ${shell.shown} ${runs}${again}`,
       {
         cause: error,

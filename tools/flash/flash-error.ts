@@ -7,22 +7,22 @@
  * - `rolled-back`: the member failed its health checks, and the previous release runs again.
  * - `interrupted`: the user pressed Ctrl-C.
  */
-export type FlashTrouble = 'refused' | 'unreachable' | 'time-out' | 'rolled-back' | 'interrupted';
+export type FlashErrorKind = 'refused' | 'unreachable' | 'time-out' | 'rolled-back' | 'interrupted';
 
 /** The message is ready to show: the problem, its location, the fix, and the board's state. */
 export class FlashError extends Error {
   override readonly name = 'FlashError';
-  readonly trouble: FlashTrouble;
+  readonly kind: FlashErrorKind;
   /** Machine-readable details that accompany the message. */
   readonly details: Readonly<Record<string, unknown>>;
 
   constructor(
-    trouble: FlashTrouble,
+    kind: FlashErrorKind,
     message: string,
     options: ErrorOptions & { readonly details?: Readonly<Record<string, unknown>> } = {},
   ) {
     super(message, options);
-    this.trouble = trouble;
+    this.kind = kind;
     this.details = options.details ?? {};
   }
 }

@@ -8,7 +8,12 @@
  */
 
 import type { Readable } from 'node:stream';
-import { type BoardShell, complaintOf, type Ran, type RunOptions } from './board-shell.ts';
+import {
+  type BoardShell,
+  type CommandResult,
+  errorSummary,
+  type RunOptions,
+} from './board-shell.ts';
 import { type Facts, parseFacts } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import type { EtcFile } from './named-files.ts';
@@ -63,12 +68,12 @@ export class Guard {
 
   /** Read-only, even on a bare board. */
   async facts(): Promise<Facts> {
-    return parseFacts(await this.look('facts'));
+    return parseFacts(await this.query('facts'));
   }
 
   /** The hashes of all files in the board's complete releases. */
-  async has(): Promise<Set<string>> {
-    const text = await this.look('has');
+  async fileHashes(): Promise<Set<string>> {
+    const text = await this.query('has');
     return new Set(
       text.split('\n').flatMap((line) => /^[0-9a-f]{64}(?= {2})/.exec(line)?.[0] ?? []),
     );
@@ -76,7 +81,7 @@ export class Guard {
 
   /** Creates the user and the folders. On a bare board, uploads the guard first. */
   async bootstrap(): Promise<void> {
-    if (!this.isInstalled) await this.put();
+    if (!this.isInstalled) await this.upload();
     await this.call(['bootstrap']);
   }
 
@@ -119,14 +124,14 @@ export class Guard {
       need,
       onLine,
     }: { waitMs: number; need: string | null; onLine: (line: string) => void },
-  ): Promise<Ran> {
+  ): Promise<CommandResult> {
     const wait = String(Math.max(1, Math.ceil(waitMs / 1000)));
     const demand = need === null ? [] : ['--need', need];
     return this.run(['try', String(deployment), '--wait', wait, ...demand], { onLine });
   }
 
   async result(): Promise<Verdict> {
-    return parseVerdict(await this.look('result'));
+    return parseVerdict(await this.query('result'));
   }
 
   async rollback(onLine: (line: string) => void): Promise<void> {
@@ -134,15 +139,15 @@ export class Guard {
   }
 
   /** Removes the guard that was uploaded to a bare board. */
-  async leave(): Promise<void> {
+  async cleanUp(): Promise<void> {
     if (this.folder === null) return;
     await this.shell
-      .run(LEAVE, { args: [this.folder], asRoot: true, isLast: true })
+      .run(LEAVE, { args: [this.folder], asRoot: true, isCleanup: true })
       .catch(() => {});
     this.folder = null;
   }
 
-  private async put(): Promise<void> {
+  private async upload(): Promise<void> {
     const files = [...this.own].map(([path, content]) => ({ path, content, isSecret: false }));
     const ran = await this.shell.run(MAKE_FOLDER, { asRoot: true, input: etcTar(files) });
     const folder = ran.stdout.trim();
@@ -150,7 +155,7 @@ export class Guard {
     this.folder = folder;
   }
 
-  private async look(command: string): Promise<string> {
+  private async query(command: string): Promise<string> {
     if (this.isInstalled || this.folder !== null) return (await this.call([command])).stdout;
     const script = this.own.get('slots');
     if (script === undefined) throw new Error('there is no guard to send');
@@ -163,21 +168,21 @@ export class Guard {
     return ran.stdout;
   }
 
-  private async call(words: readonly string[], options: RunOptions = {}): Promise<Ran> {
-    const ran = await this.run(words, options);
-    if (ran.code !== 0) throw this.refusal(words[0]!, ran);
+  private async call(argv: readonly string[], options: RunOptions = {}): Promise<CommandResult> {
+    const ran = await this.run(argv, options);
+    if (ran.code !== 0) throw this.refusal(argv[0]!, ran);
     return ran;
   }
 
-  private run(words: readonly string[], options: RunOptions): Promise<Ran> {
+  private run(argv: readonly string[], options: RunOptions): Promise<CommandResult> {
     return this.folder === null
-      ? this.shell.run(CALL, { ...options, args: words, asRoot: true })
-      : this.shell.run(CALL_THERE, { ...options, args: [this.folder, ...words], asRoot: true });
+      ? this.shell.run(CALL, { ...options, args: argv, asRoot: true })
+      : this.shell.run(CALL_THERE, { ...options, args: [this.folder, ...argv], asRoot: true });
   }
 
-  private refusal(command: string, ran: Ran): FlashError {
+  private refusal(command: string, ran: CommandResult): FlashError {
     if (ran.isCut) return cutOff(this.shell);
-    const what = complaintOf(ran).replace(/^slots: /, '');
+    const what = errorSummary(ran).replace(/^slots: /, '');
     return new FlashError('refused', `${this.shell.shown}: ${what || `slots ${command} failed`}`);
   }
 }

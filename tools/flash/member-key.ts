@@ -8,7 +8,7 @@ import { configError } from '../../firmware/config/config-error.ts';
 import { findMember } from '../../firmware/config/find-member.ts';
 import { ADMINISTRATOR_ID, keyPath } from '../../firmware/config/key.ts';
 import { formatKeyFile } from '../../firmware/config/key-text.ts';
-import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { loadKeyFile, memberMismatch } from '../../firmware/member/start-keys.ts';
@@ -30,7 +30,7 @@ export function boardKey(
   env: NodeJS.ProcessEnv = process.env,
 ): BoardKey {
   // Identical robots share one key, because per-member keys need names.
-  const own = config.anonymous && id === ALIKE_ID ? null : ownKey(config, id, env);
+  const own = config.anonymous && id === IDENTICAL_ID ? null : ownKey(config, id, env);
   if (own !== null) return own;
   const copied = loadKeyFile(config, ADMINISTRATOR_ID, env);
   const mismatch = memberMismatch(copied, config, id);

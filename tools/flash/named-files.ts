@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { configError } from '../../firmware/config/config-error.ts';
 import { type Path, valueAt } from '../../firmware/config/path.ts';
-import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
 import type { Source } from '../../firmware/config/source.ts';
 import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
@@ -38,7 +38,7 @@ export interface NamedFilesRequest {
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
-export interface Named {
+export interface NamedFiles {
   readonly files: readonly EtcFile[];
   /** The text of the swarm file for the board. */
   readonly text: string;
@@ -48,7 +48,7 @@ export interface Named {
   readonly value: Record<string, unknown>;
 }
 
-export interface Place {
+export interface ZoneTarget {
   readonly zone: Source;
   readonly config: SwarmConfig;
   readonly keyText: string;
@@ -58,17 +58,17 @@ export interface Place {
 
 export function namedFiles(
   { config: file, set, id, monitor, env = process.env }: NamedFilesRequest,
-  { zone, config, keyText, into }: Place,
-): Named {
+  { zone, config, keyText, into }: ZoneTarget,
+): NamedFiles {
   const { value } = zone;
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
   const changes: Change[] = [];
   /** The board's path of the file that the setting `path` names, or null if it is not set. */
-  const place = (path: Path): string | null => {
+  const relocate = (path: Path): string | null => {
     const written = valueAt(value, path);
     if (typeof written !== 'string') return null;
-    const onBoard = into + paths.placeOf(written).onBoard;
+    const onBoard = into + paths.boardPathOf(written).onBoard;
     const stays = written.replace(/^\.\//, '') === onBoard;
     if (!stays) changes.push({ path, to: `./${onBoard}` });
     return onBoard;
@@ -77,11 +77,11 @@ export function namedFiles(
     files.push({ path: at.replaceAll('%id', who), content, isSecret });
   };
 
-  const keyAt = place(['key', 'file']);
+  const keyAt = relocate(['key', 'file']);
   if (keyAt === null) changes.push({ path: ['key'], to: { file: `./${into}${KEY_FILE}` } });
   add(keyAt ?? into + KEY_FILE, id, Buffer.from(keyText), true);
 
-  const passwordAt = place(['broker', 'passwordFile']);
+  const passwordAt = relocate(['broker', 'passwordFile']);
   const ownEnv = { ...env, ROOST_BROKER_USER: '', ROOST_BROKER_PASSWORD: '' };
   const own = memberCredentials(config, id, ownEnv).password;
   if (passwordAt !== null && own !== null) add(passwordAt, id, Buffer.from(`${own}\n`), true);
@@ -89,12 +89,12 @@ export function namedFiles(
     const { password } = brokerCredentials(config, MONITOR_USER, ownEnv);
     add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), true);
   }
-  const authorityAt = place(['broker', 'caFile']);
+  const authorityAt = relocate(['broker', 'caFile']);
   if (authorityAt !== null) add(authorityAt, id, contentOf(config.broker.caFile!), false);
 
   for (const { path, who, board } of boardsIn(value, config)) {
     if (board === undefined || !isWired(board)) continue;
-    const at = place([...path, 'file']);
+    const at = relocate([...path, 'file']);
     if (at !== null) add(at, who, contentOf(board.file), false);
   }
   const text = zone.isWritten ? changedText(file, set, changes) : newText(value, changes);
@@ -112,7 +112,7 @@ function boardsIn(value: unknown, { anonymous, boards, roster }: SwarmConfig) {
   });
   if (!anonymous) return listed;
   const board = boards.get(roster.robots[0]!.id);
-  return [{ path: ['robots', 'board'] as Path, who: ALIKE_ID, board }, ...listed];
+  return [{ path: ['robots', 'board'] as Path, who: IDENTICAL_ID, board }, ...listed];
 }
 
 function contentOf(path: string): Buffer {

@@ -15,14 +15,14 @@ export interface ProgramEnd {
 }
 
 /** Limit on collected output per stream, in characters. The rest is dropped. */
-const MOST_TEXT = 4_000_000;
+const MAX_OUTPUT_CHARS = 4_000_000;
 
 /**
  * Rejects with a FlashError if the program cannot be started. `onStderr` receives stderr as it
  * arrives. Aborting `signal` kills the program.
  */
 export async function runProgram(
-  [program, ...words]: readonly [string, ...string[]],
+  [program, ...args]: readonly [string, ...string[]],
   options: Pick<RunOptions, 'input' | 'onLine'> & {
     readonly signal?: AbortSignal | undefined;
     readonly onStderr?: (text: string) => void;
@@ -32,7 +32,7 @@ export async function runProgram(
   },
 ): Promise<ProgramEnd> {
   const { input, onLine, onStderr, signal, env = process.env, first = '' } = options;
-  const child = spawn(program, words, { env, stdio: ['pipe', 'pipe', 'pipe'] });
+  const child = spawn(program, args, { env, stdio: ['pipe', 'pipe', 'pipe'] });
   const kill = () => {
     child.kill('SIGTERM');
     // An ssh control master may hold the pipes open for as long as the remote command runs.
@@ -45,7 +45,7 @@ export async function runProgram(
     );
     child.once('close', resolve);
   });
-  const [stdout, stderr] = [new Collected(onLine), new Collected()];
+  const [stdout, stderr] = [new OutputCollector(onLine), new OutputCollector()];
   child.stdout.setEncoding('utf8').on('data', (text: string) => stdout.add(text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr.add(text);
@@ -66,7 +66,7 @@ export async function runProgram(
   }
 }
 
-class Collected {
+class OutputCollector {
   text = '';
   private rest = '';
   private readonly onLine: ((line: string) => void) | undefined;
@@ -76,7 +76,7 @@ class Collected {
   }
 
   add(text: string): void {
-    if (this.text.length < MOST_TEXT) this.text += text;
+    if (this.text.length < MAX_OUTPUT_CHARS) this.text += text;
     if (this.onLine === undefined) return;
     const lines = (this.rest + text).split('\n');
     this.rest = lines.pop()!;

@@ -13,7 +13,7 @@ import { formatKeyFile, type KeyFile, parseKeyFile } from '../../firmware/config
 import { shownPath } from '../../firmware/config/shown-path.ts';
 import { type KeyScope, loadKeyFile } from '../../firmware/member/start-keys.ts';
 import { replaceFile } from '../../firmware/store/replace-file.ts';
-import { describeTrouble, StoreError } from '../../firmware/store/store-error.ts';
+import { describeFileError, StoreError } from '../../firmware/store/store-error.ts';
 import { type MemberIndex, memberId, type Roster } from '../../src/protocol/index.ts';
 import {
   KEY_BYTES,
@@ -91,7 +91,7 @@ export function openAdministrator(
         const real = realpathSync(path);
         await replaceFile(dirname(real), basename(real), Buffer.from(`${text}\n`));
       } catch (error) {
-        throw new StoreError(describeTrouble('save', path, error), { cause: error });
+        throw new StoreError(describeFileError('save', path, error), { cause: error });
       }
       file = next;
     },

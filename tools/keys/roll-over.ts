@@ -8,8 +8,8 @@
  */
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
-import { ADMINISTRATOR, type KeyAside, type Keyed } from '../../src/wire/aside.ts';
 import type { FrameCodec } from '../../src/wire/frame.ts';
+import { ADMINISTRATOR, type Keyed, type KeyServiceFrame } from '../../src/wire/service-frames.ts';
 
 export interface RollOverOptions {
   /** Must have the new key in its ring, and every member's key-encryption key. */
@@ -38,7 +38,7 @@ const LONGEST_REPEAT_STEPS = 20;
 const FIRST_ROLLS = 3;
 const ROLL_EVERY_STEPS = 20;
 
-interface Standing {
+interface Recipient {
   readonly member: MemberIndex;
   answer: Keyed | null;
   /** The step of the next offer. `waitSteps` is the backoff after that. */
@@ -48,7 +48,7 @@ interface Standing {
 
 export class RollOver {
   private readonly options: RollOverOptions;
-  private readonly standings: Standing[];
+  private readonly recipients: Recipient[];
   private phaseNow: RollOverPhase = 'handing-out';
   private step = 0;
   private rolledAtStep = 0;
@@ -56,7 +56,7 @@ export class RollOver {
 
   constructor(options: RollOverOptions) {
     this.options = options;
-    this.standings = [...options.offers.keys()].map((member) => ({
+    this.recipients = [...options.offers.keys()].map((member) => ({
       member,
       answer: null,
       dueStep: 0,
@@ -70,23 +70,23 @@ export class RollOver {
 
   /** Members that have stored the key. */
   get having(): MemberIndex[] {
-    return this.those((standing) => has(standing));
+    return this.membersWhere((recipient) => has(recipient));
   }
 
   /** Members that send with the key. */
   get switched(): MemberIndex[] {
-    return this.those((standing) => this.speaks(standing));
+    return this.membersWhere((recipient) => this.hasSwitched(recipient));
   }
 
   /** Members that have not answered. */
   get silent(): MemberIndex[] {
-    return this.those(({ answer }) => answer === null);
+    return this.membersWhere(({ answer }) => answer === null);
   }
 
   /** Members that refuse the key, with their answers. The administrator's key file is stale. */
   get refusing(): ReadonlyMap<MemberIndex, Keyed> {
     const refusals = new Map<MemberIndex, Keyed>();
-    for (const { member, answer } of this.standings)
+    for (const { member, answer } of this.recipients)
       if (answer?.refused) refusals.set(member, answer);
     return refusals;
   }
@@ -94,7 +94,7 @@ export class RollOver {
   /** Whether every awaited member has the key. */
   get isHandedOut(): boolean {
     const { notAwaited } = this.options;
-    return this.standings.every((standing) => has(standing) || notAwaited.has(standing.member));
+    return this.recipients.every((recipient) => has(recipient) || notAwaited.has(recipient.member));
   }
 
   /** Starts announcing the switch. The caller must persist the switch first. */
@@ -103,11 +103,11 @@ export class RollOver {
     this.phaseNow = 'rolling';
     this.rolledAtStep = this.step;
     // Repeat the offers: each answer shows whether the member has switched.
-    for (const standing of this.standings) {
-      standing.dueStep = this.step + FIRST_ROLLS;
-      standing.waitSteps = FIRST_REPEAT_STEPS;
+    for (const recipient of this.recipients) {
+      recipient.dueStep = this.step + FIRST_ROLLS;
+      recipient.waitSteps = FIRST_REPEAT_STEPS;
     }
-    this.judge();
+    this.updatePhase();
   }
 
   /** Advances one step and returns the frame to send, or null. */
@@ -120,8 +120,8 @@ export class RollOver {
       if (since < FIRST_ROLLS || since % ROLL_EVERY_STEPS === 0)
         return this.seal({ kind: 'roll', keyId: this.options.keyId });
     }
-    const due = this.standings
-      .filter((standing) => standing.dueStep <= step && !this.isThrough(standing))
+    const due = this.recipients
+      .filter((recipient) => recipient.dueStep <= step && !this.isThrough(recipient))
       .sort((a, b) => a.dueStep - b.dueStep)[0];
     if (!due) return null;
     due.dueStep = step + due.waitSteps;
@@ -135,38 +135,38 @@ export class RollOver {
     const frame = this.options.codec.open(bytes);
     if (typeof frame === 'string' || frame.message.kind !== 'keyed') return false;
     const answer = frame.message;
-    const standing = this.standings.find(({ member }) => member === frame.source);
-    if (!standing || answer.ticket !== this.options.ticket) return false;
-    const before = standing.answer;
+    const recipient = this.recipients.find(({ member }) => member === frame.source);
+    if (!recipient || answer.ticket !== this.options.ticket) return false;
+    const before = recipient.answer;
     // A member never returns to an older key, so this answer is late or replayed.
     if (before && answer.sending < before.sending) return false;
-    standing.answer = answer;
-    this.judge();
+    recipient.answer = answer;
+    this.updatePhase();
     return before?.sending !== answer.sending || before.refused !== answer.refused;
   }
 
-  private judge(): void {
+  private updatePhase(): void {
     if (this.phaseNow !== 'rolling') return;
-    const having = this.standings.filter((standing) => has(standing));
-    if (having.length > 0 && having.every((standing) => this.speaks(standing)))
+    const having = this.recipients.filter((recipient) => has(recipient));
+    if (having.length > 0 && having.every((recipient) => this.hasSwitched(recipient)))
       this.phaseNow = 'done';
   }
 
   /** Whether this member needs no more offers in the current phase. */
-  private isThrough(standing: Standing): boolean {
-    if (standing.answer?.refused) return true;
-    return this.phaseNow === 'handing-out' ? has(standing) : this.speaks(standing);
+  private isThrough(recipient: Recipient): boolean {
+    if (recipient.answer?.refused) return true;
+    return this.phaseNow === 'handing-out' ? has(recipient) : this.hasSwitched(recipient);
   }
 
-  private speaks({ answer }: Standing): boolean {
+  private hasSwitched({ answer }: Recipient): boolean {
     return answer !== null && !answer.refused && answer.sending >= this.options.keyId;
   }
 
-  private those(which: (standing: Standing) => boolean): MemberIndex[] {
-    return this.standings.filter(which).map(({ member }) => member);
+  private membersWhere(which: (recipient: Recipient) => boolean): MemberIndex[] {
+    return this.recipients.filter(which).map(({ member }) => member);
   }
 
-  private seal(said: KeyAside): Uint8Array | null {
+  private seal(said: KeyServiceFrame): Uint8Array | null {
     this.sequence += 1;
     return this.options.codec.seal(
       { source: ADMINISTRATOR, boot: 0, sequence: this.sequence },
@@ -175,6 +175,6 @@ export class RollOver {
   }
 }
 
-function has({ answer }: Standing): boolean {
+function has({ answer }: Recipient): boolean {
   return answer !== null && !answer.refused;
 }

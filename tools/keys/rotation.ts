@@ -29,9 +29,9 @@ export interface RotationOptions {
   /** Must exceed the round trip of a frame and its answer. */
   readonly stepMs: number;
   /** How long to wait for the link. */
-  readonly linkPatienceMs: number;
+  readonly linkTimeoutMs: number;
   /** How long to wait for all answers. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   /** After the timeout, continue without the members that did not answer. */
   readonly goOn: boolean;
   /** Members whose answer is not required. */
@@ -58,7 +58,7 @@ export type RotationEnd =
   | { readonly how: 'no-radio'; readonly reason: string };
 
 /** Minimum time to wait for members to confirm the switch. */
-const SHORTEST_ROLL_MS = 10_000;
+const MIN_ROLL_MS = 10_000;
 const LONGEST_ROLL_STEPS = 100;
 
 /** Distributes the newest key of the key file and switches to it. Rejects with a StoreError. */
@@ -66,7 +66,7 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
   const { administrator } = options;
   const rollOver = prepare(options);
   const radio = await openLink(options, (frame) => {
-    if (rollOver.hear(frame)) tellProgress(options, rollOver);
+    if (rollOver.hear(frame)) reportProgress(options, rollOver);
   });
   if (typeof radio === 'string') return { how: 'no-radio', reason: radio };
   const speak = (): void => {
@@ -74,7 +74,7 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
     if (frame) radio.send(frame);
   };
   try {
-    const refusal = await handOut(options, rollOver, speak);
+    const refusal = await distributeKey(options, rollOver, speak);
     if (refusal) return refusal;
     const { file } = administrator;
     const keyId = newestKey(file.ring).id;
@@ -82,11 +82,11 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
     await administrator.save({ ...file, ring: switchedTo(file.ring, keyId) });
     options.onProgress(`all who are waited for have key ${keyId}; telling them to switch`);
     rollOver.roll();
-    const rollMs = Math.max(SHORTEST_ROLL_MS, LONGEST_ROLL_STEPS * options.stepMs);
+    const rollMs = Math.max(MIN_ROLL_MS, LONGEST_ROLL_STEPS * options.stepMs);
     await every(options.stepMs, rollMs, speak, () => rollOver.phase === 'done');
     await administrator.save({ ...file, ring: withoutOlder(administrator.file.ring) });
     const { having, switched } = rollOver;
-    const members = heardMembers(administrator);
+    const members = keyRecipients(administrator);
     return {
       how: 'done',
       keyId,
@@ -100,7 +100,7 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
 }
 
 /** Distributes the key. Returns null if the switch may proceed, else the rotation's result. */
-async function handOut(
+async function distributeKey(
   options: RotationOptions,
   rollOver: RollOver,
   speak: () => void,
@@ -109,7 +109,7 @@ async function handOut(
     [...rollOver.refusing].filter(([member]) => !options.notAwaited.has(member));
   await every(
     options.stepMs,
-    options.patienceMs,
+    options.timeoutMs,
     speak,
     () => rollOver.isHandedOut || refused().length > 0,
   );
@@ -127,7 +127,7 @@ async function handOut(
 }
 
 /** All members that can hold a key and are not revoked. */
-export function heardMembers({ file, roster }: Administrator): MemberIndex[] {
+export function keyRecipients({ file, roster }: Administrator): MemberIndex[] {
   const { revoked } = newestKey(file.ring);
   const all = Array.from({ length: memberCount(roster) }, (_, member) => member);
   return all.filter((member) => !revoked.includes(member) && hasController(roster, member));
@@ -153,7 +153,10 @@ function prepare(options: RotationOptions): RollOver {
     roster,
   });
   const offers = new Map(
-    heardMembers(administrator).map((member) => [member, wrapOffer(nodeKeyWrap, kek(member), key)]),
+    keyRecipients(administrator).map((member) => [
+      member,
+      wrapOffer(nodeKeyWrap, kek(member), key),
+    ]),
   );
   return new RollOver({ codec, keyId: key.id, offers, notAwaited, ticket: randomInt(2 ** 32) });
 }
@@ -176,9 +179,9 @@ async function openLink(
       }
     },
   });
-  const patience = setTimeout(() => up.resolve(false), options.linkPatienceMs);
+  const timeout = setTimeout(() => up.resolve(false), options.linkTimeoutMs);
   const isUp = await up.promise;
-  clearTimeout(patience);
+  clearTimeout(timeout);
   if (isUp) return radio;
   await radio.close();
   return reason;
@@ -204,7 +207,7 @@ function every(
   });
 }
 
-function tellProgress({ administrator, onProgress }: RotationOptions, rollOver: RollOver): void {
+function reportProgress({ administrator, onProgress }: RotationOptions, rollOver: RollOver): void {
   const { roster } = administrator;
   const ids = (members: readonly MemberIndex[]) =>
     members.map((member) => memberId(roster, member)).join(', ');

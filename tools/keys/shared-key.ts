@@ -9,7 +9,7 @@ import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { isRobot, type MemberIndex } from '../../src/protocol/index.ts';
 
 /** Throws ConfigError if the key of these members cannot be changed. */
-export function needOwnKeys(
+export function requirePerMemberKeys(
   { anonymous, roster, file }: SwarmConfig,
   members: readonly MemberIndex[],
 ): void {

@@ -56,14 +56,14 @@ export async function writeBySsh(
   text: string,
   options: { readonly force: boolean; readonly program?: string },
 ): Promise<SshEnd> {
-  const words = ['sh', '-c', SCRIPT, 'roost', path, options.force ? 'force' : ''];
-  const command = words.map(shellWord).join(' ');
-  const { code, stdout, trouble } = await run(
+  const argv = ['sh', '-c', SCRIPT, 'roost', path, options.force ? 'force' : ''];
+  const command = argv.map(shellWord).join(' ');
+  const { code, stdout, spawnError } = await run(
     options.program ?? 'ssh',
     ['--', host, command],
     text,
   );
-  if (trouble !== null) return { end: 'failed', what: `ssh cannot be run: ${trouble}` };
+  if (spawnError !== null) return { end: 'failed', what: `ssh cannot be run: ${spawnError}` };
   if (code === 255) return { end: 'unreachable' };
   if (code !== 0) return { end: 'failed', what: `${path} cannot be written there` };
   if (stdout.trim() === 'exists') return { end: 'exists' };
@@ -78,7 +78,7 @@ export async function writeBySsh(
 interface Run {
   readonly code: number | null;
   readonly stdout: string;
-  readonly trouble: string | null;
+  readonly spawnError: string | null;
 }
 
 function run(program: string, args: readonly string[], input: string): Promise<Run> {
@@ -88,8 +88,8 @@ function run(program: string, args: readonly string[], input: string): Promise<R
     child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       stdout = (stdout + chunk).slice(-1000);
     });
-    child.once('error', ({ message }) => resolve({ code: null, stdout, trouble: message }));
-    child.once('close', (code) => resolve({ code, stdout, trouble: null }));
+    child.once('error', ({ message }) => resolve({ code: null, stdout, spawnError: message }));
+    child.once('close', (code) => resolve({ code, stdout, spawnError: null }));
     child.stdin.on('error', () => {}); // the exit code reports a failure to read the input
     child.stdin.end(input);
   });

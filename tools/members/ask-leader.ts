@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/member-order.ts';
 import type { MemberOrder } from '../../src/roles/orders.ts';
 
-export interface Conversation {
+export interface ZoneClient {
   /** The latest published state of each robot in the zone, by id. */
   readonly states: ReadonlyMap<string, ShownState>;
   /** Sends the command to a robot. Resolves to null if the robot does not answer. */
@@ -28,20 +28,21 @@ export type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
   | { readonly done: false; readonly why: string };
 
-const LOOK_MS = 100;
+const POLL_INTERVAL_MS = 100;
 /** Transient errors, which another leader or a retry can resolve. */
-const FOR_NOW = /does not lead|no robot leads now|another change is under way|still starting/;
+const TRANSIENT_ERROR =
+  /does not lead|no robot leads now|another change is under way|still starting/;
 
 export async function changeMembers(
-  { states, ask }: Conversation,
+  { states, ask }: ZoneClient,
   order: MemberOrder,
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<Outcome> {
-  const endMs = performance.now() + patienceMs;
+  const endMs = performance.now() + timeoutMs;
   let why = 'no robot of the zone says who leads; are they running, with telemetry?';
   /** The last leader that accepted the command, and the roster version before the first did. */
   let asked = null as { readonly of: string; readonly version: number } | null;
-  for (; performance.now() < endMs; await sleep(LOOK_MS)) {
+  for (; performance.now() < endMs; await sleep(POLL_INTERVAL_MS)) {
     const leader = leaderOf(states);
     const roster = newest(states);
     if (asked !== null && roster && roster.version > asked.version && isAsWanted(roster, order))
@@ -52,19 +53,19 @@ export async function changeMembers(
     else if (answer.error === null) {
       asked = { of: leader, version: asked?.version ?? roster?.version ?? 0 };
       why = `no majority of the robots has agreed yet; ${leader} goes on with it`;
-    } else if (asked === null && !FOR_NOW.test(answer.error))
+    } else if (asked === null && !TRANSIENT_ERROR.test(answer.error))
       return { done: false, why: answer.error };
     else why = answer.error;
   }
   return { done: false, why };
 }
 
-function leaderOf(states: Conversation['states']): string | null {
+function leaderOf(states: ZoneClient['states']): string | null {
   const all = [...states.values()].filter(({ leader }) => leader !== null);
   return all.toSorted((a, b) => b.epoch - a.epoch)[0]?.leader ?? null;
 }
 
-function newest(states: Conversation['states']): ShownState['roster'] {
+function newest(states: ZoneClient['states']): ShownState['roster'] {
   const known = [...states.values()].flatMap(({ roster }) => (roster ? [roster] : []));
   return known.toSorted((a, b) => b.version - a.version)[0];
 }

@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
-import { Trouble } from '../../firmware/platform/trouble.ts';
+import { UserError } from '../../firmware/platform/user-error.ts';
 import { radioBrokerUrl } from '../../firmware/radio/transports.ts';
 import { brokerRow } from '../doctor/broker.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
@@ -14,7 +14,7 @@ import { type OwnBroker, startBroker } from './broker.ts';
 /** Resolves with the brokers that it started. Rejects with UserError if one cannot be used. */
 export async function readyBrokers(
   zones: readonly SwarmConfig[],
-  tell: (text: string) => void,
+  report: (text: string) => void,
 ): Promise<readonly OwnBroker[]> {
   const brought: OwnBroker[] = [];
   const urls = new Map(
@@ -28,10 +28,10 @@ export async function readyBrokers(
     if (typeof address !== 'string' && isLoopback(address) && !(await isTaken(address))) {
       const { host, port, shown } = address;
       brought.push(await startBroker(host === '::1' ? host : '127.0.0.1', port));
-      tell(
+      report(
         `no broker is running at ${shown}; started one that only this machine can use, until roost ends`,
       );
-    } else await lookAt(url, config, tell);
+    } else await checkBroker(url, config, report);
   }
   return brought;
 }
@@ -49,12 +49,12 @@ function isTaken({ host, port }: BrokerAddress): Promise<boolean> {
   }).finally(() => socket.destroy());
 }
 
-async function lookAt(url: string, config: SwarmConfig, tell: (text: string) => void) {
+async function checkBroker(url: string, config: SwarmConfig, report: (text: string) => void) {
   const { swarm, broker, timing } = config;
   const hasUsers = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
   const credentials = brokerCredentials(config, MONITOR_USER);
   const asking = { swarm, id: hasUsers ? MONITOR_USER : null, credentials };
-  const { status, detail, mend } = await brokerRow('broker', url, asking, timing.slotMs);
-  if (status === 'fail') throw new Trouble(`${detail}; ${mend}`, 'unreachable');
-  if (status === 'warn') tell(`${detail}; ${mend}`);
+  const { status, detail, mend: hint } = await brokerRow('broker', url, asking, timing.slotMs);
+  if (status === 'fail') throw new UserError(`${detail}; ${hint}`, 'unreachable');
+  if (status === 'warn') report(`${detail}; ${hint}`);
 }

@@ -8,7 +8,7 @@ import { configError } from '../../firmware/config/config-error.ts';
 import { findMember } from '../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
 import { pathText } from '../../firmware/config/path.ts';
-import { ALIKE_ID } from '../../firmware/config/shared-id.ts';
+import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
 import { shownPath } from '../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
 import { commandFor, idWithOptions, pathArgument } from '../../firmware/platform/command-line.ts';
@@ -25,7 +25,7 @@ export interface Choice {
   readonly leftOut: ReadonlyMap<string, string>;
 }
 
-export interface Asked {
+export interface StartRequest {
   /** All zones of the file. */
   readonly zones: readonly SwarmConfig[];
   /** As typed on the command line. */
@@ -36,7 +36,7 @@ export interface Asked {
 }
 
 /** The queries about this machine. Tests replace them. */
-export interface Ground {
+export interface Machine {
   exists(path: string): boolean;
   mayOpen(path: string): boolean;
   /** Whether the machine has the pins of a Raspberry Pi. */
@@ -45,7 +45,7 @@ export interface Ground {
   whoRuns(state: string, id: string): Promise<string | null>;
 }
 
-const HERE: Ground = {
+const HERE: Machine = {
   exists: existsSync,
   mayOpen,
   hasPins:
@@ -67,7 +67,7 @@ interface Candidate extends Launched {
   /**
    * The member's id in the roster. For an identical robot, the slot whose board and port it uses.
    */
-  readonly place: string;
+  readonly slot: string;
   /** The folder and the name of its identity lock. */
   readonly lock: readonly [state: string, id: string];
 }
@@ -75,45 +75,48 @@ interface Candidate extends Launched {
 const PINS = 'the GPIO pins of this machine';
 
 /** Throws ConfigError for an unknown id. */
-export async function chooseMembers(asked: Asked, ground: Ground = HERE): Promise<Choice> {
+export async function chooseMembers(
+  request: StartRequest,
+  machine: Machine = HERE,
+): Promise<Choice> {
   const all = new Map<string, Candidate>();
-  for (const config of asked.zones) {
-    for (const candidate of candidatesOf(config, asked)) {
+  for (const config of request.zones) {
+    for (const candidate of candidatesOf(config, request)) {
       // A visitor appears in several zones, and chooses its starting zone itself.
       if (!all.has(candidate.id)) all.set(candidate.id, candidate);
     }
   }
   const chosen =
-    asked.ids.length === 0
+    request.ids.length === 0
       ? [...all.values()]
-      : [...new Set(asked.ids)].map((id) => all.get(id) ?? refuse(id, asked));
-  const leftOut = new Map(asked.ids.length > 0 ? [] : sharing(chosen, asked.file));
+      : [...new Set(request.ids)].map((id) => all.get(id) ?? refuse(id, request));
+  const leftOut = new Map(request.ids.length > 0 ? [] : sharing(chosen, request.file));
   for (const candidate of chosen) {
-    const why = await obstacle(candidate, asked, ground);
+    const why = await obstacle(candidate, request, machine);
     if (why !== null) leftOut.set(candidate.id, why);
   }
   return { here: chosen.filter(({ id }) => !leftOut.has(id)), leftOut };
 }
 
-function candidatesOf(config: SwarmConfig, { file, set }: Asked): Candidate[] {
+function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candidate[] {
   const { roster, anonymous, state, radio } = config;
   const options = ['-c', pathArgument(file), ...set.flatMap((text) => ['--set', text])];
   const named = (role: Launched['role'], id: string): Candidate => {
-    return { id, role, place: id, config, words: idWithOptions(id, options), lock: [state, id] };
+    return { id, role, slot: id, config, args: idWithOptions(id, options), lock: [state, id] };
   };
   /**
    * Each identical robot gets its own state folder and draws its own slot
    * (docs/run/identical-robots.md).
    */
-  const alike = (place: string, index: number): Candidate => {
+  const alike = (slot: string, index: number): Candidate => {
     const id = `board-${index + 1}`;
     const folder = join(state, id);
     const device = radioDevice(radio);
     const ownDevice =
-      device && `${pathText(device.setting)}=${device.path.replaceAll('%id', place)}`;
+      device && `${pathText(device.setting)}=${device.path.replaceAll('%id', slot)}`;
     return {
-      ...{ id, role: 'robot', place, config, lock: [folder, ALIKE_ID] },
-      words: ownDevice === undefined ? options : [...options, '--set', ownDevice],
+      ...{ id, role: 'robot', slot, config, lock: [folder, IDENTICAL_ID] },
+      args: ownDevice === undefined ? options : [...options, '--set', ownDevice],
       env: { ROOST_STATE: folder },
     };
   };
@@ -124,13 +127,13 @@ function candidatesOf(config: SwarmConfig, { file, set }: Asked): Candidate[] {
   ];
 }
 
-function refuse(id: string, { zones, file, set }: Asked): never {
+function refuse(id: string, { zones, file, set }: StartRequest): never {
   const config = loadSwarm(file, { set, member: id });
   findMember(config, id);
   const where = shownPath(config.file);
   if (config.roster.pads.some((pad) => pad.id === id)) {
-    const mend = 'start the robots, or set its guard to controller';
-    throw configError(where, `pad ${id} is guarded by the robots: it has no controller`, mend);
+    const hint = 'start the robots, or set its guard to controller';
+    throw configError(where, `pad ${id} is guarded by the robots: it has no controller`, hint);
   }
   const count = allRobots(zones[0]!.roster).length;
   const what = `its robots are all alike and draw their places, so none can be started as ${id}`;
@@ -147,16 +150,16 @@ interface Port {
 }
 
 /** The devices of the member's body and radio. */
-function portsOf({ id, place, config }: Candidate): Port[] {
+function portsOf({ id, slot, config }: Candidate): Port[] {
   const { boards, radio, anonymous } = config;
-  const board = boards.get(place)!;
+  const board = boards.get(slot)!;
   const ports = (bodyOf(board).devices?.(board) ?? []).map(({ path, standIn }): Port => {
     const shown = path === GPIO_DEVICE ? PINS : path;
     return { what: 'board', path: shown, shown, standIn };
   });
   const device = radioDevice(radio);
   if (device !== undefined) {
-    const path = device.path.replaceAll('%id', anonymous ? place : id);
+    const path = device.path.replaceAll('%id', anonymous ? slot : id);
     ports.push({ what: 'radio', path, shown: device.path, standIn: device.standIn });
   }
   return ports;
@@ -180,22 +183,22 @@ function sharing(candidates: readonly Candidate[], file: string): [id: string, w
 
 async function obstacle(
   candidate: Candidate,
-  { file }: Asked,
-  ground: Ground,
+  { file }: StartRequest,
+  machine: Machine,
 ): Promise<string | null> {
-  const board = candidate.config.boards.get(candidate.place)!;
+  const board = candidate.config.boards.get(candidate.slot)!;
   const problem = bodyOf(board).startProblem?.(board);
   if (problem) return problem.message;
   for (const { what, path, shown, standIn } of portsOf(candidate)) {
     if (path === PINS) {
-      if (!ground.hasPins) return 'the board is a Raspberry Pi, and this machine is none';
-    } else if (!ground.exists(path)) {
+      if (!machine.hasPins) return 'the board is a Raspberry Pi, and this machine is none';
+    } else if (!machine.exists(path)) {
       const hint = standIn ? `; without one first type: roost ${standIn}${onFile(file)}` : '';
       return `nothing is at ${shown}, where the ${what} should be${hint}`;
-    } else if (!ground.mayOpen(path)) {
+    } else if (!machine.mayOpen(path)) {
       return `this user may not open ${shown}; type: sudo usermod -aG dialout $USER, and log in again`;
     }
   }
-  const who = await ground.whoRuns(...candidate.lock);
+  const who = await machine.whoRuns(...candidate.lock);
   return who === null ? null : `runs already, as ${who}`;
 }

@@ -4,11 +4,11 @@ import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { End, Member, MemberProcess } from './supervisor.ts';
+import type { Member, MemberProcess, ProcessExit } from './supervisor.ts';
 
 export interface Launched extends Member {
   /** The arguments after `roost robot` or `roost pad`. */
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   /** Added to the environment of this process. */
   readonly env?: NodeJS.ProcessEnv;
 }
@@ -30,18 +30,18 @@ export function launcher(
     // A separate process group lets Ctrl-C reach only this process, which stops the members
     // gracefully. The IPC channel tells a member if this process dies. Members write their logs
     // directly, so they never wait for a reader.
-    const child = spawn(process.execPath, [main, member.role, ...member.words], {
+    const child = spawn(process.execPath, [main, member.role, ...member.args], {
       stdio: ['ignore', 'ignore', log, 'ipc'],
       detached: true,
       env: { ...process.env, ...member.env },
     });
     closeSync(log);
-    const gone = new Promise<End>((resolve) => {
-      child.once('error', ({ message }) => resolve({ inOrder: false, why: message }));
+    const gone = new Promise<ProcessExit>((resolve) => {
+      child.once('error', ({ message }) => resolve({ isGraceful: false, why: message }));
       child.once('exit', (code, signal) => {
-        const words = lastWords(logOf(member));
-        const why = signal === null ? words : `killed by ${signal}`;
-        resolve({ inOrder: code === 0, why: why ?? `see ${shownPath(logOf(member))}` });
+        const lastMessage = lastLogMessage(logOf(member));
+        const why = signal === null ? lastMessage : `killed by ${signal}`;
+        resolve({ isGraceful: code === 0, why: why ?? `see ${shownPath(logOf(member))}` });
       });
     });
     return { gone, kill: (signal) => void child.kill(signal) };
@@ -55,7 +55,7 @@ const END_BYTES = 4096;
  * The last line of a log, or null. Log lines are JSON, but an error before logging starts is plain
  * text.
  */
-function lastWords(path: string): string | null {
+function lastLogMessage(path: string): string | null {
   const log = openSync(path, 'r');
   const end = Buffer.alloc(END_BYTES);
   const length = readSync(log, end, 0, END_BYTES, Math.max(0, fstatSync(log).size - END_BYTES));

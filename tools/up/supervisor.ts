@@ -9,15 +9,15 @@ export interface Member {
 }
 
 /** How a process exited. */
-export interface End {
+export interface ProcessExit {
   /** The process stopped on request, and must not be restarted. */
-  readonly inOrder: boolean;
+  readonly isGraceful: boolean;
   readonly why: string;
 }
 
 export interface MemberProcess {
   /** Never rejects. */
-  readonly gone: Promise<End>;
+  readonly gone: Promise<ProcessExit>;
   /** A second SIGTERM makes a member exit immediately. */
   kill(signal: 'SIGTERM' | 'SIGKILL'): void;
 }
@@ -26,19 +26,19 @@ export interface SupervisorOptions<Kind extends Member> {
   readonly members: readonly Kind[];
   launch(member: Kind): MemberProcess;
   /** Receives messages for the operator. */
-  tell(text: string): void;
+  report(text: string): void;
   /** Called when no member is running or waiting for a restart. */
   onAllGone(): void;
 }
 
 const FIRST_WAIT_MS = 1000;
-const LONGEST_WAIT_MS = 60_000;
+const MAX_WAIT_MS = 60_000;
 /** A member that ran this long resets its backoff. */
-const SOUND_AFTER_MS = 60_000;
+const STABLE_AFTER_MS = 60_000;
 /** A real-time robot needs half a minute to leave its pad, and gives up soon after that. */
-const STOP_PATIENCE_MS = 60_000;
+const STOP_TIMEOUT_MS = 60_000;
 
-interface Place<Kind> {
+interface Supervised<Kind> {
   readonly member: Kind;
   process: MemberProcess | null;
   startedAtMs: number;
@@ -51,69 +51,69 @@ export class Supervisor<Kind extends Member> {
   /** How often each member was restarted. */
   readonly restarts = new Map<string, number>();
   private readonly options: SupervisorOptions<Kind>;
-  private readonly places: readonly Place<Kind>[];
+  private readonly entries: readonly Supervised<Kind>[];
   private stopping = false;
 
   constructor(options: SupervisorOptions<Kind>) {
     this.options = options;
-    this.places = options.members.map((member) => {
+    this.entries = options.members.map((member) => {
       return { member, process: null, startedAtMs: 0, crashes: 0, again: null };
     });
-    for (const place of this.places) this.start(place);
+    for (const entry of this.entries) this.start(entry);
   }
 
   /** Stops all members gracefully, and resolves when all have exited. */
   async stop(): Promise<void> {
     this.stopping = true;
-    for (const { again } of this.places) if (again) clearTimeout(again);
+    for (const { again } of this.entries) if (again) clearTimeout(again);
     await this.end('robot');
     await this.end('pad');
   }
 
   /** Makes stopping members exit immediately. */
   hurry(): void {
-    for (const { process } of this.places) process?.kill('SIGTERM');
+    for (const { process } of this.entries) process?.kill('SIGTERM');
   }
 
-  private start(place: Place<Kind>): void {
-    place.again = null;
-    place.startedAtMs = performance.now();
-    const process = this.options.launch(place.member);
-    place.process = process;
+  private start(entry: Supervised<Kind>): void {
+    entry.again = null;
+    entry.startedAtMs = performance.now();
+    const process = this.options.launch(entry.member);
+    entry.process = process;
     void process.gone.then((end) => {
-      place.process = null;
-      if (!this.stopping) this.onGone(place, end);
+      entry.process = null;
+      if (!this.stopping) this.onGone(entry, end);
     });
   }
 
-  private onGone(place: Place<Kind>, { inOrder, why }: End): void {
-    const { tell, onAllGone } = this.options;
-    const { id } = place.member;
-    if (inOrder) {
-      tell(`${id} has stopped: ${why}`);
-      if (this.places.every(({ process, again }) => process === null && again === null)) {
+  private onGone(entry: Supervised<Kind>, { isGraceful, why }: ProcessExit): void {
+    const { report, onAllGone } = this.options;
+    const { id } = entry.member;
+    if (isGraceful) {
+      report(`${id} has stopped: ${why}`);
+      if (this.entries.every(({ process, again }) => process === null && again === null)) {
         onAllGone();
       }
       return;
     }
-    if (performance.now() - place.startedAtMs > SOUND_AFTER_MS) place.crashes = 0;
-    const waitMs = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** place.crashes);
-    place.crashes += 1;
-    tell(`${id} crashed: ${why}; it starts again in ${waitMs / 1000} s`);
-    place.again = setTimeout(() => {
+    if (performance.now() - entry.startedAtMs > STABLE_AFTER_MS) entry.crashes = 0;
+    const waitMs = Math.min(MAX_WAIT_MS, FIRST_WAIT_MS * 2 ** entry.crashes);
+    entry.crashes += 1;
+    report(`${id} crashed: ${why}; it starts again in ${waitMs / 1000} s`);
+    entry.again = setTimeout(() => {
       this.restarts.set(id, (this.restarts.get(id) ?? 0) + 1);
-      this.start(place);
+      this.start(entry);
     }, waitMs);
   }
 
   private async end(role: Member['role']): Promise<void> {
-    const ending = this.places.flatMap(({ member, process }) =>
+    const ending = this.entries.flatMap(({ member, process }) =>
       member.role === role && process !== null ? [process] : [],
     );
     for (const process of ending) process.kill('SIGTERM');
     const killer = setTimeout(() => {
       for (const process of ending) process.kill('SIGKILL');
-    }, STOP_PATIENCE_MS);
+    }, STOP_TIMEOUT_MS);
     await Promise.all(ending.map(({ gone }) => gone));
     clearTimeout(killer);
   }

@@ -16,21 +16,21 @@ import {
   type SwarmConfig,
   type WiredBoardConfig,
 } from '../../../firmware/config/swarm-config.ts';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { commandFor } from '../../../firmware/platform/command-line.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { acquireIdentity, IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import type { LinkPorts } from '../../../hardware/link/connection.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
-import { BoardAway } from '../../../tools/bench/boards/board-hold.ts';
+import { BoardAway } from '../../../tools/bench/boards/board-session.ts';
 import { PadBench } from '../../../tools/bench/boards/pad-bench.ts';
 import { RobotBench } from '../../../tools/bench/boards/robot-bench.ts';
 import { parseBench, type Role } from '../../../tools/bench/parse.ts';
 import { EXIT, type ExitCode, ExitError, fail } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { onFile } from '../../terminal/shell.ts';
-import { type Bench, jsonStream, lines, oneCommand, panel } from './modes.ts';
+import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
 
 export interface BenchOptions {
@@ -65,8 +65,8 @@ export async function run(options: BenchOptions): Promise<void> {
       `--check is for robots with a program of their own; leave it out for ${id}`,
       EXIT.usage,
     );
-  const wired = isProgram ? null : realBoard(config, id);
-  if (line !== '') needCommand(line, role);
+  const wired = isProgram ? null : requireWiredBoard(config, id);
+  if (line !== '') validateCommand(line, role);
   const identity = await acquireIdentity(config.state, id).catch((error: unknown) => {
     throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
   });
@@ -83,9 +83,9 @@ export async function run(options: BenchOptions): Promise<void> {
       { id, role, board: wired, config, isSure: options.yes ?? false },
       (close) => closers.push(close),
     );
-    if (line !== '') return await oneCommand(bench, line, options.json ?? false);
-    if (options.json) return await jsonStream(bench);
-    return isTerminal() ? await panel(bench) : await lines(bench);
+    if (line !== '') return await runOneCommand(bench, line, options.json ?? false);
+    if (options.json) return await streamJson(bench);
+    return isTerminal() ? await runPanel(bench) : await runPipedCommands(bench);
   };
   const end = await Promise.race([work(), interrupted]).catch(
     (error: unknown) => ({ error }) as const,
@@ -116,7 +116,7 @@ function watchForExit(interrupted: ExitCode): Promise<ExitCode> {
   return promise;
 }
 
-interface Place {
+interface BenchTarget {
   readonly id: string;
   readonly role: Role;
   readonly board: WiredBoardConfig;
@@ -126,14 +126,14 @@ interface Place {
 
 /** Rejects if the board is unreachable or cannot be driven from this machine. */
 async function openBench(
-  { id, role, board, config, isSure }: Place,
+  { id, role, board, config, isSure }: BenchTarget,
   onEnd: (close: () => unknown) => void,
 ): Promise<Bench> {
   let notice = (text: string): void => void process.stderr.write(`bench: ${text}\n`);
   const clock = monotonicClock();
   const ports: LinkPorts = {
     clock,
-    makeAlarm: (ring) => clockAlarm(clock, ring),
+    makeTimer: (fire) => clockTimer(clock, fire),
     onNotice: (text) => notice(text),
   };
   const connection = await connectionOf(board);
@@ -146,21 +146,21 @@ async function openBench(
   return {
     id,
     title: `${id}, a ${role} at ${at}`,
-    ground: {
+    context: {
       bench,
       file: { id, role, file: board.file, swarmFile: config.file },
-      isSure,
+      skipConfirmation: isSure,
       clock,
-      makeAlarm: ports.makeAlarm,
+      makeTimer: ports.makeTimer,
     },
-    tellNotices: (to) => {
+    setNoticeHandler: (to) => {
       notice = to;
     },
     onEnd,
   };
 }
 
-function realBoard(config: SwarmConfig, id: string): WiredBoardConfig {
+function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {
   const board = config.boards.get(id)!;
   if (isWired(board)) return board;
   const file = shownPath(config.file);
@@ -176,7 +176,7 @@ function realBoard(config: SwarmConfig, id: string): WiredBoardConfig {
 }
 
 /** Reports a mistyped command before the board is opened. */
-function needCommand(line: string, role: Role): void {
+function validateCommand(line: string, role: Role): void {
   const command = parseBench(line, role);
   if (command.do === 'none') throw new ExitError(command.wrong, EXIT.usage);
   if (command.do === 'stop' || command.do === 'quit')

@@ -2,7 +2,7 @@
 
 import type { Key } from '../../terminal/full-screen.ts';
 
-export type Typed =
+export type EditResult =
   | { readonly did: 'edit' }
   | { readonly did: 'line'; readonly line: string }
   /** Ctrl-C, or Ctrl-D in an empty line. */
@@ -10,8 +10,8 @@ export type Typed =
   /** Esc. */
   | { readonly did: 'stop' };
 
-const MOST_HISTORY = 100;
-const MOST_CHARACTERS = 200;
+const MAX_HISTORY = 100;
+const MAX_CHARACTERS = 200;
 
 export class LineEditor {
   private line = '';
@@ -24,7 +24,7 @@ export class LineEditor {
   }
 
   /** `text` is the character that the key prints, if any. */
-  press(text: string | undefined, { name, ctrl, meta }: Key): Typed {
+  press(text: string | undefined, { name, ctrl, meta }: Key): EditResult {
     if (ctrl) return this.control(name);
     switch (name) {
       case 'return':
@@ -37,16 +37,16 @@ export class LineEditor {
         this.line = this.line.slice(0, -1);
         return EDIT;
       case 'up':
-        return this.leaf(1);
+        return this.browseHistory(1);
       case 'down':
-        return this.leaf(-1);
+        return this.browseHistory(-1);
     }
     if (!meta && text !== undefined && /^[\x20-\x7e]+$/.test(text))
-      this.line = `${this.line}${text}`.slice(0, MOST_CHARACTERS);
+      this.line = `${this.line}${text}`.slice(0, MAX_CHARACTERS);
     return EDIT;
   }
 
-  private control(name: string | undefined): Typed {
+  private control(name: string | undefined): EditResult {
     if (name === 'c' || (name === 'd' && this.line === '')) return { did: 'end' };
     if (name === 'u') this.line = '';
     if (name === 'w') this.line = this.line.replace(/\S+\s*$/, '');
@@ -58,15 +58,15 @@ export class LineEditor {
     this.line = '';
     this.back = 0;
     if (line.trim() !== '' && this.history.at(-1) !== line) this.history.push(line);
-    if (this.history.length > MOST_HISTORY) this.history.shift();
+    if (this.history.length > MAX_HISTORY) this.history.shift();
     return line;
   }
 
-  private leaf(by: 1 | -1): Typed {
+  private browseHistory(by: 1 | -1): EditResult {
     this.back = Math.min(this.history.length, Math.max(0, this.back + by));
     this.line = this.back === 0 ? '' : this.history[this.history.length - this.back]!;
     return EDIT;
   }
 }
 
-const EDIT: Typed = { did: 'edit' };
+const EDIT: EditResult = { did: 'edit' };

@@ -4,21 +4,21 @@ import { createInterface } from 'node:readline';
 import type { PadBench } from '../../../tools/bench/boards/pad-bench.ts';
 import { type BenchReadings, isComplete } from '../../../tools/bench/boards/readings.ts';
 import type { RobotBench } from '../../../tools/bench/boards/robot-bench.ts';
-import { type Ground, waitFor } from '../../../tools/bench/ground.ts';
-import { LONGEST_SECONDS } from '../../../tools/bench/parse.ts';
+import { type BenchContext, waitFor } from '../../../tools/bench/context.ts';
+import { MAX_ON_SECONDS } from '../../../tools/bench/parse.ts';
 import { padRows, type Row, robotRows } from '../../../tools/bench/rows.ts';
-import { Session, type SessionTalk } from '../../../tools/bench/session.ts';
+import { Session, type SessionDialog } from '../../../tools/bench/session.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
-import { jsonTalk, readingsLine, rowsText, type Streams, textTalk } from './plain-talk.ts';
+import { jsonOutput, readingsLine, rowsText, type Streams, textOutput } from './plain-output.ts';
 import { Terminal } from './terminal.ts';
 
 export interface Bench {
   readonly id: string;
   /** The heading of the panel. */
   readonly title: string;
-  readonly ground: Omit<Ground, 'talk' | 'isStopped'>;
+  readonly context: Omit<BenchContext, 'dialog' | 'isStopped'>;
   /** Sends all later board notices to this handler. */
-  tellNotices(to: (text: string) => void): void;
+  setNoticeHandler(to: (text: string) => void): void;
   /** Registers a cleanup step that runs on every exit. */
   onEnd(close: () => void): void;
 }
@@ -33,71 +33,72 @@ const streams: Streams = {
 };
 
 /** Throws an ExitError if the command fails. */
-export async function oneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
-  const session = new Session(bench.ground, plainTalk(bench, json));
+export async function runOneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
+  const session = new Session(bench.context, plainOutput(bench, json));
   takeLines(session, bench);
-  await settled(bench);
-  const outcome = await session.one(line);
+  await waitForReadings(bench);
+  const outcome = await session.runLine(line);
   if (!outcome.ok) throw new ExitError(outcome.text, EXIT[outcome.why]);
   // A relay that was closed for a number of seconds stays closed for that long.
-  const isOver = () => !isPowered(bench.ground.bench.readings());
-  await waitFor({ ...bench.ground, isStopped: () => false }, isOver, LONGEST_SECONDS * 1000);
+  const isOver = () => !isPowered(bench.context.bench.readings());
+  await waitFor({ ...bench.context, isStopped: () => false }, isOver, MAX_ON_SECONDS * 1000);
   return EXIT.done;
 }
 
 /** Runs commands until stdin ends. Returns the exit code of the first failed command. */
-export async function lines(bench: Bench): Promise<ExitCode> {
-  const session = new Session(bench.ground, plainTalk(bench, false));
+export async function runPipedCommands(bench: Bench): Promise<ExitCode> {
+  const session = new Session(bench.context, plainOutput(bench, false));
   takeLines(session, bench);
-  await settled(bench);
+  await waitForReadings(bench);
   const failure = await session.run();
   return failure === null ? EXIT.done : EXIT[failure];
 }
 
 /** Prints readings until the process is interrupted. */
-export async function jsonStream({ id, ground, onEnd }: Bench): Promise<never> {
-  await settled({ ground });
-  const tell = (): void => streams.out(readingsLine(id, ground.bench.readings(), Date.now()));
-  tell();
-  const timer = setInterval(tell, JSON_EVERY_MS);
+export async function streamJson({ id, context, onEnd }: Bench): Promise<never> {
+  await waitForReadings({ context });
+  const printReadings = (): void =>
+    streams.out(readingsLine(id, context.bench.readings(), Date.now()));
+  printReadings();
+  const timer = setInterval(printReadings, JSON_EVERY_MS);
   onEnd(() => clearInterval(timer));
   return await new Promise<never>(() => {});
 }
 
 /** Shows the panel until `quit` or Ctrl-C. */
-export async function panel(bench: Bench): Promise<ExitCode> {
-  const { ground, title } = bench;
+export async function runPanel(bench: Bench): Promise<ExitCode> {
+  const { context, title } = bench;
   return await new Promise((resolve, reject) => {
     const terminal: Terminal = new Terminal({
       stdin: process.stdin,
       stdout: process.stdout,
       title,
-      rows: () => rowsOf(ground.bench),
+      rows: () => rowsOf(context.bench),
       onLine: (line) => session.type(line),
       onStop: () => session.stop(),
       onEnd: () => resolve(EXIT.done),
     });
     bench.onEnd(() => terminal.close());
-    bench.tellNotices((text) => terminal.say(`board: ${text}`));
-    const talk: SessionTalk = {
-      say: (text) => terminal.say(text),
+    bench.setNoticeHandler((text) => terminal.say(`board: ${text}`));
+    const output: SessionDialog = {
+      print: (text) => terminal.say(text),
       show: (readings) => {
-        for (const line of rowsText(rowsOf(ground.bench, readings)).trimEnd().split('\n'))
+        for (const line of rowsText(rowsOf(context.bench, readings)).trimEnd().split('\n'))
           terminal.say(line);
       },
       question: (text) => terminal.ask(text),
       failed: (text) => terminal.say(`! ${text}`),
     };
-    const session = new Session(ground, talk);
+    const session = new Session(context, output);
     terminal.say('help lists the commands; Esc switches everything off; quit or Ctrl-C ends');
     session.run().then(() => resolve(EXIT.done), reject);
   });
 }
 
-function plainTalk({ id, ground }: Bench, json: boolean): SessionTalk {
+function plainOutput({ id, context }: Bench, json: boolean): SessionDialog {
   return json
-    ? jsonTalk(streams, id, Date.now)
-    : textTalk(streams, (readings) => rowsOf(ground.bench, readings));
+    ? jsonOutput(streams, id, Date.now)
+    : textOutput(streams, (readings) => rowsOf(context.bench, readings));
 }
 
 function rowsOf(bench: RobotBench | PadBench, readings: BenchReadings = bench.readings()): Row[] {
@@ -109,9 +110,9 @@ function isPowered(readings: BenchReadings): boolean {
   return readings.role === 'pad' && readings.relay.closed;
 }
 
-async function settled({ ground }: Pick<Bench, 'ground'>): Promise<void> {
-  const isSettled = () => isComplete(ground.bench.readings());
-  await waitFor({ ...ground, isStopped: () => false }, isSettled, FIRST_READINGS_MS);
+async function waitForReadings({ context }: Pick<Bench, 'context'>): Promise<void> {
+  const isSettled = () => isComplete(context.bench.readings());
+  await waitFor({ ...context, isStopped: () => false }, isSettled, FIRST_READINGS_MS);
 }
 
 function takeLines(session: Session, { onEnd }: Bench): void {

@@ -20,7 +20,7 @@ export type Paint = (tone: Tone | 'title' | 'faint', text: string) => string;
 
 const LABEL_CELLS = 13;
 /** Keeps room for an answer on a small terminal. */
-const LEAST_LOG_LINES = 3;
+const MIN_LOG_LINES = 3;
 /** Narrower terminals have no room for a two-column indent. */
 const INDENTED_FROM = 10;
 
@@ -30,7 +30,7 @@ export function panelLines(view: PanelView, paint: Paint): string[] {
   const width = Math.max(1, view.width);
   const height = Math.max(1, view.height);
   const title = paint('title', cut(view.title, width));
-  const room = Math.max(0, height - 3 - LEAST_LOG_LINES);
+  const room = Math.max(0, height - 3 - MIN_LOG_LINES);
   const readings = rows.slice(0, room).map(({ label, text, tone }) => {
     const name = cut(label.padEnd(LABEL_CELLS), width);
     return `${paint('faint', name)}${paint(tone, cut(text, width - name.length))}`;

@@ -6,13 +6,13 @@ import type {
   SocketBoardConfig,
   SwarmConfig,
 } from '../../../firmware/config/swarm-config.ts';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { SocketPathError } from '../../../hardware/program/socket-path.ts';
 import { isCorridor } from '../../../src/protocol/index.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
-import { byHand } from './program-by-hand.ts';
+import { runManualTest } from './manual-test.ts';
 
 export type ProgramBoard = ProgramBoardConfig | SocketBoardConfig;
 
@@ -31,9 +31,9 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
   const { roster } = config;
   const pads = roster.pads.filter((_, pad) => !isCorridor(roster, pad)).map((pad) => pad.id);
   const clock = monotonicClock();
-  const ground = {
+  const context = {
     connection: await withKeysHidden(board, config),
-    ports: { clock, makeAlarm: (ring: () => void) => clockAlarm(clock, ring) },
+    ports: { clock, makeTimer: (fire: () => void) => clockTimer(clock, fire) },
     leaveMs: board.leaveMs ?? config.leaveMs,
   };
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
@@ -42,10 +42,11 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
       const code = error instanceof SocketPathError ? EXIT.config : EXIT.unreachable;
       throw new ExitError(`${id}: ${error.message}`, code);
     });
-  if (!check) return await opened(byHand({ ...ground, pads, input: process.stdin, say }, onEnd));
+  if (!check)
+    return await opened(runManualTest({ ...context, pads, input: process.stdin, say }, onEnd));
   const mistakes = await opened(
     checkProgram({
-      ...ground,
+      ...context,
       pad: pads[0]!,
       say: json ? () => {} : say,
       onStderr: (line) => void process.stderr.write(`${id}: ${line}\n`),

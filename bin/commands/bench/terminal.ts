@@ -8,9 +8,9 @@ import { LineEditor } from './line-editor.ts';
 import { type Paint, type PanelView, panelLines, promptLine } from './panel.ts';
 
 const REDRAW_MS = 250;
-const MOST_LOG = 500;
+const MAX_LOG_LINES = 500;
 /** Log lines that stay on the normal screen after the panel closes. */
-const LEFT_BEHIND = 40;
+const EXIT_LOG_LINES = 40;
 const PROMPT = '> ';
 
 export interface TerminalOptions {
@@ -43,7 +43,7 @@ export class Terminal {
       onKey: (text, key) => this.press(text, key),
       onResize: () => this.draw(),
       onEnd,
-      farewell: () => this.farewell(),
+      exitText: () => this.exitText(),
     });
     this.timer = setInterval(() => this.draw(), REDRAW_MS);
     this.draw();
@@ -51,7 +51,7 @@ export class Terminal {
 
   say(text: string): void {
     this.log.push(text);
-    if (this.log.length > MOST_LOG) this.log.shift();
+    if (this.log.length > MAX_LOG_LINES) this.log.shift();
     this.draw();
   }
 
@@ -66,8 +66,8 @@ export class Terminal {
     this.screen.close();
   }
 
-  private farewell(): string {
-    const said = this.log.slice(-LEFT_BEHIND).map((line) => `${line}\n`);
+  private exitText(): string {
+    const said = this.log.slice(-EXIT_LOG_LINES).map((line) => `${line}\n`);
     return `${this.options.title}\n${said.join('')}`;
   }
 

@@ -10,13 +10,13 @@ import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { realTimeline } from '../../../firmware/platform/timeline.ts';
 import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import { type BenchMember, BoardBench } from '../../../sim/devices/board/bench.ts';
+import { jsonLine, textLine } from '../../../sim/devices/board/events.ts';
 import { Flash } from '../../../sim/devices/board/mcu/flash.ts';
-import { jsonLine, textLine } from '../../../sim/devices/board/tell.ts';
 import { PortError } from '../../../sim/devices/pty/port-path.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { takeCommands } from '../../terminal/typed-commands.ts';
+import { readCommands } from '../../terminal/typed-commands.ts';
 import { firmwareText, hexFile } from '../flash/firmware-text.ts';
 
 export interface BoardCommand {
@@ -40,13 +40,13 @@ export interface BoardCommand {
   readonly json?: boolean | undefined;
 }
 
-interface Cast {
+interface BoardSetup {
   readonly members: readonly BenchMember[];
   readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
 }
 
 export async function run(command: BoardCommand): Promise<void> {
-  const { members, bodies } = castOf(command);
+  const { members, bodies } = boardSetupOf(command);
   const timeline = realTimeline();
   const { nowMs: startMs } = timeline;
   const monoAheadMs = Number(process.hrtime.bigint()) / 1e6 - timeline.nowMs;
@@ -61,17 +61,17 @@ export async function run(command: BoardCommand): Promise<void> {
     seed: command.seed,
     timeline,
     hexOf: firmwareText,
-    onHappening: (happening, atMs) => {
+    onBenchEvent: (event, atMs) => {
       const line = command.json
-        ? jsonLine(happening, atMs + monoAheadMs)
-        : textLine(happening, atMs - startMs);
+        ? jsonLine(event, atMs + monoAheadMs)
+        : textLine(event, atMs - startMs);
       process.stdout.write(`${line}\n`);
     },
   }).catch((error: unknown) => {
     throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
   });
   process.on('exit', () => bench.destroy());
-  takeCommands((line) => bench.command(line), ended.resolve);
+  readCommands((line) => bench.command(line), ended.resolve);
   process.stderr.write(`board: ${plural(members.length, 'board')} ready\n`);
 
   await ended.promise;
@@ -81,11 +81,11 @@ export async function run(command: BoardCommand): Promise<void> {
 }
 
 /** Decides which members get a virtual board, and which are only simulated bodies. */
-export function castOf(command: BoardCommand): Cast {
-  return command.pty === undefined ? swarmCast(command) : loneCast(command, command.pty);
+export function boardSetupOf(command: BoardCommand): BoardSetup {
+  return command.pty === undefined ? swarmSetup(command) : singleBoardSetup(command, command.pty);
 }
 
-function swarmCast(command: BoardCommand): Cast {
+function swarmSetup(command: BoardCommand): BoardSetup {
   const { config: file, set, board } = command;
   if (board !== undefined) {
     throw new ExitError('--board is for one board alone: add --pty PATH', EXIT.usage);
@@ -123,13 +123,13 @@ function memberOf(
   const found = config.boards.get(id);
   if (found?.kind !== 'firmata') return [];
   const setting = `${role}s.${id}.board.port`;
-  return [{ ...equipped(role, found.board, command), id, path: found.port, setting }];
+  return [{ ...withFirmware(role, found.board, command), id, path: found.port, setting }];
 }
 
 /** A single board with a counterpart to test against: a pad for a robot, a robot for a pad. */
-function loneCast(command: BoardCommand, path: string): Cast {
+function singleBoardSetup(command: BoardCommand, path: string): BoardSetup {
   const { role, board } = readBoardFile(fileOf(command.board ?? 'robot-uno'), 'robot');
-  const member = { ...equipped(role, board, command), id: role, path, setting: '--pty' };
+  const member = { ...withFirmware(role, board, command), id: role, path, setting: '--pty' };
   const other = role === 'robot' ? { robots: [], pads: ['pad'] } : { robots: ['robot'], pads: [] };
   return { members: [member], bodies: other };
 }
@@ -139,7 +139,7 @@ function fileOf(name: string): string {
   return /^[a-z0-9-]+$/.test(name) ? shippedBoardFile(`${name}.yaml`) : name;
 }
 
-function equipped(
+function withFirmware(
   role: 'robot' | 'pad',
   board: RobotBoard | PadBoard,
   { firmware, bootLoader }: BoardCommand,
@@ -150,7 +150,7 @@ function equipped(
   const usual = board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
   const hex = firmware === 'none' ? null : checked(() => firmwareText(firmware ?? usual));
   const loader = bootLoader === undefined ? null : checked(() => hexFile(bootLoader, NO_LOADER));
-  const chip = { hex, bootLoader: withStart(loader) };
+  const chip = { hex, bootLoader: validateBootLoader(loader) };
   return role === 'robot'
     ? { role, ...chip, board: board as RobotBoard }
     : { role, ...chip, board: board as PadBoard };
@@ -168,7 +168,7 @@ function checked(read: () => string): string {
 const NO_LOADER = 'name the HEX file of a boot loader';
 
 /** Checks that the boot loader begins at an address where the chip starts, and returns it. */
-function withStart(bootLoader: string | null): string | null {
+function validateBootLoader(bootLoader: string | null): string | null {
   checked(() => {
     new Flash({ hex: null, bootLoader });
     return '';

@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost board`. */
 
 import type { Command } from 'commander';
-import { MOST } from '../../../sim/explore/bounds.ts';
+import { MAX_BUDGET } from '../../../sim/explore/bounds.ts';
 import { duration, positiveNumber, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
@@ -29,7 +29,7 @@ export function addBoardCommand(program: Command): void {
     )
     .option('--battery <percent>', 'charge of all robots at the start', wholeNumber(0, 100), 60)
     .option('--drive <time>', 'how long a robot drives to the pad', duration('3s or 1min'), 3000)
-    .option('--seed <number>', 'decides the noise of the sensors', wholeNumber(0, MOST), 1)
+    .option('--seed <number>', 'decides the noise of the sensors', wholeNumber(0, MAX_BUDGET), 1)
     .option('--json', 'print what happens as JSON, one document per line')
     .addHelpText('after', HELP)
     .action(async ({ drive: driveMs, ...options }) => {

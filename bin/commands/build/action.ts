@@ -66,7 +66,7 @@ function makeFolder(out: string): void {
 }
 
 async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> {
-  const tree = await buildRelease({ arch, tell }).catch((error: unknown) => {
+  const tree = await buildRelease({ arch, log }).catch((error: unknown) => {
     if (error instanceof FlashError)
       throw new ExitError(error.message, EXIT.unreachable, { cause: error });
     throw error;
@@ -74,7 +74,7 @@ async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> 
   const { version } = tree.manifest;
   const contents = await contentFiles(tree);
   const files: WrittenFile[] = [];
-  tell(`packing ${tree.id} for ${arch}`);
+  log(`packing ${tree.id} for ${arch}`);
   for (const kind of PACKAGE_KINDS) {
     const file = await packageFile(tree, kind);
     files.push(write(out, file.slice(file.lastIndexOf('/') + 1), readFileSync(file)));
@@ -117,7 +117,7 @@ function write(out: string, name: string, bytes: Buffer): WrittenFile {
   };
 }
 
-function tell(line: string): void {
+function log(line: string): void {
   process.stderr.write(`roost: ${line}\n`);
 }
 

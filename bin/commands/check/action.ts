@@ -21,9 +21,9 @@ import {
 import { sharersOf, timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { alignColumns } from '../../../src/runtime/format.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
-import { keptRoster } from '../../../tools/members/kept-roster.ts';
+import { storedRoster } from '../../../tools/members/stored-roster.ts';
+import { disableOptimizers } from '../../disable-optimizers.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { restCompilers } from '../../rest-compilers.ts';
 import { zonesSummary } from './zones-summary.ts';
 
 interface Options {
@@ -75,7 +75,7 @@ function compiled(path: string, set: readonly string[], at: string): string {
  */
 async function loadMember({ radio }: SwarmConfig): Promise<void> {
   if (!process.env.NODE_COMPILE_CACHE) return;
-  restCompilers();
+  disableOptimizers();
   await import('../robot/action.ts');
   await transportOf(radio).load(radio);
 }
@@ -160,7 +160,7 @@ function summary(config: SwarmConfig): string {
 /** Rows for robots that were added or only visit, and for changes to the running swarm's roster. */
 function memberRows(config: SwarmConfig): [name: string, text: string][] {
   const { later = [] } = config.roster;
-  const kept = keptRoster(config);
+  const kept = storedRoster(config);
   const row = (name: string, robots: readonly RobotEntry[], what: string): [string, string][] => {
     const ids = robots.map(({ id }) => id).join(', ');
     return robots.length === 0 ? [] : [[name, `${ids}: ${what}`]];
@@ -185,7 +185,7 @@ function memberRows(config: SwarmConfig): [name: string, text: string][] {
 }
 
 function membersDocument(config: SwarmConfig): object {
-  const kept = keptRoster(config);
+  const kept = storedRoster(config);
   if (kept === null) return {};
   const { robots, ...rest } = kept;
   return { members: { ...rest, robots: robots.map(({ id, rank }) => ({ id, rank })) } };

@@ -63,28 +63,34 @@ async function clean(
   config: SwarmConfig,
   { dryRun = false, all = false, force = false, json = false }: CleanOptions,
 ): Promise<void> {
-  const found = await look(broker, config, all);
+  const found = await findLeftovers(broker, config, all);
   const { topics, online } = found;
   if (online.length > 0 && !dryRun && !force) throw refusal(online, all, config);
   if (!dryRun && topics.length > 0) {
     for (const { topic } of topics) await broker.clear(topic);
     const cleared = new Set(topics.map(({ topic }) => topic));
-    const left = (await look(broker, config, all)).topics.filter(({ topic }) => cleared.has(topic));
-    if (left.length > 0) throw notForgotten(left, broker, force);
+    const left = (await findLeftovers(broker, config, all)).topics.filter(({ topic }) =>
+      cleared.has(topic),
+    );
+    if (left.length > 0) throw notClearedError(left, broker, force);
   }
-  tell(topics, online, { dryRun, json, config, broker });
+  printResult(topics, online, { dryRun, json, config, broker });
 }
 
 /** Finds members with retained messages by wildcard, then reads their other topics by name. */
-async function look(broker: CleanBroker, config: SwarmConfig, all: boolean): Promise<Leftovers> {
-  const kept = await broker.kept(leftoverFilters(config));
+async function findLeftovers(
+  broker: CleanBroker,
+  config: SwarmConfig,
+  all: boolean,
+): Promise<Leftovers> {
+  const kept = await broker.readRetained(leftoverFilters(config));
   const usual = usualTopics(config, leftoversOf(config, kept, all));
   const seen = new Set(kept.map(({ topic }) => topic));
-  const byName = usual.length === 0 ? [] : await broker.kept(usual);
+  const byName = usual.length === 0 ? [] : await broker.readRetained(usual);
   return leftoversOf(config, [...kept, ...byName.filter(({ topic }) => !seen.has(topic))], all);
 }
 
-function tell(
+function printResult(
   topics: readonly Leftover[],
   online: readonly string[],
   how: { dryRun: boolean; json: boolean; config: SwarmConfig; broker: CleanBroker },
@@ -115,8 +121,12 @@ function refusal(online: readonly string[], all: boolean, config: SwarmConfig): 
   );
 }
 
-function notForgotten(left: readonly Leftover[], broker: CleanBroker, force: boolean): ExitError {
-  const topics = left.map(({ topic }) => plainLine(topic)).slice(0, MOST_TOLD);
+function notClearedError(
+  left: readonly Leftover[],
+  broker: CleanBroker,
+  force: boolean,
+): ExitError {
+  const topics = left.map(({ topic }) => plainLine(topic)).slice(0, MAX_LISTED);
   const more = left.length > topics.length ? ` and ${left.length - topics.length} more` : '';
   return new ExitError(
     `${broker.shown} still has ${topics.join(', ')}${more}; ` +
@@ -125,4 +135,4 @@ function notForgotten(left: readonly Leftover[], broker: CleanBroker, force: boo
   );
 }
 
-const MOST_TOLD = 5;
+const MAX_LISTED = 5;

@@ -5,7 +5,7 @@
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { writeWhole } from '../../../firmware/store/write-whole.ts';
+import { writeAtomically } from '../../../firmware/store/write-atomically.ts';
 import { candidates } from '../../../sim/compare/baselines/election/candidates.ts';
 import { contenders } from '../../../sim/compare/baselines/exclusion/contenders.ts';
 import type { Medium } from '../../../sim/compare/baselines/medium.ts';
@@ -18,7 +18,7 @@ import {
   usualSizes,
 } from '../../../sim/compare/exclusion/compare.ts';
 import { exclusionText, usualOf } from '../../../sim/compare/exclusion/text.ts';
-import { LESSONS } from '../../../sim/compare/experiments/lessons.ts';
+import { EXPERIMENTS } from '../../../sim/compare/experiments/experiments.ts';
 import type { ProfileName, Topic } from '../../../sim/compare/names.ts';
 import { PROFILES, type Profile } from '../../../sim/compare/profiles.ts';
 import { type ElectionRow, type ExclusionRow, strikesWhere } from '../../../sim/compare/rows.ts';
@@ -42,7 +42,7 @@ export async function run(command: CompareCommand): Promise<void> {
     return;
   }
   if (topic !== undefined && topic !== 'elections') {
-    printLesson(topic, command);
+    printExperiment(topic, command);
     return;
   }
   if (pictures !== undefined) {
@@ -85,7 +85,7 @@ export async function run(command: CompareCommand): Promise<void> {
     exclusion,
     elections,
   });
-  writeWhole(report, page);
+  writeAtomically(report, page);
   process.stderr.write(`the report is in ${report}; open it in a browser\n`);
 }
 
@@ -94,7 +94,7 @@ async function drawPictures(folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
   for (const [name, svg] of algorithmPictures(nodeCrypto)) {
     const path = join(folder, name);
-    writeWhole(path, svg);
+    writeAtomically(path, svg);
     process.stdout.write(`${path}\n`);
   }
 }
@@ -131,15 +131,15 @@ function comparisonOf(
 }
 
 /** An experiment has fixed parameters, so options that it would ignore are rejected. */
-function printLesson(topic: Topic, { json, topic: _, ...options }: CompareCommand): void {
+function printExperiment(topic: Topic, { json, topic: _, ...options }: CompareCommand): void {
   const [first] = Object.keys(options);
   if (first !== undefined)
     throw new ExitError(
       `compare ${topic} has no --${first}: leave it out, or compare algorithms: roost compare --${first} ...`,
       EXIT.usage,
     );
-  const lesson = LESSONS.find(({ name }) => name === topic)!;
-  const text = lesson.run(nodeCrypto);
+  const experiment = EXPERIMENTS.find(({ name }) => name === topic)!;
+  const text = experiment.run(nodeCrypto);
   process.stdout.write(
     json ? `${JSON.stringify({ schemaVersion: 1, topic, text })}\n` : `${text}\n`,
   );

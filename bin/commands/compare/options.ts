@@ -2,8 +2,8 @@
 
 import { Argument, type Command, Option } from 'commander';
 import { MEDIA } from '../../../sim/compare/baselines/medium.ts';
-import { MOST_COMPARED, PROFILE_NAMES, TOPICS } from '../../../sim/compare/names.ts';
-import { MOST } from '../../../sim/explore/bounds.ts';
+import { MAX_COMPARED, PROFILE_NAMES, TOPICS } from '../../../sim/compare/names.ts';
+import { MAX_BUDGET } from '../../../sim/explore/bounds.ts';
 import { wholeNumber } from '../../arguments.ts';
 
 const HELP = `
@@ -38,12 +38,12 @@ export function addCompareCommand(program: Command): void {
     .option(
       '--robots <number>',
       'how many robots (default: the usual number, and others beside it)',
-      wholeNumber(2, MOST_COMPARED),
+      wholeNumber(2, MAX_COMPARED),
     )
     .option(
       '--seed <number>',
       'decides everything that is random (default: 1)',
-      wholeNumber(0, MOST),
+      wholeNumber(0, MAX_BUDGET),
     )
     .option('--report <file>', 'write a web page with charts')
     .option('--pictures <folder>', 'only draw, as SVG, who says what to whom in each algorithm')

@@ -2,8 +2,8 @@
 
 import type { Command } from 'commander';
 import { completionScript, type Shell } from './scripts.ts';
-import { wordsOf } from './words.ts';
+import { commandSpecsOf } from './spec.ts';
 
 export function run(shell: Shell, program: Command): void {
-  process.stdout.write(completionScript(shell, wordsOf(program)));
+  process.stdout.write(completionScript(shell, commandSpecsOf(program)));
 }

@@ -1,11 +1,11 @@
 /** Generates the completion scripts for bash, zsh and fish from one description. */
 
 import { shellWord } from '../../../firmware/platform/shell-word.ts';
-import type { CommandWords, OptionWords } from './words.ts';
+import type { CommandSpec, OptionSpec } from './spec.ts';
 
 export type Shell = 'bash' | 'zsh' | 'fish';
 
-export function completionScript(shell: Shell, commands: readonly CommandWords[]): string {
+export function completionScript(shell: Shell, commands: readonly CommandSpec[]): string {
   switch (shell) {
     case 'bash':
       return bash(commands);
@@ -16,12 +16,12 @@ export function completionScript(shell: Shell, commands: readonly CommandWords[]
   }
 }
 
-function namesOf({ long, short }: OptionWords): string[] {
+function namesOf({ long, short }: OptionSpec): string[] {
   return short === null ? [long] : [short, long];
 }
 
 /** Anything not listed falls back to readline, which completes file names. */
-function bash(commands: readonly CommandWords[]): string {
+function bash(commands: readonly CommandSpec[]): string {
   const values = commands.flatMap(({ name, options }) =>
     options
       .filter(({ value }) => value !== null)
@@ -59,7 +59,7 @@ complete -o default -F _roost roost
 `;
 }
 
-function zsh(commands: readonly CommandWords[]): string {
+function zsh(commands: readonly CommandSpec[]): string {
   const described = commands.map(
     ({ name, description }) =>
       `      ${shellWord(`${name}:${description.replaceAll(':', '\\:')}`)}`,
@@ -91,7 +91,7 @@ if [[ $funcstack[1] == _roost ]]; then _roost "$@"; else compdef _roost roost; f
 `;
 }
 
-function spec(flag: string, { description, value, choices }: OptionWords): string {
+function spec(flag: string, { description, value, choices }: OptionSpec): string {
   const text = description.replaceAll(/[[\]:\\]/g, '\\$&');
   return `${flag}[${text}]${value === null ? '' : `:${value}:${actionOf(choices)}`}`;
 }
@@ -100,7 +100,7 @@ function actionOf(choices: readonly string[]): string {
   return choices.length === 0 ? '_files' : `(${choices.join(' ')})`;
 }
 
-function fish(commands: readonly CommandWords[]): string {
+function fish(commands: readonly CommandSpec[]): string {
   const lines = ['# Completion of roost for fish.'];
   for (const { name, description, options, choices } of commands) {
     lines.push(

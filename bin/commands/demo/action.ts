@@ -7,20 +7,20 @@ import { join } from 'node:path';
 import { scaledTimingText } from '../../../firmware/config/defaults.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { pathArgument } from '../../../firmware/platform/command-line.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
 import { openHub } from '../../../monitor/host/open-hub.ts';
 import { Tokens } from '../../../monitor/web/tokens.ts';
-import { ProgramLost, START_MS, Trial } from '../../../tools/bench/trial/trial.ts';
+import { ProgramHarness, ProgramLost, START_MS } from '../../../tools/bench/trial/harness.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import type { Launched } from '../../../tools/up/launch.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { openPageFiles } from '../monitor/page-files.ts';
-import { needTrace } from '../robot/trace-options.ts';
+import { validateTraceOptions } from '../robot/trace-options.ts';
 import { endWith, runSwarm } from '../up/run-swarm.ts';
 
 export interface DemoCommand {
@@ -43,14 +43,14 @@ const PAD = 'p1';
 /** Id of the robot that the user's program drives. */
 const OWN = 'own';
 /** Default for a program that does not report how long its robot takes to leave a pad. */
-const USUAL_LEAVE_MS = 900;
+const DEFAULT_LEAVE_MS = 900;
 const KEEP_MS = 86_400_000;
 /** The history is kept in memory, because a demo leaves no files. */
 const MAX_BYTES = 64 * 1024 * 1024;
 const TOKEN_BYTES = 24;
 
 export async function run(command: DemoCommand): Promise<void> {
-  needTrace(command);
+  validateTraceOptions(command);
   const own = command.program === undefined ? null : await programBoard(command.program);
   const { robots: count, guard, trace, speed, http, forMs, json } = command;
   const folder = mkdtempSync(join(tmpdir(), 'roost-demo-'));
@@ -73,7 +73,7 @@ export async function run(command: DemoCommand): Promise<void> {
     ...(command.traceFrames ? ['--trace-frames'] : []),
   ];
   const member = (role: Launched['role'], id: string): Launched => {
-    return { id, role, words: [id, '-c', config, ...traced(id)] };
+    return { id, role, args: [id, '-c', config, ...traced(id)] };
   };
   const end = await runSwarm({
     zones: [loadSwarm(config)],
@@ -138,16 +138,16 @@ async function programBoard(command: string): Promise<OwnProgram> {
   const program = ['sh', '-c', `cd ${quoted(process.cwd())} && exec ${command}`];
   const clock = monotonicClock();
   const notices: string[] = [];
-  const trial = new Trial({
+  const trial = new ProgramHarness({
     connection: { kind: 'program', program, folder: process.cwd() },
-    ports: { clock, makeAlarm: (ring) => clockAlarm(clock, ring) },
-    leaveMs: USUAL_LEAVE_MS,
+    ports: { clock, makeTimer: (fire) => clockTimer(clock, fire) },
+    leaveMs: DEFAULT_LEAVE_MS,
     onNotice: (text) => void notices.push(text),
     onStderr: () => {},
   });
   await trial.open();
   try {
-    if (await trial.until(() => trial.place !== null, START_MS)) {
+    if (await trial.until(() => trial.dockState !== null, START_MS)) {
       const leaveMs = Math.ceil(trial.leaveMs);
       return { board: `{ program: ${JSON.stringify(program)}, leaveMs: ${leaveMs} }`, leaveMs };
     }

@@ -17,9 +17,9 @@ import {
 } from '../../../firmware/mqtt/broker-access.ts';
 import { radioBrokerUrl } from '../../../firmware/radio/transports.ts';
 import { memberIds } from '../../../src/protocol/index.ts';
-import { memberHere, runningRow } from '../../../tools/doctor/board/installed.ts';
-import { askProgram, boardRows } from '../../../tools/doctor/board/rows.ts';
-import { type Asking, brokerRow } from '../../../tools/doctor/broker.ts';
+import { installedMember, runningRow } from '../../../tools/doctor/board/installed.ts';
+import { boardRows, queryProgram } from '../../../tools/doctor/board/rows.ts';
+import { type BrokerLogin, brokerRow } from '../../../tools/doctor/broker.ts';
 import {
   architectureRow,
   clockRow,
@@ -33,7 +33,7 @@ import { failed, ok, type Row, rowsText, warn } from '../../../tools/doctor/row.
 import { nearestExisting, stateRow } from '../../../tools/doctor/storage.ts';
 import { checkKeys } from '../../../tools/keys/check-keys.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { asCalled } from '../../terminal/shell.ts';
+import { withInvokedCommand } from '../../terminal/shell.ts';
 
 interface Options {
   readonly config?: string;
@@ -60,7 +60,7 @@ const INSTALLED_STATE = '/var/lib/roost';
  */
 export async function run({ config: given, set, as, json }: Options): Promise<void> {
   const file = given ?? fileHere(set);
-  const here = file === INSTALLED_FILE ? memberHere(ROOT) : null;
+  const here = file === INSTALLED_FILE ? installedMember(ROOT) : null;
   const id = as ?? here?.id ?? null;
   const onSwarm: SwarmRows =
     file === null
@@ -69,11 +69,11 @@ export async function run({ config: given, set, as, json }: Options): Promise<vo
   const onMachine = machineRows(onSwarm.settings, id);
   const rows = [...onMachine, ...onSwarm.config, ...onSwarm.brokers];
 
-  const isWell = rows.every(({ status }) => status !== 'fail');
+  const isHealthy = rows.every(({ status }) => status !== 'fail');
   if (json) {
-    process.stdout.write(`${JSON.stringify({ schemaVersion: 1, ok: isWell, rows }, null, 2)}\n`);
-  } else process.stdout.write(asCalled(rowsText(rows, process.stdout)));
-  if (isWell) {
+    process.stdout.write(`${JSON.stringify({ schemaVersion: 1, ok: isHealthy, rows }, null, 2)}\n`);
+  } else process.stdout.write(withInvokedCommand(rowsText(rows, process.stdout)));
+  if (isHealthy) {
     if (!json && onSwarm.settings !== null) process.stdout.write(FURTHER);
     return;
   }
@@ -96,7 +96,7 @@ function machineRows(config: SwarmConfig | null, id: string | null): Row[] {
   const machine = thisMachine();
   const board = boardRows({
     root: ROOT,
-    ask: askProgram,
+    ask: queryProgram,
     nowMs: Date.now(),
     state: nearestExisting(
       config?.state ?? (existsSync(INSTALLED_STATE) ? INSTALLED_STATE : resolve('.')),
@@ -107,8 +107,8 @@ function machineRows(config: SwarmConfig | null, id: string | null): Row[] {
 }
 
 function noFile(): Row {
-  const mend = 'name one with -c, or make one with: roost init';
-  return warn('swarm', `no ${DEFAULT_FILE} here, so only this machine was looked at`, mend);
+  const hint = 'name one with -c, or make one with: roost init';
+  return warn('swarm', `no ${DEFAULT_FILE} here, so only this machine was looked at`, hint);
 }
 
 interface SwarmRows {
@@ -146,8 +146,8 @@ async function swarmRows(
 async function moduleRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
   if (config.radio.serial === undefined) return [];
   if (as === null) {
-    const mend = 'say which member is here: --as ID';
-    return [warn('radio', 'the module was not tried, since members have ports of their own', mend)];
+    const hint = 'say which member is here: --as ID';
+    return [warn('radio', 'the module was not tried, since members have ports of their own', hint)];
   }
   findMember(config, as);
   if (runningRow(ROOT) !== null) return [];
@@ -161,16 +161,16 @@ async function moduleRows(config: SwarmConfig, as: string | null): Promise<Row[]
 function brokerRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
   const uses = usesByUrl(config);
   if (uses.size === 0) return Promise.resolve([]);
-  const asking = askingAs(config, as);
+  const login = brokerLogin(config, as);
   return Promise.all(
-    [...uses].map(([url, names]) => brokerRow(names.join(', '), url, asking, config.timing.slotMs)),
+    [...uses].map(([url, names]) => brokerRow(names.join(', '), url, login, config.timing.slotMs)),
   );
 }
 
 /**
  * Without `as`, logs in as the first member whose password is on this machine. Throws ConfigError.
  */
-function askingAs(config: SwarmConfig, as: string | null): Asking {
+function brokerLogin(config: SwarmConfig, as: string | null): BrokerLogin {
   const { swarm, broker, roster } = config;
   const ids = [...memberIds(roster), ...NO_MEMBERS];
   if (as !== null && !ids.includes(as)) {
@@ -199,7 +199,9 @@ function keyRows(config: SwarmConfig): Row[] {
 
 function problemRows(check: string, error: unknown): Row[] {
   if (!(error instanceof ConfigError)) throw error;
-  return error.problems.map(({ where, what, mend }) => failed(check, `${where}: ${what}`, mend));
+  return error.problems.map(({ where, what, mend: hint }) =>
+    failed(check, `${where}: ${what}`, hint),
+  );
 }
 
 /** A broker that serves both radio and telemetry is tested once. */

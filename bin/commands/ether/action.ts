@@ -8,15 +8,20 @@ import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { realTimeline } from '../../../firmware/platform/timeline.ts';
 import type { SerialConfig } from '../../../firmware/radio/serial/config.ts';
 import { EtherBench } from '../../../sim/devices/ether/bench.ts';
-import type { Commands } from '../../../sim/devices/ether/modules/make.ts';
-import { type Happening, jsonLine, type Port, textLine } from '../../../sim/devices/ether/tell.ts';
+import {
+  type EtherBenchEvent,
+  jsonLine,
+  type Port,
+  textLine,
+} from '../../../sim/devices/ether/events.ts';
+import { type Commands, ptyCommandsOf } from '../../../sim/devices/ether/modules/make.ts';
 import { PortError } from '../../../sim/devices/pty/port-path.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { ADMINISTRATOR_PORT } from '../../../tools/keys/zone-radio.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { takeCommands } from '../../terminal/typed-commands.ts';
+import { readCommands } from '../../terminal/typed-commands.ts';
 
 export interface EtherCommand {
   readonly config: string;
@@ -42,8 +47,8 @@ export async function run(command: EtherCommand): Promise<void> {
   const { nowMs: startMs } = timeline;
   const names = ports.map(({ id }) => id);
   const line = command.json ? jsonLine : textLine;
-  const tell = (happening: Happening) => {
-    process.stdout.write(`${line(happening, timeline.nowMs - startMs, names)}\n`);
+  const printEvent = (event: EtherBenchEvent) => {
+    process.stdout.write(`${line(event, timeline.nowMs - startMs, names)}\n`);
   };
   const ended = Promise.withResolvers<void>();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, ended.resolve);
@@ -56,17 +61,17 @@ export async function run(command: EtherCommand): Promise<void> {
     seed: command.seed,
     loss: command.loss / 100,
     timeline,
-    onHappening: tell,
+    onBenchEvent: printEvent,
   }).catch((error: unknown) => {
     throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
   });
   process.on('exit', () => bench.destroy());
-  takeCommands((line) => bench.command(line), ended.resolve);
+  readCommands((line) => bench.command(line), ended.resolve);
   process.stderr.write(`ether: ${ports.length} ports ready\n`);
 
   await ended.promise;
   bench.destroy();
-  tell({ event: 'end', statistics: bench.statistics() });
+  printEvent({ event: 'end', statistics: bench.statistics() });
   timeline.close();
   process.exit(EXIT.done);
 }
@@ -120,5 +125,5 @@ function profileOf(asked: string | undefined, timing: string): SharedProfile {
 
 /** Only SiK modems take commands over the UART. An HC-12 needs its SET pin, which a pty lacks. */
 function commandsOf(serial: SerialConfig): Commands {
-  return serial.driver === 'transparent' && serial.module.kind === 'sik' ? 'sik' : 'none';
+  return serial.driver === 'transparent' ? ptyCommandsOf(serial.module.kind) : 'none';
 }

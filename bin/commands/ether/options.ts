@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost ether`. */
 
 import type { Command } from 'commander';
-import { MOST } from '../../../sim/explore/bounds.ts';
+import { MAX_BUDGET } from '../../../sim/explore/bounds.ts';
 import { wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
@@ -12,7 +12,7 @@ export function addEtherCommand(program: Command): void {
   addSwarmOptions(program.command('ether'))
     .description('simulate the radio channel: serial ports that act like radio modules')
     .option('--radio <name>', 'which radio (default: the one that the timing of the swarm is for)')
-    .option('--seed <number>', 'decides which messages are lost', wholeNumber(0, MOST), 1)
+    .option('--seed <number>', 'decides which messages are lost', wholeNumber(0, MAX_BUDGET), 1)
     .option(
       '--loss <percent>',
       'how many of 100 messages a receiver misses',

@@ -4,7 +4,7 @@
  */
 
 import { type Bounds, DEFAULT_BOUNDS } from '../../../sim/explore/bounds.ts';
-import { type Searched, searchRound } from '../../../sim/explore/explore.ts';
+import { type RoundResult, searchRound } from '../../../sim/explore/explore.ts';
 import { ROUNDS, type Round } from '../../../sim/explore/rounds.ts';
 import type { Progress } from '../../../sim/explore/search.ts';
 import { formatCount } from '../../../src/runtime/format.ts';
@@ -49,7 +49,7 @@ function roundsOf({ depth, maxStates: _, json: __, ...given }: ExploreCommand): 
   ];
 }
 
-function isBroken({ violations }: Searched): boolean {
+function isBroken({ violations }: RoundResult): boolean {
   return violations.length > 0;
 }
 
@@ -57,7 +57,14 @@ function showProgress({ name }: Round, { states, depth }: Progress): void {
   process.stderr.write(`\r${name}: ${formatCount(states)} states, depth ${depth}\x1b[K`);
 }
 
-function roundText({ round, states, transitions, depth, complete, violations }: Searched): string {
+function roundText({
+  round,
+  states,
+  transitions,
+  depth,
+  complete,
+  violations,
+}: RoundResult): string {
   const counts = `${formatCount(states)} states, ${formatCount(transitions)} transitions, depth ${depth}`;
   const end = complete ? '' : '; not complete: --max-states was reached';
   const lines = violations.flatMap(({ promise, path }) => [
@@ -68,7 +75,7 @@ function roundText({ round, states, transitions, depth, complete, violations }: 
   return [`${round.name}: ${counts}${end}`, ...lines, ''].join('\n');
 }
 
-function summary(searched: readonly Searched[], seconds: number): string {
+function summary(searched: readonly RoundResult[], seconds: number): string {
   const { states, transitions, statesPerSecond, complete, violations } = document(
     searched,
     seconds,
@@ -83,8 +90,8 @@ function summary(searched: readonly Searched[], seconds: number): string {
 }
 
 /** The document that `--json` prints. */
-function document(searched: readonly Searched[], seconds: number) {
-  const total = (of: (result: Searched) => number) =>
+function document(searched: readonly RoundResult[], seconds: number) {
+  const total = (of: (result: RoundResult) => number) =>
     searched.reduce((sum, result) => sum + of(result), 0);
   const states = total((result) => result.states);
   return {

@@ -1,16 +1,16 @@
 /** Arguments, options and help of `roost explore`. */
 
 import { type Command, Option } from 'commander';
-import { MOST, MOST_ROBOTS } from '../../../sim/explore/bounds.ts';
+import { MAX_BUDGET, MAX_MODEL_ROBOTS } from '../../../sim/explore/bounds.ts';
 import { wholeNumber } from '../../arguments.ts';
 import { GUARDS } from '../../shared-options.ts';
 
 export function addExploreCommand(program: Command): void {
-  const budget = wholeNumber(0, MOST);
+  const budget = wholeNumber(0, MAX_BUDGET);
   program
     .command('explore')
     .description('for developers: try every order of events in a tiny swarm')
-    .option('--robots <number>', 'how many robots', wholeNumber(1, MOST_ROBOTS))
+    .option('--robots <number>', 'how many robots', wholeNumber(1, MAX_MODEL_ROBOTS))
     .addOption(new Option('--guard <guard>', 'who lets robots onto the pad').choices(GUARDS))
     .option('--depth <steps>', 'the longest path', wholeNumber(1, 1000))
     .option('--requests <number>', 'how often a robot asks for the pad', budget)

@@ -3,13 +3,13 @@
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 
-type Way = (command: FlashCommand) => Promise<void>;
+type FlashMethod = (command: FlashCommand) => Promise<void>;
 
 /** Each method is loaded only when it is used. */
-const WAYS: readonly [
+const METHODS: readonly [
   option: string,
   isAsked: (command: FlashCommand) => boolean,
-  load: () => Promise<Way>,
+  load: () => Promise<FlashMethod>,
 ][] = [
   ['--ssh', ({ ssh }) => ssh !== undefined, async () => (await import('./ssh.ts')).run],
   ['--sd', ({ sd }) => sd !== undefined, async () => (await import('./sd.ts')).run],
@@ -23,9 +23,9 @@ const WAYS: readonly [
 ];
 
 export async function run(command: FlashCommand): Promise<void> {
-  const asked = WAYS.filter(([, isAsked]) => isAsked(command));
-  const [way] = asked;
-  if (way === undefined)
+  const asked = METHODS.filter(([, isAsked]) => isAsked(command));
+  const [method] = asked;
+  if (method === undefined)
     throw new ExitError(
       'say how to reach the board: --ssh user@host, --sd FOLDER, --ota, --arduino PORT or --here',
       EXIT.usage,
@@ -34,7 +34,7 @@ export async function run(command: FlashCommand): Promise<void> {
     const options = asked.map(([option]) => option).join(' and ');
     throw new ExitError(`${options} are two ways to a board; say one`, EXIT.usage);
   }
-  const [, , load] = way;
+  const [, , load] = method;
   const go = await load();
   await go(command);
 }

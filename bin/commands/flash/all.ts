@@ -5,35 +5,35 @@ import { loadSwarm } from '../../../firmware/config/load.ts';
 import { flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { type FlashReport, flashBoard } from '../../../tools/flash/flash-board.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
-import { lookAtBoard } from '../../../tools/flash/look.ts';
-import { openPackages } from '../../../tools/flash/packages.ts';
+import { readBoardStatus } from '../../../tools/flash/installed-board.ts';
+import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
-import { concluding, type Document } from './ending.ts';
 import { listenForInterruption } from './interruption.ts';
 import { etcOf } from './one-board.ts';
 import { openShell } from './open-shell.ts';
-import { newTelling } from './telling.ts';
+import { createFlashReporter } from './reporter.ts';
+import { type FlashResult, runAndReport } from './result.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
   checkOptions(command);
   const interruption = listenForInterruption();
   const { without = [], waitMs, dryRun = false, force = false } = command;
-  await concluding(command, interruption, async () => {
-    const telling = newTelling();
+  await runAndReport(command, interruption, async () => {
+    const reporter = createFlashReporter();
     const config = loadSwarm(command.config, { set: command.set });
     for (const id of without) findMember(config, id);
     const ids = flashingOrder(config.roster, without);
     const warnings = ids.flatMap((id) => etcOf(command, id).warnings);
-    for (const warning of new Set(warnings)) telling.warn(warning);
+    for (const warning of new Set(warnings)) reporter.warn(warning);
     const guard = shippedGuard();
-    await using packages = openPackages(command, telling);
+    await using packages = openReleaseSource(command, reporter);
     await packages.check();
     const reports = await flashAll({
       ids,
       open: (id) => openShell(command, id, interruption.signal),
-      facts: async (shell) => (await lookAtBoard(shell, guard)).facts,
+      facts: async (shell) => (await readBoardStatus(shell, guard)).facts,
       flash: (id, shell) =>
         flashBoard({
           shell,
@@ -45,14 +45,14 @@ export async function run(command: FlashCommand): Promise<void> {
           dryRun,
           force,
           isHeld: true,
-          ...telling,
+          ...reporter,
         }),
       waitMs,
       dryRun,
-      tell: telling.tell,
+      log: reporter.log,
     });
-    telling.tell(summary(reports));
-    return { schemaVersion: 1, members: reports } satisfies Document;
+    reporter.log(summary(reports));
+    return { schemaVersion: 1, members: reports } satisfies FlashResult;
   });
 }
 

@@ -6,27 +6,27 @@
 import { createInterface } from 'node:readline/promises';
 import { describe, type Identity } from '../../../hardware/link/identity.ts';
 import { holderOf } from '../../../hardware/serial/port-holder.ts';
-import { lookAt } from '../../../tools/flash/arduino/look.ts';
 import { openBoardPort } from '../../../tools/flash/arduino/port.ts';
+import { probeFirmware } from '../../../tools/flash/arduino/probe.ts';
 import {
-  type Found,
-  type Programmed,
+  type ExistingFirmware,
+  type ProgramResult,
   program,
   type Step,
 } from '../../../tools/flash/arduino/program.ts';
 import { ProgrammerError } from '../../../tools/flash/arduino/programmer-error.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { type ArduinoPlan, arduinoPlan } from './arduino-plan.ts';
-import { arduinoTelling } from './arduino-telling.ts';
+import { createArduinoReporter } from './arduino-reporter.ts';
 import type { FlashCommand } from './command.ts';
-import { concluding, type Document } from './ending.ts';
 import { listenForInterruption } from './interruption.ts';
+import { type FlashResult, runAndReport } from './result.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
   const interruption = listenForInterruption();
-  await concluding(command, interruption, async () => {
+  await runAndReport(command, interruption, async () => {
     const plan = arduinoPlan(command);
-    await refuseHeld(plan.path);
+    await refusePortInUse(plan.path);
     try {
       return command.status
         ? await status(plan, command)
@@ -34,13 +34,13 @@ export async function run(command: FlashCommand): Promise<void> {
     } catch (error) {
       if (error instanceof FlashError) throw error;
       // The error from opening a port is also fit to show as it is.
-      const trouble = error instanceof ProgrammerError ? error.trouble : 'unreachable';
-      throw new FlashError(trouble, (error as Error).message, { cause: error });
+      const kind = error instanceof ProgrammerError ? error.kind : 'unreachable';
+      throw new FlashError(kind, (error as Error).message, { cause: error });
     }
   });
 }
 
-async function refuseHeld(path: string): Promise<void> {
+async function refusePortInUse(path: string): Promise<void> {
   const holder = await holderOf(path);
   if (holder === null) return;
   throw new FlashError(
@@ -50,8 +50,8 @@ async function refuseHeld(path: string): Promise<void> {
   );
 }
 
-async function status({ path }: ArduinoPlan, { id }: FlashCommand): Promise<Document> {
-  const looked = await lookAt(path, openBoardPort);
+async function status({ path }: ArduinoPlan, { id }: FlashCommand): Promise<FlashResult> {
+  const looked = await probeFirmware(path, openBoardPort);
   const { identity } = looked;
   return {
     schemaVersion: 1,
@@ -59,7 +59,7 @@ async function status({ path }: ArduinoPlan, { id }: FlashCommand): Promise<Docu
     board: path,
     verdict: 'status',
     firmware: shown(identity),
-    text: `${path}: ${whatIs({ ...looked, empty: null })}`,
+    text: `${path}: ${describeFirmware({ ...looked, empty: null })}`,
   };
 }
 
@@ -67,13 +67,13 @@ async function flash(
   plan: ArduinoPlan,
   command: FlashCommand,
   signal: AbortSignal,
-): Promise<Document> {
+): Promise<FlashResult> {
   const { path, title, image, expected } = plan;
-  const telling = arduinoTelling();
+  const reporter = createArduinoReporter();
   let step: Step = 'look';
   const interrupted = new Promise<never>((_, reject) => {
     signal.addEventListener('abort', () => {
-      telling.end();
+      reporter.end();
       reject(new FlashError('interrupted', `${path}: ${stateAfter(step)}`));
     });
   });
@@ -87,21 +87,21 @@ async function flash(
       force: command.force ?? false,
       openPort: openBoardPort,
       confirm: () => confirm(`Put ${title} over it?`),
-      onFound: (found) => telling.tell(`${path}: ${whatIs(found)}`),
+      onFound: (found) => reporter.log(`${path}: ${describeFirmware(found)}`),
       onProgress(next, doneBytes, ofBytes) {
         step = next;
-        telling.progress(next, doneBytes, ofBytes, title);
+        reporter.progress(next, doneBytes, ofBytes, title);
       },
     }),
-  ]).finally(() => telling.end());
+  ]).finally(() => reporter.end());
   return documentOf(plan, command, done);
 }
 
 function documentOf(
   { path, firmware, title, image }: ArduinoPlan,
   { id }: FlashCommand,
-  { found, bootLoader, did, now }: Programmed,
-): Document {
+  { found, bootLoader, did, now }: ProgramResult,
+): FlashResult {
   const texts = {
     written: `${path}: ${title} was written and read back (${image.length} bytes); the board says: ${answer(now)}`,
     same: `${path}: ${title} was on it already, byte for byte; nothing was written`,
@@ -130,7 +130,7 @@ function shown(identity: Identity | null): object | null {
   return { name, version: `${major}.${minor}`, firmata: `${protocol.major}.${protocol.minor}` };
 }
 
-function whatIs({ identity, empty, noise }: Found): string {
+function describeFirmware({ identity, empty, noise }: ExistingFirmware): string {
   if (identity !== null) return `it runs ${describe(identity)}`;
   if (empty) return 'it is empty';
   if (noise) return 'what it runs speaks no Firmata, but something else';
@@ -162,7 +162,7 @@ async function confirm(question: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
   const talk = createInterface({ input: process.stdin, output: process.stderr });
   // Ctrl-C counts as no.
-  const words = await talk.question(`${question} [y/N] `).catch(() => 'no');
+  const reply = await talk.question(`${question} [y/N] `).catch(() => 'no');
   talk.close();
-  return /^y(es)?$/i.test(words.trim());
+  return /^y(es)?$/i.test(reply.trim());
 }

@@ -14,16 +14,16 @@ export function firmwareText(name: string): string {
 }
 
 /** Reads and validates an Intel HEX file for an Uno. `hint` is appended to a read error. */
-export function hexFile(path: string, mend: string): string {
+export function hexFile(path: string, hint: string): string {
   let text: string | TextFault;
   try {
     text = cleanText(readFileSync(path));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const why = code === 'ENOENT' ? 'there is no such file' : `it cannot be read (${code})`;
-    throw new Error(`firmware ${path}: ${why}; ${mend}`);
+    throw new Error(`firmware ${path}: ${why}; ${hint}`);
   }
-  if (typeof text !== 'string') throw new Error(`firmware ${path}: ${text.what}; ${mend}`);
+  if (typeof text !== 'string') throw new Error(`firmware ${path}: ${text.what}; ${hint}`);
   try {
     flashOf(text);
   } catch (error) {

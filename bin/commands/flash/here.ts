@@ -1,9 +1,9 @@
 /** `roost flash ID --here`: installs the firmware on this machine. */
 
-import { openHereShell } from '../../../tools/flash/here-shell.ts';
+import { openLocalShell } from '../../../tools/flash/local-shell.ts';
 import type { FlashCommand } from './command.ts';
 import { flashOne } from './one-board.ts';
 
 export function run(command: FlashCommand): Promise<void> {
-  return flashOne(command, (_id, signal) => openHereShell(signal));
+  return flashOne(command, (_id, signal) => openLocalShell(signal));
 }

@@ -6,7 +6,7 @@
 export interface Interruption {
   readonly signal: AbortSignal;
   /** If a signal was caught, raises it again to terminate the process. */
-  obey(): void;
+  reraise(): void;
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -23,7 +23,7 @@ export function listenForInterruption(): Interruption {
     });
   return {
     signal: controller.signal,
-    obey() {
+    reraise() {
       if (caught !== null) end(caught);
     },
   };

@@ -1,18 +1,19 @@
 /** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
+import { formatBytes } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
-import { type Kept, sizeText } from '../../../tools/flash/facts.ts';
+import type { PreservedSettings } from '../../../tools/flash/facts.ts';
 import { flashBoard } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
-import { lookAtBoard, rollBack } from '../../../tools/flash/look.ts';
-import { openPackages, type Packages } from '../../../tools/flash/packages.ts';
+import { readBoardStatus, rollBack } from '../../../tools/flash/installed-board.ts';
+import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
-import { concluding, type Document } from './ending.ts';
 import { listenForInterruption } from './interruption.ts';
-import { newTelling, type Telling } from './telling.ts';
+import { createFlashReporter, type FlashReporter } from './reporter.ts';
+import { type FlashResult, runAndReport } from './result.ts';
 
 /** `open` connects to the board. It is called only after all local checks have passed. */
 export async function flashOne(
@@ -20,15 +21,15 @@ export async function flashOne(
   open: (id: string, signal: AbortSignal) => Promise<BoardShell>,
 ): Promise<void> {
   const interruption = listenForInterruption();
-  await concluding(command, interruption, async () => {
-    const telling = newTelling();
+  await runAndReport(command, interruption, async () => {
+    const reporter = createFlashReporter();
     const id = idOf(command);
     const etc = etcOf(command, id);
-    await using packages = openPackages(command, telling);
+    await using packages = openReleaseSource(command, reporter);
     await packages.check();
     const shell = await open(id, interruption.signal);
     try {
-      return await carryOut(command, etc, shell, packages, telling);
+      return await carryOut(command, etc, shell, packages, reporter);
     } finally {
       await shell.close();
     }
@@ -40,18 +41,18 @@ async function carryOut(
   command: FlashCommand,
   etc: Etc,
   shell: BoardShell,
-  packages: Packages,
-  telling: Telling,
-): Promise<Document> {
+  packages: ReleaseSource,
+  reporter: FlashReporter,
+): Promise<FlashResult> {
   const guard = shippedGuard();
   if (command.status)
     return { schemaVersion: 1, verdict: 'status', ...(await status(shell, etc.id)) };
   if (command.rollback) {
-    const now = await rollBack({ shell, guard, id: etc.id, waitMs: command.waitMs, ...telling });
+    const now = await rollBack({ shell, guard, id: etc.id, waitMs: command.waitMs, ...reporter });
     return { schemaVersion: 1, verdict: 'rolled-back', ...now };
   }
-  for (const warning of etc.warnings) telling.warn(warning);
-  for (const moved of etc.moved) telling.tell(moved);
+  for (const warning of etc.warnings) reporter.warn(warning);
+  for (const moved of etc.moved) reporter.log(moved);
   const report = await flashBoard({
     shell,
     id: etc.id,
@@ -61,15 +62,15 @@ async function carryOut(
     waitMs: command.waitMs,
     dryRun: command.dryRun ?? false,
     force: command.force ?? false,
-    tell: telling.tell,
-    warn: telling.warn,
-    onBytes: telling.onBytes,
+    log: reporter.log,
+    warn: reporter.warn,
+    onBytes: reporter.onBytes,
   });
   return { schemaVersion: 1, ...report };
 }
 
 /** Builds the board's configuration from local files only. Throws a ConfigError. */
-export function etcOf(command: FlashCommand, id: string, kept?: Kept): Etc {
+export function etcOf(command: FlashCommand, id: string, kept?: PreservedSettings): Etc {
   const { config, set, monitor = kept?.monitor } = command;
   return etcFilesOf({ config, set, id, monitor, settings: kept?.settings });
 }
@@ -87,8 +88,8 @@ export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): strin
   throw new ExitError('say which member: roost flash ID', EXIT.usage);
 }
 
-async function status(shell: BoardShell, id: string): Promise<Document> {
-  const { facts, verdict } = await lookAtBoard(shell, shippedGuard());
+async function status(shell: BoardShell, id: string): Promise<FlashResult> {
+  const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
   const { current, previous, trial, arch, freeKib, health } = facts;
   const rows: [string, string][] = [
     ['member', facts.id === null ? 'none yet' : `${facts.role} ${facts.id}`],
@@ -112,7 +113,7 @@ async function status(shell: BoardShell, id: string): Promise<Document> {
     ],
     [
       'board',
-      `${arch}, ${freeKib === null ? 'space not known' : `${sizeText(freeKib * 1024)} free`}`,
+      `${arch}, ${freeKib === null ? 'space not known' : `${formatBytes(freeKib * 1024)} free`}`,
     ],
   ];
   if (facts.id !== null && facts.id !== id)

@@ -3,7 +3,7 @@
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { boardAddress } from '../../../tools/flash/ssh/address.ts';
 import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
-import { askSecret } from './ask.ts';
+import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
 
 /** Rejects with a FlashError. */

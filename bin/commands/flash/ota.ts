@@ -23,24 +23,24 @@ import {
   type SendUpdateOptions,
   sendUpdate,
 } from '../../../tools/flash/ota/send-update.ts';
-import { openPackages, type Packages } from '../../../tools/flash/packages.ts';
+import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
-import { concluding, type Document } from './ending.ts';
 import { listenForInterruption } from './interruption.ts';
-import { newTelling } from './telling.ts';
+import { createFlashReporter } from './reporter.ts';
+import { type FlashResult, runAndReport } from './result.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
   checkOptions(command);
   const interruption = listenForInterruption();
-  await concluding(command, interruption, async () => {
-    const telling = newTelling();
+  await runAndReport(command, interruption, async () => {
+    const reporter = createFlashReporter();
     const { id, all = false, without = [] } = command;
     const config = loadSwarm(command.config, { set: command.set, member: id });
-    if (id !== undefined) needWay(config, id);
+    if (id !== undefined) requireOtaRoute(config, id);
     const key = trustedKey(command, config);
     const sending = (one: string): SendUpdateOptions => ({
-      ...{ owner: ownerOf(config, one), key, waitMs: command.waitMs, ...telling },
+      ...{ owner: ownerOf(config, one), key, waitMs: command.waitMs, ...reporter },
       url: config.telemetry!.mqtt,
       credentials: brokerCredentials(config, ADMINISTRATOR_USER),
       signal: interruption.signal,
@@ -49,12 +49,12 @@ export async function run(command: FlashCommand): Promise<void> {
       const { release } = await abortUpdate(sending(id!));
       return { schemaVersion: 1, id: id!, verdict: 'aborted', release };
     }
-    await using packages = openPackages(command, telling);
+    await using packages = openReleaseSource(command, reporter);
     await packages.check();
     if (!all) return { schemaVersion: 1, ...(await one(command, sending(id!), packages)) };
-    const members: Document[] = [];
+    const members: FlashResult[] = [];
     for (const next of flashingOrder(config.roster, without)) {
-      if (wayTo(config, next) !== null) continue;
+      if (otaObstacle(config, next) !== null) continue;
       try {
         members.push(await one(command, sending(next), packages));
       } catch (error) {
@@ -68,14 +68,14 @@ export async function run(command: FlashCommand): Promise<void> {
 async function one(
   command: FlashCommand,
   sending: SendUpdateOptions,
-  packages: Packages,
-): Promise<Document> {
+  packages: ReleaseSource,
+): Promise<FlashResult> {
   const { downgrade = false, dryRun = false } = command;
   const { id } = sending.owner;
   const sent = await sendUpdate({ ...sending, release: packages.of, downgrade, dryRun });
   const { release, bytes, isUnchanged, phase } = sent;
   const verdict = !isUnchanged ? 'good' : phase === 'good' ? 'unchanged' : 'planned';
-  sending.tell(
+  sending.log(
     verdict === 'good'
       ? `${id} is well with ${release}`
       : verdict === 'unchanged'
@@ -85,10 +85,10 @@ async function one(
   return { id, verdict, release, bytes };
 }
 
-function stoppedAt(error: FlashError, members: readonly Document[]): FlashError {
+function stoppedAt(error: FlashError, members: readonly FlashResult[]): FlashError {
   const done = members.map(({ id }) => id).join(', ') || 'nobody';
   const message = `${error.message}. Stopped there; done so far: ${done}. The same command goes on`;
-  return new FlashError(error.trouble, message, { cause: error, details: { members } });
+  return new FlashError(error.kind, message, { cause: error, details: { members } });
 }
 
 function checkOptions({ id, all, abort, status, rollback, monitor }: FlashCommand): void {
@@ -109,14 +109,14 @@ function ownerOf(config: SwarmConfig, id: string) {
 }
 
 /** Throws a ConfigError or a FlashError unless the member can be updated over MQTT. */
-function needWay(config: SwarmConfig, id: string): void {
+function requireOtaRoute(config: SwarmConfig, id: string): void {
   findMember(config, id);
-  const why = wayTo(config, id);
+  const why = otaObstacle(config, id);
   if (why !== null) throw new FlashError('refused', `${why}; flash it over ssh, or with a card`);
 }
 
 /** Why the member cannot be updated over MQTT, or null if it can. */
-function wayTo({ telemetry, roster }: SwarmConfig, id: string): string | null {
+function otaObstacle({ telemetry, roster }: SwarmConfig, id: string): string | null {
   if (telemetry === null) return 'the swarm file names no broker for telemetry';
   if (telemetry.gateway !== null && telemetry.gateway !== id)
     return `${id} has a radio and no network: ${telemetry.gateway} speaks for it, and files are too large for that`;

@@ -9,12 +9,12 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import {
-  MOST_SECRET_BYTES,
+  MAX_SECRET_BYTES,
   readableText,
   readBytes,
 } from '../../../firmware/config/text/read-file.ts';
 import { commandFor } from '../../../firmware/platform/command-line.ts';
-import { sizeText } from '../../../tools/flash/facts.ts';
+import { formatBytes } from '../../../src/runtime/format.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
 import type { CardRequest } from '../../../tools/flash/sd/card-request.ts';
@@ -27,26 +27,26 @@ import {
   readSshKeys,
 } from '../../../tools/flash/sd/settings.ts';
 import { checkSsid, countryOf, type Wifi, wifiOf } from '../../../tools/flash/sd/wifi.ts';
-import { checkRoom, writeCard } from '../../../tools/flash/sd/write-card.ts';
+import { checkFreeSpace, writeCard } from '../../../tools/flash/sd/write-card.ts';
 import { etcTar } from '../../../tools/flash/tar-stream.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
-import { askSecret } from './ask.ts';
+import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
-import { concluding, type Document } from './ending.ts';
 import { listenForInterruption } from './interruption.ts';
 import { etcOf, idOf } from './one-board.ts';
-import { newTelling } from './telling.ts';
+import { createFlashReporter } from './reporter.ts';
+import { type FlashResult, runAndReport } from './result.ts';
 
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */
 const FIRST_WAIT_MS = 120_000;
 
 export async function run(command: FlashCommand): Promise<void> {
   const interruption = listenForInterruption();
-  await concluding(command, interruption, () => carryOut(command, interruption.signal));
+  await runAndReport(command, interruption, () => carryOut(command, interruption.signal));
 }
 
-async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Document> {
+async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<FlashResult> {
   checkOptions(command);
   const folder = resolve(command.sd!);
   if (command.status) return statusOf(readCard(folder, command.os), command.id);
@@ -54,24 +54,24 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Doc
   const card = readCard(folder, command.os);
   const etc = etcOf(command, id);
   const settings = await settingsOf(command, id);
-  const telling = newTelling();
+  const reporter = createFlashReporter();
   const request: CardRequest = {
     id,
     settings,
-    package: await cardPackage(command, telling),
+    package: await cardPackage(command, reporter),
     etcTar: etcTar(etc.files),
     job: `roost-${id}-${randomBytes(4).toString('hex')}`,
     waitMs: Math.max(command.waitMs, FIRST_WAIT_MS),
   };
   const plan = planCard(card, request, command.force === true);
-  checkRoom(card, plan);
-  for (const warning of etc.warnings) telling.warn(warning);
-  for (const moved of etc.moved) telling.tell(moved);
+  checkFreeSpace(card, plan);
+  for (const warning of etc.warnings) reporter.warn(warning);
+  for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
   if (!isDry) {
-    await writeCard(card, plan, { onBytes: telling.onBytes, signal });
-    const size = sizeText(bytesOf(plan));
-    telling.tell(`wrote ${plan.files.length} files, ${size}, and read them back`);
+    await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
+    const size = formatBytes(bytesOf(plan));
+    reporter.log(`wrote ${plan.files.length} files, ${size}, and read them back`);
   }
   const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings);
   return { ...documentOf(card, plan, request, isDry), text };
@@ -126,7 +126,7 @@ const PASSWORD_FILE = {
 
 async function passwordFrom(ssid: string, file: string | undefined): Promise<string> {
   if (file !== undefined) {
-    const { bytes } = readBytes(file === '-' ? 0 : file, MOST_SECRET_BYTES, PASSWORD_FILE);
+    const { bytes } = readBytes(file === '-' ? 0 : file, MAX_SECRET_BYTES, PASSWORD_FILE);
     return readableText(bytes).split(/\r?\n/, 1)[0]!;
   }
   if (process.stdin.isTTY !== true)
@@ -169,7 +169,7 @@ function documentOf(
   plan: CardPlan,
   { id, job, settings, package: { release } }: CardRequest,
   isDry: boolean,
-): Document {
+): FlashResult {
   return {
     schemaVersion: 1,
     id,
@@ -190,7 +190,7 @@ function documentOf(
 }
 
 /** The state of a card, before or after its first boot. */
-function statusOf(card: Card, id: string | undefined): Document {
+function statusOf(card: Card, id: string | undefined): FlashResult {
   const { state, log, isWaiting, holdsKey } = reportOf(card);
   const lines = log.map((line) => `\n  ${line}`).join('');
   return {

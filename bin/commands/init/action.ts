@@ -7,13 +7,13 @@ import { type BoardRole, shippedBoardFile } from '../../../firmware/config/defau
 import { schemaJson } from '../../../firmware/config/file-schema.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
-import { type NewSwarm, swarmFileText } from '../../../firmware/config/new-swarm.ts';
-import { brokerLine } from '../../../tools/broker/mosquitto/read-me.ts';
+import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { asCalled, onFile, quoted } from '../../terminal/shell.ts';
+import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import { exampleFile } from './example-file.ts';
+import { type NewSwarm, swarmFileText } from './new-swarm.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
   readonly folder: string;
@@ -43,8 +43,8 @@ export function run({ config, mosquitto, ...options }: Options): void {
     return;
   }
   if (mosquitto === undefined || options.folder !== '.') {
-    const mend = 'write roost init -c swarm.yaml --mosquitto broker';
-    throw new ExitError(`-c is for a broker of a swarm that is there; ${mend}`, EXIT.usage);
+    const hint = 'write roost init -c swarm.yaml --mosquitto broker';
+    throw new ExitError(`-c is for a broker of a swarm that is there; ${hint}`, EXIT.usage);
   }
   const url = options.broker ?? null;
   addBroker({ zones: loadZones(config, { env: {} }), folder: mosquitto, url });
@@ -55,8 +55,8 @@ function newSwarm(
   mosquitto: string | null,
 ): void {
   if (rest.speed !== undefined && rest.board !== 'virtual' && rest.board !== 'program') {
-    const mend = 'leave out --speed or --board';
-    throw new ExitError(`--speed is for robots that are only computed; ${mend}`, EXIT.usage);
+    const hint = 'leave out --speed or --board';
+    throw new ExitError(`--speed is for robots that are only computed; ${hint}`, EXIT.usage);
   }
   const options: Plan = {
     ...rest,
@@ -65,8 +65,8 @@ function newSwarm(
   };
   const name = swarm ?? nameOf(folder);
   if (!NAME.test(name)) {
-    const mend = 'use 1 to 32 letters, digits, - or _ for --swarm';
-    throw new ExitError(`'${name}' cannot be the name of a swarm; ${mend}`, EXIT.usage);
+    const hint = 'use 1 to 32 letters, digits, - or _ for --swarm';
+    throw new ExitError(`'${name}' cannot be the name of a swarm; ${hint}`, EXIT.usage);
   }
   const files: NewFile[] = [
     [join(folder, 'swarm.yaml'), writeNew(() => swarmFileText({ swarm: name, ...options }))],
@@ -85,11 +85,11 @@ function newSwarm(
   const existing = files.map(([path]) => path).filter((path) => existsSync(path));
   if (existing.length > 0) {
     const there = existing.length === 1 ? 'it is there already' : 'they are there already';
-    const mend =
+    const hint =
       mosquitto === null
         ? 'name another folder, or move what is there away'
         : `for a swarm that is there, write roost init -c ${quoted(files[0]![0])} --mosquitto ${quoted(mosquitto)}`;
-    throw new ExitError(`${existing.join(', ')}: ${there}; ${mend}`, EXIT.usage);
+    throw new ExitError(`${existing.join(', ')}: ${there}; ${hint}`, EXIT.usage);
   }
   writeAll(folder, files);
   const [swarmFile] = files[0]!;
@@ -158,7 +158,7 @@ function writeAll(folder: string, files: readonly NewFile[]): void {
 function nextCommands(swarmFile: string, { board, speed }: Plan): string {
   const config = onFile(swarmFile);
   const isSlow = board === 'virtual' && speed === undefined;
-  return asCalled(
+  return withInvokedCommand(
     [
       board === 'virtual' || board === 'program'
         ? 'Next, start the swarm:'

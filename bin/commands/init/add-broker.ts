@@ -6,8 +6,8 @@ import { shownPath } from '../../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { type BrokerAddress, isSecure, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 import { radioBrokerUrl } from '../../../firmware/radio/transports.ts';
-import { HERE } from '../../../tools/broker/mosquitto/configuration.ts';
-import { swarmFileLines } from '../../../tools/broker/mosquitto/read-me.ts';
+import { LOOPBACK_HOSTS } from '../../../tools/broker/mosquitto/configuration.ts';
+import { swarmFileLines } from '../../../tools/broker/mosquitto/readme.ts';
 import { setUpMosquitto } from '../../../tools/broker/mosquitto/set-up.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -28,9 +28,9 @@ const PORT = 8883;
 export function secureUrl(url: string): string {
   const address = addressOf(url);
   if (!isSecure(address) || address.userName !== null) {
-    const mend = `write --broker mqtts://HOST:${PORT}`;
+    const hint = `write --broker mqtts://HOST:${PORT}`;
     const text = `${address.shown}: the broker of --mosquitto takes TLS alone, and users have files`;
-    throw new ExitError(`${text}; ${mend}`, EXIT.usage);
+    throw new ExitError(`${text}; ${hint}`, EXIT.usage);
   }
   return url;
 }
@@ -51,7 +51,7 @@ export function addBroker({ zones, folder, url }: AddBroker): void {
     zones,
     config,
     folder: resolve(folder),
-    hosts: [...new Set([...addresses.map(({ host }) => host), ...HERE])],
+    hosts: [...new Set([...addresses.map(({ host }) => host), ...LOOPBACK_HOSTS])],
     port: addresses.find(isSecure)?.port ?? PORT,
     nowMs: Date.now(),
   };

@@ -1,10 +1,10 @@
 /** Arguments, options and help of `roost init`. */
 
 import { type Command, Option } from 'commander';
-import { NEW_BOARDS, NEW_RADIOS } from '../../../firmware/config/new-swarm.ts';
 import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { bodySpeed, brokerUrl, wholeNumber } from '../../arguments.ts';
 import { guardOption } from '../../shared-options.ts';
+import { NEW_BOARDS, NEW_RADIOS } from './new-swarm.ts';
 
 const HELP = `
 Existing files are never overwritten. With -c, --mosquitto adds what is missing, such as the users of new robots.

@@ -9,15 +9,15 @@ import { findMember } from '../../../firmware/config/find-member.ts';
 import {
   ADMINISTRATOR_ID,
   keyPath,
+  requireKeyFile,
   secretText,
-  soundKeyFile,
   writeNewSecret,
 } from '../../../firmware/config/key.ts';
 import { formatKeyFile, parseKeyFile } from '../../../firmware/config/key-text.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { MOST_SECRET_BYTES, readBytes } from '../../../firmware/config/text/read-file.ts';
+import { MAX_SECRET_BYTES, readBytes } from '../../../firmware/config/text/read-file.ts';
 import { checkScope } from '../../../firmware/member/start-keys.ts';
 import { commandFor } from '../../../firmware/platform/command-line.ts';
 import { replaceFile } from '../../../firmware/store/replace-file.ts';
@@ -29,12 +29,12 @@ import {
   withReadmitted,
 } from '../../../tools/keys/administrator.ts';
 import { masterPathBeside } from '../../../tools/keys/master.ts';
-import { needOwnKeys } from '../../../tools/keys/shared-key.ts';
+import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
 import { parseSshTarget, writeBySsh } from '../../../tools/keys/ssh.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
-import { alone } from '../rotate/change-lock.ts';
+import { withKeyFileLock } from '../rotate/change-lock.ts';
 
 export interface JoinOptions {
   readonly id?: string | undefined;
@@ -83,7 +83,7 @@ function usage(message: string): ExitError {
 /** The text of the member's key file. */
 async function lineFor(config: SwarmConfig, id: string, options: JoinOptions): Promise<string> {
   const member = findMember(config, id);
-  needOwnKeys(config, [member]);
+  requirePerMemberKeys(config, [member]);
   const administrator = openAdministrator(config, options.master ?? null);
   const revoked = stillRevoked(administrator.file, config.roster).includes(member);
   if (revoked && !options.readmit)
@@ -98,13 +98,15 @@ async function lineFor(config: SwarmConfig, id: string, options: JoinOptions): P
 }
 
 async function readmit(administrator: Administrator, id: string): Promise<void> {
-  await alone(administrator, () => administrator.save(withReadmitted(administrator.file, id)));
+  await withKeyFileLock(administrator, () =>
+    administrator.save(withReadmitted(administrator.file, id)),
+  );
   say(`the others hear ${id} again after the next change of key: type roost rotate when it runs`);
 }
 
 /** Even --force must not overwrite the swarm key or the master key, which have no other copy. */
 function refuseOverSecrets(path: string, { path: own, masterPath }: Administrator): void {
-  const isThat = (other: string) => existsSync(path) && placeOf(path) === placeOf(other);
+  const isThat = (other: string) => existsSync(path) && resolvedPath(path) === resolvedPath(other);
   const what = isThat(own) ? "the swarm's own key" : isThat(masterPath) ? 'the master' : null;
   if (what === null) return;
   throw new ExitError(
@@ -114,7 +116,7 @@ function refuseOverSecrets(path: string, { path: own, masterPath }: Administrato
 }
 
 /** Resolves the folder but not the last component, so a link stays a link. */
-function placeOf(path: string): string {
+function resolvedPath(path: string): string {
   return join(realpathSync(dirname(path)), basename(path));
 }
 
@@ -212,9 +214,9 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   const from = options.accept === true ? '-' : options.accept!;
   const where = from === '-' ? 'stdin' : shownPath(from);
   const bytes =
-    from === '-' ? await firstLine() : readBytes(from, MOST_SECRET_BYTES, KEY_FILE).bytes;
+    from === '-' ? await firstLine() : readBytes(from, MAX_SECRET_BYTES, KEY_FILE).bytes;
   const text = secretText(bytes);
-  const file = soundText(text, where);
+  const file = parseMemberKey(text, where);
   if (file.member === null)
     throw new ExitError(
       `${where}: this is the administrator's key file; a member's is made by roost join ID`,
@@ -252,8 +254,8 @@ function isAdministrators(path: string): boolean {
   return typeof file !== 'string' && file.member === null;
 }
 
-function soundText(text: string, where: string): ReturnType<typeof soundKeyFile> {
-  if (text.startsWith('roost-key-')) return soundKeyFile(text, where);
+function parseMemberKey(text: string, where: string): ReturnType<typeof requireKeyFile> {
+  if (text.startsWith('roost-key-')) return requireKeyFile(text, where);
   throw new ExitError(
     `${where}: this is no key of a member; it begins with roost-key-1, and roost join ID makes it`,
     EXIT.config,

@@ -4,13 +4,13 @@ import { writeNewSecret } from '../../../firmware/config/key.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 /** `hint` tells the user what else to do if the file exists. */
-export function writeNew(path: string, text: string, mend: string): void {
+export function writeNew(path: string, text: string, hint: string): void {
   try {
     writeNewSecret(path, text);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     throw new ExitError(
-      `${path}: there is a file of that name; name another, or ${mend}`,
+      `${path}: there is a file of that name; name another, or ${hint}`,
       EXIT.usage,
       { cause: error },
     );

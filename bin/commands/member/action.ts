@@ -8,7 +8,7 @@ import { robotAt } from '../../../src/protocol/index.ts';
 import type { MemberOrder } from '../../../src/roles/orders.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';
-import { openConversation } from '../../../tools/members/open-conversation.ts';
+import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 export interface ChangeMemberCommand {
@@ -23,17 +23,17 @@ export interface ChangeMemberCommand {
 }
 
 export async function run(command: ChangeMemberCommand): Promise<void> {
-  const { config: path, set, id, patience, json } = command;
+  const { config: path, set, id, patience: timeoutMs, json } = command;
   const config = loadSwarm(path, { set, member: id });
   const order = orderOf(config, command);
-  const conversation = openConversation(config);
-  const outcome = await changeMembers(conversation, order, patience).finally(() =>
+  const conversation = openZoneConnection(config);
+  const outcome = await changeMembers(conversation, order, timeoutMs).finally(() =>
     conversation.close(),
   );
   if (json) process.stdout.write(`${JSON.stringify({ schemaVersion: 1, id, ...outcome })}\n`);
   if (!outcome.done) {
-    const { trouble } = conversation;
-    if (trouble !== null) throw new ExitError(trouble, EXIT.unreachable);
+    const { downReason: problem } = conversation;
+    if (problem !== null) throw new ExitError(problem, EXIT.unreachable);
     throw new ExitError(outcome.why, EXIT.timeout);
   }
   if (json) return;
@@ -56,6 +56,6 @@ function orderOf(config: SwarmConfig, { how, id, rank }: ChangeMemberCommand): M
     if (rank !== undefined) return { how, id, rank };
     throw new ExitError(`say which rank: ${commandFor('member rank', id)} 9`, EXIT.usage);
   }
-  const place = findMember(config, id, 'robot');
-  return { how, id, place, rank: rank ?? robotAt(config.roster, place)!.rank };
+  const index = findMember(config, id, 'robot');
+  return { how, id, place: index, rank: rank ?? robotAt(config.roster, index)!.rank };
 }

@@ -27,8 +27,8 @@ export function addMemberCommand(program: Command): void {
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (how, id, rank, { patience = DEFAULT_TIMEOUT_MS, ...options }) => {
+    .action(async (how, id, rank, { patience: timeoutMs = DEFAULT_TIMEOUT_MS, ...options }) => {
       const { run } = await import('./action.ts');
-      await run({ set: [], ...options, how, id, rank, patience });
+      await run({ set: [], ...options, how, id, rank, patience: timeoutMs });
     });
 }

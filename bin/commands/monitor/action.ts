@@ -4,7 +4,7 @@ import { setFlagsFromString } from 'node:v8';
 import { readSecret } from '../../../firmware/config/key.ts';
 import { loadZones } from '../../../firmware/config/load.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { MOST_SETTINGS_BYTES, parseWords } from '../../../firmware/config/text/read-file.ts';
+import { MAX_SETTINGS_BYTES, parsePastedText } from '../../../firmware/config/text/read-file.ts';
 import { createLog, type LogLevel } from '../../../firmware/platform/log.ts';
 import { startMonitorService } from '../../../firmware/service/monitor-service.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
@@ -97,11 +97,11 @@ function tokensOf(path: string) {
       missing: 'write lines of NAME TOKEN into it, for its owner alone',
       folder: 'name the file as --tokens FILE',
     },
-    MOST_SETTINGS_BYTES,
+    MAX_SETTINGS_BYTES,
   );
   const where = shownPath(path);
   try {
-    return parseWords(bytes, where, (text) => parseTokens(text, where));
+    return parsePastedText(bytes, where, (text) => parseTokens(text, where));
   } catch (error) {
     throw error instanceof TokensError ? new ExitError(error.message, EXIT.config) : error;
   }

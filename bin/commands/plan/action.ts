@@ -6,12 +6,12 @@ import { chargingOf } from '../../../firmware/config/defaults.ts';
 import { locate } from '../../../firmware/config/finding.ts';
 import { loadZones } from '../../../firmware/config/load.ts';
 import { swarmSchema } from '../../../firmware/config/schema.ts';
-import { chargingOrder } from '../../../firmware/config/sense.ts';
 import { applySettings } from '../../../firmware/config/settings.ts';
 import { checkAgainst } from '../../../firmware/config/shape.ts';
 import { parseSource } from '../../../firmware/config/source.ts';
-import { type Plan, planOf, type RobotLife } from '../../../sim/plan/plan.ts';
-import { assumptionsText, outOfReachText, planText } from '../../../sim/plan/tell.ts';
+import { validateCharging } from '../../../firmware/config/validate.ts';
+import { assumptionsText, outOfReachText, planText } from '../../../sim/plan/format.ts';
+import { type DutyProfile, type Plan, planOf } from '../../../sim/plan/plan.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -50,8 +50,8 @@ export function run(command: PlanCommand): void {
     : (command.drive ?? DEFAULT_DRIVE_MS);
   const made = zonesOf(command).map(({ zone, robots, pads, charging }) => {
     const { requestBelow, chargeTo } = charging;
-    const life: RobotLife = { batteryMs, chargeMs, wayMs, requestBelow, chargeTo };
-    return { zone, life, plan: planOf(robots, pads, life) };
+    const dutyCycle: DutyProfile = { batteryMs, chargeMs, wayMs, requestBelow, chargeTo };
+    return { zone, dutyCycle, plan: planOf(robots, pads, dutyCycle) };
   });
   const text = json
     ? JSON.stringify({ schemaVersion: 1, zones: made.map(jsonOf) })
@@ -59,15 +59,25 @@ export function run(command: PlanCommand): void {
         ...made.map(
           ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${planText(plan)}`,
         ),
-        ...new Set(made.map(({ life }) => assumptionsText(life, distance?.typed ?? null))),
+        ...new Set(
+          made.map(({ dutyCycle }) => assumptionsText(dutyCycle, distance?.typed ?? null)),
+        ),
       ].join('\n\n');
   process.stdout.write(`${text}\n`);
-  for (const { zone, life } of made.filter(({ plan }) => !plan.isInReach))
-    say(`warning: ${zone === null ? '' : `zone ${zone}: `}${outOfReachText(life)}`);
+  for (const { zone, dutyCycle } of made.filter(({ plan }) => !plan.isInReach))
+    say(`warning: ${zone === null ? '' : `zone ${zone}: `}${outOfReachText(dutyCycle)}`);
 }
 
-function jsonOf({ zone, life, plan }: { zone: string | null; life: RobotLife; plan: Plan }) {
-  return { zone, ...plan, reckonedWith: life };
+function jsonOf({
+  zone,
+  dutyCycle,
+  plan,
+}: {
+  zone: string | null;
+  dutyCycle: DutyProfile;
+  plan: Plan;
+}) {
+  return { zone, ...plan, reckonedWith: dutyCycle };
 }
 
 /** Options override the swarm file, which is read only if it is needed. */
@@ -103,7 +113,7 @@ function chargingFrom(set: readonly string[]): Zone['charging'] {
       EXIT.usage,
     );
   const checked = checkAgainst(swarmSchema.pick({ charging: true }), source.value);
-  const findings = Array.isArray(checked) ? checked : chargingOrder(checked);
+  const findings = Array.isArray(checked) ? checked : validateCharging(checked);
   if (Array.isArray(checked) || findings.length > 0)
     throw new ConfigError(COMMAND_LINE, locate(findings, source, settings));
   return chargingOf(checked.charging);

@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs';
 import { version } from '../../../firmware/platform/manifest.ts';
-import type { Difference } from '../../../sim/replay/life-replay.ts';
+import { changesOf } from '../../../sim/replay/compare.ts';
+import type { Difference } from '../../../sim/replay/incarnation-replay.ts';
 import { linesOf } from '../../../sim/replay/lines.ts';
-import { changesOf } from '../../../sim/replay/same.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
 import { type ReplayResult, TraceReplay } from '../../../sim/replay/trace-replay.ts';
 import { plural } from '../../../src/runtime/format.ts';
@@ -33,10 +33,10 @@ export async function run({ trace, member, json }: Options): Promise<void> {
     process.stderr.write(
       `roost: ${trace} was recorded with roost ${others.join(', ')}, and this is roost ${version}\n`,
     );
-  const { lives, steps, outputs, differences } = result;
+  const { lives: incarnations, steps, outputs, differences } = result;
   process.stdout.write(
     json
-      ? `${JSON.stringify({ schemaVersion: 1, lives, steps, outputs, differences })}\n`
+      ? `${JSON.stringify({ schemaVersion: 1, lives: incarnations, steps, outputs, differences })}\n`
       : report(trace, result),
   );
   if (differences.length > 0) process.exitCode = EXIT.promise;
@@ -49,15 +49,15 @@ async function replay(trace: string, member: string | null): Promise<ReplayResul
     return replaying.end();
   } catch (error) {
     if (!(error instanceof TraceError)) throw error;
-    const place = error.line === null ? trace : `${trace}:${error.line}`;
-    throw new ExitError(`${place}: ${error.message}`, EXIT.config, { cause: error });
+    const location = error.line === null ? trace : `${trace}:${error.line}`;
+    throw new ExitError(`${location}: ${error.message}`, EXIT.config, { cause: error });
   }
 }
 
 function report(trace: string, result: ReplayResult): string {
-  const { lives, members, steps, outputs, differences } = result;
+  const { lives: incarnations, members, steps, outputs, differences } = result;
   const replayed =
-    `${plural(lives, 'life', 'lives')} of ${members.join(', ')}, ` +
+    `${plural(incarnations, 'life', 'lives')} of ${members.join(', ')}, ` +
     `${plural(steps, 'step')}, ${plural(outputs, 'output')}`;
   if (differences.length === 0) return `${trace}: ${replayed}: all as it was recorded\n`;
   const found = differences.map((difference) => describe(trace, difference)).join('');

@@ -3,7 +3,7 @@
 import { EXIT, ExitError } from '../../errors.ts';
 
 /** `--trace-frames` without `--trace` is a usage error. */
-export function needTrace(options: {
+export function validateTraceOptions(options: {
   readonly trace?: string | undefined;
   readonly traceFrames?: boolean | undefined;
 }): void {

@@ -13,12 +13,12 @@ import {
   stillRevoked,
   withNextKey,
 } from '../../../tools/keys/administrator.ts';
-import { heardMembers, type RotationEnd, rotate } from '../../../tools/keys/rotation.ts';
-import { needOwnKeys } from '../../../tools/keys/shared-key.ts';
+import { keyRecipients, type RotationEnd, rotate } from '../../../tools/keys/rotation.ts';
+import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
 import { openZoneRadio } from '../../../tools/keys/zone-radio.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { alone } from './change-lock.ts';
+import { withKeyFileLock } from './change-lock.ts';
 
 export interface RotateOptions {
   readonly config: string;
@@ -36,10 +36,10 @@ export interface RotateOptions {
 }
 
 const OVERLAP_BEATS = 10;
-const LINK_PATIENCE_MS = 10_000;
-const SHORTEST_PATIENCE_MS = 120_000;
+const LINK_TIMEOUT_MS = 10_000;
+const MIN_TIMEOUT_MS = 120_000;
 /** Every member is asked at least this often before it counts as unreachable. */
-const PATIENCE_ROUNDS = 4;
+const MIN_ROUNDS = 4;
 
 export async function run(options: RotateOptions): Promise<void> {
   await changeKey(options, []);
@@ -48,23 +48,23 @@ export async function run(options: RotateOptions): Promise<void> {
 /** Rotates the key. The members in `revoke` do not get the new one. */
 export async function changeKey(options: RotateOptions, revoke: readonly string[]): Promise<void> {
   const config = loadSwarm(options.config, { set: options.set, member: revoke[0] });
-  needOwnKeys(config, [0]);
+  requirePerMemberKeys(config, [0]);
   const revoked = revoke.map((id) => findMember(config, id));
   const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, id)));
   const administrator = openAdministrator(config, options.master ?? null);
-  await alone(administrator, async () => {
+  await withKeyFileLock(administrator, async () => {
     await planNextKey(administrator, config, revoked, options);
     const stepMs = 2 * config.timing.slotMs;
-    const members = heardMembers(administrator).length;
-    const usualMs = Math.max(SHORTEST_PATIENCE_MS, PATIENCE_ROUNDS * members * stepMs);
+    const members = keyRecipients(administrator).length;
+    const usualMs = Math.max(MIN_TIMEOUT_MS, MIN_ROUNDS * members * stepMs);
     const end = await rotate({
       administrator,
       swarm: config.swarm,
       zone: config.zone,
       openRadio: (listener) => openZoneRadio(config, listener, say),
       stepMs,
-      linkPatienceMs: Math.min(LINK_PATIENCE_MS, options.patience ?? LINK_PATIENCE_MS),
-      patienceMs: options.patience ?? usualMs,
+      linkTimeoutMs: Math.min(LINK_TIMEOUT_MS, options.patience ?? LINK_TIMEOUT_MS),
+      timeoutMs: options.patience ?? usualMs,
       goOn: options.patience !== undefined,
       notAwaited,
       onProgress: say,
@@ -84,7 +84,7 @@ async function planNextKey(
   const before = newestKey(file.ring);
   if (options.again) {
     say(`handing out key ${before.id} once more`);
-    tellOfRevoked(administrator);
+    reportRevoked(administrator);
     return;
   }
   const still = stillRevoked(file, roster);
@@ -97,17 +97,17 @@ async function planNextKey(
   const next = withNextKey(file, revoked, Math.round(overlapMs));
   if (next === file) {
     say(`going on with the change to key ${before.id}, which was begun and not ended`);
-    tellOfRevoked(administrator);
+    reportRevoked(administrator);
     return;
   }
   if (isUnfinished(file.ring)) say(`the change to key ${before.id} was not ended; it is left out`);
   await administrator.save(next);
   say(`made key ${before.id + 1}, in ${shownPath(administrator.path)}`);
-  tellOfRevoked(administrator);
+  reportRevoked(administrator);
 }
 
 /** A revocation persists even if its rotation was interrupted, so show it in case of a mistake. */
-function tellOfRevoked({ file, roster }: Administrator): void {
+function reportRevoked({ file, roster }: Administrator): void {
   const ids = newestKey(file.ring).revoked.map((member) => memberId(roster, member));
   if (ids.length > 0)
     say(
@@ -171,10 +171,10 @@ function refusalOf(
   switch (end.how) {
     case 'silent': {
       const names = ids(end.silent);
-      const mend =
+      const hint =
         'start them (only members that were given their key by roost join can answer), ' +
         `or go on without them (--without ${names.replaceAll(', ', ',')}, or --patience 30s)`;
-      return [`no answer from ${names}, so ${same}; ${mend}`, EXIT.timeout];
+      return [`no answer from ${names}, so ${same}; ${hint}`, EXIT.timeout];
     }
     case 'too-few':
       return [

@@ -6,7 +6,10 @@ import type { Administrator } from '../../../tools/keys/administrator.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 /** Throws an ExitError immediately if another process holds the lock. */
-export async function alone<T>(administrator: Administrator, act: () => Promise<T>): Promise<T> {
+export async function withKeyFileLock<T>(
+  administrator: Administrator,
+  act: () => Promise<T>,
+): Promise<T> {
   const lock = await acquireIdentity(dirname(administrator.path), 'change-of-key').catch(
     (error: unknown) => {
       if (!(error instanceof IdentityTaken)) throw error;

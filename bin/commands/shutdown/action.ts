@@ -8,7 +8,7 @@ import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { transportOf } from '../../../firmware/radio/transports.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { Commander } from '../../../monitor/hub/commander.ts';
-import { Shutdown, type ShutdownEnd } from '../../../monitor/hub/shut-down.ts';
+import { Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots, type RobotEntry } from '../../../src/protocol/index.ts';
 import { formatSeconds, plural } from '../../../src/runtime/format.ts';
@@ -25,7 +25,7 @@ export interface ShutdownCommand {
   readonly json?: boolean | undefined;
 }
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const REPLY_WITHIN_MS = 5000;
 /** Over a slow radio, a command and its reply take many turns. */
 const SERIAL_REPLY_WITHIN_MS = 30_000;
@@ -36,15 +36,15 @@ export async function run(command: ShutdownCommand): Promise<void> {
   try {
     await swarm.ready();
     const startedMs = performance.now();
-    const stop = (zone: SwarmConfig): Promise<ShutdownEnd> =>
+    const stop = (zone: SwarmConfig): Promise<ShutdownResult> =>
       new Shutdown(planOf(zone, swarm.view(), command), {
         view: swarm.view,
         command: (verb, member) => swarm.command(verb, member, command.reason ?? null),
         sleep: (ms) => sleep(ms),
         nowMs: () => performance.now(),
-        tell: say,
+        log: say,
       }).run();
-    const end = together(await Promise.all(zones.map(stop)));
+    const end = mergeResults(await Promise.all(zones.map(stop)));
     report(end, performance.now() - startedMs, command.json === true);
   } finally {
     await swarm.close();
@@ -67,12 +67,12 @@ function planOf(
       .map(({ id }) => id),
     pads: roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => id),
     gateway: telemetry?.gateway ?? null,
-    patienceMs: patience ?? PATIENCE_MS,
+    timeoutMs: patience ?? TIMEOUT_MS,
   };
 }
 
 /** Merges the results of all zones. */
-function together(ends: readonly ShutdownEnd[]): ShutdownEnd {
+function mergeResults(ends: readonly ShutdownResult[]): ShutdownResult {
   return {
     stopped: ends.flatMap(({ stopped }) => stopped),
     absent: ends.flatMap(({ absent }) => absent),
@@ -111,7 +111,7 @@ function connect(zones: readonly SwarmConfig[]) {
       verb: Parameters<Commander['send']>[0]['verb'],
       member: string,
       reason: string | null,
-    ) => commander.send({ verb, member, reason }, whoAsks(), view()),
+    ) => commander.send({ verb, member, reason }, requesterName(), view()),
     async close(): Promise<void> {
       commander.close();
       await link.close();
@@ -119,7 +119,7 @@ function connect(zones: readonly SwarmConfig[]) {
   };
 }
 
-function whoAsks(): string {
+function requesterName(): string {
   try {
     return userInfo().username;
   } catch {
@@ -128,7 +128,7 @@ function whoAsks(): string {
   }
 }
 
-function report({ stopped, absent, left }: ShutdownEnd, tookMs: number, json: boolean): void {
+function report({ stopped, absent, left }: ShutdownResult, tookMs: number, json: boolean): void {
   if (json) {
     const document = { schemaVersion: 1, stopped, absent, left, tookMs: Math.round(tookMs) };
     process.stdout.write(`${JSON.stringify(document)}\n`);

@@ -13,7 +13,7 @@ import { planOf, repeatCommand } from './plan.ts';
 import { progressOn } from './progress.ts';
 import { type SeedTask, scenarioOf } from './run-seed.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
-import { type About, failureText, summaryText } from './tell.ts';
+import { failureText, type SummaryOptions, summaryText } from './summary-text.ts';
 
 export interface SimCommand extends ScenarioFlags, Outputs {
   /** Path of a scenario file. */
@@ -29,7 +29,7 @@ export interface SimCommand extends ScenarioFlags, Outputs {
 /** Sets exit code 6 if an invariant was violated. */
 export async function run(command: SimCommand): Promise<void> {
   if (command.merge) {
-    tell(mergeFiles(command.merge), { allFaults: true }, command.json ?? false);
+    printSummary(mergeFiles(command.merge), { allFaults: true }, command.json ?? false);
     return;
   }
   const path = command.scenario ?? null;
@@ -66,7 +66,7 @@ export async function run(command: SimCommand): Promise<void> {
   if (wanted !== undefined) await show(command, task, summary, seeds);
   const allFaults = ALL_FAULTS.every((fault) => scenario.faults.includes(fault));
   const speed = task.given === null ? scenario.speed : command.speed;
-  tell(summary, { allFaults, speed }, command.json ?? false);
+  printSummary(summary, { allFaults, speed }, command.json ?? false);
 }
 
 /** Writes the trace, report or shrunk scenario of the first failed run, or of the only run. */
@@ -90,7 +90,7 @@ async function show(
     process.stderr.write(`roost: ${line}\n`);
 }
 
-function tell(summary: Summary, about: About, json: boolean): void {
+function printSummary(summary: Summary, about: SummaryOptions, json: boolean): void {
   process.stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary, about));
   process.exitCode = summary.failures.length > 0 ? EXIT.promise : EXIT.done;
 }

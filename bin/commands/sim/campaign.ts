@@ -3,8 +3,8 @@
  * single run.
  */
 import { Worker } from 'node:worker_threads';
-import { merged, noRuns, type Summary } from '../../../sim/campaign/summary.ts';
-import { type Done, runSeed, type SeedTask, scenarioOf, summed } from './run-seed.ts';
+import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaign/summary.ts';
+import { type PartResult, runSeed, type SeedTask, scenarioOf, summarizeParts } from './run-seed.ts';
 import type { Job } from './worker.ts';
 
 export interface CampaignOptions {
@@ -21,13 +21,13 @@ export interface CampaignOptions {
 export async function runCampaign(options: CampaignOptions): Promise<Summary> {
   const { task, seeds, threads, withinMs, onSeed } = options;
   const endsAtMs = withinMs === null ? Number.POSITIVE_INFINITY : performance.now() + withinMs;
-  let total = noRuns(task.commit);
+  let total = emptySummary(task.commit);
   let begun = 0;
   let done = 0;
   const next = (): number | null =>
     begun < seeds.length && performance.now() < endsAtMs ? seeds[begun++]! : null;
   const note = (summary: Summary): void => {
-    total = merged(total, summary);
+    total = mergeSummaries(total, summary);
     done += 1;
     onSeed(summary, done);
   };
@@ -54,14 +54,14 @@ export async function runCampaign(options: CampaignOptions): Promise<Summary> {
  */
 async function runZones(task: SeedTask, seed: number, threads: number): Promise<Summary> {
   const { zones } = scenarioOf(task, seed);
-  const parts: Done[] = [];
+  const parts: PartResult[] = [];
   const waiting = Array.from({ length: zones }, (_, zone): Job => ({ seed, zone }));
   const job = (): Job | null => waiting.shift() ?? null;
-  await inThreads(task, Math.min(threads, zones), job, (done: Done, { zone }) => {
+  await inThreads(task, Math.min(threads, zones), job, (done: PartResult, { zone }) => {
     parts[zone!] = done;
   });
   const failed = parts.some(({ result }) => result.failure !== null);
-  return failed ? runSeed(task, seed) : summed(task, seed, parts);
+  return failed ? runSeed(task, seed) : summarizeParts(task, seed, parts);
 }
 
 async function inThreads<Result>(

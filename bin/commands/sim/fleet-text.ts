@@ -2,7 +2,7 @@
 import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/fleet.ts';
 import { columns } from '../../../sim/compare/columns.ts';
 import { quantile } from '../../../sim/compare/statistics.ts';
-import { roughTime } from '../../../sim/scenario/duration.ts';
+import { formatRoughDuration } from '../../../sim/scenario/duration.ts';
 
 /** With more robots or pads than this, only the worst are listed. */
 const SHOWN = 12;
@@ -39,7 +39,7 @@ type Shown = Pick<RobotFigures, 'longestWaitMs' | 'lowestBattery' | 'workShare'>
 
 function rowOf(name: string, { longestWaitMs, lowestBattery, workShare }: Shown): string[] {
   const battery = lowestBattery === null ? 'not told' : `${Math.round(lowestBattery)} %`;
-  return [name, roughTime(longestWaitMs), battery, percent(workShare)];
+  return [name, formatRoughDuration(longestWaitMs), battery, percent(workShare)];
 }
 
 function medianOf(robots: readonly RobotFigures[]): string[] {

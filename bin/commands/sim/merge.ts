@@ -3,12 +3,12 @@ import { isMapping } from '../../../firmware/config/path.ts';
 import { PLAIN, readBytes, textOf } from '../../../firmware/config/text/read-file.ts';
 import { fleetWorkShare } from '../../../sim/campaign/fleet.ts';
 import { NO_OUTCOMES } from '../../../sim/campaign/outcomes.ts';
-import { merged, noRuns, type Summary } from '../../../sim/campaign/summary.ts';
+import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaign/summary.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 /** Throws an ExitError (3) for a file that is not a summary, or is from another commit. */
 export function mergeFiles(paths: readonly string[]): Summary {
-  let total = noRuns(null);
+  let total = emptySummary(null);
   const texts = new Map<string, string>();
   for (const path of paths) {
     const text = readText(path);
@@ -26,22 +26,22 @@ export function mergeFiles(paths: readonly string[]): Summary {
           'merge runs of the same code only',
         EXIT.config,
       );
-    total = merged(total, summary);
+    total = mergeSummaries(total, summary);
   }
   return total;
 }
 
-const MOST_BYTES = 64 * 1024 * 1024;
-const MEND = 'give files that roost sim --json has printed';
+const MAX_BYTES = 64 * 1024 * 1024;
+const HINT = 'give files that roost sim --json has printed';
 
 function readText(path: string): string {
-  const { bytes } = readBytes(path, MOST_BYTES, { what: PLAIN, missing: MEND, folder: MEND }, path);
+  const { bytes } = readBytes(path, MAX_BYTES, { what: PLAIN, missing: HINT, folder: HINT }, path);
   return textOf(bytes, path);
 }
 
 function parseSummary(text: string, path: string): Summary {
   const bad = (what: string): never => {
-    throw new ExitError(`${path}: ${what}; ${MEND}`, EXIT.config);
+    throw new ExitError(`${path}: ${what}; ${HINT}`, EXIT.config);
   };
   let value: unknown;
   try {
@@ -53,12 +53,12 @@ function parseSummary(text: string, path: string): Summary {
   const summary = value as Summary;
   if (summary.schemaVersion !== 1) return bad('is of another version of roost');
   const numbers = ['seeds', 'entries', 'entryFrames', 'deliveries', 'cpuSeconds'] as const;
-  const wrong = numbers.find((name) => typeof summary[name] !== 'number');
-  if (wrong !== undefined) return bad(`has no number of ${wrong}`);
+  const invalid = numbers.find((name) => typeof summary[name] !== 'number');
+  if (invalid !== undefined) return bad(`has no number of ${invalid}`);
   if (!Array.isArray(summary.failures) || typeof summary.frames !== 'object' || !summary.sometimes)
     return bad('is no summary of runs');
   // Summaries from older releases lack some fields.
-  const none = noRuns(null);
+  const none = emptySummary(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
   if (!Array.isArray(whole.robots)) return bad('has no list of robots');
   if (!hasValidOutcomes(whole)) return bad('has outcomes that are not numbers');

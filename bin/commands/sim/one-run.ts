@@ -12,7 +12,7 @@ import { KeptRecords } from '../../../sim/report/kept.ts';
 import { renderReport } from '../../../sim/report/report.ts';
 import { Recording } from '../../../sim/run/recording.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { memberIds, placeIds, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { memberIds, padAndCorridorIds, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { failureComment, scenarioText } from '../../../sim/scenario/write.ts';
 import { formatSeconds } from '../../../src/runtime/format.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
@@ -24,17 +24,17 @@ export interface Outputs {
   readonly shrink?: string;
 }
 
-export interface About {
+export interface RunOrigin {
   readonly commit: string | null;
   /** The command that repeats the run. */
   readonly command: string;
 }
 
 /** Writes the requested outputs, and returns messages for the user. */
-export function showRun(scenario: Scenario, outputs: Outputs, about: About): string[] {
-  const told: string[] = [];
+export function showRun(scenario: Scenario, outputs: Outputs, about: RunOrigin): string[] {
+  const messages: string[] = [];
   const { failure, ...recorded } = record(scenario, outputs);
-  if (outputs.trace !== undefined) told.push(`the trace is in ${outputs.trace}`);
+  if (outputs.trace !== undefined) messages.push(`the trace is in ${outputs.trace}`);
   if (outputs.report !== undefined) {
     const verdict = failure
       ? `${failure.promise} broken at ${formatSeconds(failure.atMs, 3)}`
@@ -44,18 +44,18 @@ export function showRun(scenario: Scenario, outputs: Outputs, about: About): str
       ...about,
       scenario: scenarioText(scenario),
       robots: memberIds({ ...scenario, corridors: 0, guard: 'robots' }),
-      pads: placeIds(scenario),
+      pads: padAndCorridorIds(scenario),
       failure,
       ...recorded,
     });
     writeFileSync(outputs.report, html);
-    told.push(`the report is in ${outputs.report}; open it in a browser`);
+    messages.push(`the report is in ${outputs.report}; open it in a browser`);
   }
-  if (outputs.shrink !== undefined) told.push(writeShrunk(scenario, outputs.shrink, about));
-  return told;
+  if (outputs.shrink !== undefined) messages.push(writeShrunk(scenario, outputs.shrink, about));
+  return messages;
 }
 
-function writeShrunk(scenario: Scenario, path: string, { commit, command }: About): string {
+function writeShrunk(scenario: Scenario, path: string, { commit, command }: RunOrigin): string {
   const shrunk = shrink(scenario, nodeCrypto);
   if (!shrunk) return `nothing was broken, so there is nothing to shrink: ${path} is not written`;
   const { failure, decisions, tried } = shrunk;

@@ -7,7 +7,7 @@ import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { pathArgument } from '../../../firmware/platform/command-line.ts';
 import { faultNames } from '../../../sim/faults/faults.ts';
 import { type OptionSetting, parseScenario, readScenario } from '../../../sim/file/read.ts';
-import { timeText } from '../../../sim/scenario/duration.ts';
+import { formatExactDuration } from '../../../sim/scenario/duration.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -83,7 +83,7 @@ function settingsOf(flags: ScenarioFlags): OptionSetting[] {
   const given: readonly (readonly [key: OptionSetting['path'][0], value: unknown])[] = [
     ['seed', seed],
     ...PLAIN.map((key) => [key, flags[key]] as const),
-    ['for', forMs === undefined ? undefined : timeText(forMs)],
+    ['for', forMs === undefined ? undefined : formatExactDuration(forMs)],
     ['faults', faults === undefined ? undefined : faultNames(faults)],
   ];
   const whole = given
@@ -96,16 +96,18 @@ function settingsOf(flags: ScenarioFlags): OptionSetting[] {
 function nestedSettings({ stallEvery, stallFor, dockedLease }: ScenarioFlags): OptionSetting[] {
   const settings: OptionSetting[] = [];
   if (stallEvery !== undefined)
-    settings.push(settingOf(['stalls', 'every'], 'stall-every', timeText(stallEvery)));
+    settings.push(settingOf(['stalls', 'every'], 'stall-every', formatExactDuration(stallEvery)));
   if (stallFor !== undefined)
-    settings.push(settingOf(['stalls', 'for'], 'stall-for', stallFor.map(timeText).join('..')));
+    settings.push(
+      settingOf(['stalls', 'for'], 'stall-for', stallFor.map(formatExactDuration).join('..')),
+    );
   if (dockedLease !== undefined)
     settings.push(
       settingOf(
         ['timing', 'dockedLeaseMs'],
         'docked-lease',
         Math.round(dockedLease),
-        timeText(dockedLease),
+        formatExactDuration(dockedLease),
       ),
     );
   return settings;

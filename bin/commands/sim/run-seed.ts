@@ -2,10 +2,14 @@
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { type FleetFigures, fleetFigures } from '../../../sim/campaign/fleet.ts';
 import { FleetLedger } from '../../../sim/campaign/ledger.ts';
-import { type MixedPart, mixed } from '../../../sim/campaign/mix.ts';
+import { type MixedPart, mixScenario } from '../../../sim/campaign/mix.ts';
 import { type Summary, summaryOf } from '../../../sim/campaign/summary.ts';
-import { Peaces, type Unchecked, uncheckedIn } from '../../../sim/campaign/unchecked.ts';
-import { Run, type RunResult, together } from '../../../sim/run/run.ts';
+import {
+  RecoveryCounter,
+  type UncheckedGuarantee,
+  uncheckedIn,
+} from '../../../sim/campaign/unchecked.ts';
+import { combineResults, Run, type RunResult } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';
 
@@ -20,30 +24,30 @@ export interface SeedTask {
 }
 
 export function scenarioOf({ scenario, given }: SeedTask, seed: number): Scenario {
-  return given === null ? { ...scenario, seed } : mixed(scenario, seed, new Set(given));
+  return given === null ? { ...scenario, seed } : mixScenario(scenario, seed, new Set(given));
 }
 
 /** The result of a run or of one zone. It must be plain data, because workers return it. */
-export interface Done {
+export interface PartResult {
   readonly result: RunResult;
   readonly cpuSeconds: number;
   readonly fleet: FleetFigures;
-  readonly notChecked: readonly Unchecked[];
+  readonly notChecked: readonly UncheckedGuarantee[];
 }
 
 export function runSeed(task: SeedTask, seed: number): Summary {
-  return summed(task, seed, [runPart(task, seed, null)]);
+  return summarizeParts(task, seed, [runPart(task, seed, null)]);
 }
 
 /** Runs one zone, or all zones if `zone` is null. */
-export function runPart(task: SeedTask, seed: number, zone: number | null): Done {
+export function runPart(task: SeedTask, seed: number, zone: number | null): PartResult {
   const before = process.threadCpuUsage();
   const ledgers: FleetLedger[] = [];
-  const peaces: Peaces[] = [];
+  const peaces: RecoveryCounter[] = [];
   const options = {
     crypto: nodeCrypto,
     observe: (swarm: Swarm) => {
-      const watching = [new FleetLedger(swarm), new Peaces()] as const;
+      const watching = [new FleetLedger(swarm), new RecoveryCounter()] as const;
       ledgers.push(watching[0]);
       peaces.push(watching[1]);
       return watching;
@@ -61,11 +65,15 @@ export function runPart(task: SeedTask, seed: number, zone: number | null): Done
 }
 
 /** Summarizes a run from its parts, which must be in zone order. */
-export function summed(task: SeedTask, seed: number, parts: readonly Done[]): Summary {
-  const notChecked = new Map<string, Unchecked>();
+export function summarizeParts(
+  task: SeedTask,
+  seed: number,
+  parts: readonly PartResult[],
+): Summary {
+  const notChecked = new Map<string, UncheckedGuarantee>();
   for (const unchecked of parts.flatMap((part) => part.notChecked))
     if (!notChecked.has(unchecked.promise)) notChecked.set(unchecked.promise, unchecked);
-  return summaryOf(together(parts.map(({ result }) => result)), {
+  return summaryOf(combineResults(parts.map(({ result }) => result)), {
     seed,
     commit: task.commit,
     command: task.command.replaceAll('{seed}', String(seed)),

@@ -102,10 +102,10 @@ export function addScenarioOptions(command: Command): Command {
 }
 
 function seedRange(text: string): SeedRange {
-  const mend = `Write two whole numbers from 0 to ${LIMITS.seed}, the lower one first, as 1..100.`;
+  const hint = `Write two whole numbers from 0 to ${LIMITS.seed}, the lower one first, as 1..100.`;
   const match = /^(\d{1,10})\.\.(\d{1,10})$/.exec(text);
   const [from, to] = [Number(match?.[1]), Number(match?.[2])];
-  if (match === null || from > to || to > LIMITS.seed) throw new InvalidArgumentError(mend);
+  if (match === null || from > to || to > LIMITS.seed) throw new InvalidArgumentError(hint);
   return { from, to };
 }
 
@@ -129,8 +129,8 @@ function faults(text: string): FaultName[] {
   if (text === 'none') return [];
   const known = ['all', ...FAULT_NAMES];
   const names = text.split(',').map((name) => name.trim());
-  const wrong = names.find((name) => !known.includes(name));
-  if (wrong === undefined) return faultsOf(names as FaultName[]);
-  const what = wrong === '' ? 'A name is empty' : `There is no fault '${wrong}'`;
-  throw new InvalidArgumentError(`${what}; ${suggestion(wrong, ['none', ...known])}`);
+  const unknownName = names.find((name) => !known.includes(name));
+  if (unknownName === undefined) return faultsOf(names as FaultName[]);
+  const what = unknownName === '' ? 'A name is empty' : `There is no fault '${unknownName}'`;
+  throw new InvalidArgumentError(`${what}; ${suggestion(unknownName, ['none', ...known])}`);
 }

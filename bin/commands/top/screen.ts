@@ -1,8 +1,8 @@
 /** The terminal screen of `roost top`: handles keys and draws the latest view. */
 
 import type { ReadStream, WriteStream } from 'node:tty';
-import { FIRST_LOOK, type Look, press } from '../../../monitor/top/look.ts';
 import { type Screen, screen } from '../../../monitor/top/screen.ts';
+import { applyKey, INITIAL_STATE, type TopState } from '../../../monitor/top/state.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { Key } from '../../terminal/full-screen.ts';
 import { FullScreen, painter } from '../../terminal/full-screen.ts';
@@ -21,7 +21,7 @@ export class TopScreen {
   private readonly options: TopScreenOptions;
   private readonly terminal: FullScreen;
   private readonly paint: ReturnType<typeof painter<keyof typeof COLOURS>>;
-  private look: Look = FIRST_LOOK;
+  private look: TopState = INITIAL_STATE;
   private shown: Screen | null = null;
   private zones: readonly string[] = [];
 
@@ -35,7 +35,7 @@ export class TopScreen {
       onKey: (text, key) => this.press(text, key),
       onResize: () => this.draw(),
       onEnd,
-      farewell: () => '',
+      exitText: () => '',
     });
     this.draw();
   }
@@ -55,7 +55,7 @@ export class TopScreen {
 
   private press(text: string | undefined, { ctrl, name }: Key): void {
     const { robots, page } = this.shown ?? { robots: 0, page: 1 };
-    const look = press(this.look, { name, ctrl, text }, { zones: this.zones, robots, page });
+    const look = applyKey(this.look, { name, ctrl, text }, { zones: this.zones, robots, page });
     if (look === null) {
       this.options.onEnd();
       return;

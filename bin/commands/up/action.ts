@@ -40,11 +40,11 @@ export async function run({
 }: UpCommand): Promise<void> {
   const checked = checkedZones(file, command.set);
   for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
-  const { set, zones, ears } = await heard(file, checked, command.set);
+  const { set, zones, ears } = await withTelemetry(file, checked, command.set);
   telemetryUrl(zones);
   const { here, leftOut } = await chooseMembers({ zones, file, set, ids });
   for (const [why, who] of byReason(leftOut)) say(`not started: ${who.join(', ')}: ${why}`);
-  if (here.length === 0) throw nobody(leftOut, file, zones);
+  if (here.length === 0) throw noMembersError(leftOut, file, zones);
   needMemory(here.length);
   const brokers = await readyBrokers(zones, say);
   const logs = resolve(command.logs ?? join(zones[0]!.state, 'logs'));
@@ -56,7 +56,11 @@ export async function run({
 }
 
 /** Gives a swarm without telemetry a private broker, so that this process can show its state. */
-async function heard(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
+async function withTelemetry(
+  file: string,
+  zones: readonly SwarmConfig[],
+  given: readonly string[],
+) {
   if (zones.some(({ telemetry }) => telemetry !== null)) return { set: given, zones, ears: [] };
   const ear = await startBroker('127.0.0.1', 0);
   const [{ roster, radio }] = zones as [SwarmConfig];
@@ -71,7 +75,7 @@ function byReason(leftOut: Choice['leftOut']): Map<string, string[]> {
   return Map.groupBy(leftOut.keys(), (id) => leftOut.get(id)!);
 }
 
-function nobody(
+function noMembersError(
   leftOut: Choice['leftOut'],
   file: string,
   zones: readonly SwarmConfig[],

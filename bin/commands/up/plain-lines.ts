@@ -9,11 +9,11 @@ import type { TraceRecord } from '../../../src/runtime/trace.ts';
 
 /** `pad` is the pad's view after the event. Returns null for an event that is not printed. */
 export function plainLine(record: TraceRecord, pad: PadView | undefined): string | null {
-  const words = wordsOf(record);
-  if (words === null) return null;
+  const message = messageOf(record);
+  if (message === null) return null;
   const queue = (pad?.queue ?? []).map(({ robot }) => robot).filter((id) => id !== record.from);
   const next = record.event === 'enter' && queue.length > 0 ? `; next: ${queue.join(', ')}` : '';
-  return lineOf(record.t, `${record.from} ${words}${next}`);
+  return lineOf(record.t, `${record.from} ${message}${next}`);
 }
 
 /**
@@ -40,7 +40,7 @@ function lineOf(atMs: number, text: string): string {
   return `${new Date(atMs).toISOString().slice(11, 21)}  ${text}\n`;
 }
 
-function wordsOf({ epoch, event, from, leader, reason, seconds }: TraceRecord): string | null {
+function messageOf({ epoch, event, from, leader, reason, seconds }: TraceRecord): string | null {
   switch (event) {
     case 'enter':
       return 'may charge';

@@ -5,8 +5,8 @@
 
 import { fileURLToPath } from 'node:url';
 import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { type Launched, launcher } from '../../../tools/up/launch.ts';
@@ -42,7 +42,7 @@ const REDRAW_MS = 200;
 /** How long the latest notice stays on the screen. */
 const NEWS_MS = 30_000;
 /** How many of the latest notices are printed again after the screen closes. */
-const MOST_NEWS = 20;
+const MAX_NEWS = 20;
 
 /** Resolves when all members have exited. */
 export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
@@ -59,7 +59,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   }
   // Not setTimeout, which fires immediately for more than 24 days.
   const clock = monotonicClock();
-  if (run.forMs !== undefined) clockAlarm(clock, onEnd).set(clock.nowMs() + run.forMs);
+  if (run.forMs !== undefined) clockTimer(clock, onEnd).set(clock.nowMs() + run.forMs);
 
   const robots = members.filter(({ role }) => role === 'robot').map(({ id }) => id);
   const tally = new Tally(zones, robots);
@@ -73,14 +73,14 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   });
   const news: string[] = [];
   let newsAtMs = Number.NEGATIVE_INFINITY;
-  const tell = (text: string): void => {
+  const report = (text: string): void => {
     if (!isDrawn) say(text);
     news.push(text);
     newsAtMs = performance.now();
   };
   const startedMs = performance.now();
   const launch = launcher(MAIN, run.logs, members);
-  const supervisor = new Supervisor({ members, launch, tell, onAllGone: onEnd });
+  const supervisor = new Supervisor({ members, launch, report, onAllGone: onEnd });
   const screen = isDrawn
     ? new TopScreen({
         ...{ stdin, stdout, onEnd, view: watch.view },
@@ -96,7 +96,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   await ended.promise;
   clearInterval(redraw);
   screen?.close();
-  if (isDrawn) for (const text of news.slice(-MOST_NEWS)) say(text);
+  if (isDrawn) for (const text of news.slice(-MAX_NEWS)) say(text);
   const summary = tally.summary((performance.now() - startedMs) / 1000);
   say('stopping; robots leave their pads first (Ctrl-C stops them at once)');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => supervisor.hurry());

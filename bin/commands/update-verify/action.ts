@@ -11,7 +11,7 @@ import { dirname, join, resolve } from 'node:path';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { version } from '../../../firmware/platform/manifest.ts';
 import { archOf } from '../../../firmware/update/arch.ts';
-import { BoardSide } from '../../../firmware/update/board-side.ts';
+import { BoardInstallation } from '../../../firmware/update/installation.ts';
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { takeUpdate, UpdateRefused } from '../../../firmware/update/take.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -35,7 +35,7 @@ export async function run(folder: string, { config: path, last }: UpdateVerifyOp
       arch: archOf(),
       lastSerial: serialIn(last),
       nowMs: Date.now(),
-      isClockSet: new BoardSide().isClockSet,
+      isClockSet: new BoardInstallation().isClockSet,
     });
     const { release, serial } = order.value;
     process.stdout.write(`order=${order.id}\nrelease=${release}\nserial=${serial}\n`);

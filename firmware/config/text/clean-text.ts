@@ -80,9 +80,9 @@ function notUtf8(bytes: Buffer): TextFault {
 }
 
 /** A fault at the line and column of `index`. */
-export function faultAt(text: string, index: number, what: string, mend: string): TextFault {
+export function faultAt(text: string, index: number, what: string, hint: string): TextFault {
   const before = text.slice(0, index).split('\n');
-  return { line: before.length, column: before.at(-1)!.length + 1, what, mend };
+  return { line: before.length, column: before.at(-1)!.length + 1, what, mend: hint };
 }
 
 /** Characters that look like a space, are invisible, or replace a lost character. */
@@ -95,7 +95,7 @@ export function oddCharacters(text: string): number[] {
 }
 
 /** The description and the fix for one of the `oddCharacters`. */
-export function oddWords(character: string): readonly [what: string, mend: string] {
+export function describeOddCharacter(character: string): readonly [what: string, mend: string] {
   const code = `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
   if (character === '\uFFFD')
     return [

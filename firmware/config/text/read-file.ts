@@ -8,10 +8,16 @@ import { quoted } from '../../platform/shell-word.ts';
 import { ConfigError, configError } from '../config-error.ts';
 import { homeProblem } from '../path.ts';
 import { shownPath } from '../shown-path.ts';
-import { cleanText, faultAt, oddCharacters, oddWords, type TextFault } from './clean-text.ts';
+import {
+  cleanText,
+  describeOddCharacter,
+  faultAt,
+  oddCharacters,
+  type TextFault,
+} from './clean-text.ts';
 
 /** How messages describe a file that is missing or is a folder. */
-export interface FileWords {
+export interface FileHints {
   /** The file's name in a sentence: `the key`. */
   readonly what: string;
   /** The fix if the file does not exist. */
@@ -31,21 +37,21 @@ export interface FileContent {
 
 const MEBIBYTE = 1024 * 1024;
 /** A swarm file that lists two thousand robots needs a tenth of this. */
-export const MOST_SETTINGS_BYTES = 4 * MEBIBYTE;
-export const MOST_SECRET_BYTES = 64 * 1024;
+export const MAX_SETTINGS_BYTES = 4 * MEBIBYTE;
+export const MAX_SECRET_BYTES = 64 * 1024;
 
 /** Reads a file, or the standard input (0). `where` names it in messages. Throws ConfigError. */
 export function readBytes(
   path: string | 0,
-  most: number,
-  { what, missing, folder }: FileWords,
+  maxBytes: number,
+  { what, missing, folder }: FileHints,
   where = path === 0 ? 'stdin' : shownPath(path),
 ): FileContent {
   let descriptor: number | null = null;
   try {
     descriptor = path === 0 ? 0 : openSync(path, 'r');
     const { mode, size } = fstatSync(descriptor);
-    const bytes = size > most ? null : bytesUpTo(descriptor, most);
+    const bytes = size > maxBytes ? null : bytesUpTo(descriptor, maxBytes);
     if (bytes !== null) return { bytes, mode };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
@@ -55,8 +61,8 @@ export function readBytes(
     if (code === 'EACCES') {
       const name = quoted(where);
       const own = `chmod u+r ${name}`;
-      const mend = what === PLAIN ? own : `sudo chown $USER ${name} && chmod 600 ${name}`;
-      throw configError(where, `this user may not read ${what}`, `type: ${mend}`);
+      const hint = what === PLAIN ? own : `sudo chown $USER ${name} && chmod 600 ${name}`;
+      throw configError(where, `this user may not read ${what}`, `type: ${hint}`);
     }
     throw configError(where, `${what} cannot be read: ${message}`, 'look at the path and the disk');
   } finally {
@@ -64,7 +70,7 @@ export function readBytes(
   }
   throw configError(
     where,
-    `it is longer than ${sizeText(most)}, the most that is read`,
+    `it is longer than ${sizeText(maxBytes)}, the most that is read`,
     'look whether it is the file that you mean',
   );
 }
@@ -74,7 +80,7 @@ function pathMistake(path: string): string | null {
   const home = /(?:^|\/)((?:~|\$HOME|\$\{HOME\})\/.*)/.exec(path)?.[1];
   if (home !== undefined) return homeProblem(home);
   const [odd] = oddCharacters(path);
-  if (odd !== undefined) return `in its path, ${oddWords(path[odd]!).join(': ')}`;
+  if (odd !== undefined) return `in its path, ${describeOddCharacter(path[odd]!).join(': ')}`;
   return /[\u2018-\u201F\u00AB]/.test(path)
     ? 'its path has typographic quotes: type plain ones'
     : null;
@@ -89,10 +95,10 @@ function sizeText(bytes: number): string {
 }
 
 /** Null if there are more bytes than the limit. A pipe's size is unknown until its end. */
-function bytesUpTo(descriptor: number, most: number): Uint8Array | null {
+function bytesUpTo(descriptor: number, maxBytes: number): Uint8Array | null {
   const chunks: Buffer[] = [];
   let length = 0;
-  while (length <= most) {
+  while (length <= maxBytes) {
     const chunk = Buffer.allocUnsafe(64 * 1024);
     const read = readSync(descriptor, chunk);
     if (read === 0) return Buffer.concat(chunks);
@@ -129,14 +135,18 @@ export function parseBytes<T>(bytes: Uint8Array, where: string, parse: (text: st
 /**
  * Like `parseBytes`, for a short pasted text: an invisible character is also reported as the cause.
  */
-export function parseWords<T>(bytes: Uint8Array, where: string, parse: (text: string) => T): T {
+export function parsePastedText<T>(
+  bytes: Uint8Array,
+  where: string,
+  parse: (text: string) => T,
+): T {
   return parseBytes(bytes, where, (text) => {
     try {
       return parse(text);
     } catch (error) {
       const [odd] = oddCharacters(text);
       if (odd === undefined) throw error;
-      throw textError(where, faultAt(text, odd, ...oddWords(text[odd]!)));
+      throw textError(where, faultAt(text, odd, ...describeOddCharacter(text[odd]!)));
     }
   });
 }
@@ -151,8 +161,8 @@ export function textOf(bytes: Uint8Array, where: string): string {
 }
 
 function textError(where: string, fault: TextFault): ConfigError {
-  const { line, column, what, mend } = fault;
+  const { line, column, what, mend: hint } = fault;
   return new ConfigError(where, [
-    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend },
+    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend: hint },
   ]);
 }

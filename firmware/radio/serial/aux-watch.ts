@@ -6,31 +6,31 @@
  * transmit queue therefore also computes the air time, and waits for the later of the two.
  */
 
-import type { Bench } from './driver.ts';
+import type { SetupContext } from './driver.ts';
 import type { InputLine } from './port.ts';
 
-const LOOK_EVERY_MS = 5;
+const POLL_INTERVAL_MS = 5;
 /** The pin falls some milliseconds after the first byte. */
-const FIRST_LOOK_MS = 10;
+const FIRST_POLL_MS = 10;
 /** Six seconds of polling. The transmit queue has moved on by then. */
-const MOST_LOOKS = 1200;
+const MAX_POLLS = 1200;
 
 export class AuxWatch {
-  private readonly bench: Bench;
+  private readonly context: SetupContext;
   private readonly line: InputLine;
   private readonly onIdle: () => void;
   /** The number of the frame being watched. Incrementing it cancels earlier polls. */
   private frame = 0;
 
-  constructor(bench: Bench, line: InputLine, onIdle: () => void) {
-    this.bench = bench;
+  constructor(context: SetupContext, line: InputLine, onIdle: () => void) {
+    this.context = context;
     this.line = line;
     this.onIdle = onIdle;
   }
 
   /** An error message if the line cannot be read, otherwise null. */
-  async trouble(): Promise<string | null> {
-    if ((await this.bench.port.readLine(this.line)) !== null) return null;
+  async checkLine(): Promise<string | null> {
+    if ((await this.context.port.readLine(this.line)) !== null) return null;
     const name = this.line.toUpperCase();
     return `the port has no line ${name} to read AUX from; leave lines.aux out, or use a port with it`;
   }
@@ -38,23 +38,23 @@ export class AuxWatch {
   /** A frame was handed to the module. */
   sent(): void {
     this.frame += 1;
-    this.lookAgain(this.frame, FIRST_LOOK_MS, 0);
+    this.schedulePoll(this.frame, FIRST_POLL_MS, 0);
   }
 
   end(): void {
     this.frame += 1;
   }
 
-  private lookAgain(frame: number, inMs: number, looks: number): void {
-    const { timeline } = this.bench;
-    timeline.at(timeline.nowMs + inMs, () => void this.look(frame, looks));
+  private schedulePoll(frame: number, inMs: number, polls: number): void {
+    const { timeline } = this.context;
+    timeline.at(timeline.nowMs + inMs, () => void this.poll(frame, polls));
   }
 
-  private async look(frame: number, looks: number): Promise<void> {
+  private async poll(frame: number, polls: number): Promise<void> {
     if (frame !== this.frame) return;
-    const isLow = await this.bench.port.readLine(this.line);
-    if (frame !== this.frame || looks >= MOST_LOOKS) return;
+    const isLow = await this.context.port.readLine(this.line);
+    if (frame !== this.frame || polls >= MAX_POLLS) return;
     if (isLow === false) this.onIdle();
-    else this.lookAgain(frame, LOOK_EVERY_MS, looks + 1);
+    else this.schedulePoll(frame, POLL_INTERVAL_MS, polls + 1);
   }
 }

@@ -7,13 +7,13 @@
 import type { SerialConfig } from './config.ts';
 import { moduleOf } from './modules.ts';
 
-interface Part {
+interface SubBand {
   readonly fromMhz: number;
   readonly toMhz: number;
   readonly share: number;
 }
 
-const PARTS: readonly Part[] = [
+const SUB_BANDS: readonly SubBand[] = [
   { fromMhz: 433.05, toMhz: 434.79, share: 0.1 },
   { fromMhz: 863, toMhz: 865, share: 0.001 },
   { fromMhz: 865, toMhz: 868.6, share: 0.01 },
@@ -26,14 +26,14 @@ const BETWEEN = { fromMhz: 863, toMhz: 870, share: 0.001 };
 
 const DEFAULT_BANDWIDTH_KHZ = 125;
 
-export interface Place {
+export interface BandLimit {
   readonly mhz: number;
   /** The duty cycle allowed in Europe, 0 to 1. */
   readonly share: number;
 }
 
 /** Null if the settings specify no frequency, or the band has no known rule. */
-export function placeOf(serial: SerialConfig): Place | null {
+export function bandLimitOf(serial: SerialConfig): BandLimit | null {
   const kind = moduleOf(serial);
   const halfMhz = (kind.bandwidthKhz?.(serial) ?? DEFAULT_BANDWIDTH_KHZ) / 2000;
   for (const mhz of kind.frequenciesMhz?.(serial) ?? []) {
@@ -44,8 +44,8 @@ export function placeOf(serial: SerialConfig): Place | null {
 }
 
 function shareAt(mhz: number, halfMhz: number): number | null {
-  const fits = ({ fromMhz, toMhz }: Part) => mhz - halfMhz >= fromMhz && mhz + halfMhz <= toMhz;
-  const part = PARTS.find(fits);
+  const fits = ({ fromMhz, toMhz }: SubBand) => mhz - halfMhz >= fromMhz && mhz + halfMhz <= toMhz;
+  const part = SUB_BANDS.find(fits);
   if (part !== undefined) return part.share;
   return mhz >= BETWEEN.fromMhz && mhz <= BETWEEN.toMhz ? BETWEEN.share : null;
 }

@@ -38,7 +38,7 @@ export interface SessionEvents {
   /** A warning for the operator. The session continues. */
   onNotice(text: string): void;
   /** The session has failed. The link ends it and starts a new one. */
-  onTrouble(reason: string): void;
+  onFailure(reason: string): void;
 }
 
 export interface Session {
@@ -52,7 +52,7 @@ export interface Session {
 }
 
 /** The resources that a session uses to configure a module. */
-export interface Bench {
+export interface SetupContext {
   readonly port: Port;
   readonly timeline: Timeline;
 }

@@ -11,14 +11,14 @@ import {
   EBYTE_BAUDS,
   ebyteAirtime,
   equalBytes,
-  inHex,
+  formatHex,
   inSettingMode,
-  noRegisters,
+  noRegistersError,
   powerCode,
   unknownChannelWarning,
 } from './ebyte.ts';
-import type { ModuleBench } from './module-bench.ts';
 import { COMMON, type Setting, UINT16 } from './module-kind.ts';
+import type { ModuleSetupContext } from './module-setup.ts';
 import type { OutputLine } from './port.ts';
 import { transparentKind } from './transparent.ts';
 
@@ -93,21 +93,24 @@ export const E22 = transparentKind({
   listensOnLora: ({ module }) => module.listen === true,
 });
 
-async function setUpE22(settings: E22Settings, bench: ModuleBench): Promise<string | null> {
+async function setUpE22(
+  settings: E22Settings,
+  context: ModuleSetupContext,
+): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
-  return inSettingMode(bench, setLine, async () => {
+  return inSettingMode(context, setLine, async () => {
     const length = ANSWER.length + REGISTERS;
-    const present = await askBytes(bench, READ, ANSWER, length);
-    if (present === null) return noRegisters('the E22', WIRES, bench);
+    const present = await askBytes(context, READ, ANSWER, length);
+    if (present === null) return noRegistersError('the E22', WIRES, context);
     const registers = present.slice(ANSWER.length);
-    const wanted = e22Registers(registers, settings, bench.baud);
+    const wanted = e22Registers(registers, settings, context.baud);
     if (equalBytes(registers, wanted)) return null;
     const question = [...WRITE, ...wanted];
-    const answer = await askBytes(bench, question, ANSWER, length);
+    const answer = await askBytes(context, question, ANSWER, length);
     if (answer !== null && equalBytes(answer.slice(ANSWER.length), wanted)) return null;
-    const said = answer === null ? 'nothing that fits' : inHex(answer);
-    return `the E22 answered ${said} to ${inHex(question)}: it does not take these settings`;
+    const said = answer === null ? 'nothing that fits' : formatHex(answer);
+    return `the E22 answered ${said} to ${formatHex(question)}: it does not take these settings`;
   });
 }
 
@@ -118,7 +121,7 @@ export function e22Registers(
   baud: number,
 ): number[] {
   const { address, network, channel, airRate, powerDbm, listen } = settings;
-  let [high, low, netId, uart, packet, place, mode] = Array.from(present) as [
+  let [high, low, netId, uart, packet, channelByte, mode] = Array.from(present) as [
     number,
     number,
     number,
@@ -135,9 +138,9 @@ export function e22Registers(
   // REG1: 240-byte packets, so that a frame fits in one. The last two bits are the power.
   packet &= 0x3f;
   if (powerDbm !== null) packet = (packet & ~3) | powerCode(E22_POWERS, powerDbm);
-  place = channel ?? place;
+  channelByte = channel ?? channelByte;
   // REG3: no RSSI byte, transparent mode, no repeater. Bit 4 is listen before talk.
   mode &= ~0xe0;
   if (listen !== null) mode = listen ? mode | 0x10 : mode & ~0x10;
-  return [high, low, netId, uart, packet, place, mode];
+  return [high, low, netId, uart, packet, channelByte, mode];
 }

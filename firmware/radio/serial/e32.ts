@@ -11,14 +11,14 @@ import {
   EBYTE_BAUDS,
   ebyteAirtime,
   equalBytes,
-  inHex,
+  formatHex,
   inSettingMode,
-  noRegisters,
+  noRegistersError,
   powerCode,
   unknownChannelWarning,
 } from './ebyte.ts';
-import type { ModuleBench } from './module-bench.ts';
 import { COMMON, UINT16 } from './module-kind.ts';
+import type { ModuleSetupContext } from './module-setup.ts';
 import type { OutputLine } from './port.ts';
 import { transparentKind } from './transparent.ts';
 
@@ -78,7 +78,7 @@ export const E32 = transparentKind({
   settingWarning({ channel = 0 }) {
     if (channel <= E32_LAST_CHANNEL) return null;
     const what = `no E32 is specified for channel ${channel}`;
-    return { key: 'channel', what, mend: `write a channel from 0 to ${E32_LAST_CHANNEL}` };
+    return { key: 'channel', what, fix: `write a channel from 0 to ${E32_LAST_CHANNEL}` };
   },
   unknownBandWarning: unknownChannelWarning,
   // The E32-433T20D, and the E32-868T20D or E32-900T20D. No channel is in a European band on both.
@@ -87,27 +87,30 @@ export const E32 = transparentKind({
   airtime: ebyteAirtime,
 });
 
-async function setUpE32(settings: E32Settings, bench: ModuleBench): Promise<string | null> {
+async function setUpE32(
+  settings: E32Settings,
+  context: ModuleSetupContext,
+): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
-  return inSettingMode(bench, setLine, async () => {
-    const present = await read(bench);
-    if (present === null) return noRegisters('the E32', WIRES, bench);
-    const wanted = e32Parameters(present, settings, bench.baud);
+  return inSettingMode(context, setLine, async () => {
+    const present = await read(context);
+    if (present === null) return noRegistersError('the E32', WIRES, context);
+    const wanted = e32Parameters(present, settings, context.baud);
     if (equalBytes(present, wanted)) return null;
     const question = [SAVED, ...wanted];
-    bench.port.write(Uint8Array.from(question));
-    await bench.inbox.pause(WRITE_MS);
-    const now = await read(bench);
+    context.port.write(Uint8Array.from(question));
+    await context.inbox.pause(WRITE_MS);
+    const now = await read(context);
     if (now !== null && equalBytes(now, wanted)) return null;
-    const has = now === null ? 'nothing' : inHex(now);
-    return `the E32 has ${has} after ${inHex(question)}: it does not take these settings`;
+    const has = now === null ? 'nothing' : formatHex(now);
+    return `the E32 has ${has} after ${formatHex(question)}: it does not take these settings`;
   });
 }
 
 /** Reads the five parameters, without their header. */
-async function read(bench: ModuleBench): Promise<Uint8Array | null> {
-  const saved = await askBytes(bench, READ, [SAVED], LENGTH);
+async function read(context: ModuleSetupContext): Promise<Uint8Array | null> {
+  const saved = await askBytes(context, READ, [SAVED], LENGTH);
   return saved === null ? null : saved.slice(1);
 }
 
@@ -117,7 +120,7 @@ export function e32Parameters(
   { address, airRate, channel, powerDbm }: E32Settings,
   baud: number,
 ): number[] {
-  let [high, low, speed, place, option] = Array.from(present) as [
+  let [high, low, speed, channelByte, option] = Array.from(present) as [
     number,
     number,
     number,
@@ -128,9 +131,9 @@ export function e32Parameters(
   // SPED: 8N1, baud rate, air rate.
   const rate = airRate === null ? speed & 7 : E32_AIR_RATES.indexOf(airRate);
   speed = (EBYTE_BAUDS.indexOf(baud) << 3) | rate;
-  place = channel ?? place;
+  channelByte = channel ?? channelByte;
   // OPTION: transparent (bit 7); power in the last two bits.
   option &= 0x7f;
   if (powerDbm !== null) option = (option & ~3) | powerCode(E32_POWERS, powerDbm);
-  return [high, low, speed, place, option];
+  return [high, low, speed, channelByte, option];
 }

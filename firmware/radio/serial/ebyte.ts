@@ -4,7 +4,7 @@
  */
 
 import { type Airtime, airtimeMs } from '../../../src/radio/airtime.ts';
-import { driveLine, type ModuleBench, noAnswer, useBaud } from './module-bench.ts';
+import { driveLine, type ModuleSetupContext, noAnswerError, useBaud } from './module-setup.ts';
 import type { OutputLine } from './port.ts';
 import type { TransparentConfig } from './transparent.ts';
 
@@ -50,23 +50,23 @@ export function unknownChannelWarning({
  * port asserts the line, so the module starts in normal mode.
  */
 export async function inSettingMode(
-  bench: ModuleBench,
+  context: ModuleSetupContext,
   line: OutputLine,
   work: () => Promise<string | null>,
 ): Promise<string | null> {
-  const noLine = await driveLine(bench, line, false);
+  const noLine = await driveLine(context, line, false);
   if (noLine !== null) return noLine;
-  await bench.inbox.pause(SWITCH_MS);
-  const trouble = (await useBaud(bench, SETTING_BAUD)) ?? (await work());
-  await driveLine(bench, line, true);
-  const back = await useBaud(bench, bench.baud);
-  await bench.inbox.pause(SWITCH_MS);
-  return trouble ?? back;
+  await context.inbox.pause(SWITCH_MS);
+  const error = (await useBaud(context, SETTING_BAUD)) ?? (await work());
+  await driveLine(context, line, true);
+  const back = await useBaud(context, context.baud);
+  await context.inbox.pause(SWITCH_MS);
+  return error ?? back;
 }
 
 /** Sends a request, and waits for a reply of `length` bytes that begins with `start`. */
 export async function askBytes(
-  { inbox, port }: ModuleBench,
+  { inbox, port }: ModuleSetupContext,
   question: readonly number[],
   start: readonly number[],
   length: number,
@@ -81,12 +81,16 @@ export async function askBytes(
   }, ANSWER_MS);
 }
 
-export function inHex(bytes: Iterable<number>): string {
+export function formatHex(bytes: Iterable<number>): string {
   return Array.from(bytes, (byte) => byte.toString(16).toUpperCase().padStart(2, '0')).join(' ');
 }
 
-export function noRegisters(module: string, pins: string, { inbox }: ModuleBench): string {
-  return noAnswer(module, 'when asked for its registers', inbox, `are ${pins}, and TX to RX?`);
+export function noRegistersError(
+  module: string,
+  pins: string,
+  { inbox }: ModuleSetupContext,
+): string {
+  return noAnswerError(module, 'when asked for its registers', inbox, `are ${pins}, and TX to RX?`);
 }
 
 /** The register code of a power in dBm: its index in one of the rows. */

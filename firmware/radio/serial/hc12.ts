@@ -5,9 +5,9 @@
  * Settings are stored in flash, so they are written only if they differ.
  */
 
-import { ascii, linesOf, shown } from './inbox.ts';
-import { driveLine, type ModuleBench, noAnswer, useBaud } from './module-bench.ts';
+import { encodeAscii, linesOf, printable } from './inbox.ts';
 import { COMMON, type Setting } from './module-kind.ts';
+import { driveLine, type ModuleSetupContext, noAnswerError, useBaud } from './module-setup.ts';
 import type { OutputLine } from './port.ts';
 import { transparentKind, withRate } from './transparent.ts';
 
@@ -69,7 +69,7 @@ export const HC12 = transparentKind({
     const maxBaud = MAX_BAUD[mode] ?? baud;
     if (baud <= maxBaud) return null;
     const what = `in mode ${mode} an HC-12 supports at most ${maxBaud} baud, and this port has ${baud}`;
-    return { key: 'mode', what, mend: `write baud: ${maxBaud}, or another mode` };
+    return { key: 'mode', what, fix: `write baud: ${maxBaud}, or another mode` };
   },
   frequenciesMhz: ({ module: { channel } }) => (channel === null ? [] : [433 + 0.4 * channel]),
   airtime: ({ module, baud }, assumed) => withRate(assumed, hc12Rate(module, baud)),
@@ -84,47 +84,56 @@ function hc12Rate({ mode }: Hc12Settings, baud: number): number {
   return baud <= 38_400 ? 58_000 : 236_000;
 }
 
-async function setUpHc12(settings: Hc12Settings, bench: ModuleBench): Promise<string | null> {
+async function setUpHc12(
+  settings: Hc12Settings,
+  context: ModuleSetupContext,
+): Promise<string | null> {
   const { setLine } = settings;
   if (setLine === null) return null;
   // Opening the port asserted the line, which pulls SET low. Release it first for a clean start.
-  const noLine = await driveLine(bench, setLine, false);
+  const noLine = await driveLine(context, setLine, false);
   if (noLine !== null) return noLine;
-  await bench.inbox.pause(AGAIN_MS);
-  await driveLine(bench, setLine, true);
-  await bench.inbox.pause(ENTER_MS);
-  const trouble = await write(settings, bench);
-  await driveLine(bench, setLine, false);
-  await bench.inbox.pause(LEAVE_MS);
-  return trouble ?? (await useBaud(bench, bench.baud));
+  await context.inbox.pause(AGAIN_MS);
+  await driveLine(context, setLine, true);
+  await context.inbox.pause(ENTER_MS);
+  const error = await write(settings, context);
+  await driveLine(context, setLine, false);
+  await context.inbox.pause(LEAVE_MS);
+  return error ?? (await useBaud(context, context.baud));
 }
 
-async function write(settings: Hc12Settings, bench: ModuleBench): Promise<string | null> {
-  const baud = await findBaud(bench);
+async function write(settings: Hc12Settings, context: ModuleSetupContext): Promise<string | null> {
+  const baud = await findBaud(context);
   if (baud === null) {
     const hint = 'is SET wired to the line that lines.set names, and TX to RX?';
-    return noAnswer('the HC-12', 'AT', bench.inbox, hint);
+    return noAnswerError('the HC-12', 'AT', context.inbox, hint);
   }
-  const present = await ask(bench, 'AT+RX', SETTINGS_LINES);
+  const present = await ask(context, 'AT+RX', SETTINGS_LINES);
   if (present === null || present.length < SETTINGS_LINES)
-    return noAnswer('the HC-12', 'AT+RX', bench.inbox, 'try again with the power off and on');
-  for (const { command, isPresent } of wanted(settings, bench.baud)) {
+    return noAnswerError(
+      'the HC-12',
+      'AT+RX',
+      context.inbox,
+      'try again with the power off and on',
+    );
+  for (const { command, isPresent } of wanted(settings, context.baud)) {
     if (present.some(isPresent)) continue;
-    const [answer = null] = (await ask(bench, command, 1)) ?? [];
-    if (answer === null) return noAnswer('the HC-12', command, bench.inbox, 'is its power steady?');
+    const [answer = null] = (await ask(context, command, 1)) ?? [];
+    if (answer === null)
+      return noAnswerError('the HC-12', command, context.inbox, 'is its power steady?');
     // Some versions append text to the reply, but none shortens it.
     if (!answer.startsWith(`OK+${command.slice('AT+'.length)}`))
-      return `the HC-12 answered ${shown(answer)} to ${command}: it does not take this setting`;
+      return `the HC-12 answered ${printable(answer)} to ${command}: it does not take this setting`;
   }
   return null;
 }
 
 /** The baud rate at which the module replies, or null. The configured rate is tried first. */
-async function findBaud(bench: ModuleBench): Promise<number | null> {
-  for (const baud of new Set([bench.baud, ...LIKELY_BAUDS])) {
-    if ((await useBaud(bench, baud)) !== null) continue;
+async function findBaud(context: ModuleSetupContext): Promise<number | null> {
+  for (const baud of new Set([context.baud, ...LIKELY_BAUDS])) {
+    if ((await useBaud(context, baud)) !== null) continue;
     for (let attempt = 0; attempt < 2; attempt++) {
-      const [answer] = (await ask(bench, 'AT', 1)) ?? [];
+      const [answer] = (await ask(context, 'AT', 1)) ?? [];
       if (answer === 'OK') return baud;
     }
   }
@@ -158,11 +167,15 @@ function wanted({ mode, channel, powerDbm }: Hc12Settings, baud: number): Wanted
 }
 
 /** Sends a command and waits for at least `lines` lines. Null on timeout. */
-async function ask(bench: ModuleBench, command: string, lines: number): Promise<string[] | null> {
-  const { inbox, port } = bench;
+async function ask(
+  context: ModuleSetupContext,
+  command: string,
+  lines: number,
+): Promise<string[] | null> {
+  const { inbox, port } = context;
   inbox.clear();
   // The manual specifies no command terminator, but all versions accept CR LF.
-  port.write(ascii(`${command}\r\n`));
+  port.write(encodeAscii(`${command}\r\n`));
   const enough = (held: Uint8Array) => {
     const found = linesOf(held);
     return found.length >= lines ? found : null;

@@ -13,7 +13,7 @@ const HELD_BYTES = 1024;
 export class Inbox {
   private readonly timeline: Timeline;
   private held = new Uint8Array(0);
-  private look: (() => void) | null = null;
+  private check: (() => void) | null = null;
   private ended = false;
 
   constructor(timeline: Timeline) {
@@ -25,7 +25,7 @@ export class Inbox {
     joined.set(this.held);
     joined.set(bytes, this.held.length);
     this.held = joined.length > HELD_BYTES ? joined.slice(-HELD_BYTES) : joined;
-    this.look?.();
+    this.check?.();
   }
 
   clear(): void {
@@ -44,17 +44,17 @@ export class Inbox {
   ): Promise<Answer | null> {
     return new Promise((resolve) => {
       const settle = (answer: Answer | null) => {
-        if (this.look !== look) return;
-        this.look = null;
+        if (this.check !== check) return;
+        this.check = null;
         resolve(answer);
       };
-      const look = () => {
+      const check = () => {
         const answer = this.ended ? null : find(this.held);
         if (answer !== null || this.ended) settle(answer);
       };
-      this.look = look;
+      this.check = check;
       this.timeline.at(this.timeline.nowMs + withinMs, () => settle(null));
-      look();
+      check();
     });
   }
 
@@ -66,27 +66,27 @@ export class Inbox {
   /** Cancels the current wait and all future ones. */
   end(): void {
     this.ended = true;
-    this.look?.();
+    this.check?.();
   }
 }
 
 /** The complete, non-empty lines in the buffer. */
 export function linesOf(held: Uint8Array): string[] {
-  const lines = latin(held).split(/[\r\n]+/);
+  const lines = decodeLatin1(held).split(/[\r\n]+/);
   return lines.slice(0, -1).filter((line) => line !== '');
 }
 
 /** Decodes one character per byte, so that noise cannot cause a decoding error. */
-export function latin(bytes: Uint8Array): string {
+export function decodeLatin1(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes);
 }
 
-export function ascii(text: string): Uint8Array {
+export function encodeAscii(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
 /** Shortens a module's output and replaces its control characters, for use in a message. */
-export function shown(text: string): string {
+export function printable(text: string): string {
   const plain = text.replace(/[^\x20-\x7e]+/g, '.');
   return plain.length > 60 ? `${plain.slice(0, 60)}...` : plain;
 }

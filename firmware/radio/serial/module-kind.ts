@@ -102,7 +102,7 @@ export type ModuleFile<Own extends Settings> = PortFile &
 export interface SettingWarning {
   readonly key: string;
   readonly what: string;
-  readonly mend: string;
+  readonly fix: string;
 }
 
 export function integerSetting(

@@ -8,12 +8,12 @@ import type { Timeline } from '../../../src/radio/timeline.ts';
 import { TransmitQueue, type UnsentReason } from '../../../src/radio/transmit.ts';
 import type { Radio, RadioListener } from '../../../src/runtime/ports.ts';
 import type { SerialConfig } from './config.ts';
-import { DeafWatch } from './deaf-watch.ts';
 import type { ModuleDriver } from './driver.ts';
 import { moduleOf } from './modules.ts';
 import type { OpenPort } from './port.ts';
 import { SerialLink } from './serial-link.ts';
 import { openSerialPort } from './serialport-port.ts';
+import { SilenceWatch } from './silence-watch.ts';
 
 const FIRST_RETRY_MS = 100;
 const LONGEST_RETRY_MS = 5000;
@@ -77,7 +77,7 @@ class ModuleRadio implements SerialRadio {
   private readonly driver: ModuleDriver;
   private readonly queue: TransmitQueue;
   private readonly link: SerialLink;
-  private readonly deafness: DeafWatch | null;
+  private readonly silenceWatch: SilenceWatch | null;
   private reports: (() => Uint8Array | null) | null = null;
 
   constructor(options: SerialRadioOptions) {
@@ -86,10 +86,10 @@ class ModuleRadio implements SerialRadio {
     this.driver = driverOf(config, profile, timeline);
     this.mtuBytes = this.driver.mtuBytes;
     const { deafAfterMs, onNotice = () => {} } = options;
-    this.deafness =
+    this.silenceWatch =
       deafAfterMs === undefined
         ? null
-        : new DeafWatch({ timeline, afterMs: deafAfterMs, path: config.path, tell: onNotice });
+        : new SilenceWatch({ timeline, afterMs: deafAfterMs, path: config.path, notify: onNotice });
     this.queue = this.makeQueue();
     this.link = this.makeLink();
   }
@@ -127,7 +127,7 @@ class ModuleRadio implements SerialRadio {
       longestRetryMs,
       fraction: this.options.fraction ?? Math.random,
       onFrame: (frame, packedBytes) => {
-        this.deafness?.heard();
+        this.silenceWatch?.heard();
         this.queue.heard(packedBytes);
         listener.onFrame(frame);
       },
@@ -135,13 +135,13 @@ class ModuleRadio implements SerialRadio {
       onFinished: () => this.queue.finished(),
       onNotice: (text) => this.options.onNotice?.(text),
       onUp: () => {
-        this.deafness?.begin();
+        this.silenceWatch?.begin();
         listener.onLink(true, 'the module is ready');
         // The listener may have closed the radio.
         if (this.link.isUp) this.queue.setReports(this.reports);
       },
       onDown: (reason) => {
-        this.deafness?.end();
+        this.silenceWatch?.end();
         this.queue.clear();
         listener.onLink(false, reason);
       },
@@ -163,7 +163,7 @@ class ModuleRadio implements SerialRadio {
   }
 
   close(): Promise<void> {
-    this.deafness?.end();
+    this.silenceWatch?.end();
     this.queue.clear();
     return this.link.close();
   }

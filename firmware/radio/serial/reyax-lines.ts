@@ -5,9 +5,9 @@
  * discards only the line that contains it.
  */
 
-import { latin } from './inbox.ts';
+import { decodeLatin1 } from './inbox.ts';
 
-export type ReyaxSaid =
+export type ReyaxOutput =
   /** A line, without its terminator. */
   | { readonly said: 'line'; readonly line: string }
   /** +RCV=address,length,data,rssi,snr. */
@@ -31,15 +31,15 @@ export class ReyaxLines {
   /** Bytes discarded from an overlong line. The rest of that line is noise too. */
   private lost = 0;
 
-  push(bytes: Uint8Array, on: (said: ReyaxSaid) => void): void {
+  push(bytes: Uint8Array, on: (said: ReyaxOutput) => void): void {
     // Process the input in chunks, so that the buffer stays bounded.
     for (let from = 0; from < bytes.length; from += HELD_BYTES) {
-      this.held += latin(bytes.subarray(from, from + HELD_BYTES));
+      this.held += decodeLatin1(bytes.subarray(from, from + HELD_BYTES));
       this.takeAll(on);
     }
   }
 
-  private takeAll(on: (said: ReyaxSaid) => void): void {
+  private takeAll(on: (said: ReyaxOutput) => void): void {
     let at = 0;
     for (;;) {
       const taken = this.take(at, on);
@@ -53,7 +53,7 @@ export class ReyaxLines {
   }
 
   /** Consumes one item at `at` and returns its length, or 0 if the item is incomplete. */
-  private take(at: number, on: (said: ReyaxSaid) => void): number {
+  private take(at: number, on: (said: ReyaxOutput) => void): number {
     const rest = this.held.slice(at);
     const received = this.lost > 0 ? null : receivedIn(rest);
     if (received === 'incomplete') return 0;

@@ -3,7 +3,7 @@
  * "LoRa AT command guide").
  */
 
-import { shown } from './inbox.ts';
+import { printable } from './inbox.ts';
 import type { PortConfig } from './module-kind.ts';
 
 export interface ReyaxConfig extends PortConfig {
@@ -70,7 +70,7 @@ const ERRORS: Readonly<Record<string, string>> = {
 };
 
 /** Adds the meaning to an error code: `+ERR=17 (the last transmission was not over)`. */
-export function answerWords(line: string): string {
+export function formatAnswer(line: string): string {
   const meaning = ERRORS[/^\+ERR=(\d+)$/.exec(line)?.[1] ?? ''];
   return meaning === undefined ? line : `${line} (${meaning})`;
 }
@@ -79,10 +79,10 @@ export function answerWords(line: string): string {
 export async function setUpReyax(
   { baud, module }: ReyaxConfig,
   ask: ReyaxAsk,
-  bytesCame: () => boolean,
+  hasReceivedBytes: () => boolean,
 ): Promise<string | null> {
   if (!(await answersAt(ask))) {
-    if (bytesCame()) return 'bytes come, and no answer in them: is the baud rate right?';
+    if (hasReceivedBytes()) return 'bytes come, and no answer in them: is the baud rate right?';
     return `the module does not answer AT at ${baud} baud: is it a RYLR module, and TX wired to RX?`;
   }
   for (const [name, setting] of wanted(module)) {
@@ -92,7 +92,8 @@ export async function setUpReyax(
     const command = `AT+${name}=${value}`;
     const answer = await answerTo(ask, command);
     if (answer === null) return `the module does not answer ${command}: is its power steady?`;
-    if (answer !== '+OK') return `the module answered ${answerWords(shown(answer))} to ${command}`;
+    if (answer !== '+OK')
+      return `the module answered ${formatAnswer(printable(answer))} to ${command}`;
   }
   return null;
 }

@@ -11,7 +11,7 @@ import type { LoraAirtime } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
-import { ascii, latin, shown } from './inbox.ts';
+import { decodeLatin1, encodeAscii, printable } from './inbox.ts';
 import {
   COMMON,
   integerSetting,
@@ -21,9 +21,9 @@ import {
   UINT16,
 } from './module-kind.ts';
 import type { Port } from './port.ts';
-import { REYAX_DATA_BYTES, ReyaxLines, type ReyaxSaid } from './reyax-lines.ts';
+import { REYAX_DATA_BYTES, ReyaxLines, type ReyaxOutput } from './reyax-lines.ts';
 import {
-  answerWords,
+  formatAnswer,
   REYAX_BANDWIDTHS,
   REYAX_PREAMBLE,
   type ReyaxAsk,
@@ -39,7 +39,7 @@ const FRAMING_BYTES = 16;
 const MTU_BYTES = (REYAX_DATA_BYTES / 4) * 3;
 const BROADCAST = 0;
 /** The session fails after this many frames without a reply. */
-const SILENT_FRAMES = 5;
+const MAX_UNANSWERED_FRAMES = 5;
 
 const TEXT = /^[A-Za-z0-9_-]+$/;
 
@@ -129,7 +129,7 @@ function reyaxDriver(config: ReyaxConfig, given: SharedProfile, timeline: Timeli
     mtuBytes,
     profile: { ...given, uart, mtuBytes: Math.ceil((mtuBytes * 4) / 3) },
     completion: 'signalled',
-    pack: (frame) => ascii(Buffer.from(frame).toString('base64url')),
+    pack: (frame) => encodeAscii(Buffer.from(frame).toString('base64url')),
     begin: (port, events) => new ReyaxSession(config, given, port, timeline, events),
   };
 }
@@ -153,8 +153,8 @@ class ReyaxSession implements Session {
   private answer: ((line: string | null) => void) | null = null;
   private isReady = false;
   private isOver = false;
-  private cameBytes = 0;
-  private silent = 0;
+  private receivedBytes = 0;
+  private unansweredFrames = 0;
   private lastError = '';
 
   constructor(
@@ -172,10 +172,10 @@ class ReyaxSession implements Session {
   }
 
   async ready(): Promise<string | null> {
-    const trouble = await setUpReyax(this.config, this.ask, () => this.cameBytes > 0);
-    if (trouble === null && this.config.module.lora === null) await this.compareSpeed();
+    const error = await setUpReyax(this.config, this.ask, () => this.receivedBytes > 0);
+    if (error === null && this.config.module.lora === null) await this.compareSpeed();
     this.isReady = true;
-    return trouble;
+    return error;
   }
 
   /**
@@ -205,15 +205,15 @@ class ReyaxSession implements Session {
       this.answer = answer;
       this.timeline.at(this.timeline.nowMs + withinMs, () => settle(null));
       if (this.isOver) settle(null);
-      else this.port.write(ascii(`${command}\r\n`));
+      else this.port.write(encodeAscii(`${command}\r\n`));
     });
 
   onData(bytes: Uint8Array): void {
-    this.cameBytes += bytes.length;
+    this.receivedBytes += bytes.length;
     this.lines.push(bytes, (said) => this.hear(said));
   }
 
-  private hear(said: ReyaxSaid): void {
+  private hear(said: ReyaxOutput): void {
     switch (said.said) {
       case 'noise':
         this.events.onDrop('malformed', said.bytes);
@@ -232,30 +232,34 @@ class ReyaxSession implements Session {
 
   private hearLine(line: string): void {
     if (line === '+READY') {
-      this.events.onTrouble('the module has started again by itself: is its power steady?');
+      this.events.onFailure('the module has started again by itself: is its power steady?');
       return;
     }
     if (line === '+OK') this.lastError = '';
-    else if (line.startsWith('+ERR')) this.tellError(line);
+    else if (line.startsWith('+ERR')) this.reportError(line);
     else return;
-    this.silent = 0;
+    this.unansweredFrames = 0;
     this.events.onFinished();
   }
 
   /** Reports an error only when it changes, because a busy module repeats it for every frame. */
-  private tellError(line: string): void {
+  private reportError(line: string): void {
     if (line === this.lastError) return;
     this.lastError = line;
-    this.events.onNotice(`a frame was not sent: the module answered ${answerWords(shown(line))}`);
+    this.events.onNotice(
+      `a frame was not sent: the module answered ${formatAnswer(printable(line))}`,
+    );
   }
 
   put(packed: Uint8Array): void {
-    this.silent += 1;
-    if (this.silent > SILENT_FRAMES) {
-      this.events.onTrouble('the module no longer answers: is it still powered and wired?');
+    this.unansweredFrames += 1;
+    if (this.unansweredFrames > MAX_UNANSWERED_FRAMES) {
+      this.events.onFailure('the module no longer answers: is it still powered and wired?');
       return;
     }
-    this.port.write(ascii(`AT+SEND=${BROADCAST},${packed.length},${latin(packed)}\r\n`));
+    this.port.write(
+      encodeAscii(`AT+SEND=${BROADCAST},${packed.length},${decodeLatin1(packed)}\r\n`),
+    );
   }
 
   end(): void {

@@ -5,9 +5,9 @@
 
 import * as z from 'zod';
 import type { SerialConfig } from './config.ts';
-import { misfits } from './misfits.ts';
 import type { Setting, Settings } from './module-kind.ts';
 import { isTransparent, MODULE_NAMES, MODULES, type ModuleName, moduleOfFile } from './modules.ts';
+import { validateSettings } from './validation.ts';
 
 const KINDS = Object.values(MODULES);
 
@@ -109,7 +109,7 @@ const shape = {
 export const serialSchema = z
   .strictObject(shape)
   .check((context) => {
-    for (const { key, message } of misfits(context.value)) {
+    for (const { key, message } of validateSettings(context.value)) {
       context.issues.push({
         code: 'custom',
         path: [key],

@@ -32,7 +32,7 @@ export interface SerialLinkOptions {
 /** A link that stayed up this long resets the back-off. */
 const SETTLED_MS = 5000;
 
-interface Life {
+interface Connection {
   port: Port | null;
   session: Session | null;
   upSinceMs: number | null;
@@ -41,93 +41,93 @@ interface Life {
 
 export class SerialLink {
   private readonly options: SerialLinkOptions;
-  private life: Life | null = null;
+  private connection: Connection | null = null;
   private retryMs: number;
   private lastReason: string | null = null;
   private closing: Promise<void> | null = null;
   /** Resolves when all earlier ports are closed. */
-  private leaving: Promise<void> = Promise.resolve();
+  private closingPorts: Promise<void> = Promise.resolve();
   /** Resolves when the current connection has finished opening and setup. */
   private starting: Promise<void>;
 
   constructor(options: SerialLinkOptions) {
     this.options = options;
     this.retryMs = options.firstRetryMs;
-    this.starting = this.live();
+    this.starting = this.connect();
   }
 
   get isUp(): boolean {
-    return this.life !== null && this.life.upSinceMs !== null;
+    return this.connection !== null && this.connection.upSinceMs !== null;
   }
 
   put(packed: Uint8Array): void {
-    if (this.isUp) this.life?.session?.put(packed);
+    if (this.isUp) this.connection?.session?.put(packed);
   }
 
   close(): Promise<void> {
-    this.closing ??= this.letGo();
+    this.closing ??= this.shutDown();
     return this.closing;
   }
 
-  private async letGo(): Promise<void> {
-    const { life } = this;
-    this.life = null;
-    if (life !== null) this.bury(life);
+  private async shutDown(): Promise<void> {
+    const { connection } = this;
+    this.connection = null;
+    if (connection !== null) this.dispose(connection);
     await this.starting;
-    await this.leaving;
+    await this.closingPorts;
   }
 
-  private async live(): Promise<void> {
+  private async connect(): Promise<void> {
     const { path, baud, driver, openPort } = this.options;
-    const life: Life = { port: null, session: null, upSinceMs: null, over: false };
-    this.life = life;
-    const end = (reason: string) => this.end(life, reason);
+    const connection: Connection = { port: null, session: null, upSinceMs: null, over: false };
+    this.connection = connection;
+    const end = (reason: string) => this.end(connection, reason);
     const opened = await openPort(
       { path, baud },
-      { onData: (bytes) => life.over || life.session?.onData(bytes), onGone: end },
+      { onData: (bytes) => connection.over || connection.session?.onData(bytes), onGone: end },
     );
     if (typeof opened === 'string') {
       end(opened);
       return;
     }
-    life.port = opened;
-    if (life.over) {
-      this.bury(life);
+    connection.port = opened;
+    if (connection.over) {
+      this.dispose(connection);
       return;
     }
-    life.session = driver.begin(opened, this.eventsOf(life));
-    const trouble = await life.session.ready();
-    if (life.over) return;
-    if (trouble !== null) end(trouble);
-    else this.rise(life);
+    connection.session = driver.begin(opened, this.eventsOf(connection));
+    const error = await connection.session.ready();
+    if (connection.over) return;
+    if (error !== null) end(error);
+    else this.markUp(connection);
   }
 
-  private eventsOf(life: Life) {
+  private eventsOf(connection: Connection) {
     const { options } = this;
-    const up = () => !life.over && life.upSinceMs !== null;
+    const up = () => !connection.over && connection.upSinceMs !== null;
     return {
       // Input that arrives during setup was meant for an earlier connection.
       onFrame: (frame: Uint8Array, bytes: number) => up() && options.onFrame(frame, bytes),
       onDrop: (reason: string, bytes: number) => up() && options.onDrop(reason, bytes),
       onFinished: () => up() && options.onFinished(),
-      onNotice: (text: string) => !life.over && options.onNotice(text),
-      onTrouble: (reason: string) => this.end(life, reason),
+      onNotice: (text: string) => !connection.over && options.onNotice(text),
+      onFailure: (reason: string) => this.end(connection, reason),
     };
   }
 
-  private rise(life: Life): void {
-    life.upSinceMs = this.options.timeline.nowMs;
+  private markUp(connection: Connection): void {
+    connection.upSinceMs = this.options.timeline.nowMs;
     this.options.onUp();
   }
 
-  private end(life: Life, reason: string): void {
-    if (life.over) return;
+  private end(connection: Connection, reason: string): void {
+    if (connection.over) return;
     const { timeline, firstRetryMs } = this.options;
-    this.life = null;
-    this.bury(life);
-    if (life.upSinceMs !== null) {
+    this.connection = null;
+    this.dispose(connection);
+    if (connection.upSinceMs !== null) {
       this.lastReason = null;
-      if (timeline.nowMs - life.upSinceMs > SETTLED_MS) this.retryMs = firstRetryMs;
+      if (timeline.nowMs - connection.upSinceMs > SETTLED_MS) this.retryMs = firstRetryMs;
     }
     // Schedule the retry first, because the listener may close the link.
     this.retry();
@@ -137,12 +137,13 @@ export class SerialLink {
   }
 
   /** Ends the connection's session, ignores its further events, and closes its port. */
-  private bury(life: Life): void {
-    life.over = true;
-    life.session?.end();
-    const { port } = life;
-    life.port = null;
-    if (port !== null) this.leaving = Promise.all([this.leaving, port.close()]).then(() => {});
+  private dispose(connection: Connection): void {
+    connection.over = true;
+    connection.session?.end();
+    const { port } = connection;
+    connection.port = null;
+    if (port !== null)
+      this.closingPorts = Promise.all([this.closingPorts, port.close()]).then(() => {});
   }
 
   private retry(): void {
@@ -151,8 +152,8 @@ export class SerialLink {
     this.retryMs = Math.min(this.retryMs * 2, longestRetryMs);
     timeline.at(timeline.nowMs + jittered, () => {
       // The port cannot be reopened until it has finished closing.
-      void this.leaving.then(() => {
-        if (this.closing === null) this.starting = this.live();
+      void this.closingPorts.then(() => {
+        if (this.closing === null) this.starting = this.connect();
       });
     });
   }

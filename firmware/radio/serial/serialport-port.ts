@@ -7,7 +7,7 @@
 import type { SerialPort } from 'serialport';
 import { allSent } from '../../../hardware/serial/all-sent.ts';
 import { openPort } from '../../../hardware/serial/open-port.ts';
-import { describePortTrouble, unplugged } from '../../../hardware/serial/port-trouble.ts';
+import { describePortError, unplugged } from '../../../hardware/serial/port-errors.ts';
 import type { InputLine, OpenPort, OutputLine, Port, PortListener } from './port.ts';
 
 /** Only one frame is in flight at a time, so a backlog this large means that the port is stuck. */
@@ -37,8 +37,8 @@ class SystemPort implements Port {
     stream.on('data', (bytes: Buffer) => {
       if (!this.isOver) listener.onData(bytes);
     });
-    stream.on('close', (error: unknown) => this.broke(error));
-    stream.on('error', (error: unknown) => this.broke(error));
+    stream.on('close', (error: unknown) => this.handleFailure(error));
+    stream.on('error', (error: unknown) => this.handleFailure(error));
   }
 
   write(bytes: Uint8Array): void {
@@ -77,11 +77,11 @@ class SystemPort implements Port {
   }
 
   close(): Promise<void> {
-    this.closing ??= this.letGo();
+    this.closing ??= this.drainAndClose();
     return this.closing;
   }
 
-  private async letGo(): Promise<void> {
+  private async drainAndClose(): Promise<void> {
     const { stream } = this;
     const wasOver = this.isOver;
     this.isOver = true;
@@ -93,13 +93,13 @@ class SystemPort implements Port {
     });
   }
 
-  private broke(error: unknown): void {
+  private handleFailure(error: unknown): void {
     if (this.isOver) return;
     this.isOver = true;
     const { listener, path } = this;
     const text = error instanceof Error ? error.message : '';
     if (text === '') listener.onGone(unplugged(path));
-    else void describePortTrouble(path, text).then((reason) => listener.onGone(reason));
+    else void describePortError(path, text).then((reason) => listener.onGone(reason));
   }
 }
 

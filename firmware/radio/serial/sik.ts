@@ -6,9 +6,9 @@
  * Settings are written only if they differ, because they are stored in flash and require a restart.
  */
 
-import { ascii, linesOf, shown } from './inbox.ts';
-import { type ModuleBench, noAnswer } from './module-bench.ts';
+import { encodeAscii, linesOf, printable } from './inbox.ts';
 import { COMMON, UINT16 } from './module-kind.ts';
+import { type ModuleSetupContext, noAnswerError } from './module-setup.ts';
 import { transparentKind, withRate } from './transparent.ts';
 
 /** A second of silence before and after the plus signs. */
@@ -69,7 +69,7 @@ export const SIK = transparentKind({
     if (SIK_POWERS.includes(powerDbm)) return null;
     const used = SIK_POWERS.find((power) => power > powerDbm);
     const what = `a SiK radio of 20 dBm has no step of ${powerDbm} dBm, and transmits at ${used} dBm`;
-    return { key: 'powerDbm', what, mend: `write one of ${SIK_POWERS.slice(0, 8).join(', ')}` };
+    return { key: 'powerDbm', what, fix: `write one of ${SIK_POWERS.slice(0, 8).join(', ')}` };
   },
   swarmSizeWarning: (members) =>
     members > SIK_MEMBERS
@@ -79,15 +79,18 @@ export const SIK = transparentKind({
   airtime: ({ module }, assumed) => withRate(assumed, module.airRate),
 });
 
-async function setUpSik(settings: SikSettings, bench: ModuleBench): Promise<string | null> {
+async function setUpSik(
+  settings: SikSettings,
+  context: ModuleSetupContext,
+): Promise<string | null> {
   const { network, airRate, powerDbm } = settings;
   if (network === null && airRate === null && powerDbm === null) return null;
-  if (!(await enter(bench))) {
+  if (!(await enter(context))) {
     const hint = 'is it a SiK radio, is the baud rate right, and TX wired to RX?';
-    return noAnswer('the radio', '+++', bench.inbox, hint);
+    return noAnswerError('the radio', '+++', context.inbox, hint);
   }
   const wanted: readonly (readonly [number, number | null])[] = [
-    [SERIAL_SPEED, Math.floor(bench.baud / 1000)],
+    [SERIAL_SPEED, Math.floor(context.baud / 1000)],
     [AIR_SPEED, airRate === null ? null : Math.floor(airRate / 1000)],
     [NETWORK, network],
     [POWER, powerDbm],
@@ -96,53 +99,54 @@ async function setUpSik(settings: SikSettings, bench: ModuleBench): Promise<stri
   let changed = false;
   for (const [parameter, value] of wanted) {
     if (value === null) continue;
-    const present = await ask(bench, `ATS${parameter}?`);
+    const present = await ask(context, `ATS${parameter}?`);
     if (present === String(value)) continue;
     const command = `ATS${parameter}=${value}`;
-    const trouble = await order(bench, command);
-    if (trouble !== null) return trouble;
+    const error = await sendCommand(context, command);
+    if (error !== null) return error;
     changed = true;
   }
-  return leave(bench, changed);
+  return leave(context, changed);
 }
 
-async function enter(bench: ModuleBench): Promise<boolean> {
-  const { inbox, port } = bench;
+async function enter(context: ModuleSetupContext): Promise<boolean> {
+  const { inbox, port } = context;
   await inbox.pause(GUARD_MS);
   inbox.clear();
-  port.write(ascii('+++'));
+  port.write(encodeAscii('+++'));
   const isOk = (held: Uint8Array) => (linesOf(held).includes('OK') ? true : null);
   if (await inbox.wait(isOk, GUARD_MS + ANSWER_MS)) return true;
   // An earlier process may have left the radio in command mode. Flush its partial line.
-  port.write(ascii('\r\n'));
+  port.write(encodeAscii('\r\n'));
   await inbox.pause(ANSWER_MS);
-  return (await ask(bench, 'AT')) === 'OK';
+  return (await ask(context, 'AT')) === 'OK';
 }
 
-async function order(bench: ModuleBench, command: string): Promise<string | null> {
-  const answer = await ask(bench, command);
+async function sendCommand(context: ModuleSetupContext, command: string): Promise<string | null> {
+  const answer = await ask(context, command);
   if (answer === 'OK') return null;
-  if (answer === null) return noAnswer('the radio', command, bench.inbox, 'is its power steady?');
-  return `the radio answered ${shown(answer)} to ${command}: it does not take this setting`;
+  if (answer === null)
+    return noAnswerError('the radio', command, context.inbox, 'is its power steady?');
+  return `the radio answered ${printable(answer)} to ${command}: it does not take this setting`;
 }
 
-async function leave(bench: ModuleBench, changed: boolean): Promise<string | null> {
-  const { inbox, port } = bench;
+async function leave(context: ModuleSetupContext, changed: boolean): Promise<string | null> {
+  const { inbox, port } = context;
   if (!changed) {
-    port.write(ascii('ATO\r\n'));
+    port.write(encodeAscii('ATO\r\n'));
     await inbox.pause(ANSWER_MS);
     return null;
   }
-  const trouble = await order(bench, 'AT&W');
-  if (trouble !== null) return trouble;
-  port.write(ascii('ATZ\r\n'));
+  const error = await sendCommand(context, 'AT&W');
+  if (error !== null) return error;
+  port.write(encodeAscii('ATZ\r\n'));
   await inbox.pause(START_MS);
   return null;
 }
 
 /** Sends a command. Resolves to the first line that is not its echo, or to null on timeout. */
-async function ask({ inbox, port }: ModuleBench, command: string): Promise<string | null> {
+async function ask({ inbox, port }: ModuleSetupContext, command: string): Promise<string | null> {
   inbox.clear();
-  port.write(ascii(`${command}\r\n`));
+  port.write(encodeAscii(`${command}\r\n`));
   return inbox.wait((held) => linesOf(held).find((line) => line !== command) ?? null, ANSWER_MS);
 }

@@ -14,8 +14,8 @@ import { AuxWatch } from './aux-watch.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
 import { Echoes } from './echoes.ts';
 import { Inbox } from './inbox.ts';
-import type { ModuleBench } from './module-bench.ts';
 import type { ModuleFile, ModuleKind, PortConfig, Settings } from './module-kind.ts';
+import type { ModuleSetupContext } from './module-setup.ts';
 import type { InputLine, Port } from './port.ts';
 
 /** The COBS overhead per packet that src/radio/profiles.ts assumes. */
@@ -37,10 +37,10 @@ interface TransparentKind<Module, Own extends Settings>
   /** Resolves the module's settings. Their `kind` is the module's key in modules.ts. */
   settingsOf(file: ModuleFile<Own>): Module;
   /** Applies the settings. Resolves to an error message, or to null on success. */
-  setUp(settings: Module, bench: ModuleBench): Promise<string | null>;
+  setUp(settings: Module, context: ModuleSetupContext): Promise<string | null>;
 }
 
-type SetUp = (bench: ModuleBench) => Promise<string | null>;
+type SetUp = (context: ModuleSetupContext) => Promise<string | null>;
 
 /** Completes the record of a module that uses the transparent driver. */
 export function transparentKind<
@@ -62,7 +62,7 @@ export function transparentKind<
       auxLine: file.lines?.aux ?? null,
     }),
     open: (config, profile, timeline) =>
-      transparentDriver(config, (bench) => setUp(config.module, bench), profile, timeline),
+      transparentDriver(config, (context) => setUp(config.module, context), profile, timeline),
   };
 }
 
@@ -107,7 +107,7 @@ function encodedBytes(frameBytes: number): number {
 class TransparentSession implements Session {
   private readonly config: TransparentConfig;
   private readonly setUp: SetUp;
-  private readonly bench: { readonly port: Port; readonly timeline: Timeline };
+  private readonly context: { readonly port: Port; readonly timeline: Timeline };
   private readonly events: SessionEvents;
   private readonly reader = new CobsReader();
   private readonly echoes = new Echoes();
@@ -119,24 +119,24 @@ class TransparentSession implements Session {
   constructor(
     config: TransparentConfig,
     setUp: SetUp,
-    bench: { readonly port: Port; readonly timeline: Timeline },
+    context: { readonly port: Port; readonly timeline: Timeline },
     events: SessionEvents,
   ) {
     this.config = config;
     this.setUp = setUp;
-    this.bench = bench;
+    this.context = context;
     this.events = events;
-    this.inbox = new Inbox(bench.timeline);
-    this.watch = new BaudWatch(bench.timeline, events.onNotice);
-    this.aux = config.auxLine && new AuxWatch(bench, config.auxLine, events.onFinished);
+    this.inbox = new Inbox(context.timeline);
+    this.watch = new BaudWatch(context.timeline, events.onNotice);
+    this.aux = config.auxLine && new AuxWatch(context, config.auxLine, events.onFinished);
   }
 
   async ready(): Promise<string | null> {
-    const bench = { ...this.bench, inbox: this.inbox, baud: this.config.baud };
-    const trouble = (await this.setUp(bench)) ?? (await this.aux?.trouble()) ?? null;
+    const context = { ...this.context, inbox: this.inbox, baud: this.config.baud };
+    const error = (await this.setUp(context)) ?? (await this.aux?.checkLine()) ?? null;
     this.inbox.end();
     this.isReady = true;
-    return trouble;
+    return error;
   }
 
   onData(bytes: Uint8Array): void {
@@ -144,7 +144,7 @@ class TransparentSession implements Session {
       this.inbox.push(bytes);
       return;
     }
-    this.watch.came(bytes.length);
+    this.watch.countBytes(bytes.length);
     this.reader.push(
       bytes,
       (frame) => {
@@ -158,7 +158,7 @@ class TransparentSession implements Session {
 
   put(packed: Uint8Array): void {
     this.echoes.sent(packed);
-    this.bench.port.write(packed);
+    this.context.port.write(packed);
     this.aux?.sent();
   }
 
@@ -183,31 +183,31 @@ const NO_FRAMES = 'bytes come, and no frame in them: is the baud rate right?';
  */
 class BaudWatch {
   private readonly timeline: Timeline;
-  private readonly tell: (text: string) => void;
+  private readonly notify: (text: string) => void;
   private bytes = 0;
   private sinceMs = 0;
   private lastMs = 0;
-  private told = false;
+  private hasWarned = false;
 
   /** The callback is called at most once between two frames. */
-  constructor(timeline: Timeline, tell: (text: string) => void) {
+  constructor(timeline: Timeline, notify: (text: string) => void) {
     this.timeline = timeline;
-    this.tell = tell;
+    this.notify = notify;
   }
 
-  came(bytes: number): void {
+  countBytes(bytes: number): void {
     const { nowMs } = this.timeline;
     if (nowMs - this.lastMs > FORGET_MS) this.bytes = 0;
     if (this.bytes === 0) this.sinceMs = nowMs;
     this.lastMs = nowMs;
     this.bytes += bytes;
-    if (this.told || this.bytes < ENOUGH_BYTES || nowMs - this.sinceMs < LONG_MS) return;
-    this.told = true;
-    this.tell(NO_FRAMES);
+    if (this.hasWarned || this.bytes < ENOUGH_BYTES || nowMs - this.sinceMs < LONG_MS) return;
+    this.hasWarned = true;
+    this.notify(NO_FRAMES);
   }
 
   frame(): void {
     this.bytes = 0;
-    this.told = false;
+    this.hasWarned = false;
   }
 }

@@ -57,12 +57,12 @@ export class XbeeReader {
         this.held[this.count] = this.isEscaped ? byte ^ ESCAPE_BIT : byte;
         this.count += 1;
         this.isEscaped = false;
-        this.judge(this.count, onFrame);
+        this.checkFrame(this.count, onFrame);
       }
     }
   }
 
-  private judge(count: number, onFrame: (data: Uint8Array) => void): void {
+  private checkFrame(count: number, onFrame: (data: Uint8Array) => void): void {
     const { held } = this;
     if (count < 2) return;
     const length = held[0]! * 256 + held[1]!;

@@ -5,7 +5,7 @@
  * Nothing is written to flash. A module that restarts is configured again.
  */
 
-import { ascii, type Inbox, linesOf } from './inbox.ts';
+import { encodeAscii, type Inbox, linesOf } from './inbox.ts';
 import type { PortConfig } from './module-kind.ts';
 import type { Port } from './port.ts';
 
@@ -29,13 +29,13 @@ export type XbeeAsk = (
   value: readonly number[],
 ) => Promise<{ readonly status: number; readonly value: Uint8Array } | null>;
 
-export interface XbeeBench {
+export interface XbeeSetupContext {
   readonly port: Port;
   /** Receives the replies in text command mode. */
   readonly inbox: Inbox;
   readonly ask: XbeeAsk;
   /** Whether any bytes have been received. */
-  readonly bytesCame: () => boolean;
+  readonly hasReceivedBytes: () => boolean;
 }
 
 /** A new module uses this baud rate, with API mode off. */
@@ -54,72 +54,77 @@ const SWITCH_MS = 50;
  * and a threshold of -75 dBm. An S2C ships with no back-off and a threshold of -44 dBm (Digi
  * 90001500, RN and CA).
  */
-const AS_THE_STANDARD = [
+const CSMA_SETTINGS = [
   ['RN', 3],
   ['CA', 75],
 ] as const;
 
-const STATUS_WORDS = ['OK', 'ERROR', 'invalid command', 'invalid parameter', 'failure'];
+const STATUS_LABELS = ['OK', 'ERROR', 'invalid command', 'invalid parameter', 'failure'];
 
 /** Applies the settings. Resolves to an error message, or to null on success. */
 export async function setUpXbee(
   { baud, module }: XbeeConfig,
-  bench: XbeeBench,
+  context: XbeeSetupContext,
 ): Promise<string | null> {
-  const found = await findModule(baud, bench);
+  const found = await findModule(baud, context);
   if (found === null) {
-    if (bench.bytesCame()) return 'bytes come, and no answer in them: is the baud rate right?';
+    if (context.hasReceivedBytes())
+      return 'bytes come, and no answer in them: is the baud rate right?';
     return `the module does not answer at ${baud} baud: is it an XBee, and DOUT wired to RX?`;
   }
-  const trouble = (await changeBaud(found, baud, bench)) ?? (await set('AP', [API_MODE], bench));
-  if (trouble !== null) return trouble;
+  const error = (await changeBaud(found, baud, context)) ?? (await set('AP', [API_MODE], context));
+  if (error !== null) return error;
   for (const [name, value] of wanted(module)) {
-    const wrong = await set(name, value, bench);
-    if (wrong !== null) return wrong;
+    const settingError = await set(name, value, context);
+    if (settingError !== null) return settingError;
   }
   // Errors are ignored: a module without these registers only collides more often.
-  for (const [name, value] of AS_THE_STANDARD) await set(name, [value], bench);
+  for (const [name, value] of CSMA_SETTINGS) await set(name, [value], context);
   return null;
 }
 
 /** The baud rate at which the module replies to frames, or null. Enables API mode if needed. */
-async function findModule(baud: number, bench: XbeeBench): Promise<number | null> {
+async function findModule(baud: number, context: XbeeSetupContext): Promise<number | null> {
   const bauds = [...new Set([baud, FACTORY_BAUD])];
-  for (const probe of [asFrame, byTyping]) {
+  for (const probe of [probeApiMode, probeCommandMode]) {
     for (const speed of bauds) {
-      if ((await bench.port.setBaud(speed)) && (await probe(bench))) return speed;
+      if ((await context.port.setBaud(speed)) && (await probe(context))) return speed;
     }
   }
   return null;
 }
 
-async function asFrame(bench: XbeeBench): Promise<boolean> {
+async function probeApiMode(context: XbeeSetupContext): Promise<boolean> {
   // Try twice, because the first attempt may only have terminated a partial frame.
-  return (await bench.ask('AP', [])) !== null || (await bench.ask('AP', [])) !== null;
+  return (await context.ask('AP', [])) !== null || (await context.ask('AP', [])) !== null;
 }
 
 /** With API mode off, a module transmits frames as data. Only +++ enters command mode. */
-async function byTyping(bench: XbeeBench): Promise<boolean> {
-  const { inbox, port } = bench;
+async function probeCommandMode(context: XbeeSetupContext): Promise<boolean> {
+  const { inbox, port } = context;
   await inbox.pause(GUARD_MS);
   for (const command of ['+++', `ATAP${API_MODE}\r`, 'ATCN\r']) {
     inbox.clear();
-    port.write(ascii(command));
+    port.write(encodeAscii(command));
     const isOk = (held: Uint8Array) => (linesOf(held).includes('OK') ? true : null);
     if (!(await inbox.wait(isOk, GUARD_MS + ANSWER_MS))) return false;
   }
-  return asFrame(bench);
+  return probeApiMode(context);
 }
 
-async function changeBaud(from: number, to: number, bench: XbeeBench): Promise<string | null> {
+async function changeBaud(
+  from: number,
+  to: number,
+  context: XbeeSetupContext,
+): Promise<string | null> {
   if (from === to) return null;
   const code = BAUD_CODES.indexOf(to);
   // A non-standard baud rate is sent literally, in four bytes.
   const value = code === -1 ? [to >>> 24, (to >> 16) & 0xff, (to >> 8) & 0xff, to & 0xff] : [code];
-  const trouble = await set('BD', value, bench);
-  if (trouble !== null) return trouble;
-  await bench.inbox.pause(SWITCH_MS);
-  if ((await bench.port.setBaud(to)) && (await asFrame(bench))) return null;
+  const error = await set('BD', value, context);
+  if (error !== null) return error;
+  await context.inbox.pause(SWITCH_MS);
+  if ((await context.port.setBaud(to)) && (await probeApiMode(context))) return null;
   return `the module does not answer at ${to} baud although it took it; choose another baud`;
 }
 
@@ -135,7 +140,7 @@ function wanted({ channel, network, address, powerLevel }: XbeeSettings) {
 async function set(
   name: string,
   value: readonly number[],
-  { ask }: XbeeBench,
+  { ask }: XbeeSetupContext,
 ): Promise<string | null> {
   const present = await ask(name, []);
   if (present?.status === 0 && numberOf(present.value) === numberOf(value)) return null;
@@ -143,8 +148,8 @@ async function set(
   const number = `0x${numberOf(value).toString(16).toUpperCase()}`;
   if (answer === null) return `the module does not answer ${name}: is its power steady?`;
   if (answer.status === 0) return null;
-  const words = STATUS_WORDS[answer.status] ?? `status ${answer.status}`;
-  return `the module answered ${words} to ${name} ${number}: it does not take this setting`;
+  const label = STATUS_LABELS[answer.status] ?? `status ${answer.status}`;
+  return `the module answered ${label} to ${name} ${number}: it does not take this setting`;
 }
 
 /** Values come with or without leading zeros. */

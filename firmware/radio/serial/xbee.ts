@@ -8,7 +8,7 @@
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
-import { ascii, Inbox } from './inbox.ts';
+import { encodeAscii, Inbox } from './inbox.ts';
 import { COMMON, integerSetting, type ModuleKind, UINT16 } from './module-kind.ts';
 import type { Port } from './port.ts';
 import { encodeXbee, XbeeReader } from './xbee-frames.ts';
@@ -20,7 +20,7 @@ const MTU_BYTES = 100;
 const FRAMING_BYTES = 9;
 const ANSWER_MS = 300;
 /** The session fails after this many frames without a transmit status. */
-const SILENT_FRAMES = 5;
+const MAX_UNANSWERED_FRAMES = 5;
 
 const SEND = 0x01;
 const COMMAND = 0x08;
@@ -92,9 +92,9 @@ class XbeeSession implements Session {
   private answer: ((data: Uint8Array | null) => void) | null = null;
   private isReady = false;
   private isOver = false;
-  private cameBytes = 0;
+  private receivedBytes = 0;
   private frameId = 0;
-  private silent = 0;
+  private unansweredFrames = 0;
   private lastStatus = 0;
 
   constructor(config: XbeeConfig, port: Port, timeline: Timeline, events: SessionEvents) {
@@ -107,11 +107,11 @@ class XbeeSession implements Session {
 
   async ready(): Promise<string | null> {
     const { port, inbox, ask } = this;
-    const bytesCame = () => this.cameBytes > 0;
-    const trouble = await setUpXbee(this.config, { port, inbox, ask, bytesCame });
+    const hasReceivedBytes = () => this.receivedBytes > 0;
+    const error = await setUpXbee(this.config, { port, inbox, ask, hasReceivedBytes });
     inbox.end();
     this.isReady = true;
-    return trouble;
+    return error;
   }
 
   private ask: XbeeAsk = async (name, value) => {
@@ -129,7 +129,8 @@ class XbeeSession implements Session {
       this.answer = take;
       this.timeline.at(this.timeline.nowMs + ANSWER_MS, () => settle(null));
       if (this.isOver) settle(null);
-      else this.port.write(encodeXbee(Uint8Array.from([COMMAND, id, ...ascii(name), ...value])));
+      else
+        this.port.write(encodeXbee(Uint8Array.from([COMMAND, id, ...encodeAscii(name), ...value])));
     });
     return data === null || data.length < 5 ? null : { status: data[4]!, value: data.slice(5) };
   };
@@ -141,7 +142,7 @@ class XbeeSession implements Session {
   }
 
   onData(bytes: Uint8Array): void {
-    this.cameBytes += bytes.length;
+    this.receivedBytes += bytes.length;
     if (!this.isReady) this.inbox.push(bytes);
     this.reader.push(
       bytes,
@@ -164,7 +165,7 @@ class XbeeSession implements Session {
 
   private hearSent(id: number, status: number): void {
     if (id !== this.frameId) return;
-    this.silent = 0;
+    this.unansweredFrames = 0;
     if (status !== 0 && status !== this.lastStatus) {
       const why = status === CHANNEL_BUSY ? 'the channel is busy' : `its status is ${status}`;
       this.events.onNotice(`a frame was not sent: ${why}`);
@@ -175,13 +176,13 @@ class XbeeSession implements Session {
 
   private hearStatus(status: number | undefined): void {
     if (!this.isReady || (status !== HARDWARE_RESET && status !== WATCHDOG_RESET)) return;
-    this.events.onTrouble('the module has started again by itself: is its power steady?');
+    this.events.onFailure('the module has started again by itself: is its power steady?');
   }
 
   put(packed: Uint8Array): void {
-    this.silent += 1;
-    if (this.silent > SILENT_FRAMES) {
-      this.events.onTrouble('the module no longer answers: is it still powered and wired?');
+    this.unansweredFrames += 1;
+    if (this.unansweredFrames > MAX_UNANSWERED_FRAMES) {
+      this.events.onFailure('the module no longer answers: is it still powered and wired?');
       return;
     }
     const head = [SEND, this.nextId(), ...BROADCAST, NO_OPTIONS];

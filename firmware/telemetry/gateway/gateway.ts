@@ -7,7 +7,6 @@
 import { isRobot, type MemberIndex, memberId, type Roster } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { isRecord } from '../../../src/runtime/trace.ts';
-import type { Aside, Command, Report } from '../../../src/wire/aside.ts';
 import { type PlainFields, ReportCodec, type ReportContent } from '../../../src/wire/report.ts';
 import {
   type ShownEvent,
@@ -15,12 +14,13 @@ import {
   unpackEvent,
   unpackState,
 } from '../../../src/wire/report-fields.ts';
-import { askedFor } from '../command.ts';
+import type { Command, Report, ServiceFrame } from '../../../src/wire/service-frames.ts';
+import { describeCommand } from '../command.ts';
 import type { ReportTimes } from '../reports/times.ts';
 import { createTelemetry, type Telemetry, type TelemetryOptions } from '../telemetry.ts';
-import { Asked } from './asked.ts';
+import { MemberProxy } from './member-proxy.ts';
+import { PendingCommands } from './pending-commands.ts';
 import { Reassembler } from './reassembler.ts';
-import { SpokenFor } from './spoken-for.ts';
 
 export interface GatewayOptions {
   /** URL of the broker, as for the gateway's own telemetry. */
@@ -56,8 +56,8 @@ export type GatewayDrop =
   | 'report-for-another'
   | 'reply-unasked';
 
-interface Shown {
-  readonly spoken: SpokenFor;
+interface ProxiedMember {
+  readonly proxy: MemberProxy;
   state: PlainFields | null;
   frames: PlainFields;
 }
@@ -70,8 +70,8 @@ export class Gateway {
   private readonly id: string;
   private readonly codec: ReportCodec;
   private readonly reassembler = new Reassembler();
-  private readonly asked: Asked;
-  private readonly shown = new Map<MemberIndex, Shown>();
+  private readonly pendingCommands: PendingCommands;
+  private readonly shown = new Map<MemberIndex, ProxiedMember>();
   /** Suppresses duplicates: all connections lose the broker together, for the same reason. */
   private lastWarning: string | null = null;
   private closed = false;
@@ -81,28 +81,33 @@ export class Gateway {
     this.options = options;
     this.id = memberId(roster, self);
     this.codec = new ReportCodec(roster);
-    this.asked = new Asked({ self, timeline, say, repeatMs: times.commandEveryMs });
+    this.pendingCommands = new PendingCommands({
+      self,
+      timeline,
+      say,
+      repeatMs: times.commandEveryMs,
+    });
   }
 
   /** Any authenticated frame from this member was received. */
   heard(from: MemberIndex): void {
-    this.shown.get(from)?.spoken.heard();
+    this.shown.get(from)?.proxy.heard();
   }
 
   /** Handles a service frame that `from` sent in its incarnation `boot`. */
-  onAside(from: MemberIndex, aside: Aside, boot: number): void {
+  onServiceFrame(from: MemberIndex, serviceFrame: ServiceFrame, boot: number): void {
     if (this.closed || from === this.options.self) return;
     this.heard(from);
-    if (aside.kind === 'report') this.takePiece(from, boot, aside);
-    else if (aside.kind === 'reply' && !this.asked.answer(from, aside))
-      this.options.onDrop('reply-unasked', aside.error.length);
+    if (serviceFrame.kind === 'report') this.takePiece(from, boot, serviceFrame);
+    else if (serviceFrame.kind === 'reply' && !this.pendingCommands.answer(from, serviceFrame))
+      this.options.onDrop('reply-unasked', serviceFrame.error.length);
   }
 
   /** Publishes `offline` for all members and disconnects, within half a second. */
   async close(): Promise<void> {
     this.closed = true;
-    this.asked.close();
-    await Promise.all([...this.shown.values()].map(({ spoken }) => spoken.close()));
+    this.pendingCommands.close();
+    await Promise.all([...this.shown.values()].map(({ proxy }) => proxy.close()));
   }
 
   private takePiece(from: MemberIndex, boot: number, piece: Report): void {
@@ -142,20 +147,23 @@ export class Gateway {
     }
   }
 
-  private showState(from: MemberIndex, news: Partial<Pick<Shown, 'state' | 'frames'>>): void {
+  private showState(
+    from: MemberIndex,
+    news: Partial<Pick<ProxiedMember, 'state' | 'frames'>>,
+  ): void {
     const { roster, zone } = this.options;
     const shown = Object.assign(this.shownOf(from), news);
-    const { state, frames, spoken } = shown;
+    const { state, frames, proxy } = shown;
     // Counts are published only as part of a state.
     if (state === null) return;
-    spoken.state({ v: 1, id: memberId(roster, from), zone, ...state, frames, via: this.id });
+    proxy.state({ v: 1, id: memberId(roster, from), zone, ...state, frames, via: this.id });
   }
 
   private showEvent(from: MemberIndex, shown: ShownEvent): void {
     const { clock, roster } = this.options;
     const { event, boot, seq, ageMs, leftMs, fields } = shown;
     const [t, mono] = [clock.wallMs() - ageMs, clock.monoMs() - ageMs];
-    this.shownOf(from).spoken.event({
+    this.shownOf(from).proxy.event({
       v: 1,
       t,
       mono,
@@ -169,20 +177,20 @@ export class Gateway {
     });
   }
 
-  private shownOf(from: MemberIndex): Shown {
+  private shownOf(from: MemberIndex): ProxiedMember {
     const known = this.shown.get(from);
     if (known) return known;
-    const shown: Shown = { spoken: this.speakFor(from), state: null, frames: NO_FRAMES };
+    const shown: ProxiedMember = { proxy: this.createProxy(from), state: null, frames: NO_FRAMES };
     this.shown.set(from, shown);
     return shown;
   }
 
-  private speakFor(from: MemberIndex): SpokenFor {
+  private createProxy(from: MemberIndex): MemberProxy {
     const { linkTiming, log, open = createTelemetry, times, roster, swarm } = this.options;
     const { timeline, url } = this.options;
     const id = memberId(roster, from);
     log.info(`gateway: speaks for ${id}`);
-    return new SpokenFor({
+    return new MemberProxy({
       timeline,
       silenceMs: times.silenceMs,
       onSilence: () =>
@@ -198,8 +206,8 @@ export class Gateway {
           id,
           onCommand: (command) => {
             // Sender and reason are too long for the radio, so the gateway logs them.
-            log.warn(`gateway: ${id} is ${askedFor(command)}`);
-            return this.asked.ask(from, id, command);
+            log.warn(`gateway: ${id} is ${describeCommand(command)}`);
+            return this.pendingCommands.ask(from, id, command);
           },
           log: {
             info: () => {

@@ -8,9 +8,9 @@ import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { FrameCounts } from '../../../src/runtime/frame-counts.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
-import type { Aside } from '../../../src/wire/aside.ts';
+import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
 import type { Order } from '../commands.ts';
-import { Obeying } from '../reports/obey.ts';
+import { CommandReceiver } from '../reports/command-receiver.ts';
 import { ReportSource } from '../reports/report-source.ts';
 import { reportTimes } from '../reports/times.ts';
 import { Gateway, type GatewayDrop, type GatewayOptions } from './gateway.ts';
@@ -24,14 +24,14 @@ export interface RadioTelemetryOptions
   readonly gateway: MemberIndex;
   readonly profile: SharedProfile;
   /** A repeater retransmits each frame. */
-  readonly relayed: boolean;
+  readonly hasRepeater: boolean;
   readonly timeline: Timeline;
   readonly radio: Pick<Radio, 'send'> & {
     setReports(next: (() => Uint8Array | null) | null): void;
     wake(): void;
   };
   /** Encodes a service frame. Returns null while the member may not send. */
-  readonly seal: (aside: Aside) => Uint8Array | null;
+  readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
   /** Returns the current state (`Role.describe`). */
   readonly describe: () => Readonly<Record<string, unknown>>;
   readonly counts: () => FrameCounts;
@@ -51,56 +51,64 @@ export interface RadioTelemetry {
   /** Any authenticated frame from this member was received. */
   heard(from: MemberIndex): void;
   /** Handles reports, commands and replies that `from` sent in its incarnation `boot`. */
-  onAside(from: MemberIndex, aside: Aside, boot: number): void;
+  onServiceFrame(from: MemberIndex, serviceFrame: ServiceFrame, boot: number): void;
   close(): Promise<void>;
 }
 
 export function startRadioTelemetry(options: RadioTelemetryOptions): RadioTelemetry {
-  return options.self === options.gateway ? speaking(options) : reporting(options);
+  return options.self === options.gateway ? startGateway(options) : startReporter(options);
 }
 
 /** Sends a service frame once, ahead of all reports, because an operator is waiting for it. */
-function sayer({ radio, seal }: RadioTelemetryOptions): (aside: Aside) => void {
-  return (aside) => {
-    const frame = seal(aside);
+function serviceFrameSender({
+  radio,
+  seal,
+}: RadioTelemetryOptions): (serviceFrame: ServiceFrame) => void {
+  return (serviceFrame) => {
+    const frame = seal(serviceFrame);
     if (frame) radio.send(frame);
   };
 }
 
-function timesOf({ profile, roster, relayed }: RadioTelemetryOptions) {
-  return reportTimes(profile, memberCount(roster), relayed);
+function timesOf({ profile, roster, hasRepeater }: RadioTelemetryOptions) {
+  return reportTimes(profile, memberCount(roster), hasRepeater);
 }
 
 /** The gateway's own state and events go directly to the broker, not through this object. */
-function speaking(options: RadioTelemetryOptions): RadioTelemetry {
-  const gateway = new Gateway({ ...options, times: timesOf(options), say: sayer(options) });
+function startGateway(options: RadioTelemetryOptions): RadioTelemetry {
+  const gateway = new Gateway({
+    ...options,
+    times: timesOf(options),
+    say: serviceFrameSender(options),
+  });
   return {
     changed() {},
     note() {},
     setLink() {},
     heard: (from) => gateway.heard(from),
-    onAside: (from, aside, boot) => gateway.onAside(from, aside, boot),
+    onServiceFrame: (from, serviceFrame, boot) => gateway.onServiceFrame(from, serviceFrame, boot),
     close: () => gateway.close(),
   };
 }
 
-function reporting(options: RadioTelemetryOptions): RadioTelemetry {
+function startReporter(options: RadioTelemetryOptions): RadioTelemetry {
   const { onDrop, radio, self } = options;
   const source = new ReportSource({
     ...options,
     times: timesOf(options),
     wake: () => radio.wake(),
   });
-  const obeying = new Obeying({ ...options, say: sayer(options) });
+  const receiver = new CommandReceiver({ ...options, say: serviceFrameSender(options) });
   radio.setReports(() => source.next());
   return {
     changed: () => source.changed(),
     note: (record) => source.note(record),
     setLink: (up) => source.setLink(up),
     heard() {},
-    onAside(from, aside, boot) {
-      if (aside.kind !== 'command' || aside.to !== self) return;
-      if (!obeying.hear(from, boot, aside)) onDrop('command-unheeded', aside.verb.length);
+    onServiceFrame(from, serviceFrame, boot) {
+      if (serviceFrame.kind !== 'command' || serviceFrame.to !== self) return;
+      if (!receiver.hear(from, boot, serviceFrame))
+        onDrop('command-unheeded', serviceFrame.verb.length);
     },
     async close() {
       source.setLink(false);

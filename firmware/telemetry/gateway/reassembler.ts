@@ -6,10 +6,10 @@
  * evicted by newer ones.
  */
 import type { MemberIndex } from '../../../src/protocol/index.ts';
-import type { Report } from '../../../src/wire/aside.ts';
 import { MAX_REPORT_BYTES } from '../../../src/wire/report.ts';
+import type { Report } from '../../../src/wire/service-frames.ts';
 
-interface Partial {
+interface PartialReport {
   readonly number: number;
   readonly pieces: (Uint8Array | undefined)[];
   missing: number;
@@ -19,7 +19,7 @@ interface Partial {
 interface Sender {
   readonly boot: number;
   /** Incomplete reports, oldest first. */
-  readonly open: Partial[];
+  readonly open: PartialReport[];
   /** Numbers of completed or abandoned reports, oldest first. */
   readonly done: number[];
 }
@@ -68,10 +68,10 @@ export class Reassembler {
     return sender;
   }
 
-  private partialOf(sender: Sender, number: number, parts: number): Partial {
+  private partialOf(sender: Sender, number: number, parts: number): PartialReport {
     const known = sender.open.find((partial) => partial.number === number);
     if (known) return known;
-    const begun: Partial = { number, pieces: new Array(parts), missing: parts, bytes: 0 };
+    const begun: PartialReport = { number, pieces: new Array(parts), missing: parts, bytes: 0 };
     sender.open.push(begun);
     if (sender.open.length > MAX_OPEN) {
       this.incomplete += 1;
@@ -82,13 +82,13 @@ export class Reassembler {
 }
 
 function finish({ open, done }: Sender, number: number): void {
-  const place = open.findIndex((partial) => partial.number === number);
-  if (place >= 0) open.splice(place, 1);
+  const index = open.findIndex((partial) => partial.number === number);
+  if (index >= 0) open.splice(index, 1);
   done.push(number);
   if (done.length > MAX_DONE) done.shift();
 }
 
-function joined({ pieces, bytes }: Partial): Uint8Array {
+function joined({ pieces, bytes }: PartialReport): Uint8Array {
   const whole = new Uint8Array(bytes);
   let at = 0;
   for (const piece of pieces) {

@@ -5,8 +5,8 @@
  * In the second case each member waits for a random delay, so that they do not all publish at once.
  */
 
-import { systemTimers, type Timers } from '../../platform/alarm.ts';
-import type { Companion } from '../telemetry.ts';
+import { systemTimers, type Timers } from '../../platform/timer.ts';
+import type { TelemetryExtension } from '../telemetry.ts';
 import type { Discovery } from './discovery.ts';
 
 export interface AnnouncerOptions {
@@ -21,7 +21,7 @@ export interface AnnouncerOptions {
 const STATUS = 'homeassistant/status';
 const LONGEST_WAIT_MS = 10_000;
 
-export function homeAssistantAnnouncer(options: AnnouncerOptions): Companion {
+export function homeAssistantAnnouncer(options: AnnouncerOptions): TelemetryExtension {
   const { discovery, random, timers = systemTimers, longestWaitMs = LONGEST_WAIT_MS } = options;
   const payload = JSON.stringify(discovery.payload);
   let announce = () => {};

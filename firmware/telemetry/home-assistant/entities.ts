@@ -13,7 +13,7 @@ import {
   padOccupied,
   padQueueLength,
   padRobot,
-  QUEUE_PLACE,
+  QUEUE_POSITION,
 } from './templates.ts';
 
 /** A record, so that the compiler checks for completeness. Home Assistant drops unlisted states. */
@@ -54,7 +54,7 @@ export function robotEntities(): readonly Entity[] {
       name: 'Place in the queue',
       icon: 'mdi:human-queue',
       isMeasured: true,
-      template: QUEUE_PLACE,
+      template: QUEUE_POSITION,
     },
     {
       platform: 'binary_sensor',
@@ -93,7 +93,7 @@ export function robotEntities(): readonly Entity[] {
       verb: 'resume',
       isSetting: true,
     },
-    ...ofAll(),
+    ...commonEntities(),
   ];
 }
 
@@ -131,7 +131,7 @@ export function padEntities(id: string): readonly Entity[] {
       deviceClass: 'power',
       template: onOff('power'),
     },
-    ...ofAll(),
+    ...commonEntities(),
   ];
 }
 
@@ -148,7 +148,7 @@ function phase(options: readonly string[], icon: string): Entity {
   };
 }
 
-function ofAll(): readonly Entity[] {
+function commonEntities(): readonly Entity[] {
   return [
     {
       platform: 'binary_sensor',

@@ -12,7 +12,7 @@ export interface AnnouncedMember {
   readonly id: string;
 }
 
-interface Shown {
+interface EntityBase {
   /** Part of the entity's ids, so it must never change. */
   readonly key: string;
   /** The display name. Home Assistant prefixes it with the device name. */
@@ -22,7 +22,7 @@ interface Shown {
   readonly isDiagnostic?: boolean;
 }
 
-export interface SensorEntity extends Shown {
+export interface SensorEntity extends EntityBase {
   readonly platform: 'sensor';
   readonly template: string;
   readonly deviceClass?: 'battery' | 'enum';
@@ -33,13 +33,13 @@ export interface SensorEntity extends Shown {
   readonly isMeasured?: boolean;
 }
 
-export interface BinarySensorEntity extends Shown {
+export interface BinarySensorEntity extends EntityBase {
   readonly platform: 'binary_sensor';
   readonly template: string;
   readonly deviceClass?: 'battery_charging' | 'occupancy' | 'power' | 'problem';
 }
 
-export interface ButtonEntity extends Shown {
+export interface ButtonEntity extends EntityBase {
   readonly platform: 'button';
   readonly verb: OrderName;
   /** Listed under the device's configuration instead of its controls. */

@@ -22,7 +22,7 @@ export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('al
 export const ALARM = `{{ value_json.get('fault') or value_json.get('alarm') or 'none' }}`;
 
 /** The robot's position in the queue that it waits in. 1 is next. */
-export const QUEUE_PLACE =
+export const QUEUE_POSITION =
   '{% set found = namespace(place=none) %}' +
   "{% for pad in value_json.get('pads', []) if value_json.id in pad.queue %}" +
   '{% set found.place = pad.queue.index(value_json.id) + 1 %}{% endfor %}{{ found.place }}';

@@ -15,7 +15,7 @@ export interface WaitingEvent {
 const MAX_EVENTS_WAITING = 32;
 
 /** Lower numbers are sent first. Unlisted events have the default importance. */
-const USUAL = 1;
+const DEFAULT_IMPORTANCE = 1;
 const IMPORTANCE: Readonly<Record<string, number>> = {
   alarm: 0,
   boot: 0,
@@ -35,7 +35,7 @@ const IMPORTANCE: Readonly<Record<string, number>> = {
 };
 
 function importanceOf({ record }: WaitingEvent): number {
-  return Object.hasOwn(IMPORTANCE, record.event) ? IMPORTANCE[record.event]! : USUAL;
+  return Object.hasOwn(IMPORTANCE, record.event) ? IMPORTANCE[record.event]! : DEFAULT_IMPORTANCE;
 }
 
 export class EventQueue {
@@ -61,9 +61,9 @@ export class EventQueue {
 
   push(event: WaitingEvent): void {
     const importance = importanceOf(event);
-    const place = this.waiting.findIndex((other) => importanceOf(other) > importance);
-    this.waiting.splice(place < 0 ? this.waiting.length : place, 0, event);
-    if (this.waiting.length > MAX_EVENTS_WAITING) this.giveUpOne();
+    const index = this.waiting.findIndex((other) => importanceOf(other) > importance);
+    this.waiting.splice(index < 0 ? this.waiting.length : index, 0, event);
+    if (this.waiting.length > MAX_EVENTS_WAITING) this.dropOne();
   }
 
   /** Removes and returns the first `count` events. */
@@ -71,9 +71,9 @@ export class EventQueue {
     return this.waiting.splice(0, count);
   }
 
-  private giveUpOne(): void {
-    const least = importanceOf(this.waiting.at(-1)!);
-    const oldest = this.waiting.findIndex((event) => importanceOf(event) === least);
+  private dropOne(): void {
+    const lowest = importanceOf(this.waiting.at(-1)!);
+    const oldest = this.waiting.findIndex((event) => importanceOf(event) === lowest);
     this.waiting.splice(oldest, 1);
     this.unsent += 1;
   }

@@ -12,7 +12,6 @@ import { REPORT_PIECE_BYTES } from '../../../src/radio/transmit.ts';
 import type { FrameCounts } from '../../../src/runtime/frame-counts.ts';
 import { readWait } from '../../../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
-import { MAX_PARTS, type Report } from '../../../src/wire/aside.ts';
 import { equalBytes } from '../../../src/wire/bytes.ts';
 import {
   MAX_EVENTS,
@@ -21,6 +20,7 @@ import {
   type ReportKind,
 } from '../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../src/wire/report-fields.ts';
+import { MAX_PARTS, type Report } from '../../../src/wire/service-frames.ts';
 import { EventQueue } from './event-queue.ts';
 import type { ReportTimes } from './times.ts';
 

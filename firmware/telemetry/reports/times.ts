@@ -41,8 +41,12 @@ const SOONEST_REPEAT_MS = 300;
  * `members` counts all members of the zone, whether or not they report. A repeater doubles the air
  * time of each frame.
  */
-export function reportTimes(profile: SharedProfile, members: number, relayed = false): ReportTimes {
-  const copies = relayed ? 2 : 1;
+export function reportTimes(
+  profile: SharedProfile,
+  members: number,
+  hasRepeater = false,
+): ReportTimes {
+  const copies = hasRepeater ? 2 : 1;
   const pieceMs = copies * frameAirMs(profile, REPORT_FRAME_BYTES);
   const pieceEveryMs = (MEAN_SPREAD * pieceMs) / reportShareOf(members);
   const stateEveryMs = Math.max(STATE_EVERY_MS, 4 * STATE_PIECES * pieceEveryMs);

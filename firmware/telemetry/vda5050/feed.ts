@@ -8,18 +8,18 @@
 
 import type { VdaVersion } from '../../config/swarm-config.ts';
 import { type BrokerLinkOptions, openBrokerLink } from '../../mqtt/broker-link.ts';
-import { startInterval, systemTimers } from '../../platform/alarm.ts';
+import { startInterval, systemTimers } from '../../platform/timer.ts';
 import type { CommandOutcome } from '../command.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';
+import { instantActionsHandler } from './handle-instant-actions.ts';
 import { headerSource } from './header.ts';
-import { InstantActionBook } from './instant-action-book.ts';
+import { InstantActionTracker } from './instant-action-tracker.ts';
 import { parseObject } from './instant-actions.ts';
 import { MessageErrors } from './message-errors.ts';
-import { Refusals } from './refusals.ts';
+import { RefusalLog } from './refusal-log.ts';
 import { type RobotFacts, robotFacts } from './robot-facts.ts';
 import { stateMessage } from './state-message.ts';
-import { instantActionsTaker } from './take-instant-actions.ts';
 import { serialNumber, vdaTopics } from './topics.ts';
 
 export interface VdaFeedOptions extends Pick<BrokerLinkOptions, 'url' | 'credentials'> {
@@ -67,10 +67,10 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const stateHeader = headerSource(header);
 
   const errors = new MessageErrors(dialect);
-  const book = new InstantActionBook(({ actionId, actionType }, reason) => {
+  const tracker = new InstantActionTracker(({ actionId, actionType }, reason) => {
     errors.add('chargingFailed', reason, { actionId, actionType });
   });
-  const refusals = new Refusals(
+  const refusals = new RefusalLog(
     (message) => log.warn(`VDA 5050: ${message}`),
     REFUSALS_QUIET_MS,
     timers,
@@ -89,8 +89,8 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     if (facts === null || !up) return;
     const body = stateMessage(dialect, {
       facts,
-      actions: book.states,
-      actionsFull: book.isFull,
+      actions: tracker.states,
+      actionsFull: tracker.isFull,
       messageErrors: errors.all,
     });
     const text = JSON.stringify(body);
@@ -107,10 +107,10 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       if (shown === null && facts !== null && up) showStateSoon();
     }, timing.stateGapMs ?? STATE_GAP_MS);
   };
-  const takeInstantActions = instantActionsTaker({
+  const handleInstantActions = instantActionsHandler({
     dialect,
     serialNumber: header.serialNumber,
-    book,
+    tracker,
     errors,
     facts: () => facts,
     onCommand: options.onCommand,
@@ -150,7 +150,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       const isOrder = topic === topics.order;
       const problem = isOrder
         ? refuseOrder(payload, errors)
-        : takeInstantActions(payload, retained);
+        : handleInstantActions(payload, retained);
       if (problem !== null) refusals.note(`${isOrder ? 'order' : 'instantActions'}: ${problem}`);
       showStateSoon();
     },
@@ -167,7 +167,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       if (closed) return;
       const isFirst = facts === null;
       facts = robotFacts(id, state);
-      book.follow(facts);
+      tracker.follow(facts);
       if (isFirst) showState();
       showStateSoon();
     },

@@ -106,8 +106,8 @@ function actionProblem(
   return sound ? null : '.actionParameters has an entry without a key or a value';
 }
 
-function isText(value: unknown, mostCharacters: number): value is string {
-  return typeof value === 'string' && value.length <= mostCharacters && value.isWellFormed();
+function isText(value: unknown, maxCharacters: number): value is string {
+  return typeof value === 'string' && value.length <= maxCharacters && value.isWellFormed();
 }
 
 function isParameterValue(value: unknown): boolean {

@@ -34,25 +34,25 @@ const MAX_PADS = 256;
 
 /** Never throws. */
 export function robotFacts(id: string, state: object): RobotFacts {
-  const told = state as Readonly<Record<string, unknown>>;
-  const phase = text(told.phase);
-  const pads = Array.isArray(told.pads) ? told.pads.slice(0, MAX_PADS) : [];
+  const fields = state as Readonly<Record<string, unknown>>;
+  const phase = text(fields.phase);
+  const pads = Array.isArray(fields.pads) ? fields.pads.slice(0, MAX_PADS) : [];
   return {
     phase,
-    place: text(told.place),
-    battery: percent(told.battery),
+    place: text(fields.place),
+    battery: percent(fields.battery),
     // Without a charge sensor, the charging phase counts as charging.
-    charging: typeof told.charging === 'boolean' ? told.charging : phase === 'charging',
-    fault: text(told.fault),
-    alarm: text(told.alarm),
-    held: told.held === true,
-    standing: text(told.standing),
-    leader: text(told.leader),
-    epoch: typeof told.epoch === 'number' && Number.isFinite(told.epoch) ? told.epoch : null,
+    charging: typeof fields.charging === 'boolean' ? fields.charging : phase === 'charging',
+    fault: text(fields.fault),
+    alarm: text(fields.alarm),
+    held: fields.held === true,
+    standing: text(fields.standing),
+    leader: text(fields.leader),
+    epoch: typeof fields.epoch === 'number' && Number.isFinite(fields.epoch) ? fields.epoch : null,
     pad: holds(id, pads),
     queued: waits(id, pads),
-    waiting: waitingOf(told.waiting),
-    via: text(told.via),
+    waiting: waitingOf(fields.waiting),
+    via: text(fields.via),
   };
 }
 

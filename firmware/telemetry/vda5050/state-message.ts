@@ -7,7 +7,7 @@
 
 import { waitSentence } from '../../../src/runtime/reason-text.ts';
 import type { Dialect } from './dialect.ts';
-import type { ActionState } from './instant-action-book.ts';
+import type { ActionState } from './instant-action-tracker.ts';
 import type { ErrorReference, VdaError } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
 

@@ -7,7 +7,7 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { lengthOf, middleOf, panned, type Span, zoomed } from '../../../viewer/span.ts';
+import { lengthOf, middleOf, panSpan, type Span, zoomSpan } from '../../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
 import type { Store } from '../store.ts';
 import { HistoryBegins } from '../timeline/history-begins.tsx';
@@ -20,7 +20,7 @@ import type { Columns } from './columns.ts';
 import { PlotCard } from './plot-card.tsx';
 import { batteryPlot, framesPlot, type Plot, radioPlot, waitPlot } from './plots.ts';
 import { RobotPicker } from './robot-picker.tsx';
-import { batteriesOf, lowestOf, MOST_LINES } from './robots.ts';
+import { batteriesOf, lowestOf, MAX_LINES } from './robots.ts';
 import { LIVE_EVERY_MS, useSeries } from './use-series.ts';
 
 const MINUTE_MS = 60_000;
@@ -85,10 +85,18 @@ export function ChartsView({ store }: ViewProps) {
           ))}
         </span>
         <span class="tl-group">
-          <Press name="Earlier" sign="←" act={() => show(panned(span, -0.5))} />
-          <Press name="Later" sign="→" act={() => show(panned(span, 0.5))} />
-          <Press name="Zoom in" sign="+" act={() => show(zoomed(span, 0.5, middleOf(span)))} />
-          <Press name="Zoom out" sign="−" act={() => show(zoomed(span, 2, middleOf(span)))} />
+          <IconButton name="Earlier" sign="←" act={() => show(panSpan(span, -0.5))} />
+          <IconButton name="Later" sign="→" act={() => show(panSpan(span, 0.5))} />
+          <IconButton
+            name="Zoom in"
+            sign="+"
+            act={() => show(zoomSpan(span, 0.5, middleOf(span)))}
+          />
+          <IconButton
+            name="Zoom out"
+            sign="−"
+            act={() => show(zoomSpan(span, 2, middleOf(span)))}
+          />
           <button type="button" disabled={following} onClick={() => setFixed(null)}>
             Back to live
           </button>
@@ -108,7 +116,7 @@ export function ChartsView({ store }: ViewProps) {
         plotOf={(columns) => batteryPlot(columns, batteries.spread, note)}
         key={`battery ${batteries.spread}`}
       >
-        {robots.length > MOST_LINES && (
+        {robots.length > MAX_LINES && (
           <RobotPicker
             robots={robots}
             chosen={chosen}
@@ -178,7 +186,7 @@ function usualLength(store: Store): number {
   return store.nowMs.peek() - sinceMs < 20 * MINUTE_MS ? 10 * MINUTE_MS : HOUR_MS;
 }
 
-function Press({ name, sign, act }: { name: string; sign: string; act: () => void }) {
+function IconButton({ name, sign, act }: { name: string; sign: string; act: () => void }) {
   return (
     <button type="button" class="tl-press" aria-label={name} title={name} onClick={act}>
       {sign}

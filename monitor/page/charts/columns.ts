@@ -19,7 +19,7 @@ export const NOTHING: Columns = { atMs: [], series: {} };
 const HOLDS_MS = 90_000;
 
 /** Fills gaps with the previous value until it expires. `bucketMs` is the width of one point. */
-export function held({ atMs, series }: Columns, bucketMs: number): Columns {
+export function fillForward({ atMs, series }: Columns, bucketMs: number): Columns {
   const holdsMs = Math.max(HOLDS_MS, 3 * bucketMs);
   const hold = (values: Values): Values => {
     let last: number | null = null;
@@ -41,7 +41,7 @@ export function held({ atMs, series }: Columns, bucketMs: number): Columns {
  * Appends new columns, which replace old ones where they overlap. Columns before `keepFromMs` are
  * dropped, so that a page left open for a month does not grow.
  */
-export function appended(before: Columns, next: SeriesAnswer, keepFromMs: number): Columns {
+export function appendColumns(before: Columns, next: SeriesAnswer, keepFromMs: number): Columns {
   const firstMs = next.atMs[0] ?? Number.POSITIVE_INFINITY;
   const from = firstColumn(before.atMs, keepFromMs);
   const to = firstColumn(before.atMs, firstMs);

@@ -28,14 +28,14 @@ const SYNC = 'roost-charts';
 
 export function PlotCanvas(props: Props) {
   const { plot, span, widthPx, theme } = props;
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const drawing = useRef<uPlot | null>(null);
   const newest = useRef(props);
   newest.current = props;
   const shape = plot.lines.map(({ id, colour }) => `${id}:${colour}`).join(' ');
 
   useEffect(() => {
-    const { current } = place;
+    const { current } = container;
     if (current === null) return;
     const made = new uPlot(optionsOf(newest, current), dataOf(newest.current.plot), current);
     drawing.current = made;
@@ -53,7 +53,7 @@ export function PlotCanvas(props: Props) {
   return (
     <div
       class="ch-canvas"
-      ref={place}
+      ref={container}
       role="img"
       aria-label={`${plot.title}: ${names}; see the table`}
     />
@@ -83,7 +83,7 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
     legend: { show: false },
     scales: {
       x: { range: () => [newest.current.span.fromMs, newest.current.span.toMs] },
-      y: { range: (_, _least, most) => [0, newest.current.plot.most ?? roomFor(most)] },
+      y: { range: (_, _min, max) => [0, newest.current.plot.yMax ?? roomFor(max)] },
     },
     axes: [
       {
@@ -101,10 +101,10 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
     ],
     series: [
       {},
-      ...plot.lines.map(({ name, colour: variable, dash }, place) => ({
+      ...plot.lines.map(({ name, colour: variable, dash }, index) => ({
         label: name,
         // The lowest layer is filled down to zero.
-        ...(plot.areas.some(([upper, lower]) => upper === place && lower < 0) && {
+        ...(plot.areas.some(([upper, lower]) => upper === index && lower < 0) && {
           fill: faint(variable),
         }),
         stroke: colour(variable),
@@ -143,8 +143,8 @@ function zoomTo(self: uPlot, { onZoom }: Props): void {
   onZoom({ fromMs, toMs });
 }
 
-function roomFor(most: number | null): number {
-  return most === null || most <= 0 ? 1 : most * 1.08;
+function roomFor(max: number | null): number {
+  return max === null || max <= 0 ? 1 : max * 1.08;
 }
 
 function timeLabels(splits: readonly number[], span: Span): string[] {

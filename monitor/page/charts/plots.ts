@@ -27,7 +27,7 @@ export interface Plot {
   /** Filled areas between two lines, as indices into `lines`. -1 is the x axis. */
   readonly areas: readonly (readonly [upper: number, lower: number])[];
   /** The top of the y axis; null to fit the values. */
-  readonly most: number | null;
+  readonly yMax: number | null;
   /** The allowed tick steps; null for uPlot's defaults. */
   readonly steps: readonly number[] | null;
   /** Formats a value with its unit. */
@@ -45,14 +45,14 @@ const TIME_STEPS_MS: readonly number[] = [
 export function batteryPlot(columns: Columns, spread: boolean, note: string): Plot {
   const shown = spread ? spreadOf(columns) : columns;
   const ids = spread ? ['highest', 'median', 'lowest'] : Object.keys(shown.series).sort(compareIds);
-  const colours = spread ? [3, 1, 2] : ids.map((_, place) => 1 + (place % COLOURS));
+  const colours = spread ? [3, 1, 2] : ids.map((_, index) => 1 + (index % COLOURS));
   return {
     ...basis('battery', 'Batteries', note, shown.atMs),
-    lines: ids.map((id, place) =>
-      lineOf(id, id, `series-${colours[place]}`, shown.series[id] ?? [], place),
+    lines: ids.map((id, index) =>
+      lineOf(id, id, `series-${colours[index]}`, shown.series[id] ?? [], index),
     ),
     areas: spread ? [[0, 2]] : [],
-    most: 100,
+    yMax: 100,
     format: (percent) => `${Math.round(percent)} %`,
   };
 }
@@ -109,24 +109,24 @@ export function radioPlot(columns: Columns): Plot {
       'Of the bytes that were sent, by what they were for.',
       columns.atMs,
     ),
-    lines: groups.map(({ id, name }, place) => ({
+    lines: groups.map(({ id, name }, index) => ({
       ...lineOf(id, name, id, series[id]!, 0),
-      drawn: drawn[place]!,
+      drawn: drawn[index]!,
     })),
-    areas: groups.map((_, place) => [place, place - 1]),
-    most: 100,
+    areas: groups.map((_, index) => [index, index - 1]),
+    yMax: 100,
     format: (percent) => `${tenths(percent)} %`,
   };
 }
 
 function basis(id: string, title: string, note: string, atMs: readonly number[]): Plot {
   const format = (value: number) => String(value);
-  return { id, title, note, atMs, lines: [], areas: [], most: null, steps: null, format };
+  return { id, title, note, atMs, lines: [], areas: [], yMax: null, steps: null, format };
 }
 
-function lineOf(id: string, name: string, colour: string, values: Values, place: number): Line {
+function lineOf(id: string, name: string, colour: string, values: Values, index: number): Line {
   // Every second line is dashed, so that lines differ by more than colour.
-  const dash = DASHES[place % DASHES.length]!;
+  const dash = DASHES[index % DASHES.length]!;
   return { id, name, colour, dash, values, drawn: values };
 }
 

@@ -1,6 +1,6 @@
 /** Selects the robots whose batteries get their own lines, when there are too many to draw all. */
 import { useState } from 'preact/hooks';
-import { MOST_LINES } from './robots.ts';
+import { MAX_LINES } from './robots.ts';
 
 interface Props {
   readonly robots: readonly string[];
@@ -16,8 +16,8 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
   const add = () => {
     const id = text.trim();
     if (!robots.includes(id)) setProblem(id === '' ? '' : `there is no robot ${id}`);
-    else if (chosen.length >= MOST_LINES && !chosen.includes(id)) {
-      setProblem(`there is room for ${MOST_LINES}: take one away first`);
+    else if (chosen.length >= MAX_LINES && !chosen.includes(id)) {
+      setProblem(`there is room for ${MAX_LINES}: take one away first`);
     } else {
       setProblem('');
       setText('');
@@ -36,7 +36,7 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
         All, as a spread
       </button>
       <button type="button" onClick={() => onChoose(lowest())}>
-        The lowest {MOST_LINES}
+        The lowest {MAX_LINES}
       </button>
       <label>
         Robot{' '}

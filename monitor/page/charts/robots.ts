@@ -7,9 +7,9 @@ import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
 
 /** One line per available colour. */
-export const MOST_LINES = 8;
+export const MAX_LINES = 8;
 /** The hub's limit on members per request. */
-const MOST_IN_SPREAD = 100;
+const MAX_IN_SPREAD = 100;
 
 export interface BatteryChoice {
   /** The members to request. */
@@ -23,7 +23,7 @@ export interface BatteryChoice {
 export function batteriesOf(robots: readonly string[], chosen: readonly string[]): BatteryChoice {
   const all = [...robots].sort(compareIds);
   if (chosen.length > 0) return { members: chosen, spread: false, robots: all.length };
-  if (all.length <= MOST_LINES) return { members: all, spread: false, robots: all.length };
+  if (all.length <= MAX_LINES) return { members: all, spread: false, robots: all.length };
   return { members: sampled(all), spread: true, robots: all.length };
 }
 
@@ -32,13 +32,13 @@ export function lowestOf(view: SwarmView | null): string[] {
   return Object.values(view?.robots ?? {})
     .filter(({ battery }) => battery !== null)
     .sort((a, b) => a.battery! - b.battery! || compareIds(a.id, b.id))
-    .slice(0, MOST_LINES)
+    .slice(0, MAX_LINES)
     .map(({ id }) => id);
 }
 
 /** Samples evenly, so that no zone is omitted because of its ids. */
 function sampled(all: readonly string[]): string[] {
-  if (all.length <= MOST_IN_SPREAD) return [...all];
-  const step = all.length / MOST_IN_SPREAD;
-  return Array.from({ length: MOST_IN_SPREAD }, (_, place) => all[Math.floor(place * step)]!);
+  if (all.length <= MAX_IN_SPREAD) return [...all];
+  const step = all.length / MAX_IN_SPREAD;
+  return Array.from({ length: MAX_IN_SPREAD }, (_, index) => all[Math.floor(index * step)]!);
 }

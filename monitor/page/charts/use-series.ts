@@ -5,10 +5,10 @@
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
+import { errorMessage } from '../../view/format.ts';
 import type { SeriesAnswer, SeriesName } from '../../view/wire.ts';
-import { errorMessage } from '../../view/words.ts';
 import type { Store } from '../store.ts';
-import { appended, type Columns, held, NOTHING } from './columns.ts';
+import { appendColumns, type Columns, fillForward, NOTHING } from './columns.ts';
 
 export interface Series {
   /** Null before the first response. */
@@ -20,9 +20,9 @@ export interface Series {
 export const LIVE_EVERY_MS = 10_000;
 /** The hub writes values with a delay, so consecutive requests overlap by this much. */
 const OVERLAP_MS = 30_000;
-const MOST_POINTS = 2000;
+const MAX_POINTS = 2000;
 /** Appended points are finer than the rest, so refetch everything after this many appends. */
-const MOST_ADDITIONS = 90;
+const MAX_APPENDS = 90;
 
 interface Kept {
   /** The cache key. Different members or a different span start over. */
@@ -50,14 +50,14 @@ export function useSeries(
   useEffect(() => {
     if (who === undefined) return;
     let dropped = false;
-    const goesOn = kept?.of === of && following && kept.additions < MOST_ADDITIONS;
+    const goesOn = kept?.of === of && following && kept.additions < MAX_APPENDS;
     if (kept?.of === of && !following) return;
     const askFromMs = goesOn ? Math.max(fromMs, kept.untilMs - OVERLAP_MS) : fromMs;
     const path = `api/history/series?from=${askFromMs}&to=${toMs}&name=${name}${who}`;
     store.get<SeriesAnswer>(path).then(
       (answer) => {
         if (dropped) return;
-        const raw = appended(goesOn ? kept.raw : NOTHING, answer, fromMs);
+        const raw = appendColumns(goesOn ? kept.raw : NOTHING, answer, fromMs);
         setKept({ of, raw, additions: goesOn ? kept.additions + 1 : 0, untilMs: toMs });
         setProblem(null);
       },
@@ -71,9 +71,9 @@ export function useSeries(
     // `kept` is omitted on purpose: fetch when the time or the query changes, not on each response.
   }, [store, name, of, fromMs, toMs, following]);
 
-  const bucketMs = lengthMs / MOST_POINTS;
+  const bucketMs = lengthMs / MAX_POINTS;
   const columns = useMemo(
-    () => (kept === null ? null : held(kept.raw, bucketMs)),
+    () => (kept === null ? null : fillForward(kept.raw, bucketMs)),
     [kept, bucketMs],
   );
   return { columns, problem };

@@ -1,13 +1,13 @@
 /** The history view: the past day's commands, with reasons and outcomes, and its alarms. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { formatDuration } from '../../view/format.ts';
 import type {
   CommandsAnswer,
   HistoryAlarm,
   HistoryCommand,
   TimelineAnswer,
 } from '../../view/wire.ts';
-import { span } from '../../view/words.ts';
 import { memberHash } from '../route.ts';
 import { moment } from '../times.ts';
 import type { ViewProps } from '../view-props.ts';
@@ -177,7 +177,9 @@ function AlarmsOfTheDay({
                 <tr key={`${alarm.id} ${alarm.sinceMs}`}>
                   <td class="when">{moment(alarm.sinceMs, nowMs)}</td>
                   <td class="numeric when">
-                    {alarm.untilMs === null ? 'lasts' : span(alarm.untilMs - alarm.sinceMs)}
+                    {alarm.untilMs === null
+                      ? 'lasts'
+                      : formatDuration(alarm.untilMs - alarm.sinceMs)}
                   </td>
                   <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
                     {alarm.severity === 'critical' ? 'alarm' : 'warning'}

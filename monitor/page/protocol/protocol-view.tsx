@@ -118,7 +118,11 @@ function TokenRow({ pad }: { readonly pad: PadView }) {
       <td>{fence?.join('.') ?? 'none'}</td>
       <td>{holder ?? 'not known'}</td>
       <td>{occupant === null ? 'nobody' : occupant.robot}</td>
-      <td>{queue.map(({ robot, place }) => (place === null ? `(${robot})` : robot)).join(', ')}</td>
+      <td>
+        {queue
+          .map(({ robot, place: position }) => (position === null ? `(${robot})` : robot))
+          .join(', ')}
+      </td>
       <td>{guard === 'robots' ? 'its robots' : 'its controller'}</td>
     </tr>
   );

@@ -4,7 +4,7 @@
  * While the page is not live, durations freeze, because their current values are unknown. Only the
  * time since the last message keeps growing.
  */
-import { span } from '../../view/words.ts';
+import { formatDuration } from '../../view/format.ts';
 import type { Store } from '../store.ts';
 
 const SOON_MS = 1000;
@@ -19,17 +19,17 @@ export function Age({ store, sinceMs }: Props) {
   const { up, sinceMs: downSinceMs } = store.live.value;
   const nowMs = up ? store.nowMs.value : downSinceMs;
   if (sinceMs === null) return <span class="unknown">not known</span>;
-  return <span class="number">{span(nowMs - sinceMs)}</span>;
+  return <span class="number">{formatDuration(nowMs - sinceMs)}</span>;
 }
 
 /** The time since a message was received. */
 export function Heard({ store, sinceMs }: Props) {
   if (sinceMs === null) return <span class="unknown">not yet</span>;
-  return <span class="number">{span(store.nowMs.value - sinceMs)} ago</span>;
+  return <span class="number">{formatDuration(store.nowMs.value - sinceMs)} ago</span>;
 }
 
 /** An estimated wait. It does not count down here; the hub sends updates. */
 export function Expected({ inMs }: { readonly inMs: number | null }) {
   if (inMs === null) return <span class="unknown">not known</span>;
-  return <span class="number">{inMs < SOON_MS ? 'now' : span(inMs)}</span>;
+  return <span class="number">{inMs < SOON_MS ? 'now' : formatDuration(inMs)}</span>;
 }

@@ -3,8 +3,8 @@
  * page and warnings below the robots. An empty list renders nothing.
  */
 import { useSignal } from '@preact/signals';
+import { plural } from '../../view/format.ts';
 import type { AlarmView, SwarmView } from '../../view/view.ts';
-import { plural } from '../../view/words.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
 import { clock } from '../times.ts';
@@ -126,11 +126,11 @@ export function summaryOf(view: SwarmView, isLive: boolean): string {
   const pads = Object.values(view.pads).filter(({ corridor }) => !corridor).length;
   const alarms = alarmsOf(view, 'critical').length;
   const warnings = alarmsOf(view, 'warning').length;
-  const wrong = [
+  const alarmCounts = [
     alarms > 0 || warnings === 0 ? (alarms === 0 ? 'No alarms' : plural(alarms, 'alarm')) : null,
     warnings > 0 ? `${plural(warnings, 'warning')} below` : null,
   ];
   const what = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}`;
   if (!isLive) return `${what}.`;
-  return `${what}. ${wrong.filter((part) => part !== null).join(', ')}.`;
+  return `${what}. ${alarmCounts.filter((part) => part !== null).join(', ')}.`;
 }

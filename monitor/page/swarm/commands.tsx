@@ -8,12 +8,12 @@ import type { Access } from '../access.ts';
 import { TokenForm } from '../access-control.tsx';
 import type { Store } from '../store.ts';
 import {
-  type CommandWords,
+  type CommandText,
   commandsTo,
   LONGEST_REASON,
   SHORTEST_REASON,
   type Verb,
-} from './command-words.ts';
+} from './command-options.ts';
 
 interface Props {
   readonly member: RobotView | PadView;
@@ -46,7 +46,7 @@ export function Commands({ member, store, access }: Props) {
   const choices = commandsTo(member);
   const chosen = choices.find(([verb]) => verb === asking) ?? null;
 
-  const send = async (verb: Verb, words: CommandWords, reason: string | null) => {
+  const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
     setBusy(true);
     setOutcome({ ok: true, text: `Sent; waiting for ${id} to answer...` });
     const { ok, error } = await access.command({ verb, member: id, reason });
@@ -54,7 +54,9 @@ export function Commands({ member, store, access }: Props) {
     if (ok) setAsking(null);
     setOutcome({
       ok,
-      text: ok ? `Done: ${words.title.replace('...', '').toLowerCase()}.` : `Not done: ${error}`,
+      text: ok
+        ? `Done: ${commandText.title.replace('...', '').toLowerCase()}.`
+        : `Not done: ${error}`,
     });
   };
 
@@ -82,7 +84,7 @@ export function Commands({ member, store, access }: Props) {
       <h3>Commands</h3>
       {choices.length === 0 && <p class="muted">{id} is off, and hears nothing.</p>}
       <p class="buttons" ref={buttons}>
-        {choices.map(([verb, words]) => (
+        {choices.map(([verb, commandText]) => (
           <button
             key={verb}
             type="button"
@@ -94,14 +96,14 @@ export function Commands({ member, store, access }: Props) {
               setAsking(asking === verb ? null : verb);
             }}
           >
-            {words.title}
+            {commandText.title}
           </button>
         ))}
       </p>
       {chosen !== null && (
         <Confirm
           key={chosen[0]}
-          words={chosen[1]}
+          commandText={chosen[1]}
           busy={busy}
           live={store.live.value.up}
           confirm={(reason) => void send(chosen[0], chosen[1], reason)}
@@ -116,14 +118,14 @@ export function Commands({ member, store, access }: Props) {
 }
 
 interface ConfirmProps {
-  readonly words: CommandWords;
+  readonly commandText: CommandText;
   readonly busy: boolean;
   readonly live: boolean;
   readonly confirm: (reason: string | null) => void;
   readonly cancel: () => void;
 }
 
-function Confirm({ words, busy, live, confirm, cancel }: ConfirmProps) {
+function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmProps) {
   const [reason, setReason] = useState('');
   const field = useId();
   const does = useId();
@@ -139,26 +141,30 @@ function Confirm({ words, busy, live, confirm, cancel }: ConfirmProps) {
         confirm(text === '' ? null : text);
       }}
     >
-      <p id={does}>{words.does}</p>
+      <p id={does}>{commandText.does}</p>
       {!live && <p class="not-live">What you see is old: things may be different by now.</p>}
-      <label for={field}>Reason {words.needsReason ? '(needed)' : '(if you like)'}</label>
+      <label for={field}>Reason {commandText.needsReason ? '(needed)' : '(if you like)'}</label>
       <input
         id={field}
         ref={input}
         type="text"
         autocomplete="off"
-        required={words.needsReason}
+        required={commandText.needsReason}
         minLength={SHORTEST_REASON}
         maxLength={LONGEST_REASON}
         // A reason must not be only spaces.
-        {...(words.needsReason && { pattern: '.*\\S.*\\S.*\\S.*' })}
+        {...(commandText.needsReason && { pattern: '.*\\S.*\\S.*\\S.*' })}
         title={`At least ${SHORTEST_REASON} letters`}
         value={reason}
         onInput={(event) => setReason(event.currentTarget.value)}
       />
       <p class="buttons">
-        <button type="submit" class={words.needsReason ? 'danger' : 'primary'} disabled={busy}>
-          {words.button}
+        <button
+          type="submit"
+          class={commandText.needsReason ? 'danger' : 'primary'}
+          disabled={busy}
+        >
+          {commandText.button}
         </button>
         <button type="button" disabled={busy} onClick={cancel}>
           Cancel

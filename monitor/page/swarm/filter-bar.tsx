@@ -1,8 +1,8 @@
 /** Filters a large swarm by zone, name and phase. Hidden for a small swarm with one zone. */
 import type { Signal } from '@preact/signals';
 import { useId } from 'preact/hooks';
+import { phaseLabel } from '../../view/format.ts';
 import { compareIds } from '../../view/order.ts';
-import { phaseWord } from '../../view/words.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { PhaseSign } from './phase.tsx';
@@ -99,7 +99,7 @@ function PhaseCounts({ store, zone, phase }: CountProps) {
           }}
         >
           <PhaseSign phase={name} />
-          {phaseWord(name === 'unknown' ? null : name)} <span class="number">{count}</span>
+          {phaseLabel(name === 'unknown' ? null : name)} <span class="number">{count}</span>
         </button>
       ))}
     </fieldset>

@@ -5,12 +5,13 @@
  * Metres are scaled into a drawing 100 units wide, with north up. A robot that is on a pad and
  * reports no position is drawn at the pad.
  */
-import { compareIds } from '../../view/order.ts';
-import type { Spot } from '../../view/told.ts';
-import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
-import { phaseWord } from '../../view/words.ts';
 
-export interface Thing {
+import { phaseLabel } from '../../view/format.ts';
+import { compareIds } from '../../view/order.ts';
+import type { Position } from '../../view/telemetry.ts';
+import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
+
+export interface MapItem {
   readonly id: string;
   readonly x: number;
   readonly y: number;
@@ -19,17 +20,17 @@ export interface Thing {
   readonly text: string;
 }
 
-export interface Way {
+export interface MapRoute {
   readonly robot: string;
-  readonly from: Spot;
-  readonly to: Spot;
+  readonly from: Position;
+  readonly to: Position;
 }
 
-export interface Scene {
+export interface MapScene {
   readonly height: number;
-  readonly pads: readonly Thing[];
-  readonly robots: readonly Thing[];
-  readonly ways: readonly Way[];
+  readonly pads: readonly MapItem[];
+  readonly robots: readonly MapItem[];
+  readonly ways: readonly MapRoute[];
   /** The scale bar, in metres and in drawing units. */
   readonly scale: { readonly metres: number; readonly length: number };
   /** The number of robots that are not on the map. */
@@ -38,13 +39,13 @@ export interface Scene {
 
 const WIDTH = 100;
 const MARGIN = 8;
-const HEIGHT = { least: 24, most: 50 } as const;
+const HEIGHT = { min: 24, max: 50 } as const;
 /** More would be unreadable. */
-const MOST_ROBOTS = 300;
+const MAX_ROBOTS = 300;
 const ROUND = [0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000, 100_000];
 
 /** Null if no pad or robot has a position. */
-export function sceneOf(view: SwarmView, zone: string | null): Scene | null {
+export function sceneOf(view: SwarmView, zone: string | null): MapScene | null {
   const isHere = (one: PadView | RobotView) => zone === null || one.zone === zone;
   const allPads = Object.values(view.pads).filter(isHere);
   const pads = allPads.filter(({ at }) => at !== null);
@@ -52,22 +53,22 @@ export function sceneOf(view: SwarmView, zone: string | null): Scene | null {
   const all = Object.values(view.robots).filter((robot) => isHere(robot) && robot.member);
   const robots = all
     .map((robot) => ({ robot, at: robot.at ?? padSpots.get(padOf(robot, allPads) ?? '') ?? null }))
-    .filter((one): one is { robot: RobotView; at: Spot } => one.at !== null)
+    .filter((one): one is { robot: RobotView; at: Position } => one.at !== null)
     .sort((a, b) => compareIds(a.robot.id, b.robot.id))
-    .slice(0, MOST_ROBOTS);
+    .slice(0, MAX_ROBOTS);
   const spots = [...padSpots.values(), ...robots.map(({ at }) => at)];
   if (spots.length === 0) return null;
-  const { place, height, perMetre } = frameOf(spots);
+  const { project, height, perMetre } = frameOf(spots);
   const metres = ROUND.findLast((one) => one * perMetre <= WIDTH / 4) ?? ROUND[0]!;
   return {
     height,
-    pads: pads.map((pad) => ({ ...place(pad.at!), ...padThing(pad) })),
-    robots: robots.map(({ robot, at }) => ({ ...place(at), ...robotThing(robot) })),
+    pads: pads.map((pad) => ({ ...project(pad.at!), ...padItem(pad) })),
+    robots: robots.map(({ robot, at }) => ({ ...project(at), ...robotItem(robot) })),
     ways: robots.flatMap(({ robot, at }) => {
       const to = robot.phase === 'approaching' ? padSpots.get(robot.pad ?? '') : undefined;
       if (to === undefined || robot.at === null) return [];
-      const [start, end] = [place(at), place(to)];
-      return [{ robot: robot.id, from: [start.x, start.y], to: [end.x, end.y] } satisfies Way];
+      const [start, end] = [project(at), project(to)];
+      return [{ robot: robot.id, from: [start.x, start.y], to: [end.x, end.y] } satisfies MapRoute];
     }),
     scale: { metres, length: metres * perMetre },
     elsewhere: all.length - robots.length,
@@ -79,35 +80,35 @@ function padOf({ id, pad }: RobotView, pads: readonly PadView[]): string | null 
   return pad ?? pads.find(({ lost }) => lost.includes(id))?.id ?? null;
 }
 
-function padThing({ id, occupant, lost, online }: PadView) {
-  const look: Thing['look'] =
+function padItem({ id, occupant, lost, online }: PadView) {
+  const look: MapItem['look'] =
     lost.length > 0 || online === false ? 'lost' : occupant ? 'taken' : 'free';
   const silent = online === false ? ' is silent' : ' is free';
   const who = occupant?.robot ?? lost[0];
   return { id, look, text: `Pad ${id}${who === undefined ? silent : `: ${who}`}` };
 }
 
-function robotThing({ id, phase, pad, online }: RobotView) {
-  const look: Thing['look'] = online === false ? 'lost' : 'robot';
-  const what = online === false ? 'is silent' : phaseWord(phase);
+function robotItem({ id, phase, pad, online }: RobotView) {
+  const look: MapItem['look'] = online === false ? 'lost' : 'robot';
+  const what = online === false ? 'is silent' : phaseLabel(phase);
   return { id, look, text: `${id} ${what}${pad === null ? '' : `, ${pad}`}` };
 }
 
 /** Fits all positions into the drawing, with the same scale on both axes. */
-function frameOf(spots: readonly Spot[]) {
+function frameOf(spots: readonly Position[]) {
   const xs = spots.map(([x]) => x);
   const ys = spots.map(([, y]) => y);
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   const [bottom, top] = [Math.min(...ys), Math.max(...ys)];
   // At least a metre each way, so that a single pad has room around it.
   const [wide, high] = [Math.max(right - left, 1), Math.max(top - bottom, 1)];
-  const perMetre = Math.min((WIDTH - 2 * MARGIN) / wide, (HEIGHT.most - 2 * MARGIN) / high);
-  const height = Math.max(HEIGHT.least, high * perMetre + 2 * MARGIN);
+  const perMetre = Math.min((WIDTH - 2 * MARGIN) / wide, (HEIGHT.max - 2 * MARGIN) / high);
+  const height = Math.max(HEIGHT.min, high * perMetre + 2 * MARGIN);
   const round = (value: number) => Math.round(value * 10) / 10;
   return {
     height: round(height),
     perMetre,
-    place: ([x, y]: Spot) => ({
+    project: ([x, y]: Position) => ({
       x: round(WIDTH / 2 + (x - (left + right) / 2) * perMetre),
       y: round(height / 2 - (y - (bottom + top) / 2) * perMetre),
     }),

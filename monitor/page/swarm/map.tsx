@@ -1,6 +1,6 @@
 /** A map of the pads and robots with known positions. Renders nothing if there are none. */
 import type { Store } from '../store.ts';
-import { type Scene, sceneOf, type Thing } from './map-scene.ts';
+import { type MapItem, type MapScene, sceneOf } from './map-scene.ts';
 import './map.css';
 
 interface Props {
@@ -30,7 +30,7 @@ export function SwarmMap({ store, zone }: Props) {
   );
 }
 
-function Drawing({ scene }: { readonly scene: Scene }) {
+function Drawing({ scene }: { readonly scene: MapScene }) {
   const { height, pads, robots, ways, scale } = scene;
   const onPads = new Set(pads.map(({ x, y }) => `${x} ${y}`));
   return (
@@ -57,7 +57,7 @@ function Drawing({ scene }: { readonly scene: Scene }) {
   );
 }
 
-function Robot({ robot, isOnPad }: { readonly robot: Thing; readonly isOnPad: boolean }) {
+function Robot({ robot, isOnPad }: { readonly robot: MapItem; readonly isOnPad: boolean }) {
   const { id, x, y, look } = robot;
   return (
     <g class="map-robot" data-look={look}>

@@ -1,6 +1,7 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
+
+import { phaseLabel } from '../../view/format.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
-import { phaseWord } from '../../view/words.ts';
 import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
 
@@ -35,7 +36,7 @@ export function MemberMarks({ member, store }: Props) {
       {'waking' in member && member.waking && <span class="mark warn">waking a flat robot</span>}
       {'held' in member && member.held && <span class="mark">kept off the pads</span>}
       {'service' in member && member.service !== 'open' && (
-        <span class="mark warn">{phaseWord(member.service)}</span>
+        <span class="mark warn">{phaseLabel(member.service)}</span>
       )}
     </span>
   );

@@ -1,8 +1,8 @@
 /** The details panel of a robot or a pad, with its commands. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { formatDuration, waitText } from '../../view/format.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
-import { span, waitText } from '../../view/words.ts';
 import type { Access } from '../access.ts';
 import { lookup } from '../lookup.ts';
 import { memberHash, navigate } from '../route.ts';
@@ -15,7 +15,7 @@ import { Commands } from './commands.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Occupant, Queue } from './pads.tsx';
 import { Phase } from './phase.tsx';
-import { QueuePlace } from './robots.tsx';
+import { QueuePosition } from './robots.tsx';
 import './member-panel.css';
 
 interface Props {
@@ -117,7 +117,7 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       </Fact>
       {(wait ?? waiting) !== null && (
         <Fact name="Turn">
-          <QueuePlace robot={robot} />
+          <QueuePosition robot={robot} />
         </Fact>
       )}
       {reported !== null && (
@@ -144,10 +144,10 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
 }
 
 function RobotDetails({ robot }: { readonly robot: RobotView }) {
-  const { place, wait, entries } = robot;
+  const { place: dockState, wait, entries } = robot;
   return (
     <Facts>
-      <Fact name="Body">{place ?? 'not known'}</Fact>
+      <Fact name="Body">{dockState ?? 'not known'}</Fact>
       {wait !== null && (
         <Fact name="Urgency">
           <Urgency urgency={wait.urgency} />
@@ -209,7 +209,7 @@ function MemberDetails({
       </Fact>
       {Object.entries(health.tokenAgeMs).map(([pad, ageMs]) => (
         <Fact key={pad} name={`Token of ${pad} moved`}>
-          {span(ageMs)} before it last said so
+          {formatDuration(ageMs)} before it last said so
         </Fact>
       ))}
       <Fact name="Clock">
@@ -239,8 +239,8 @@ function Fact({ name, children }: { readonly name: string; readonly children: Co
   );
 }
 
-const WORDS = ['calm', 'low', 'high', 'critical'];
-const MOST = 3;
+const URGENCY_LABELS = ['calm', 'low', 'high', 'critical'];
+const MAX_URGENCY = 3;
 
 /** A request's urgency as pips and a label, from 0 (routine) to 3 (parked and waiting). */
 function Urgency({ urgency }: { readonly urgency: number | null }) {
@@ -248,7 +248,7 @@ function Urgency({ urgency }: { readonly urgency: number | null }) {
   return (
     <span class="urgency" data-urgency={urgency}>
       <svg viewBox="0 0 17 8" aria-hidden="true">
-        {[1, 2, MOST].map((step) => (
+        {[1, 2, MAX_URGENCY].map((step) => (
           <rect
             key={step}
             class={step <= urgency ? 'pip-on' : 'pip-off'}
@@ -259,7 +259,7 @@ function Urgency({ urgency }: { readonly urgency: number | null }) {
           />
         ))}
       </svg>
-      {WORDS[urgency] ?? `urgency ${urgency}`}
+      {URGENCY_LABELS[urgency] ?? `urgency ${urgency}`}
     </span>
   );
 }

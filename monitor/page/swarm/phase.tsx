@@ -1,5 +1,5 @@
 /** Shows a phase by icon, colour and label, each of which is sufficient. */
-import { phaseWord } from '../../view/words.ts';
+import { phaseLabel } from '../../view/format.ts';
 import './signs.css';
 
 /** SVG paths in a 12 by 12 box. */
@@ -38,7 +38,7 @@ export function Phase({ phase }: { readonly phase: string | null }) {
   return (
     <span class="phase" data-phase={known ? phase : 'unknown'}>
       <PhaseSign phase={phase} />
-      {phaseWord(phase)}
+      {phaseLabel(phase)}
     </span>
   );
 }

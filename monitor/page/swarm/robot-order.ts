@@ -41,7 +41,7 @@ export function orderRobots(
     (robot) =>
       (filter.zone === null || robot.zone === filter.zone) &&
       (filter.phase === null || (robot.phase ?? 'unknown') === filter.phase) &&
-      (text === '' || wordsOf(robot).some((word) => word.toLowerCase().includes(text))),
+      (text === '' || searchTermsOf(robot).some((word) => word.toLowerCase().includes(text))),
   );
   const sign = sorting.descending ? -1 : 1;
   const rows = found.map((robot) => ({ id: robot.id, key: sortKey(robot, sorting.by) }));
@@ -60,7 +60,7 @@ export function orderRobots(
   return rows.map((row) => row.id);
 }
 
-function wordsOf(robot: RobotView): string[] {
+function searchTermsOf(robot: RobotView): string[] {
   const { id, pad, wait, fault, alarm, via } = robot;
   return [id, pad, wait?.pad, fault, alarm, via].filter((word) => typeof word === 'string');
 }
@@ -96,11 +96,11 @@ export function countPhases(
     const phase = robot.phase ?? 'unknown';
     counts.set(phase, (counts.get(phase) ?? 0) + 1);
   }
-  const place = (phase: string) => {
+  const rank = (phase: string) => {
     const at = (PHASES as readonly string[]).indexOf(phase);
     return at < 0 ? PHASES.length : at;
   };
-  return [...counts].sort(([a], [b]) => place(a) - place(b) || compareIds(a, b));
+  return [...counts].sort(([a], [b]) => rank(a) - rank(b) || compareIds(a, b));
 }
 
 export const PHASES = [

@@ -5,9 +5,9 @@
  * number of robots that are not shown.
  */
 import { type ReadonlySignal, useSignal } from '@preact/signals';
-import { queuePlaceOf } from '../../view/order.ts';
+import { plural } from '../../view/format.ts';
+import { queuePositionOf } from '../../view/order.ts';
 import type { RobotView } from '../../view/view.ts';
-import { plural } from '../../view/words.ts';
 import { lookup } from '../lookup.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
@@ -171,7 +171,7 @@ function RobotRow({ id, store, zone }: RowProps) {
         <Battery percent={robot.battery} />
       </td>
       <td>
-        <QueuePlace robot={robot} />
+        <QueuePosition robot={robot} />
         <WaitReason waiting={robot.waiting} />
       </td>
       <td class="numeric secondary">
@@ -182,21 +182,21 @@ function RobotRow({ id, store, zone }: RowProps) {
   );
 }
 
-export function QueuePlace({ robot }: { readonly robot: RobotView }) {
-  const queued = queuePlaceOf(robot);
+export function QueuePosition({ robot }: { readonly robot: RobotView }) {
+  const queued = queuePositionOf(robot);
   if (queued === null) return null;
-  const { place, pad } = queued;
+  const { place: position, pad } = queued;
   return (
     <>
-      {place === null ? 'has asked' : <span class="number">{ordinal(place)}</span>} for{' '}
+      {position === null ? 'has asked' : <span class="number">{ordinal(position)}</span>} for{' '}
       <a href={memberHash(pad)}>{pad}</a>
     </>
   );
 }
 
 /** `1st`, `2nd`, `11th` */
-function ordinal(place: number): string {
-  const tens = place % 100;
-  const ends = tens >= 11 && tens <= 13 ? 'th' : (['th', 'st', 'nd', 'rd'][place % 10] ?? 'th');
-  return `${place}${ends}`;
+function ordinal(position: number): string {
+  const tens = position % 100;
+  const ends = tens >= 11 && tens <= 13 ? 'th' : (['th', 'st', 'nd', 'rd'][position % 10] ?? 'th');
+  return `${position}${ends}`;
 }

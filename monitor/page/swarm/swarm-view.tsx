@@ -4,8 +4,8 @@
  */
 
 import { useSignal } from '@preact/signals';
+import { formatDuration } from '../../view/format.ts';
 import type { FiguresView } from '../../view/view.ts';
-import { span } from '../../view/words.ts';
 import type { Access } from '../access.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
@@ -65,7 +65,7 @@ function Figures({ store }: { readonly store: Store }) {
 }
 
 function factsOf({ entries, waitP50Ms, waitP99Ms }: FiguresView) {
-  const wait = (ms: number | null) => (ms === null ? 'nobody waited' : span(ms));
+  const wait = (ms: number | null) => (ms === null ? 'nobody waited' : formatDuration(ms));
   return [
     ['Charges begun', `${entries}`],
     ['Half of them waited less than', wait(waitP50Ms)],

@@ -1,6 +1,7 @@
 /** Why a robot waits, where the reason is not just the queue. */
+
+import { waitText } from '../../view/format.ts';
 import type { WaitingView } from '../../view/view.ts';
-import { waitText } from '../../view/words.ts';
 
 export function WaitReason({ waiting }: { readonly waiting: WaitingView | null }) {
   if (waiting === null || waiting.reason === 'queue') return null;

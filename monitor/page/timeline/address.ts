@@ -5,12 +5,12 @@
  * selected instant, and `window` the length of the visible range around it. All are milliseconds,
  * and invalid values are ignored.
  */
-import type { Look } from '../../../viewer/acts.ts';
-import type { Moment } from '../../../viewer/data.ts';
-import { around, lengthOf, middleOf, type Span } from '../../../viewer/span.ts';
+import type { ViewState } from '../../../viewer/actions.ts';
+import type { Moment } from '../../../viewer/model-index.ts';
+import { lengthOf, middleOf, type Span, spanAround } from '../../../viewer/span.ts';
 import { SHORTEST_MS } from './span.ts';
 
-export interface Place {
+export interface TimelinePosition {
   /** Null follows the present. */
   readonly span: Span | null;
   /** The visible part of the span; null for all of it. */
@@ -22,7 +22,7 @@ const USUAL_WINDOW_MS = 5000;
 const USUAL_SPAN_MS = 600_000;
 
 /** The position for a view state. A view outside the span shifts or widens the span. */
-export function lookingAt(span: Span, { view, chosen }: Look): Place {
+export function positionFor(span: Span, { view, chosen }: ViewState): TimelinePosition {
   const length = Math.max(lengthOf(span), lengthOf(view));
   const fromMs = view.fromMs < span.fromMs ? view.fromMs : Math.max(span.toMs, view.toMs) - length;
   const isAll = length - lengthOf(view) < 1;
@@ -30,7 +30,7 @@ export function lookingAt(span: Span, { view, chosen }: Look): Place {
   return { span: whole, close: isAll ? null : view, chosen };
 }
 
-export function placeOf(hash: string): Place {
+export function parsePosition(hash: string): TimelinePosition {
   const query = new URLSearchParams(hash.split('?').slice(1).join('?'));
   const number = (name: string): number | null => {
     const value = Number(query.get(name) ?? Number.NaN);
@@ -44,13 +44,13 @@ export function placeOf(hash: string): Place {
   const chosen = { atMs, nth: 0 };
   const windowMs = Math.max(SHORTEST_MS, number('window') ?? USUAL_WINDOW_MS);
   if (span !== null && windowMs >= lengthOf(span)) return { span, close: null, chosen };
-  return lookingAt(span ?? around(atMs, Math.max(USUAL_SPAN_MS, windowMs)), {
-    view: around(atMs, windowMs),
+  return positionFor(span ?? spanAround(atMs, Math.max(USUAL_SPAN_MS, windowMs)), {
+    view: spanAround(atMs, windowMs),
     chosen,
   });
 }
 
-export function hashOf({ span, close, chosen }: Place): string {
+export function hashOf({ span, close, chosen }: TimelinePosition): string {
   if (span === null) return '#timeline';
   const query = new URLSearchParams();
   const set = (name: string, value: number) => query.set(name, String(Math.round(value)));

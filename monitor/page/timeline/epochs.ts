@@ -17,7 +17,7 @@ export interface EpochSpan {
   readonly untilMs: number | null;
 }
 
-export interface Seen {
+export interface EpochEvidence {
   /** Of this zone only, in any order. */
   readonly marks: readonly HistoryMark[];
   readonly stays: readonly HistoryStay[];
@@ -32,7 +32,7 @@ interface Begin {
   readonly leader: string | null;
 }
 
-export function epochsOf({ marks, stays, now, current }: Seen): EpochSpan[] {
+export function epochsOf({ marks, stays, now, current }: EpochEvidence): EpochSpan[] {
   const begun = new Map<number, Begin>();
   const note = (epoch: number, fromMs: number, leader: string | null) => {
     const known = begun.get(epoch);
@@ -63,7 +63,9 @@ function inOrder(begun: ReadonlyMap<number, Begin>, now: ZoneView | null): Epoch
     const untilMs = Math.min(...sorted.slice(index + 1).map(([, next]) => next.fromMs));
     if (untilMs <= fromMs) return [];
     const sinceMs = now?.leaderSinceMs ?? Number.POSITIVE_INFINITY;
-    const told = leader ?? (fromMs >= sinceMs ? (now?.leader ?? null) : null);
-    return [{ epoch, leader: told, fromMs, untilMs: Number.isFinite(untilMs) ? untilMs : null }];
+    const knownLeader = leader ?? (fromMs >= sinceMs ? (now?.leader ?? null) : null);
+    return [
+      { epoch, leader: knownLeader, fromMs, untilMs: Number.isFinite(untilMs) ? untilMs : null },
+    ];
   });
 }

@@ -20,13 +20,13 @@ export function withEvents(
   const stays = [...answer.stays];
   /** Indices into `stays`, by robot. */
   const ofRobot = new Map<string, number[]>();
-  for (const [place, { robot }] of stays.entries()) placesOf(ofRobot, robot).push(place);
+  for (const [index, { robot }] of stays.entries()) indicesOf(ofRobot, robot).push(index);
   const marks = [...answer.marks];
   const known = new Set(marks.map(keyOf));
   for (const event of events) {
-    const places = placesOf(ofRobot, event.from);
-    if (event.event === 'enter') openStay(stays, places, event);
-    else if (event.event === 'exit' || event.event === 'stop') closeStays(stays, places, event);
+    const indices = indicesOf(ofRobot, event.from);
+    if (event.event === 'enter') openStay(stays, indices, event);
+    else if (event.event === 'exit' || event.event === 'stop') closeStays(stays, indices, event);
     const mark = markOf(event);
     if (mark === null || known.has(keyOf(mark))) continue;
     known.add(keyOf(mark));
@@ -35,31 +35,31 @@ export function withEvents(
   return { ...answer, stays, marks };
 }
 
-function placesOf(ofRobot: Map<string, number[]>, robot: string): number[] {
-  const places = ofRobot.get(robot) ?? [];
-  ofRobot.set(robot, places);
-  return places;
+function indicesOf(ofRobot: Map<string, number[]>, robot: string): number[] {
+  const indices = ofRobot.get(robot) ?? [];
+  ofRobot.set(robot, indices);
+  return indices;
 }
 
-function openStay(stays: HistoryStay[], places: number[], event: HistoryEvent): void {
+function openStay(stays: HistoryStay[], indices: number[], event: HistoryEvent): void {
   const { atMs, from, pad, what } = event;
   if (pad === null) return;
-  const open = places.some((place) => {
-    const stay = stays[place]!;
+  const open = indices.some((index) => {
+    const stay = stays[index]!;
     return stay.pad === pad && (stay.untilMs ?? atMs) >= atMs;
   });
   if (open) return;
-  places.push(stays.length);
+  indices.push(stays.length);
   stays.push({ pad, robot: from, fromMs: atMs, untilMs: null, fence: fenceIn(what) });
 }
 
 /** An `exit` closes the stay on its pad, and a `stop` closes all of the robot's stays. */
-function closeStays(stays: HistoryStay[], places: readonly number[], event: HistoryEvent): void {
+function closeStays(stays: HistoryStay[], indices: readonly number[], event: HistoryEvent): void {
   const { atMs, pad } = event;
-  for (const place of places) {
-    const stay = stays[place]!;
+  for (const index of indices) {
+    const stay = stays[index]!;
     if (stay.untilMs !== null || stay.fromMs > atMs) continue;
-    if (pad === null || stay.pad === pad) stays[place] = { ...stay, untilMs: atMs };
+    if (pad === null || stay.pad === pad) stays[index] = { ...stay, untilMs: atMs };
   }
 }
 

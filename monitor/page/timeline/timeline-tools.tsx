@@ -3,7 +3,7 @@
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
-import type { Choice, Ground } from './ground.ts';
+import type { LaneFilter, LaneSelection } from './lane-selection.ts';
 import { rounded } from './span.ts';
 
 const MINUTE_MS = 60_000;
@@ -18,19 +18,19 @@ interface Props {
   readonly view: Span;
   /** The length of the range that follows the present; null while paused. */
   readonly followedMs: number | null;
-  readonly ground: Ground | null;
-  readonly choice: Choice;
+  readonly selection: LaneSelection | null;
+  readonly choice: LaneFilter;
   readonly swarm: string | null;
   /** The URL of the current view. */
   link(): string;
   /** Null pauses. */
   onFollow(lengthMs: number | null): void;
-  onChoice(choice: Choice): void;
+  onChoice(choice: LaneFilter): void;
 }
 
 export function TimelineTools(props: Props) {
-  const { view, followedMs, ground, choice, swarm, onFollow, onChoice } = props;
-  const { allZones = [], pages = 1, page = 0, allPads = 0 } = ground ?? {};
+  const { view, followedMs, selection, choice, swarm, onFollow, onChoice } = props;
+  const { allZones = [], pages = 1, page = 0, allPads = 0 } = selection ?? {};
   const { fromMs, toMs } = rounded(view);
   return (
     <div class="tl-tools" role="toolbar" aria-label="Timeline">

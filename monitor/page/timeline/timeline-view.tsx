@@ -8,34 +8,34 @@
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Look } from '../../../viewer/acts.ts';
-import { Data } from '../../../viewer/data.ts';
+import type { ViewState } from '../../../viewer/actions.ts';
+import { ModelIndex } from '../../../viewer/model-index.ts';
 import { lengthOf, middleOf, type Span } from '../../../viewer/span.ts';
 import { localOffsetMs } from '../../../viewer/times.ts';
 import { Viewer } from '../../../viewer/viewer.tsx';
 import type { AroundAnswer, HistoryEvent, TimelineAnswer } from '../../view/wire.ts';
 import type { Store } from '../store.ts';
 import type { ViewProps } from '../view-props.ts';
-import { hashOf, lookingAt, type Place, placeOf } from './address.ts';
-import { type Choice, groundOf } from './ground.ts';
+import { hashOf, parsePosition, positionFor, type TimelinePosition } from './address.ts';
 import { HistoryBegins } from './history-begins.tsx';
+import { type LaneFilter, selectLanes } from './lane-selection.ts';
 import { withAlarms, withEvents } from './live.ts';
-import { modelOf } from './picture.ts';
+import { modelOf } from './model.ts';
 import { endingAt, rounded, withinHistory } from './span.ts';
 import '../../../viewer/colours.css';
 import '../../../viewer/viewer.css';
 import '../../../viewer/transcript.css';
 import './timeline.css';
 import { PRESETS, TimelineTools } from './timeline-tools.tsx';
-import { type Asked, useAnswer } from './use-answer.ts';
+import { type HistoryQuery, useHistoryQuery } from './use-history-query.ts';
 
 /** Frames are fetched only for ranges up to this length. */
 const CLOSE_MS = 60_000;
 
 export function TimelineView({ store }: ViewProps) {
-  const [place, setPlace] = usePlace();
+  const [position, setPosition] = usePosition();
   const [lengthMs, setLengthMs] = useState(PRESETS[0]!.lengthMs);
-  const [choice, setChoice] = useState<Choice>({ zone: null, page: 0 });
+  const [choice, setChoice] = useState<LaneFilter>({ zone: null, page: 0 });
 
   // Advance in visible steps: a 24 h range moves less than a pixel per second.
   const stepMs = Math.min(5000, Math.max(1000, Math.round(lengthMs / 2000)));
@@ -44,47 +44,48 @@ export function TimelineView({ store }: ViewProps) {
   // the first view arrives.
   const swarm = store.view.peek();
   const known = useComputed(() => store.view.value !== null).value;
-  const following = place.span === null;
+  const following = position.span === null;
   const span = useMemo(
-    () => place.span ?? endingAt(nowMs + lengthMs / 40, lengthMs),
-    [place.span, lengthMs, following ? nowMs : 0],
+    () => position.span ?? endingAt(nowMs + lengthMs / 40, lengthMs),
+    [position.span, lengthMs, following ? nowMs : 0],
   );
-  const view = place.close ?? span;
+  const view = position.close ?? span;
   const { zone } = choice;
-  const asked = useAnswer<TimelineAnswer>(store, timelinePath(span, following, zone));
+  const asked = useHistoryQuery<TimelineAnswer>(store, timelinePath(span, following, zone));
   const isClose = lengthOf(view) <= CLOSE_MS;
-  const askedClose = useAnswer<AroundAnswer>(store, isClose ? aroundPath(view, zone) : null);
+  const askedClose = useHistoryQuery<AroundAnswer>(store, isClose ? aroundPath(view, zone) : null);
   const close = isClose ? askedClose.answer : null;
   const live = useLiveEvents(store);
   // Open intervals extend to now while following, and otherwise to the time of the response.
-  const toldMs = useMemo(() => store.nowMs.peek(), [asked.answer]);
-  const endMs = following ? nowMs : toldMs;
+  const answeredAtMs = useMemo(() => store.nowMs.peek(), [asked.answer]);
+  const endMs = following ? nowMs : answeredAtMs;
   const picture = useMemo(() => {
     if (asked.answer === null) return null;
     const within = live.current.filter(({ atMs }) => atMs >= span.fromMs && atMs <= span.toMs);
-    const told = withEvents(asked.answer, within);
-    const alarms = withAlarms(told.alarms, span.toMs >= endMs ? (swarm?.alarms ?? []) : []);
+    const merged = withEvents(asked.answer, within);
+    const alarms = withAlarms(merged.alarms, span.toMs >= endMs ? (swarm?.alarms ?? []) : []);
     const ofZone = alarms.filter(
       (alarm) => zone === null || alarm.zone === null || alarm.zone === zone,
     );
-    const answer = { ...told, alarms: ofZone };
-    const pads = told.stays.map(({ pad }) => pad);
-    const ground = groundOf(swarm, pads, choice);
+    const answer = { ...merged, alarms: ofZone };
+    const pads = merged.stays.map(({ pad }) => pad);
+    const selection = selectLanes(swarm, pads, choice);
     const offsetMs = localOffsetMs(span.toMs);
-    const model = modelOf({ answer, close, view: swarm, ground, span, nowMs: endMs, offsetMs });
-    return { ground, data: new Data(model) };
+    const model = modelOf({ answer, close, view: swarm, selection, span, nowMs: endMs, offsetMs });
+    return { ground: selection, data: new ModelIndex(model) };
   }, [known, asked.answer, close, endMs, choice]);
 
-  const look = (next: Look) => {
+  const look = (next: ViewState) => {
     // Selecting a line does not stop following.
-    if (next.view === view) setPlace({ ...place, chosen: next.chosen });
-    else setPlace(lookingAt(span, { ...next, view: withinHistory(next.view, nowMs) }));
+    if (next.view === view) setPosition({ ...position, chosen: next.chosen });
+    else setPosition(positionFor(span, { ...next, view: withinHistory(next.view, nowMs) }));
   };
   const follow = (length: number | null) => {
     if (length !== null) setLengthMs(length);
-    setPlace({ span: length === null ? span : null, close: null, chosen: place.chosen });
+    setPosition({ span: length === null ? span : null, close: null, chosen: position.chosen });
   };
-  const link = () => new URL(hashOf({ ...place, span: rounded(span) }), window.location.href).href;
+  const link = () =>
+    new URL(hashOf({ ...position, span: rounded(span) }), window.location.href).href;
   return (
     <section class="tl" aria-labelledby="tl-heading">
       <h1 id="tl-heading" class="visually-hidden">
@@ -93,7 +94,7 @@ export function TimelineView({ store }: ViewProps) {
       <TimelineTools
         view={view}
         followedMs={following ? lengthMs : null}
-        ground={picture?.ground ?? null}
+        selection={picture?.ground ?? null}
         choice={choice}
         swarm={swarm?.swarm ?? null}
         link={link}
@@ -110,7 +111,7 @@ export function TimelineView({ store }: ViewProps) {
         <Viewer
           data={picture.data}
           whole={span}
-          look={{ view, chosen: place.chosen }}
+          look={{ view, chosen: position.chosen }}
           onLook={look}
         />
       )}
@@ -119,7 +120,7 @@ export function TimelineView({ store }: ViewProps) {
 }
 
 /** Says if the data is still loading, failed to load, is truncated or is empty. */
-function State({ asked }: { readonly asked: Asked<TimelineAnswer | AroundAnswer> }) {
+function State({ asked }: { readonly asked: HistoryQuery<TimelineAnswer | AroundAnswer> }) {
   const { answer, problem, loading } = asked;
   if (problem !== null || answer === null) return <Pending asked={asked} older />;
   const isEmpty = 'stays' in answer && [answer.stays, answer.marks, answer.alarms].every(isNone);
@@ -161,11 +162,12 @@ function zoneQuery(zone: string | null): string {
 const ADDRESS_MS = 150;
 
 /** The position, kept in sync with the URL, which links on the page can also change. */
-function usePlace(): [Place, (next: Place) => void] {
-  const [place, setPlace] = useState(() => placeOf(window.location.hash));
+function usePosition(): [TimelinePosition, (next: TimelinePosition) => void] {
+  const [position, setPosition] = useState(() => parsePosition(window.location.hash));
   useLayoutEffect(() => {
     const look = () => {
-      if (window.location.hash.startsWith('#timeline')) setPlace(placeOf(window.location.hash));
+      if (window.location.hash.startsWith('#timeline'))
+        setPosition(parsePosition(window.location.hash));
     };
     window.addEventListener('hashchange', look);
     return () => window.removeEventListener('hashchange', look);
@@ -176,12 +178,12 @@ function usePlace(): [Place, (next: Place) => void] {
       // The address has changed and its `hashchange` event is still queued: keep that navigation.
       if (window.location.hash !== hash) return;
       // Replace the history entry, or each drag would add one.
-      window.history.replaceState(null, '', hashOf(place));
+      window.history.replaceState(null, '', hashOf(position));
     };
     const timer = window.setTimeout(write, ADDRESS_MS);
     return () => window.clearTimeout(timer);
-  }, [place]);
-  return [place, setPlace];
+  }, [position]);
+  return [position, setPosition];
 }
 
 /**
@@ -192,7 +194,7 @@ function Pending({
   asked: { answer, problem, again },
   older,
 }: {
-  readonly asked: Asked<unknown>;
+  readonly asked: HistoryQuery<unknown>;
   readonly older: boolean;
 }) {
   if (problem !== null) {
@@ -209,9 +211,9 @@ function Pending({
   return answer === null ? <span class="tl-note">Loading the history...</span> : null;
 }
 
-const MOST = 2000;
+const MAX_LIVE_EVENTS = 2000;
 /** Longer than the timeline's longest polling interval. */
-const KEPT_MS = 90_000;
+const KEEP_LIVE_EVENTS_MS = 90_000;
 
 /**
  * Buffers recent live events, which the hub's last response may not include yet.
@@ -224,9 +226,9 @@ function useLiveEvents(store: Store): { readonly current: readonly HistoryEvent[
   useEffect(
     () =>
       store.onEvents((came) => {
-        const oldestMs = (came.at(-1)?.atMs ?? 0) - KEPT_MS;
+        const oldestMs = (came.at(-1)?.atMs ?? 0) - KEEP_LIVE_EVENTS_MS;
         const kept = [...events.current, ...came].filter(({ atMs }) => atMs >= oldestMs);
-        events.current = kept.slice(-MOST);
+        events.current = kept.slice(-MAX_LIVE_EVENTS);
       }),
     [store],
   );

@@ -31,7 +31,7 @@ export class AlarmBoard {
    * Takes the current conditions and returns whether the alarms have changed. With `frozen`, the
    * swarm's state is unknown, so only the broker alarm can clear.
    */
-  look(conditions: readonly Condition[], nowMs: number, frozen: boolean): boolean {
+  update(conditions: readonly Condition[], nowMs: number, frozen: boolean): boolean {
     let changed = false;
     const seen = new Set<string>();
     for (const condition of conditions) {

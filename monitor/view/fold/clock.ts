@@ -27,7 +27,7 @@ const JUMP_SPANS = 3;
 /** A shift this large is neither delay nor drift, but a new clock after a host restart. */
 const OTHER_CLOCK_MS = 60_000;
 
-export class ClockTrack {
+export class ClockEstimator {
   /** The time and size of the last step of the monotonic clock; null if none was seen. */
   jump: { readonly atMs: number; readonly byMs: number } | null = null;
   /** The smallest difference of each span, oldest first. The last span is still open. */
@@ -58,7 +58,7 @@ export class ClockTrack {
   }
 
   /** A lower bound on the drift, allowing for network delays. 0 while it is unknown. */
-  get leastDriftPpm(): number {
+  get minDriftPpm(): number {
     if (this.drift === null) return 0;
     const { ppm, marginPpm } = this.drift;
     return Math.sign(ppm) * Math.max(0, Math.abs(ppm) - marginPpm);
@@ -68,7 +68,7 @@ export class ClockTrack {
     this.spanStartMs = atMs;
     this.formerOffsetMs = this.offsetMs ?? this.formerOffsetMs;
     this.offsetMs = null;
-    this.lookForJump();
+    this.detectJump();
     this.drift = driftOf(this.points);
     this.points.push({ atMs, behindMs: Number.POSITIVE_INFINITY });
     if (this.points.length > MAX_SPANS) this.points.shift();
@@ -87,7 +87,7 @@ export class ClockTrack {
   }
 
   /** If all recent spans differ from all those before them, the cause is a step and not a delay. */
-  private lookForJump(): void {
+  private detectJump(): void {
     const known = this.points.filter(({ behindMs }) => behindMs < Number.POSITIVE_INFINITY);
     const before = known.slice(-2 * JUMP_SPANS, -JUMP_SPANS).map(({ behindMs }) => behindMs);
     const after = known.slice(-JUMP_SPANS);

@@ -4,27 +4,27 @@
  */
 import type { BrokerView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
+import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import { memberConditions } from './member-conditions.ts';
 import { padConditions } from './pad-conditions.ts';
-import { ABOUT_NOTHING, type Situation } from './situation.ts';
 import { zoneConditions } from './zone-conditions.ts';
 
-export function conditionsOf(situation: Situation): Condition[] {
-  const { roll, broker } = situation;
+export function conditionsOf(context: AlarmContext): Condition[] {
+  const { registry, broker } = context;
   // While the broker is down, the members' states are unknown.
   if (!broker.up) return [brokerDown(broker)];
   const found: Condition[] = [];
-  if (situation.thrownAway.length > 0) found.push(hostileInput(situation.thrownAway));
-  for (const zone of roll.zones.values()) found.push(...zoneConditions(zone, situation));
-  for (const pad of roll.pads.values())
-    found.push(...memberConditions(pad, situation), ...padConditions(pad, situation));
-  for (const robot of roll.robots.values()) found.push(...memberConditions(robot, situation));
+  if (context.thrownAway.length > 0) found.push(hostileInput(context.thrownAway));
+  for (const zone of registry.zones.values()) found.push(...zoneConditions(zone, context));
+  for (const pad of registry.pads.values())
+    found.push(...memberConditions(pad, context), ...padConditions(pad, context));
+  for (const robot of registry.robots.values()) found.push(...memberConditions(robot, context));
   return found;
 }
 
 function brokerDown({ reason, sinceMs }: BrokerView): Condition {
   return {
-    ...ABOUT_NOTHING,
+    ...NO_SUBJECT,
     id: 'broker-down',
     kind: 'broker-down',
     severity: 'critical',
@@ -41,7 +41,7 @@ function brokerDown({ reason, sinceMs }: BrokerView): Condition {
 
 function hostileInput(reasons: readonly string[]): Condition {
   return {
-    ...ABOUT_NOTHING,
+    ...NO_SUBJECT,
     id: 'hostile-input',
     kind: 'hostile-input',
     severity: 'warning',

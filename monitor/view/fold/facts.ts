@@ -3,9 +3,9 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { FrameCounts, MemberKind, PadOverheard, Spot } from '../told.ts';
+import type { FrameCounts, MemberKind, PadReport, Position } from '../telemetry.ts';
 import type { HealthView, OccupantView, WaitingView, WaitView } from '../view.ts';
-import { ClockTrack } from './clock.ts';
+import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];
 
@@ -27,7 +27,7 @@ export interface MemberFacts {
    * When an operator acknowledged the member's silence (hub's wall clock). Reset by a new message.
    */
   lookedAtMs: number | null;
-  at: Spot | null;
+  at: Position | null;
   boot: number | null;
   standing: string | null;
   leader: string | null;
@@ -45,8 +45,8 @@ export interface MemberFacts {
   frames: FrameCounts | null;
   /** Recent counts of received frames: those with a mismatched key, and those accepted. */
   readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[];
-  readonly clock: ClockTrack;
-  pads: readonly PadOverheard[];
+  readonly clock: ClockEstimator;
+  pads: readonly PadReport[];
 }
 
 export interface RobotFacts extends MemberFacts {
@@ -63,7 +63,7 @@ export interface RobotFacts extends MemberFacts {
   stay: Stay | null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
   lastPad: string | null;
-  ask: Ask | null;
+  ask: PendingRequest | null;
   wait: WaitView | null;
   /** The wait reason from the last state, and when its countdown began. */
   waitReport: (WaitReport & { readonly atMs: number }) | null;
@@ -89,7 +89,7 @@ export interface Stay {
 }
 
 /** A robot's pending request for a pad. */
-export interface Ask {
+export interface PendingRequest {
   readonly pad: string;
   readonly sinceMs: number;
   /** As in `Stay`. */
@@ -106,7 +106,7 @@ export interface PadFacts extends MemberFacts {
   contact: boolean | null;
   waking: boolean;
   service: string;
-  token: TokenHeard | null;
+  token: TokenReport | null;
   /** The robot that each acceptor has admitted. */
   readonly grants: Map<string, string | null>;
   /** The last admission known to have ended. Later messages with this fence were delayed. */
@@ -133,7 +133,7 @@ export interface PadFacts extends MemberFacts {
 }
 
 /** The newest report of a pad's token from any member. */
-export interface TokenHeard {
+export interface TokenReport {
   readonly fence: FencePair;
   readonly holder: string | null;
   readonly queue: readonly string[];
@@ -189,7 +189,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     health: NO_HEALTH,
     frames: null,
     hearing: [],
-    clock: new ClockTrack(),
+    clock: new ClockEstimator(),
     pads: [],
   };
 }
@@ -253,7 +253,7 @@ export function compareFences(one: FencePair, other: FencePair): number {
 }
 
 /** Whether an operator has acknowledged the member's silence since its last message. */
-export function isLookedAfter({ lookedAtMs, keptFromMs }: MemberFacts): boolean {
+export function isAcknowledged({ lookedAtMs, keptFromMs }: MemberFacts): boolean {
   return lookedAtMs !== null && (keptFromMs === null || keptFromMs <= lookedAtMs);
 }
 

@@ -6,7 +6,7 @@
  * by number of frames.
  */
 import type { FiguresView } from '../view.ts';
-import type { Growth } from './frames.ts';
+import type { CounterIncrease } from './frames.ts';
 import type { Entry } from './take-event.ts';
 import { nearestRank, WINDOW_MS, WindowSums, WindowValues } from './window.ts';
 
@@ -20,7 +20,7 @@ export class Figures {
   private readonly waits = new WindowValues();
   private readonly heardFrames = new WindowSums(1);
   private readonly heardBytes = new WindowSums(MAX_KINDS);
-  private readonly toldFrames = new WindowSums(MAX_KINDS);
+  private readonly reportedFrames = new WindowSums(MAX_KINDS);
 
   constructor(startedAtMs: number) {
     this.startedAtMs = startedAtMs;
@@ -37,14 +37,14 @@ export class Figures {
     this.heardBytes.add(kind, bytes, atMs);
   }
 
-  noteGrowth({ sent }: Growth, atMs: number): void {
-    for (const [kind, count] of sent) this.toldFrames.add(kind, count, atMs);
+  noteIncrease({ sent }: CounterIncrease, atMs: number): void {
+    for (const [kind, count] of sent) this.reportedFrames.add(kind, count, atMs);
   }
 
   view(nowMs: number): FiguresView {
     const entries = this.entries.totals(nowMs).get('all') ?? 0;
     const heard = this.heardFrames.totals(nowMs).get('all') ?? 0;
-    const shares = heard > 0 ? this.heardBytes.totals(nowMs) : this.toldFrames.totals(nowMs);
+    const shares = heard > 0 ? this.heardBytes.totals(nowMs) : this.reportedFrames.totals(nowMs);
     const sum = [...shares.values()].reduce((total, amount) => total + amount, 0);
     const frames = heard > 0 ? heard : sum;
     const watchedMs = Math.min(WINDOW_MS, nowMs - this.startedAtMs);

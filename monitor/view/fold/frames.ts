@@ -1,7 +1,7 @@
 /** Computes the increase in a member's frame counters, which reset when the member restarts. */
-import type { FrameCounts } from '../told.ts';
+import type { FrameCounts } from '../telemetry.ts';
 
-export interface Growth {
+export interface CounterIncrease {
   /** Sent, by kind. */
   readonly sent: ReadonlyMap<string, number>;
   /** Received frames that were sealed with a different key. */
@@ -13,11 +13,11 @@ export interface Growth {
 type Counts = Readonly<Record<string, number>>;
 
 /** Drop reasons that indicate a different key (docs/inside/wire.md, dropped frames). */
-const MISFITS: ReadonlySet<string> = new Set(['foreign', 'unknown-key', 'forged']);
+const KEY_MISMATCH_REASONS: ReadonlySet<string> = new Set(['foreign', 'unknown-key', 'forged']);
 const NONE: Counts = {};
 
 /** Null if there are no earlier counters. */
-export function growthOf(before: FrameCounts | null, after: FrameCounts): Growth | null {
+export function increaseOf(before: FrameCounts | null, after: FrameCounts): CounterIncrease | null {
   if (!before) return null;
   const isNew =
     hasShrunk(before.sent ?? NONE, after.sent ?? NONE) ||
@@ -28,7 +28,7 @@ export function growthOf(before: FrameCounts | null, after: FrameCounts): Growth
     if (grown > 0) sent.set(kind, grown);
   }
   let misfits = 0;
-  for (const reason of MISFITS)
+  for (const reason of KEY_MISMATCH_REASONS)
     misfits += Math.max(
       0,
       countOf(after.dropped, reason) - (isNew ? 0 : countOf(before.dropped, reason)),

@@ -1,15 +1,15 @@
 /** Alarm conditions of a single member: silence, its own alarms, clock drift and a low battery. */
 import { waitText } from '../../../src/runtime/reason-text.ts';
 import type { Condition } from './alarm-board.ts';
+import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import {
-  isLookedAfter,
+  isAcknowledged,
   type MemberFacts,
   nameOf,
   type PadFacts,
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
-import { ABOUT_NOTHING, type Situation } from './situation.ts';
 import { isAsking } from './waits.ts';
 
 /** A connection that drops and returns immediately raises no alarm. */
@@ -21,30 +21,33 @@ const BROKER_ENDS_MS = 500;
 /** After a broker restart, clients retry at least every 5 s, and connecting may take as long. */
 const BROKER_RETURNS_MS = 15_000;
 /** How long an alarm that was only sent as an event is shown. */
-const CRIED_SHOWN_MS = 60_000;
+const EVENT_ALARM_SHOWN_MS = 60_000;
 /** How long a clock step is shown. */
 const JUMP_SHOWN_MS = 600_000;
 
-export function memberConditions(member: RobotFacts | PadFacts, situation: Situation): Condition[] {
+export function memberConditions(
+  member: RobotFacts | PadFacts,
+  context: AlarmContext,
+): Condition[] {
   const found: (Condition | null)[] = [
-    silence(member, situation),
-    ownAlarm(member, situation),
-    clockDrift(member, situation),
-    member.kind === 'robots' ? criticalWait(member, situation) : null,
+    silence(member, context),
+    ownAlarm(member, context),
+    clockDrift(member, context),
+    member.kind === 'robots' ? criticalWait(member, context) : null,
   ];
   return found.filter((condition) => condition !== null);
 }
 
 function aboutOf(member: MemberFacts) {
   const pad = member.kind === 'pads' ? member.id : null;
-  return { ...ABOUT_NOTHING, zone: member.zone, member: member.id, pad };
+  return { ...NO_SUBJECT, zone: member.zone, member: member.id, pad };
 }
 
-function silence(member: RobotFacts | PadFacts, situation: Situation): Condition | null {
-  const { nowMs, broker, startedAtMs, silentAfterMs } = situation;
+function silence(member: RobotFacts | PadFacts, context: AlarmContext): Condition | null {
+  const { nowMs, broker, startedAtMs, silentAfterMs } = context;
   const { id, online, signAtMs } = member;
   const isPad = member.kind === 'pads';
-  if (isLookedAfter(member) || (!isPad && !member.member)) return null;
+  if (isAcknowledged(member) || (!isPad && !member.member)) return null;
   const common = {
     ...aboutOf(member),
     id: `member-silent:${id}`,
@@ -54,10 +57,10 @@ function silence(member: RobotFacts | PadFacts, situation: Situation): Condition
     holdMs: 0,
   } as const;
   if (online === false) {
-    if (mayComeBack(member, situation)) return null;
+    if (mayComeBack(member, context)) return null;
     const away = { ...common, sinceMs: member.onlineSinceMs, graceMs: OFFLINE_GRACE_MS };
     const lastPad =
-      isPad || member.lastPad === null ? null : situation.roll.pads.get(member.lastPad);
+      isPad || member.lastPad === null ? null : context.registry.pads.get(member.lastPad);
     if (lastPad) {
       const where = nameOf(lastPad);
       return {
@@ -69,7 +72,7 @@ function silence(member: RobotFacts | PadFacts, situation: Situation): Condition
         mend: `Go and look at ${where}. If ${id} has only lost its network, it continues by itself. Otherwise start it again, and it drives off; or move it away, and press "I have looked" at ${id}.`,
       };
     }
-    if (isAllSilent(member, situation)) return null;
+    if (isAllSilent(member, context)) return null;
     const stopped = member.stopped === null ? null : `${id} was switched off (${member.stopped})`;
     const mend = `Look at its power and its network, and start it again.`;
     return isPad
@@ -103,8 +106,8 @@ function silence(member: RobotFacts | PadFacts, situation: Situation): Condition
 }
 
 /** If the whole zone is silent, one alarm covers all its members (zone-conditions.ts). */
-function isAllSilent({ zone: id }: MemberFacts, { roll }: Situation): boolean {
-  const zone = id === null ? undefined : roll.zones.get(id);
+function isAllSilent({ zone: id }: MemberFacts, { registry }: AlarmContext): boolean {
+  const zone = id === null ? undefined : registry.zones.get(id);
   return zone !== undefined && silentTogether(zone).length > 0;
 }
 
@@ -121,18 +124,18 @@ export function silentTogether({ online, members }: ZoneFacts): MemberFacts[] {
  */
 export function mayComeBack(
   { onlineSinceMs, signAtMs }: MemberFacts,
-  situation: Situation,
+  context: AlarmContext,
 ): boolean {
-  const { nowMs, broker, brokerLostAtMs } = situation;
+  const { nowMs, broker, brokerLostAtMs } = context;
   const wasBack = signAtMs !== null && signAtMs >= broker.sinceMs;
   if (wasBack || nowMs - broker.sinceMs >= BROKER_RETURNS_MS) return false;
   return onlineSinceMs === null || onlineSinceMs >= brokerLostAtMs - BROKER_ENDS_MS;
 }
 
-function ownAlarm(member: MemberFacts, { nowMs }: Situation): Condition | null {
+function ownAlarm(member: MemberFacts, { nowMs }: AlarmContext): Condition | null {
   const { id, fault, alarm, cried, online } = member;
   if (online === false) return null;
-  const recent = cried !== null && nowMs - cried.atMs < CRIED_SHOWN_MS ? cried.reason : null;
+  const recent = cried !== null && nowMs - cried.atMs < EVENT_ALARM_SHOWN_MS ? cried.reason : null;
   const reason = fault ?? alarm ?? recent;
   if (reason === null) return null;
   return {
@@ -141,15 +144,15 @@ function ownAlarm(member: MemberFacts, { nowMs }: Situation): Condition | null {
     kind: 'member-alarm',
     severity: fault === null ? 'warning' : 'critical',
     text: reason.includes(id) ? reason : `${id}: ${reason}`,
-    mend: mendOf(reason),
+    mend: fixFor(reason),
     graceMs: 0,
     holdMs: 2000,
   };
 }
 
-function clockDrift(member: MemberFacts, { nowMs, driftBoundPpm }: Situation): Condition | null {
+function clockDrift(member: MemberFacts, { nowMs, driftBoundPpm }: AlarmContext): Condition | null {
   const { id, clock } = member;
-  const drift = clock.leastDriftPpm;
+  const drift = clock.minDriftPpm;
   const { jump } = clock;
   const common = {
     ...aboutOf(member),
@@ -180,7 +183,7 @@ function secondsADay(ppm: number): number {
   return Math.round(ppm * 0.0864);
 }
 
-function criticalWait(robot: RobotFacts, { criticalBelow }: Situation): Condition | null {
+function criticalWait(robot: RobotFacts, { criticalBelow }: AlarmContext): Condition | null {
   const { id, battery, wait, waiting, online } = robot;
   if (battery === null || battery > criticalBelow || online === false) return null;
   if (wait === null && !isAsking(robot)) return null;
@@ -201,7 +204,7 @@ function criticalWait(robot: RobotFacts, { criticalBelow }: Situation): Conditio
   };
 }
 
-const MENDS: readonly (readonly [words: RegExp, mend: string])[] = [
+const FIXES: readonly (readonly [words: RegExp, mend: string])[] = [
   // The first match wins, so specific patterns precede general ones.
   [
     /old copy of its state/,
@@ -253,10 +256,10 @@ const MENDS: readonly (readonly [words: RegExp, mend: string])[] = [
   ],
 ];
 
-const OTHERWISE =
+const DEFAULT_FIX =
   'Look at it, and at its log; docs/run/alarms.md has more of it, docs/run/not-charging.md what to look at in which order.';
 
 /** The suggested fix for a member's own alarm, matched by its text (docs/run/alarms.md). */
-function mendOf(reason: string): string {
-  return MENDS.find(([words]) => words.test(reason))?.[1] ?? OTHERWISE;
+function fixFor(reason: string): string {
+  return FIXES.find(([pattern]) => pattern.test(reason))?.[1] ?? DEFAULT_FIX;
 }

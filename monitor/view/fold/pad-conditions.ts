@@ -1,21 +1,21 @@
 /** Alarm conditions of a pad that its controller does not report itself. */
 import { waitText } from '../../../src/runtime/reason-text.ts';
 import type { Condition } from './alarm-board.ts';
+import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import { nameOf, type PadFacts } from './facts.ts';
-import { ABOUT_NOTHING, type Situation } from './situation.ts';
 import { obstaclesAt } from './waiting.ts';
 
 /** Two robots on a pad is serious, so the alarm stays long enough to be noticed. */
-const CROWD_SHOWN_MS = 60_000;
+const OVERLAP_SHOWN_MS = 60_000;
 
 export function padConditions(
   pad: PadFacts,
-  { roll, nowMs, tokenBoundMs, broker }: Situation,
+  { registry, nowMs, tokenBoundMs, broker }: AlarmContext,
 ): Condition[] {
-  const about = { ...ABOUT_NOTHING, zone: pad.zone, pad: pad.id };
+  const about = { ...NO_SUBJECT, zone: pad.zone, pad: pad.id };
   const found: Condition[] = [];
   const { crowded, token, stalledSinceMs } = pad;
-  if (crowded && nowMs - crowded.atMs < CROWD_SHOWN_MS)
+  if (crowded && nowMs - crowded.atMs < OVERLAP_SHOWN_MS)
     found.push({
       ...about,
       id: `two-on-a-pad:${pad.id}`,
@@ -32,7 +32,7 @@ export function padConditions(
     const restsSinceMs = Math.max(stalledSinceMs, token?.sinceMs ?? 0, broker.sinceMs);
     const whose =
       token?.holder == null ? 'nobody knows whose turn it is' : `it is the turn of ${token.holder}`;
-    const [reported] = obstaclesAt(roll, pad).map(waitText);
+    const [reported] = obstaclesAt(registry, pad).map(waitText);
     if (nowMs - restsSinceMs > tokenBoundMs)
       found.push({
         ...about,

@@ -1,7 +1,7 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
 import type { OccupantView, WaitView } from '../view.ts';
 import { compareFences, isLive, type MemberFacts, type PadFacts, type ZoneFacts } from './facts.ts';
-import type { Roll } from './roll.ts';
+import type { Registry } from './registry.ts';
 import { lostOn, occupantOf } from './stays.ts';
 import { obstacleOf } from './waiting.ts';
 import { queueOf } from './waits.ts';
@@ -9,55 +9,55 @@ import { queueOf } from './waits.ts';
 /** Smaller changes of an expected wait are not published. */
 const NOTICEABLE_MS = 5000;
 
-export function settle(roll: Roll, nowMs: number): void {
-  for (const zone of roll.unsettledZones)
-    if (settleZone(roll, zone, nowMs)) roll.touched.zones.add(zone.id);
-  roll.unsettledZones.clear();
+export function settle(registry: Registry, nowMs: number): void {
+  for (const zone of registry.dirtyZones)
+    if (settleZone(registry, zone, nowMs)) registry.touched.zones.add(zone.id);
+  registry.dirtyZones.clear();
   // Ending a stay marks its pad dirty again. One pass over a copy of the set is enough.
-  const pads = [...roll.unsettledPads];
-  for (const pad of pads) settlePad(roll, pad, nowMs);
-  roll.unsettledPads.clear();
+  const pads = [...registry.dirtyPads];
+  for (const pad of pads) settlePad(registry, pad, nowMs);
+  registry.dirtyPads.clear();
 }
 
-function settlePad(roll: Roll, pad: PadFacts, nowMs: number): void {
-  const occupant = occupantOf(roll, pad, nowMs);
+function settlePad(registry: Registry, pad: PadFacts, nowMs: number): void {
+  const occupant = occupantOf(registry, pad, nowMs);
   const isSame = isSameOccupant(occupant, pad.occupant);
   if (!isSame) {
     pad.occupant = occupant;
-    roll.touch(pad);
+    registry.touch(pad);
   }
-  const lost = lostOn(roll, pad);
+  const lost = lostOn(registry, pad);
   if (lost.join() !== pad.lost.join()) {
     pad.lost = lost;
-    roll.touch(pad);
+    registry.touch(pad);
   }
-  const queue = queueOf(roll, pad, nowMs);
+  const queue = queueOf(registry, pad, nowMs);
   const endsByItself = queue.some(({ robot }) =>
     ['pad-starting', 'occupant-silent'].includes(
-      obstacleOf(roll.robots.get(robot), pad)?.reason ?? '',
+      obstacleOf(registry.robots.get(robot), pad)?.reason ?? '',
     ),
   );
   if (queue.length === 0 || occupant || endsByItself || pad.waking) pad.stalledSinceMs = null;
   else pad.stalledSinceMs ??= nowMs;
   if (isSame && isSameQueue(queue, pad.queue)) return;
-  tellRobots(roll, pad, queue);
+  assignWaits(registry, pad, queue);
   pad.queue = queue;
-  roll.touch(pad);
+  registry.touch(pad);
 }
 
 /** A robot is shown in one queue only: if messages crossed, that of the pad it requested last. */
-function tellRobots(roll: Roll, pad: PadFacts, queue: readonly WaitView[]): void {
+function assignWaits(registry: Registry, pad: PadFacts, queue: readonly WaitView[]): void {
   for (const { robot: id } of pad.queue) {
-    const robot = roll.robots.get(id);
+    const robot = registry.robots.get(id);
     if (robot?.wait?.pad !== pad.id || queue.some((wait) => wait.robot === id)) continue;
     robot.wait = null;
-    roll.touch(robot);
+    registry.touch(robot);
   }
   for (const wait of queue) {
-    const robot = roll.robots.get(wait.robot);
+    const robot = registry.robots.get(wait.robot);
     if (!robot || (robot.ask && robot.ask.pad !== pad.id)) continue;
     robot.wait = wait;
-    roll.touch(robot);
+    registry.touch(robot);
   }
 }
 
@@ -93,12 +93,12 @@ function isSameTime(one: number | null, other: number | null): boolean {
  * The leader is the one with the highest epoch that any online member reports. Offline members are
  * ignored, because a new swarm's epochs start at one again.
  */
-function settleZone(roll: Roll, zone: ZoneFacts, nowMs: number): boolean {
+function settleZone(registry: Registry, zone: ZoneFacts, nowMs: number): boolean {
   const members = [...zone.members];
   const live = members.filter((member) => isLive(member));
   const claim =
     highestClaim(live) ?? highestClaim(members.filter(({ online }) => online !== false));
-  const isOff = claim !== null && roll.robots.get(claim.leader)?.online === false;
+  const isOff = claim !== null && registry.robots.get(claim.leader)?.online === false;
   const leader = claim === null || isOff ? null : claim.leader;
   // The epoch outlives its leader.
   const epoch = claim?.epoch ?? zone.epoch;

@@ -8,14 +8,14 @@
 import {
   compareFences,
   type FencePair,
+  isAcknowledged,
   isLive,
-  isLookedAfter,
   type PadFacts,
   type RobotFacts,
   type Stay,
 } from './facts.ts';
-import type { Roll } from './roll.ts';
-import { mayPrecede } from './said.ts';
+import type { Registry } from './registry.ts';
+import { mayPrecede } from './timestamp.ts';
 
 /** A renewal may be late on its way to the hub. */
 const SLACK_MS = 1500;
@@ -28,24 +28,24 @@ const MAX_STAYS = 16;
 const ELSEWHERE: ReadonlySet<string> = new Set(['working', 'parked', 'requesting', 'waiting']);
 const ON_THE_PAD: ReadonlySet<string> = new Set(['approaching', 'charging', 'leaving']);
 
-export function beginStay(roll: Roll, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
-  if (robot.stay) endStay(roll, robot, null);
+export function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
+  if (robot.stay) endStay(registry, robot, null);
   robot.stay = stay;
-  setLastPad(roll, robot, pad.id);
+  setLastPad(registry, robot, pad.id);
   pad.guests.add(robot.id);
-  roll.touch(robot);
-  roll.unsettledPads.add(pad);
+  registry.touch(robot);
+  registry.dirtyPads.add(pad);
 }
 
 /** `id` is null if the robot reports being elsewhere. */
-export function setLastPad(roll: Roll, robot: RobotFacts, id: string | null): void {
+export function setLastPad(registry: Registry, robot: RobotFacts, id: string | null): void {
   if (robot.lastPad === id) return;
   for (const one of [robot.lastPad, id]) {
-    const pad = one === null ? undefined : roll.pads.get(one);
+    const pad = one === null ? undefined : registry.pads.get(one);
     if (!pad) continue;
     if (one === id) pad.lastOn.add(robot.id);
     else pad.lastOn.delete(robot.id);
-    roll.unsettledPads.add(pad);
+    registry.dirtyPads.add(pad);
   }
   robot.lastPad = id;
 }
@@ -56,22 +56,22 @@ export function isElsewhere(phase: string | null): boolean {
 }
 
 /** Robots that went offline on the pad, and have neither returned nor been acknowledged. */
-export function lostOn(roll: Roll, { lastOn }: PadFacts): string[] {
+export function lostOn(registry: Registry, { lastOn }: PadFacts): string[] {
   const isLost = (robot: RobotFacts | undefined) =>
-    robot?.online === false && !isLookedAfter(robot);
-  return [...lastOn].filter((id) => isLost(roll.robots.get(id))).sort();
+    robot?.online === false && !isAcknowledged(robot);
+  return [...lastOn].filter((id) => isLost(registry.robots.get(id))).sort();
 }
 
 /** `endMs` is the observed end, used to estimate later stays. Null if the end was not observed. */
-export function endStay(roll: Roll, robot: RobotFacts, endMs: number | null): void {
+export function endStay(registry: Registry, robot: RobotFacts, endMs: number | null): void {
   const { stay } = robot;
   if (!stay) return;
   robot.stay = null;
-  roll.touch(robot);
-  const pad = roll.pads.get(stay.pad);
+  registry.touch(robot);
+  const pad = registry.pads.get(stay.pad);
   if (!pad) return;
   pad.guests.delete(robot.id);
-  roll.unsettledPads.add(pad);
+  registry.dirtyPads.add(pad);
   if (endMs === null || !stay.isWhole) return;
   pad.staysMs.push(Math.max(0, endMs - stay.sinceMs));
   if (pad.staysMs.length > MAX_STAYS) pad.staysMs.shift();
@@ -79,7 +79,7 @@ export function endStay(roll: Roll, robot: RobotFacts, endMs: number | null): vo
 
 /** Updates a robot's stay from a live state, in case events were lost. */
 export function stayByState(
-  roll: Roll,
+  registry: Registry,
   robot: RobotFacts,
   mono: number | null,
   atMs: number,
@@ -90,15 +90,15 @@ export function stayByState(
   if (isElsewhere(phase) || hasLeft) {
     const entered = stay && { atMs: stay.sinceMs, mono: stay.mono };
     if (entered && mayPrecede({ atMs, mono }, entered)) return;
-    endStay(roll, robot, atMs);
-    setLastPad(roll, robot, null);
+    endStay(registry, robot, atMs);
+    setLastPad(registry, robot, null);
   }
   // A gateway repeats the last state that it has, however old.
   else if (stay?.confirmedAtMs != null && robot.via === null) stay.confirmedAtMs = atMs;
   const own = stay || hasLeft ? null : padByState(robot);
-  const pad = own ? roll.pads.get(own.pad) : undefined;
+  const pad = own ? registry.pads.get(own.pad) : undefined;
   if (!own || !pad) return;
-  beginStay(roll, robot, pad, {
+  beginStay(registry, robot, pad, {
     pad: pad.id,
     fence: own.fence ?? null,
     sinceMs: atMs,
@@ -117,11 +117,11 @@ export function padByState({ id, phase, pads }: RobotFacts) {
 }
 
 /** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */
-export function admitted(roll: Roll, pad: PadFacts): string | null | undefined {
+export function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
   if (pad.guard !== 'robots') return isLive(pad) ? pad.grants.get(pad.id) : undefined;
   const counts = new Map<string, number>();
   let voters = 0;
-  for (const member of (pad.zone !== null && roll.zones.get(pad.zone)?.members) || []) {
+  for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
     if (member.kind !== 'robots') continue;
     voters += 1;
     const robot = pad.grants.get(member.id) ?? null;
@@ -134,13 +134,13 @@ export function admitted(roll: Roll, pad: PadFacts): string | null | undefined {
 }
 
 /** Ends expired stays and returns the pad's current occupant. */
-export function occupantOf(roll: Roll, pad: PadFacts, nowMs: number) {
-  const lease = admitted(roll, pad);
+export function occupantOf(registry: Registry, pad: PadFacts, nowMs: number) {
+  const lease = admitted(registry, pad);
   let newest: { readonly robot: RobotFacts; readonly stay: Stay } | null = null;
   for (const id of pad.guests) {
-    const robot = roll.robots.get(id);
+    const robot = registry.robots.get(id);
     if (!robot?.stay) continue;
-    if (isOver(robot, robot.stay, lease, nowMs)) endStay(roll, robot, null);
+    if (isOver(robot, robot.stay, lease, nowMs)) endStay(registry, robot, null);
     else if (!newest || isHigher(robot.stay.fence, newest.stay.fence))
       newest = { robot, stay: robot.stay };
   }
@@ -150,7 +150,7 @@ export function occupantOf(roll: Roll, pad: PadFacts, nowMs: number) {
   }
   // Just after the hub starts, the pad's retained state is the only information.
   const leased = lease === undefined && pad.online === true ? pad.grants.get(pad.id) : lease;
-  if (leased == null || isGone(roll, leased)) return null;
+  if (leased == null || isGone(registry, leased)) return null;
   const same = pad.occupant?.robot === leased ? pad.occupant : null;
   return same ?? { robot: leased, sinceMs: nowMs, fence: null };
 }
@@ -177,14 +177,14 @@ function isHigher(one: FencePair | null, other: FencePair | null): boolean {
 }
 
 /** An admitted robot has not arrived yet or has already left. The acceptor learns of it later. */
-function isGone(roll: Roll, id: string): boolean {
-  const robot = roll.robots.get(id);
+function isGone(registry: Registry, id: string): boolean {
+  const robot = registry.robots.get(id);
   return robot !== undefined && isLive(robot) && isElsewhere(robot.phase);
 }
 
 /** Tracks how long two robots have both claimed the pad. */
-export function lookForCrowd(roll: Roll, pad: PadFacts, nowMs: number): void {
-  const guests = [...pad.guests].flatMap((id) => roll.robots.get(id) ?? []);
+export function detectOverlap(registry: Registry, pad: PadFacts, nowMs: number): void {
+  const guests = [...pad.guests].flatMap((id) => registry.robots.get(id) ?? []);
   const lastEntryMs = Math.max(...guests.map(({ stay }) => stay?.sinceMs ?? 0));
   const believers = guests.filter((robot) => believes(robot, lastEntryMs, nowMs));
   const robots = believers.map(({ id }) => id).sort();

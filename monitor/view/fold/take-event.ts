@@ -4,11 +4,11 @@
  */
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
-import type { Roll } from './roll.ts';
-import { beginStay, endStay, isElsewhere, lookForCrowd, setLastPad } from './stays.ts';
-import { setLeader, setPhase, unsettlePadsOf } from './take-state.ts';
-import { hearToken, setGrant } from './token.ts';
-import { askByPhase, beginAsk, endAsk } from './waits.ts';
+import type { Registry } from './registry.ts';
+import { beginStay, detectOverlap, endStay, isElsewhere, setLastPad } from './stays.ts';
+import { markPadsDirty, setLeader, setPhase } from './take-state.ts';
+import { applyTokenReport, setGrant } from './token.ts';
+import { beginRequest, endRequest, endRequestByPhase } from './waits.ts';
 
 /** A robot's entry onto a pad, for the statistics. */
 export interface Entry {
@@ -17,7 +17,7 @@ export interface Entry {
 
 /** Returns an entry if the event began a stay. */
 export function takeEvent(
-  roll: Roll,
+  registry: Registry,
   member: RobotFacts | PadFacts,
   event: TraceRecord,
   atMs: number,
@@ -26,40 +26,40 @@ export function takeEvent(
   member.lookedAtMs = null;
   // An event forwarded by a gateway has the gateway's timestamps.
   if (member.via === null && event.via === undefined)
-    if (member.clock.take(atMs, event.t, event.mono)) roll.touch(member);
-  const pad = typeof event.pad === 'string' ? roll.pad(event.pad) : null;
-  if (pad && pad.zone === null && member.zone !== null) roll.moveTo(pad, member.zone);
+    if (member.clock.take(atMs, event.t, event.mono)) registry.touch(member);
+  const pad = typeof event.pad === 'string' ? registry.pad(event.pad) : null;
+  if (pad && pad.zone === null && member.zone !== null) registry.moveTo(pad, member.zone);
   switch (event.event) {
     case 'boot':
     case 'stop':
-      restart(roll, member, event);
+      restart(registry, member, event);
       break;
     case 'alarm':
       member.cried = { reason: String(event.reason), atMs };
       break;
     case 'leader':
       if (typeof event.leader === 'string' && typeof event.epoch === 'number')
-        setLeader(roll, member, event.leader, event.epoch, atMs);
+        setLeader(registry, member, event.leader, event.epoch, atMs);
       break;
     case 'admit':
     case 'readmit':
-      if (pad && typeof event.robot === 'string') setGrant(roll, pad, member.id, event.robot);
+      if (pad && typeof event.robot === 'string') setGrant(registry, pad, member.id, event.robot);
       break;
     case 'release':
-      if (pad) takeRelease(roll, pad, member, event, atMs);
+      if (pad) takeRelease(registry, pad, member, event, atMs);
       break;
     case 'token':
     case 'mint':
-      if (pad) takeToken(roll, pad, member, event, atMs);
+      if (pad) takeToken(registry, pad, member, event, atMs);
       break;
     default:
-      if (member.kind === 'robots') return takeRobotEvent(roll, member, pad, event, atMs);
+      if (member.kind === 'robots') return takeRobotEvent(registry, member, pad, event, atMs);
   }
   return null;
 }
 
 function takeRobotEvent(
-  roll: Roll,
+  registry: Registry,
   robot: RobotFacts,
   pad: PadFacts | null,
   event: TraceRecord,
@@ -67,58 +67,63 @@ function takeRobotEvent(
 ): Entry | null {
   switch (event.event) {
     case 'body':
-      takeBody(roll, robot, event, atMs);
+      takeBody(registry, robot, event, atMs);
       break;
     case 'request': {
       const urgency = typeof event.urgency === 'number' ? event.urgency : null;
       if (pad)
-        beginAsk(roll, robot, pad, { pad: pad.id, sinceMs: atMs, mono: event.mono, urgency });
+        beginRequest(registry, robot, pad, {
+          pad: pad.id,
+          sinceMs: atMs,
+          mono: event.mono,
+          urgency,
+        });
       break;
     }
     case 'enter':
     case 'renew':
-      if (pad) return takeStay(roll, robot, pad, event, atMs);
+      if (pad) return takeStay(registry, robot, pad, event, atMs);
       break;
     case 'exit':
-      if (pad) lookForCrowd(roll, pad, atMs);
+      if (pad) detectOverlap(registry, pad, atMs);
       if (pad) pad.released = fenceOf(event) ?? pad.released;
-      if (robot.stay?.pad === pad?.id) endStay(roll, robot, atMs);
-      if (robot.lastPad === pad?.id) setLastPad(roll, robot, null);
+      if (robot.stay?.pad === pad?.id) endStay(registry, robot, atMs);
+      if (robot.lastPad === pad?.id) setLastPad(registry, robot, null);
       break;
   }
   return null;
 }
 
-function restart(roll: Roll, member: RobotFacts | PadFacts, event: TraceRecord): void {
+function restart(registry: Registry, member: RobotFacts | PadFacts, event: TraceRecord): void {
   member.stopped = event.event === 'stop' ? String(event.reason) : null;
   member.boot = event.boot;
   member.cried = null;
-  setLeader(roll, member, null, 0, null);
-  roll.touch(member);
+  setLeader(registry, member, null, 0, null);
+  registry.touch(member);
   if (member.kind === 'pads') return;
   member.phaseMono = null;
   member.waitReport = null;
-  endAsk(roll, member);
-  endStay(roll, member, null);
-  unsettlePadsOf(roll, member);
+  endRequest(registry, member);
+  endStay(registry, member, null);
+  markPadsDirty(registry, member);
 }
 
-function takeBody(roll: Roll, robot: RobotFacts, event: TraceRecord, atMs: number): void {
+function takeBody(registry: Registry, robot: RobotFacts, event: TraceRecord, atMs: number): void {
   if (typeof event.phase !== 'string') return;
   setPhase(robot, event.phase, atMs);
   robot.phaseMono = event.mono;
   if (typeof event.battery === 'number' || event.battery === null) robot.battery = event.battery;
-  if (event.mono >= (robot.ask?.mono ?? 0)) askByPhase(roll, robot);
+  if (event.mono >= (robot.ask?.mono ?? 0)) endRequestByPhase(registry, robot);
   // The `exit` was lost.
   if (isElsewhere(robot.phase) && event.mono > (robot.stay?.mono ?? event.mono))
-    endStay(roll, robot, atMs);
-  if (!robot.stay && isElsewhere(robot.phase)) setLastPad(roll, robot, null);
-  roll.touch(robot);
-  unsettlePadsOf(roll, robot);
+    endStay(registry, robot, atMs);
+  if (!robot.stay && isElsewhere(robot.phase)) setLastPad(registry, robot, null);
+  registry.touch(robot);
+  markPadsDirty(registry, robot);
 }
 
 function takeStay(
-  roll: Roll,
+  registry: Registry,
   robot: RobotFacts,
   pad: PadFacts,
   event: TraceRecord,
@@ -135,40 +140,46 @@ function takeStay(
   const isOver = fence !== null && pad.released !== null && isSameFence(pad.released, fence);
   if (!isOver && (!goesOn || isEntry)) {
     const since = { sinceMs: atMs, mono: event.mono, isWhole: isEntry };
-    beginStay(roll, robot, pad, { pad: pad.id, fence, ...since, ...lease });
+    beginStay(registry, robot, pad, { pad: pad.id, fence, ...since, ...lease });
   }
-  lookForCrowd(roll, pad, atMs);
+  detectOverlap(registry, pad, atMs);
   if (!isEntry) return null;
   const waitedMs = robot.ask?.pad === pad.id ? atMs - robot.ask.sinceMs : null;
-  endAsk(roll, robot);
+  endRequest(registry, robot);
   robot.entries += 1;
   pad.entries += 1;
   if (fence)
-    hearToken(roll, pad, robot, { fence, holder: robot.id, queue: pad.token?.queue ?? [] }, atMs);
+    applyTokenReport(
+      registry,
+      pad,
+      robot,
+      { fence, holder: robot.id, queue: pad.token?.queue ?? [] },
+      atMs,
+    );
   return { waitedMs };
 }
 
 function takeRelease(
-  roll: Roll,
+  registry: Registry,
   pad: PadFacts,
   acceptor: RobotFacts | PadFacts,
   event: TraceRecord,
   atMs: number,
 ): void {
-  if (pad.grants.get(acceptor.id) === event.robot) setGrant(roll, pad, acceptor.id, null);
+  if (pad.grants.get(acceptor.id) === event.robot) setGrant(registry, pad, acceptor.id, null);
   const fence = fenceOf(event);
   if (acceptor.id === pad.id) pad.released = fence;
-  const robot = typeof event.robot === 'string' ? roll.robots.get(event.robot) : undefined;
+  const robot = typeof event.robot === 'string' ? registry.robots.get(event.robot) : undefined;
   // On a robot-guarded pad, the lease may expire at one acceptor only. Any other reason proves that
   // the robot has left.
   const isSure = acceptor.id === pad.id || acceptor === robot || event.reason !== 'lease-over';
   if (!robot?.stay || !isSure || robot.stay.pad !== pad.id) return;
   if (fence && robot.stay.fence && compareFences(robot.stay.fence, fence) > 0) return;
-  endStay(roll, robot, event.reason === 'released' ? atMs : null);
+  endStay(registry, robot, event.reason === 'released' ? atMs : null);
 }
 
 function takeToken(
-  roll: Roll,
+  registry: Registry,
   pad: PadFacts,
   member: RobotFacts | PadFacts,
   event: TraceRecord,
@@ -180,7 +191,7 @@ function takeToken(
   const minter = member.kind === 'robots' ? member.id : null;
   const holder = event.event === 'mint' ? minter : typeof event.to === 'string' ? event.to : null;
   const queue = Array.isArray(event.queue) ? (event.queue as string[]) : (pad.token?.queue ?? []);
-  hearToken(roll, pad, member, { fence, holder, queue }, atMs);
+  applyTokenReport(registry, pad, member, { fence, holder, queue }, atMs);
 }
 
 function fenceOf({ fence }: TraceRecord): FencePair | null {

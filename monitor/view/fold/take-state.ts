@@ -1,21 +1,21 @@
 /** Applies a member's availability and state messages to its record. */
-import type { MemberState, Told } from '../told.ts';
+import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
-import { type Growth, growthOf } from './frames.ts';
-import type { Roll } from './roll.ts';
-import { mayPrecede } from './said.ts';
+import { type CounterIncrease, increaseOf } from './frames.ts';
+import type { Registry } from './registry.ts';
 import { padByState, setLastPad, stayByState } from './stays.ts';
-import { askAll, hearPads } from './token.ts';
+import { mayPrecede } from './timestamp.ts';
+import { applyPadReports, recomputeToken } from './token.ts';
 import { takeWaitReport } from './waiting.ts';
-import { askByPhase } from './waits.ts';
+import { endRequestByPhase } from './waits.ts';
 
 /** One minute of samples at ten states a second. */
 const MAX_HEARING = 600;
 
 export function takeAvailability(
-  roll: Roll,
+  registry: Registry,
   member: RobotFacts | PadFacts,
-  { online, retained }: Told & { what: 'availability' },
+  { online, retained }: Telemetry & { what: 'availability' },
   atMs: number,
 ): void {
   // `offline` usually comes from the broker (the last will), so it is no sign of life.
@@ -28,25 +28,25 @@ export function takeAvailability(
   // A retained value has an unknown age.
   member.onlineSinceMs = retained && member.online === null ? null : atMs;
   member.online = online;
-  roll.touch(member);
-  roll.unsettleZoneOf(member);
-  unsettlePadsOf(roll, member);
+  registry.touch(member);
+  registry.markZoneDirty(member);
+  markPadsDirty(registry, member);
   if (online) return;
   if (member.kind === 'pads') member.waking = false;
   member.leadsSinceMs = null;
   for (const { pad: id } of member.pads) {
-    const pad = roll.pads.get(id);
-    if (pad?.token?.reporter === member.id) askAll(roll, pad, atMs);
+    const pad = registry.pads.get(id);
+    if (pad?.token?.reporter === member.id) recomputeToken(registry, pad, atMs);
   }
 }
 
 /** Returns the increase in the member's frame counters since its previous state. */
 export function takeState(
-  roll: Roll,
+  registry: Registry,
   member: RobotFacts | PadFacts,
-  { state, retained }: Told & { what: 'state' },
+  { state, retained }: Telemetry & { what: 'state' },
   atMs: number,
-): Growth | null {
+): CounterIncrease | null {
   const mono = state.mono ?? null;
   if (retained) {
     member.stale = true;
@@ -59,28 +59,28 @@ export function takeState(
     member.signAtMs = atMs;
     if (state.via === undefined) member.clock.take(atMs, state.t, state.mono);
   }
-  roll.touch(member);
-  if (state.zone !== undefined) roll.moveTo(member, state.zone);
+  registry.touch(member);
+  if (state.zone !== undefined) registry.moveTo(member, state.zone);
   if (member.kind === 'robots' && state.boot !== undefined && state.boot !== member.boot)
     forgetClock(member);
-  takeCommon(roll, member, state, retained ? null : atMs);
+  takeCommon(registry, member, state, retained ? null : atMs);
   const growth = takeFrames(member, state, retained, atMs);
   const before = member.pads;
   member.pads = state.pads ?? [];
   if (member.kind === 'pads') takePad(member, state);
   else takeRobot(member, state, mono, retained, atMs);
-  hearPads(roll, member, before, atMs);
-  hearRoster(roll, member, state);
+  applyPadReports(registry, member, before, atMs);
+  applyRoster(registry, member, state);
   if (member.kind === 'robots') {
-    if (retained) setLastPad(roll, member, padByState(member)?.pad ?? null);
+    if (retained) setLastPad(registry, member, padByState(member)?.pad ?? null);
     else {
-      stayByState(roll, member, mono, atMs);
+      stayByState(registry, member, mono, atMs);
       const { ask } = member;
       const asked = ask && { atMs: ask.sinceMs, mono: ask.mono };
-      if (asked && !mayPrecede({ atMs, mono }, asked)) askByPhase(roll, member);
+      if (asked && !mayPrecede({ atMs, mono }, asked)) endRequestByPhase(registry, member);
     }
   }
-  unsettlePadsOf(roll, member);
+  markPadsDirty(registry, member);
   return growth;
 }
 
@@ -91,7 +91,12 @@ function forgetClock(robot: RobotFacts): void {
   if (robot.ask) robot.ask.mono = null;
 }
 
-function takeCommon(roll: Roll, member: MemberFacts, state: MemberState, atMs: number | null) {
+function takeCommon(
+  registry: Registry,
+  member: MemberFacts,
+  state: MemberState,
+  atMs: number | null,
+) {
   const { boot = null, standing = null, fault = null, alarm = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health } = state;
   Object.assign(member, { boot, standing, fault, alarm, via, at });
@@ -102,12 +107,12 @@ function takeCommon(roll: Roll, member: MemberFacts, state: MemberState, atMs: n
     roundTripMs: health?.roundTripMs ?? null,
     tokenAgeMs: health?.tokenAgeMs ?? {},
   };
-  setLeader(roll, member, leader, epoch, atMs);
+  setLeader(registry, member, leader, epoch, atMs);
 }
 
 /** `atMs` is null for a retained state. */
 export function setLeader(
-  roll: Roll,
+  registry: Registry,
   member: MemberFacts,
   leader: string | null,
   epoch: number | null,
@@ -117,8 +122,8 @@ export function setLeader(
   else if (member.leadsSinceMs === null || member.epoch !== epoch) member.leadsSinceMs = atMs;
   member.leader = leader;
   member.epoch = epoch;
-  roll.touch(member);
-  roll.unsettleZoneOf(member);
+  registry.touch(member);
+  registry.markZoneDirty(member);
 }
 
 function takeFrames(
@@ -126,9 +131,9 @@ function takeFrames(
   { frames }: MemberState,
   retained: boolean,
   atMs: number,
-): Growth | null {
+): CounterIncrease | null {
   if (!frames) return null;
-  const growth = retained ? null : growthOf(member.frames, frames);
+  const growth = retained ? null : increaseOf(member.frames, frames);
   member.frames = frames;
   const sum = (counts: Readonly<Record<string, number>> | undefined) =>
     counts ? Object.values(counts).reduce((total, count) => total + count, 0) : null;
@@ -172,16 +177,16 @@ function isOlder({ phaseMono, phaseSinceMs }: RobotFacts, mono: number | null, a
 }
 
 /** Updates membership from the leader's roster and from each robot's own report. */
-function hearRoster(roll: Roll, member: RobotFacts | PadFacts, state: MemberState): void {
-  const zone = member.zone === null ? undefined : roll.zones.get(member.zone);
-  if (member.kind === 'robots') setMember(roll, member, state.member ?? belongs(zone, member));
+function applyRoster(registry: Registry, member: RobotFacts | PadFacts, state: MemberState): void {
+  const zone = member.zone === null ? undefined : registry.zones.get(member.zone);
+  if (member.kind === 'robots') setMember(registry, member, state.member ?? belongs(zone, member));
   const robots = state.roster?.robots;
   const isNews = robots ? !zone?.roster || !member.stale : zone?.roster && !member.stale;
   if (!zone || state.leader !== member.id || !isNews) return;
   zone.roster = robots ? new Set(Object.keys(robots)) : null;
   for (const { id } of zone.members) {
-    const robot = id === member.id ? undefined : roll.robots.get(id);
-    if (robot) setMember(roll, robot, belongs(zone, robot));
+    const robot = id === member.id ? undefined : registry.robots.get(id);
+    if (robot) setMember(registry, robot, belongs(zone, robot));
   }
 }
 
@@ -190,11 +195,11 @@ function belongs(zone: ZoneFacts | undefined, { id, expected }: MemberFacts): bo
   return !zone?.roster || !expected || zone.roster.has(id);
 }
 
-function setMember(roll: Roll, robot: RobotFacts, member: boolean): void {
+function setMember(registry: Registry, robot: RobotFacts, member: boolean): void {
   if (robot.member === member) return;
   robot.member = member;
-  roll.touch(robot);
-  unsettlePadsOf(roll, robot);
+  registry.touch(robot);
+  markPadsDirty(registry, robot);
 }
 
 export function setPhase(robot: RobotFacts, phase: string | null, atMs: number | null): void {
@@ -204,14 +209,14 @@ export function setPhase(robot: RobotFacts, phase: string | null, atMs: number |
 }
 
 /** Marks a member's pads dirty, since their queues and occupants derive from its reports. */
-export function unsettlePadsOf(roll: Roll, member: RobotFacts | PadFacts): void {
+export function markPadsDirty(registry: Registry, member: RobotFacts | PadFacts): void {
   if (member.kind === 'pads') {
-    roll.unsettledPads.add(member);
+    registry.dirtyPads.add(member);
     return;
   }
   const { pads, stay, ask, wait, lastPad } = member;
   for (const id of [...[...pads, stay, ask, wait].map((one) => one?.pad), lastPad]) {
-    const pad = id == null ? undefined : roll.pads.get(id);
-    if (pad) roll.unsettledPads.add(pad);
+    const pad = id == null ? undefined : registry.pads.get(id);
+    if (pad) registry.dirtyPads.add(pad);
   }
 }

@@ -5,31 +5,31 @@
  * then the first reporter's. If the current reporter goes back to a lower fence (a new swarm counts
  * from one), the token is recomputed from all members' reports.
  */
-import type { PadOverheard } from '../told.ts';
+import type { PadReport } from '../telemetry.ts';
 import { compareFences, type FencePair, isLive, type MemberFacts, type PadFacts } from './facts.ts';
-import type { Roll } from './roll.ts';
+import type { Registry } from './registry.ts';
 
 /** Applies the pads in a member's new state. `before` holds those of its previous state. */
-export function hearPads(
-  roll: Roll,
+export function applyPadReports(
+  registry: Registry,
   member: MemberFacts,
-  before: readonly PadOverheard[],
+  before: readonly PadReport[],
   atMs: number,
 ): void {
   for (const heard of member.pads) {
-    const pad = roll.pad(heard.pad);
+    const pad = registry.pad(heard.pad);
     if (!pad) continue;
-    if (pad.zone === null && member.zone !== null) roll.moveTo(pad, member.zone);
-    hearLease(roll, pad, member, heard);
+    if (pad.zone === null && member.zone !== null) registry.moveTo(pad, member.zone);
+    applyLeaseReport(registry, pad, member, heard);
     if (pad.token?.reporter === member.id && isLower(heard.fence, pad.token.fence))
-      askAll(roll, pad, atMs);
-    else hearToken(roll, pad, member, heard, atMs);
+      recomputeToken(registry, pad, atMs);
+    else applyTokenReport(registry, pad, member, heard, atMs);
   }
   for (const { pad: id } of before) {
-    const pad = roll.pads.get(id);
+    const pad = registry.pads.get(id);
     if (!pad || member.pads.some((heard) => heard.pad === id)) continue;
-    if (pad.grants.delete(member.id)) roll.unsettledPads.add(pad);
-    if (pad.token?.reporter === member.id) askAll(roll, pad, atMs);
+    if (pad.grants.delete(member.id)) registry.dirtyPads.add(pad);
+    if (pad.token?.reporter === member.id) recomputeToken(registry, pad, atMs);
   }
 }
 
@@ -37,51 +37,61 @@ function isLower(fence: FencePair | undefined, than: FencePair): boolean {
   return fence !== undefined && compareFences(fence, than) < 0;
 }
 
-function hearLease(roll: Roll, pad: PadFacts, member: MemberFacts, heard: PadOverheard): void {
+function applyLeaseReport(
+  registry: Registry,
+  pad: PadFacts,
+  member: MemberFacts,
+  heard: PadReport,
+): void {
   if (heard.lease === undefined) return;
   const { service = 'open' } = heard;
-  if (pad.service !== service) roll.touch(pad);
+  if (pad.service !== service) registry.touch(pad);
   pad.service = service;
   if (member.kind === 'robots' && pad.guard === null) {
     pad.guard = 'robots';
-    roll.touch(pad);
+    registry.touch(pad);
   }
-  setGrant(roll, pad, member.id, heard.lease);
+  setGrant(registry, pad, member.id, heard.lease);
 }
 
-export function setGrant(roll: Roll, pad: PadFacts, acceptor: string, robot: string | null): void {
+export function setGrant(
+  registry: Registry,
+  pad: PadFacts,
+  acceptor: string,
+  robot: string | null,
+): void {
   if (pad.grants.get(acceptor) === robot) return;
   pad.grants.set(acceptor, robot);
-  roll.unsettledPads.add(pad);
+  registry.dirtyPads.add(pad);
 }
 
 /** Applies one member's report of the token. */
-export function hearToken(
-  roll: Roll,
+export function applyTokenReport(
+  registry: Registry,
   pad: PadFacts,
   member: MemberFacts,
-  heard: Pick<PadOverheard, 'fence' | 'holder' | 'queue'>,
+  heard: Pick<PadReport, 'fence' | 'holder' | 'queue'>,
   atMs: number,
 ): void {
   const { fence, holder = null, queue = [] } = heard;
   if (!fence) return;
   const known = pad.token;
   const order = known ? compareFences(fence, known.fence) : 1;
-  if (order < 0 || (order === 0 && !knowsBetter(roll, member, pad))) return;
+  if (order < 0 || (order === 0 && !knowsBetter(registry, member, pad))) return;
   if (order === 0 && known && known.holder === holder && isSame(known.queue, queue)) {
     pad.token = { ...known, reporter: member.id };
     return;
   }
   const sinceMs = order > 0 || !known ? atMs : known.sinceMs;
   pad.token = { fence, holder, queue, reporter: member.id, sinceMs };
-  roll.touch(pad);
-  roll.unsettledPads.add(pad);
+  registry.touch(pad);
+  registry.dirtyPads.add(pad);
 }
 
-function knowsBetter(roll: Roll, member: MemberFacts, { token, zone }: PadFacts): boolean {
+function knowsBetter(registry: Registry, member: MemberFacts, { token, zone }: PadFacts): boolean {
   if (!token || member.id === token.reporter || member.id === token.holder) return true;
   if (token.reporter === token.holder) return false;
-  return zone !== null && roll.zones.get(zone)?.leader === member.id;
+  return zone !== null && registry.zones.get(zone)?.leader === member.id;
 }
 
 function isSame(one: readonly string[], other: readonly string[]): boolean {
@@ -91,14 +101,14 @@ function isSame(one: readonly string[], other: readonly string[]): boolean {
 /**
  * Recomputes the token from the members' last reports, using only live members if there are any.
  */
-export function askAll(roll: Roll, pad: PadFacts, atMs: number): void {
-  const members = pad.zone === null ? undefined : roll.zones.get(pad.zone)?.members;
+export function recomputeToken(registry: Registry, pad: PadFacts, atMs: number): void {
+  const members = pad.zone === null ? undefined : registry.zones.get(pad.zone)?.members;
   const all = [...(members ?? [])];
   const live = all.filter((member) => isLive(member));
   pad.token = null;
-  roll.unsettledPads.add(pad);
+  registry.dirtyPads.add(pad);
   for (const member of live.length > 0 ? live : all) {
     const heard = member.pads.find((one) => one.pad === pad.id);
-    if (heard) hearToken(roll, pad, member, heard, atMs);
+    if (heard) applyTokenReport(registry, pad, member, heard, atMs);
   }
 }

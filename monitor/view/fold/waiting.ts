@@ -5,7 +5,7 @@
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { WaitingView } from '../view.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
-import type { Roll } from './roll.ts';
+import type { Registry } from './registry.ts';
 
 /** A robot that approaches or leaves may still wait, for a corridor. */
 const NOT_WAITING: ReadonlySet<string | null> = new Set(['working', 'parked', 'charging', 'fault']);
@@ -18,15 +18,15 @@ export function takeWaitReport(robot: RobotFacts, report: WaitReport | null, atM
 }
 
 /** Updates the displayed wait reason from the robot's other facts and the time. */
-export function settleWaiting(roll: Roll, robot: RobotFacts, nowMs: number): void {
+export function settleWaiting(registry: Registry, robot: RobotFacts, nowMs: number): void {
   const waiting = waitingOf(robot, nowMs);
   if (isSame(waiting, robot.waiting)) return;
   for (const each of [robot.waiting, waiting]) {
-    const pad = each && roll.pads.get(each.pad);
-    if (pad) roll.unsettledPads.add(pad);
+    const pad = each && registry.pads.get(each.pad);
+    if (pad) registry.dirtyPads.add(pad);
   }
   robot.waiting = waiting;
-  roll.touch(robot);
+  registry.touch(robot);
 }
 
 function waitingOf(robot: RobotFacts, nowMs: number): WaitingView | null {
@@ -50,6 +50,6 @@ export function obstacleOf(robot: RobotFacts | undefined, pad: PadFacts): Waitin
 }
 
 /** `obstacleOf` for all robots in the pad's queue, in queue order. */
-export function obstaclesAt(roll: Roll, pad: PadFacts): WaitingView[] {
-  return pad.queue.flatMap(({ robot }) => obstacleOf(roll.robots.get(robot), pad) ?? []);
+export function obstaclesAt(registry: Registry, pad: PadFacts): WaitingView[] {
+  return pad.queue.flatMap(({ robot }) => obstacleOf(registry.robots.get(robot), pad) ?? []);
 }

@@ -8,8 +8,8 @@
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { WaitView } from '../view.ts';
-import { type Ask, isLive, type PadFacts, type RobotFacts } from './facts.ts';
-import type { Roll } from './roll.ts';
+import { isLive, type PadFacts, type PendingRequest, type RobotFacts } from './facts.ts';
+import type { Registry } from './registry.ts';
 import { obstacleOf } from './waiting.ts';
 
 const ASKING: ReadonlySet<string> = new Set(['requesting', 'waiting']);
@@ -19,26 +19,31 @@ export function isAsking({ phase, member }: RobotFacts): boolean {
   return member && phase !== null && ASKING.has(phase);
 }
 
-export function beginAsk(roll: Roll, robot: RobotFacts, pad: PadFacts, ask: Ask): void {
-  endAsk(roll, robot);
+export function beginRequest(
+  registry: Registry,
+  robot: RobotFacts,
+  pad: PadFacts,
+  ask: PendingRequest,
+): void {
+  endRequest(registry, robot);
   robot.ask = ask;
   pad.askers.add(robot.id);
-  roll.unsettledPads.add(pad);
+  registry.dirtyPads.add(pad);
 }
 
-export function endAsk(roll: Roll, robot: RobotFacts): void {
+export function endRequest(registry: Registry, robot: RobotFacts): void {
   const { ask } = robot;
   if (!ask) return;
   robot.ask = null;
-  const pad = roll.pads.get(ask.pad);
+  const pad = registry.pads.get(ask.pad);
   if (!pad) return;
   pad.askers.delete(robot.id);
-  roll.unsettledPads.add(pad);
+  registry.dirtyPads.add(pad);
 }
 
 /** Ends the request if the robot's phase is not a waiting one: it gave up, or events were lost. */
-export function askByPhase(roll: Roll, robot: RobotFacts): void {
-  if (robot.phase !== null && !isAsking(robot)) endAsk(roll, robot);
+export function endRequestByPhase(registry: Registry, robot: RobotFacts): void {
+  if (robot.phase !== null && !isAsking(robot)) endRequest(registry, robot);
 }
 
 /**
@@ -53,23 +58,23 @@ function likelyPad({ id, pads, waiting }: RobotFacts): string | null {
 }
 
 /** The current queue. Unknown robots, perhaps of another version, keep their positions. */
-export function queueOf(roll: Roll, pad: PadFacts, nowMs: number): WaitView[] {
+export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
   const { token, occupant } = pad;
-  const placed = new Set<string>();
-  const holder = token?.holder == null ? undefined : roll.robots.get(token.holder);
-  if (holder && waitsAt(pad, holder)) placed.add(holder.id);
-  for (const id of token?.queue ?? []) if (stillWaits(pad, roll.robots.get(id))) placed.add(id);
-  const others = askersOf(roll, pad).filter(({ id }) => !placed.has(id));
+  const queued = new Set<string>();
+  const holder = token?.holder == null ? undefined : registry.robots.get(token.holder);
+  if (holder && waitsAt(pad, holder)) queued.add(holder.id);
+  for (const id of token?.queue ?? []) if (stillWaits(pad, registry.robots.get(id))) queued.add(id);
+  const others = askersOf(registry, pad).filter(({ id }) => !queued.has(id));
   others.sort((one, other) => (one.ask?.sinceMs ?? nowMs) - (other.ask?.sinceMs ?? nowMs));
-  if (occupant) placed.delete(occupant.robot);
-  const order = [...placed, ...others.map(({ id }) => id).filter((id) => id !== occupant?.robot)];
+  if (occupant) queued.delete(occupant.robot);
+  const order = [...queued, ...others.map(({ id }) => id).filter((id) => id !== occupant?.robot)];
   return order.map((id, at) => {
-    const robot = roll.robots.get(id);
+    const robot = registry.robots.get(id);
     const ask = robot?.ask?.pad === pad.id ? robot.ask : null;
     return {
       robot: id,
       pad: pad.id,
-      place: placed.has(id) ? at + 1 : null,
+      place: queued.has(id) ? at + 1 : null,
       sinceMs: ask?.sinceMs ?? (robot && isAsking(robot) ? robot.phaseSinceMs : null),
       urgency: ask?.urgency ?? null,
       expectedMs: obstacleOf(robot, pad) ? null : expectedMs(pad, at, nowMs),
@@ -92,16 +97,16 @@ function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
   return robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot));
 }
 
-function askersOf(roll: Roll, pad: PadFacts): RobotFacts[] {
+function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
   const found: RobotFacts[] = [];
   const add = (robot: RobotFacts | undefined) => {
     // An offline robot that is in no queue is not waiting.
     if (robot?.member && robot.online !== false) found.push(robot);
   };
-  for (const id of pad.askers) add(roll.robots.get(id));
-  for (const member of (pad.zone !== null && roll.zones.get(pad.zone)?.members) || []) {
+  for (const id of pad.askers) add(registry.robots.get(id));
+  for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
     if (member.kind !== 'robots' || pad.askers.has(member.id)) continue;
-    const robot = roll.robots.get(member.id)!;
+    const robot = registry.robots.get(member.id)!;
     if (!robot.ask && isAsking(robot) && likelyPad(robot) === pad.id) add(robot);
   }
   return found;

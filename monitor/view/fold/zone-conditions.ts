@@ -1,30 +1,30 @@
 /** Alarm conditions of a whole zone: no leader, two leaders, total silence and mismatched keys. */
 import type { Condition } from './alarm-board.ts';
-import { isLive, isLookedAfter, type MemberFacts, nameOf, type ZoneFacts } from './facts.ts';
+import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
+import { isAcknowledged, isLive, type MemberFacts, nameOf, type ZoneFacts } from './facts.ts';
 import { mayComeBack, silentTogether } from './member-conditions.ts';
-import { ABOUT_NOTHING, type Situation } from './situation.ts';
 
 /** How long a replaced leader may take to learn of its successor. */
 const OUSTED_GRACE_MS = 2000;
 const HEARING_MS = 60_000;
 const ALL_SILENT_GRACE_MS = 1000;
 /** Noise and damaged frames cause a few key mismatches, too. */
-const MANY_MISFITS = 5;
+const MIN_MISMATCHES = 5;
 /** As a share of a member's received frames. With a wrong key, all of them mismatch. */
-const MISFIT_SHARE = 1 / 3;
+const MISMATCH_SHARE = 1 / 3;
 
-export function zoneConditions(zone: ZoneFacts, situation: Situation): Condition[] {
-  const about = { ...ABOUT_NOTHING, zone: zone.id };
+export function zoneConditions(zone: ZoneFacts, context: AlarmContext): Condition[] {
+  const about = { ...NO_SUBJECT, zone: zone.id };
   const members = [...zone.members];
   // Messages name the zone only if there are several.
-  const many = situation.roll.zones.size > 1;
+  const many = context.registry.zones.size > 1;
   const name = many ? ` zone ${zone.id}` : '';
   const found: Condition[] = [];
   const known = members.filter(({ kind }) => kind === 'robots');
   const robots = known.filter(({ online }) => online === true);
   if (zone.leader === null && robots.length > 0) {
     const guarded = members.flatMap(({ kind, id }) => {
-      const pad = kind === 'pads' ? situation.roll.pads.get(id) : undefined;
+      const pad = kind === 'pads' ? context.registry.pads.get(id) : undefined;
       return pad?.guard === 'robots' ? [nameOf(pad)] : [];
     });
     const attendance = `more than half of the robots have to run and hear each other; ${robots.length} of ${known.length} are on`;
@@ -33,7 +33,7 @@ export function zoneConditions(zone: ZoneFacts, situation: Situation): Condition
       id: `no-leader:${zone.id}`,
       kind: 'no-leader',
       ...leaderlessTexts(name, guarded, attendance),
-      graceMs: situation.leaderGraceMs,
+      graceMs: context.leaderGraceMs,
       holdMs: 0,
     });
   }
@@ -54,8 +54,8 @@ export function zoneConditions(zone: ZoneFacts, situation: Situation): Condition
       holdMs: 10_000,
     });
   }
-  const silent = silentTogether(zone).filter((member) => !isLookedAfter(member));
-  if (silent.length > 0 && !silent.some((member) => mayComeBack(member, situation))) {
+  const silent = silentTogether(zone).filter((member) => !isAcknowledged(member));
+  if (silent.length > 0 && !silent.some((member) => mayComeBack(member, context))) {
     const isOrderly = silent.every(({ stopped }) => stopped !== null);
     found.push({
       ...about,
@@ -72,7 +72,7 @@ export function zoneConditions(zone: ZoneFacts, situation: Situation): Condition
       holdMs: 0,
     });
   }
-  const misfits = keyMismatch(members, situation.nowMs);
+  const misfits = keyMismatch(members, context.nowMs);
   if (misfits) found.push({ ...about, id: `key-mismatch:${zone.id}`, ...misfits });
   return found;
 }
@@ -112,19 +112,19 @@ function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts]
 
 function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
   const heard = members.map((member) => ({ member, ...hearingOf(member, nowMs) }));
-  const many = heard.filter(({ misfits }) => misfits >= MANY_MISFITS);
-  const odd = many.filter(({ misfits, taken }) => misfits >= MISFIT_SHARE * (misfits + taken));
+  const many = heard.filter(({ misfits }) => misfits >= MIN_MISMATCHES);
+  const odd = many.filter(({ misfits, taken }) => misfits >= MISMATCH_SHARE * (misfits + taken));
   if (odd.length === 0) return null;
   // If one member has the wrong key, that member sees the most mismatches.
-  const most = odd.reduce((one, other) => (other.misfits > one.misfits ? other : one)).member;
+  const worst = odd.reduce((one, other) => (other.misfits > one.misfits ? other : one)).member;
   const others = many.length === 2 ? 'one other' : `${many.length - 1} others`;
-  const who = many.length === 1 ? `${most.id} hears` : `${most.id} and ${others} hear`;
+  const who = many.length === 1 ? `${worst.id} hears` : `${worst.id} and ${others} hear`;
   return {
-    member: most.id,
+    member: worst.id,
     kind: 'key-mismatch',
     severity: 'warning',
     text: `${who} messages under another key`,
-    mend: `Give ${most.id} the same key file as the others (docs/run/keys.md). Another swarm on the same radio channel looks like this, too.`,
+    mend: `Give ${worst.id} the same key file as the others (docs/run/keys.md). Another swarm on the same radio channel looks like this, too.`,
     graceMs: 0,
     holdMs: 10_000,
   } as const;

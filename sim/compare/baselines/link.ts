@@ -5,7 +5,7 @@
  * acknowledged it, and only then is the next one sent. Acknowledgements are piggybacked, or sent
  * separately after a delay.
  */
-import { isFor, type Letter } from './frame.ts';
+import { type DecodedFrame, isFor } from './frame.ts';
 
 export interface LinkOptions {
   readonly self: number;
@@ -17,7 +17,7 @@ export interface LinkOptions {
   /** A message is abandoned after this many unacknowledged tries. */
   readonly tries: number;
   readonly send: (to: readonly number[], kind: number, parts: readonly unknown[]) => void;
-  readonly deliver: (letter: Letter) => void;
+  readonly deliver: (letter: DecodedFrame) => void;
   readonly after: (delayMs: number, act: () => void) => void;
   readonly random: () => number;
 }
@@ -56,7 +56,7 @@ export class Link {
     if (!this.current) this.next();
   }
 
-  hear(letter: Letter): void {
+  hear(letter: DecodedFrame): void {
     const { self, robots, frameMs, deliver, after } = this.options;
     const { current } = this;
     const [number, acknowledged, ...parts] = letter.parts as [number, number[], ...unknown[]];
@@ -75,7 +75,7 @@ export class Link {
     });
   }
 
-  private isNew({ from, boot }: Letter, number: number): boolean {
+  private isNew({ from, boot }: DecodedFrame, number: number): boolean {
     const last = this.heard.get(from);
     if (last && last.boot === boot && last.number >= number) return false;
     this.heard.set(from, { boot, number });
@@ -83,7 +83,7 @@ export class Link {
   }
 
   /** Schedules an acknowledgement. A frame's receivers take turns to avoid collisions. */
-  private owe({ from: to, address }: Letter, number: number): void {
+  private owe({ from: to, address }: DecodedFrame, number: number): void {
     const { self, robots, frameMs, after } = this.options;
     this.owed.push([to, number]);
     const turn = typeof address === 'number' ? LONE_TURN : (self - to + robots) % (robots + 1);

@@ -17,7 +17,7 @@ export interface Network<Message extends AnyMessage> {
   /** All robots except this one. */
   readonly others: readonly number[];
   /** False after a crash, so that the initial token holder does not create a second token. */
-  readonly isFirstLife: boolean;
+  readonly isFirstIncarnation: boolean;
   /** One frame with broadcast, otherwise one per receiver. Messages to oneself use no frame. */
   send(to: number | readonly number[], message: Message): void;
   /** The callback is dropped if the process crashes first. */

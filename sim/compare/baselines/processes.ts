@@ -6,16 +6,23 @@ import type { Timing } from '../../../src/protocol/index.ts';
 import type { RadioProfile } from '../../../src/radio/profile.ts';
 import { frameNameOf } from '../../../src/runtime/frame-name.ts';
 import { Air } from '../../air/air.ts';
-import type { Fate } from '../../air/fate.ts';
+import type { DecisionSource } from '../../air/decisions.ts';
 import { NO_TRAFFIC, withFrame } from '../../air/traffic.ts';
 import { Chance } from '../../world/chance.ts';
 import type { Schedule } from '../../world/schedule.ts';
-import { addressOf, frameMsOn, frameOf, isFor, type Letter, letterOf } from './frame.ts';
+import {
+  addressOf,
+  type DecodedFrame,
+  decodeFrame,
+  encodeFrame,
+  frameMsOn,
+  isFor,
+} from './frame.ts';
 import { ACKNOWLEDGEMENT, Link } from './link.ts';
 import type { Medium } from './medium.ts';
 import type { MessageObserver } from './message-observer.ts';
 import type { AnyMessage, Network, Process } from './network.ts';
-import { inTurn } from './turns.ts';
+import { staggerAnswers } from './turns.ts';
 
 /** The simulated environment of a group. */
 export interface World {
@@ -29,7 +36,7 @@ export interface World {
   /** Whether messages use the reliable link. Otherwise each is sent once. */
   readonly acknowledged: boolean;
   /** Decides each frame's delivery outcome. */
-  readonly fate: Fate;
+  readonly decisions: DecisionSource;
   readonly observer?: MessageObserver;
 }
 
@@ -72,18 +79,18 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
   traffic = NO_TRAFFIC;
   private readonly options: ProcessesOptions<Message, Made>;
   private readonly stations: readonly Station<Message, Made>[];
-  private readonly chance: Chance;
+  private readonly random: Chance;
   private readonly frameMs: number;
   /** The kind number of heartbeats; null if there are none. */
   private readonly beat: number | null;
   /** Caches the last decoded frame, since all receivers get the same bytes. */
-  private opened: { readonly bytes: Uint8Array; readonly letter: Letter } | null = null;
+  private opened: { readonly bytes: Uint8Array; readonly letter: DecodedFrame } | null = null;
 
   constructor(options: ProcessesOptions<Message, Made>) {
     const { seed, robots, schedule, radio, kinds, beat, startPad } = options;
     this.options = options;
     this.beat = beat === undefined ? null : 1 + kinds.indexOf(beat);
-    this.chance = new Chance(seed, 'processes');
+    this.random = new Chance(seed, 'processes');
     this.frameMs = frameMsOn(radio);
     this.stations = Array.from({ length: robots + 1 }, (_, self) => ({
       ...{ self, boot: 0, sequence: 0, process: null, robot: null, link: null },
@@ -93,7 +100,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
       profile: radio,
       stations: robots + 1,
       timeline: schedule,
-      fate: options.fate,
+      decisions: options.decisions,
       listener: {
         onHear: (to, bytes, transmission) => {
           // A different object means that the frame was corrupted.
@@ -131,7 +138,9 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     const network = this.networkOf(station);
     if (number < robots) {
       const takesTurns = answered && radio.medium === 'shared';
-      station.robot = takesTurns ? inTurn(network, this.frameMs, answered, start) : start(network);
+      station.robot = takesTurns
+        ? staggerAnswers(network, this.frameMs, answered, start)
+        : start(network);
       station.process = station.robot;
     } else station.process = startPad?.(network) ?? null;
   }
@@ -161,7 +170,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
       self,
       robots,
       others: Array.from({ length: robots }, (_, robot) => robot).filter((robot) => robot !== self),
-      isFirstLife: boot === 1,
+      isFirstIncarnation: boot === 1,
       send: (to, message) => {
         const all = typeof to === 'number' ? [to] : to;
         const [kind, ...parts] = message;
@@ -171,7 +180,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
         if (away.length > 0) this.send(station, away, 1 + kinds.indexOf(kind), parts);
       },
       after: (delayMs, act) => this.later(station, delayMs, act),
-      random: () => this.chance.between(0, 1),
+      random: () => this.random.between(0, 1),
     };
   }
 
@@ -193,7 +202,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
       send: (to, kind, parts) => this.put(station, to, kind, parts),
       deliver: (letter) => this.deliver(station, letter),
       after: (delayMs, act) => this.later(station, delayMs, act),
-      random: () => this.chance.between(0, 1),
+      random: () => this.random.between(0, 1),
     });
   }
 
@@ -223,19 +232,19 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     station.sequence += 1;
     const address = addressOf(self, to, this.options.robots);
     const letter = { from: self, boot, sequence: station.sequence, address, kind, parts };
-    const frame = frameOf(letter);
-    this.options.observer?.onSay(self, this.nameOf(kind), frameNameOf(`${self}`, letter));
+    const frame = encodeFrame(letter);
+    this.options.observer?.onSend(self, this.nameOf(kind), frameNameOf(`${self}`, letter));
     if (kind !== this.beat)
       this.traffic = withFrame(this.traffic, this.options.radio, frame.length);
     this.air.send(self, frame);
   }
 
   private hear(station: Station<Message, Made>, bytes: Uint8Array): void {
-    if (bytes !== this.opened?.bytes) this.opened = { bytes, letter: letterOf(bytes) };
+    if (bytes !== this.opened?.bytes) this.opened = { bytes, letter: decodeFrame(bytes) };
     const { letter } = this.opened;
     const { observer, robots } = this.options;
     if (observer && station.process && isFor(letter, station.self, robots))
-      observer.onTake(station.self, frameNameOf(`${letter.from}`, letter));
+      observer.onDeliver(station.self, frameNameOf(`${letter.from}`, letter));
     if (station.link && letter.kind !== this.beat)
       this.act(station.self, () => station.link!.hear(letter));
     else if (isFor(letter, station.self, robots))
@@ -246,7 +255,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     return kind === ACKNOWLEDGEMENT ? 'acknowledgement' : this.options.kinds[kind - 1]!;
   }
 
-  private deliver(station: Station<Message, Made>, { from, kind, parts }: Letter): void {
+  private deliver(station: Station<Message, Made>, { from, kind, parts }: DecodedFrame): void {
     if (kind === ACKNOWLEDGEMENT) return;
     const message = [this.nameOf(kind), ...parts] as unknown as Message;
     station.process!.receive(from, message);

@@ -8,22 +8,22 @@ import { frameNameOf } from '../../../src/runtime/frame-name.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import type { Frame } from '../../../src/wire/frame.ts';
 import { scenarioWith } from '../../scenario/defaults.ts';
-import type { Carrier, SimulatedBody } from '../../world/body.ts';
+import type { BodyOwner, SimulatedBody } from '../../world/body.ts';
 import { Swarm } from '../../world/swarm.ts';
 import type { SwarmOptions } from '../../world/swarm-options.ts';
 import type { MessageObserver } from './message-observer.ts';
 import type { World } from './processes.ts';
 
 /** A body that moves instantly and whose battery level is set from outside. */
-interface ToldBody extends SimulatedBody {
-  tell(batteryPercent: number): void;
+interface ScriptedBody extends SimulatedBody {
+  setBattery(batteryPercent: number): void;
 }
 
 export interface RoostSwarm {
   /** No member has started yet. */
   readonly swarm: Swarm;
   /** Sets a robot's battery level, which is initially full. */
-  tell(robot: number, batteryPercent: number): void;
+  setBattery(robot: number, batteryPercent: number): void;
   /** Frames on the air per frame that a member sends: every frame goes to all members. */
   readonly copies: number;
 }
@@ -31,11 +31,11 @@ export interface RoostSwarm {
 export const FULL = 100;
 
 export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['guard']): RoostSwarm {
-  const { schedule, seed, robots, radio, timing, medium, fate, observer } = world;
+  const { schedule, seed, robots, radio, timing, medium, decisions, observer } = world;
   const { charging, maxOvertakes } = scenarioWith();
   const members = { robots, pads: 1, guard } as const;
-  const bodies = new Map<string, ToldBody>();
-  const swarm = new Swarm(schedule, crypto, fate, {
+  const bodies = new Map<string, ScriptedBody>();
+  const swarm = new Swarm(schedule, crypto, decisions, {
     anonymous: false,
     ...members,
     ...{
@@ -52,7 +52,7 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
     },
     ...{ diskMs: 0, traceFrames: false, version: 'compared' },
     makeBody: (host) => {
-      const body = toldBody(host);
+      const body = scriptedBody(host);
       bodies.set(host.name, body);
       return body;
     },
@@ -68,12 +68,12 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
   if (observer) watchMessages(swarm, observer);
   return {
     swarm,
-    tell: (robot, percent) => bodies.get(swarm.hosts[robot]!.name)?.tell(percent),
+    setBattery: (robot, percent) => bodies.get(swarm.hosts[robot]!.name)?.setBattery(percent),
     copies: medium === 'broadcast' ? 1 : swarm.hosts.length - 1,
   };
 }
 
-function toldBody(carrier: Carrier): ToldBody {
+function scriptedBody(carrier: BodyOwner): ScriptedBody {
   let report: BodyReport = {
     ...{ place: 'away', batteryPercent: FULL, charging: null, fault: null, alarm: null },
   };
@@ -85,7 +85,7 @@ function toldBody(carrier: Carrier): ToldBody {
     undockMs: 0,
     onPad: null,
     report: () => report,
-    tell: (batteryPercent) => become({ batteryPercent }),
+    setBattery: (batteryPercent) => become({ batteryPercent }),
     command(command) {
       if (command.do === 'approach') become({ place: 'docked' });
       if (command.do === 'leave') become({ place: 'away' });
@@ -101,10 +101,10 @@ function watchMessages(swarm: Swarm, observer: MessageObserver): void {
   swarm.watchTaken = true;
   swarm.observers.push({
     onSay: ({ index }, { kind }, frame) =>
-      observer.onSay(index, kind, frameNameOf(`${index}`, frame)),
+      observer.onSend(index, kind, frameNameOf(`${index}`, frame)),
     onTake: ({ index }, frame) => {
       if (isFor(frame.message, index, swarm.options))
-        observer.onTake(index, frameNameOf(`${frame.source}`, frame));
+        observer.onDeliver(index, frameNameOf(`${frame.source}`, frame));
     },
   });
 }

@@ -6,7 +6,7 @@
 import type { AnyMessage, Network, Process } from './network.ts';
 
 /** `answered`: the kinds of messages that several robots answer at once. */
-export function inTurn<Message extends AnyMessage, Made extends Process<Message>>(
+export function staggerAnswers<Message extends AnyMessage, Made extends Process<Message>>(
   network: Network<Message>,
   frameMs: number,
   answered: readonly Message[0][],

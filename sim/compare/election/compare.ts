@@ -2,10 +2,10 @@
 import { median } from '../../../src/runtime/median.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { Comparison } from '../exclusion/compare.ts';
-import { STRUCK_ROBOTS } from '../exclusion/strike.ts';
+import { FAULT_GROUP_SIZE } from '../exclusion/strike.ts';
 import type { ElectionRow } from '../rows.ts';
-import type { Place } from '../world.ts';
-import { worstOrder } from './electorate.ts';
+import type { RunSetup } from '../world.ts';
+import { worstOrder } from './election-run.ts';
 import { electionOutcomes } from './strike.ts';
 import { successions } from './succession.ts';
 import { electionTheory } from './theory.ts';
@@ -21,19 +21,19 @@ const GROUPS = 4;
 export function electionRows(comparison: ElectionComparison): ElectionRow[] {
   const { candidates, profile, medium, sizes, seed, onProgress } = comparison;
   const outcomes = candidates.map((candidate) => {
-    onProgress?.(candidate.name, STRUCK_ROBOTS);
-    return electionOutcomes(candidate, { profile, medium, seed, robots: STRUCK_ROBOTS });
+    onProgress?.(candidate.name, FAULT_GROUP_SIZE);
+    return electionOutcomes(candidate, { profile, medium, seed, robots: FAULT_GROUP_SIZE });
   });
   return sizes.flatMap((robots) =>
     candidates.flatMap((candidate, index) => {
-      if (robots > candidate.mostRobots) return [];
+      if (robots > candidate.maxRobots) return [];
       onProgress?.(candidate.name, robots);
       return {
         ...{ algorithm: candidate.name, robots, medium, profile: profile.name },
         ...electionCost(candidate, { profile, medium, seed, robots }),
         theory: electionTheory(candidate.name, robots, medium),
         outcomes: outcomes[index]!,
-        struckRobots: STRUCK_ROBOTS,
+        struckRobots: FAULT_GROUP_SIZE,
       };
     }),
   );
@@ -42,13 +42,13 @@ export function electionRows(comparison: ElectionComparison): ElectionRow[] {
 type Cost = Pick<ElectionRow, 'framesPerElection' | 'worstFrames' | 'electionMs' | 'worstMs'>;
 
 /** The cost of an election when only the leader fails. */
-export function electionCost(candidate: Candidate, place: Place): Cost {
+export function electionCost(candidate: Candidate, setup: RunSetup): Cost {
   const usual = Array.from({ length: GROUPS }, (_, group) =>
-    successions(candidate, { ...place, seed: place.seed + group }),
+    successions(candidate, { ...setup, seed: setup.seed + group }),
   ).flat();
   // On a shared channel, robots that start at the same instant would only collide.
-  const isShared = place.profile.radio.medium === 'shared';
-  const worst = isShared ? [] : successions(candidate, place, worstOrder(place.robots));
+  const isShared = setup.profile.radio.medium === 'shared';
+  const worst = isShared ? [] : successions(candidate, setup, worstOrder(setup.robots));
   const all = [...usual, ...worst];
   if (all.includes(null))
     return { framesPerElection: null, worstFrames: null, electionMs: null, worstMs: null };

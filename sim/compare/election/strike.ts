@@ -1,5 +1,5 @@
 /** Injects one fault at a time into an election, and judges safety and liveness. */
-import { Cuts } from '../../faults/cuts.ts';
+import { LinkCuts } from '../../faults/cuts.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import { verdictOf } from '../exclusion/strike.ts';
 import {
@@ -8,8 +8,8 @@ import {
   type ElectionStrike,
   type Verdict,
 } from '../rows.ts';
-import type { Place } from '../world.ts';
-import { type Electorate, electorateOf } from './electorate.ts';
+import type { RunSetup } from '../world.ts';
+import { type ElectionRun, startElectionRun } from './election-run.ts';
 
 /** Runs per fault. Loss gets more, because its outcome is the most random. */
 const RUNS = 12;
@@ -19,7 +19,7 @@ const LAST = 20;
 /** The beats allowed for agreeing on a leader afterwards. */
 const WATCHED = 60;
 
-interface Struck extends Electorate {
+interface Struck extends ElectionRun {
   readonly leader: number;
   readonly robots: number;
   /** The robot that would succeed the leader without a further fault, and when. */
@@ -71,29 +71,29 @@ const ACTS: Readonly<Record<ElectionStrike, (struck: Struck) => void>> = {
 };
 
 /** The robots other than the leader, in random order. */
-function othersOf({ chance, robots, leader }: Struck): number[] {
-  const places = Array.from({ length: robots }, () => chance.uint32());
-  return [...places.keys()]
+function othersOf({ random, robots, leader }: Struck): number[] {
+  const sortKeys = Array.from({ length: robots }, () => random.uint32());
+  return [...sortKeys.keys()]
     .filter((robot) => robot !== leader)
-    .sort((a, b) => places[a]! - places[b]!);
+    .sort((a, b) => sortKeys[a]! - sortKeys[b]!);
 }
 
 /** Partitions `side` from the rest for a while. */
 function part({ reign, pass, robots }: Struck, side: readonly number[]): void {
-  const mend = new Cuts(reign.group.air, robots + 1).cut(
+  const heal = new LinkCuts(reign.group.air, robots + 1).cut(
     (from, to) => side.includes(from) !== side.includes(to),
   );
   pass(LAST);
-  mend();
+  heal();
 }
 
-export function electionOutcomes(candidate: Candidate, place: Place): ElectionOutcome[] {
+export function electionOutcomes(candidate: Candidate, setup: RunSetup): ElectionOutcome[] {
   return (Object.keys(ELECTION_STRIKES) as ElectionStrike[]).map((strike) => {
     const count = strike === 'loss' ? RUNS_IN_LOSS : RUNS;
     const runs = Array.from({ length: count }, (_, run) =>
-      strikeOnce(
+      runWithFault(
         candidate,
-        { ...place, mayLose: strike === 'loss', seed: place.seed + run },
+        { ...setup, mayLose: strike === 'loss', seed: setup.seed + run },
         strike,
       ),
     );
@@ -101,32 +101,32 @@ export function electionOutcomes(candidate: Candidate, place: Place): ElectionOu
   });
 }
 
-function strikeOnce(candidate: Candidate, place: Place, strike: ElectionStrike): Verdict {
-  const electorate = settled(candidate, place);
+function runWithFault(candidate: Candidate, setup: RunSetup, strike: ElectionStrike): Verdict {
+  const electorate = settled(candidate, setup);
   const { reign, schedule, timing } = electorate;
   const { leader } = reign;
   // On some channels no leader is elected even without a fault.
   if (leader === null) return { safe: reign.doubleMs === null, live: false, recoveryMs: null };
   const heir: Struck['heir'] = () => {
-    const rehearsal = settled(candidate, place);
+    const rehearsal = settled(candidate, setup);
     rehearsal.reign.crash(leader);
     rehearsal.reign.settle(rehearsal.schedule.nowMs + WATCHED * timing.beatMs);
-    return rehearsal.reign.crowned!;
+    return rehearsal.reign.lastElected!;
   };
-  ACTS[strike]({ ...electorate, leader, robots: place.robots, heir });
-  const mendedMs = schedule.nowMs;
-  const endMs = mendedMs + WATCHED * timing.beatMs;
+  ACTS[strike]({ ...electorate, leader, robots: setup.robots, heir });
+  const healedMs = schedule.nowMs;
+  const endMs = healedMs + WATCHED * timing.beatMs;
   reign.settle(endMs);
-  const recoveryMs = reign.isAgreed ? schedule.nowMs - mendedMs : null;
+  const recoveryMs = reign.isAgreed ? schedule.nowMs - healedMs : null;
   schedule.run(endMs);
   return { safe: reign.doubleMs === null, live: reign.isAgreed, recoveryMs };
 }
 
 /** A group with a stable leader. The same setup gives the same group. */
-function settled(candidate: Candidate, place: Place): Electorate {
-  const electorate = electorateOf(candidate, place);
-  const { reign, schedule, timing, chance, pass } = electorate;
-  pass(10 + chance.between(0, 1));
+function settled(candidate: Candidate, setup: RunSetup): ElectionRun {
+  const electorate = startElectionRun(candidate, setup);
+  const { reign, schedule, timing, random, pass } = electorate;
+  pass(10 + random.between(0, 1));
   // A higher-ranked robot may be taking over just now.
   if (reign.leader === null) reign.settle(schedule.nowMs + WATCHED * timing.beatMs);
   return electorate;

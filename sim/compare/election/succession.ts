@@ -1,8 +1,8 @@
 /** Measures the cost of replacing a crashed leader, with no other faults. */
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { Order } from '../baselines/election/watch.ts';
-import type { Place } from '../world.ts';
-import { type Electorate, electorateOf, PATIENCE_BEATS } from './electorate.ts';
+import type { RunSetup } from '../world.ts';
+import { type ElectionRun, startElectionRun, TIMEOUT_BEATS } from './election-run.ts';
 
 export interface Succession {
   readonly frames: number;
@@ -15,16 +15,16 @@ const REIGNS = 5;
 /** A failed election is null and ends the list. */
 export function successions(
   candidate: Candidate,
-  place: Place,
+  setup: RunSetup,
   order?: Order,
 ): (Succession | null)[] {
-  const electorate = electorateOf(candidate, place, order);
-  const { reign, chance, timing, pass } = electorate;
+  const electorate = startElectionRun(candidate, setup, order);
+  const { reign, random, timing, pass } = electorate;
   const found: (Succession | null)[] = [];
   /** A restarted robot may take the lead again, in Roost only after `stableMs`. */
   const calmBeats = 10 + timing.stableMs / timing.beatMs;
   while (found.length < REIGNS && !found.includes(null)) {
-    pass(calmBeats + chance.between(0, 1));
+    pass(calmBeats + random.between(0, 1));
     const { leader } = reign;
     found.push(leader === null ? null : succession(electorate, leader));
     if (leader !== null) reign.start(leader);
@@ -32,11 +32,11 @@ export function successions(
   return found;
 }
 
-function succession({ reign, schedule, timing }: Electorate, leader: number): Succession | null {
+function succession({ reign, schedule, timing }: ElectionRun, leader: number): Succession | null {
   const crashedMs = schedule.nowMs;
   const before = reign.group.frames;
   reign.crash(leader);
-  reign.settle(crashedMs + PATIENCE_BEATS * timing.beatMs);
+  reign.settle(crashedMs + TIMEOUT_BEATS * timing.beatMs);
   if (!reign.isAgreed) return null;
   const ms = schedule.nowMs - crashedMs;
   // Count the frames that are still in flight.

@@ -7,21 +7,21 @@ import { timeText } from '../tables.ts';
 interface Measure {
   /** Lower is better; null if unknown. */
   readonly price: (row: ExclusionRow) => number | null;
-  readonly words: (row: ExclusionRow) => string;
+  readonly describe: (row: ExclusionRow) => string;
 }
 
 const MEASURES: Readonly<Record<Profile['matters'], Measure>> = {
   frames: {
     price: ({ framesPerEntry }) => framesPerEntry,
-    words: ({ framesPerEntry }) => framesText(framesPerEntry!),
+    describe: ({ framesPerEntry }) => framesText(framesPerEntry!),
   },
   delay: {
     price: ({ clientDelayMs }) => clientDelayMs,
-    words: ({ clientDelayMs }) => `${timeText(clientDelayMs)} from wanting to entering`,
+    describe: ({ clientDelayMs }) => `${timeText(clientDelayMs)} from wanting to entering`,
   },
   churn: {
     price: ({ churn }) => churn && -churn.entriesPerMinute,
-    words: ({ churn }) =>
+    describe: ({ churn }) =>
       `${threeDigits(churn!.entriesPerMinute)} entries a minute while members come and go`,
   },
 };
@@ -45,20 +45,20 @@ export function adviceFor(
   { name, matters }: Profile,
   rows: readonly ExclusionRow[],
 ): string | null {
-  const { price, words } = MEASURES[matters];
+  const { price, describe } = MEASURES[matters];
   const isFair = (row: ExclusionRow): boolean => (row.fairness ?? 0) >= FAIR;
   // An uneven share is better than a pad that stays blocked.
   const hasFairFit = rows.some((row) => isFair(row) && withstandsAll(row));
-  const [least, ...dearer] = rows
+  const [cheapest, ...dearer] = rows
     .filter((row) => price(row) !== null && (isFair(row) || (!hasFairFit && withstandsAll(row))))
     .sort((one, other) => price(one)! - price(other)!);
-  const fit = [least, ...dearer].filter((row) => row !== undefined && withstandsAll(row));
+  const fit = [cheapest, ...dearer].filter((row) => row !== undefined && withstandsAll(row));
   const best = fit[0];
-  if (!least || !best) return null;
+  if (!cheapest || !best) return null;
   const only = fit.length === 1 ? 'it alone' : 'it';
   const advice =
     `On ${name}, use ${best.algorithm}: ${only} went on, and never let two onto the pad, ` +
-    `whatever was tried, with ${words(best)}`;
-  if (least === best) return `${advice}, and none of the others does better.`;
-  return `${advice}; where nothing ever fails, ${least.algorithm} does with ${words(least)}.`;
+    `whatever was tried, with ${describe(best)}`;
+  if (cheapest === best) return `${advice}, and none of the others does better.`;
+  return `${advice}; where nothing ever fails, ${cheapest.algorithm} does with ${describe(cheapest)}.`;
 }

@@ -4,7 +4,7 @@ import { Chance } from '../../world/chance.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
 import type { Churn } from '../rows.ts';
-import { frameMsAt, type Place, stageOf } from '../world.ts';
+import { frameMsAt, type RunSetup, stageOf } from '../world.ts';
 
 /** Odd, so that the median is a single run, whose duration may be infinite. */
 const RUNS = 7;
@@ -16,9 +16,9 @@ const WHOLE = 200;
 /** A run is stuck if it ends with this many leases without an entry. */
 const STUCK = 30;
 
-export function churnOf(contender: Contender, place: Place): Churn {
+export function churnOf(contender: Contender, setup: RunSetup): Churn {
   const runs = Array.from({ length: RUNS }, (_, run) =>
-    churnOnce(contender, { ...place, seed: place.seed + run, mayLose: true }),
+    churnOnce(contender, { ...setup, seed: setup.seed + run, mayLose: true }),
   );
   const lastedMs = median(runs.map((run) => run.lastedMs))!;
   return {
@@ -28,14 +28,14 @@ export function churnOf(contender: Contender, place: Place): Churn {
   };
 }
 
-function churnOnce(contender: Contender, place: Place) {
-  const { profile, robots } = place;
+function churnOnce(contender: Contender, setup: RunSetup) {
+  const { profile, robots } = setup;
   const { leaseMs } = timingAt(profile, robots);
-  const { contest, world } = stageOf(contender, place, {
+  const { contest, world } = stageOf(contender, setup, {
     ...{ wants: 'all', stayMs: leaseMs / 5, pauseMs: frameMsAt(profile) },
   });
   const { schedule } = world;
-  const chance = new Chance(place.seed, 'churn');
+  const random = new Chance(setup.seed, 'churn');
   const fall = (robot: number): void => {
     contest.crash(robot);
     schedule.after(AWAY * leaseMs, () => {
@@ -44,7 +44,7 @@ function churnOnce(contender: Contender, place: Place) {
     });
   };
   const plan = (robot: number): void =>
-    schedule.after(-Math.log(1 - chance.between(0, 1)) * THERE * leaseMs, () => fall(robot));
+    schedule.after(-Math.log(1 - random.between(0, 1)) * THERE * leaseMs, () => fall(robot));
   for (let robot = 0; robot < robots; robot += 1) plan(robot);
   schedule.run(WHOLE * leaseMs);
   const lastMs = contest.entries.at(-1)?.enteredMs ?? 0;

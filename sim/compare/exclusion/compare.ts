@@ -5,7 +5,7 @@ import type { Profile } from '../profiles.ts';
 import type { ExclusionRow } from '../rows.ts';
 import { churnOf } from './churn.ts';
 import { measureAlone, measureBusy, measureIdle } from './measure.ts';
-import { outcomesOf, STRUCK_ROBOTS } from './strike.ts';
+import { FAULT_GROUP_SIZE, outcomesOf } from './strike.ts';
 import { theoryOf } from './theory.ts';
 
 export interface Comparison {
@@ -19,8 +19,8 @@ export interface Comparison {
 }
 
 /** The group sizes that are compared by default. */
-export function usualSizes({ robots, mostRobots }: Profile): number[] {
-  const others = [3, 5, 9, 16, 32, 64, 128].filter((size) => size <= mostRobots && size !== robots);
+export function usualSizes({ robots, maxRobots }: Profile): number[] {
+  const others = [3, 5, 9, 16, 32, 64, 128].filter((size) => size <= maxRobots && size !== robots);
   return [robots, ...others];
 }
 
@@ -28,24 +28,24 @@ export function usualSizes({ robots, mostRobots }: Profile): number[] {
 export function exclusionRows(comparison: Comparison): ExclusionRow[] {
   const { contenders, profile, medium, sizes, seed, onProgress } = comparison;
   const struck = contenders.map((contender) => {
-    onProgress?.(contender.name, STRUCK_ROBOTS);
-    const place = { profile, medium, seed, robots: STRUCK_ROBOTS };
+    onProgress?.(contender.name, FAULT_GROUP_SIZE);
+    const setup = { profile, medium, seed, robots: FAULT_GROUP_SIZE };
     return {
-      outcomes: outcomesOf(contender, place),
-      churn: profile.matters === 'churn' ? churnOf(contender, place) : null,
-      struckRobots: STRUCK_ROBOTS,
+      outcomes: outcomesOf(contender, setup),
+      churn: profile.matters === 'churn' ? churnOf(contender, setup) : null,
+      struckRobots: FAULT_GROUP_SIZE,
     };
   });
   return sizes.flatMap((robots) =>
     contenders.flatMap((contender, index) => {
-      if (robots > contender.mostRobots) return [];
+      if (robots > contender.maxRobots) return [];
       onProgress?.(contender.name, robots);
-      const place = { profile, medium, seed, robots };
+      const setup = { profile, medium, seed, robots };
       return {
         ...{ algorithm: contender.name, robots, medium, profile: profile.name },
-        ...measureBusy(contender, place),
-        ...measureAlone(contender, place),
-        idleFramesPerMinute: measureIdle(contender, place),
+        ...measureBusy(contender, setup),
+        ...measureAlone(contender, setup),
+        idleFramesPerMinute: measureIdle(contender, setup),
         theory: theoryOf(contender.name, robots, medium),
         ...struck[index]!,
       };

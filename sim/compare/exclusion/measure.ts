@@ -1,10 +1,10 @@
 /** Measures an algorithm's cost and latency without faults. */
-import { since, type Traffic } from '../../air/traffic.ts';
+import { type Traffic, trafficSince } from '../../air/traffic.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionRow } from '../rows.ts';
 import { fairness, quantile } from '../statistics.ts';
-import { frameMsAt, type Place, type Stage, stageOf } from '../world.ts';
-import type { Entry } from './contest.ts';
+import { type ExclusionStage, frameMsAt, type RunSetup, stageOf } from '../world.ts';
+import type { Entry } from './exclusion-run.ts';
 
 /** Warm-up entries per robot, so that elections and joining are over before counting starts. */
 const ROUNDS = 3;
@@ -13,7 +13,7 @@ const ENTRIES = 200;
 /** The number of entries measured without contention. */
 const ALONE = 60;
 /** A measurement stops after this many frame times. */
-const PATIENCE_FRAMES = 30_000;
+const TIMEOUT_FRAMES = 30_000;
 const MINUTE_MS = 60_000;
 
 type Busy = Pick<
@@ -31,19 +31,19 @@ type Busy = Pick<
 type Alone = Pick<ExclusionRow, 'aloneFramesPerEntry' | 'clientDelayMs'>;
 
 /** Full load: robots leave immediately, and request again as soon as the others could know. */
-export function measureBusy(contender: Contender, place: Place): Busy {
-  const pauseMs = frameMsAt(place.profile);
-  const stage = stageOf(contender, place, { wants: 'all', stayMs: 0, pauseMs });
-  const { entries, traffic, airMs, spanMs } = counted(stage, place, {
-    before: ROUNDS * place.robots,
-    entries: Math.max(ROUNDS, Math.ceil(ENTRIES / place.robots)) * place.robots,
+export function measureBusy(contender: Contender, setup: RunSetup): Busy {
+  const pauseMs = frameMsAt(setup.profile);
+  const stage = stageOf(contender, setup, { wants: 'all', stayMs: 0, pauseMs });
+  const { entries, traffic, airMs, spanMs } = counted(stage, setup, {
+    before: ROUNDS * setup.robots,
+    entries: Math.max(ROUNDS, Math.ceil(ENTRIES / setup.robots)) * setup.robots,
   });
   const count = entries.length;
   if (count === 0) return NOTHING;
   const waits = entries.map(({ wantedMs, enteredMs }) => enteredMs - wantedMs);
   const handOvers = entries.flatMap(({ handOverMs }) => handOverMs ?? []);
   const entriesOf = Array.from(
-    { length: place.robots },
+    { length: setup.robots },
     (_, robot) => entries.filter((entry) => entry.robot === robot).length,
   );
   return {
@@ -55,7 +55,7 @@ export function measureBusy(contender: Contender, place: Place): Busy {
     waitMaxMs: Math.max(...waits),
     fairness: fairness(entriesOf),
     entriesPerMinute: (MINUTE_MS * count) / spanMs,
-    channelShare: place.profile.radio.medium === 'shared' ? airMs / spanMs : null,
+    channelShare: setup.profile.radio.medium === 'shared' ? airMs / spanMs : null,
   };
 }
 
@@ -72,10 +72,10 @@ const NOTHING: Busy = {
 };
 
 /** No contention: one robot at a time requests the pad. */
-export function measureAlone(contender: Contender, place: Place): Alone {
-  const pauseMs = 4 * place.robots * frameMsAt(place.profile);
-  const stage = stageOf(contender, place, { wants: 'one', stayMs: 0, pauseMs });
-  const { entries, traffic } = counted(stage, place, { before: place.robots, entries: ALONE });
+export function measureAlone(contender: Contender, setup: RunSetup): Alone {
+  const pauseMs = 4 * setup.robots * frameMsAt(setup.profile);
+  const stage = stageOf(contender, setup, { wants: 'one', stayMs: 0, pauseMs });
+  const { entries, traffic } = counted(stage, setup, { before: setup.robots, entries: ALONE });
   if (entries.length === 0) return { aloneFramesPerEntry: null, clientDelayMs: null };
   const delays = entries.map(({ wantedMs, enteredMs }) => enteredMs - wantedMs);
   return {
@@ -85,8 +85,8 @@ export function measureAlone(contender: Contender, place: Place): Alone {
 }
 
 /** No requests: returns frames per minute. */
-export function measureIdle(contender: Contender, place: Place): number {
-  const stage = stageOf(contender, place, { wants: 'none', stayMs: 0, pauseMs: 0 });
+export function measureIdle(contender: Contender, setup: RunSetup): number {
+  const stage = stageOf(contender, setup, { wants: 'none', stayMs: 0, pauseMs: 0 });
   const { group } = stage.contest;
   const { beatMs } = stage.world.timing;
   const frames = (): number => group.traffic.frames + group.upkeep.frames;
@@ -107,23 +107,23 @@ interface Counted {
 
 /** Skips some warm-up entries, and measures the following ones. */
 function counted(
-  { contest, world, until }: Stage,
-  { profile }: Place,
+  { contest, world, until }: ExclusionStage,
+  { profile }: RunSetup,
   wanted: { readonly before: number; readonly entries: number },
 ): Counted {
   const { schedule } = world;
   const { group } = contest;
   const airMs = (): number => group.traffic.airMs + group.upkeep.airMs;
-  const mostMs = PATIENCE_FRAMES * frameMsAt(profile);
-  until(wanted.before, mostMs);
+  const maxMs = TIMEOUT_FRAMES * frameMsAt(profile);
+  until(wanted.before, maxMs);
   const first = contest.entries.length;
   const before = group.traffic;
   const airBeforeMs = airMs();
   const sinceMs = schedule.nowMs;
-  until(first + wanted.entries, mostMs);
+  until(first + wanted.entries, maxMs);
   return {
     entries: contest.entries.slice(first),
-    traffic: since(group.traffic, before),
+    traffic: trafficSince(group.traffic, before),
     airMs: airMs() - airBeforeMs,
     spanMs: schedule.nowMs - sinceMs,
   };

@@ -1,16 +1,16 @@
 /** Injects one fault at a time while a robot is on the pad, and judges safety and liveness. */
 import type { Weather } from '../../air/weather.ts';
-import { Cuts } from '../../faults/cuts.ts';
+import { LinkCuts } from '../../faults/cuts.ts';
 import { Chance } from '../../world/chance.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
 import { type Outcome, STRIKES, type Strike, type Verdict } from '../rows.ts';
 import { quantile } from '../statistics.ts';
-import { frameMsAt, type Place, stageOf } from '../world.ts';
-import type { Contest } from './contest.ts';
+import { frameMsAt, type RunSetup, stageOf } from '../world.ts';
+import type { ExclusionRun } from './exclusion-run.ts';
 
 /** A small group is enough to expose a weakness, and is quick to run many times. */
-export const STRUCK_ROBOTS = 7;
+export const FAULT_GROUP_SIZE = 7;
 
 /** Runs per fault, each with a different timing. */
 const RUNS = 20;
@@ -29,10 +29,10 @@ const WEATHERS: Partial<Record<Strike, (frameMs: number) => Partial<Weather>>> =
   delay: (frameMs) => ({ late: 0.3, lateMs: 10 * frameMs }),
 };
 
-export function outcomesOf(contender: Contender, place: Place): Outcome[] {
+export function outcomesOf(contender: Contender, setup: RunSetup): Outcome[] {
   return (Object.keys(STRIKES) as Strike[]).map((strike) => {
     const runs = Array.from({ length: RUNS }, (_, run) =>
-      strikeOnce(contender, { ...place, seed: place.seed + run }, strike),
+      runWithFault(contender, { ...setup, seed: setup.seed + run }, strike),
     );
     return { strike, ...verdictOf(runs) };
   });
@@ -48,35 +48,35 @@ export function verdictOf(runs: readonly Verdict[]): Verdict {
   };
 }
 
-function strikeOnce(contender: Contender, place: Place, strike: Strike): Verdict {
-  const frameMs = frameMsAt(place.profile);
-  const { leaseMs } = timingAt(place.profile, place.robots);
+function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Verdict {
+  const frameMs = frameMsAt(setup.profile);
+  const { leaseMs } = timingAt(setup.profile, setup.robots);
   const weather = WEATHERS[strike]?.(frameMs);
   const stage = stageOf(
     contender,
-    { ...place, weather, mayLose: strike !== 'delay' },
+    { ...setup, weather, mayLose: strike !== 'delay' },
     { wants: 'all', stayMs: STAY * leaseMs, pauseMs: STAY * leaseMs },
   );
   const { contest, world } = stage;
   const { schedule, robots } = world;
-  const chance = new Chance(place.seed, 'strike');
-  stage.until(2 * robots + chance.below(robots), 100 * leaseMs);
+  const random = new Chance(setup.seed, 'strike');
+  stage.until(2 * robots + random.below(robots), 100 * leaseMs);
   schedule.run(schedule.nowMs + 100 * leaseMs, () =>
     contest.inside.some((robot) => robot !== contest.group.coordinator),
   );
   // Inject the fault mid-stay, once the admission has been acknowledged.
-  schedule.run(schedule.nowMs + chance.between(0.2, 0.8) * STAY * leaseMs);
+  schedule.run(schedule.nowMs + random.between(0.2, 0.8) * STAY * leaseMs);
   const struckMs = schedule.nowMs;
   const holder = contest.inside[0] ?? null;
   const first = contest.entries.length;
-  const mend = strikeNow(contest, robots, strike, chance);
-  if (mend) {
+  const heal = injectFault(contest, robots, strike, random);
+  if (heal) {
     schedule.run(struckMs + (strike.endsWith('restart') ? RESTART : LAST) * leaseMs);
-    mend();
+    heal();
   }
-  const mended = contest.entries.length;
+  const entriesAtHeal = contest.entries.length;
   const served = (): boolean => {
-    const entered = new Set(contest.entries.slice(mended).map(({ robot }) => robot));
+    const entered = new Set(contest.entries.slice(entriesAtHeal).map(({ robot }) => robot));
     return Array.from({ length: robots }, (_, robot) => robot).every(
       (robot) => entered.has(robot) || contest.isDown(robot),
     );
@@ -91,15 +91,15 @@ function strikeOnce(contender: Contender, place: Place, strike: Strike): Verdict
 }
 
 /** Injects the fault. Returns a function that ends it, or null if it is permanent. */
-function strikeNow(
-  contest: Contest,
+function injectFault(
+  contest: ExclusionRun,
   robots: number,
   strike: Strike,
-  chance: Chance,
+  random: Chance,
 ): (() => void) | null {
   const { group } = contest;
   const holder = contest.inside[0] ?? 0;
-  const coordinator = group.coordinator ?? chance.pick(contest.waiting);
+  const coordinator = group.coordinator ?? random.pick(contest.waiting);
   switch (strike) {
     case 'loss':
     case 'delay':
@@ -121,8 +121,8 @@ function strikeNow(
       return () => contest.restart(coordinator);
     case 'partition': {
       const all = Array.from({ length: robots + 1 }, (_, station) => station);
-      const side = new Set([holder, ...all.filter(() => chance.happens(0.4))]);
-      return new Cuts(group.air, robots + 1).cut((from, to) => side.has(from) !== side.has(to));
+      const side = new Set([holder, ...all.filter(() => random.happens(0.4))]);
+      return new LinkCuts(group.air, robots + 1).cut((from, to) => side.has(from) !== side.has(to));
     }
   }
 }

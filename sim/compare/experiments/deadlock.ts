@@ -11,17 +11,17 @@ import { Schedule } from '../../world/schedule.ts';
 import { columns } from '../columns.ts';
 import { quantile } from '../statistics.ts';
 import { timeText } from '../tables.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
 
-export type Thing = 'corridor' | 'pad';
+export type Resource = 'corridor' | 'pad';
 
 /** A job's sequence of requests, each for one or more resources. */
-type Plan = readonly (readonly Thing[])[];
+type Plan = readonly (readonly Resource[])[];
 
 /** How robots acquire the resources when a job needs both. */
 export const RULES = {
-  'any order': (chance: Chance): Plan =>
-    chance.happens(0.5) ? [['corridor'], ['pad']] : [['pad'], ['corridor']],
+  'any order': (random: Chance): Plan =>
+    random.happens(0.5) ? [['corridor'], ['pad']] : [['pad'], ['corridor']],
   'order of names': (): Plan => [['corridor'], ['pad']],
   'both at once': (): Plan => [['corridor', 'pad']],
 } as const;
@@ -30,7 +30,7 @@ export type Rule = keyof typeof RULES;
 
 /** A job that was begun. */
 export interface Job {
-  readonly needs: readonly Thing[];
+  readonly needs: readonly Resource[];
   readonly askedMs: number;
   /** The robot held all its resources from this time until `endMs`. */
   readonly beganMs: number;
@@ -44,7 +44,7 @@ export interface Day {
 }
 
 interface Request {
-  readonly things: readonly Thing[];
+  readonly things: readonly Resource[];
   readonly grant: () => void;
 }
 
@@ -57,8 +57,8 @@ const STEP_MS = 0.1 * MINUTE_MS;
 /** Simulates a day of jobs. A third need the corridor, a third the pad, and a third both. */
 export function dayOf(rule: Rule, seed: number): Day {
   const schedule = new Schedule();
-  const chance = new Chance(seed, 'jobs');
-  const free = new Set<Thing>(['corridor', 'pad']);
+  const random = new Chance(seed, 'jobs');
+  const free = new Set<Resource>(['corridor', 'pad']);
   /** The oldest first. */
   let waiting: readonly Request[] = [];
   let stuckAtMs: number | null = null;
@@ -76,7 +76,7 @@ export function dayOf(rule: Rule, seed: number): Day {
   };
 
   const work = (): void => {
-    const plan = chance.pick<Plan>([[['corridor']], [['pad']], RULES[rule](chance)]);
+    const plan = random.pick<Plan>([[['corridor']], [['pad']], RULES[rule](random)]);
     const needs = plan.flat();
     const askedMs = schedule.nowMs;
     const ask = (step: number): void => {
@@ -84,7 +84,7 @@ export function dayOf(rule: Rule, seed: number): Day {
         if (step + 1 < plan.length) schedule.after(STEP_MS, () => ask(step + 1));
         else {
           const beganMs = schedule.nowMs;
-          const endMs = beganMs + chance.between(1, 5) * MINUTE_MS;
+          const endMs = beganMs + random.between(1, 5) * MINUTE_MS;
           jobs.push({ needs, askedMs, beganMs, endMs });
           schedule.at(endMs, finish);
         }
@@ -95,20 +95,20 @@ export function dayOf(rule: Rule, seed: number): Day {
     const finish = (): void => {
       for (const thing of needs) free.add(thing);
       serve();
-      schedule.after(chance.between(1, 15) * MINUTE_MS, work);
+      schedule.after(random.between(1, 15) * MINUTE_MS, work);
     };
     ask(0);
   };
 
   for (let robot = 0; robot < ROBOTS; robot += 1)
-    schedule.after(chance.between(0, 10) * MINUTE_MS, work);
+    schedule.after(random.between(0, 10) * MINUTE_MS, work);
   schedule.run(DAY_MS);
   return { stuckAtMs, jobs };
 }
 
 const DAYS = 100;
 
-export const deadlock: Lesson = {
+export const deadlock: Experiment = {
   name: 'deadlock',
   run() {
     const rows = (Object.keys(RULES) as Rule[]).map((rule) => {

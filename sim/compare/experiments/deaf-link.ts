@@ -11,8 +11,8 @@ import type { Observer } from '../../world/observer.ts';
 import { roost } from '../baselines/exclusion/contenders.ts';
 import type { Process } from '../baselines/network.ts';
 import { Processes } from '../baselines/processes.ts';
-import { Contest } from '../exclusion/contest.ts';
-import { patientDetector } from './suspicions.ts';
+import { ExclusionRun } from '../exclusion/exclusion-run.ts';
+import { timeoutDetector } from './suspicions.ts';
 import { worldOf } from './world.ts';
 
 export const ROBOTS = 5;
@@ -35,7 +35,7 @@ export function bullies(seed: number, forMs: number): readonly number[] {
     ...{ ...world, schedule, acknowledged: false, kinds: ['beat'] },
     start({ self, others, send, after }) {
       const above = others.filter((other) => other > self);
-      const detectors = new Map(above.map((other) => [other, patientDetector(beatMs)]));
+      const detectors = new Map(above.map((other) => [other, timeoutDetector(beatMs)]));
       const beat = (): void => {
         send(others, ['beat']);
         after(beatMs, beat);
@@ -76,7 +76,7 @@ export function voted(crypto: Crypto, seed: number, forMs: number, isDeaf = true
       epochs.set(event.epoch, (epochs.get(event.epoch) ?? new Set()).add(event.leader));
     },
   };
-  const contest = new Contest(
+  const contest = new ExclusionRun(
     roost(crypto, { prepare: ({ observers }) => void observers.push(observer) }),
     world,
     { wants: 'all', stayMs: 1000, pauseMs: 1000 },

@@ -3,13 +3,13 @@ import type { Crypto } from '../../../src/wire/crypto.ts';
 import { columns } from '../columns.ts';
 import { timeText } from '../tables.ts';
 import { bullies, voted } from './deaf-link.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
 import { DETECTORS, type DetectorName, watch } from './suspicions.ts';
 
 const HOURS = 4;
 const LINK_MS = 5 * 60_000;
 
-export const detectors: Lesson = {
+export const detectors: Experiment = {
   name: 'detectors',
   run: (crypto) => `${suspicionsText()}\n\n${leadersText(crypto)}`,
 };
@@ -29,9 +29,9 @@ function suspicionsText(): string {
 function leadersText(crypto: Crypto): string {
   const roost = [true, false].map((isDeaf) => {
     const { leaders, epochs, visits } = voted(crypto, SEED, LINK_MS, isDeaf);
-    const most = Math.max(...[...epochs.values()].map(({ size }) => size));
+    const max = Math.max(...[...epochs.values()].map(({ size }) => size));
     const name = isDeaf ? 'Roost' : 'Roost, when r4 hears r5';
-    return [name, namesOf(leaders), epochs.size, most, visits.length];
+    return [name, namesOf(leaders), epochs.size, max, visits.length];
   });
   const bully = ['suspects all above itself', namesOf(bullies(SEED, LINK_MS)), null, null, null];
   const head = ['r4 does not hear r5', 'lead', 'epochs', 'leaders of each', 'visits'];

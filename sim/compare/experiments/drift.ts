@@ -7,7 +7,7 @@ import { beliefMs } from '../../../src/protocol/index.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import { roostGroup } from '../baselines/exclusion/roost-group.ts';
 import { columns } from '../columns.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
 import { worldOf } from './world.ts';
 
 export interface Lease {
@@ -64,7 +64,7 @@ export function overlapMs(
 const LEASES_MS = [2000, 15_000, 60_000];
 const RHOS = [1e-4, 1e-3, 1e-2];
 
-export const drift: Lesson = {
+export const drift: Experiment = {
   name: 'drift',
   run(crypto) {
     const rows = LEASES_MS.flatMap((leaseMs) =>

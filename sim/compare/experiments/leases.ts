@@ -4,26 +4,26 @@
  */
 
 import { columns } from '../columns.ts';
-import { type Accident, type Aftermath, storyText } from './accident.ts';
-import { lateAnswer } from './late-answer.ts';
-import { lateDeed } from './late-deed.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
+import { runLateAdmission } from './late-admission.ts';
+import { type PauseResult, type PauseScenario, storyText } from './pause-scenario.ts';
+import { runPausedHolder } from './paused-holder.ts';
 
 const LEASE_MS = 2000;
-const TOLD_PAUSE_MS = 2500;
+const STORY_PAUSE_MS = 2500;
 const PAUSES_MS = Array.from({ length: 41 }, (_, step) => 100 * step);
 
-export const leases: Lesson = {
+export const leases: Experiment = {
   name: 'leases',
   run(crypto) {
-    const ways: Readonly<Record<string, (accident: Accident) => Aftermath>> = {
-      'a lease': (accident) => lateDeed(accident, false),
-      'a lease, and a fence': (accident) => lateDeed(accident, true),
-      Roost: (accident) => lateAnswer(crypto, accident),
+    const ways: Readonly<Record<string, (accident: PauseScenario) => PauseResult>> = {
+      'a lease': (accident) => runPausedHolder(accident, false),
+      'a lease, and a fence': (accident) => runPausedHolder(accident, true),
+      Roost: (accident) => runLateAdmission(crypto, accident),
     };
-    const after = (pauseMs: number): Accident => ({ seed: SEED, leaseMs: LEASE_MS, pauseMs });
+    const after = (pauseMs: number): PauseScenario => ({ seed: SEED, leaseMs: LEASE_MS, pauseMs });
     const stories = Object.entries(ways).map(
-      ([name, way]) => `${name}:\n${storyText(way(after(TOLD_PAUSE_MS)).story)}`,
+      ([name, way]) => `${name}:\n${storyText(way(after(STORY_PAUSE_MS)).story)}`,
     );
     const rows = Object.entries(ways).map(([name, way]) => {
       const bad = PAUSES_MS.filter((pauseMs) => way(after(pauseMs)).together > 1);

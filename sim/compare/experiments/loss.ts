@@ -7,7 +7,7 @@ import { Chance } from '../../world/chance.ts';
 import { Schedule } from '../../world/schedule.ts';
 import { ACKNOWLEDGEMENT, Link } from '../baselines/link.ts';
 import { columns } from '../columns.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
 
 const LOSSES = [0, 0.05, 0.1, 0.2, 0.3];
 const MESSAGES = 20_000;
@@ -22,7 +22,7 @@ export interface Repeats {
 /** Sends messages between two stations, losing each frame with probability `loss`. */
 export function repeatsAt(loss: number, seed: number): Repeats {
   const schedule = new Schedule();
-  const chance = new Chance(seed, 'loss');
+  const random = new Chance(seed, 'loss');
   let sent = 0;
   let sentBefore = 0;
   let untilHeard = 0;
@@ -44,7 +44,7 @@ export function repeatsAt(loss: number, seed: number): Repeats {
         send: (_to, kind, parts) => {
           if (kind !== ACKNOWLEDGEMENT) sent += 1;
           const letter = { from: self, boot: 1, sequence: 0, address: 1 - self, kind, parts };
-          if (!chance.happens(loss)) schedule.after(1, () => links[1 - self]!.hear(letter));
+          if (!random.happens(loss)) schedule.after(1, () => links[1 - self]!.hear(letter));
         },
       }),
   );
@@ -56,7 +56,7 @@ export function repeatsAt(loss: number, seed: number): Repeats {
   return { untilHeard: untilHeard / MESSAGES, untilKnown: sent / MESSAGES };
 }
 
-export const loss: Lesson = {
+export const loss: Experiment = {
   name: 'loss',
   run: () =>
     columns(

@@ -7,14 +7,14 @@
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
-import { Cuts } from '../../faults/cuts.ts';
+import { LinkCuts } from '../../faults/cuts.ts';
 import { Chance } from '../../world/chance.ts';
 import { type Contender, contenders, roost } from '../baselines/exclusion/contenders.ts';
 import { textbookGroup } from '../baselines/exclusion/textbook-group.ts';
 import { type Cell, columns } from '../columns.ts';
-import { Contest } from '../exclusion/contest.ts';
+import { ExclusionRun } from '../exclusion/exclusion-run.ts';
 import { timeText } from '../tables.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
 import { twoCoordinators } from './two-coordinators.ts';
 import { worldOf } from './world.ts';
 
@@ -38,7 +38,7 @@ const CUT_MS = 20_000;
 export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outcome {
   const world = worldOf(ROBOTS, seed);
   const { schedule } = world;
-  const contest = new Contest(contender, world, {
+  const contest = new ExclusionRun(contender, world, {
     wants: 'all',
     stayMs: STAY_MS,
     pauseMs: STAY_MS,
@@ -49,48 +49,48 @@ export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outco
   };
   schedule.run(10_000 + new Chance(seed, 'cut').between(0, ROBOTS * STAY_MS));
   const cutAtMs = schedule.nowMs;
-  const mend = new Cuts(contest.group.air, ROBOTS + 1).cut(
+  const heal = new LinkCuts(contest.group.air, ROBOTS + 1).cut(
     (from, to) => halfOf(from) !== halfOf(to),
   );
   schedule.run(cutAtMs + CUT_MS);
-  mend();
-  const mendedAtMs = schedule.nowMs;
-  schedule.run(mendedAtMs + CUT_MS);
+  heal();
+  const healedAtMs = schedule.nowMs;
+  schedule.run(healedAtMs + CUT_MS);
 
   const visits = { majority: 0, minority: 0 };
   const served = new Map<number, number>();
   for (const { robot, enteredMs } of contest.entries)
-    if (enteredMs > mendedAtMs) served.set(robot, served.get(robot) ?? enteredMs - mendedAtMs);
+    if (enteredMs > healedAtMs) served.set(robot, served.get(robot) ?? enteredMs - healedAtMs);
     else if (enteredMs > cutAtMs) visits[halfOf(robot)] += 1;
   const allServedMs = served.size === ROBOTS ? Math.max(...served.values()) : null;
   return { visits, safe: contest.overlapMs === null, allServedMs };
 }
 
-export function rivals(crypto: Crypto): readonly Contender[] {
+export function baselines(crypto: Crypto): readonly Contender[] {
   const names = ['centralised', 'Suzuki-Kasami', 'Roost'];
   const { name, source } = twoCoordinators;
   const both: Contender = {
-    ...{ name, source, mostRobots: ROBOTS },
+    ...{ name, source, maxRobots: ROBOTS },
     // On a reliable link, its heartbeats would block on unreachable robots.
     make: (world, listener) =>
       textbookGroup(twoCoordinators, { ...world, acknowledged: false }, listener),
   };
   const guarded = { ...roost(crypto, { guard: 'robots' }), name: 'Roost, pad without controller' };
-  return [both, ...contenders(crypto).filter((rival) => names.includes(rival.name)), guarded];
+  return [both, ...contenders(crypto).filter((baseline) => names.includes(baseline.name)), guarded];
 }
 
 const CUTS = 3;
 const HALVES: readonly Half[] = ['majority', 'minority'];
 
-export const partitions: Lesson = {
+export const partitions: Experiment = {
   name: 'partitions',
   run(crypto) {
-    const rows = rivals(crypto).flatMap((rival) => {
-      const [majority, minority] = HALVES.map((padIn) => summaryOf(rival, padIn));
-      if (`${majority}` === `${minority}`) return [[rival.name, 'either', ...majority!]];
+    const rows = baselines(crypto).flatMap((baseline) => {
+      const [majority, minority] = HALVES.map((padIn) => summaryOf(baseline, padIn));
+      if (`${majority}` === `${minority}`) return [[baseline.name, 'either', ...majority!]];
       return [
-        [rival.name, 'majority', ...majority!],
-        [rival.name, 'minority', ...minority!],
+        [baseline.name, 'majority', ...majority!],
+        [baseline.name, 'minority', ...minority!],
       ];
     });
     const head = ['algorithm', 'pad is in', ...HALVES, 'two at once', 'then all within'];
@@ -100,8 +100,8 @@ export const partitions: Lesson = {
 };
 
 /** Summarizes several partitions: the median of visits, and the worst case of the rest. */
-function summaryOf(rival: Contender, padIn: Half): Cell[] {
-  const outcomes = Array.from({ length: CUTS }, (_, cut) => cutInTwo(rival, SEED + cut, padIn));
+function summaryOf(baseline: Contender, padIn: Half): Cell[] {
+  const outcomes = Array.from({ length: CUTS }, (_, cut) => cutInTwo(baseline, SEED + cut, padIn));
   const servedMs = outcomes.flatMap(({ allServedMs }) => allServedMs ?? []);
   return [
     ...HALVES.map((half) => median(outcomes.map(({ visits }) => visits[half]))),

@@ -9,7 +9,7 @@ import { majority } from '../../../src/protocol/index.ts';
 import { Chance } from '../../world/chance.ts';
 import { quorumOf } from '../baselines/exclusion/quorums.ts';
 import { columns } from '../columns.ts';
-import { type Lesson, SEED } from './lesson.ts';
+import { type Experiment, SEED } from './experiment.ts';
 
 /** A quorum system. */
 export interface Quorums {
@@ -44,10 +44,10 @@ export function shareLeft(
   down: number,
   { seed, samples }: { readonly seed: number; readonly samples: number },
 ): number {
-  const chance = new Chance(seed, 'crashes');
+  const random = new Chance(seed, 'crashes');
   let left = 0;
   for (let sample = 0; sample < samples; sample += 1)
-    if (quorums.isLeft(Array.from({ length: robots }, () => !chance.happens(down)))) left += 1;
+    if (quorums.isLeft(Array.from({ length: robots }, () => !random.happens(down)))) left += 1;
   return left / samples;
 }
 
@@ -55,7 +55,7 @@ const ROBOTS = [5, 7, 13, 31];
 const DOWN = [0.1, 0.3];
 const SAMPLES = 10_000;
 
-export const quorums: Lesson = {
+export const quorums: Experiment = {
   name: 'quorums',
   run() {
     const kinds = [everybody, majorities, maekawas];

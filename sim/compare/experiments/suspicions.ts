@@ -20,8 +20,8 @@ export interface Detector {
 const { beatMs, slotMs } = LAN_TIMING;
 
 export const DETECTORS = {
-  'three beats': () => patientDetector(0),
-  'and one more after each mistake': () => patientDetector(beatMs),
+  'three beats': () => timeoutDetector(0),
+  'and one more after each mistake': () => timeoutDetector(beatMs),
   Roost: (): Detector => {
     const watch = startWatch(0, beatMs);
     const suspectsAtMs = (): number => suspectAtMs(watch, slotMs);
@@ -36,7 +36,7 @@ export const DETECTORS = {
 } as const;
 
 /** Waits for three beats, and for `stepMs` more after each mistake. */
-export function patientDetector(stepMs: number): Detector {
+export function timeoutDetector(stepMs: number): Detector {
   let heardAtMs = 0;
   let waitMs = 3 * beatMs;
   return {
@@ -62,12 +62,12 @@ const MAX_PAUSE_MS = 2000;
 
 /** A member sends heartbeats for some hours, pauses before about one in a hundred, and dies. */
 export function watch(name: DetectorName, seed: number, hours: number): Watched {
-  const chance = new Chance(seed, 'pauses');
+  const random = new Chance(seed, 'pauses');
   const detector = DETECTORS[name]();
   const mistakes = Array.from({ length: hours }, () => 0);
   let nowMs = 0;
   for (;;) {
-    const pauseMs = chance.happens(0.01) ? chance.between(0, MAX_PAUSE_MS) : 0;
+    const pauseMs = random.happens(0.01) ? random.between(0, MAX_PAUSE_MS) : 0;
     const nextMs = nowMs + beatMs + pauseMs;
     const suspectsAtMs = detector.suspectsAtMs();
     if (nextMs >= hours * HOUR_MS) return { mistakes, noticedMs: suspectsAtMs - nowMs };

@@ -2,7 +2,7 @@
 import type { Timing } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
-import { Ledger } from '../../faults/ledger.ts';
+import { DecisionLedger } from '../../faults/ledger.ts';
 import { Schedule } from '../../world/schedule.ts';
 import type { World } from '../baselines/processes.ts';
 
@@ -12,6 +12,6 @@ export function worldOf(robots: number, seed: number, timing: Partial<Timing> = 
     schedule: new Schedule(),
     ...{ seed, robots, radio: RADIO_PROFILES.lan, timing: { ...LAN_TIMING, ...timing } },
     ...{ medium: 'broadcast', acknowledged: true },
-    fate: new Ledger({ seed, names, script: [], log: null }),
+    decisions: new DecisionLedger({ seed, names, script: [], log: null }),
   };
 }

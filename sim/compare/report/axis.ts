@@ -3,7 +3,7 @@ import { scaleLinear, scaleLog } from 'd3-scale';
 
 export interface Axis {
   /** Maps a value to its position in the range. */
-  readonly place: (value: number) => number;
+  readonly position: (value: number) => number;
   readonly ticks: readonly number[];
 }
 
@@ -32,27 +32,27 @@ const DECADE = 10;
 export function axisOf(scale: Scale, values: readonly number[], range: Range): Axis {
   if (scale === 'linear') {
     const linear = scaleLinear([0, Math.max(...values)], range).nice(2);
-    return { place: linear, ticks: linear.ticks(2) };
+    return { position: linear, ticks: linear.ticks(2) };
   }
   const positive = values.filter((value) => value > 0);
-  if (positive.length === 0) return { place: () => range[0], ticks: [] };
+  if (positive.length === 0) return { position: () => range[0], ticks: [] };
   const spread = Math.max(...positive) / Math.min(...positive);
   const room = Math.max(ROOM, Math.sqrt(DECADE / spread));
-  const [least, most] = [Math.min(...positive) / room, Math.max(...positive) * room];
-  const log = scaleLog([least, most], range);
+  const [min, max] = [Math.min(...positive) / room, Math.max(...positive) * room];
+  const log = scaleLog([min, max], range);
   const decades = LEADING.map((digits) =>
     log.ticks().filter((tick) => digits.includes(tick.toExponential()[0]!)),
   );
-  const times = KNOWN_TIMES.map((known) => known.filter((ms) => ms >= least && ms <= most));
+  const times = KNOWN_TIMES.map((known) => known.filter((ms) => ms >= min && ms <= max));
   const ticks = scale === 'time' ? [...times, ...decades] : decades;
   return {
     // Zero is drawn at the bottom of the axis.
-    place: (value) => log(Math.max(value, least)),
+    position: (value) => log(Math.max(value, min)),
     ticks: ticks.find(({ length }) => length >= FEWEST_TICKS) ?? ticks.at(-1)!,
   };
 }
 
 /** The logarithmic x axis of group sizes. A single size is centred. */
-export function robotsAxis(robots: readonly number[], range: Range): Axis['place'] {
+export function robotsAxis(robots: readonly number[], range: Range): Axis['position'] {
   return scaleLog([Math.min(...robots), Math.max(...robots)], range);
 }

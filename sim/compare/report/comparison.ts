@@ -4,12 +4,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { documentOf } from '../../report/document.ts';
-import { escaped } from '../../report/html.ts';
+import { escapeHtml } from '../../report/html.ts';
 import type { Medium } from '../baselines/medium.ts';
 import { ELECTION_STRIKES, type ElectionRow, type ExclusionRow, STRIKES } from '../rows.ts';
-import { faultsTableHtml, type OutcomeWords, type Struck } from './faults-table.ts';
+import { barsHtml, dataTableHtml, panelsHtml } from './charts.ts';
+import { faultsTableHtml, type OutcomeLabels, type Struck } from './faults-table.ts';
 import { type Compared, ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
-import { barsHtml, dataTableHtml, panelsHtml } from './panels.ts';
 
 export interface ComparisonInput {
   readonly title: string;
@@ -23,7 +23,7 @@ export interface ComparisonInput {
   readonly elections: readonly ElectionRow[];
 }
 
-interface PlacedRow extends Struck {
+interface ProfileRow extends Struck {
   readonly profile: string;
   readonly medium: Medium;
 }
@@ -33,7 +33,7 @@ interface Subject<Row> {
   readonly title: string;
   readonly metrics: readonly Metric<Row>[];
   readonly strikes: Readonly<Record<string, string>>;
-  readonly outcomes: OutcomeWords;
+  readonly outcomes: OutcomeLabels;
 }
 
 const EXCLUSION: Subject<ExclusionRow> = {
@@ -69,11 +69,11 @@ export function renderComparison(input: ComparisonInput): string {
   const paragraphs = text.split(/\n\s*\n/).filter((paragraph) => paragraph.trim() !== '');
   const body = `<header>
 <p class="eyebrow">Roost simulator: algorithms compared</p>
-<h1>${escaped(title)}</h1>
-${advice === null ? '' : `<p class="advice">${escaped(advice)}</p>`}
-${paragraphs.map((paragraph) => `<p class="text">${escaped(paragraph)}</p>`).join('\n')}
+<h1>${escapeHtml(title)}</h1>
+${advice === null ? '' : `<p class="advice">${escapeHtml(advice)}</p>`}
+${paragraphs.map((paragraph) => `<p class="text">${escapeHtml(paragraph)}</p>`).join('\n')}
 <section class="card" aria-labelledby="repeat"><h2 id="repeat">Repeat this comparison</h2>
-<div class="command"><code>${escaped(command)}</code></div></section>
+<div class="command"><code>${escapeHtml(command)}</code></div></section>
 </header>
 <main>
 ${subjectHtml(EXCLUSION, exclusion)}
@@ -84,14 +84,14 @@ ${subjectHtml(ELECTIONS, elections)}
   return documentOf({ title, style, script: null, body });
 }
 
-function subjectHtml<Row extends PlacedRow>(subject: Subject<Row>, rows: readonly Row[]): string {
-  const places = Map.groupBy(rows, ({ profile, medium }) => `${profile}: ${MEDIA[medium]}`);
-  return [...places]
-    .map(([place, own]) => {
+function subjectHtml<Row extends ProfileRow>(subject: Subject<Row>, rows: readonly Row[]): string {
+  const byProfile = Map.groupBy(rows, ({ profile, medium }) => `${profile}: ${MEDIA[medium]}`);
+  return [...byProfile]
+    .map(([heading, own]) => {
       const sorted = own.toSorted((one, other) => one.robots - other.robots);
       const charts = subject.metrics.map((metric) => chartHtml(metric, sorted));
       const faults = faultsTableHtml(sorted, subject.strikes, subject.outcomes);
-      return `<section><h2>${subject.title} <small>${escaped(place)}</small></h2>
+      return `<section><h2>${subject.title} <small>${escapeHtml(heading)}</small></h2>
 ${faults && `<section class="card"><h3>When something goes wrong</h3>\n${faults}</section>`}
 <div class="charts${isOverRobots(sorted) ? '' : ' narrow'}">${charts.join('\n')}</div></section>`;
     })
@@ -104,8 +104,8 @@ function chartHtml<Row extends Compared>(metric: Metric<Row>, rows: readonly Row
   const chart = isOverRobots(rows)
     ? `${keyHtml(metric, rows)}\n${panelsHtml(metric, rows)}\n${dataTableHtml(metric, rows)}`
     : barsHtml(metric, rows);
-  return `<section class="card chart"><h3>${escaped(title)}</h3>
-<p>${escaped(meaning)}</p>
+  return `<section class="card chart"><h3>${escapeHtml(title)}</h3>
+<p>${escapeHtml(meaning)}</p>
 ${chart}</section>`;
 }
 

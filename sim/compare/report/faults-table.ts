@@ -1,14 +1,14 @@
 /**
  * The table of each algorithm's behaviour under faults. Symbols and labels make colour optional.
  */
-import { escaped } from '../../report/html.ts';
+import { escapeHtml } from '../../report/html.ts';
 import { threeDigits } from '../columns.ts';
 import type { Churn, Verdict } from '../rows.ts';
 import { timeText } from '../tables.ts';
 import type { Compared } from './metrics.ts';
 
 /** The labels and explanations of a fault's possible outcomes. */
-export interface OutcomeWords {
+export interface OutcomeLabels {
   /** Explains the time that is shown for a successful outcome. */
   readonly fine: string;
   readonly stuck: readonly [short: string, explained: string];
@@ -29,25 +29,25 @@ const SIGNS = { fine: '<b>✓</b>', stuck: '<b>‖</b>', unsafe: '<b>✕</b>' } 
 export function faultsTableHtml(
   rows: readonly Struck[],
   strikes: Readonly<Record<string, string>>,
-  words: OutcomeWords,
+  labels: OutcomeLabels,
 ): string {
   const struck = rows.filter(({ outcomes }) => outcomes.length > 0);
   if (struck.length === 0) return '';
   const all = [...Map.groupBy(struck, ({ algorithm }) => algorithm)];
   const lineHtml = (what: string, cell: (own: readonly Struck[]) => string): string =>
-    `<tr><th scope="row">${escaped(what)}</th>${all.map(([, own]) => cell(own)).join('')}</tr>`;
+    `<tr><th scope="row">${escapeHtml(what)}</th>${all.map(([, own]) => cell(own)).join('')}</tr>`;
   const lines = Object.entries(strikes)
     .filter(([strike]) => struck.some((row) => outcomeOf(row, strike)))
-    .map(([strike, what]) => lineHtml(what, (own) => cellHtml(worstOf(own, strike), words)));
+    .map(([strike, what]) => lineHtml(what, (own) => cellHtml(worstOf(own, strike), labels)));
   if (struck.some(({ churn }) => churn))
-    lines.push(lineHtml('members come and go all the time', ([row]) => churnHtml(row!, words)));
+    lines.push(lineHtml('members come and go all the time', ([row]) => churnHtml(row!, labels)));
   return `<dl class="signs">
-<div><dt class="fine">${SIGNS.fine} 1 s</dt><dd>${words.fine}</dd></div>
-<div><dt class="stuck">${SIGNS.stuck} ${words.stuck[0]}</dt><dd>${words.stuck[1]}</dd></div>
-<div><dt class="unsafe">${SIGNS.unsafe} ${words.unsafe[0]}</dt><dd>${words.unsafe[1]}</dd></div>
+<div><dt class="fine">${SIGNS.fine} 1 s</dt><dd>${labels.fine}</dd></div>
+<div><dt class="stuck">${SIGNS.stuck} ${labels.stuck[0]}</dt><dd>${labels.stuck[1]}</dd></div>
+<div><dt class="unsafe">${SIGNS.unsafe} ${labels.unsafe[0]}</dt><dd>${labels.unsafe[1]}</dd></div>
 </dl>
 <div class="scroll" tabindex="0" role="group" aria-label="When something goes wrong"><table class="faults">
-<thead><tr><th scope="col">What happens</th>${all.map(([name]) => `<th scope="col">${escaped(name)}</th>`).join('')}</tr></thead>
+<thead><tr><th scope="col">What happens</th>${all.map(([name]) => `<th scope="col">${escapeHtml(name)}</th>`).join('')}</tr></thead>
 <tbody>${lines.join('\n')}</tbody></table></div>`;
 }
 
@@ -67,7 +67,7 @@ function worstOf(rows: readonly Struck[], strike: string): Verdict | null {
   };
 }
 
-function cellHtml(outcome: Verdict | null, { unsafe, stuck }: OutcomeWords): string {
+function cellHtml(outcome: Verdict | null, { unsafe, stuck }: OutcomeLabels): string {
   if (!outcome) return '<td>–</td>';
   const { safe, live, recoveryMs } = outcome;
   if (!safe)
@@ -76,7 +76,7 @@ function cellHtml(outcome: Verdict | null, { unsafe, stuck }: OutcomeWords): str
   return `<td class="fine">${SIGNS.fine} ${recoveryMs === null ? 'went on' : timeText(recoveryMs)}</td>`;
 }
 
-function churnHtml({ churn }: Struck, { unsafe, stuck }: OutcomeWords): string {
+function churnHtml({ churn }: Struck, { unsafe, stuck }: OutcomeLabels): string {
   if (!churn) return '<td>–</td>';
   const { safe, lastedMs, entriesPerMinute } = churn;
   if (!safe) return `<td class="unsafe">${SIGNS.unsafe} ${unsafe[0]}</td>`;

@@ -61,7 +61,7 @@ export function recordHandOver({ name, make }: Contender, robots: number): Space
     arrows: shown,
     span: { fromMs, toMs: schedule.nowMs },
     hopMs: HOP_MS,
-    words: {
+    labels: {
       ...{ thick: 'is on the pad', thin: 'waits' },
       ...{ asks: 'asks', allows: 'lets in', tells: 'tells' },
     },

@@ -29,11 +29,11 @@ const FROM_RECEIVER = 26;
  * @param gap The distance between two stations' lines. No label crosses a line.
  * @param arrows All arrows. Those with a text get a label.
  */
-export function placeLabels(
+export function positionLabels(
   gap: number,
   arrows: readonly (Segment & { readonly text: string | null })[],
 ): Label[] {
-  const placed: (Label & { readonly width: number })[] = [];
+  const positioned: (Label & { readonly width: number })[] = [];
   for (const arrow of arrows) {
     const { text, x1, y1, x2, y2 } = arrow;
     if (text === null) continue;
@@ -41,7 +41,7 @@ export function placeLabels(
     const slope = (y2 - y1) / (x2 - x1);
     const angle = (Math.atan(slope) * 180) / Math.PI;
     const cost = ({ x, y }: Label): number => {
-      const covered = placed.filter(
+      const covered = positioned.filter(
         (other) =>
           Math.abs(other.x - x) < (other.width + width) / 2 + 3 &&
           Math.abs(other.y - y) < LINE_HEIGHT,
@@ -49,16 +49,16 @@ export function placeLabels(
       const crossed = arrows.filter((other) => other !== arrow && crosses(other, x, y, width));
       return 10 * covered.length + crossed.length;
     };
-    const places = BESIDE_LINE.flatMap((beside) =>
+    const candidates = BESIDE_LINE.flatMap((beside) =>
       distancesOf(Math.abs(x2 - x1), gap, width).map((distance): Label => {
         const x = x1 + Math.sign(x2 - x1) * distance;
         return { text, x, y: y1 + slope * (x - x1) + beside, angle };
       }),
     );
-    const best = places.reduce((one, other) => (cost(other) < cost(one) ? other : one));
-    placed.push({ ...best, width });
+    const best = candidates.reduce((one, other) => (cost(other) < cost(one) ? other : one));
+    positioned.push({ ...best, width });
   }
-  return placed;
+  return positioned;
 }
 
 /** Candidate distances from the sender to the text's centre: each gap's start, middle and end. */

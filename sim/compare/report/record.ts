@@ -16,9 +16,10 @@ export function recordMessages(schedule: Schedule): Recorded {
   return {
     arrows,
     observer: {
-      onSay: (from, kind, message) =>
+      onSend: (from, kind, message) =>
         said.set(message, { message, kind, from, sentMs: schedule.nowMs }),
-      onTake: (to, message) => arrows.push({ ...said.get(message)!, to, heardMs: schedule.nowMs }),
+      onDeliver: (to, message) =>
+        arrows.push({ ...said.get(message)!, to, heardMs: schedule.nowMs }),
     },
   };
 }

@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { palette } from '../../report/document.ts';
-import { escaped } from '../../report/html.ts';
-import { placeLabels } from './labels.ts';
+import { escapeHtml } from '../../report/html.ts';
+import { describeDiagram } from './describe-diagram.ts';
+import { positionLabels } from './labels.ts';
 import type { Arrow, Bar, SpaceTime, Tone } from './story.ts';
-import { toldOf } from './told.ts';
 
 const WIDTH = 700;
 const MARGIN = 70;
@@ -18,7 +18,7 @@ const BAR_WIDTH = { thick: 16, thin: 5 } as const;
 
 const LEGEND_STEP = 133;
 /** The offset between two messages with the same sender, receiver and time. */
-const TWINS_APART = 4;
+const PARALLEL_OFFSET = 4;
 
 const KINDS: Readonly<Record<Tone, readonly string[]>> = {
   asks: ['request', 'enter', 'inquire', 'election', 'claim', 'request-vote'],
@@ -40,11 +40,11 @@ export function drawSpaceTime(story: SpaceTime): string {
     );
     return Math.max(1, ...here.map(({ look }) => BAR_WIDTH[look] / 2));
   };
-  const drawn = arrows.map((arrow, place) => {
+  const drawn = arrows.map((arrow, index) => {
     const { kind, from, to, sentMs, heardMs } = arrow;
     const side = Math.sign(to - from);
-    const twins = arrows.slice(0, place).filter((other) => isTwin(other, arrow));
-    const below = twins.length * TWINS_APART;
+    const parallel = arrows.slice(0, index).filter((other) => isParallel(other, arrow));
+    const below = parallel.length * PARALLEL_OFFSET;
     return {
       ...{ kind, text: isOutermost(arrow, arrows) ? kind : null },
       ...{ x1: x(from) + side * edge(from, sentMs), y1: y(sentMs) + below },
@@ -54,19 +54,19 @@ export function drawSpaceTime(story: SpaceTime): string {
   const end = y(span.toMs);
   const height = Math.ceil(end + FOOT);
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-labelledby="title text">
-<title id="title">${escaped(title)}</title>
-<desc id="text">${escaped(toldOf(story))}</desc>
+<title id="title">${escapeHtml(title)}</title>
+<desc id="text">${escapeHtml(describeDiagram(story))}</desc>
 <style>${palette()}${readFileSync(new URL('space-time.css', import.meta.url), 'utf8')}</style>
 <defs>
 ${TONES.map(headOf).join('\n')}
 </defs>
 <rect class="paper" x="0.5" y="0.5" width="${WIDTH - 1}" height="${height - 1}" rx="10"/>
-<text class="title" x="20" y="32">${escaped(title)}</text>
+<text class="title" x="20" y="32">${escapeHtml(title)}</text>
 <text class="aside" x="${WIDTH - 20}" y="32">time runs down</text>
-${stations.map((name, station) => lifeOf(name, x(station), end)).join('\n')}
+${stations.map((name, station) => lifelineOf(name, x(station), end)).join('\n')}
 ${bars.map(({ station, look, fromMs, toMs }) => barOf(look, x(station), y(fromMs), y(toMs))).join('\n')}
 ${drawn.map(({ kind, x1, y1, x2, y2 }) => arrowOf(toneOf(kind), x1, y1, x2, y2)).join('\n')}
-${placeLabels(gap, drawn).map(labelOf).join('\n')}
+${positionLabels(gap, drawn).map(labelOf).join('\n')}
 ${legendOf(story, height - 22)}
 </svg>
 `;
@@ -90,7 +90,7 @@ function isOutermost({ message, from, to }: Arrow, arrows: readonly Arrow[]): bo
   return further.length === 0;
 }
 
-function isTwin(one: Arrow, other: Arrow): boolean {
+function isParallel(one: Arrow, other: Arrow): boolean {
   return one.from === other.from && one.to === other.to && one.sentMs === other.sentMs;
 }
 
@@ -98,8 +98,8 @@ function headOf(tone: Tone): string {
   return `<marker id="${tone}" class="head ${tone}" viewBox="0 0 10 8" refX="10" refY="4" markerWidth="10" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0L10 4L0 8z"/></marker>`;
 }
 
-function lifeOf(name: string, x: number, end: number): string {
-  return `<text class="name" x="${tidy(x)}" y="${HEAD - 22}">${escaped(name)}</text>
+function lifelineOf(name: string, x: number, end: number): string {
+  return `<text class="name" x="${tidy(x)}" y="${HEAD - 22}">${escapeHtml(name)}</text>
 <path class="life" d="M${tidy(x)} ${HEAD - 12}V${tidy(end)}"/>`;
 }
 
@@ -108,21 +108,21 @@ function barOf(look: Bar['look'], x: number, top: number, bottom: number): strin
   return `<rect class="${look}" x="${tidy(x - width / 2)}" y="${tidy(top)}" width="${width}" height="${tidy(bottom - top)}" rx="2.5"/>`;
 }
 
-function labelOf({ text, x, y, angle }: ReturnType<typeof placeLabels>[number]): string {
-  return `<text class="label" transform="translate(${tidy(x)} ${tidy(y)}) rotate(${tidy(angle)})">${escaped(text)}</text>`;
+function labelOf({ text, x, y, angle }: ReturnType<typeof positionLabels>[number]): string {
+  return `<text class="label" transform="translate(${tidy(x)} ${tidy(y)}) rotate(${tidy(angle)})">${escapeHtml(text)}</text>`;
 }
 
 /** A row of symbols with their labels. */
-function legendOf({ words }: SpaceTime, y: number): string {
+function legendOf({ labels }: SpaceTime, y: number): string {
   const signs: readonly [word: string, sign: string][] = [
-    [words.thick, barOf('thick', 10, y - 11, y + 3)],
-    [words.thin, barOf('thin', 10, y - 11, y + 3)],
-    ...TONES.map((tone): [string, string] => [words[tone], arrowOf(tone, 0, y - 4, 22, y - 4)]),
+    [labels.thick, barOf('thick', 10, y - 11, y + 3)],
+    [labels.thin, barOf('thin', 10, y - 11, y + 3)],
+    ...TONES.map((tone): [string, string] => [labels[tone], arrowOf(tone, 0, y - 4, 22, y - 4)]),
   ];
   return signs
-    .map(([word, sign], place) => {
-      const x = 20 + place * LEGEND_STEP;
-      return `<g transform="translate(${x})">${sign}<text x="30" y="${y}">${escaped(word)}</text></g>`;
+    .map(([word, sign], index) => {
+      const x = 20 + index * LEGEND_STEP;
+      return `<g transform="translate(${x})">${sign}<text x="30" y="${y}">${escapeHtml(word)}</text></g>`;
     })
     .join('\n');
 }

@@ -28,7 +28,7 @@ export interface SpaceTime {
   /** A message's typical latency, which sets the diagram's scale. */
   readonly hopMs: number;
   /** The legend's labels for bars and arrows. */
-  readonly words: Readonly<Record<Bar['look'] | Tone, string>>;
+  readonly labels: Readonly<Record<Bar['look'] | Tone, string>>;
 }
 
 /** Whether a message requests something, grants it, or only informs. */

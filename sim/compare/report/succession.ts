@@ -3,8 +3,8 @@
  * one. Heartbeats are omitted.
  */
 import type { Candidate } from '../baselines/election/candidates.ts';
-import { PATIENCE_BEATS } from '../election/electorate.ts';
-import { Reign } from '../election/reign.ts';
+import { TIMEOUT_BEATS } from '../election/election-run.ts';
+import { LeadershipTracker } from '../election/leadership-tracker.ts';
 import { PROFILES } from '../profiles.ts';
 import { frameMsAt, worldOf } from '../world.ts';
 import { recordMessages } from './record.ts';
@@ -40,15 +40,15 @@ export function recordElection(candidate: Candidate, robots: number): SpaceTime 
   };
   const ring = Array.from({ length: robots }, (_, robot) => robot);
   const order = { ring, looks: ring.map((robot) => robot / robots) };
-  const reign = new Reign(watched, { ...world, observer, order });
-  const patienceMs = PATIENCE_BEATS * timing.beatMs;
-  reign.settle(patienceMs);
+  const reign = new LeadershipTracker(watched, { ...world, observer, order });
+  const timeoutMs = TIMEOUT_BEATS * timing.beatMs;
+  reign.settle(timeoutMs);
   schedule.run(schedule.nowMs + 2 * timing.stableMs);
 
   const crashed = reign.leader!;
   const crashedMs = schedule.nowMs;
   reign.crash(crashed);
-  reign.settle(crashedMs + patienceMs);
+  reign.settle(crashedMs + timeoutMs);
   schedule.run(schedule.nowMs + HOP_MS);
   const shown = arrows.filter(({ kind, sentMs }) => sentMs >= crashedMs && !BEATS.includes(kind));
   const fromMs = Math.min(...shown.map(({ sentMs }) => sentMs)) - HOP_MS / 2;
@@ -62,7 +62,7 @@ export function recordElection(candidate: Candidate, robots: number): SpaceTime 
     title: candidate.name,
     stations: ring.map((robot) => `r${robot + 1}${robot === crashed ? ', crashed' : ''}`),
     ...{ bars, arrows: shown, span: { fromMs, toMs }, hopMs: HOP_MS },
-    words: {
+    labels: {
       ...{ thick: 'leads', thin: 'follows' },
       ...{ asks: 'asks', allows: 'agrees', tells: 'tells' },
     },

@@ -5,12 +5,12 @@
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { Chance } from '../../world/chance.ts';
 import { type Command, HELP, type Names, parseCommand } from './commands.ts';
-import { strike } from './faults.ts';
-import { Pace } from './mcu/pace.ts';
-import { makeRoster, type PadMember, type RobotMember, type Roster } from './roster.ts';
-import { Seat } from './seat.ts';
+import { type BoardBenchEvent, eventOfChange, type Statistics, statisticsText } from './events.ts';
+import { applyWorldCommand } from './faults.ts';
+import { Pacer } from './mcu/pace.ts';
+import { BoardPort } from './port.ts';
+import { type BenchSetup, makeBenchSetup, type PadMember, type RobotMember } from './setup.ts';
 import { Stage } from './stage.ts';
-import { type Happening, physical, type Statistics, statisticsText } from './tell.ts';
 
 export type BenchMember = (RobotMember | PadMember) & {
   /** The path of the board's port. */
@@ -33,36 +33,36 @@ export interface BenchOptions {
   /** Returns the Intel HEX text of a firmware by name or path. Throws a user-readable error. */
   readonly hexOf: (name: string) => string;
   /** `atMs` is the event's time on the timeline, which may be a few milliseconds in the past. */
-  readonly onHappening: (happening: Happening, atMs: number) => void;
+  readonly onBenchEvent: (benchEvent: BoardBenchEvent, atMs: number) => void;
 }
 
 export class BoardBench {
   private readonly options: BenchOptions;
-  private readonly roster: Roster;
+  private readonly setup: BenchSetup;
   private readonly stage: Stage;
-  private readonly pace: Pace;
+  private readonly pace: Pacer;
   private readonly names: Names;
-  private readonly seats: Seat[] = [];
+  private readonly ports: BoardPort[] = [];
   private readonly noise: Chance;
   private readonly startMs: number;
   /** The offset from world time to timeline time. */
   private aheadMs = 0;
-  private toldMissedMs = 0;
+  private reportedMissedMs = 0;
 
   private constructor(options: BenchOptions) {
     const { members, bodies, timeline } = options;
     this.options = options;
     this.startMs = timeline.nowMs;
     this.noise = new Chance(options.seed, 'garbage');
-    this.roster = makeRoster({
+    this.setup = makeBenchSetup({
       ...options,
       nowMs: this.startMs,
-      onChange: (change, atMs) => this.tell(physical(change), atMs),
-      onHappening: (happening) => this.tell(happening),
+      onChange: (change, atMs) => this.emit(eventOfChange(change), atMs),
+      onBenchEvent: (benchEvent) => this.emit(benchEvent),
     });
-    const { world, boards } = this.roster;
+    const { world, boards } = this.setup;
     this.stage = new Stage(world, boards);
-    this.pace = new Pace({ timeline });
+    this.pace = new Pacer({ timeline });
     const boardsOf = (role: string) => members.flatMap((m) => (m.role === role ? [m.id] : []));
     const robots = [...boardsOf('robot'), ...bodies.robots];
     const pads = [...boardsOf('pad'), ...bodies.pads];
@@ -80,14 +80,14 @@ export class BoardBench {
     const bench = new BoardBench(options);
     try {
       // Claim all paths before creating the first port.
-      for (const index of options.members.keys()) await bench.takeSeat(index);
-      await Promise.all(bench.seats.map((seat) => seat.plug()));
+      for (const index of options.members.keys()) await bench.takePort(index);
+      await Promise.all(bench.ports.map((port) => port.plug()));
     } catch (error) {
       bench.destroy();
       throw error;
     }
     const boards = options.members.map(({ id, role, path }) => ({ id, role, path }));
-    options.onHappening({ event: 'ready', boards }, options.timeline.nowMs);
+    options.onBenchEvent({ event: 'ready', boards }, options.timeline.nowMs);
     bench.pace.add({
       get nowMs() {
         return bench.stage.nowMs;
@@ -104,31 +104,31 @@ export class BoardBench {
     const parsed = parseCommand(command, this.names);
     this.pace.catchUp();
     if (parsed.do === 'none') {
-      this.tell({ event: 'answer', command, ok: false, text: parsed.wrong });
+      this.emit({ event: 'answer', command, ok: false, text: parsed.wrong });
       return true;
     }
     if (parsed.do === 'stats') {
       const statistics = this.statistics();
       const text = statisticsText(statistics);
-      this.tell({ event: 'answer', command, ok: true, text, statistics });
+      this.emit({ event: 'answer', command, ok: true, text, statistics });
       return true;
     }
-    const answer = await this.obey(parsed).then(
+    const answer = await this.execute(parsed).then(
       (text) => ({ ok: true, text }),
       (error: unknown) => ({ ok: false, text: error instanceof Error ? error.message : 'failed' }),
     );
-    this.tell({ event: 'answer', command, ...answer });
+    this.emit({ event: 'answer', command, ...answer });
     return parsed.do !== 'quit';
   }
 
   statistics(): Statistics {
-    const { world } = this.roster;
+    const { world } = this.setup;
     const rounded = (value: number) => Math.round(value * 1e6) / 1e6;
     return {
       elapsedMs: this.options.timeline.nowMs - this.startMs,
       missedMs: this.pace.missedMs,
       bumps: world.bumps,
-      boards: this.seats.map((seat) => seat.statistics()),
+      boards: this.ports.map((port) => port.statistics()),
       robots: world.robots.map(({ id, battery, charged, drained }) => ({
         id,
         percent: Math.round(battery.charge * 1000) / 10,
@@ -148,84 +148,84 @@ export class BoardBench {
     this.pace.catchUp();
     const statistics = this.statistics();
     this.destroy();
-    this.tell({ event: 'end', statistics });
+    this.emit({ event: 'end', statistics });
   }
 
   /** Removes all ports. Idempotent, and safe in a process exit handler. */
   destroy(): void {
     this.pace.close();
-    for (const seat of this.seats.splice(0)) seat.destroy();
+    for (const port of this.ports.splice(0)) port.destroy();
   }
 
   private advance(toMs: number): void {
     this.aheadMs = this.options.timeline.nowMs - toMs;
-    const missedMs = Math.round(this.pace.missedMs) - this.toldMissedMs;
+    const missedMs = Math.round(this.pace.missedMs) - this.reportedMissedMs;
     if (missedMs > 0) {
-      this.toldMissedMs += missedMs;
-      this.tell({ event: 'missed', ms: missedMs });
+      this.reportedMissedMs += missedMs;
+      this.emit({ event: 'missed', ms: missedMs });
     }
     this.stage.advance(toMs);
   }
 
-  private tell(happening: Happening, atMs = this.roster.world.nowMs): void {
-    this.options.onHappening(happening, atMs + this.aheadMs);
+  private emit(benchEvent: BoardBenchEvent, atMs = this.setup.world.nowMs): void {
+    this.options.onBenchEvent(benchEvent, atMs + this.aheadMs);
   }
 
-  private async takeSeat(index: number): Promise<void> {
+  private async takePort(index: number): Promise<void> {
     const { id, path, setting } = this.options.members[index]!;
-    const seat = await Seat.take({
-      board: this.roster.boards[index]!,
+    const port = await BoardPort.take({
+      board: this.setup.boards[index]!,
       path,
       setting,
       catchUp: () => this.pace.catchUp(),
-      onOpen: (isOpen) => this.tell({ event: isOpen ? 'open' : 'closed', board: id }),
-      onTrouble: (reason) => this.tell({ event: 'trouble', board: id, reason }),
+      onOpen: (isOpen) => this.emit({ event: isOpen ? 'open' : 'closed', board: id }),
+      onFailure: (reason) => this.emit({ event: 'trouble', board: id, reason }),
     });
-    seat.board.onStart = () => this.tell({ event: 'start', board: id });
-    this.seats.push(seat);
+    port.board.onStart = () => this.emit({ event: 'start', board: id });
+    this.ports.push(port);
   }
 
   /** Executes a command and returns its answer. */
-  private async obey(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
+  private async execute(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
     switch (command.do) {
       case 'help':
         return HELP;
       case 'quit':
         return 'ending';
       case 'unplug':
-        await this.seatOf(command.id).unplug();
+        await this.portOf(command.id).unplug();
         return `${command.id} unplugged`;
       case 'cut':
-        await this.seatOf(command.id).cut();
+        await this.portOf(command.id).cut();
         return `the line of ${command.id} is cut; it goes on by itself`;
       case 'plug':
-        await this.seatOf(command.id).plug();
+        await this.portOf(command.id).plug();
         return `${command.id} plugged`;
       case 'garbage': {
         const bytes = Uint8Array.from({ length: command.bytes }, () => this.noise.below(256));
-        this.seatOf(command.id).garble(bytes);
+        this.portOf(command.id).garble(bytes);
         return `${command.bytes} bytes of noise on the line of ${command.id}`;
       }
       case 'reset':
-        this.seatOf(command.id).board.reset();
+        this.portOf(command.id).board.reset();
         return `${command.id} was reset`;
       case 'hang':
-        this.seatOf(command.id).board.hang();
+        this.portOf(command.id).board.hang();
         return `${command.id} hangs`;
       case 'resume':
-        this.seatOf(command.id).board.goOn();
+        this.portOf(command.id).board.resume();
         return `${command.id} goes on`;
       case 'firmware':
-        this.seatOf(command.id).board.flash(this.options.hexOf(command.name));
+        this.portOf(command.id).board.flash(this.options.hexOf(command.name));
         return `${command.id} runs ${command.name}`;
       default:
-        return strike(command, this.roster);
+        return applyWorldCommand(command, this.setup);
     }
   }
 
-  private seatOf(id: string): Seat {
-    const seat = this.seats.find(({ board }) => board.id === id);
-    if (seat === undefined) throw new Error(`the port of ${id} is gone`);
-    return seat;
+  private portOf(id: string): BoardPort {
+    const port = this.ports.find(({ board }) => board.id === id);
+    if (port === undefined) throw new Error(`the port of ${id} is gone`);
+    return port;
   }
 }

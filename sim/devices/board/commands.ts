@@ -32,7 +32,7 @@ export type Command =
   | { readonly do: 'help' | 'quit' };
 
 /** A line that failed to parse, with the error and a hint. */
-export interface NoCommand {
+export interface ParseFailure {
   readonly do: 'none';
   readonly wrong: string;
 }
@@ -67,30 +67,30 @@ export const HELP = [
   'stats, help, quit',
 ].join('\n');
 
-const MOST_AMPS = 100;
-const MOST_BYTES = 10_000;
-const MOST_MISSES = 1000;
-const USUAL_BYTES = 100;
+const MAX_AMPS = 100;
+const MAX_BYTES = 10_000;
+const MAX_MISSES = 1000;
+const DEFAULT_BYTES = 100;
 
-type Parsed = Command | NoCommand;
-type Parse = (words: readonly string[], names: Names) => Parsed;
+type Parsed = Command | ParseFailure;
+type Parse = (args: readonly string[], names: Names) => Parsed;
 
 export function parseCommand(line: string, names: Names): Parsed {
-  const [verb = '', ...words] = line.trim().split(/\s+/);
+  const [verb = '', ...args] = line.trim().split(/\s+/);
   const parse = VERBS.get(verb);
-  return parse?.(words, names) ?? wrong(`there is no command '${verb}'; help lists them`);
+  return parse?.(args, names) ?? parseFailure(`there is no command '${verb}'; help lists them`);
 }
 
 /** A parser for a command whose first argument is an id. `form` is the usage shown on error. */
-function about(
+function targetedParser(
   who: keyof Names,
   form: string,
-  rest: (id: string, words: readonly string[], names: Names) => Parsed | null,
+  rest: (id: string, args: readonly string[], names: Names) => Parsed | null,
 ): Parse {
-  return ([id, ...words], names) => {
-    if (id === undefined) return wrong(`write ${form}`);
+  return ([id, ...args], names) => {
+    if (id === undefined) return parseFailure(`write ${form}`);
     if (!names[who].includes(id)) return unknown(id, who, names);
-    return rest(id, words, names) ?? wrong(`write ${form}`);
+    return rest(id, args, names) ?? parseFailure(`write ${form}`);
   };
 }
 
@@ -102,23 +102,23 @@ const KINDS: Readonly<Record<keyof Names, string>> = {
   switches: 'pad without a board',
 };
 
-function unknown(id: string, who: keyof Names, names: Names): NoCommand {
+function unknown(id: string, who: keyof Names, names: Names): ParseFailure {
   const known = names[who].length === 0 ? 'there is none' : `there are ${names[who].join(', ')}`;
-  return wrong(`there is no ${KINDS[who]} '${id}'; ${known}`);
+  return parseFailure(`there is no ${KINDS[who]} '${id}'; ${known}`);
 }
 
 /** Parses one of `faults`. Null for `ok`, and undefined for anything else. */
-function faultOf<Fault extends string>(words: readonly string[], faults: readonly Fault[]) {
-  if (words.length !== 1) return undefined;
-  return words[0] === 'ok' ? null : faults.find((fault) => fault === words[0]);
+function faultOf<Fault extends string>(args: readonly string[], faults: readonly Fault[]) {
+  if (args.length !== 1) return undefined;
+  return args[0] === 'ok' ? null : faults.find((fault) => fault === args[0]);
 }
 
 /** Parses a number within bounds, which is optional if it has a default. Null if invalid. */
-function numberOf(words: readonly string[], least: number, most: number, usual?: number) {
-  if (words.length === 0) return usual ?? null;
-  const text = words[0]!;
+function numberOf(args: readonly string[], min: number, max: number, fallback?: number) {
+  if (args.length === 0) return fallback ?? null;
+  const text = args[0]!;
   const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
-  return words.length === 1 && value >= least && value <= most ? value : null;
+  return args.length === 1 && value >= min && value <= max ? value : null;
 }
 
 const CONTACT_FAULTS = ['open', 'closed', 'flapping'] as const;
@@ -126,107 +126,117 @@ const CONTACT_FAULTS = ['open', 'closed', 'flapping'] as const;
 const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
   [
     'relay',
-    about('pads', 'relay p1 welded, dead or ok', (id, words) => {
-      const fault = faultOf(words, ['welded', 'dead']);
+    targetedParser('pads', 'relay p1 welded, dead or ok', (id, args) => {
+      const fault = faultOf(args, ['welded', 'dead']);
       return fault === undefined ? null : { do: 'relay', id, fault };
     }),
   ],
   [
     'feedback',
-    about('pads', 'feedback p1 open, closed, flapping or ok', (id, words) => {
-      const fault = faultOf(words, CONTACT_FAULTS);
+    targetedParser('pads', 'feedback p1 open, closed, flapping or ok', (id, args) => {
+      const fault = faultOf(args, CONTACT_FAULTS);
       return fault === undefined ? null : { do: 'feedback', id, fault };
     }),
   ],
   [
     'contact',
-    about('everybody', 'contact r1 open, closed, flapping or ok', (id, words) => {
-      const fault = faultOf(words, CONTACT_FAULTS);
+    targetedParser('everybody', 'contact r1 open, closed, flapping or ok', (id, args) => {
+      const fault = faultOf(args, CONTACT_FAULTS);
       return fault === undefined ? null : { do: 'contact', id, fault };
     }),
   ],
   [
     'amps',
-    about('pads', `amps p1 with 0 to ${MOST_AMPS}, or ok`, (id, words) => {
-      if (words.length === 1 && words[0] === 'ok') return { do: 'amps', id, amps: null };
-      const amps = numberOf(words, 0, MOST_AMPS);
+    targetedParser('pads', `amps p1 with 0 to ${MAX_AMPS}, or ok`, (id, args) => {
+      if (args.length === 1 && args[0] === 'ok') return { do: 'amps', id, amps: null };
+      const amps = numberOf(args, 0, MAX_AMPS);
       return amps === null ? null : { do: 'amps', id, amps };
     }),
   ],
   [
     'ina219',
-    about('boards', 'ina219 r1 absent or ok', (id, words) => {
-      const fault = faultOf(words, ['absent']);
+    targetedParser('boards', 'ina219 r1 absent or ok', (id, args) => {
+      const fault = faultOf(args, ['absent']);
       return fault === undefined ? null : { do: 'ina219', id, isThere: fault === null };
     }),
   ],
   [
     'battery',
-    about('robots', 'battery r1 stuck, jumping, off or ok', (id, words) => {
-      const fault = faultOf(words, ['stuck', 'jumping', 'off']);
+    targetedParser('robots', 'battery r1 stuck, jumping, off or ok', (id, args) => {
+      const fault = faultOf(args, ['stuck', 'jumping', 'off']);
       return fault === undefined ? null : { do: 'battery', id, fault };
     }),
   ],
   [
     'charge',
-    about('robots', 'charge r1 with 0 to 100 percent', (id, words) => {
-      const percent = numberOf(words, 0, 100);
+    targetedParser('robots', 'charge r1 with 0 to 100 percent', (id, args) => {
+      const percent = numberOf(args, 0, 100);
       return percent === null ? null : { do: 'charge', id, percent };
     }),
   ],
   [
     'miss',
-    about('robots', 'miss r1, or miss r1 3 for the next three times', (id, words) => {
-      const times = numberOf(words, 0, MOST_MISSES, 1);
+    targetedParser('robots', 'miss r1, or miss r1 3 for the next three times', (id, args) => {
+      const times = numberOf(args, 0, MAX_MISSES, 1);
       return times === null || !Number.isInteger(times) ? null : { do: 'miss', id, times };
     }),
   ],
   [
     'aim',
-    about('robots', 'aim r1 p1, or aim r1 any', (id, words, names) => {
-      if (words.length !== 1) return null;
-      if (words[0] === 'any') return { do: 'aim', id, pad: null };
-      return toPad(words[0]!, names, (pad) => ({ do: 'aim', id, pad }));
+    targetedParser('robots', 'aim r1 p1, or aim r1 any', (id, args, names) => {
+      if (args.length !== 1) return null;
+      if (args[0] === 'any') return { do: 'aim', id, pad: null };
+      return toPad(args[0]!, names, (pad) => ({ do: 'aim', id, pad }));
     }),
   ],
   [
     'put',
-    about('robots', 'put r1 p1', (id, words, names) =>
-      words.length === 1 ? toPad(words[0]!, names, (pad) => ({ do: 'put', id, pad })) : null,
+    targetedParser('robots', 'put r1 p1', (id, args, names) =>
+      args.length === 1 ? toPad(args[0]!, names, (pad) => ({ do: 'put', id, pad })) : null,
     ),
   ],
   [
     'power',
-    about('switches', 'power pad on or off', (id, words) =>
-      words.length === 1 && (words[0] === 'on' || words[0] === 'off')
-        ? { do: 'power', id, on: words[0] === 'on' }
+    targetedParser('switches', 'power pad on or off', (id, args) =>
+      args.length === 1 && (args[0] === 'on' || args[0] === 'off')
+        ? { do: 'power', id, on: args[0] === 'on' }
         : null,
     ),
   ],
   [
     'garbage',
-    about('boards', `garbage r1, or garbage r1 with 1 to ${MOST_BYTES} bytes`, (id, words) => {
-      const bytes = numberOf(words, 1, MOST_BYTES, USUAL_BYTES);
-      return bytes === null ? null : { do: 'garbage', id, bytes: Math.floor(bytes) };
-    }),
+    targetedParser(
+      'boards',
+      `garbage r1, or garbage r1 with 1 to ${MAX_BYTES} bytes`,
+      (id, args) => {
+        const bytes = numberOf(args, 1, MAX_BYTES, DEFAULT_BYTES);
+        return bytes === null ? null : { do: 'garbage', id, bytes: Math.floor(bytes) };
+      },
+    ),
   ],
   [
     'firmware',
-    about('boards', 'firmware r1 standard, roost or a file.hex', (id, words) =>
-      words.length === 1 ? { do: 'firmware', id, name: words[0]! } : null,
+    targetedParser('boards', 'firmware r1 standard, roost or a file.hex', (id, args) =>
+      args.length === 1 ? { do: 'firmware', id, name: args[0]! } : null,
     ),
   ],
-  ['take', about('robots', 'take r1', (id, words) => alone(words, { do: 'take', id }))],
+  [
+    'take',
+    targetedParser('robots', 'take r1', (id, args) => withoutArgs(args, { do: 'take', id })),
+  ],
   ...BOARD_VERBS.map(
     (verb) =>
-      [verb, about('boards', `${verb} r1`, (id, words) => alone(words, { do: verb, id }))] as const,
+      [
+        verb,
+        targetedParser('boards', `${verb} r1`, (id, args) => withoutArgs(args, { do: verb, id })),
+      ] as const,
   ),
   ...(['stats', 'help', 'quit'] as const).map(
     (verb) =>
       [
         verb,
-        (words: readonly string[]) =>
-          words.length === 0 ? { do: verb } : wrong(`${verb} stands alone`),
+        (args: readonly string[]) =>
+          args.length === 0 ? { do: verb } : parseFailure(`${verb} stands alone`),
       ] as const,
   ),
 ]);
@@ -235,10 +245,10 @@ function toPad(pad: string, names: Names, made: (pad: string) => Command): Parse
   return names.pads.includes(pad) ? made(pad) : unknown(pad, 'pads', names);
 }
 
-function alone(words: readonly string[], command: Command): Command | null {
-  return words.length === 0 ? command : null;
+function withoutArgs(args: readonly string[], command: Command): Command | null {
+  return args.length === 0 ? command : null;
 }
 
-function wrong(what: string): NoCommand {
+function parseFailure(what: string): ParseFailure {
   return { do: 'none', wrong: what };
 }

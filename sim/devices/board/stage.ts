@@ -9,7 +9,7 @@ import type { World } from './physics/world.ts';
 
 const SLICE_MS = 2;
 /** The minimum slice. It is shorter than any bounce, and guarantees progress despite rounding. */
-const LEAST_MS = 0.02;
+const MIN_SLICE_MS = 0.02;
 
 export interface StageBoard {
   /** Updates the board's input pins from the world. */
@@ -36,7 +36,7 @@ export class Stage {
   advance(toMs: number): void {
     while (this.atMs < toMs) {
       for (const board of this.boards) board.sense();
-      const changeMs = Math.max(this.world.nextMs, this.atMs + LEAST_MS);
+      const changeMs = Math.max(this.world.nextMs, this.atMs + MIN_SLICE_MS);
       this.atMs = Math.min(toMs, this.atMs + SLICE_MS, changeMs);
       for (const board of this.boards) board.advance(this.atMs);
       this.world.advance(this.atMs);

@@ -33,7 +33,7 @@ export class VirtualBoard {
   /** The world time at which the board's clock was 0. A hang moves it later. */
   private bootMs = 0;
   private hangsSinceMs: number | null = null;
-  private said: number[] = [];
+  private output: number[] = [];
   private attached: number[] = [];
 
   constructor({ id, wiring, world, hex, bootLoader = null }: VirtualBoardOptions) {
@@ -62,14 +62,14 @@ export class VirtualBoard {
     const arduino = new Arduino({ flash: this.memory });
     this.bootMs = this.world.nowMs;
     this.hangsSinceMs = null;
-    this.said = [];
+    this.output = [];
     this.attached = [];
-    arduino.onBytes = (bytes) => this.said.push(...bytes);
-    const look = (_pin: Pin, _state: Level | number | null, atMs: number) => {
-      if (arduino === this.arduino) this.look(this.bootMs + atMs);
+    arduino.onBytes = (bytes) => this.output.push(...bytes);
+    const onOutput = (_pin: Pin, _state: Level | number | null, atMs: number) => {
+      if (arduino === this.arduino) this.applyOutputs(this.bootMs + atMs);
     };
-    arduino.onPin = look;
-    arduino.onDuty = look;
+    arduino.onPin = onOutput;
+    arduino.onDuty = onOutput;
     this.arduino = arduino;
     this.pins = new ChangedInputs(arduino);
     this.rewire();
@@ -79,15 +79,15 @@ export class VirtualBoard {
   powerOff(): void {
     this.arduino = null;
     this.pins = null;
-    this.said = [];
+    this.output = [];
     this.hangsSinceMs = null;
-    this.look(this.world.nowMs);
+    this.applyOutputs(this.world.nowMs);
   }
 
   /** Pulls the reset line, which also ends a hang. */
   reset(): void {
     if (this.arduino === null) return;
-    this.goOn();
+    this.resume();
     this.resets += 1;
     this.arduino.reset();
     this.onStart();
@@ -98,7 +98,7 @@ export class VirtualBoard {
     if (this.arduino !== null) this.hangsSinceMs ??= this.world.nowMs;
   }
 
-  goOn(): void {
+  resume(): void {
     if (this.hangsSinceMs !== null) this.bootMs += this.world.nowMs - this.hangsSinceMs;
     this.hangsSinceMs = null;
   }
@@ -133,13 +133,13 @@ export class VirtualBoard {
   /** Advances to a world time. */
   advance(toMs: number): void {
     if (!this.hangs) this.arduino?.advance(toMs - this.bootMs);
-    if (this.said.length === 0) return;
-    const bytes = Uint8Array.from(this.said);
-    this.said = [];
+    if (this.output.length === 0) return;
+    const bytes = Uint8Array.from(this.output);
+    this.output = [];
     this.onBytes(bytes);
   }
 
-  private look(atMs: number): void {
+  private applyOutputs(atMs: number): void {
     this.world.advance(atMs);
     this.wiring.outputs(this.arduino, this.world.nowMs);
   }

@@ -7,10 +7,10 @@ import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { type Command, HELP, parseCommand } from './commands.ts';
 import { Ether } from './ether.ts';
+import { type EtherBenchEvent, type Port, statisticsText } from './events.ts';
 import { type Commands, type Family, makeModule } from './modules/make.ts';
 import { EtherPort } from './port.ts';
 import type { Statistics } from './tally.ts';
-import { type Happening, type Port, statisticsText } from './tell.ts';
 
 export interface BenchOptions {
   readonly ports: readonly Port[];
@@ -23,7 +23,7 @@ export interface BenchOptions {
   /** The probability that a receiver loses a packet, 0 to 1. */
   readonly loss: number;
   readonly timeline: Timeline;
-  readonly onHappening: (happening: Happening) => void;
+  readonly onBenchEvent: (benchEvent: EtherBenchEvent) => void;
 }
 
 export class EtherBench {
@@ -33,7 +33,7 @@ export class EtherBench {
   private readonly ports: EtherPort[] = [];
 
   private constructor(options: BenchOptions) {
-    const { ports, profile, family, commands, baud, seed, loss, timeline, onHappening } = options;
+    const { ports, profile, family, commands, baud, seed, loss, timeline, onBenchEvent } = options;
     this.options = options;
     this.names = ports.map(({ id }) => id);
     this.ether = new Ether({
@@ -46,7 +46,7 @@ export class EtherBench {
       makeModule: (module, station) =>
         makeModule({ family, commands, baud, profile }, module, station),
       toHost: (station, bytes) => this.ports[station]?.write(bytes),
-      onEvent: (what) => onHappening({ event: 'air', what }),
+      onEvent: (what) => onBenchEvent({ event: 'air', what }),
     });
   }
 
@@ -61,7 +61,7 @@ export class EtherBench {
       bench.destroy();
       throw error;
     }
-    options.onHappening({ event: 'ready', ports: options.ports });
+    options.onBenchEvent({ event: 'ready', ports: options.ports });
     return bench;
   }
 
@@ -70,22 +70,22 @@ export class EtherBench {
     const command = line.trim();
     if (command === '') return true;
     const parsed = parseCommand(command, this.names);
-    const { onHappening } = this.options;
+    const { onBenchEvent } = this.options;
     if (parsed.do === 'none') {
-      onHappening({ event: 'answer', command, ok: false, text: parsed.wrong });
+      onBenchEvent({ event: 'answer', command, ok: false, text: parsed.wrong });
       return true;
     }
     if (parsed.do === 'stats') {
       const statistics = this.statistics();
       const text = statisticsText(statistics);
-      onHappening({ event: 'answer', command, ok: true, text, statistics });
+      onBenchEvent({ event: 'answer', command, ok: true, text, statistics });
       return true;
     }
-    const answer = await this.obey(parsed).then(
+    const answer = await this.execute(parsed).then(
       (text) => ({ ok: true, text }),
       (error: unknown) => ({ ok: false, text: error instanceof Error ? error.message : 'failed' }),
     );
-    onHappening({ event: 'answer', command, ...answer });
+    onBenchEvent({ event: 'answer', command, ...answer });
     return parsed.do !== 'quit';
   }
 
@@ -99,7 +99,7 @@ export class EtherBench {
   }
 
   private async takePort(station: number): Promise<void> {
-    const { ports, timeline, onHappening } = this.options;
+    const { ports, timeline, onBenchEvent } = this.options;
     const { id, path } = ports[station]!;
     const port = await EtherPort.take({
       ether: this.ether,
@@ -107,14 +107,14 @@ export class EtherBench {
       path,
       nowMs: () => timeline.nowMs,
       speedOf: hostSpeed,
-      onOpen: (isOpen) => onHappening({ event: isOpen ? 'open' : 'closed', port: id }),
-      onTrouble: (reason) => onHappening({ event: 'trouble', port: id, reason }),
+      onOpen: (isOpen) => onBenchEvent({ event: isOpen ? 'open' : 'closed', port: id }),
+      onFailure: (reason) => onBenchEvent({ event: 'trouble', port: id, reason }),
     });
     this.ports.push(port);
   }
 
   /** Executes a command and returns its answer. */
-  private async obey(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
+  private async execute(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
     const { ether } = this;
     switch (command.do) {
       case 'plug':
@@ -149,7 +149,7 @@ export class EtherBench {
   }
 }
 
-const LOOK_MS = 2000;
+const STTY_TIMEOUT_MS = 2000;
 
 /**
  * The baud rate that a program has set on a pty, read with `stty`. A pty stores the rate but
@@ -160,7 +160,7 @@ const LOOK_MS = 2000;
  */
 function hostSpeed(device: string): Promise<number | null> {
   return new Promise((resolve) => {
-    execFile('stty', ['-F', device, 'speed'], { timeout: LOOK_MS }, (error, stdout) => {
+    execFile('stty', ['-F', device, 'speed'], { timeout: STTY_TIMEOUT_MS }, (error, stdout) => {
       const text = stdout.trim();
       resolve(error === null && /^[1-9]\d*$/.test(text) ? Number(text) : null);
     });

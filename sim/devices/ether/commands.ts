@@ -11,7 +11,7 @@ export type Command =
   | { readonly do: 'heal' | 'help' | 'quit' };
 
 /** A line that failed to parse, with the error and a hint. */
-export interface NoCommand {
+export interface ParseFailure {
   readonly do: 'none';
   readonly wrong: string;
 }
@@ -28,54 +28,54 @@ export const HELP = [
 ].join('\n');
 
 /** `names` are the valid member ids. */
-export function parseCommand(line: string, names: readonly string[]): Command | NoCommand {
-  const [verb = '', ...words] = line.trim().split(/\s+/);
+export function parseCommand(line: string, names: readonly string[]): Command | ParseFailure {
+  const [verb = '', ...args] = line.trim().split(/\s+/);
   switch (verb) {
     case 'plug':
     case 'unplug': {
-      const [port] = words;
-      if (words.length !== 1 || port === undefined)
-        return wrong(`${verb} wants the id of a member`);
+      const [port] = args;
+      if (args.length !== 1 || port === undefined)
+        return parseFailure(`${verb} wants the id of a member`);
       return names.includes(port) ? { do: verb, port } : unknown(port, names);
     }
     case 'cut': {
-      const [one, other] = words;
-      if (words.length !== 2 || one === undefined || other === undefined || one === other) {
-        return wrong('cut wants the ids of two members: cut r1 r2');
+      const [one, other] = args;
+      if (args.length !== 2 || one === undefined || other === undefined || one === other) {
+        return parseFailure('cut wants the ids of two members: cut r1 r2');
       }
-      const missing = words.find((word) => !names.includes(word));
+      const missing = args.find((word) => !names.includes(word));
       return missing === undefined ? { do: 'cut', one, other } : unknown(missing, names);
     }
     case 'jam':
-      return jam(words);
+      return jam(args);
     case 'loss': {
-      const percent = /^\d+(\.\d+)?%?$/.test(words[0] ?? '') ? Number.parseFloat(words[0]!) : -1;
-      if (words.length === 1 && percent >= 0 && percent <= 100) return { do: 'loss', percent };
-      return wrong('loss wants a share from 0 to 100 percent: loss 20');
+      const percent = /^\d+(\.\d+)?%?$/.test(args[0] ?? '') ? Number.parseFloat(args[0]!) : -1;
+      if (args.length === 1 && percent >= 0 && percent <= 100) return { do: 'loss', percent };
+      return parseFailure('loss wants a share from 0 to 100 percent: loss 20');
     }
     case 'heal':
     case 'stats':
     case 'help':
     case 'quit':
-      return words.length === 0 ? { do: verb } : wrong(`${verb} stands alone`);
+      return args.length === 0 ? { do: verb } : parseFailure(`${verb} stands alone`);
     default:
-      return wrong(`there is no command '${verb}'; help lists them`);
+      return parseFailure(`there is no command '${verb}'; help lists them`);
   }
 }
 
-function jam(words: readonly string[]): Command | NoCommand {
-  const text = words.join(' ');
+function jam(args: readonly string[]): Command | ParseFailure {
+  const text = args.join(' ');
   const forMs = parseDuration(text);
   if (forMs !== null && forMs <= MAX_JAM_MS) return { do: 'jam', forMs };
-  return wrong(
+  return parseFailure(
     durationAmbiguity(text) ?? `jam wants a time of up to ${MAX_JAM_MS / 60_000}m: jam 10s`,
   );
 }
 
-function unknown(name: string, names: readonly string[]): NoCommand {
-  return wrong(`there is no member '${name}'; there are ${names.join(', ')}`);
+function unknown(name: string, names: readonly string[]): ParseFailure {
+  return parseFailure(`there is no member '${name}'; there are ${names.join(', ')}`);
 }
 
-function wrong(what: string): NoCommand {
+function parseFailure(what: string): ParseFailure {
   return { do: 'none', wrong: what };
 }

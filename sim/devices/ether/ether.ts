@@ -9,7 +9,7 @@
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { Air } from '../../air/air.ts';
-import type { Fate, Mishap } from '../../air/fate.ts';
+import type { DecisionSource, FrameFault } from '../../air/decisions.ts';
 import type { LossReason, Transmission, UnsentReason } from '../../air/transmission.ts';
 import { CALM, type Weather } from '../../air/weather.ts';
 import { Chance, hashOfText } from '../../world/chance.ts';
@@ -81,7 +81,7 @@ export class Ether {
       profile: moduleAir(profile, family === 'transparent'),
       stations: stations + 1,
       timeline,
-      fate: new HashFate(seed),
+      decisions: new HashedOutcomes(seed),
       listener: {
         onHear: (to, bytes, transmission) => this.onHear(to, bytes, transmission),
         onLost: (to, transmission, reason) => this.onLost(to, transmission, reason),
@@ -133,7 +133,7 @@ export class Ether {
     this.jamUntilMs = timeline.nowMs + lengthMs;
     this.jammer.start(lengthMs);
     onEvent?.({ event: 'jam', on: true });
-    this.rustle(jams);
+    this.deliverNoise(jams);
     timeline.at(this.jamUntilMs, () => {
       if (this.jams !== jams) return;
       this.jammer.stop();
@@ -201,14 +201,14 @@ export class Ether {
   }
 
   /** Delivers noise bursts to the modules while the jam lasts. */
-  private rustle(jam: number): void {
+  private deliverNoise(jam: number): void {
     const { timeline } = this.options;
     if (this.jams !== jam || timeline.nowMs >= this.jamUntilMs) return;
     for (const { isPlugged, module } of this.stations) {
       const burst = noiseBurst(this.noise);
       if (isPlugged) module.onNoise(burst);
     }
-    timeline.at(timeline.nowMs + NOISE_EVERY_MS, () => this.rustle(jam));
+    timeline.at(timeline.nowMs + NOISE_EVERY_MS, () => this.deliverNoise(jam));
   }
 
   private onHear(to: number, bytes: Uint8Array, transmission: Transmission): void {
@@ -259,14 +259,14 @@ export class Ether {
 }
 
 /** Decides delivery outcomes by hashing the seed and the subject of each decision. */
-class HashFate implements Fate {
+class HashedOutcomes implements DecisionSource {
   private readonly seed: number;
 
   constructor(seed: number) {
     this.seed = seed;
   }
 
-  strikes(mishap: Mishap, transmission: Transmission, to: number, probability: number): boolean {
+  occurs(mishap: FrameFault, transmission: Transmission, to: number, probability: number): boolean {
     return this.fraction(`whether ${mishap}`, transmission, to) < probability;
   }
 

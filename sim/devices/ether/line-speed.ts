@@ -50,7 +50,7 @@ function levelAt(bytes: Uint8Array, position: number): boolean {
   const bit = Math.floor(position);
   const byte = bytes[Math.floor(bit / BITS)];
   if (byte === undefined) return true;
-  const place = bit % BITS;
-  if (place === 0) return false;
-  return place === BITS - 1 || ((byte >> (place - 1)) & 1) === 1;
+  const bitIndex = bit % BITS;
+  if (bitIndex === 0) return false;
+  return bitIndex === BITS - 1 || ((byte >> (bitIndex - 1)) & 1) === 1;
 }

@@ -61,6 +61,6 @@ function noiseBytes({ airtime }: SharedProfile, forMs: number): number {
 }
 
 /** A short burst of random bytes, as a receiver without a checksum outputs them. */
-export function noiseBurst(chance: Chance): Uint8Array {
-  return Uint8Array.from({ length: 1 + chance.below(12) }, () => chance.below(256));
+export function noiseBurst(random: Chance): Uint8Array {
+  return Uint8Array.from({ length: 1 + random.below(12) }, () => random.below(256));
 }

@@ -24,34 +24,34 @@ export interface PortOptions {
   /** Reads a pty's baud rate. Null if it is unknown. */
   readonly speedOf: (device: string) => Promise<number | null>;
   readonly onOpen: (isOpen: boolean) => void;
-  readonly onTrouble: (reason: string) => void;
+  readonly onFailure: (reason: string) => void;
 }
 
 export class EtherPort {
   private readonly options: PortOptions;
-  private readonly place: PortPath;
+  private readonly portPath: PortPath;
   private readonly pty: Pty;
   /** Bytes from the program that are waiting for a poll. */
   private waiting: Uint8Array[] = [];
   private waitingBytes = 0;
-  private isLooking = false;
-  private lookedMs = Number.NEGATIVE_INFINITY;
+  private isPolling = false;
+  private polledMs = Number.NEGATIVE_INFINITY;
   /** Whether a poll followed the first bytes. An earlier one may predate the program's setup. */
   private isSure = false;
   private isOpen = false;
   /** Incremented on each open and close, to discard polls that concern an earlier program. */
-  private turns = 0;
+  private generation = 0;
 
-  private constructor(options: PortOptions, place: PortPath) {
+  private constructor(options: PortOptions, portPath: PortPath) {
     this.options = options;
-    this.place = place;
-    this.pty = new Pty(place, {
+    this.portPath = portPath;
+    this.pty = new Pty(portPath, {
       onOpen: () => this.onOpen(),
       onClose: () => this.onClose(),
       onBytes: (bytes) => this.onBytes(bytes),
-      onTrouble: (reason) => {
+      onFailure: (reason) => {
         options.ether.unplug(options.station);
-        options.onTrouble(reason);
+        options.onFailure(reason);
       },
     });
   }
@@ -73,75 +73,75 @@ export class EtherPort {
 
   /** Forwards the module's output to the program. */
   write(bytes: Uint8Array): void {
-    const ageMs = this.options.nowMs() - this.lookedMs;
-    if (ageMs > STALE_MS && Number.isFinite(ageMs)) this.look();
+    const ageMs = this.options.nowMs() - this.polledMs;
+    if (ageMs > STALE_MS && Number.isFinite(ageMs)) this.pollBaud();
     this.pty.write(bytes);
   }
 
   /** Removes the port and releases its path. Safe in a process exit handler. */
   destroy(): void {
     this.pty.destroy();
-    this.place.release();
+    this.portPath.release();
   }
 
   private onOpen(): void {
-    this.turn(true);
-    const { turns } = this;
+    this.setOpen(true);
+    const { generation } = this;
     setTimeout(() => {
-      if (this.turns === turns) this.look();
+      if (this.generation === generation) this.pollBaud();
     }, SET_UP_MS).unref();
   }
 
   /** Bytes written just before the close are still delivered. */
   private onClose(): void {
     this.pass();
-    this.turn(false);
+    this.setOpen(false);
     this.options.ether.setHostBaud(this.options.station, null);
   }
 
-  private turn(isOpen: boolean): void {
-    this.turns += 1;
+  private setOpen(isOpen: boolean): void {
+    this.generation += 1;
     this.isOpen = isOpen;
     this.isSure = false;
-    this.lookedMs = Number.NEGATIVE_INFINITY;
+    this.polledMs = Number.NEGATIVE_INFINITY;
     this.options.onOpen(isOpen);
   }
 
   private onBytes(bytes: Uint8Array): void {
     const { ether, station, nowMs } = this.options;
-    const ageMs = nowMs() - this.lookedMs;
+    const ageMs = nowMs() - this.polledMs;
     const isKnown = this.isSure && ageMs <= STALE_MS;
     // At a wrong rate, wait for a new poll: the program may just have corrected it.
     if (this.waiting.length === 0 && isKnown && ether.hasRightBaud(station)) {
       ether.onBytesFromHost(station, bytes);
-      if (ageMs > REFRESH_MS) this.look();
+      if (ageMs > REFRESH_MS) this.pollBaud();
       return;
     }
     if (this.waitingBytes + bytes.length > MAX_WAITING_BYTES) return;
     this.waiting.push(bytes);
     this.waitingBytes += bytes.length;
-    this.look();
+    this.pollBaud();
   }
 
-  private look(): void {
+  private pollBaud(): void {
     const { ether, station, nowMs, speedOf } = this.options;
     const { device } = this.pty;
     // A poll opens the pty, which socat would mistake for a program if none has it open.
-    if (this.isLooking || device === null || !this.isOpen) return;
-    this.isLooking = true;
-    const { turns } = this;
+    if (this.isPolling || device === null || !this.isOpen) return;
+    this.isPolling = true;
+    const { generation } = this;
     const isAboutBytes = this.waiting.length > 0;
     void speedOf(device).then((baud) => {
-      this.isLooking = false;
-      const isSame = this.turns === turns;
+      this.isPolling = false;
+      const isSame = this.generation === generation;
       if (isSame) {
-        this.lookedMs = nowMs();
+        this.polledMs = nowMs();
         this.isSure ||= isAboutBytes;
         ether.setHostBaud(station, baud);
       }
       if (this.waiting.length === 0) return;
       if (isSame && this.isSure) this.pass();
-      else this.look();
+      else this.pollBaud();
     });
   }
 

@@ -24,7 +24,7 @@ export class Uart {
   private readonly options: UartOptions;
   private waitingBytes = 0;
   /** Incremented on each reset, to discard the bytes that were in transit. */
-  private life = 0;
+  private generation = 0;
 
   constructor(options: UartOptions) {
     this.options = options;
@@ -41,18 +41,18 @@ export class Uart {
 
   /** Discards all bytes in transit, as when the cable is pulled. */
   reset(): void {
-    this.life += 1;
+    this.generation += 1;
     this.waitingBytes = 0;
     this.silentAtMs = Number.NEGATIVE_INFINITY;
   }
 
   private pushPiece(piece: Uint8Array): void {
     const { timeline, baud, onBytes } = this.options;
-    const { life } = this;
+    const { generation } = this;
     this.waitingBytes += piece.length;
     this.silentAtMs = Math.max(timeline.nowMs, this.silentAtMs) + uartMs(baud(), piece.length);
     timeline.at(this.silentAtMs, () => {
-      if (this.life !== life) return;
+      if (this.generation !== generation) return;
       this.waitingBytes -= piece.length;
       onBytes(piece);
     });

@@ -31,12 +31,12 @@ export class PortPath {
   /** Rejects with PortError if the path is in use. `setting` names its source in the message. */
   static async take(path: string, setting: string): Promise<PortPath> {
     const full = resolve(path);
-    checkPlace(full, setting);
+    checkPath(full, setting);
     return new PortPath(full, await lockFor(full));
   }
 
   /** Atomically points the link at this device. */
-  lead(device: string): void {
+  pointAt(device: string): void {
     const next = `${this.path}.${process.pid}`;
     try {
       symlinkSync(device, next);
@@ -68,25 +68,25 @@ export class PortPath {
   }
 }
 
-function checkPlace(path: string, setting: string): void {
+function checkPath(path: string, setting: string): void {
   const folder = dirname(path);
   if (!isFolder(folder)) {
     throw new PortError(`${path} cannot be made: there is no folder ${folder}; mkdir -p ${folder}`);
   }
   const found = lstatSync(path, { throwIfNoEntry: false });
   if (found === undefined) return;
-  const mend = `name another path in ${setting}`;
+  const fix = `name another path in ${setting}`;
   if (!found.isSymbolicLink()) {
     const what = found.isCharacterDevice()
       ? 'a device'
       : found.isDirectory()
         ? 'a folder'
         : 'a file';
-    throw new PortError(`${path} is ${what}, which is left alone; ${mend}`);
+    throw new PortError(`${path} is ${what}, which is left alone; ${fix}`);
   }
   const target = readlinkSync(path);
   if (!target.startsWith(PTYS)) {
-    throw new PortError(`${path} is a link to ${target}, which is left alone; ${mend}`);
+    throw new PortError(`${path} is a link to ${target}, which is left alone; ${fix}`);
   }
 }
 

@@ -17,13 +17,13 @@ export interface PtyListener {
   onClose(): void;
   onBytes(bytes: Uint8Array): void;
   /** The port could not be recreated, and stays unplugged. */
-  onTrouble(reason: string): void;
+  onFailure(reason: string): void;
 }
 
 type Socat = ChildProcessByStdio<Writable, Readable, Readable>;
 
 /** How often socat checks whether the port has been opened. */
-const LOOK_SECONDS = 0.01;
+const POLL_SECONDS = 0.01;
 /** The limit of bytes buffered for a program that does not read. Further bytes are lost. */
 const BACKLOG_BYTES = 16_384;
 /** Give up after this many consecutive socat processes exit without creating a pty. */
@@ -31,7 +31,7 @@ const MAX_FAILURES = 3;
 const SETPRIV = '/usr/bin/setpriv';
 
 export class Pty {
-  private readonly place: PortPath;
+  private readonly portPath: PortPath;
   private readonly listener: PtyListener;
   private socat: Socat | null = null;
   private isOpen = false;
@@ -39,8 +39,8 @@ export class Pty {
   /** The device behind the path, while it is there. */
   device: string | null = null;
 
-  constructor(place: PortPath, listener: PtyListener) {
-    this.place = place;
+  constructor(portPath: PortPath, listener: PtyListener) {
+    this.portPath = portPath;
     this.listener = listener;
   }
 
@@ -80,9 +80,9 @@ export class Pty {
   }
 
   private start(onReady: () => void, onFail: (error: PortError) => void): void {
-    const socat = spawnSocat(this.place.path);
+    const socat = spawnSocat(this.portPath.path);
     this.socat = socat;
-    let lastWords = '';
+    let lastLine = '';
     let isReady = false;
     socat.stdin.on('error', () => {}); // socat has exited, which 'close' handles
     socat.stdout.on('data', (bytes: Buffer) => {
@@ -90,16 +90,16 @@ export class Pty {
     });
     onLines(socat.stderr, (line) => {
       if (this.socat !== socat) return;
-      lastWords = line;
+      lastLine = line;
       const device = / PTY is (\/\S+)/.exec(line)?.[1];
       if (device !== undefined) {
         try {
-          this.place.lead(device);
+          this.portPath.pointAt(device);
         } catch (error) {
           this.destroy();
           onFail(error as PortError);
           // Only the first pty has a caller waiting for it, so notify the listener too.
-          this.listener.onTrouble((error as PortError).message);
+          this.listener.onFailure((error as PortError).message);
           return;
         }
         this.device = device;
@@ -108,7 +108,7 @@ export class Pty {
       } else if (line.includes('starting data transfer loop')) this.open();
     });
     socat.once('error', ({ message }) => {
-      lastWords = `${message}; socat makes the ports: install it`;
+      lastLine = `${message}; socat makes the ports: install it`;
     });
     socat.once('close', () => {
       if (this.socat !== socat) return;
@@ -119,9 +119,9 @@ export class Pty {
         this.start(onReady, onFail);
         return;
       }
-      const error = new PortError(`${this.place.path} cannot be made: ${lastWords}`);
+      const error = new PortError(`${this.portPath.path} cannot be made: ${lastLine}`);
       onFail(error);
-      this.listener.onTrouble(error.message);
+      this.listener.onFailure(error.message);
     });
   }
 
@@ -131,7 +131,7 @@ export class Pty {
   }
 
   private leave(): void {
-    this.place.drop();
+    this.portPath.drop();
     this.device = null;
     if (!this.isOpen) return;
     this.isOpen = false;
@@ -150,7 +150,7 @@ export class Pty {
  */
 function spawnSocat(path: string): Socat {
   const link = path.replace(/[^\w./-]/gu, '\\$&');
-  const pty = `PTY,wait-slave,pty-interval=${LOOK_SECONDS},link=${link}`;
+  const pty = `PTY,wait-slave,pty-interval=${POLL_SECONDS},link=${link}`;
   const socat = ['socat', '-d', '-d', '-t0', pty, 'STDIO'];
   const command = existsSync(SETPRIV) ? [SETPRIV, '--pdeathsig', 'KILL', ...socat] : socat;
   return spawn(command[0]!, command.slice(1), { stdio: ['pipe', 'pipe', 'pipe'] });

@@ -4,12 +4,12 @@
  */
 import type { PadIndex } from '../../protocol/index.ts';
 
-interface Failed {
+interface BackOffEntry {
   readonly times: number;
   readonly untilMs: number;
 }
 
-export type BackOff = ReadonlyMap<PadIndex, Failed>;
+export type BackOff = ReadonlyMap<PadIndex, BackOffEntry>;
 
 /** The key for a backoff from all pads, used when the robot itself caused the failure. */
 export const EVERY_PAD: PadIndex = -1;
@@ -17,24 +17,24 @@ export const EVERY_PAD: PadIndex = -1;
 export const NO_BACK_OFF: BackOff = new Map();
 
 /** The first delay equals the time to detect the failure. It then doubles, up to this factor. */
-const MOST_TIMES = 8;
+const MAX_FACTOR = 8;
 /** The maximum delay: an operator may have fixed the pad by then. */
-const LONGEST_MS = 30 * 60_000;
+const MAX_BACK_OFF_MS = 30 * 60_000;
 
-/** Records a failed turn whose failure took `noticedMs` to detect. */
-export function padFailed(
+/** Records a failed turn whose failure took `detectionMs` to detect. */
+export function recordPadFailure(
   known: BackOff,
   pad: PadIndex,
-  noticedMs: number,
+  detectionMs: number,
   nowMs: number,
 ): BackOff {
   const times = (known.get(pad)?.times ?? 0) + 1;
-  const forMs = Math.min(noticedMs * Math.min(2 ** (times - 1), MOST_TIMES), LONGEST_MS);
+  const forMs = Math.min(detectionMs * Math.min(2 ** (times - 1), MAX_FACTOR), MAX_BACK_OFF_MS);
   return new Map(known).set(pad, { times, untilMs: nowMs + forMs });
 }
 
 /** Clears the backoff, because the pad has delivered charge. */
-export function padWorks(known: BackOff, pad: PadIndex): BackOff {
+export function recordPadSuccess(known: BackOff, pad: PadIndex): BackOff {
   if (!known.has(pad) && !known.has(EVERY_PAD)) return known;
   const rest = new Map(known);
   rest.delete(pad);
@@ -42,7 +42,7 @@ export function padWorks(known: BackOff, pad: PadIndex): BackOff {
   return rest;
 }
 
-export function isKeptOff(known: BackOff, pad: PadIndex, nowMs: number): boolean {
+export function isBackingOff(known: BackOff, pad: PadIndex, nowMs: number): boolean {
   const lasts = (key: PadIndex): boolean => nowMs < (known.get(key)?.untilMs ?? nowMs);
   return lasts(pad) || lasts(EVERY_PAD);
 }

@@ -10,35 +10,48 @@ import type { BodyReport } from '../body.ts';
 import {
   type BackOff,
   EVERY_PAD,
-  isKeptOff,
+  isBackingOff,
   NO_BACK_OFF,
   nextTryMs,
-  padFailed,
-  padWorks,
+  recordPadFailure,
+  recordPadSuccess,
 } from './back-off.ts';
+import {
+  type ChargeVerdict,
+  chargeVerdict,
+  givesUpAtMs,
+  type QueueDemand,
+  stallTimeoutsMs,
+} from './charge-verdict.ts';
 import {
   type Activity,
   type Consumption,
   drawPerMs,
   gainPerMs,
   learnConsumption,
-  NOTHING_LEARNED,
+  UNKNOWN_CONSUMPTION,
   untilCriticalMs,
   untilEmptyMs,
 } from './consumption.ts';
-import { givesUpAtMs, howFar, type Others, patienceMs, type Verdict } from './how-far.ts';
-import { type Charging, midpointOf } from './levels.ts';
-import { addTime, fade, idleShareOf, NEVER_IDLE } from './policy.ts';
 import {
-  HeardTurns,
-  learnTime,
+  addDuration,
+  type DurationEstimate,
   longestMs,
-  UNKNOWN_TIME,
-  type UsualTime,
-  usualMs,
-} from './usual-time.ts';
-import { beginVisit, gainOf, goOn, PROOF_PERCENT, paused, type Visit } from './visit.ts';
-import { asksForPad, expectedWaitMs, visitMs } from './when-to-ask.ts';
+  OverheardTurns,
+  typicalMs,
+  UNKNOWN_DURATION,
+} from './duration-estimate.ts';
+import { type ChargingSettings, midpointOf } from './levels.ts';
+import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
+import { expectedWaitMs, shouldRequestPad, visitMs } from './request-timing.ts';
+import {
+  beginVisit,
+  excludeInterval,
+  gainOf,
+  PROOF_PERCENT,
+  updateVisit,
+  type Visit,
+} from './visit.ts';
 
 /**
  * Safety factor on the travel time. An idle pad costs the swarm more than a few minutes of lost
@@ -46,7 +59,7 @@ import { asksForPad, expectedWaitMs, visitMs } from './when-to-ask.ts';
  */
 const MARGIN = 1.5;
 /** Decay factor applied to the slowest trip on every later trip. */
-const SLOWEST_FADES = 0.9;
+const SLOWEST_TRIP_DECAY = 0.9;
 /**
  * The first trips may all have started next to the pad, so until this many are known, the estimate
  * is at least `FIRST_TRIPS_MS`.
@@ -54,62 +67,62 @@ const SLOWEST_FADES = 0.9;
 const FIRST_TRIPS = 3;
 const FIRST_TRIPS_MS = 12_000;
 /** The first backoff after a failed turn equals the length of that turn, up to this limit. */
-const FIRST_PAUSE_MS = 120_000;
+const MAX_FIRST_BACK_OFF_MS = 120_000;
 
 export class ChargePlanner {
   /** When the verdict may change without new input; null while not docked. */
   verdictDueMs: number | null = null;
-  private readonly levels: Charging;
-  private consumption: Consumption = NOTHING_LEARNED;
-  private travel = UNKNOWN_TIME;
+  private readonly levels: ChargingSettings;
+  private consumption: Consumption = UNKNOWN_CONSUMPTION;
+  private travel = UNKNOWN_DURATION;
   /** Like `travel`, but only for trips that started at work rather than near the pad. */
-  private travelFromWork = UNKNOWN_TIME;
+  private travelFromWork = UNKNOWN_DURATION;
   private slowestTripMs = 0;
   /** Travel time by pad. */
-  private readonly ways = new Map<PadIndex, UsualTime>();
-  private turns = UNKNOWN_TIME;
+  private readonly travelByPad = new Map<PadIndex, DurationEstimate>();
+  private turns = UNKNOWN_DURATION;
   /** Turn durations overheard on the radio. */
-  readonly heard = new HeardTurns();
+  readonly overheardTurns = new OverheardTurns();
   private backOff: BackOff = NO_BACK_OFF;
   private visit: Visit | null = null;
-  private setOutAtMs: number | null = null;
+  private tripStartMs: number | null = null;
   private cameFromWork = false;
   private turnSinceMs: number | null = null;
-  private leftAt: number | null = null;
+  private percentAtDeparture: number | null = null;
   private idleness = NEVER_IDLE;
   /** When the pad's controller was last found unreachable; null while it responds. */
-  private outOfReachAtMs: number | null = null;
-  private lookedAtMs: number | null = null;
+  private unreachableAtMs: number | null = null;
+  private observedAtMs: number | null = null;
 
-  constructor(levels: Charging) {
+  constructor(levels: ChargingSettings) {
     this.levels = levels;
   }
 
   /** Learns from a body report. `activity` is what the battery was being used for. */
-  look(report: BodyReport, activity: Activity, nowMs: number): void {
+  observe(report: BodyReport, activity: Activity, nowMs: number): void {
     this.consumption = learnConsumption(this.consumption, nowMs, report.batteryPercent, activity);
-    const tookMs = nowMs - (this.lookedAtMs ?? nowMs);
-    this.idleness = addTime(this.idleness, tookMs, activity === 'resting');
-    this.lookedAtMs = nowMs;
-    if (this.visit) this.visit = goOn(this.visit, nowMs, report);
+    const tookMs = nowMs - (this.observedAtMs ?? nowMs);
+    this.idleness = addIdleSample(this.idleness, tookMs, activity === 'resting');
+    this.observedAtMs = nowMs;
+    if (this.visit) this.visit = updateVisit(this.visit, nowMs, report);
   }
 
-  /** The turn was granted. No trip is measured if the robot is already docked (`isThere`). */
-  turnBegins(nowMs: number, fromWork: boolean, isThere = false): void {
+  /** The turn was granted. No trip is measured if the robot is already docked (`isDocked`). */
+  turnBegins(nowMs: number, fromWork: boolean, isDocked = false): void {
     this.turnSinceMs = nowMs;
-    this.setOutAtMs = isThere ? null : nowMs;
+    this.tripStartMs = isDocked ? null : nowMs;
     this.cameFromWork = fromWork;
   }
 
   docked(report: BodyReport, pad: PadIndex, nowMs: number): void {
-    if (this.setOutAtMs !== null) {
-      const tookMs = nowMs - this.setOutAtMs;
-      this.travel = learnTime(this.travel, tookMs);
-      this.slowestTripMs = Math.max(tookMs, SLOWEST_FADES * this.slowestTripMs);
-      if (this.cameFromWork) this.travelFromWork = learnTime(this.travelFromWork, tookMs);
-      this.ways.set(pad, learnTime(this.ways.get(pad) ?? UNKNOWN_TIME, tookMs));
+    if (this.tripStartMs !== null) {
+      const tookMs = nowMs - this.tripStartMs;
+      this.travel = addDuration(this.travel, tookMs);
+      this.slowestTripMs = Math.max(tookMs, SLOWEST_TRIP_DECAY * this.slowestTripMs);
+      if (this.cameFromWork) this.travelFromWork = addDuration(this.travelFromWork, tookMs);
+      this.travelByPad.set(pad, addDuration(this.travelByPad.get(pad) ?? UNKNOWN_DURATION, tookMs));
     }
-    this.setOutAtMs = null;
+    this.tripStartMs = null;
     this.visit = beginVisit(nowMs, report);
   }
 
@@ -117,17 +130,17 @@ export class ChargePlanner {
   undocked(): void {
     this.visit = null;
     this.verdictDueMs = null;
-    this.outOfReachAtMs = null;
+    this.unreachableAtMs = null;
   }
 
   /** The turn is over, and the pad is free for other robots. */
   turnEnds(percent: number | null, nowMs: number): void {
-    if (this.turnSinceMs !== null && this.setOutAtMs === null)
-      this.turns = learnTime(this.turns, nowMs - this.turnSinceMs);
+    if (this.turnSinceMs !== null && this.tripStartMs === null)
+      this.turns = addDuration(this.turns, nowMs - this.turnSinceMs);
     this.turnSinceMs = null;
-    this.setOutAtMs = null;
-    this.leftAt = percent;
-    this.idleness = fade(this.idleness);
+    this.tripStartMs = null;
+    this.percentAtDeparture = percent;
+    this.idleness = decayIdleness(this.idleness);
   }
 
   /** Time until the battery is empty if the robot has to wait; null if unknown. */
@@ -142,17 +155,17 @@ export class ChargePlanner {
   /** Typical time for which one robot occupies a pad; null if unknown. */
   get visitMs(): number | null {
     const { consumption, levels } = this;
-    const learnedMs = usualMs(this.turns) ?? usualMs(this.heard.usual);
+    const learnedMs = typicalMs(this.turns) ?? typicalMs(this.overheardTurns.estimate);
     return visitMs(learnedMs, gainPerMs(consumption), longestMs(this.travel), levels);
   }
 
   /** Above the midpoint the robot never requests a pad, however long the queues are. */
-  mayAsk(percent: number | null): boolean {
+  mayRequest(percent: number | null): boolean {
     return percent !== null && percent <= midpointOf(this.levels);
   }
 
   /** Whether to request a pad now, with `ahead` robots before this one. */
-  asks(percent: number | null, ahead: number): boolean {
+  shouldRequest(percent: number | null, ahead: number): boolean {
     if (percent === null) return false;
     const travelMs = longestMs(this.travel);
     const forecast = {
@@ -160,7 +173,7 @@ export class ChargePlanner {
       waitMs: expectedWaitMs(ahead, this.visitMs),
       travelMs,
     };
-    return asksForPad(percent, this.levels, forecast, this.leftAt);
+    return shouldRequestPad(percent, this.levels, forecast, this.percentAtDeparture);
   }
 
   /**
@@ -169,7 +182,7 @@ export class ChargePlanner {
    * charge.
    */
   wayMs(pad: PadIndex, ahead: number, reachMs: number | undefined): number | null {
-    if (reachMs === undefined) return usualMs(this.ways.get(pad) ?? UNKNOWN_TIME);
+    if (reachMs === undefined) return typicalMs(this.travelByPad.get(pad) ?? UNKNOWN_DURATION);
     return Math.max(0, reachMs - (expectedWaitMs(ahead, this.visitMs) ?? 0));
   }
 
@@ -178,7 +191,7 @@ export class ChargePlanner {
    * leave before it could arrive. `reachMs` is the body's travel estimate, if any.
    */
   shouldComeNear(pad: PadIndex, reachMs: number | undefined, nowMs: number): boolean {
-    const sinceMs = this.heard.sinceMs(pad);
+    const sinceMs = this.overheardTurns.sinceMs(pad);
     const { visitMs } = this;
     const wayMs = reachMs ?? longestMs(this.travelFromWork);
     if (sinceMs === null || visitMs === null || wayMs === null) return false;
@@ -199,8 +212,8 @@ export class ChargePlanner {
   }
 
   /** Whether the robot is avoiding this pad after a failed turn. */
-  keepsOff(pad: PadIndex, nowMs: number): boolean {
-    return isKeptOff(this.backOff, pad, nowMs);
+  isBackingOff(pad: PadIndex, nowMs: number): boolean {
+    return isBackingOff(this.backOff, pad, nowMs);
   }
 
   nextTryMs(nowMs: number): number | null {
@@ -215,27 +228,32 @@ export class ChargePlanner {
   /**
    * Time during which the pad's controller is unreachable does not count toward charge timeouts.
    */
-  noteReach(isInReach: boolean, nowMs: number): void {
-    if (this.visit && this.outOfReachAtMs !== null)
-      this.visit = paused(this.visit, this.outOfReachAtMs, nowMs);
-    this.outOfReachAtMs = isInReach ? null : nowMs;
+  noteReachability(isReachable: boolean, nowMs: number): void {
+    if (this.visit && this.unreachableAtMs !== null)
+      this.visit = excludeInterval(this.visit, this.unreachableAtMs, nowMs);
+    this.unreachableAtMs = isReachable ? null : nowMs;
   }
 
   /** Decides whether to stay on the pad, and updates `verdictDueMs`. */
-  verdict(percent: number | null, others: Others, nowMs: number, isSaturated = false): Verdict {
+  verdict(
+    percent: number | null,
+    others: QueueDemand,
+    nowMs: number,
+    isSaturated = false,
+  ): ChargeVerdict {
     const { visit, levels } = this;
     if (!visit) return 'stay';
     const gain = gainPerMs(this.consumption);
     const onPad = { percent, visit, levels, gainPerMs: gain, isSaturated, ...others };
     const dueMs = givesUpAtMs(onPad);
     this.verdictDueMs = Number.isFinite(dueMs) ? dueMs : null;
-    return howFar(onPad, nowMs);
+    return chargeVerdict(onPad, nowMs);
   }
 
   /** Clears the pad's backoff if this visit has charged the battery. Returns whether it has. */
   noteProof(pad: PadIndex): boolean {
     if (!this.hasGained) return false;
-    this.backOff = padWorks(this.backOff, pad);
+    this.backOff = recordPadSuccess(this.backOff, pad);
     return true;
   }
 
@@ -243,15 +261,15 @@ export class ChargePlanner {
    * Backs off after charging stalled. A paused battery would pause anywhere, so it affects all
    * pads.
    */
-  gaveNothing(pad: PadIndex, verdict: 'no-charge' | 'no-gain' | 'paused', nowMs: number): void {
-    const { dry, flat } = patienceMs(gainPerMs(this.consumption));
+  noteStall(pad: PadIndex, verdict: 'no-charge' | 'no-gain' | 'paused', nowMs: number): void {
+    const { dry, flat } = stallTimeoutsMs(gainPerMs(this.consumption));
     const where = verdict === 'paused' && this.visit?.isPaused ? EVERY_PAD : pad;
-    this.backOff = padFailed(this.backOff, where, verdict === 'no-gain' ? flat : dry, nowMs);
+    this.backOff = recordPadFailure(this.backOff, where, verdict === 'no-gain' ? flat : dry, nowMs);
   }
 
   /** Backs off because the robot did not reach the pad in this turn. */
-  didNotArrive(pad: PadIndex, nowMs: number): void {
-    const spentMs = Math.min(nowMs - (this.turnSinceMs ?? nowMs), FIRST_PAUSE_MS);
-    this.backOff = padFailed(this.backOff, pad, spentMs, nowMs);
+  noteFailedApproach(pad: PadIndex, nowMs: number): void {
+    const spentMs = Math.min(nowMs - (this.turnSinceMs ?? nowMs), MAX_FIRST_BACK_OFF_MS);
+    this.backOff = recordPadFailure(this.backOff, pad, spentMs, nowMs);
   }
 }

@@ -2,7 +2,7 @@
  * The robot's discharge rates at work and at rest, and its charge rate on a pad. They are learned
  * from its own reports, because robots and batteries differ.
  */
-import { atMostPerMsOf, lookAtGauge, lookAway, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
+import { addReading, endSample, maxPerMsOf, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
 
 /** What the battery is used for; null while the load is mixed, as on the way to a pad. */
 export type Activity = 'working' | 'resting' | 'charging' | null;
@@ -13,7 +13,7 @@ export interface Consumption {
   readonly charging: Rate;
 }
 
-export const NOTHING_LEARNED: Consumption = {
+export const UNKNOWN_CONSUMPTION: Consumption = {
   working: UNKNOWN_RATE,
   resting: UNKNOWN_RATE,
   charging: UNKNOWN_RATE,
@@ -28,14 +28,14 @@ export function learnConsumption(
 ): Consumption {
   const rateOf = (of: Exclude<Activity, null>): Rate =>
     activity === of && percent !== null
-      ? lookAtGauge(known[of], atMs, percent, of === 'charging' ? 1 : -1)
-      : lookAway(known[of], atMs);
+      ? addReading(known[of], atMs, percent, of === 'charging' ? 1 : -1)
+      : endSample(known[of], atMs);
   const working = rateOf('working');
   const resting = rateOf('resting');
   const charging = rateOf('charging');
-  const isNews =
+  const hasChanged =
     working !== known.working || resting !== known.resting || charging !== known.charging;
-  return isNews ? { working, resting, charging } : known;
+  return hasChanged ? { working, resting, charging } : known;
 }
 
 /** Charge rate in percent per millisecond; null if unknown. */
@@ -71,7 +71,7 @@ export function untilCriticalMs(
 ): number | null {
   const workPerMs = perMsOf(working);
   if (workPerMs === null || workPerMs <= 0) return null;
-  const restPerMs = Math.min(atMostPerMsOf(resting), workPerMs);
+  const restPerMs = Math.min(maxPerMsOf(resting), workPerMs);
   const toWork = Math.max(0, percent - levels.requestBelow);
   const toRest = Math.max(0, Math.min(percent, levels.requestBelow) - levels.criticalBelow);
   return toWork / workPerMs + toRest / restPerMs;

@@ -2,7 +2,7 @@
  * Filters battery readings that sag, spike, vanish, or rise with the charger's voltage. All
  * durations are multiples of `settleMs`, so they scale with a fast simulation.
  */
-import { ChargerLift, JUMP } from './charger-lift.ts';
+import { ChargerBias, JUMP } from './charger-bias.ts';
 
 export type GaugeProblem = 'silent' | 'biased' | 'erratic';
 
@@ -13,7 +13,7 @@ const ERRATIC_JUMPS = 5;
 const ERRATIC_SETTLES = 200;
 const FULL = 100;
 
-interface Doubt {
+interface PendingChange {
   readonly sinceMs: number;
   /** The new reading minus the accepted one; null for a missing reading. */
   readonly step: number | null;
@@ -22,9 +22,9 @@ interface Doubt {
 export class Gauge {
   /** When the accepted reading last changed. */
   changedAtMs = Number.NEGATIVE_INFINITY;
-  readonly lift: ChargerLift;
+  readonly bias: ChargerBias;
   private reading: number | null;
-  private doubt: Doubt | null = null;
+  private pending: PendingChange | null = null;
   /** When a previously working gauge stopped reporting. Null while the body has a fault. */
   private missingSinceMs: number | null = null;
   private hasWorked: boolean;
@@ -35,29 +35,29 @@ export class Gauge {
   constructor(reading: number | null, settleMs: number) {
     this.reading = reading;
     this.hasWorked = reading !== null;
-    this.lift = new ChargerLift(settleMs);
+    this.bias = new ChargerBias(settleMs);
     this.settleMs = settleMs;
   }
 
   get percent(): number | null {
-    return this.reading === null ? null : this.lift.levelOf(this.reading);
+    return this.reading === null ? null : this.bias.levelOf(this.reading);
   }
 
   /** The charger holds the reading at its maximum, so the gauge shows no further charge. */
   get isSaturated(): boolean {
-    return this.lift.points > 0 && (this.reading ?? 0) >= FULL;
+    return this.bias.points > 0 && (this.reading ?? 0) >= FULL;
   }
 
   get problem(): GaugeProblem | null {
     if (this.isSilent) return 'silent';
-    if (this.lift.points > 0) return 'biased';
+    if (this.bias.points > 0) return 'biased';
     return this.jumpsAtMs.length >= ERRATIC_JUMPS ? 'erratic' : null;
   }
 
   /** When `update` must be called again with the same reading; infinite for never. */
   get dueMs(): number {
-    const { doubt, missingSinceMs, isSilent, settleMs } = this;
-    const sinceMs = doubt?.sinceMs ?? (isSilent ? null : missingSinceMs);
+    const { pending, missingSinceMs, isSilent, settleMs } = this;
+    const sinceMs = pending?.sinceMs ?? (isSilent ? null : missingSinceMs);
     return (sinceMs ?? Number.POSITIVE_INFINITY) + settleMs;
   }
 
@@ -68,26 +68,26 @@ export class Gauge {
     const isMissing = reading === null && this.hasWorked && !hasFault;
     this.missingSinceMs = isMissing ? (this.missingSinceMs ?? nowMs) : null;
     this.isSilent = this.missingSinceMs !== null && nowMs >= this.missingSinceMs + settleMs;
-    if (!this.isInDoubt(reading, hasFault, nowMs)) {
+    if (!this.isPending(reading, hasFault, nowMs)) {
       this.reading = reading;
-      this.doubt = null;
+      this.pending = null;
     }
     if (this.reading !== before) this.changedAtMs = nowMs;
     if (this.reading !== null)
-      this.lift.update(before ?? this.reading, this.reading, isDocked, nowMs);
+      this.bias.update(before ?? this.reading, this.reading, isDocked, nowMs);
   }
 
-  private isInDoubt(reading: number | null, hasFault: boolean, nowMs: number): boolean {
-    const { doubt, settleMs } = this;
+  private isPending(reading: number | null, hasFault: boolean, nowMs: number): boolean {
+    const { pending, settleMs } = this;
     const step = reading === null ? null : reading - (this.reading ?? reading);
     const isSurprise = step === null ? this.reading !== null && !hasFault : Math.abs(step) >= STEP;
     const lasts =
-      doubt !== null && isSurprise && Math.sign(doubt.step ?? 0) === Math.sign(step ?? 0);
+      pending !== null && isSurprise && Math.sign(pending.step ?? 0) === Math.sign(step ?? 0);
     if (this.jumpsAtMs.length > 0)
       this.jumpsAtMs = this.jumpsAtMs.filter((atMs) => nowMs - atMs < ERRATIC_SETTLES * settleMs);
-    if (doubt && !lasts && Math.abs(doubt.step ?? JUMP) >= JUMP)
+    if (pending && !lasts && Math.abs(pending.step ?? JUMP) >= JUMP)
       this.jumpsAtMs = [...this.jumpsAtMs.slice(1 - 2 * ERRATIC_JUMPS), nowMs];
-    if (!lasts) this.doubt = isSurprise ? { sinceMs: nowMs, step } : null;
-    return this.doubt !== null && nowMs < this.doubt.sinceMs + settleMs;
+    if (!lasts) this.pending = isSurprise ? { sinceMs: nowMs, step } : null;
+    return this.pending !== null && nowMs < this.pending.sinceMs + settleMs;
   }
 }

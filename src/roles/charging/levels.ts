@@ -1,10 +1,10 @@
 /** The battery thresholds of a swarm, and what they mean for a robot's urgency and parking. */
 import type { Urgency } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
-import { MOST_URGENT, type PolicyName } from './policy.ts';
+import { MAX_URGENCY, type PolicyName } from './policy.ts';
 
 /** A swarm's charging settings (`charging` in swarm.yaml). Levels are in percent. */
-export interface Charging {
+export interface ChargingSettings {
   /** At or below this level a robot requests a pad. */
   readonly requestBelow: number;
   /** At this level a robot leaves the pad. */
@@ -23,7 +23,7 @@ export interface Charging {
 export const SETTLE_MS = 3000;
 
 /** The level after half a normal charge: not full, but enough to work for a while. */
-export function midpointOf({ requestBelow, chargeTo }: Charging): number {
+export function midpointOf({ requestBelow, chargeTo }: ChargingSettings): number {
   return (requestBelow + chargeTo) / 2;
 }
 
@@ -31,10 +31,10 @@ export function midpointOf({ requestBelow, chargeTo }: Charging): number {
  * Maps the range from `requestBelow` down to `criticalBelow` to four urgency classes. A robot with
  * an unknown level is not urgent: it requests a pad only on an operator's command.
  */
-export function urgencyOf(percent: number | null, levels: Charging): Urgency {
+export function urgencyOf(percent: number | null, levels: ChargingSettings): Urgency {
   const { requestBelow, criticalBelow } = levels;
   const share = ((percent ?? requestBelow) - criticalBelow) / (requestBelow - criticalBelow);
-  if (share <= 0) return MOST_URGENT;
+  if (share <= 0) return MAX_URGENCY;
   return share > 2 / 3 ? 0 : share > 1 / 3 ? 1 : 2;
 }
 
@@ -50,7 +50,11 @@ export function isGaugeLost({ batteryPercent, alarm }: BodyReport): boolean {
 }
 
 /** Whether the robot must park. `was` is the previous result, which a missing reading keeps. */
-export function isCritical(percent: number | null, levels: Charging, was: boolean): boolean {
+export function isCritical(
+  percent: number | null,
+  levels: ChargingSettings,
+  was: boolean,
+): boolean {
   if (percent === null) return was;
   return percent <= levels.criticalBelow + (was ? RECOVERED_PERCENT : 0);
 }

@@ -5,7 +5,7 @@
 import type { Urgency } from '../../protocol/index.ts';
 
 /** The urgency of a robot that is about to run empty. */
-export const MOST_URGENT: Urgency = 3;
+export const MAX_URGENCY: Urgency = 3;
 
 /** The inputs of a policy. Each policy reads only the fields that it needs. */
 export interface Need {
@@ -36,17 +36,17 @@ const IDLE_SHARES = [0.1, 0.2] as const;
  * robots at a pad.
  */
 function byTimeLeft({ byLevel, emptyMs, visitMs }: Need): Urgency {
-  if (byLevel === MOST_URGENT || emptyMs === null || visitMs === null) return byLevel;
+  if (byLevel === MAX_URGENCY || emptyMs === null || visitMs === null) return byLevel;
   const [soon, later, late] = VISITS_LEFT;
   const visits = emptyMs / visitMs;
-  if (visits < soon) return MOST_URGENT;
+  if (visits < soon) return MAX_URGENCY;
   if (visits < later) return 2;
   return visits < late ? 1 : 0;
 }
 
 /** Prefers the robot that has lost the most working time, unless another is about to run empty. */
 function byShare(need: Need): Urgency {
-  if (byTimeLeft(need) === MOST_URGENT) return MOST_URGENT;
+  if (byTimeLeft(need) === MAX_URGENCY) return MAX_URGENCY;
   const [some, much] = IDLE_SHARES;
   if (need.idleShare > much) return 2;
   return need.idleShare > some ? 1 : 0;
@@ -72,15 +72,19 @@ export interface Idleness {
 export const NEVER_IDLE: Idleness = { idleMs: 0, busyMs: 0 };
 
 /** The weight of a visit relative to the one after it. */
-const FADES = 1 / 2;
+const IDLE_DECAY = 1 / 2;
 
-export function addTime({ idleMs, busyMs }: Idleness, tookMs: number, idle: boolean): Idleness {
+export function addIdleSample(
+  { idleMs, busyMs }: Idleness,
+  tookMs: number,
+  idle: boolean,
+): Idleness {
   return idle ? { idleMs: idleMs + tookMs, busyMs } : { idleMs, busyMs: busyMs + tookMs };
 }
 
 /** Called at the end of each visit. */
-export function fade({ idleMs, busyMs }: Idleness): Idleness {
-  return { idleMs: FADES * idleMs, busyMs: FADES * busyMs };
+export function decayIdleness({ idleMs, busyMs }: Idleness): Idleness {
+  return { idleMs: IDLE_DECAY * idleMs, busyMs: IDLE_DECAY * busyMs };
 }
 
 /** From 0 to 1. */

@@ -6,7 +6,7 @@
  * bounded.
  */
 
-interface Sighting {
+interface GaugeReading {
   readonly atMs: number;
   readonly percent: number;
   /** The reading had just changed, so `percent` was exact at `atMs`. */
@@ -15,12 +15,12 @@ interface Sighting {
 
 export interface Rate {
   /** The start of the next sample. */
-  readonly from: Sighting | null;
+  readonly from: GaugeReading | null;
   readonly lastPercent: number;
   readonly perMs: number;
   readonly samples: number;
   /** An upper bound on the rate, from periods in which the gauge barely moved. */
-  readonly atMostPerMs: number;
+  readonly maxPerMs: number;
 }
 
 export const UNKNOWN_RATE: Rate = {
@@ -28,7 +28,7 @@ export const UNKNOWN_RATE: Rate = {
   lastPercent: 0,
   perMs: 0,
   samples: 0,
-  atMostPerMs: Number.POSITIVE_INFINITY,
+  maxPerMs: Number.POSITIVE_INFINITY,
 };
 
 /** The minimum span of a sample, so that an error of one percent matters little. */
@@ -36,7 +36,7 @@ const SPAN_PERCENT = 2;
 /** A step of this size between two readings means a battery swap or a wrong reading. */
 const JUMP_PERCENT = 5;
 /** Noise may move the gauge against the expected direction by less than this. */
-const WRONG_WAY_PERCENT = 2;
+const REVERSAL_PERCENT = 2;
 /** The number of samples after which the rate counts as known. */
 const ENOUGH_SAMPLES = 3;
 /** The weight of a new sample, once the rate is known. */
@@ -45,29 +45,29 @@ const WEIGHT = 0.25;
 const FACTOR = 3;
 
 /** Adds a reading. `direction` is 1 if the level should be rising, -1 if it should be falling. */
-export function lookAtGauge(rate: Rate, atMs: number, percent: number, direction: 1 | -1): Rate {
+export function addReading(rate: Rate, atMs: number, percent: number, direction: 1 | -1): Rate {
   const { from, lastPercent } = rate;
   if (!from) return { ...rate, from: { atMs, percent, isEdge: false }, lastPercent: percent };
   const step = percent - lastPercent;
   if (step === 0) return rate;
   const jumped = Math.abs(step) >= JUMP_PERCENT;
   const moved = (percent - from.percent) * direction;
-  const anew = { ...rate, from: { atMs, percent, isEdge: !jumped }, lastPercent: percent };
-  if (jumped || !from.isEdge || moved <= -WRONG_WAY_PERCENT) return anew;
+  const restarted = { ...rate, from: { atMs, percent, isEdge: !jumped }, lastPercent: percent };
+  if (jumped || !from.isEdge || moved <= -REVERSAL_PERCENT) return restarted;
   if (moved < SPAN_PERCENT) return { ...rate, lastPercent: percent };
   const tookMs = atMs - from.atMs;
-  return tookMs > 0 ? withSample(anew, moved / tookMs) : anew;
+  return tookMs > 0 ? withSample(restarted, moved / tookMs) : restarted;
 }
 
 /** Ends the current sample, because the battery is now used for another activity. */
-export function lookAway(rate: Rate, atMs: number): Rate {
+export function endSample(rate: Rate, atMs: number): Rate {
   const { from, lastPercent } = rate;
   if (!from) return rate;
   // Readings are whole percents, so the true change may be up to one percent larger.
   const moved = Math.abs(lastPercent - from.percent) + 1;
   const tookMs = atMs - from.atMs;
-  const atMostPerMs = tookMs > 0 ? Math.min(rate.atMostPerMs, moved / tookMs) : rate.atMostPerMs;
-  return { ...rate, from: null, atMostPerMs };
+  const maxPerMs = tookMs > 0 ? Math.min(rate.maxPerMs, moved / tookMs) : rate.maxPerMs;
+  return { ...rate, from: null, maxPerMs };
 }
 
 /** Percent per millisecond; null until there are enough samples. */
@@ -76,8 +76,8 @@ export function perMsOf({ perMs, samples }: Rate): number | null {
 }
 
 /** The rate if known, otherwise its upper bound, which starts out infinite. */
-export function atMostPerMsOf(rate: Rate): number {
-  return perMsOf(rate) ?? rate.atMostPerMs;
+export function maxPerMsOf(rate: Rate): number {
+  return perMsOf(rate) ?? rate.maxPerMs;
 }
 
 function withSample(rate: Rate, sample: number): Rate {

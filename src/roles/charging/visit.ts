@@ -4,7 +4,7 @@ export interface Visit {
   readonly sinceMs: number;
   readonly firstPercent: number | null;
   /** The highest level so far, first seen at `gainedAtMs`. */
-  readonly mostPercent: number | null;
+  readonly maxPercent: number | null;
   readonly gainedAtMs: number;
   /** Since when a sensor has reported no current; null while current flows, or without a sensor. */
   readonly dryAtMs: number | null;
@@ -19,46 +19,47 @@ export interface Visit {
 /** A gain of this many percent proves that the pad works. */
 export const PROOF_PERCENT = 2;
 
-interface Shown {
+interface ChargeReport {
   readonly batteryPercent: number | null;
   readonly charging: boolean | null;
   readonly paused?: boolean | undefined;
   readonly alarm?: string | null;
 }
 
-export function beginVisit(atMs: number, shown: Shown): Visit {
-  const { batteryPercent } = shown;
+export function beginVisit(atMs: number, report: ChargeReport): Visit {
+  const { batteryPercent } = report;
   const visit: Visit = {
     sinceMs: atMs,
     firstPercent: batteryPercent,
-    mostPercent: batteryPercent,
+    maxPercent: batteryPercent,
     gainedAtMs: atMs,
     dryAtMs: null,
     flowed: false,
     alarm: null,
     isPaused: false,
   };
-  return goOn(visit, atMs, shown);
+  return updateVisit(visit, atMs, report);
 }
 
 /** Updates the visit with one report. */
-export function goOn(visit: Visit, atMs: number, shown: Shown): Visit {
-  const { batteryPercent, charging, paused = false, alarm: text = null } = shown;
-  const gained = batteryPercent !== null && batteryPercent > (visit.mostPercent ?? -1);
-  const mostPercent = gained ? batteryPercent : visit.mostPercent;
-  const percent = mostPercent ?? 0;
+export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): Visit {
+  const { batteryPercent, charging, paused = false, alarm: text = null } = report;
+  const gained = batteryPercent !== null && batteryPercent > (visit.maxPercent ?? -1);
+  const maxPercent = gained ? batteryPercent : visit.maxPercent;
+  const percent = maxPercent ?? 0;
   const began = text === null ? null : { text, percent };
   const alarm = visit.alarm?.text === text ? visit.alarm : began;
   // If the battery has gained while the alarm was active, the alarm is unrelated to charging.
-  const isExcuse = alarm !== null && charging !== true && percent - alarm.percent < PROOF_PERCENT;
-  const isPaused = paused || isExcuse;
+  const alarmExplainsStall =
+    alarm !== null && charging !== true && percent - alarm.percent < PROOF_PERCENT;
+  const isPaused = paused || alarmExplainsStall;
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
   return {
     ...visit,
     firstPercent: visit.firstPercent ?? batteryPercent,
-    mostPercent,
+    maxPercent,
     gainedAtMs: gained || hasResumed ? atMs : visit.gainedAtMs,
     dryAtMs: charging === false || paused ? dryAtMs : null,
     flowed: visit.flowed || charging === true,
@@ -68,7 +69,7 @@ export function goOn(visit: Visit, atMs: number, shown: Shown): Visit {
 }
 
 /** Excludes the interval from `fromMs` to `toMs` from the visit's timeouts. */
-export function paused(visit: Visit, fromMs: number, toMs: number): Visit {
+export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Visit {
   const later = (atMs: number): number => Math.min(toMs, atMs + toMs - fromMs);
   const { gainedAtMs, dryAtMs } = visit;
   return {
@@ -79,6 +80,6 @@ export function paused(visit: Visit, fromMs: number, toMs: number): Visit {
 }
 
 /** The charge gained during the visit, in percent. */
-export function gainOf({ firstPercent, mostPercent }: Visit): number {
-  return (mostPercent ?? 0) - (firstPercent ?? 0);
+export function gainOf({ firstPercent, maxPercent }: Visit): number {
+  return (maxPercent ?? 0) - (firstPercent ?? 0);
 }

@@ -51,6 +51,6 @@ export function works(swarm: Swarm, withinMs = MINUTE_MS): Promise<void> {
 export async function standsStill(swarm: Swarm, forMs: number): Promise<void> {
   const { r1, nowMs } = swarm;
   await swarm.pass(forMs);
-  expect(r1.toldSince(nowMs + 1).filter((kind) => kind !== 'stop')).toEqual([]);
+  expect(r1.commandsSince(nowMs + 1).filter((kind) => kind !== 'stop')).toEqual([]);
   expect(r1.activeAtMs, 'when r1 last drove or worked').toBeLessThan(nowMs + SECOND_MS);
 }

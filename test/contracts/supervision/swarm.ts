@@ -9,9 +9,9 @@ import { sharersOf, withDockedLease } from '../../../src/radio/timing.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
 import type { Verb } from '../../../src/roles/orders.ts';
 import { PadController } from '../../../src/roles/pad.ts';
-import { type Charging, Robot } from '../../../src/roles/robot.ts';
+import { type ChargingSettings, Robot } from '../../../src/roles/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
-import type { Alarm } from '../../../src/runtime/ports.ts';
+import type { Timer } from '../../../src/runtime/ports.ts';
 import { rosterOf } from '../../src/protocol/stage.ts';
 import { SEED } from '../../support/seed.ts';
 import type { Situation } from './situations.ts';
@@ -26,7 +26,7 @@ export interface SwarmOptions {
   /** `contact` is a controller with a contact sensor. */
   readonly guard?: 'controller' | 'contact' | 'robots';
   readonly pads?: number;
-  readonly charging?: Partial<Charging>;
+  readonly charging?: Partial<ChargingSettings>;
   /** r1 is on hold from its start. */
   readonly isHeld?: boolean;
 }
@@ -71,7 +71,7 @@ export class RobotUnderTest {
   }
 
   /** The kinds of commands since then, each once, in the order of their first use. */
-  toldSince(sinceMs: number): BodyCommand['do'][] {
+  commandsSince(sinceMs: number): BodyCommand['do'][] {
     const recent = this.commands.filter(({ atMs }) => atMs >= sinceMs);
     return [...new Set(recent.map((command) => command.do))];
   }
@@ -118,7 +118,7 @@ export class RobotUnderTest {
 
 interface Member {
   readonly role: Role;
-  readonly alarm: Alarm;
+  readonly timer: Timer;
   readonly inputs: RoleInput[];
   boot: number;
   isFinished: boolean;
@@ -162,8 +162,8 @@ export class Swarm {
     await this.addRobot(openVirtualWorld, 60, []);
     for (const role of this.makeRoles()) {
       const self = this.members.length;
-      const alarm = this.time.makeAlarm(() => this.feed(self, { type: 'tick' }));
-      this.members.push({ role, alarm, inputs: [], boot: 0, isFinished: false });
+      const timer = this.time.makeTimer(() => this.feed(self, { type: 'tick' }));
+      this.members.push({ role, timer, inputs: [], boot: 0, isFinished: false });
     }
     for (const self of this.members.keys()) {
       const report = this.robots[self]?.world.body.report();
@@ -255,13 +255,13 @@ export class Swarm {
   private feed(self: number, input: RoleInput): void {
     const member = this.members[self];
     if (member === undefined || member.isFinished) return;
-    const { role, inputs, alarm } = member;
+    const { role, inputs, timer } = member;
     // An input that arrives during a step waits for the end of that step.
     if (inputs.push(input) > 1) return;
     for (const next of inputs)
       for (const output of role.step(next, this.nowMs)) this.carryOut(self, output);
     inputs.length = 0;
-    alarm.set(role.nextDeadlineMs());
+    timer.set(role.nextDeadlineMs());
   }
 
   private carryOut(self: number, output: RoleOutput): void {

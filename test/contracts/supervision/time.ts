@@ -1,7 +1,7 @@
 /** Virtual time for a swarm of roles and real adapters. It yields to the event loop only when an adapter needs that. */
 
 import { Schedule } from '../../../sim/world/schedule.ts';
-import type { Alarm, Clock } from '../../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../../src/runtime/ports.ts';
 
 export const SECOND_MS = 1000;
 export const MINUTE_MS = 60_000;
@@ -23,7 +23,7 @@ export class VirtualTime implements Clock {
     this.schedule.after(delayMs, act);
   }
 
-  readonly makeAlarm = (ring: () => void): Alarm => {
+  readonly makeTimer = (fire: () => void): Timer => {
     let dueMs: number | null = null;
     return {
       set: (atMs) => {
@@ -33,17 +33,17 @@ export class VirtualTime implements Clock {
         this.schedule.at(atMs, () => {
           if (dueMs !== atMs) return;
           dueMs = null;
-          ring();
+          fire();
         });
       },
     };
   };
 
   /** For code that continues in promises or I/O callbacks after the timer fires. */
-  readonly makeAsyncAlarm = (ring: () => void): Alarm =>
-    this.makeAlarm(() => {
+  readonly makeAsyncTimer = (fire: () => void): Timer =>
+    this.makeTimer(() => {
       this.requestFlush();
-      ring();
+      fire();
     });
 
   /** Time stands still until the next `flush` is over. */
@@ -59,11 +59,11 @@ export class VirtualTime implements Clock {
   async run(ms: number, isDone: () => boolean): Promise<boolean> {
     const { schedule } = this;
     const endMs = schedule.nowMs + ms;
-    let instant = { atMs: schedule.nowMs, events: schedule.happened };
+    let instant = { atMs: schedule.nowMs, events: schedule.eventCount };
     const mustStop = (): boolean => {
-      const { nowMs, happened } = schedule;
-      if (nowMs !== instant.atMs) instant = { atMs: nowMs, events: happened };
-      if (happened - instant.events > MAX_EVENTS_PER_INSTANT)
+      const { nowMs, eventCount } = schedule;
+      if (nowMs !== instant.atMs) instant = { atMs: nowMs, events: eventCount };
+      if (eventCount - instant.events > MAX_EVENTS_PER_INSTANT)
         throw new Error(`an alarm keeps ringing at ${nowMs} ms`);
       return this.needsFlush || isDone();
     };

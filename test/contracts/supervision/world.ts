@@ -2,7 +2,7 @@
 
 import type { PadMemory } from '../../../hardware/program/own-robot.ts';
 import type { PadIndex } from '../../../src/protocol/index.ts';
-import type { BodyReport, Place } from '../../../src/roles/body.ts';
+import type { BodyReport, DockState } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import type { Situation } from './situations.ts';
 import type { VirtualTime } from './time.ts';
@@ -104,7 +104,7 @@ export function gaugeReading(
 }
 
 /** The place that a robot reports for a true one. */
-export function sensedPlace(place: Place, { dockSignal }: Defects): Place {
+export function sensedDockState(place: DockState, { dockSignal }: Defects): DockState {
   if (dockSignal === 'position' || place === 'approaching') return place;
   return dockSignal ? 'docked' : 'away';
 }

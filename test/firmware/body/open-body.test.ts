@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { type BodyGround, openPad, openRobot } from '../../../firmware/body/open-body.ts';
+import { type BodyContext, openPad, openRobot } from '../../../firmware/body/open-body.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { BoardError } from '../../../firmware/platform/board-error.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
@@ -27,7 +27,7 @@ function configOf(robot: string, pad: string) {
   return loadSwarm(file, { env: {} });
 }
 
-function ground(config: BodyGround['config'], self: number, more: Partial<BodyGround> = {}) {
+function contextOf(config: BodyContext['config'], self: number, more: Partial<BodyContext> = {}) {
   const notices: string[] = [];
   const onNotice = (text: string) => notices.push(text);
   return { notices, config, self, clock: monotonicClock(), onNotice, ...more };
@@ -39,7 +39,7 @@ test('a virtual robot begins at its charge, or at one of its own', async () => {
   const config = configOf('{ virtual: { battery: 55 } }', 'virtual');
   const percents = await Promise.all(
     [0, 1].map(async (self) => {
-      const body = await openRobot(ground(config, self), nobody);
+      const body = await openRobot(contextOf(config, self), nobody);
       const { batteryPercent } = body.report();
       await body.close();
       return batteryPercent;
@@ -49,7 +49,7 @@ test('a virtual robot begins at its charge, or at one of its own', async () => {
 });
 
 test('a virtual pad', async () => {
-  const body = await openPad(ground(configOf('virtual', 'virtual'), 2), nobody);
+  const body = await openPad(contextOf(configOf('virtual', 'virtual'), 2), nobody);
   expect(body.report()).toEqual({ contact: null, fault: null, alarm: null });
   await body.close();
 });
@@ -90,8 +90,11 @@ function urlOf(path: string): string {
 // Each test waits four seconds for the port.
 describe.concurrent('an Arduino that is not there', () => {
   test('is a fault of the body, and the robot might stand on the pad', async () => {
-    const place = ground(configOf(`{ johnny-five: firmata, port: ${folder}/none }`, 'virtual'), 1);
-    const body = await openRobot(place, nobody);
+    const context = contextOf(
+      configOf(`{ johnny-five: firmata, port: ${folder}/none }`, 'virtual'),
+      1,
+    );
+    const body = await openRobot(context, nobody);
     const report = body.report();
     await body.close();
     expect(report.place).toBe('docked');
@@ -100,8 +103,11 @@ describe.concurrent('an Arduino that is not there', () => {
   });
 
   test('is a fault of the pad', async () => {
-    const place = ground(configOf('virtual', `{ johnny-five: firmata, port: ${folder}/none }`), 2);
-    const body = await openPad(place, nobody);
+    const context = contextOf(
+      configOf('virtual', `{ johnny-five: firmata, port: ${folder}/none }`),
+      2,
+    );
+    const body = await openPad(context, nobody);
     const { fault } = body.report();
     await body.close();
     expect(fault).toContain(`${folder}/none`);
@@ -110,16 +116,18 @@ describe.concurrent('an Arduino that is not there', () => {
 
 test('a program that joins by itself is not started', async () => {
   const config = configOf('own', 'own');
-  expect(normalize(await rejectionOf(openRobot(ground(config, 1), nobody)))).toMatchInlineSnapshot(
+  expect(
+    normalize(await rejectionOf(openRobot(contextOf(config, 1), nobody))),
+  ).toMatchInlineSnapshot(
     `"BoardError: r2 takes part from a program of its own (board: own): start that, or write board: { program: [...] }"`,
   );
-  await expect(openPad(ground(config, 2), nobody)).rejects.toThrow('board: own');
+  await expect(openPad(contextOf(config, 2), nobody)).rejects.toThrow('board: own');
 });
 
 test('a program of the user’s own says where its robot is', async () => {
   const say = `process.stdin.resume().on('end', process.exit); console.log('{"place":"away"}')`;
   const program = `{ program: [${process.execPath}, -e, ${JSON.stringify(say)}] }`;
-  const body = await openRobot(ground(configOf(program, 'virtual'), 1), nobody);
+  const body = await openRobot(contextOf(configOf(program, 'virtual'), 1), nobody);
   const report = body.report();
   await body.close();
   expect(report).toMatchObject({ place: 'away', fault: null });
@@ -133,8 +141,8 @@ test('a Raspberry Pi without its package is refused with the mend', async () => 
   };
   const config = configOf('{ johnny-five: gpio }', '{ johnny-five: gpio }');
   for (const opened of [
-    openRobot(ground(config, 1, { needGpio }), nobody),
-    openPad(ground(config, 2, { needGpio }), nobody),
+    openRobot(contextOf(config, 1, { needGpio }), nobody),
+    openPad(contextOf(config, 2, { needGpio }), nobody),
   ]) {
     const error = await opened.catch((reason: Error) => reason);
     expect(error).toBeInstanceOf(BoardError);

@@ -131,9 +131,9 @@ describe('the address of a broker', () => {
   test.each(['2024#hut', 'a/b', '12?x', 's3cret%x'])(
     'a password %s is told, and not shown',
     (password) => {
-      const told = about(`radio: { mqtt: "mqtt://me:${password}@hub:1883" }`);
-      expect(told).toMatchSnapshot();
-      expect(told).not.toContain(password);
+      const reported = about(`radio: { mqtt: "mqtt://me:${password}@hub:1883" }`);
+      expect(reported).toMatchSnapshot();
+      expect(reported).not.toContain(password);
       expect(aboutSet(`radio.mqtt=mqtt://me:${password}@hub`)).not.toContain(password);
     },
   );

@@ -101,25 +101,25 @@ describe('credentials', () => {
   ])('a file that is %s', (id, text, mode) => {
     if (text !== null) writePassword(`${id}.password`, text, mode);
     const config = load({ radio: SECURE, x: OWN });
-    const told = refusal(() => brokerCredentials(config, id, {}));
-    expect(told.replace(/(chmod 600 ).*\/(broker\/)/, '$1$2')).toMatchSnapshot();
+    const reported = refusal(() => brokerCredentials(config, id, {}));
+    expect(reported.replace(/(chmod 600 ).*\/(broker\/)/, '$1$2')).toMatchSnapshot();
   });
 });
 
 describe('contradictions', () => {
   test('two users: in the URL, and beside it', () => {
-    const told = complaint(
+    const reported = complaint(
       withLines({
         radio: 'radio: { mqtt: "mqtts://me:secret@hub" }',
         x: `telemetry: { mqtt: mqtts://hub }\n${OWN}`,
       }),
     );
-    expect(told).toMatchInlineSnapshot(`
+    expect(reported).toMatchInlineSnapshot(`
       "
       swarm.yaml:4:16: the URL names a user or a password, and so does broker.user; take USER:PASSWORD@ out of the URL, or user and passwordFile out of broker
       "
     `);
-    expect(told).not.toContain('secret');
+    expect(reported).not.toContain('secret');
   });
 
   test('a user in the URL and an authority beside it are none', () => {

@@ -91,8 +91,8 @@ describe('a key in a file', () => {
       swarm.key: its 63 bytes are not a key; a key is 64 hex digits; copy the file of another member again, or for a new swarm remove it and type: roost keygen swarm.key
       "
     `);
-    const wrong = [`${HEX}00`, KEY.slice(1), Buffer.concat([KEY, KEY]), HEX.slice(32)];
-    for (const content of wrong) {
+    const invalid = [`${HEX}00`, KEY.slice(1), Buffer.concat([KEY, KEY]), HEX.slice(32)];
+    for (const content of invalid) {
       expect(complaint(() => loadKey(keyFile(content)))).toMatchSnapshot();
     }
   });

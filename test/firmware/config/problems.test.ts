@@ -392,27 +392,27 @@ describe('numbers that contradict each other', () => {
 });
 
 describe('telemetry beyond topics', () => {
-  const told = (keys: string) =>
+  const reported = (keys: string) =>
     complaint(withLines({ x: `telemetry: { mqtt: mqtt://h, ${keys} }` }));
   test('a version of VDA 5050 is text, so that 3.0 does not become 3', () => {
-    expect(told('vda5050: 3.0')).toMatchInlineSnapshot(`
+    expect(reported('vda5050: 3.0')).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:39: telemetry.vda5050 is the number 3; write one of: "2.1", "3.0"
       "
     `);
-    expect(told('vda5050: "2.0"')).toMatchInlineSnapshot(`
+    expect(reported('vda5050: "2.0"')).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:39: telemetry.vda5050 is text '2.0'; did you mean '2.1'?
       "
     `);
   });
   test('Home Assistant is there, or it is not', () => {
-    expect(told('homeAssistant: localhost')).toMatchInlineSnapshot(`
+    expect(reported('homeAssistant: localhost')).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:45: telemetry.homeAssistant is text 'localhost', not true or false; write for instance homeAssistant: true
       "
     `);
-    expect(told('homeassistant: true')).toMatchInlineSnapshot(`
+    expect(reported('homeassistant: true')).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:30: unknown key 'homeassistant' in telemetry; did you mean 'homeAssistant'?
       "

@@ -12,11 +12,11 @@ async function libraryRobot(getClear?: () => unknown) {
   const time = new HandTime();
   const library = new Robot(getClear);
   const ports = {
-    ...{ clock: time, makeAlarm: time.makeAlarm, pads: ['p1', 'p2'], crossingMs: 0 },
-    ...{ leaveMs: 900, mostLeaveMs: 900, onReport() {} },
+    ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1', 'p2'], crossingMs: 0 },
+    ...{ leaveMs: 900, maxLeaveMs: 900, onReport() {} },
     memory: { remembered: null, store: { save: async () => {} } },
   };
-  const embody = () => library.embody((say) => new OwnRobot(ports, say, 'no program yet'));
+  const embody = () => library.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
   const watch = library.watchBattery(ports);
   const body = embody();
   const robot = library.joined({ ended: new Promise(() => {}), close: async () => {} });

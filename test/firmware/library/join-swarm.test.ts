@@ -43,22 +43,22 @@ async function joinRobot(getClear?: () => unknown) {
 }
 
 test('a turn: called to the pad, charged there, and off it again', async () => {
-  const told: string[] = [];
+  const reported: string[] = [];
   const robot = await joinRobot();
-  robot.onTask(({ do: task }) => told.push(task));
+  robot.onTask(({ do: task }) => reported.push(task));
   robot.onTurn(async (turn) => {
-    told.push(`to ${turn.pad}`);
+    reported.push(`to ${turn.pad}`);
     await sleep(20, undefined, { signal: turn.signal });
     pad.report({ contact: true });
     turn.docked();
     robot.report({ battery: 95, charging: true });
     await turn.over;
-    told.push('leaves');
+    reported.push('leaves');
     pad.report({ contact: false });
   });
   robot.report({ battery: 20 });
-  await until('it has charged', () => told.at(-1) === 'work' && told.includes('leaves'));
-  expect(told).toEqual(['work', 'wait', 'to p1', 'leaves', 'work']);
+  await until('it has charged', () => reported.at(-1) === 'work' && reported.includes('leaves'));
+  expect(reported).toEqual(['work', 'wait', 'to p1', 'leaves', 'work']);
   expect(power).toContain(true);
   expect(power.at(-1)).toBe(false);
   await robot.close();

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { Robot } from '../../../firmware/library/robot.ts';
-import type { RobotOrder } from '../../../hardware/program/words.ts';
+import type { RobotOrder } from '../../../hardware/program/messages.ts';
 
 test('is driven by one at a time, though it is called again before it is clear', async () => {
   const log: string[] = [];
@@ -13,7 +13,7 @@ test('is driven by one at a time, though it is called again before it is clear',
     log.push('is clear');
   });
   let obey: (order: RobotOrder) => void = () => {};
-  robot.embody((say) => {
+  robot.createBody((say) => {
     obey = say;
     return { hear: ({ place }) => void (place && log.push(place)) };
   });

@@ -1,7 +1,7 @@
 /** The charging settings reach the role of a running robot, and survive in its trace. */
 
 import { expect, test } from 'vitest';
-import { checkInput, checkLife } from '../../../sim/replay/shapes.ts';
+import { validateIncarnation, validateInput } from '../../../sim/replay/shapes.ts';
 import { withSwarm } from './virtual-swarm.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
@@ -16,8 +16,11 @@ test.each<[string, string[], object]>([
 ])('a virtual robot and its replay start with %s', async (_what, set, times) => {
   await withSwarm({ batteries: [60], speed: 300, traceFrames: true, set }, async (swarm) => {
     await swarm.startAll();
-    const life = await swarm.line({ event: 'life', from: 'r1' });
-    expect(checkLife(life)).toHaveProperty('value.charging', { ...LEVELS, ...times });
+    const incarnation = await swarm.line({ event: 'life', from: 'r1' });
+    expect(validateIncarnation(incarnation)).toHaveProperty('value.charging', {
+      ...LEVELS,
+      ...times,
+    });
   });
 });
 
@@ -26,5 +29,5 @@ test('a replay keeps the pad and the pause of a body report', () => {
     ...{ place: 'docked', pad: 1, batteryPercent: 40, charging: false, paused: true },
     ...{ fault: null, alarm: null },
   };
-  expect(checkInput({ type: 'body', report })).toEqual({ value: { type: 'body', report } });
+  expect(validateInput({ type: 'body', report })).toEqual({ value: { type: 'body', report } });
 });

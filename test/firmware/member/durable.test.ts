@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadDurable } from '../../../firmware/member/durable.ts';
-import { openBookFile } from '../../../firmware/member/slots/book-file.ts';
+import { openLedgerFile } from '../../../firmware/member/slots/ledger-file.ts';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
 import { RELEASES } from '../../released/releases.ts';
@@ -18,7 +18,7 @@ const release = RELEASES[0]!;
 
 function load(name: string, text: string) {
   const folder = join(root, name);
-  const store = openFileStore({ folder, id: 'r1', onTrouble: () => {} });
+  const store = openFileStore({ folder, id: 'r1', onError: () => {} });
   writeFileSync(store.path, text);
   return { folder, start: () => loadDurable(store, folder, 'r1', random) };
 }
@@ -49,9 +49,9 @@ test('a damaged state is kept under another name, and the member is an outsider'
 test('a book of places of a later version stays as well', () => {
   const folder = join(root, 'places');
   const options = { folder, id: 'robot', isRobot: true, random, log: quiet };
-  const { store } = openBookFile(options);
+  const { store } = openLedgerFile(options);
   writeFileSync(store.path, release.text('places/robot.places').replace('places 1', 'places 2'));
-  expect(normalize(thrownBy(() => openBookFile(options)))).toMatchInlineSnapshot(
+  expect(normalize(thrownBy(() => openLedgerFile(options)))).toMatchInlineSnapshot(
     `"StoreError: <scratch>/places/robot.places was written by a later version of roost (its format is 2, and this one knows 1); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
   );
   expect(readdirSync(folder)).toEqual(['robot.places']);

@@ -76,7 +76,7 @@ describe('robots that hear only the pad', () => {
     isControllerFence({ epoch: fence![0], counter: fence![1] });
 
   test('elect a leader if the pad repeats their frames, and another after it crashes', async () => {
-    await withSwarm({ ...SERIAL, relay: true }, async (swarm) => {
+    await withSwarm({ ...SERIAL, repeater: true }, async (swarm) => {
       isolateRobots(swarm);
       await swarm.startAll();
       await swarm.leads('r3');

@@ -1,7 +1,7 @@
 /** The computer of one member in virtual time. Its disk outlives the processes that run on it. */
 
 import type { Platform } from '../../../firmware/member/platform.ts';
-import type { Timers } from '../../../firmware/platform/alarm.ts';
+import type { Timers } from '../../../firmware/platform/timer.ts';
 import type { Disk } from '../../../firmware/store/disk.ts';
 import { IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import type { Chance } from '../../../sim/world/chance.ts';
@@ -29,15 +29,15 @@ export class Machine {
   readonly files = new Map<string, Buffer>();
   private readonly id: string;
   private readonly world: World;
-  private readonly chance: Chance;
+  private readonly random: Chance;
   /** Counts the processes that have ended. A timer fires only for the process that set it. */
   private exits = 0;
   private isLocked = false;
 
-  constructor(id: string, world: World, chance: Chance) {
+  constructor(id: string, world: World, random: Chance) {
     this.id = id;
     this.world = world;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** The platform of a new process. */
@@ -48,7 +48,7 @@ export class Machine {
       clock: { nowMs: () => schedule.nowMs, monoMs: () => schedule.nowMs },
       wallMs: () => START_WALL_MS + Math.floor(schedule.nowMs),
       timers,
-      random: this.chance,
+      random: this.random,
       disk: this.disk(timers),
       acquireIdentity: async (folder, id) => {
         if (this.isLocked) throw new IdentityTaken(id, folder, null);
@@ -94,7 +94,7 @@ export class Machine {
   }
 
   private disk(timers: Timers): Disk {
-    const { files, chance } = this;
+    const { files, random } = this;
     const read = (path: string): Buffer => {
       const bytes = files.get(path);
       if (bytes) return bytes;
@@ -107,7 +107,7 @@ export class Machine {
     };
     const sync = () =>
       new Promise<void>((resolve) => {
-        timers.setTimeout(resolve, chance.between(MIN_SYNC_MS, MAX_SYNC_MS));
+        timers.setTimeout(resolve, random.between(MIN_SYNC_MS, MAX_SYNC_MS));
       });
     return {
       prepareFolder() {},

@@ -41,7 +41,7 @@ const DEFAULT_KEEPALIVE_SECONDS = 10;
 
 export class MemoryBroker {
   private readonly schedule: Schedule;
-  private readonly chance: Chance;
+  private readonly random: Chance;
   private readonly routes = new Map<string, Route>();
   private readonly clients = new Set<Client>();
   private readonly connections = new Set<Connection>();
@@ -49,9 +49,9 @@ export class MemoryBroker {
   /** Subscribers by topic, cached until the connections change. */
   private readonly subscribers = new Map<string, Connection[]>();
 
-  constructor(schedule: Schedule, chance: Chance) {
+  constructor(schedule: Schedule, random: Chance) {
     this.schedule = schedule;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** Opens a link from the machine named `host`. */
@@ -103,7 +103,7 @@ export class MemoryBroker {
   }
 
   private latencyMs({ delayMs }: Route): number {
-    return delayMs + this.chance.between(MIN_LATENCY_MS, MAX_LATENCY_MS);
+    return delayMs + this.random.between(MIN_LATENCY_MS, MAX_LATENCY_MS);
   }
 
   private connect(client: Client): void {
@@ -129,7 +129,7 @@ export class MemoryBroker {
   }
 
   private retry(client: Client, reason: string): void {
-    this.schedule.after(this.chance.between(0, MAX_RETRY_MS), () => this.connect(client));
+    this.schedule.after(this.random.between(0, MAX_RETRY_MS), () => this.connect(client));
     client.options.onDown(reason);
   }
 

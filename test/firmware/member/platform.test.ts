@@ -43,7 +43,7 @@ async function outputOf(options: SwarmOptions): Promise<string[]> {
 
 describe.each([
   ['MQTT', {}],
-  ['a serial radio with a repeater', { serial: true, relay: true }],
+  ['a serial radio with a repeater', { serial: true, repeater: true }],
 ])('over %s', (_radio, radio) => {
   test('the same seed gives the same trace and messages, and another seed does not', async () => {
     const first = await outputOf({ ...OPTIONS, ...radio, seed: SEED });

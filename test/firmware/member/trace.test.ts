@@ -37,14 +37,14 @@ test('an event is in the file when write returns, and appends to what is there',
 test('kill -9 loses no event that was written', async () => {
   const path = join(scratch, 'killed.ndjson');
   const child = startWriter(path);
-  let told = '';
+  let reported = '';
   child.stdout.on('data', (chunk) => {
-    told += chunk;
+    reported += chunk;
   });
-  await until('some events', () => told.length > 1000);
+  await until('some events', () => reported.length > 1000);
   child.kill('SIGKILL');
   await new Promise((resolve) => child.once('close', resolve));
-  const last = Number(told.trimEnd().split('\n').at(-1));
+  const last = Number(reported.trimEnd().split('\n').at(-1));
   const events = eventsOf(path) as { seq: number }[];
   expect(events.length).toBeGreaterThan(last);
   expect(events.map(({ seq }) => seq)).toEqual(events.map((_, i) => i));
@@ -72,11 +72,11 @@ test('a trace that cannot be opened is an error', () => {
 });
 
 test('a write that fails is reported with its cause', () => {
-  const told: (string | null)[] = [];
-  const trace = openTrace('/dev/full', (message) => told.push(message));
+  const reported: (string | null)[] = [];
+  const trace = openTrace('/dev/full', (message) => reported.push(message));
   onTestFinished(() => trace.close());
   trace.write({ seq: 0 });
-  expect(told).toMatchInlineSnapshot(`
+  expect(reported).toMatchInlineSnapshot(`
     [
       "cannot write the trace /dev/full: ENOSPC: no space left on device, write; free some space",
     ]
@@ -90,14 +90,14 @@ test('a disk that is full is told once, never thrown, and leaves whole lines aft
   try {
     // /dev/full refuses each write; a small disk also cuts one short.
     const path = mounted ? join(disk, 'a.ndjson') : '/dev/full';
-    const told: (string | null)[] = [];
-    const trace = openTrace(path, (message) => told.push(message));
+    const reported: (string | null)[] = [];
+    const trace = openTrace(path, (message) => reported.push(message));
     for (let seq = 0; seq < 100; seq++) trace.write({ seq, padding: 'x'.repeat(500) });
-    expect(told).toEqual([expect.stringContaining(path)]);
+    expect(reported).toEqual([expect.stringContaining(path)]);
     if (mounted) {
       spawnSync('mount', ['-o', 'remount,size=1m', disk]);
       trace.write({ seq: 100 });
-      expect(told.at(-1)).toBeNull();
+      expect(reported.at(-1)).toBeNull();
       const lines = linesOf(path);
       expect(lines.at(-1)).toBe('{"seq":100}');
       expect(lines.slice(0, 5).map((line) => JSON.parse(line).seq)).toEqual([0, 1, 2, 3, 4]);

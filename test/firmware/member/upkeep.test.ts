@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { newFold } from '../../../monitor/host/new-fold.ts';
 import { Commander } from '../../../monitor/hub/commander.ts';
-import { Shutdown, type ShutdownEnd } from '../../../monitor/hub/shut-down.ts';
+import { Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
 import { Operator } from './operator.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
@@ -75,7 +75,7 @@ test('a shutdown stops the leader and the pad last, and the next start needs no 
 });
 
 /** The parts of `roost shutdown`, on the swarm's broker and clock. */
-async function shutDown(swarm: VirtualSwarm): Promise<ShutdownEnd> {
+async function shutDown(swarm: VirtualSwarm): Promise<ShutdownResult> {
   const { schedule, config, robots } = swarm;
   const { wallMs } = swarm.machine('p1').platform();
   const { fold, ingest } = newFold([config]);
@@ -109,14 +109,14 @@ async function shutDown(swarm: VirtualSwarm): Promise<ShutdownEnd> {
   // The retained states arrive meanwhile.
   await swarm.run(400);
   const shutdown = new Shutdown(
-    { robots, pads: ['p1'], gateway: null, patienceMs: MINUTE_MS },
+    { robots, pads: ['p1'], gateway: null, timeoutMs: MINUTE_MS },
     {
       view: () => fold.view(),
       command: (verb, member) =>
         commander.send({ verb, member, reason: null }, 'alice', fold.view()),
       sleep: (ms) => new Promise((resolve) => schedule.after(ms, resolve)),
       nowMs: () => swarm.nowMs,
-      tell() {},
+      log() {},
     },
   );
   return swarm.settled('the shutdown ends', shutdown.run());

@@ -41,7 +41,7 @@ export interface SwarmOptions {
   /** Uses SiK modules as the radio instead of MQTT. */
   readonly serial?: boolean;
   /** Makes the pad repeat every frame. */
-  readonly relay?: boolean;
+  readonly repeater?: boolean;
   readonly telemetry?: boolean;
   /** Settings as `--set` takes them. */
   readonly set?: readonly string[];
@@ -242,9 +242,9 @@ export class VirtualSwarm implements World {
       // A tick that is requested from a microtask runs once the microtask queue is empty.
       await new Promise((resolve) => process.nextTick(resolve));
       if (isDone()) return true;
-      const { happened } = schedule;
-      schedule.run(untilMs, () => schedule.happened > happened);
-      if (schedule.happened === happened) return false;
+      const { eventCount } = schedule;
+      schedule.run(untilMs, () => schedule.eventCount > eventCount);
+      if (schedule.eventCount === eventCount) return false;
     }
   }
 }
@@ -257,7 +257,7 @@ function matcherOf(pattern: LinePattern): (line: TraceLine) => boolean {
 
 /** Names no timing, so the defaults of the radio apply. */
 function swarmFile(options: SwarmOptions): string {
-  const { batteries, speed = 1, guard = 'controller', serial, relay, telemetry } = options;
+  const { batteries, speed = 1, guard = 'controller', serial, repeater, telemetry } = options;
   const robots = batteries.map(
     (battery, index) =>
       `  - { id: r${index + 1}, rank: ${index + 1}, ` +
@@ -271,7 +271,7 @@ function swarmFile(options: SwarmOptions): string {
     ...(telemetry ? [`telemetry: { mqtt: "${BROKER_URL}" }`] : []),
     'robots:',
     ...robots,
-    `pads: [{ id: p1, board: virtual, guard: ${guard}${relay ? ', relay: true' : ''} }]`,
+    `pads: [{ id: p1, board: virtual, guard: ${guard}${repeater ? ', relay: true' : ''} }]`,
     '',
   ].join('\n');
 }

@@ -16,7 +16,7 @@ function frameOf(version: number, namespace: readonly number[] = [...NAMESPACE],
 
 class Stage {
   nowMs = 1000;
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   readonly versions: WireVersions;
 
   constructor(own = 1) {
@@ -24,7 +24,7 @@ class Stage {
       namespace: NAMESPACE,
       clock: { nowMs: () => this.nowMs },
       own,
-      onAlarm: (reason, version) => this.told.push(`${version}: ${reason}`),
+      onAlarm: (reason, version) => this.reported.push(`${version}: ${reason}`),
     });
   }
 
@@ -37,9 +37,9 @@ describe('frames of another wire version', () => {
   it('are told of once, at the third, and shown from then on', () => {
     const stage = new Stage();
     stage.hear(frameOf(2), 2);
-    expect([stage.told, stage.versions.alarm]).toEqual([[], null]);
+    expect([stage.reported, stage.versions.alarm]).toEqual([[], null]);
     stage.hear(frameOf(2), 50);
-    expect(stage.told).toEqual([`2: ${stage.versions.alarm}`]);
+    expect(stage.reported).toEqual([`2: ${stage.versions.alarm}`]);
     expect(stage.versions.alarm).toMatchInlineSnapshot(
       `"frames of wire version 2 are on this channel, and this release speaks 1: update this member (roost flash)"`,
     );
@@ -51,20 +51,20 @@ describe('frames of another wire version', () => {
       stage.hear(frameOf(2));
       stage.nowMs += MINUTE_MS;
     }
-    expect(stage.told).toHaveLength(3);
+    expect(stage.reported).toHaveLength(3);
   });
 
   it('are forgotten ten minutes after the last, and told of again when they come back', () => {
     const stage = new Stage();
     stage.hear(frameOf(2), 3);
     stage.nowMs += 10 * MINUTE_MS - 1;
-    expect(`2: ${stage.versions.alarm}`).toBe(stage.told[0]);
+    expect(`2: ${stage.versions.alarm}`).toBe(stage.reported[0]);
     stage.nowMs += 1;
     expect(stage.versions.alarm).toBeNull();
     stage.hear(frameOf(2), 2);
-    expect(stage.told).toHaveLength(1);
+    expect(stage.reported).toHaveLength(1);
     stage.hear(frameOf(2));
-    expect(stage.told).toHaveLength(2);
+    expect(stage.reported).toHaveLength(2);
   });
 
   it('of an older version are the matter of whoever sends them', () => {
@@ -79,16 +79,16 @@ describe('frames of another wire version', () => {
     const stage = new Stage(2);
     stage.hear(frameOf(1), 3);
     stage.hear(frameOf(3), 3);
-    expect(stage.told.map((text) => text[0])).toEqual(['1', '3']);
-    expect(`3: ${stage.versions.alarm}`).toBe(stage.told[1]);
+    expect(stage.reported.map((text) => text[0])).toEqual(['1', '3']);
+    expect(`3: ${stage.versions.alarm}`).toBe(stage.reported[1]);
   });
 
   it('fit into a report over the radio, which cuts texts', () => {
     const stage = new Stage();
     stage.hear(frameOf(0), 3);
     stage.hear(frameOf(2), 3);
-    expect(stage.told).toHaveLength(2);
-    for (const text of stage.told) expect(text.length - 3).toBeLessThanOrEqual(120);
+    expect(stage.reported).toHaveLength(2);
+    for (const text of stage.reported) expect(text.length - 3).toBeLessThanOrEqual(120);
   });
 });
 
@@ -101,17 +101,17 @@ it.each([
 ])('frames %s are nobody’s business', (_, frame) => {
   const stage = new Stage();
   stage.hear(frame, 100);
-  expect([stage.told, stage.versions.alarm]).toEqual([[], null]);
+  expect([stage.reported, stage.versions.alarm]).toEqual([[], null]);
 });
 
 it('stands in the state, behind an alarm of the member itself', () => {
   const stage = new Stage();
   const state = { phase: 'working', alarm: null as string | null };
-  expect(stage.versions.over(state)).toEqual(state);
+  expect(stage.versions.withAlarm(state)).toEqual(state);
   stage.hear(frameOf(2), 3);
   expect(stage.versions.alarm).not.toBeNull();
-  expect(stage.versions.over(state)).toEqual({ ...state, alarm: stage.versions.alarm });
-  expect(stage.versions.over({ ...state, alarm: 'cannot dock' }).alarm).toBe('cannot dock');
+  expect(stage.versions.withAlarm(state)).toEqual({ ...state, alarm: stage.versions.alarm });
+  expect(stage.versions.withAlarm({ ...state, alarm: 'cannot dock' }).alarm).toBe('cannot dock');
 });
 
 describe('what is told before a swarm is flashed', () => {

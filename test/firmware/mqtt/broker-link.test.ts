@@ -27,19 +27,19 @@ function radioOn(url: string): Station {
 }
 
 function linkTo(url: string, options: Partial<BrokerLinkOptions> = {}) {
-  const told: string[] = [];
+  const reported: string[] = [];
   const link = openBrokerLink({
     url,
     clientName: 'test',
     topics: ['t'],
     backlogBytes: 2048,
-    onUp: () => told.push('up'),
-    onDown: (reason) => told.push(reason),
+    onUp: () => reported.push('up'),
+    onDown: (reason) => reported.push(reason),
     onMessage: () => {},
     ...options,
   });
   onTestFinished(() => link.close());
-  return { ...link, told };
+  return { ...link, told: reported };
 }
 
 test.each([

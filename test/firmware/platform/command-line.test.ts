@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { memberOf } from '../../../bin/member-words.ts';
+import { parseMemberArgs } from '../../../bin/member-args.ts';
 import { buildProgram } from '../../../bin/program.ts';
 import {
   commandFor,
@@ -11,17 +11,17 @@ import {
 const IDS = ['r1', '-r1', '--r1', '-', '--', '-c', '-v', '--help', '-1'];
 
 /** The operands and options that the full parser hands to the command. */
-function parsed([name, ...words]: readonly string[]) {
+function parsed([name, ...args]: readonly string[]) {
   const program = buildProgram();
   const command = program.commands.find((one) => one.name() === name)!.action(() => {});
-  program.parse([name!, ...words], { from: 'user' });
+  program.parse([name!, ...args], { from: 'user' });
   return { operands: command.args, options: command.opts() };
 }
 
 test.each(IDS)('both parsers read the id %s', (id) => {
-  const words = ['robot', ...idWithOptions(id, ['-c', 's.yaml'])];
-  expect(memberOf(words)).toMatchObject({ id, config: 's.yaml' });
-  expect(parsed(words)).toMatchObject({ operands: [id], options: { config: 's.yaml' } });
+  const args = ['robot', ...idWithOptions(id, ['-c', 's.yaml'])];
+  expect(parseMemberArgs(args)).toMatchObject({ id, config: 's.yaml' });
+  expect(parsed(args)).toMatchObject({ operands: [id], options: { config: 's.yaml' } });
 });
 
 test.each(IDS)('suggested commands work for the id %s', (id) => {
@@ -37,13 +37,13 @@ test.each(['robot', 'pad'])('the %s unit starts a member with any id', (role) =>
   const unit = new URL(`../../../firmware/system/systemd/roost-${role}.service`, import.meta.url);
   const line = /^ExecStart=.*\/bin\/roost (.*)$/m.exec(readFileSync(unit, 'utf8'))![1]!;
   for (const id of IDS) {
-    const words = (options: string) =>
+    const args = (options: string) =>
       line
         .replace('$ROOST_OPTIONS', options)
         .replace(/\$\{ROOST_ID\}/, id)
         .split(/ +/);
-    expect(memberOf(words('--log debug'))).toMatchObject({ role, id, logLevel: 'debug' });
-    expect(parsed(words('--metrics 9464')).operands).toEqual([id]);
+    expect(parseMemberArgs(args('--log debug'))).toMatchObject({ role, id, logLevel: 'debug' });
+    expect(parsed(args('--metrics 9464')).operands).toEqual([id]);
   }
 });
 

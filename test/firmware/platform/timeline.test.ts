@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Timers } from '../../../firmware/platform/alarm.ts';
 import { realTimeline } from '../../../firmware/platform/timeline.ts';
+import type { Timers } from '../../../firmware/platform/timer.ts';
 import { until } from '../../support/until.ts';
 
 /** A clock that is moved by hand, with the one timer that an alarm has. */

@@ -1,12 +1,12 @@
 /** What is said when the law keeps a member silent. */
 import { expect, test } from 'vitest';
-import { tellingOfSilence } from '../../../firmware/radio/serial-radio.ts';
+import { warnOnDutyCycle } from '../../../firmware/radio/serial-radio.ts';
 
 test('a member that has used up its air time says so, and not at every frame', () => {
   const notices: string[] = [];
   const unsent: string[] = [];
   const timeline = { nowMs: 0, at: () => {} };
-  const onUnsent = tellingOfSilence({
+  const onUnsent = warnOnDutyCycle({
     timeline,
     onNotice: (text) => notices.push(text),
     onUnsent: (reason) => unsent.push(reason),

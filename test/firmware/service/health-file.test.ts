@@ -28,7 +28,7 @@ test('one setting a line, for everybody to read, whatever the umask', () => {
   const path = join(folder('a'), 'health');
   const before = process.umask(0o077);
   try {
-    openHealthFile(path, expect.fail).tell(HEALTH);
+    openHealthFile(path, expect.fail).write(HEALTH);
   } finally {
     process.umask(before);
   }
@@ -39,47 +39,47 @@ test('one setting a line, for everybody to read, whatever the umask', () => {
 });
 
 test('is replaced as a whole, when something has changed, and goes with the member', async () => {
-  const place = folder('b');
-  const path = join(place, 'health');
+  const directory = folder('b');
+  const path = join(directory, 'health');
   const file = openHealthFile(path, expect.fail);
-  file.tell(HEALTH);
+  file.write(HEALTH);
   const { ino } = statSync(path);
   let looks = 0;
-  const watcher = watch(place, () => {
+  const watcher = watch(directory, () => {
     looks += 1;
   });
-  file.tell({ ...HEALTH });
+  file.write({ ...HEALTH });
   expect(statSync(path).ino).toBe(ino);
-  file.tell({ ...HEALTH, radio: 'joined' });
+  file.write({ ...HEALTH, radio: 'joined' });
   // Another file: whoever has the old one open reads that to its end.
   expect(statSync(path).ino).not.toBe(ino);
   expect(readFileSync(path, 'utf8')).toContain('\nradio=joined\n');
   await until('the folder changed', () => looks > 0);
   watcher.close();
   file.close();
-  expect(readdirSync(place)).toEqual([]);
+  expect(readdirSync(directory)).toEqual([]);
 });
 
 test('what one that crashed has left is gone before the next one is ready', () => {
   const path = join(folder('d'), 'health');
-  openHealthFile(path, expect.fail).tell(HEALTH);
+  openHealthFile(path, expect.fail).write(HEALTH);
   openHealthFile(path, expect.fail);
   expect(() => statSync(path)).toThrow('ENOENT');
 });
 
 test('where it cannot be written, that is said once, and it is written when it can', () => {
-  const place = folder('c');
-  const told: string[] = [];
-  const file = openHealthFile(join(place, 'health'), (message) => told.push(message));
-  rmSync(place, { recursive: true });
-  file.tell(HEALTH);
-  file.tell({ ...HEALTH, store: 'trouble' });
-  expect(normalize(told)).toMatchInlineSnapshot(`
+  const directory = folder('c');
+  const reported: string[] = [];
+  const file = openHealthFile(join(directory, 'health'), (message) => reported.push(message));
+  rmSync(directory, { recursive: true });
+  file.write(HEALTH);
+  file.write({ ...HEALTH, store: 'trouble' });
+  expect(normalize(reported)).toMatchInlineSnapshot(`
     [
       "health: <scratch>/c/health cannot be written: ENOENT: no such file or directory, open '<scratch>/c/health.new'",
     ]
   `);
-  mkdirSync(place);
-  file.tell({ ...HEALTH, store: 'trouble' });
-  expect(readFileSync(join(place, 'health'), 'utf8')).toContain('store=trouble');
+  mkdirSync(directory);
+  file.write({ ...HEALTH, store: 'trouble' });
+  expect(readFileSync(join(directory, 'health'), 'utf8')).toContain('store=trouble');
 });

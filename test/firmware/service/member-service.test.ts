@@ -7,15 +7,15 @@ import { statusLine } from '../../../firmware/service/status.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
-let places = 0;
+let serviceCount = 0;
 
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
 
 /** systemd is a file here, to which messages are appended without a mark between them. */
 function service(watchdog = true) {
-  places += 1;
-  const told = join(scratch, `told-${places}`);
-  const health = join(scratch, `health-${places}`);
+  serviceCount += 1;
+  const reported = join(scratch, `told-${serviceCount}`);
+  const health = join(scratch, `health-${serviceCount}`);
   const world = { nowMs: 0, shown: { phase: 'working', leader: 'r2' } as Record<string, unknown> };
   const errors: string[] = [];
   const opened = new MemberService({
@@ -24,7 +24,7 @@ function service(watchdog = true) {
     clock: { nowMs: () => world.nowMs },
     describe: () => world.shown,
     env: {
-      ROOST_NOTIFY: `${openSync(told, 'a')}:${process.pid}`,
+      ROOST_NOTIFY: `${openSync(reported, 'a')}:${process.pid}`,
       ROOST_HEALTH: health,
       ROOST_RELEASE: '0.1.0-0123456789ab',
       ...(watchdog ? { WATCHDOG_USEC: '30000000' } : {}),
@@ -34,7 +34,7 @@ function service(watchdog = true) {
     service: opened,
     world,
     errors,
-    told: () => readFileSync(told, 'utf8'),
+    reported: () => readFileSync(reported, 'utf8'),
     health: () =>
       Object.fromEntries(
         readFileSync(health, 'utf8')
@@ -56,25 +56,25 @@ describe('a member as a service', () => {
   afterEach(() => void vi.useRealTimers());
 
   test('is ready when its loop has begun, and not before, with no link at all', () => {
-    const { service: member, told, health, hasHealth } = service();
+    const { service: member, reported, health, hasHealth } = service();
     member.setBoard(false);
     member.changed();
     vi.advanceTimersByTime(60_000);
-    expect(told()).toBe('');
+    expect(reported()).toBe('');
     expect(hasHealth()).toBe(false);
     member.running();
-    expect(told()).toBe('READY=1WATCHDOG=1');
+    expect(reported()).toBe('READY=1WATCHDOG=1');
     expect(health()).toMatchObject({
       ...{ pid: `${process.pid}`, release: '0.1.0-0123456789ab', role: 'robot', id: 'r1' },
       ...{ radio: 'down', store: 'trouble', body: 'lost' },
     });
     member.running();
-    expect(told()).toBe('READY=1WATCHDOG=1');
+    expect(reported()).toBe('READY=1WATCHDOG=1');
     member.close();
     member.setLink(true);
     expect(hasHealth()).toBe(false);
     vi.advanceTimersByTime(60_000);
-    expect(told()).toBe('READY=1WATCHDOG=1');
+    expect(reported()).toBe('READY=1WATCHDOG=1');
   });
 
   test('its health follows radio, store and board', async () => {
@@ -108,32 +108,32 @@ describe('a member as a service', () => {
   });
 
   test('tells what it is doing at most once a second, and only news', () => {
-    const { service: member, world, told } = service(false);
+    const { service: member, world, reported } = service(false);
     member.running();
     member.setLink(true);
     vi.advanceTimersByTime(1000);
-    const first = told();
+    const first = reported();
     expect(first).toMatchInlineSnapshot(
       `"READY=1STATUS=working; radio hears nobody yet; leader r2; the state cannot be saved"`,
     );
     member.changed();
     vi.advanceTimersByTime(1000);
-    expect(told()).toBe(first);
+    expect(reported()).toBe(first);
     world.shown = { phase: 'charging', leader: null, alarm: 'no charge flows on p1' };
     for (let i = 0; i < 50; i += 1) member.changed();
     vi.advanceTimersByTime(1000);
-    expect(told().slice(first.length)).toMatchInlineSnapshot(
+    expect(reported().slice(first.length)).toMatchInlineSnapshot(
       `"STATUS=charging; radio hears nobody yet; no leader; the state cannot be saved; no charge flows on p1"`,
     );
     member.close();
   });
 
   test('feeds the watchdog as long as its alarm rings', () => {
-    const { service: member, world, told, errors } = service();
-    const alarm = member.watchAlarm({ set() {} });
+    const { service: member, world, reported, errors } = service();
+    const timer = member.watchTimer({ set() {} });
     member.running();
-    const feeds = () => told().split('WATCHDOG=1').length - 1;
-    alarm.set(1000);
+    const feeds = () => reported().split('WATCHDOG=1').length - 1;
+    timer.set(1000);
     world.nowMs = 900;
     vi.advanceTimersByTime(10_000);
     expect(feeds()).toBe(2);
@@ -149,15 +149,15 @@ describe('a member as a service', () => {
   });
 
   test('says how long its end may take', () => {
-    const { service: member, told } = service(false);
+    const { service: member, reported } = service(false);
     member.running();
     member.stopping(45_000);
-    expect(told()).toBe('READY=1STOPPING=1\nEXTEND_TIMEOUT_USEC=45000000');
+    expect(reported()).toBe('READY=1STOPPING=1\nEXTEND_TIMEOUT_USEC=45000000');
     member.close();
   });
 
   test('the monitor is ready when it serves, and feeds as long as its hub comes round', () => {
-    const told = join(scratch, 'told-monitor');
+    const reported = join(scratch, 'told-monitor');
     let idleMs = 0;
     let status = 'no broker';
     const warnings: string[] = [];
@@ -166,11 +166,11 @@ describe('a member as a service', () => {
       idleMs: () => idleMs,
       log: { warn: (text) => warnings.push(text) },
       env: {
-        ROOST_NOTIFY: `${openSync(told, 'a')}:${process.pid}`,
+        ROOST_NOTIFY: `${openSync(reported, 'a')}:${process.pid}`,
         WATCHDOG_USEC: '30000000',
       },
     });
-    const text = () => readFileSync(told, 'utf8');
+    const text = () => readFileSync(reported, 'utf8');
     expect(text()).toBe('READY=1STATUS=no brokerWATCHDOG=1');
     status = 'connected';
     idleMs = 6000;

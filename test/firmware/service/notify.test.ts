@@ -12,7 +12,7 @@ const launcher = join(root, 'firmware/system/systemd/notify.pl');
 const scratch = scratchFolder();
 
 describe('messages', () => {
-  function told(act: (notifier: NonNullable<ReturnType<typeof openNotifier>>) => void) {
+  function reported(act: (notifier: NonNullable<ReturnType<typeof openNotifier>>) => void) {
     const written: [number, string][] = [];
     act(openNotifier({ ROOST_NOTIFY: '5:77' }, 77, (to, text) => void written.push([to, text]))!);
     return written;
@@ -20,7 +20,7 @@ describe('messages', () => {
 
   test('are those of sd_notify, each in one write', () => {
     expect(
-      told((notifier) => {
+      reported((notifier) => {
         notifier.ready();
         notifier.watchdog();
         notifier.status('waiting; \n leader r2');

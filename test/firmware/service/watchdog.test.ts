@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { watchAlarm } from '../../../firmware/service/member-service.ts';
+import { watchTimer } from '../../../firmware/service/member-service.ts';
 import { feedWatchdog, watchdogMs } from '../../../firmware/service/watchdog.ts';
 
 describe('who is watched', () => {
@@ -69,36 +69,36 @@ describe('the watchdog', () => {
 describe('the alarm of a loop', () => {
   function watched() {
     const world = { nowMs: 1000, set: [] as (number | null)[] };
-    const alarm = { set: (atMs: number | null) => void world.set.push(atMs) };
-    return { world, alarm: watchAlarm(alarm, { nowMs: () => world.nowMs }) };
+    const timer = { set: (atMs: number | null) => void world.set.push(atMs) };
+    return { world, alarm: watchTimer(timer, { nowMs: () => world.nowMs }) };
   }
 
   test('is passed on', () => {
-    const { world, alarm } = watched();
-    alarm.set(1200);
-    alarm.set(null);
+    const { world, alarm: timer } = watched();
+    timer.set(1200);
+    timer.set(null);
     expect(world.set).toEqual([1200, null]);
   });
 
   test('has stalled when it is long overdue', () => {
-    const { world, alarm } = watched();
-    expect(alarm.stalled()).toBeNull();
-    alarm.set(2000);
+    const { world, alarm: timer } = watched();
+    expect(timer.stalled()).toBeNull();
+    timer.set(2000);
     for (const nowMs of [1500, 2000, 7000]) {
       world.nowMs = nowMs;
-      expect(alarm.stalled(), `${nowMs}`).toBeNull();
+      expect(timer.stalled(), `${nowMs}`).toBeNull();
     }
     world.nowMs = 9001;
-    expect(alarm.stalled()).toMatchInlineSnapshot(`"the member's next step is 7 s overdue"`);
-    alarm.set(9100);
-    expect(alarm.stalled()).toBeNull();
+    expect(timer.stalled()).toMatchInlineSnapshot(`"the member's next step is 7 s overdue"`);
+    timer.set(9100);
+    expect(timer.stalled()).toBeNull();
   });
 
   test('has not stalled when nothing is waited for', () => {
-    const { world, alarm } = watched();
-    alarm.set(2000);
-    alarm.set(null);
+    const { world, alarm: timer } = watched();
+    timer.set(2000);
+    timer.set(null);
     world.nowMs = 100_000;
-    expect(alarm.stalled()).toBeNull();
+    expect(timer.stalled()).toBeNull();
   });
 });

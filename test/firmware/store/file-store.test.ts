@@ -17,17 +17,17 @@ import { numberOf, stateOf } from './counted-state.ts';
 const scratch = scratchFolder();
 let folders = 0;
 const newFolder = () => join(scratch, `state-${folders++}`);
-const noTrouble = (message: string | null) => {
+const noError = (message: string | null) => {
   if (message !== null) throw new Error(message);
 };
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
 storeContract('the file store', () => {
   const folder = newFolder();
-  const store = openFileStore({ folder, id: 'r1', onTrouble: noTrouble });
+  const store = openFileStore({ folder, id: 'r1', onError: noError });
   return {
     store,
-    durable: () => openFileStore({ folder, id: 'r1', onTrouble: noTrouble }).load(),
+    durable: () => openFileStore({ folder, id: 'r1', onError: noError }).load(),
     close: () => store.close(),
   };
 });
@@ -67,7 +67,7 @@ function diskError(code: string): Error {
 describe('what is done on the disk', () => {
   test('in this order, before save resolves', async () => {
     const { files, operations } = watchedFiles();
-    const store = openFileStore({ folder: newFolder(), id: 'r1', onTrouble: noTrouble, files });
+    const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError, files });
     await store.save(bytes(1));
     expect(operations).toEqual([
       'open r1.state.tmp',
@@ -81,7 +81,7 @@ describe('what is done on the disk', () => {
 
   test('once for all saves that wait behind one', async () => {
     const { files, operations } = watchedFiles();
-    const store = openFileStore({ folder: newFolder(), id: 'r1', onTrouble: noTrouble, files });
+    const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError, files });
     await Promise.all(Array.from({ length: 100 }, (_, i) => store.save(bytes(i))));
     expect(operations.filter((operation) => operation.startsWith('write'))).toHaveLength(2);
     expect(store.load()).toEqual(bytes(99));
@@ -91,7 +91,7 @@ describe('what is done on the disk', () => {
     const folder = newFolder();
     mkdirSync(folder);
     writeFileSync(join(folder, 'r1.state.tmp'), 'half a sta');
-    const store = openFileStore({ folder, id: 'r1', onTrouble: noTrouble });
+    const store = openFileStore({ folder, id: 'r1', onError: noError });
     expect(store.load()).toBeNull();
     await store.save(bytes(7));
     expect(store.load()).toEqual(bytes(7));
@@ -100,7 +100,7 @@ describe('what is done on the disk', () => {
 
   test('members share a folder, not their states', async () => {
     const folder = newFolder();
-    const [a, b] = ['r1', 'r2'].map((id) => openFileStore({ folder, id, onTrouble: noTrouble }));
+    const [a, b] = ['r1', 'r2'].map((id) => openFileStore({ folder, id, onError: noError }));
     await Promise.all([a!.save(bytes(1)), b!.save(bytes(2))]);
     expect([a!.load(), b!.load()]).toEqual([bytes(1), bytes(2)]);
   });
@@ -121,16 +121,16 @@ describe('when the disk fails', () => {
         throw diskError(code);
       }
     });
-    const told: (string | null)[] = [];
+    const reported: (string | null)[] = [];
     const folder = newFolder();
-    const onTrouble = (message: string | null) => told.push(message);
-    const store = openFileStore({ folder, id: 'r1', onTrouble, files, firstRetryMs: 5 });
+    const onError = (message: string | null) => reported.push(message);
+    const store = openFileStore({ folder, id: 'r1', onError, files, firstRetryMs: 5 });
     await store.save(bytes(5));
     expect(failures).toBe(3);
     expect(store.load()).toEqual(bytes(5));
     // Once, not at each retry; and an all-clear.
-    expect(told).toEqual([expect.stringContaining(code), null]);
-    expect(normalize(told[0], { folder })).toMatchSnapshot();
+    expect(reported).toEqual([expect.stringContaining(code), null]);
+    expect(normalize(reported[0], { folder })).toMatchSnapshot();
   });
 
   test('retries back off from the first wait to ten times that', async () => {
@@ -140,9 +140,9 @@ describe('when the disk fails', () => {
     });
     const timers = vi.spyOn(globalThis, 'setTimeout');
     onTestFinished(() => timers.mockRestore());
-    const onTrouble = () => {};
+    const onError = () => {};
     const folder = newFolder();
-    const store = openFileStore({ folder, id: 'r1', onTrouble, files, firstRetryMs: 10 });
+    const store = openFileStore({ folder, id: 'r1', onError, files, firstRetryMs: 10 });
     await store.save(bytes(1));
     const waits = timers.mock.calls.map(([, delayMs]) => delayMs);
     expect(waits).toEqual([10, 20, 40, 80, 100, 100, 100, 100]);
@@ -154,7 +154,7 @@ describe('when the disk fails', () => {
       if (full && operation.startsWith('write')) throw diskError('ENOSPC');
     });
     const folder = newFolder();
-    const store = openFileStore({ folder, id: 'r1', onTrouble() {}, files, firstRetryMs: 10 });
+    const store = openFileStore({ folder, id: 'r1', onError() {}, files, firstRetryMs: 10 });
     const order: string[] = [];
     const failures = () => operations.filter((operation) => operation.startsWith('write')).length;
     const saves = [store.save(bytes(1)).then(() => order.push('first'))];
@@ -175,7 +175,7 @@ describe('when the disk fails', () => {
       if (operation.startsWith('write') && failures++ === 0) throw diskError('EIO');
     });
     const folder = newFolder();
-    const store = openFileStore({ folder, id: 'r1', onTrouble() {}, files, firstRetryMs: 5 });
+    const store = openFileStore({ folder, id: 'r1', onError() {}, files, firstRetryMs: 5 });
     await Promise.all([store.save(bytes(1)), store.save(bytes(2))]);
     expect(store.load()).toEqual(bytes(2));
   });
@@ -188,7 +188,7 @@ describe('when the disk fails', () => {
     // The wait for the next try never ends here: closing must not need it.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     onTestFinished(() => void vi.useRealTimers());
-    const store = openFileStore({ folder, id: 'r1', onTrouble() {}, files });
+    const store = openFileStore({ folder, id: 'r1', onError() {}, files });
     const save = store.save(bytes(1));
     const outcome = expect(save).rejects.toThrow('ENOSPC');
     await until('the retry is scheduled', () => vi.getTimerCount() > 0);
@@ -198,7 +198,7 @@ describe('when the disk fails', () => {
   });
 
   test('close waits for what is on its way', async () => {
-    const store = openFileStore({ folder: newFolder(), id: 'r1', onTrouble: noTrouble });
+    const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError });
     const saves = [store.save(bytes(1)), store.save(bytes(2))];
     await store.close();
     expect(store.load()).toEqual(bytes(2));
@@ -210,7 +210,7 @@ describe('a state that cannot be read', () => {
   test('is told apart from none', () => {
     const folder = newFolder();
     mkdirSync(join(folder, 'r1.state'), { recursive: true });
-    const store = openFileStore({ folder, id: 'r1', onTrouble: noTrouble });
+    const store = openFileStore({ folder, id: 'r1', onError: noError });
     expect(() => store.load()).toThrow(StoreError);
     expect(
       normalize(
@@ -225,7 +225,7 @@ describe('a state that cannot be read', () => {
   test('so is a folder that cannot be made', () => {
     const file = join(scratch, 'a-file');
     writeFileSync(file, '');
-    const open = (folder: string) => openFileStore({ folder, id: 'r1', onTrouble: noTrouble });
+    const open = (folder: string) => openFileStore({ folder, id: 'r1', onError: noError });
     expect(normalize(thrownBy(() => open(join(file, 'state'))))).toMatchInlineSnapshot(
       `"StoreError: cannot make the folder <scratch>/a-file/state: a part of the path is a file (ENOTDIR); move that file, or name another folder as state:"`,
     );
@@ -237,7 +237,7 @@ describe('a state that cannot be read', () => {
 
 test('the state is for its owner alone', async () => {
   const folder = newFolder();
-  const store = openFileStore({ folder, id: 'r1', onTrouble: noTrouble });
+  const store = openFileStore({ folder, id: 'r1', onError: noError });
   await store.save(bytes(1));
   const modes = spawnSync('stat', ['-c', '%a', folder, store.path], { encoding: 'utf8' });
   expect(modes.stdout).toBe('700\n600\n');
@@ -263,9 +263,9 @@ test('a full disk keeps the old state, is told, and heals when there is space', 
     }
   });
   try {
-    const told: (string | null)[] = [];
-    const onTrouble = (message: string | null) => told.push(message);
-    const store = openFileStore({ folder, id: 'r1', onTrouble, files, firstRetryMs: 20 });
+    const reported: (string | null)[] = [];
+    const onError = (message: string | null) => reported.push(message);
+    const store = openFileStore({ folder, id: 'r1', onError, files, firstRetryMs: 20 });
     await store.save(stateOf(1));
 
     spawnSync('dd', ['if=/dev/zero', `of=${filler}`, 'bs=4k', 'count=64']);
@@ -273,8 +273,8 @@ test('a full disk keeps the old state, is told, and heals when there is space', 
     const save = store.save(stateOf(2)).then(() => {
       resolved = true;
     });
-    await until('the trouble is told', () => told.length > 0);
-    expect(told).toEqual([expect.stringMatching(/r1\.state.*ENOSPC/)]);
+    await until('the trouble is told', () => reported.length > 0);
+    expect(reported).toEqual([expect.stringMatching(/r1\.state.*ENOSPC/)]);
     await sleep(100);
     expect(resolved).toBe(false);
     expect(numberOf(store.load()!)).toBe(1);
@@ -282,7 +282,7 @@ test('a full disk keeps the old state, is told, and heals when there is space', 
     rmSync(filler);
     await save;
     expect(numberOf(store.load()!)).toBe(2);
-    expect(told.at(-1)).toBeNull();
+    expect(reported.at(-1)).toBeNull();
   } finally {
     disk?.dispose();
   }
@@ -290,24 +290,24 @@ test('a full disk keeps the old state, is told, and heals when there is space', 
 
 test('a folder that vanishes: told with the mend', async () => {
   const folder = newFolder();
-  const told: (string | null)[] = [];
-  const onTrouble = (message: string | null) => told.push(message);
-  const store = openFileStore({ folder, id: 'r1', onTrouble, firstRetryMs: 20 });
+  const reported: (string | null)[] = [];
+  const onError = (message: string | null) => reported.push(message);
+  const store = openFileStore({ folder, id: 'r1', onError, firstRetryMs: 20 });
   rmSync(folder, { recursive: true });
   const save = store.save(bytes(1));
-  await until('the trouble is told', () => told.length > 0);
-  expect(normalize(told[0], { folder })).toMatchInlineSnapshot(
+  await until('the trouble is told', () => reported.length > 0);
+  expect(normalize(reported[0], { folder })).toMatchInlineSnapshot(
     `"cannot save <folder>/r1.state: the folder is gone (ENOENT); make it again, or restart to have it made"`,
   );
   mkdirSync(folder);
   await save;
-  expect(told.at(-1)).toBeNull();
+  expect(reported.at(-1)).toBeNull();
 });
 
 test('kill -9 in the middle of saving leaves an old or a new state, whole', async () => {
   const folder = newFolder();
   const script = join(import.meta.dirname, 'save-forever.ts');
-  const chance = new Chance(SEED, 'kill times');
+  const random = new Chance(SEED, 'kill times');
   let next = 1;
   for (let round = 0; round < 12; round++) {
     const child = spawn(process.execPath, [script, folder, String(next)]);
@@ -317,7 +317,7 @@ test('kill -9 in the middle of saving leaves an old or a new state, whole', asyn
       output += chunk;
     });
     await until('the first save', () => output.includes('\n'));
-    await sleep(chance.between(0, 20));
+    await sleep(random.between(0, 20));
     child.kill('SIGKILL');
     await new Promise((resolve) => child.once('close', resolve));
     const acknowledged = Number(output.slice(0, output.lastIndexOf('\n')).split('\n').at(-1));

@@ -14,7 +14,7 @@ const root = scratchFolder();
 
 async function load(make: (path: string) => unknown) {
   const folder = mkdtempSync(join(root, 'state'));
-  const store = openFileStore({ folder, id: 'r1', kind: 'pad', onTrouble: () => {} });
+  const store = openFileStore({ folder, id: 'r1', kind: 'pad', onError: () => {} });
   make(store.path);
   const warnings: string[] = [];
   const loaded = loadPadFile(store, (text) =>

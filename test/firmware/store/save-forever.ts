@@ -3,7 +3,7 @@
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { stateOf } from './counted-state.ts';
 
-const store = openFileStore({ folder: process.argv[2]!, id: 'r1', onTrouble: console.error });
+const store = openFileStore({ folder: process.argv[2]!, id: 'r1', onError: console.error });
 for (let number = Number(process.argv[3]); ; number++) {
   await store.save(stateOf(number));
   process.stdout.write(`${number}\n`);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  askedFor,
+  describeCommand,
   MAX_COMMAND_BYTES,
   parseCommand,
   replyOf,
@@ -82,14 +82,14 @@ test('no payload makes it throw, and none but the right form passes', () => {
 });
 
 test('who asks for what and why is told in one line', () => {
-  const told = (verb: string, payload: object) => {
+  const reported = (verb: string, payload: object) => {
     const parsed = parseCommand(verb, utf8(JSON.stringify(payload)));
-    return 'error' in parsed ? parsed.error : askedFor(parsed);
+    return 'error' in parsed ? parsed.error : describeCommand(parsed);
   };
-  expect(told('hold', {})).toMatchInlineSnapshot(`"asked to hold"`);
-  expect(told('release', { pad: 'p1', by: 'alice', reason: 'it "hangs"' })).toMatchInlineSnapshot(
-    `"asked to release p1 by alice: "it \\"hangs\\"""`,
-  );
+  expect(reported('hold', {})).toMatchInlineSnapshot(`"asked to hold"`);
+  expect(
+    reported('release', { pad: 'p1', by: 'alice', reason: 'it "hangs"' }),
+  ).toMatchInlineSnapshot(`"asked to release p1 by alice: "it \\"hangs\\"""`);
 });
 
 test('replies have one form', () => {

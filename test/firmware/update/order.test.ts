@@ -137,8 +137,8 @@ test('whatever a stranger publishes as a member, reading it throws nothing', () 
 });
 
 function jsonBytes() {
-  const words = fc.constantFrom('v', 'order', 'files', 'anew', 'phase', 'bytes', '__proto__');
+  const keys = fc.constantFrom('v', 'order', 'files', 'anew', 'phase', 'bytes', '__proto__');
   return fc
-    .dictionary(words, fc.oneof(fc.constant(1), fc.jsonValue({ maxDepth: 2 })))
+    .dictionary(keys, fc.oneof(fc.constant(1), fc.jsonValue({ maxDepth: 2 })))
     .map((value) => Buffer.from(JSON.stringify(value)));
 }

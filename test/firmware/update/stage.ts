@@ -4,13 +4,13 @@ import { createHash, createPrivateKey, type KeyObject } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { archOf } from '../../../firmware/update/arch.ts';
-import { BoardSide } from '../../../firmware/update/board-side.ts';
+import { BoardInstallation } from '../../../firmware/update/installation.ts';
 import type { Order, SignedText } from '../../../firmware/update/order.ts';
 import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
+import { UpdateReceiver } from '../../../firmware/update/receiver.ts';
 import type { Manifest } from '../../../firmware/update/release.ts';
 import { newReleaseKeyText, publicKeyText } from '../../../firmware/update/signature.ts';
 import { UpdateFolder } from '../../../firmware/update/update-folder.ts';
-import { Updates } from '../../../firmware/update/updates.ts';
 import type { LocalRelease } from '../../../tools/flash/flash-board.ts';
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
 
@@ -55,7 +55,7 @@ export function writeBoard(root: string, files: Readonly<Record<string, string |
 }
 
 /** Writes a result file, as the guard would. */
-export function tellResult(root: string, order: string, phase: string, more = ''): void {
+export function writeGuardResult(root: string, order: string, phase: string, more = ''): void {
   const text = `order=${order}\nphase=${phase}\n${more}`;
   writeFileSync(join(root, 'opt/roost/update-result'), text);
 }
@@ -74,39 +74,39 @@ export interface MemberOf {
 /** A member whose messages are dropped until it is connected. */
 export function makeMember({ root, version = '0.1.0', ...given }: MemberOf) {
   const warnings: string[] = [];
-  const told: Progress[] = [];
+  const reports: Progress[] = [];
   const retained: Progress[] = [];
   let onWant = (_payload: Uint8Array): void => {};
   const folder = new UpdateFolder(join(root, 'var/lib/roost/update'));
   if (given.freeBytes !== undefined) folder.freeBytes = async () => given.freeBytes!;
-  const updates = new Updates({
+  const updates = new UpdateReceiver({
     swarm: 'orchard',
     id: 'r1',
     version,
     publicKey: given.publicKey ?? PUBLIC_KEY,
     folder,
-    board: new BoardSide({ ROOST_ROOT: root }, given.user),
+    board: new BoardInstallation({ ROOST_ROOT: root }, given.user),
     log: { info() {}, warn: (text) => warnings.push(text) },
-    say(topic, payload, retain) {
+    publish(topic, payload, retain) {
       const bytes = Buffer.from(payload);
       if (topic === 'want') onWant(bytes);
       else {
-        told.push(readProgress(bytes)!);
+        reports.push(readProgress(bytes)!);
         if (retain) retained.push(readProgress(bytes)!);
       }
       return true;
     },
     wallMs: given.nowMs ?? Date.now,
     // No rate limit.
-    intake: { bytesPerSecond: 1e9 },
-    turnMs: 5,
+    download: { bytesPerSecond: 1e9 },
+    tickMs: 5,
   });
   return {
-    ...{ updates, folder, warnings, told, retained },
-    last: () => told.at(-1),
+    ...{ updates, folder, warnings, told: reports, retained },
+    last: () => reports.at(-1),
     connect(sender: Sender, pass: (payload: Uint8Array) => boolean = () => true) {
       onWant = (payload) => {
-        if (pass(payload)) sender.hear(payload);
+        if (pass(payload)) sender.handleWant(payload);
       };
     },
   };

@@ -12,8 +12,8 @@ import {
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { archOf } from '../../../firmware/update/arch.ts';
-import { BoardSide, readResult } from '../../../firmware/update/board-side.ts';
-import type { BoardFacts } from '../../../firmware/update/judge.ts';
+import { BoardInstallation, readResult } from '../../../firmware/update/installation.ts';
+import type { BoardFacts } from '../../../firmware/update/order-policy.ts';
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { takeUpdate } from '../../../firmware/update/take.ts';
 import type { LocalRelease } from '../../../tools/flash/flash-board.ts';
@@ -135,7 +135,7 @@ function fileOf(content: string | null): string {
 }
 
 test('a board knows that a time server has set its clock since it started', () => {
-  const board = new BoardSide({ ROOST_ROOT: folder });
+  const board = new BoardInstallation({ ROOST_ROOT: folder });
   expect(board.isClockSet).toBe(false);
   mkdirSync(join(folder, 'run/systemd/timesync'), { recursive: true });
   writeFileSync(join(folder, 'run/systemd/timesync/synchronized'), '');

@@ -6,7 +6,7 @@ import { Bench, say } from './stage.ts';
 /** What it says to a message, as hexadecimal. */
 function answer(bench: Bench, ...message: readonly number[]): string {
   bench.heard.length = 0;
-  bench.tell(message);
+  bench.send(message);
   bench.pass(60);
   return Buffer.from(bench.heard).toString('hex');
 }
@@ -41,7 +41,7 @@ describe('questions', () => {
     expect(state(2)).toBe('f06e020000f7');
     expect(state(14)).toBe('f06e0e0200f7');
     expect(state(0)).toBe('f06e007f00f7');
-    bench.tell(
+    bench.send(
       say.mode(2, 11),
       say.mode(5, 3),
       say.duty(5, 200),
@@ -65,31 +65,31 @@ describe('pins', () => {
 
   it('are inputs again after a system reset', () => {
     const bench = new Bench();
-    bench.tell(say.mode(13, 1), say.level(13, 1), [0xc0, 1], [0xd0, 1]);
+    bench.send(say.mode(13, 1), say.level(13, 1), [0xc0, 1], [0xd0, 1]);
     expect(bench.arduino.level('D13')).toBe('high');
-    bench.tell(say.reset());
+    bench.send(say.reset());
     expect(bench.arduino.level('D13')).toBeNull();
     expect(answer(bench)).toBe('');
   });
 
   it('do not take what they cannot do', () => {
     const bench = new Bench();
-    bench.tell(say.mode(13, 3), say.duty(13, 100), say.mode(2, 2), say.mode(1, 1), say.mode(4, 6));
-    bench.tell(say.level(13, 1), say.level(19, 1), say.level(100, 1), say.mode(100, 1));
+    bench.send(say.mode(13, 3), say.duty(13, 100), say.mode(2, 2), say.mode(1, 1), say.mode(4, 6));
+    bench.send(say.level(13, 1), say.level(19, 1), say.level(100, 1), say.mode(100, 1));
     expect(bench.changes).toEqual([]);
   });
 
   it('give more than 14 bits of duty as the most', () => {
     const bench = new Bench();
-    bench.tell(say.mode(5, 3), [0xf0, 0x6f, 5, 100, 0, 0xf7]);
+    bench.send(say.mode(5, 3), [0xf0, 0x6f, 5, 100, 0, 0xf7]);
     expect(bench.arduino.duty('D5')).toBeCloseTo(100 / 256, 1);
-    bench.tell([0xf0, 0x6f, 5, 1, 0, 1, 0xf7]);
+    bench.send([0xf0, 0x6f, 5, 1, 0, 1, 0xf7]);
     expect(bench.arduino.duty('D5')).toBe(1);
   });
 
   it('get a pull-up by a 1 to an input, and keep it when neighbours are written', () => {
     const bench = new Bench();
-    bench.tell(say.mode(3, 1), say.port(0, 0b0100), say.port(0, 0b1000));
+    bench.send(say.mode(3, 1), say.port(0, 0b0100), say.port(0, 0b1000));
     // Pin 2 is pulled up, pin 3 an output, which counts as low.
     expect(answer(bench, 0xd0, 1)).toBe('900400');
     bench.arduino.drive('D2', 'low');
@@ -100,7 +100,7 @@ describe('pins', () => {
 describe('reports', () => {
   it('tell digital levels at once, and then each change within 2 ms', () => {
     const bench = new Bench();
-    bench.tell(say.mode(2, 11), say.mode(9, 11));
+    bench.send(say.mode(2, 11), say.mode(9, 11));
     expect(answer(bench, 0xd0, 1, 0xd1, 1)).toBe('900400910200');
     const times: number[] = [];
     const { onBytes } = bench.arduino;
@@ -114,7 +114,7 @@ describe('reports', () => {
     bench.pass(10);
     expect(Buffer.from(bench.heard).toString('hex')).toBe('910000');
     expect(times.at(-1)! - changedMs).toBeLessThan(2);
-    bench.tell([0xd1, 0]);
+    bench.send([0xd1, 0]);
     bench.arduino.drive('D9', 'high');
     expect(answer(bench)).toBe('');
   });
@@ -127,16 +127,16 @@ describe('reports', () => {
       bench.pass(ms);
       return bench.heard.filter((byte) => byte === 0xe2).length;
     };
-    bench.tell([0xc2, 1]);
+    bench.send([0xc2, 1]);
     expect(count(1900)).toBeGreaterThanOrEqual(99);
-    bench.tell([0xf0, 0x7a, 100, 0, 0xf7]);
+    bench.send([0xf0, 0x7a, 100, 0, 0xf7]);
     expect(Math.abs(count(2000) - 20)).toBeLessThanOrEqual(1);
-    bench.tell([0xf0, 0x7a, 0x68, 7, 0xf7]);
+    bench.send([0xf0, 0x7a, 0x68, 7, 0xf7]);
     expect(count(10_000)).toBe(10);
-    bench.tell([0xf0, 0x7a, 10, 0, 0xf7]);
+    bench.send([0xf0, 0x7a, 10, 0, 0xf7]);
     expect(Math.abs(count(5000) - 500)).toBeLessThanOrEqual(1);
     // A pin that became an output is none to read from.
-    bench.tell([0xf0, 0x7a, 10, 0, 0xf7], say.mode(16, 1));
+    bench.send([0xf0, 0x7a, 10, 0, 0xf7], say.mode(16, 1));
     expect(count(1000)).toBe(0);
   });
 });

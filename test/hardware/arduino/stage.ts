@@ -58,7 +58,7 @@ export class Bench {
   }
 
   /** Messages one after the other, and the time that they take on the line. */
-  tell(...messages: readonly (readonly number[])[]): void {
+  send(...messages: readonly (readonly number[])[]): void {
     const bytes = messages.flat();
     this.arduino.feed(Uint8Array.from(bytes));
     this.pass(bytes.length * 0.175 + 1);
@@ -67,7 +67,7 @@ export class Bench {
   /** Grants over and over, as a host does, for a while. */
   keep(forMs: number, grantMs = 2000): void {
     for (let passedMs = 0; passedMs < forMs; passedMs += 250) {
-      this.tell(say.grant(passedMs / 250, grantMs));
+      this.send(say.grant(passedMs / 250, grantMs));
       this.pass(250 - 1 - 7 * 0.175);
     }
   }
@@ -81,7 +81,7 @@ export class Bench {
 
   state(): GuardState {
     this.states();
-    this.tell(say.query());
+    this.send(say.query());
     this.pass(40);
     const [state, ...others] = this.states();
     if (state === undefined || others.length > 0) throw new Error('one answer was expected');
@@ -108,7 +108,7 @@ function statesIn(bytes: readonly number[]): GuardState[] {
     if (bytes[at] !== 0xf0 || bytes[at + 1] !== 0x0b || bytes[at + 2] !== 3) continue;
     const data = bytes.slice(at + 3, bytes.indexOf(0xf7, at));
     if (data.length !== 10) throw new Error(`a state of ${data.length} bytes`);
-    const word = (place: number) => data[place]! | (data[place + 1]! << 7);
+    const word = (index: number) => data[index]! | (data[index + 1]! << 7);
     states.push({
       armed: (data[0]! & 1) !== 0,
       tripped: (data[0]! & 2) !== 0,

@@ -13,7 +13,7 @@ const BITE_MS = 256;
 describe('a program that is stuck with its interrupts off', () => {
   it('lets go of the relay, says why it started, and wants to be armed anew', () => {
     const bench = new Bench();
-    bench.tell(say.arm(8, LOW, 16_383), say.grant(1, 16_383), say.level(8, 1));
+    bench.send(say.arm(8, LOW, 16_383), say.grant(1, 16_383), say.level(8, 1));
     expect(bench.arduino.level('D8')).toBe('high');
     const stuckMs = bench.nowMs;
     bench.arduino.hang();

@@ -11,7 +11,7 @@ const open = (board: ContactBoard = BOARD, prepare: (io: FakeIo) => void = () =>
   const io = new FakeIo();
   prepare(io);
   const changes: (boolean | null)[] = [];
-  const contact = openContact({ io }, board, { clock: time, makeAlarm: time.makeAlarm }, () =>
+  const contact = openContact({ io }, board, { clock: time, makeTimer: time.makeTimer }, () =>
     changes.push(contact.closed),
   );
   return { time, io, contact, changes };
@@ -95,11 +95,11 @@ test('after closing it hears nothing and leaves nothing', async () => {
   const { time, io, contact, changes } = open();
   await time.pass(100);
   io.drive(2, 'low');
-  const told = changes.length;
+  const reported = changes.length;
   contact.close();
   io.drive(2, null);
   await time.pass(100);
-  expect(changes).toHaveLength(told);
+  expect(changes).toHaveLength(reported);
   expect(time.pending).toBe(0);
   expect(io.listenerCount('digital-read-2')).toBe(0);
 });

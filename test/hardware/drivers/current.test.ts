@@ -16,7 +16,7 @@ const open = () => {
   const time = new HandTime();
   const io = new FakeIo();
   let readings = 0;
-  const sense = openAnalogCurrent({ io }, ACS712, { clock: time }, () => {
+  const sensor = openAnalogCurrent({ io }, ACS712, { clock: time }, () => {
     readings += 1;
   });
   const measure = async (volts: number, samples = 3) => {
@@ -25,7 +25,7 @@ const open = () => {
       io.setVolts(2, volts);
     }
   };
-  return { time, io, sense, measure, readings: () => readings };
+  return { time, io, sense: sensor, measure, readings: () => readings };
 };
 
 describe('ampsOf', () => {
@@ -46,57 +46,57 @@ describe('ampsOf', () => {
 });
 
 test('nothing is known before the first sample', () => {
-  const { sense } = open();
-  expect(sense.amps()).toBeNull();
-  expect(sense.fault).toBeNull();
+  const { sense: sensor } = open();
+  expect(sensor.amps()).toBeNull();
+  expect(sensor.fault).toBeNull();
 });
 
 test('samples are averaged, and each one is told', async () => {
-  const { sense, measure, readings } = open();
+  const { sense: sensor, measure, readings } = open();
   await measure(2.685);
-  expect(sense.amps()).toBeCloseTo(1, 1);
+  expect(sensor.amps()).toBeCloseTo(1, 1);
   await measure(3.24, 1);
-  expect(sense.amps()).toBeCloseTo(2, 1);
+  expect(sensor.amps()).toBeCloseTo(2, 1);
   await measure(3.24, 2);
-  expect(sense.amps()).toBeCloseTo(4, 1);
+  expect(sensor.amps()).toBeCloseTo(4, 1);
   expect(readings()).toBe(6);
 });
 
 test.each([0, 5])(
   'at %d V it knows nothing at once, and says why when that lasts',
   async (volts) => {
-    const { sense, measure } = open();
+    const { sense: sensor, measure } = open();
     await measure(2.685);
     await measure(volts, 1);
-    expect(sense.amps()).toBeNull();
-    expect(sense.fault).toBeNull();
+    expect(sensor.amps()).toBeNull();
+    expect(sensor.fault).toBeNull();
     await measure(volts, 2);
-    expect(sense.fault).toMatchSnapshot();
+    expect(sensor.fault).toMatchSnapshot();
     await measure(2.685, 3);
-    expect(sense.fault).toBeNull();
-    expect(sense.amps()).toBeCloseTo(1, 1);
+    expect(sensor.fault).toBeNull();
+    expect(sensor.amps()).toBeCloseTo(1, 1);
   },
 );
 
 test('a sensor that is not read any more is a fault', async () => {
-  const { time, sense, measure } = open();
+  const { time, sense: sensor, measure } = open();
   await measure(2.685);
   await time.pass(2000);
-  expect(sense.amps()).not.toBeNull();
+  expect(sensor.amps()).not.toBeNull();
   await time.pass(1);
-  expect(sense.amps()).toBeNull();
-  expect(sense.fault).toMatchInlineSnapshot(`"the current sensor at A2 is not read any more"`);
+  expect(sensor.amps()).toBeNull();
+  expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 is not read any more"`);
 });
 
 test('one that was never read is a fault too', async () => {
-  const { time, sense } = open();
+  const { time, sense: sensor } = open();
   await time.pass(2001);
-  expect(sense.fault).toMatchInlineSnapshot(`"the current sensor at A2 is not read any more"`);
+  expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 is not read any more"`);
 });
 
 test('after closing it hears nothing', async () => {
-  const { io, sense, readings } = open();
-  sense.close();
+  const { io, sense: sensor, readings } = open();
+  sensor.close();
   io.setVolts(2, 3);
   expect(readings()).toBe(0);
 });

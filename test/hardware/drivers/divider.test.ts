@@ -24,73 +24,73 @@ describe('volts behind a divider', () => {
   function open() {
     const time = new HandTime();
     const io = new FakeIo();
-    const sense = openDivider({ io }, DIVIDER, { clock: time });
+    const sensor = openDivider({ io }, DIVIDER, { clock: time });
     const sample = async (volts: number, times = 1) => {
       for (let i = 0; i < times; i += 1) {
         await time.pass(19);
         io.setVolts(0, volts);
       }
     };
-    return { time, io, sense, sample };
+    return { time, io, sense: sensor, sample };
   }
 
   it('are those of the battery', async () => {
-    const { sense, sample, time } = open();
+    const { sense: sensor, sample, time } = open();
     await sample(2.5, 4);
-    expect(sense.volts()).toBeNull();
+    expect(sensor.volts()).toBeNull();
     await sample(2.5);
-    expect(sense.volts()!.volts).toBeCloseTo(7.5, 1);
-    expect(sense.volts()!.atMs).toBe(time.nowMs());
+    expect(sensor.volts()!.volts).toBeCloseTo(7.5, 1);
+    expect(sensor.volts()!.atMs).toBe(time.nowMs());
   });
 
   it('follow no single spike', async () => {
-    const { sense, sample } = open();
+    const { sense: sensor, sample } = open();
     await sample(2.5, 5);
     await sample(0, 2);
-    expect(sense.volts()!.volts).toBeCloseTo(7.5, 1);
+    expect(sensor.volts()!.volts).toBeCloseTo(7.5, 1);
     await sample(2, 3);
-    expect(sense.volts()!.volts).toBeCloseTo(6, 1);
+    expect(sensor.volts()!.volts).toBeCloseTo(6, 1);
   });
 
   it('give each sample as raw, so that a last bit that wiggles is seen', async () => {
-    const { sense, sample } = open();
+    const { sense: sensor, sample } = open();
     await sample(2.5, 5);
-    const { raw, volts } = sense.volts()!;
+    const { raw, volts } = sensor.volts()!;
     await sample(2.505);
-    expect(sense.volts()!.volts).toBe(volts);
-    expect(sense.volts()!.raw).toBe(raw + 1);
+    expect(sensor.volts()!.volts).toBe(volts);
+    expect(sensor.volts()!.raw).toBe(raw + 1);
   });
 
   it('are not read twice when no sample comes any more: the time stays', async () => {
-    const { sense, sample, time } = open();
+    const { sense: sensor, sample, time } = open();
     await sample(2.5, 5);
-    const { atMs } = sense.volts()!;
+    const { atMs } = sensor.volts()!;
     await time.pass(5000);
-    expect(sense.volts()!.atMs).toBe(atMs);
+    expect(sensor.volts()!.atMs).toBe(atMs);
   });
 
   it('are heard no more once it is closed', async () => {
-    const { io, sense } = open();
+    const { io, sense: sensor } = open();
     expect(io.listenerCount('analog-read-0')).toBe(1);
-    sense.close();
+    sensor.close();
     expect(io.listenerCount('analog-read-0')).toBe(0);
   });
 });
 
 describe('the sensors of a battery together', () => {
   function ports(time: HandTime) {
-    return { clock: time, makeAlarm: time.makeAlarm };
+    return { clock: time, makeTimer: time.makeTimer };
   }
 
   it('have no amps where nothing measures them', async () => {
     const time = new HandTime();
     const io = new FakeIo();
-    const sense = openBattery({ io }, { volts: DIVIDER, current: null }, ports(time));
-    expect(sense.reading()).toBeNull();
+    const sensor = openBattery({ io }, { volts: DIVIDER, current: null }, ports(time));
+    expect(sensor.reading()).toBeNull();
     for (let i = 0; i < 5; i += 1) io.setVolts(0, 2.5);
-    expect(sense.reading()).toMatchObject({ amps: null });
-    expect(sense.reading()!.volts).toBeCloseTo(7.5, 1);
-    sense.close();
+    expect(sensor.reading()).toMatchObject({ amps: null });
+    expect(sensor.reading()!.volts).toBeCloseTo(7.5, 1);
+    sensor.close();
   });
 
   it('ask one chip once for both', async () => {
@@ -98,11 +98,11 @@ describe('the sensors of a battery together', () => {
     const io = new FakeI2cIo(time);
     io.registers.set(0x02, 1850 << 3);
     io.registers.set(0x01, 5000);
-    const sense = openBattery({ io }, { volts: INA219, current: INA219 }, ports(time));
+    const sensor = openBattery({ io }, { volts: INA219, current: INA219 }, ports(time));
     await time.pass(50);
     expect(io.written).toHaveLength(1);
-    expect(sense.reading()).toMatchObject({ volts: 7.4, amps: 0.5 });
-    sense.close();
+    expect(sensor.reading()).toMatchObject({ volts: 7.4, amps: 0.5 });
+    sensor.close();
     expect(time.pending).toBe(0);
   });
 
@@ -110,28 +110,28 @@ describe('the sensors of a battery together', () => {
     const time = new HandTime();
     const io = new FakeI2cIo(time);
     const other = { ...INA219, address: 0x41 };
-    const sense = openBattery({ io }, { volts: INA219, current: other }, ports(time));
+    const sensor = openBattery({ io }, { volts: INA219, current: other }, ports(time));
     expect(io.written.map(({ address }) => address)).toEqual([0x40, 0x41]);
     await time.pass(50);
-    sense.close();
+    sensor.close();
     expect(time.pending).toBe(0);
   });
 
   it('go on with volts alone when the current sensor has failed', async () => {
     const time = new HandTime();
     const io = new FakeIo();
-    const sense = openBattery({ io }, { volts: DIVIDER, current: ACS712 }, ports(time));
+    const sensor = openBattery({ io }, { volts: DIVIDER, current: ACS712 }, ports(time));
     for (let i = 0; i < 5; i += 1) {
       io.setVolts(0, 2.5);
       io.setVolts(1, 2.5 + 0.185);
     }
-    expect(sense.reading()!.amps).toBeCloseTo(1, 1);
-    expect(sense.fault).toBeNull();
+    expect(sensor.reading()!.amps).toBeCloseTo(1, 1);
+    expect(sensor.fault).toBeNull();
     for (let i = 0; i < 5; i += 1) io.setVolts(1, 0);
-    expect(sense.reading()!.amps).toBeNull();
-    expect(sense.reading()!.volts).toBeCloseTo(7.5, 1);
-    expect(sense.fault).toMatch(/A1.* 0 V/);
-    sense.close();
+    expect(sensor.reading()!.amps).toBeNull();
+    expect(sensor.reading()!.volts).toBeCloseTo(7.5, 1);
+    expect(sensor.fault).toMatch(/A1.* 0 V/);
+    sensor.close();
     expect(io.listenerCount('analog-read-0') + io.listenerCount('analog-read-1')).toBe(0);
   });
 
@@ -139,10 +139,10 @@ describe('the sensors of a battery together', () => {
     const time = new HandTime();
     const io = new FakeI2cIo(time);
     io.absent = 'empty';
-    const sense = openBattery({ io }, { volts: INA219, current: INA219 }, ports(time));
+    const sensor = openBattery({ io }, { volts: INA219, current: INA219 }, ports(time));
     await time.pass(3000);
-    expect(sense.reading()).toBeNull();
-    expect(sense.fault).toMatch(/INA219.*0x40/);
-    sense.close();
+    expect(sensor.reading()).toBeNull();
+    expect(sensor.fault).toMatch(/INA219.*0x40/);
+    sensor.close();
   });
 });

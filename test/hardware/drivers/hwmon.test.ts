@@ -3,7 +3,7 @@
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { openHwmon, SYSTEM_HWMON } from '../../../hardware/drivers/hwmon.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -13,7 +13,7 @@ const scratch = scratchFolder();
 const open: { close(): void }[] = [];
 
 afterEach(() => {
-  for (const sense of open.splice(0)) sense.close();
+  for (const sensor of open.splice(0)) sensor.close();
 });
 
 async function chip(
@@ -23,18 +23,18 @@ async function chip(
   millivolts: string,
   milliamps: string,
 ) {
-  const place = join(folder, entry);
-  await mkdir(place, { recursive: true });
-  await writeFile(join(place, 'name'), `${name}\n`);
-  await writeFile(join(place, 'in1_input'), `${millivolts}\n`);
-  await writeFile(join(place, 'curr1_input'), `${milliamps}\n`);
+  const files = join(folder, entry);
+  await mkdir(files, { recursive: true });
+  await writeFile(join(files, 'name'), `${name}\n`);
+  await writeFile(join(files, 'in1_input'), `${millivolts}\n`);
+  await writeFile(join(files, 'curr1_input'), `${milliamps}\n`);
 }
 
 function openAt(folder: string) {
   let readings = 0;
-  const ports = { clock, makeAlarm: (ring: () => void) => clockAlarm(clock, ring) };
+  const ports = { clock, makeTimer: (fire: () => void) => clockTimer(clock, fire) };
   const board = { kind: 'hwmon', chip: 'ina219' } as const;
-  const sense = openHwmon(
+  const sensor = openHwmon(
     board,
     ports,
     () => {
@@ -42,8 +42,8 @@ function openAt(folder: string) {
     },
     { ...SYSTEM_HWMON, folder },
   );
-  open.push(sense);
-  return { sense, readings: () => readings };
+  open.push(sensor);
+  return { sense: sensor, readings: () => readings };
 }
 
 describe('the INA219 behind the kernel', () => {
@@ -51,37 +51,37 @@ describe('the INA219 behind the kernel', () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'cpu_thermal', '1', '1');
     await chip(folder, 'hwmon1', 'ina219', '7412', '-1250');
-    const { sense } = openAt(folder);
-    expect(sense.volts()).toBeNull();
-    await until('a reading', () => sense.volts() !== null);
-    expect(sense.volts()).toMatchObject({ volts: 7.412, raw: 7_411_998_750 });
-    expect(sense.amps()).toBe(-1.25);
-    const firstMs = sense.volts()!.atMs;
+    const { sense: sensor } = openAt(folder);
+    expect(sensor.volts()).toBeNull();
+    await until('a reading', () => sensor.volts() !== null);
+    expect(sensor.volts()).toMatchObject({ volts: 7.412, raw: 7_411_998_750 });
+    expect(sensor.amps()).toBe(-1.25);
+    const firstMs = sensor.volts()!.atMs;
     // Renamed into place, so that the driver never reads an empty file.
     await writeFile(join(folder, 'next'), '800\n');
     await rename(join(folder, 'next'), join(folder, 'hwmon1', 'curr1_input'));
-    await until('the next reading', () => sense.amps() === 0.8);
-    expect(sense.volts()!.atMs).toBeGreaterThan(firstMs);
-    expect(sense.fault).toBeNull();
+    await until('the next reading', () => sensor.amps() === 0.8);
+    expect(sensor.volts()!.atMs).toBeGreaterThan(firstMs);
+    expect(sensor.fault).toBeNull();
   });
 
   it('is missed in plain words, and found when it comes, also in another folder', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'cpu_thermal', '1', '1');
-    const { sense } = openAt(folder);
-    await until('a fault', () => sense.fault !== null);
-    expect(sense.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
+    const { sense: sensor } = openAt(folder);
+    await until('a fault', () => sensor.fault !== null);
+    expect(sensor.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
       `"no sensor called ina219 in <folder>: tell the kernel of it (docs/reference/gpio.md)"`,
     );
     await chip(folder, 'hwmon3', 'ina219', '7412', '0');
-    await until('a reading', () => sense.volts()?.volts === 7.412);
-    expect(sense.fault).toBeNull();
+    await until('a reading', () => sensor.volts()?.volts === 7.412);
+    expect(sensor.fault).toBeNull();
     await rm(join(folder, 'hwmon3'), { recursive: true });
-    await until('a fault', () => sense.fault !== null);
-    expect(sense.volts()).toBeNull();
-    expect(sense.amps()).toBeNull();
+    await until('a fault', () => sensor.fault !== null);
+    expect(sensor.volts()).toBeNull();
+    expect(sensor.amps()).toBeNull();
     await chip(folder, 'hwmon1', 'ina219', '7300', '0');
-    await until('a reading', () => sense.volts()?.volts === 7.3);
+    await until('a reading', () => sensor.volts()?.volts === 7.3);
   });
 
   it('that gives no number, and a folder that is not there, are told', async () => {
@@ -102,9 +102,9 @@ describe('the INA219 behind the kernel', () => {
   it('is read no more once it is closed', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'ina219', '7412', '0');
-    const { sense, readings } = openAt(folder);
+    const { sense: sensor, readings } = openAt(folder);
     await until('a reading', () => readings() > 0);
-    sense.close();
+    sensor.close();
     const before = readings();
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(readings()).toBe(before);

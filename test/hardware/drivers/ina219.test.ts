@@ -15,11 +15,11 @@ function open(prepare: (io: FakeI2cIo) => void = () => {}) {
   io.registers.set(0x01, 0);
   prepare(io);
   let readings = 0;
-  const ports = { clock: time, makeAlarm: time.makeAlarm };
-  const sense = openIna219({ io }, BOARD, ports, () => {
+  const ports = { clock: time, makeTimer: time.makeTimer };
+  const sensor = openIna219({ io }, BOARD, ports, () => {
     readings += 1;
   });
-  return { time, io, sense, readings: () => readings };
+  return { time, io, sense: sensor, readings: () => readings };
 }
 
 /** The bus register: steps of 4 mV above three bits, of which one says that a conversion is ready. */
@@ -34,21 +34,21 @@ function amps(value: number): number {
 
 describe('an INA219 on the bus', () => {
   it('tells volts and amps, both ways', async () => {
-    const { time, io, sense } = open();
-    expect(sense.volts()).toBeNull();
-    expect(sense.amps()).toBeNull();
+    const { time, io, sense: sensor } = open();
+    expect(sensor.volts()).toBeNull();
+    expect(sensor.amps()).toBeNull();
     await time.pass(50);
-    expect(sense.volts()!.volts).toBeCloseTo(7.4, 6);
-    expect(sense.amps()).toBe(0);
+    expect(sensor.volts()!.volts).toBeCloseTo(7.4, 6);
+    expect(sensor.amps()).toBe(0);
     io.registers.set(0x01, amps(-1.234));
     io.registers.set(0x02, volts(7.208));
     await time.pass(200);
-    expect(sense.volts()!.volts).toBeCloseTo(7.208, 6);
-    expect(sense.amps()).toBeCloseTo(-1.234, 6);
+    expect(sensor.volts()!.volts).toBeCloseTo(7.208, 6);
+    expect(sensor.amps()).toBeCloseTo(-1.234, 6);
     io.registers.set(0x01, amps(3.1));
     await time.pass(200);
-    expect(sense.amps()).toBeCloseTo(3.1, 6);
-    expect(sense.fault).toBeNull();
+    expect(sensor.amps()).toBeCloseTo(3.1, 6);
+    expect(sensor.fault).toBeNull();
   });
 
   it('is set up for 32 V, 3.2 A and continuous measuring', async () => {
@@ -57,28 +57,28 @@ describe('an INA219 on the bus', () => {
   });
 
   it('reads some ten times a second, each reading once', async () => {
-    const { time, readings, sense } = open();
+    const { time, readings, sense: sensor } = open();
     await time.pass(10_000);
     expect(readings()).toBeGreaterThan(70);
     expect(readings()).toBeLessThanOrEqual(100);
-    const first = sense.volts()!.atMs;
+    const first = sensor.volts()!.atMs;
     await time.pass(50);
-    const second = sense.volts()!.atMs;
+    const second = sensor.volts()!.atMs;
     await time.pass(200);
-    expect(sense.volts()!.atMs).toBeGreaterThan(second);
+    expect(sensor.volts()!.atMs).toBeGreaterThan(second);
     expect(second).toBeGreaterThanOrEqual(first);
   });
 
   it('shows a change of either register in what it gives as raw', async () => {
-    const { time, io, sense } = open();
+    const { time, io, sense: sensor } = open();
     await time.pass(200);
-    const raw = [sense.volts()!.raw];
+    const raw = [sensor.volts()!.raw];
     io.registers.set(0x01, 1);
     await time.pass(200);
-    raw.push(sense.volts()!.raw);
+    raw.push(sensor.volts()!.raw);
     io.registers.set(0x02, volts(7.404));
     await time.pass(200);
-    raw.push(sense.volts()!.raw);
+    raw.push(sensor.volts()!.raw);
     expect(new Set(raw).size).toBe(3);
   });
 });
@@ -89,50 +89,55 @@ describe.each([
   ['makes no answer come at all', 'silent'],
 ] as const)('an absent INA219 that %s', (_how, absent) => {
   it('is told after three tries, within two seconds', async () => {
-    const { time, io, sense, readings } = open((fresh) => {
+    const {
+      time,
+      io,
+      sense: sensor,
+      readings,
+    } = open((fresh) => {
       fresh.absent = absent;
     });
     await time.pass(300);
-    expect(sense.fault).toBeNull();
+    expect(sensor.fault).toBeNull();
     await time.pass(1700);
-    expect(sense.fault).toMatchSnapshot();
-    expect(sense.volts()).toBeNull();
-    expect(sense.amps()).toBeNull();
+    expect(sensor.fault).toMatchSnapshot();
+    expect(sensor.volts()).toBeNull();
+    expect(sensor.amps()).toBeNull();
     expect(readings()).toBeGreaterThan(0);
     await time.pass(60_000);
     expect(io.waiting).toBeLessThanOrEqual(2);
   });
 
   it('is told when it goes in the middle, and read again when it is back', async () => {
-    const { time, io, sense } = open();
+    const { time, io, sense: sensor } = open();
     await time.pass(1000);
-    expect(sense.volts()).not.toBeNull();
+    expect(sensor.volts()).not.toBeNull();
     io.absent = absent;
     await time.pass(2000);
-    expect(sense.fault).toMatch(ABSENT);
-    expect(sense.amps()).toBeNull();
+    expect(sensor.fault).toMatch(ABSENT);
+    expect(sensor.amps()).toBeNull();
     io.absent = null;
     io.written.length = 0;
     await time.pass(1000);
-    expect(sense.fault).toBeNull();
-    expect(sense.volts()!.volts).toBeCloseTo(7.4, 6);
+    expect(sensor.fault).toBeNull();
+    expect(sensor.volts()!.volts).toBeCloseTo(7.4, 6);
   });
 
   it('that misses once is no fault', async () => {
-    const { time, io, sense } = open();
+    const { time, io, sense: sensor } = open();
     await time.pass(1000);
     io.absent = absent;
     await time.pass(110);
     io.absent = null;
     await time.pass(2000);
-    expect(sense.fault).toBeNull();
-    expect(sense.volts()!.atMs).toBeGreaterThan(time.nowMs() - 200);
+    expect(sensor.fault).toBeNull();
+    expect(sensor.volts()!.atMs).toBeGreaterThan(time.nowMs() - 200);
   });
 });
 
 describe('answers that are late', () => {
   it('are taken for no other question', async () => {
-    const { time, io, sense, readings } = open();
+    const { time, io, sense: sensor, readings } = open();
     await time.pass(1000);
     // The bus says 7.4 V late; meanwhile the battery is at 6.4 V.
     io.delayMs = 450;
@@ -143,12 +148,12 @@ describe('answers that are late', () => {
     await time.pass(400);
     expect(readings()).toBe(before);
     await time.pass(600);
-    expect(sense.volts()!.volts).toBeCloseTo(6.4, 6);
-    expect(sense.fault).toBeNull();
+    expect(sensor.volts()!.volts).toBeCloseTo(6.4, 6);
+    expect(sensor.fault).toBeNull();
   });
 
   it('are taken for no other question where nobody can be told to wait no more', async () => {
-    const { time, io, sense, readings } = open();
+    const { time, io, sense: sensor, readings } = open();
     Object.assign(io, { i2cStop: undefined });
     await time.pass(1000);
     io.delayMs = 450;
@@ -159,7 +164,7 @@ describe('answers that are late', () => {
     await time.pass(350);
     expect(readings()).toBe(before);
     await time.pass(600);
-    expect(sense.volts()!.volts).toBeCloseTo(6.4, 6);
+    expect(sensor.volts()!.volts).toBeCloseTo(6.4, 6);
     // Of each two answers one reading is made, whoever else still waits.
     const from = readings();
     await time.pass(10_000);
@@ -167,19 +172,19 @@ describe('answers that are late', () => {
   });
 
   it('do not pile up who waits for them', async () => {
-    const { time, io, sense } = open();
+    const { time, io, sense: sensor } = open();
     io.delayMs = 700;
     await time.pass(30_000);
-    expect(sense.fault).toMatch(ABSENT);
+    expect(sensor.fault).toMatch(ABSENT);
     expect(io.waiting).toBeLessThanOrEqual(2);
   });
 });
 
 describe('closing', () => {
   it('leaves no alarm, and hears nothing more', async () => {
-    const { time, sense, readings } = open();
+    const { time, sense: sensor, readings } = open();
     await time.pass(1000);
-    sense.close();
+    sensor.close();
     const before = readings();
     expect(time.pending).toBe(0);
     await time.pass(1000);
@@ -189,11 +194,11 @@ describe('closing', () => {
 
 it('a board without a bus is told at once', () => {
   const time = new HandTime();
-  const ports = { clock: time, makeAlarm: time.makeAlarm };
-  const sense = openIna219({ io: new FakeIo() }, BOARD, ports, () => {});
-  expect(sense.fault).toMatchInlineSnapshot(
+  const ports = { clock: time, makeTimer: time.makeTimer };
+  const sensor = openIna219({ io: new FakeIo() }, BOARD, ports, () => {});
+  expect(sensor.fault).toMatchInlineSnapshot(
     `"this board has no I2C bus for the INA219 at address 0x40"`,
   );
   expect(time.pending).toBe(0);
-  sense.close();
+  sensor.close();
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { DriveBoard, MotorBoard } from '../../../hardware/board/board.ts';
 import { guardedMotorPins, openDrive } from '../../../hardware/drivers/drive.ts';
 import { openMotor } from '../../../hardware/drivers/motor.ts';
-import { forgetBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
+import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
 import { FakeIo } from '../fake-io.ts';
 
 const PULSED: MotorBoard = { pwm: 'D5', direction: 'D4', brake: null, reversed: false };
@@ -18,7 +18,7 @@ async function board() {
       (text) => reject(new Error(text)),
     );
   });
-  return { io, live: { board: ready, io }, end: () => forgetBoard(ready) };
+  return { io, live: { board: ready, io }, end: () => disposeBoard(ready) };
 }
 
 async function withMotor(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RelayBoard } from '../../../hardware/board/board.ts';
 import { openRelay } from '../../../hardware/drivers/relay.ts';
-import { forgetBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
+import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
 import { FakeIo } from '../fake-io.ts';
 import { HandTime } from '../hand-time.ts';
 
@@ -26,14 +26,14 @@ const open = async (board: RelayBoard = BOARD, prepare: (io: FakeIo) => void = (
   const relay = openRelay(
     { board: live, io },
     board,
-    { clock: time, makeAlarm: time.makeAlarm },
+    { clock: time, makeTimer: time.makeTimer },
     () => {
       changes += 1;
     },
   );
   const end = () => {
     relay.end();
-    forgetBoard(live);
+    disposeBoard(live);
   };
   return { time, io, relay, end, changes: () => changes };
 };
@@ -75,7 +75,7 @@ test('without feedback, time alone opens the way', async () => {
   relay.close();
   expect(io.level(8)).toBe('high');
   await time.pass(10_000);
-  expect(relay.trouble).toBeNull();
+  expect(relay.fault).toBeNull();
   expect(relay.feedback).toBeNull();
 });
 
@@ -93,21 +93,21 @@ describe('feedback', () => {
     io.drive(9, 'low');
     await time.pass(100);
     expect(relay.feedback).toBe(true);
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
     relay.open();
     await time.pass(8);
     io.drive(9, null);
     await time.pass(100);
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
   });
 
   test('stays open: silent after its time, and told', async () => {
     const { relay, time, changes } = await closed();
     await time.pass(49);
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
     const before = changes();
     await time.pass(1);
-    expect(relay.trouble).toBe('silent');
+    expect(relay.fault).toBe('silent');
     expect(changes()).toBeGreaterThan(before);
   });
 
@@ -117,9 +117,9 @@ describe('feedback', () => {
     await time.pass(100);
     relay.open();
     await time.pass(49);
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
     await time.pass(1);
-    expect(relay.trouble).toBe('welded');
+    expect(relay.fault).toBe('welded');
     expect(relay.mayClose).toBe(false);
     relay.close();
     expect(io.level(8)).toBe('low');
@@ -133,13 +133,13 @@ describe('feedback', () => {
       relay.open();
       await time.pass(10);
     }
-    expect(relay.trouble).toBe('welded');
+    expect(relay.fault).toBe('welded');
   });
 
   test('closed from the beginning is welded too', async () => {
     const { relay, time } = await open(BOARD, (io) => io.drive(9, 'low'));
     await time.pass(100);
-    expect(relay.trouble).toBe('welded');
+    expect(relay.fault).toBe('welded');
   });
 });
 
@@ -175,7 +175,7 @@ describe('a board behind a slow line', () => {
       (text) => expect.fail(text),
     );
     await time.settle();
-    const ports = { clock: time, makeAlarm: time.makeAlarm };
+    const ports = { clock: time, makeTimer: time.makeTimer };
     return { time, io, relay: openRelay({ board: live, io }, BOARD, ports, () => {}) };
   };
 
@@ -192,12 +192,12 @@ describe('a board behind a slow line', () => {
   test('has its time from when it has the command, and is judged when it has told what it saw', async () => {
     const { io, relay, time } = await closed();
     await time.pass(900);
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
     io.answer();
     await time.pass(900);
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
     io.answer();
-    expect(relay.trouble).toBe('silent');
+    expect(relay.fault).toBe('silent');
   });
 
   test('tells of a relay that follows before it answers: no trouble', async () => {
@@ -208,7 +208,7 @@ describe('a board behind a slow line', () => {
     io.drive(9, 'low');
     await time.pass(10);
     io.answer();
-    expect(relay.trouble).toBeNull();
+    expect(relay.fault).toBeNull();
     expect(relay.feedback).toBe(true);
   });
 
@@ -220,7 +220,7 @@ describe('a board behind a slow line', () => {
     io.answer();
     await time.pass(50);
     io.answer();
-    expect(relay.trouble).toBe('silent');
+    expect(relay.fault).toBe('silent');
   });
 
   test('answers to an earlier command count for nothing', async () => {

@@ -17,7 +17,7 @@ const seen = async (pattern: LedPattern, forMs: number, lit: Level = 'high') => 
   const led = openStatusLed(
     { io },
     { pin: 'D13', lit },
-    { clock: time, makeAlarm: time.makeAlarm },
+    { clock: time, makeTimer: time.makeTimer },
   );
   led.show(pattern);
   let signs = '';
@@ -76,7 +76,7 @@ test('a pattern that is shown already goes on without a break', async () => {
   const led = openStatusLed(
     { io },
     { pin: 'D13', lit: 'high' },
-    { clock: time, makeAlarm: time.makeAlarm },
+    { clock: time, makeTimer: time.makeTimer },
   );
   led.show('slow');
   for (let i = 0; i < 30; i++) {

@@ -1,23 +1,23 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { loadGpioBinding } from '../../../hardware/gpio/binding.ts';
-import { type Access, describeGpioTrouble } from '../../../hardware/gpio/trouble.ts';
+import { type Access, describeGpioError } from '../../../hardware/gpio/errors.ts';
 import { FakeGpiox } from './fake-gpiox.ts';
 
 describe('the package', () => {
-  const mend = 'npm install @iiot2k/gpiox@2.1.4';
+  const fix = 'npm install @iiot2k/gpiox@2.1.4';
 
   test('as npm leaves it out on other machines', async () => {
     const load = () => import('no-such-package' as string);
-    await expect(loadGpioBinding(load)).rejects.toThrow(mend);
+    await expect(loadGpioBinding(load)).rejects.toThrow(fix);
     await expect(loadGpioBinding(load)).rejects.toThrowErrorMatchingInlineSnapshot(
       `[Error: the GPIO pins need the package @iiot2k/gpiox, which is not installed; type npm install @iiot2k/gpiox@2.1.4 on the Raspberry Pi, or use an Arduino: johnny-five: firmata]`,
     );
   });
 
   test('as it is on a machine that is not ARM: there, and empty', async () => {
-    await expect(loadGpioBinding(async () => ({ default: {} }))).rejects.toThrow(mend);
-    await expect(loadGpioBinding(async () => ({}))).rejects.toThrow(mend);
+    await expect(loadGpioBinding(async () => ({ default: {} }))).rejects.toThrow(fix);
+    await expect(loadGpioBinding(async () => ({}))).rejects.toThrow(fix);
   });
 
   test('what it says itself is passed on', async () => {
@@ -35,7 +35,7 @@ describe('the package', () => {
   test('this machine has it when it is an ARM, and only then', async () => {
     const loading = loadGpioBinding();
     if (process.arch.startsWith('arm')) expect(await loading).toHaveProperty('init_gpio');
-    else await expect(loading).rejects.toThrow(mend);
+    else await expect(loading).rejects.toThrow(fix);
   });
 });
 
@@ -48,17 +48,17 @@ describe('why a pin cannot be used', () => {
     ['an old kernel', { '/dev/gpiochip0': 'fine' }],
     ['a Pi 5 of old', { '/dev/gpiochip4': 'denied' }],
   ] as const)('%s', (_what, state) => {
-    expect(describeGpioTrouble('GPIO17', 'chip error', access(state))).toMatchSnapshot();
+    expect(describeGpioError('GPIO17', 'chip error', access(state))).toMatchSnapshot();
   });
 
   test.each(['sys error', 'pin used', 'inv. mode', ''])('%j', (detail) => {
-    expect(describeGpioTrouble('GPIO17', detail)).toMatchSnapshot();
+    expect(describeGpioError('GPIO17', detail)).toMatchSnapshot();
   });
 
   test('the machine itself is asked', () => {
     const isThere = ['/dev/gpiochip0', '/dev/gpiochip4'].some((path) => existsSync(path));
-    const words = describeGpioTrouble('GPIO17', 'chip error');
-    const withoutChip = describeGpioTrouble('GPIO17', 'chip error', access({}));
-    expect(words === withoutChip).toBe(!isThere);
+    const message = describeGpioError('GPIO17', 'chip error');
+    const withoutChip = describeGpioError('GPIO17', 'chip error', access({}));
+    expect(message === withoutChip).toBe(!isThere);
   });
 });

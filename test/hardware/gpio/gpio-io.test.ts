@@ -18,21 +18,21 @@ async function stage() {
   const gpiox = await openGpioWorld();
   worlds.push(gpiox);
   const time = new HandTime();
-  const troubles: string[] = [];
+  const errors: string[] = [];
   const exits: (() => void)[] = [];
   const changes: (readonly [pin: number, level: Level | null])[] = [];
   gpiox.onPin = (pin, level) => changes.push([pin, level]);
   const io = new GpioIo({
     binding: gpiox.binding,
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
     atExit(act) {
       exits.push(act);
       return () => exits.splice(exits.indexOf(act), 1);
     },
   });
-  io.on('trouble', (text: string) => troubles.push(text));
-  return { gpiox, time, io, troubles, exits, changes };
+  io.on('trouble', (text: string) => errors.push(text));
+  return { gpiox, time, io, troubles: errors, exits, changes };
 }
 
 async function withBoard() {
@@ -296,7 +296,7 @@ describe('the end', () => {
   test('without a stand-in, it is the end of this process that counts', async () => {
     const before = process.listenerCount('exit');
     const { gpiox, time } = await stage();
-    const io = new GpioIo({ binding: gpiox.binding, clock: time, makeAlarm: time.makeAlarm });
+    const io = new GpioIo({ binding: gpiox.binding, clock: time, makeTimer: time.makeTimer });
     expect(process.listenerCount('exit')).toBe(before + 1);
     await io.close();
     expect(process.listenerCount('exit')).toBe(before);
@@ -305,7 +305,7 @@ describe('the end', () => {
 
 describe('trouble', () => {
   test('a pin that another process holds: said once, and everything else is switched off', async () => {
-    const { io, gpiox, time, troubles } = await stage();
+    const { io, gpiox, time, troubles: errors } = await stage();
     gpiox.occupy(CONTACT);
     io.digitalWrite(RELAY, 0);
     io.digitalWrite(RELAY, 1);
@@ -313,35 +313,35 @@ describe('trouble', () => {
     io.digitalRead(CONTACT, () => {});
     io.digitalRead(CONTACT, () => {});
     // Not from within the call.
-    expect(troubles).toEqual([]);
+    expect(errors).toEqual([]);
     expect(gpiox.level(RELAY)).toBe('low');
     await time.pass(50);
-    expect(troubles).toEqual([expect.stringMatching(/GPIO22.*gpioinfo/)]);
+    expect(errors).toEqual([expect.stringMatching(/GPIO22.*gpioinfo/)]);
     expect(gpiox.level(RELAY)).toBe('low');
     io.digitalWrite(RELAY, 1);
     expect(gpiox.level(RELAY)).toBe('low');
   });
 
   test('a pin that cannot be read any more', async () => {
-    const { io, gpiox, time, troubles } = await stage();
+    const { io, gpiox, time, troubles: errors } = await stage();
     const seen: number[] = [];
     io.pinMode(CONTACT, io.MODES.PULLUP);
     io.digitalRead(CONTACT, (value) => seen.push(value));
     await time.pass(20);
     gpiox.breakReads(CONTACT);
     await time.pass(100);
-    expect(troubles).toHaveLength(1);
+    expect(errors).toHaveLength(1);
     expect(seen).toEqual([1]);
     expect(time.pending).toBe(0);
   });
 
   test('trouble is not told after close()', async () => {
-    const { io, gpiox, time, troubles } = await stage();
+    const { io, gpiox, time, troubles: errors } = await stage();
     gpiox.occupy(CONTACT);
     io.digitalRead(CONTACT, () => {});
     await io.close();
     await time.pass(50);
-    expect(troubles).toEqual([]);
+    expect(errors).toEqual([]);
     expect(time.pending).toBe(0);
   });
 

@@ -44,7 +44,7 @@ export async function openGpioPad(
   const reports: PadReport[] = [];
   const notices: string[] = [];
   let body: PadBody | null = null;
-  const ports = { clock: time, makeAlarm: time.makeAlarm };
+  const ports = { clock: time, makeTimer: time.makeTimer };
   const opening = openPadBody({ kind: 'gpio' }, board, {
     ...ports,
     onReport: (report) => reports.push(report),

@@ -3,7 +3,7 @@
  * to motors and a dock contact, and its battery is read as the kernel shows an INA219.
  */
 
-import type { HwmonPlace } from '../../../hardware/drivers/hwmon.ts';
+import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { openGpio } from '../../../hardware/link/gpio.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
@@ -38,7 +38,7 @@ export class RobotOnGpio {
   body!: Body;
   private readonly world: World;
   private readonly wiring: RobotWiring;
-  private readonly chance = new Chance(1, 'the INA219');
+  private readonly random = new Chance(1, 'the INA219');
   private readonly ticker;
 
   static async open(batteryPercent = 50): Promise<RobotOnGpio> {
@@ -72,11 +72,11 @@ export class RobotOnGpio {
       board,
       robot: this.robot,
       world: this.world,
-      chance: new Chance(1, 'noise'),
+      random: new Chance(1, 'noise'),
       onLight: () => {},
     });
     gpio.onPin = () => this.feelPins();
-    this.ticker = this.time.makeAlarm(() => this.tick());
+    this.ticker = this.time.makeTimer(() => this.tick());
     this.tick();
   }
 
@@ -112,7 +112,7 @@ export class RobotOnGpio {
   }
 
   private async openBody(): Promise<void> {
-    const ports = { clock: this.time, makeAlarm: this.time.makeAlarm };
+    const ports = { clock: this.time, makeTimer: this.time.makeTimer };
     const opening = openRobotBody(
       { kind: 'gpio' },
       this.board,
@@ -141,8 +141,8 @@ export class RobotOnGpio {
   }
 
   /** In thousandths. */
-  private get hwmon(): HwmonPlace {
-    const noise = (most: number) => this.chance.between(-most, most);
+  private get hwmon(): HwmonFiles {
+    const noise = (max: number) => this.random.between(-max, max);
     return {
       folder: '/sys/class/hwmon',
       list: async () => ['hwmon0'],

@@ -72,13 +72,13 @@ describe('the firmware', () => {
 
   test('a trip is told once, and what was before this life is none', () => {
     const deadMan = new FirmwareDeadMan(() => {});
-    expect(deadMan.hear(state(3, true))).toBe(false);
-    expect(deadMan.hear(state(3, true))).toBe(false);
-    expect(deadMan.hear(state(3, false))).toBe(false);
-    expect(deadMan.hear(state(4, true))).toBe(true);
-    expect(deadMan.hear(state(4, true))).toBe(false);
+    expect(deadMan.update(state(3, true))).toBe(false);
+    expect(deadMan.update(state(3, true))).toBe(false);
+    expect(deadMan.update(state(3, false))).toBe(false);
+    expect(deadMan.update(state(4, true))).toBe(true);
+    expect(deadMan.update(state(4, true))).toBe(false);
     // Granted again at once, so that only the count shows it.
-    expect(deadMan.hear(state(5, false))).toBe(true);
+    expect(deadMan.update(state(5, false))).toBe(true);
   });
 });
 
@@ -91,7 +91,7 @@ describe('pulses', () => {
     const deadMan = new PulseDeadMan(
       io,
       { pin: 'GPIO23', everyMs: 100 },
-      { clock: time, makeAlarm: time.makeAlarm },
+      { clock: time, makeTimer: time.makeTimer },
     );
     edgesMs.length = 0;
     return { time, io, deadMan, edgesMs };

@@ -19,7 +19,7 @@ const open = async (openGpio: () => Promise<Io>, plan = PULSE) => {
   const link = await openBoardLink(
     { kind: 'gpio' },
     plan,
-    { clock: time, makeAlarm: time.makeAlarm, onNotice: (text) => notices.push(text), openGpio },
+    { clock: time, makeTimer: time.makeTimer, onNotice: (text) => notices.push(text), openGpio },
     {
       onUp: (live) => ups.push(live),
       onDown: (reason) => downs.push(reason),

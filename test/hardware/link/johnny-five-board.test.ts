@@ -1,6 +1,6 @@
 import five, { type Board } from 'johnny-five';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { forgetBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
+import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
 import { countTimers } from '../../support/timers.ts';
 import { FakeIo } from '../fake-io.ts';
 import { HandTime } from '../hand-time.ts';
@@ -28,8 +28,8 @@ test('two boards in one process: each component writes to its own', async () => 
   new five.Relay({ board: second.board, pin: 8 }).close();
   expect(first.io.level(8)).toBeNull();
   expect(second.io.level(8)).toBe('high');
-  forgetBoard(first.board);
-  forgetBoard(second.board);
+  disposeBoard(first.board);
+  disposeBoard(second.board);
 });
 
 test('it prints nothing, takes no signals, and leaves no timer', async () => {
@@ -41,7 +41,7 @@ test('it prints nothing, takes no signals, and leaves no timer', async () => {
   expect(process.listenerCount('SIGINT')).toBe(signals);
   expect(log).not.toHaveBeenCalled();
   expect(timers()).toBe(0);
-  forgetBoard(board);
+  disposeBoard(board);
 });
 
 test('what is forgotten is held by nothing in johnny-five, and writing to it does nothing', async () => {
@@ -49,7 +49,7 @@ test('what is forgotten is held by nothing in johnny-five, and writing to it doe
   const relay = new five.Relay({ board, pin: 8 }) as five.Relay & { io: unknown; board: unknown };
   const motor = new five.Motor({ board, pins: { pwm: 5, dir: 4 } });
   const held = cache().length;
-  forgetBoard(board);
+  disposeBoard(board);
   // Who is told of the loss may still switch off.
   relay.open();
   expect(io.writes.at(-1)).toEqual({ pin: 8, value: 0 });

@@ -49,7 +49,7 @@ export async function openStage(
     plan,
     {
       clock: time,
-      makeAlarm: time.makeAlarm,
+      makeTimer: time.makeTimer,
       onNotice: (text) => notices.push(text),
       openPort: arduino.openPort,
     },

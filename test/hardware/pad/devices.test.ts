@@ -40,7 +40,7 @@ async function chargingPad(current: PadBoard['current']) {
     { ...PAD_PI, current },
     {
       clock: time,
-      makeAlarm: time.makeAlarm,
+      makeTimer: time.makeTimer,
       onReport() {},
       onNotice() {},
       openGpio: async () => io,

@@ -18,9 +18,9 @@ async function openOwnPad(): Promise<PadUnderTest> {
   const switchRelay = (closed: boolean) => {
     if (closed !== relayClosed()) relayChanges.push({ closed, atMs: time.nowMs() });
   };
-  const deadMan = time.makeAlarm(() => switchRelay(false));
+  const deadMan = time.makeTimer(() => switchRelay(false));
   const body = new OwnPad(
-    { clock: time, makeAlarm: time.makeAlarm, onReport: (report) => reports.push(report) },
+    { clock: time, makeTimer: time.makeTimer, onReport: (report) => reports.push(report) },
     (order) => {
       if (order.do !== 'power' || !order.on) return;
       switchRelay(true);

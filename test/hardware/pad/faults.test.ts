@@ -87,10 +87,10 @@ describe('welded relay', () => {
       expect(fault(pad)).toMatchInlineSnapshot(
         `"1.0 A flow although the relay is open: cut the power of the charger, and look at the relay and the current sensor"`,
       );
-      const told = pad.reports.length;
+      const reported = pad.reports.length;
       pad.hands.onAmps(1.2);
       await pad.pass(1000);
-      expect(pad.reports).toHaveLength(told);
+      expect(pad.reports).toHaveLength(reported);
       pad.hands.isWelded = false;
       pad.hands.settle();
       await pad.pass(11_000);
@@ -197,14 +197,14 @@ describe('contact', () => {
   test('a break of a millisecond opens the relay, and is not told', () =>
     withPad(async (pad) => {
       await flow(pad);
-      const told = pad.reports.length;
+      const reported = pad.reports.length;
       pad.hands.setContact(false);
       await pad.pass(1);
       expect(pad.hands.relayClosed()).toBe(false);
       pad.hands.setContact(true);
       await pad.pass(200);
       expect(pad.hands.relayClosed()).toBe(true);
-      expect(pad.reports).toHaveLength(told);
+      expect(pad.reports).toHaveLength(reported);
     }));
 
   test('flapping is a fault until it is calm', () =>
@@ -282,10 +282,10 @@ describe('current', () => {
       );
       expect(fault(pad)).toBeNull();
       expect(pad.hands.relayClosed()).toBe(true);
-      const told = pad.reports.length;
+      const reported = pad.reports.length;
       pad.hands.onAmps(0.03);
       await pad.pass(1000);
-      expect(pad.reports).toHaveLength(told);
+      expect(pad.reports).toHaveLength(reported);
       pad.hands.onAmps(1);
       await pad.pass(500);
       expect(alarm(pad)).toBeNull();
@@ -452,7 +452,7 @@ describe('a process that was frozen', () => {
   test('for longer than the dead-man waits: off, told, and on again when the board is sane', () =>
     withPad(async (pad) => {
       await flow(pad);
-      const told = pad.reports.length;
+      const reported = pad.reports.length;
       await pad.time.freeze(3000);
       expect(pad.hands.relayClosed()).toBe(false);
       expect(fault(pad)).toMatchInlineSnapshot(
@@ -463,6 +463,9 @@ describe('a process that was frozen', () => {
       await pad.pass(2000);
       expect(fault(pad)).toBeNull();
       expect(pad.hands.relayClosed()).toBe(true);
-      expect(pad.reports.slice(told).map((report) => report.fault !== null)).toEqual([true, false]);
+      expect(pad.reports.slice(reported).map((report) => report.fault !== null)).toEqual([
+        true,
+        false,
+      ]);
     }));
 });

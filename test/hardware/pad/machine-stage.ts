@@ -20,10 +20,10 @@ const LOAD_AMPS = 1;
 
 export const EMPTY: PadReadings = {
   contact: { closed: false, steady: false, openings: 0 },
-  relay: { mayClose: true, trouble: null },
+  relay: { mayClose: true, fault: null },
   unread: [],
   amps: 0,
-  currentTrouble: null,
+  currentFault: null,
   tripped: false,
 };
 

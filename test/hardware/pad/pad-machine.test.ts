@@ -97,11 +97,11 @@ describe('power', () => {
   });
 
   test('waits until the relay may close', () => {
-    const stage = new MachineStage().up({ ...DOCKED, relay: { mayClose: false, trouble: null } });
+    const stage = new MachineStage().up({ ...DOCKED, relay: { mayClose: false, fault: null } });
     stage.on(5000);
     expect(stage.isClosed).toBe(false);
     expect(stage.of('grant')).toEqual([]);
-    stage.see({ relay: { mayClose: true, trouble: null } });
+    stage.see({ relay: { mayClose: true, fault: null } });
     expect(stage.isClosed).toBe(true);
   });
 
@@ -268,7 +268,7 @@ describe('the LED', () => {
     const stage = new MachineStage().up(EMPTY);
     stage.on(5000);
     stage.see(DOCKED);
-    stage.see({ relay: { mayClose: false, trouble: 'silent' } });
+    stage.see({ relay: { mayClose: false, fault: 'silent' } });
     stage.off();
     expect(stage.of('led').map(({ pattern }) => pattern)).toEqual([
       'slow',
@@ -297,14 +297,14 @@ describe('whatever happens', () => {
   const readings = fc.record({
     contact,
     relay: fc.constantFrom(
-      ...[1, 2, 3].map(() => ({ mayClose: true, trouble: null })),
-      { mayClose: false, trouble: null },
-      { mayClose: false, trouble: 'welded' as const },
-      { mayClose: false, trouble: 'silent' as const },
+      ...[1, 2, 3].map(() => ({ mayClose: true, fault: null })),
+      { mayClose: false, fault: null },
+      { mayClose: false, fault: 'welded' as const },
+      { mayClose: false, fault: 'silent' as const },
     ),
     unread: fc.constantFrom([], [], [], ['D2']),
     amps: fc.constantFrom(0, 1, 1, 1, 5, null),
-    currentTrouble: fc.constantFrom(null, null, null, 'wire off'),
+    currentFault: fc.constantFrom(null, null, null, 'wire off'),
     tripped: fc.constantFrom(false, false, true),
   });
   const event = fc.oneof(
@@ -348,8 +348,8 @@ describe('whatever happens', () => {
         expect(stage.machine.report().fault).toBeNull();
         expect(stage.readings.contact?.steady).toBe(true);
         expect(stage.readings.unread).toEqual([]);
-        expect(stage.readings.currentTrouble).toBeNull();
-        expect(stage.readings.relay.trouble).toBeNull();
+        expect(stage.readings.currentFault).toBeNull();
+        expect(stage.readings.relay.fault).toBeNull();
       }
       const reports = stage.of('report').map(({ report }) => report);
       for (let i = 1; i < reports.length; i++) expect(reports[i]).not.toEqual(reports[i - 1]);

@@ -37,7 +37,7 @@ describe('faults', () => {
     const lasts: number[] = [];
     let nowMs = 0;
     for (let i = 0; i < 8; i++) {
-      faults.strike('silent', 'silent', nowMs);
+      faults.raiseWithBackOff('silent', 'silent', nowMs);
       const untilMs = faults.nextMs()!;
       lasts.push((untilMs - nowMs) / 60_000);
       nowMs = untilMs;
@@ -45,8 +45,8 @@ describe('faults', () => {
       expect(faults.text(nowMs)).toBeNull();
     }
     expect(lasts).toEqual([1, 2, 4, 8, 16, 32, 60, 60]);
-    faults.forgive();
-    faults.strike('silent', 'silent', nowMs);
+    faults.resetBackOff();
+    faults.raiseWithBackOff('silent', 'silent', nowMs);
     expect(faults.nextMs()! - nowMs).toBe(60_000);
   });
 
@@ -64,8 +64,8 @@ describe('faults', () => {
 describe('flapping', () => {
   const breaks = (watch: FlapWatch, count: number, everyMs: number, fromMs = 0) => {
     for (let i = 0; i < count; i++) {
-      watch.see(true, i, fromMs + i * everyMs);
-      watch.see(false, i + 1, fromMs + i * everyMs + everyMs / 2);
+      watch.observe(true, i, fromMs + i * everyMs);
+      watch.observe(false, i + 1, fromMs + i * everyMs + everyMs / 2);
     }
   };
 
@@ -90,15 +90,15 @@ describe('flapping', () => {
 
   test('a contact that is never steady flaps by its edges', () => {
     const watch = new FlapWatch();
-    watch.see(false, 200, 1000);
+    watch.observe(false, 200, 1000);
     expect(watch.flaps(1000)).toBe(false);
-    watch.see(false, 201, 1001);
+    watch.observe(false, 201, 1001);
     expect(watch.flaps(1001)).toBe(true);
   });
 
   test('however many edges, they take no memory, and go away', () => {
     const watch = new FlapWatch();
-    watch.see(false, 1_000_000_000, 0);
+    watch.observe(false, 1_000_000_000, 0);
     expect(watch.flaps(9999)).toBe(true);
     expect(watch.flaps(10_000)).toBe(false);
   });
@@ -120,7 +120,7 @@ describe('current', () => {
     [-1, true, null, 0],
   ])('%d A, closed %s: %s after %d ms', (amps, closed, verdict, afterMs) => {
     const current = new PadCurrent(limits);
-    current.see(amps, closed, 1000);
+    current.observe(amps, closed, 1000);
     if (verdict === null) {
       expect(current.nextMs(1000)).toBeNull();
       expect(current.verdict(1_000_000)).toBeNull();
@@ -134,26 +134,26 @@ describe('current', () => {
 
   test('the patience begins anew after each good reading', () => {
     const current = new PadCurrent(limits);
-    current.see(4, true, 0);
-    current.see(4, true, 50);
-    current.see(1, true, 90);
-    current.see(4, true, 95);
+    current.observe(4, true, 0);
+    current.observe(4, true, 50);
+    current.observe(1, true, 90);
+    current.observe(4, true, 95);
     expect(current.verdict(150)).toBeNull();
     expect(current.verdict(195)).toBe('over');
   });
 
   test('nothing known, nothing said', () => {
     const current = new PadCurrent(limits);
-    current.see(4, true, 0);
-    current.see(null, true, 50);
+    current.observe(4, true, 0);
+    current.observe(null, true, 50);
     expect(current.verdict(1000)).toBeNull();
   });
 
   test('a leak is more than twice the least that counts', () => {
     const current = new PadCurrent({ minAmps: 0.5, maxAmps: 3 });
-    current.see(0.9, false, 0);
+    current.observe(0.9, false, 0);
     expect(current.verdict(10_000)).toBeNull();
-    current.see(1.1, false, 10_000);
+    current.observe(1.1, false, 10_000);
     expect(current.verdict(12_000)).toBe('leak');
   });
 });

@@ -67,7 +67,7 @@ export class PadWorld implements PadHands {
     if (pulled === this.isPulled) return;
     this.isPulled = pulled;
     this.relayChanges.push({ closed: pulled, atMs: this.time.nowMs() });
-    this.time.makeAlarm(() => this.settle()).set(this.time.nowMs() + RELAY_MS);
+    this.time.makeTimer(() => this.settle()).set(this.time.nowMs() + RELAY_MS);
   }
 
   /** After a fault was made or mended. */
@@ -142,7 +142,7 @@ export async function openEmulatedPad(board: PadBoard = PAD_UNO): Promise<Emulat
   arduino.onPin = () => world.look();
   world.onAmps = (amps) => arduino.setVolts('A0', NOTHING_VOLTS + amps * VOLTS_PER_AMP);
   world.settle();
-  const step = time.makeAlarm(() => {
+  const step = time.makeTimer(() => {
     arduino.advance(time.nowMs());
     step.set(time.nowMs() + STEP_MS);
   });
@@ -170,7 +170,7 @@ async function openOn(
   let body: PadBody | null = null;
   void open({
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
     onReport: (report) => reports.push(report),
     onNotice: (text) => notices.push(text),
   }).then((opened) => {

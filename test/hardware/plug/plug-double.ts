@@ -5,11 +5,11 @@
  * its sources: CommandHandler, CmndPower, CmndPulsetime, EnergyEverySecond and EnergyMarginCheck.
  */
 
-import type { Alarm, Clock } from '../../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../../src/runtime/ports.ts';
 
 export interface PlugTime {
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
 }
 
 export type Say = (topic: string, text: string) => void;
@@ -32,15 +32,15 @@ export abstract class PlugDouble {
   protected say: Say = () => {};
   private offlineUntilMs = 0;
   private busyUntilMs = 0;
-  private readonly timerAlarm: Alarm;
-  private readonly checkAlarm: Alarm;
+  private readonly autoOffTimer: Timer;
+  private readonly checkTimer: Timer;
 
   constructor(time: PlugTime) {
     this.time = time;
-    this.timerAlarm = time.makeAlarm(() => this.expire());
-    this.checkAlarm = time.makeAlarm(() => {
+    this.autoOffTimer = time.makeTimer(() => this.expire());
+    this.checkTimer = time.makeTimer(() => {
       this.protect();
-      this.checkAlarm.set(time.clock.nowMs() + CHECK_EVERY_MS);
+      this.checkTimer.set(time.clock.nowMs() + CHECK_EVERY_MS);
     });
   }
 
@@ -74,7 +74,7 @@ export abstract class PlugDouble {
   /** The plug is too hot, or its load too large, until this is called with null. */
   setHazard(hazard: Hazard | null): void {
     this.hazard = hazard;
-    this.checkAlarm.set(this.time.clock.nowMs() + CHECK_EVERY_MS);
+    this.checkTimer.set(this.time.clock.nowMs() + CHECK_EVERY_MS);
   }
 
   /** A power cut or a reboot: the relay opens unannounced, and commands are lost for `ms`. */
@@ -90,8 +90,8 @@ export abstract class PlugDouble {
   }
 
   end(): void {
-    this.timerAlarm.set(null);
-    this.checkAlarm.set(null);
+    this.autoOffTimer.set(null);
+    this.checkTimer.set(null);
   }
 
   protected switch(on: boolean, atMs = this.time.clock.nowMs()): void {
@@ -102,14 +102,14 @@ export abstract class PlugDouble {
   protected setTimer(ms: number): void {
     const fromMs = this.time.clock.nowMs();
     this.timer = ms > 0 && this.hasTimer ? { ms, fromMs } : null;
-    this.timerAlarm.set(this.timer === null ? null : fromMs + ms);
+    this.autoOffTimer.set(this.timer === null ? null : fromMs + ms);
   }
 
   private expire(): void {
     // The recorded time is the plug's, however late the test process runs.
     const dueMs = Math.max(this.timer!.fromMs + this.timer!.ms, this.busyUntilMs);
     if (this.time.clock.nowMs() < this.busyUntilMs) {
-      this.timerAlarm.set(dueMs);
+      this.autoOffTimer.set(dueMs);
       return;
     }
     this.switch(false, dueMs);

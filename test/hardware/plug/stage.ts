@@ -36,7 +36,7 @@ export async function plugOnStage(
   const time = new HandTime();
   const plug = new (PLUGS[make] as new (time: PlugTime) => PlugDouble)({
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
   });
   prepare(plug);
   const reports: PadReport[] = [];
@@ -48,13 +48,13 @@ export async function plugOnStage(
   let delayMs = 0;
   const transmit = (arrive: () => void) => {
     if (delayMs === 0) arrive();
-    else time.makeAlarm(arrive).set(time.nowMs() + delayMs);
+    else time.makeTimer(arrive).set(time.nowMs() + delayMs);
   };
   const opened = openPlugPad(
     { plug: make, topic: 'plug-barn', outlet: 1, minWatts: 3, ...more },
     {
       clock: time,
-      makeAlarm: time.makeAlarm,
+      makeTimer: time.makeTimer,
       maxTimerMs: TIMING.dockedLeaseMs,
       onReport: (report) => reports.push(report),
       openBroker(topics, hears) {

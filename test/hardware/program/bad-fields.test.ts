@@ -1,12 +1,12 @@
 /** What a robot or pad reports to its role when a field of its program is bad or stale. */
 
 import { describe, expect, test } from 'vitest';
+import type { PadOrder, Report } from '../../../hardware/program/messages.ts';
 import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
-import { padWordsOf, robotWordsOf } from '../../../hardware/program/read-report.ts';
+import { parsePadReport, parseRobotReport } from '../../../hardware/program/read-report.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
 import { STALE_AFTER_POLLS, StaleField } from '../../../hardware/program/stale-field.ts';
-import type { PadOrder, Report } from '../../../hardware/program/words.ts';
 import type { BodyReport, PadReport } from '../../../src/roles/body.ts';
 import { HandTime } from '../hand-time.ts';
 
@@ -15,7 +15,7 @@ function robot() {
   const reports: BodyReport[] = [];
   const body = new OwnRobot(
     {
-      ...{ clock: time, makeAlarm: time.makeAlarm, pads: ['p1'], leaveMs: null, mostLeaveMs: 5000 },
+      ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1'], leaveMs: null, maxLeaveMs: 5000 },
       memory: { remembered: null, store: { async save() {} } },
       onReport: (report) => reports.push(report),
     },
@@ -24,8 +24,8 @@ function robot() {
   );
   /** What the role knows `ms` after this report. */
   return async (given: object, ms = 1) => {
-    const { words, bad } = robotWordsOf(given) as Report<object>;
-    body.hear(words, bad);
+    const { values, bad } = parseRobotReport(given) as Report<object>;
+    body.hear(values, bad);
     await time.pass(ms);
     return reports.at(-1)!;
   };
@@ -36,13 +36,13 @@ function pad() {
   const reports: PadReport[] = [];
   const orders: PadOrder[] = [];
   const body = new OwnPad(
-    { clock: time, makeAlarm: time.makeAlarm, onReport: (report) => reports.push(report) },
+    { clock: time, makeTimer: time.makeTimer, onReport: (report) => reports.push(report) },
     (order) => orders.push(order),
     'no program yet',
   );
   const hear = async (given: object, ms = 1) => {
-    const { words, bad } = padWordsOf(given) as Report<object>;
-    body.hear(words, bad);
+    const { values, bad } = parsePadReport(given) as Report<object>;
+    body.hear(values, bad);
     await time.pass(ms);
     return reports.at(-1)!;
   };

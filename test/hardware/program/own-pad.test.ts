@@ -1,8 +1,8 @@
 /** The commands that a pad's own program receives when it restarts, is lost, or the pad closes. */
 
 import { expect, test } from 'vitest';
+import type { PadOrder } from '../../../hardware/program/messages.ts';
 import { OwnPad } from '../../../hardware/program/own-pad.ts';
-import type { PadOrder } from '../../../hardware/program/words.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
 import { HandTime } from '../hand-time.ts';
 
@@ -15,7 +15,7 @@ async function chargingPad() {
   const orders: PadOrder[] = [];
   const reports: PadReport[] = [];
   const pad = new OwnPad(
-    { clock: time, makeAlarm: time.makeAlarm, onReport: (report) => reports.push(report) },
+    { clock: time, makeTimer: time.makeTimer, onReport: (report) => reports.push(report) },
     (order) => orders.push(order),
     'no program yet',
   );

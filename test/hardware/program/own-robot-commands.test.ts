@@ -13,8 +13,8 @@ async function workingRobot() {
   const saved: number[] = [];
   const robot = new OwnRobot(
     {
-      ...{ clock: time, makeAlarm: time.makeAlarm, onReport() {}, pads: ['p1', 'p2'] },
-      ...{ leaveMs: 5000, mostLeaveMs: 5000 },
+      ...{ clock: time, makeTimer: time.makeTimer, onReport() {}, pads: ['p1', 'p2'] },
+      ...{ leaveMs: 5000, maxLeaveMs: 5000 },
       memory: { remembered: null, store: { save: async ([byte]) => void saved.push(byte!) } },
     },
     (order) => orders.push('resume' in order ? 'stop and resume' : order.do),

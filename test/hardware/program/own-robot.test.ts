@@ -1,8 +1,8 @@
 // What is believed of a robot when its program dies, freezes, or speaks past an order.
 
 import { describe, expect, test } from 'vitest';
+import type { RobotFields } from '../../../hardware/program/messages.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
-import type { RobotWords } from '../../../hardware/program/words.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { HandTime } from '../hand-time.ts';
 
@@ -14,13 +14,13 @@ function robot(options: { wasAtPad?: boolean; leaveMs?: number; saveMs?: number 
   const spots: unknown[] = [];
   const save = async ([byte]: Uint8Array) => {
     const { saveMs } = options;
-    if (saveMs) await new Promise<void>((done) => time.makeAlarm(done).set(time.nowMs() + saveMs));
+    if (saveMs) await new Promise<void>((done) => time.makeTimer(done).set(time.nowMs() + saveMs));
     saved.push(byte!);
   };
   const body = new OwnRobot(
     {
-      ...{ clock: time, makeAlarm: time.makeAlarm, pads: ['p1', 'p2'] },
-      ...{ leaveMs: options.leaveMs ?? null, mostLeaveMs: 5000 },
+      ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1', 'p2'] },
+      ...{ leaveMs: options.leaveMs ?? null, maxLeaveMs: 5000 },
       onReport: (report) => reports.push(report),
       onSpot: (spot) => spots.push(spot),
       memory: {
@@ -31,16 +31,16 @@ function robot(options: { wasAtPad?: boolean; leaveMs?: number; saveMs?: number 
     (order) => orders.push(JSON.stringify(order).replace(/["{}]/g, '')),
     'no program yet',
   );
-  const hear = async (words: RobotWords) => {
-    body.hear(words);
+  const hear = async (values: RobotFields) => {
+    body.hear(values);
     await time.pass(1);
   };
-  const tell = async (what: 'approach' | 'leave' | 'work' | 'stop') => {
+  const send = async (what: 'approach' | 'leave' | 'work' | 'stop') => {
     body.command(what === 'approach' ? { do: what, pad: 1 } : { do: what });
     await time.pass(1);
   };
   const place = () => body.report().place;
-  return { time, body, orders, saved, reports, spots, hear, tell, place };
+  return { time, body, orders, saved, reports, spots, hear, tell: send, place };
 }
 
 test('before its program has said anything it may stand on a pad', async () => {
@@ -72,15 +72,15 @@ test('where it is goes to the map, and is no news for the pads', async () => {
 });
 
 test('a turn on the pad, with what is kept on the disk', async () => {
-  const { time, orders, saved, hear, tell, place } = robot();
+  const { time, orders, saved, hear, tell: send, place } = robot();
   await hear({ place: 'away' });
-  await tell('approach');
+  await send('approach');
   expect({ orders, saved }).toEqual({ orders: ['do:work', 'do:approach,pad:p2'], saved: [1] });
   expect(place()).toBe('approaching');
   await time.pass(1000);
   await hear({ place: 'docked' });
-  await tell('leave');
-  await tell('work');
+  await send('leave');
+  await send('work');
   expect(orders.slice(2)).toEqual(['do:leave']);
   await hear({ place: 'leaving' });
   await hear({ place: 'away' });
@@ -90,9 +90,9 @@ test('a turn on the pad, with what is kept on the disk', async () => {
 
 describe('lines that cross', () => {
   test('what was said before an order was heard is asked for again', async () => {
-    const { time, orders, hear, tell, place } = robot();
+    const { time, orders, hear, tell: send, place } = robot();
     await hear({ place: 'away' });
-    await tell('approach');
+    await send('approach');
     await hear({ place: 'away', battery: 40 });
     expect(place()).toBe('approaching');
     await time.pass(400);
@@ -102,9 +102,9 @@ describe('lines that cross', () => {
   });
 
   test('an approach that waits for a slow disk has not missed the pad', async () => {
-    const { time, orders, hear, tell, place } = robot({ saveMs: 2000 });
+    const { time, orders, hear, tell: send, place } = robot({ saveMs: 2000 });
     await hear({ place: 'away' });
-    await tell('approach');
+    await send('approach');
     await time.pass(1000);
     await hear({ place: 'away' });
     expect({ place: place(), orders }).toEqual({ place: 'approaching', orders: ['do:work'] });
@@ -118,9 +118,9 @@ describe('lines that cross', () => {
   });
 
   test('an empty answer confirms what was said before', async () => {
-    const { time, hear, tell, place } = robot();
+    const { time, hear, tell: send, place } = robot();
     await hear({ place: 'docked' });
-    await tell('leave');
+    await send('leave');
     await hear({ place: 'away' });
     await hear({});
     await time.pass(400);
@@ -130,9 +130,9 @@ describe('lines that cross', () => {
   });
 
   test('a program that has followed is believed at once', async () => {
-    const { hear, tell, place } = robot();
+    const { hear, tell: send, place } = robot();
     await hear({ place: 'away' });
-    await tell('approach');
+    await send('approach');
     await hear({ place: 'approaching' });
     await hear({ place: 'away' });
     expect(place()).toBe('away');
@@ -150,9 +150,9 @@ describe('lines that cross', () => {
 
 describe('a program that dies', () => {
   test('on the pad: its robot stands there until it was told to leave, and says that it has', async () => {
-    const { time, body, orders, hear, tell, place } = robot();
+    const { time, body, orders, hear, tell: send, place } = robot();
     await hear({ place: 'away', battery: 30 });
-    await tell('approach');
+    await send('approach');
     await hear({ place: 'docked' });
     body.lost('drive.py has ended (signal SIGKILL)', true);
     await time.pass(1);
@@ -165,7 +165,7 @@ describe('a program that dies', () => {
     expect(body.report()).toMatchObject({ place: 'leaving', fault: null });
     await hear({ place: 'away' });
     expect(place()).toBe('leaving');
-    await tell('leave');
+    await send('leave');
     expect(orders.at(-1)).toBe('do:leave');
     await hear({ place: 'leaving' });
     await hear({ place: 'away' });
@@ -173,9 +173,9 @@ describe('a program that dies', () => {
   });
 
   test('on the way: it may be anywhere between', async () => {
-    const { body, hear, tell, place } = robot();
+    const { body, hear, tell: send, place } = robot();
     await hear({ place: 'away' });
-    await tell('approach');
+    await send('approach');
     body.lost('gone', true);
     expect(place()).toBe('approaching');
     await hear({ place: 'away' });
@@ -191,13 +191,13 @@ describe('a program that dies', () => {
   });
 
   test('together with Roost: the disk remembers the pad', async () => {
-    const { orders, saved, hear, tell, place } = robot({ wasAtPad: true });
+    const { orders, saved, hear, tell: send, place } = robot({ wasAtPad: true });
     await hear({ place: 'away' });
     expect(place()).toBe('leaving');
-    await tell('leave');
+    await send('leave');
     await hear({ place: 'leaving' });
     await hear({ place: 'away' });
-    await tell('work');
+    await send('work');
     expect({ place: place(), orders, saved }).toEqual({
       ...{ place: 'away', orders: ['do:leave', 'do:work'], saved: [0] },
     });

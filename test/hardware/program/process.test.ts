@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ProgramConnection } from '../../../hardware/program/link.ts';
+import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { STALE_AFTER_POLLS } from '../../../hardware/program/stale-field.ts';
-import type { BadField, RobotOrder, RobotWords } from '../../../hardware/program/words.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import { HandTime } from '../hand-time.ts';
@@ -19,24 +19,24 @@ const folder = scratchFolder();
 /** The clock stands still unless the test moves it, so a slow process misses no deadline. */
 async function open(connection: ProgramConnection) {
   const time = new HandTime();
-  const told: string[] = [];
+  const reported: string[] = [];
   const log: string[] = [];
-  const heard: RobotWords[] = [];
+  const heard: RobotFields[] = [];
   const bad: BadField[] = [];
-  const program = await Program.open<RobotOrder, RobotWords>(
+  const program = await Program.open<RobotOrder, RobotFields>(
     connection,
     readRobotLine,
     {
-      ...{ clock: time, makeAlarm: time.makeAlarm },
-      onNotice: (text) => told.push(text),
+      ...{ clock: time, makeTimer: time.makeTimer },
+      onNotice: (text) => reported.push(text),
       onStderr: (line) => log.push(line),
     },
     {
-      onWords: (words, _line, fields) => {
-        heard.push(words);
+      onReport: (values, _line, fields) => {
+        heard.push(values);
         bad.push(...fields);
       },
-      onLost: (reason, hasEnded) => told.push(`${hasEnded ? 'ended' : 'hung'}: ${reason}`),
+      onLost: (reason, hasEnded) => reported.push(`${hasEnded ? 'ended' : 'hung'}: ${reason}`),
     },
   );
   const close = async () => {
@@ -47,7 +47,7 @@ async function open(connection: ProgramConnection) {
   };
   onTestFinished(close);
   await time.pass(0);
-  return { time, close, told, log, heard, bad };
+  return { time, close, told: reported, log, heard, bad };
 }
 
 function script(name: string, text: string) {
@@ -78,17 +78,17 @@ cat >/dev/null
 });
 
 test('a program that ends is started again, less and less often', async () => {
-  const { time, told } = await open(script('ends.sh', '#!/bin/sh\nexit 3\n'));
+  const { time, told: reported } = await open(script('ends.sh', '#!/bin/sh\nexit 3\n'));
   const waitsMs: number[] = [];
   // The clock stands still while a process runs, so only the waits between them are measured.
   for (let starts = 1; starts <= 6; starts += 1) {
-    await until('the program has ended', () => told.length >= starts);
+    await until('the program has ended', () => reported.length >= starts);
     const endedMs = time.nowMs();
     await time.ringNext();
     waitsMs.push(time.nowMs() - endedMs);
   }
   expect(waitsMs).toEqual([250, 500, 1000, 2000, 4000, 8000]);
-  expect(told[0]).toMatchInlineSnapshot(`"ended: ./ends.sh has ended (exit code 3)"`);
+  expect(reported[0]).toMatchInlineSnapshot(`"ended: ./ends.sh has ended (exit code 3)"`);
 });
 
 test('a program that hangs is ended with all that it has started, and begins anew', async () => {
@@ -97,17 +97,17 @@ test('a program that hangs is ended with all that it has started, and begins ane
     'hangs.sh',
     `#!/bin/sh\nsleep 600 &\necho $! >${child}\necho '{"place":"away"}'\nwait\n`,
   );
-  const { time, close, told, heard } = await open(robot);
+  const { time, close, told: reported, heard } = await open(robot);
   await until('its child runs', () => existsSync(child) && readFileSync(child, 'utf8') !== '');
   const pid = Number(readFileSync(child, 'utf8'));
   await until('it has answered', () => heard.length > 0);
-  await time.until('it is taken for hung', () => told.length > 0);
-  await until('it has been ended', () => told.length > 1);
+  await time.until('it is taken for hung', () => reported.length > 0);
+  await until('it has been ended', () => reported.length > 1);
   await until('its child has ended', () => /^[ZX-]$/.test(stateOf(pid)));
   await time.ringNext();
   await until('it has answered again', () => heard.length > 1);
   await close();
-  expect(told).toMatchInlineSnapshot(`
+  expect(reported).toMatchInlineSnapshot(`
     [
       "hung: the program does not answer",
       "ended: ./hangs.sh did not answer, and was ended",
@@ -128,10 +128,10 @@ test('what does not start is told with the mend', async () => {
   writeFileSync(join(folder, 'plain.py'), '');
   const reasons: string[] = [];
   for (const file of ['./none.py', 'no-such-program', './plain.py']) {
-    const { close, told } = await open({ kind: 'program', program: [file], folder });
-    await until('a reason', () => told.length > 0);
+    const { close, told: reported } = await open({ kind: 'program', program: [file], folder });
+    await until('a reason', () => reported.length > 0);
     await close();
-    reasons.push(told[0]!.replaceAll(folder, '/robots'));
+    reasons.push(reported[0]!.replaceAll(folder, '/robots'));
   }
   expect(`\n${reasons.join('\n')}\n`).toMatchInlineSnapshot(`
     "
@@ -144,12 +144,12 @@ test('what does not start is told with the mend', async () => {
 
 test('a program that writes nonsense all day does not fill the log', async () => {
   const robot = script('chats.sh', '#!/bin/sh\nwhile read -r line; do seq 1 1000; done\n');
-  const { close, told } = await open(robot);
-  await until('six notices', () => told.length > 5);
+  const { close, told: reported } = await open(robot);
+  await until('six notices', () => reported.length > 5);
   await sleep(50);
   await close();
-  expect(told).toHaveLength(6);
-  expect(told.at(-1)).toMatchInlineSnapshot(`"it goes on writing what Roost cannot read"`);
+  expect(reported).toHaveLength(6);
+  expect(reported.at(-1)).toMatchInlineSnapshot(`"it goes on writing what Roost cannot read"`);
 });
 
 test('a battery that a program stops including in its answers becomes stale', async () => {
@@ -178,23 +178,23 @@ function refusal(path: string): Promise<string> {
 
 test('a socket is there when nobody else has it, and takes one program at a time', async () => {
   const path = join(folder, 'run/here/r1.sock');
-  const { close, told, heard } = await open({ kind: 'socket', path });
+  const { close, told: reported, heard } = await open({ kind: 'socket', path });
   expect(await refusal(path)).toMatchInlineSnapshot(
     `"another process listens at the socket <path>; stop it, or set socket in the swarm file to an unused path, such as ./run/%id.sock"`,
   );
-  await until('whoever looked has gone', () => told.length === 1);
-  told.length = 0;
+  await until('whoever looked has gone', () => reported.length === 1);
+  reported.length = 0;
   const first = connect(path);
   first.write('{"battery":1}\n');
   await until('the first is heard', () => heard.length === 1);
   const second = connect(path).on('error', () => {});
   await until('the second is away', () => second.closed);
   first.end();
-  await until('the first has ended', () => told.length === 2);
+  await until('the first has ended', () => reported.length === 2);
   const third = connect(path);
   third.write('{"battery":3}\n');
   await until('the third is heard', () => heard.length === 2);
-  expect(told).toMatchInlineSnapshot(`
+  expect(reported).toMatchInlineSnapshot(`
     [
       "a second program wants to connect, and is turned away",
       "ended: the program has hung up",

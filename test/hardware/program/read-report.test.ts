@@ -6,7 +6,7 @@ import { readPadLine, readRobotLine } from '../../../hardware/program/read-repor
 
 const read = (line: string) => {
   const reading = readRobotLine(line);
-  return reading.wrong ? null : { words: reading.words, bad: reading.bad.map(({ key }) => key) };
+  return reading.issue ? null : { words: reading.values, bad: reading.bad.map(({ key }) => key) };
 };
 
 test.each<[string, object]>([
@@ -36,8 +36,8 @@ test.each<[string, object]>([
     String.raw`{'fault': "it's \xe4\U0001f50b", 'alarm': 'a \'b\' "c"\n'}`,
     { fault: "it's ä🔋", alarm: `a 'b' "c"\n` },
   ],
-])('%s is valid', (line, words) => {
-  expect(read(line)).toEqual({ words, bad: [] });
+])('%s is valid', (line, values) => {
+  expect(read(line)).toEqual({ words: values, bad: [] });
 });
 
 test.each(
@@ -64,7 +64,7 @@ test("a pad's fault counts although its contact is bad", () => {
     bad: [{ key: 'contact' }],
   });
   const pad = readPadLine('{"contact":1}');
-  expect(pad.wrong ?? [pad.words, pad.bad]).toEqual([{ contact: true }, []]);
+  expect(pad.issue ?? [pad.values, pad.bad]).toEqual([{ contact: true }, []]);
 });
 
 test.each([

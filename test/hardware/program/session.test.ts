@@ -2,40 +2,40 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import {
   ANSWER_WITHIN_MS,
+  formatIssue,
   MAX_START_MS,
   Session,
   START_WITHIN_MS,
-  wrongText,
 } from '../../../hardware/program/session.ts';
-import type { RobotOrder, RobotWords } from '../../../hardware/program/words.ts';
 import { HandTime } from '../hand-time.ts';
 
 function talk() {
   const time = new HandTime();
   const written: string[] = [];
-  const heard: RobotWords[] = [];
-  const told: string[] = [];
-  const session = new Session<RobotOrder, RobotWords>(
+  const heard: RobotFields[] = [];
+  const reported: string[] = [];
+  const session = new Session<RobotOrder, RobotFields>(
     readRobotLine,
-    { clock: time, makeAlarm: time.makeAlarm, write: (text) => written.push(text) },
+    { clock: time, makeTimer: time.makeTimer, write: (text) => written.push(text) },
     {
-      onWords: (words) => heard.push(words),
-      onWrong: (wrong, line) => told.push(wrongText(wrong, line)),
-      onUnknown: (key) => told.push(`unknown ${key}`),
-      onHung: (isHung) => told.push(isHung ? 'hung' : 'answers again'),
+      onReport: (values) => heard.push(values),
+      onIssue: (issue, line) => reported.push(formatIssue(issue, line)),
+      onUnknown: (key) => reported.push(`unknown ${key}`),
+      onHung: (isHung) => reported.push(isHung ? 'hung' : 'answers again'),
     },
   );
   const says = (...lines: string[]) => session.hear(Buffer.from(lines.join('\n').concat('\n')));
-  return { time, written, heard, told, session, says };
+  return { time, written, heard, told: reported, session, says };
 }
 
 test('orders are objects on lines of their own, and the first asks for everything', () => {
   const { session, written } = talk();
-  session.say({ do: 'wait', pad: 'p1', ahead: 2 });
-  session.say({ do: 'approach', pad: 'p1' });
+  session.send({ do: 'wait', pad: 'p1', ahead: 2 });
+  session.send({ do: 'approach', pad: 'p1' });
   expect(written).toEqual([
     '{"do":"report"}\n',
     '{"do":"wait","pad":"p1","ahead":2}\n',
@@ -44,18 +44,18 @@ test('orders are objects on lines of their own, and the first asks for everythin
 });
 
 test('what is known is taken, what is not is ignored and told once', () => {
-  const { heard, told, says } = talk();
+  const { heard, told: reported, says } = talk();
   const whole = {
     ...{ place: 'docked', battery: 61.5, charging: true, fault: null, alarm: null },
     ...{ leaveMs: 4000, reachMs: { p1: 20_000 } },
   };
   says(JSON.stringify(whole), '', '{"battery":62,"batery":1}\r', '{"battery":63,"batery":2}', '{}');
   expect(heard).toEqual([whole, { battery: 62 }, { battery: 63 }, {}]);
-  expect(told).toEqual(['unknown batery']);
+  expect(reported).toEqual(['unknown batery']);
 });
 
 test('each mistake is logged with its line and fix', () => {
-  const { told, says } = talk();
+  const { told: reported, says } = talk();
   says(
     'Motor ready',
     '{"level":"info"}',
@@ -66,7 +66,7 @@ test('each mistake is logged with its line and fix', () => {
     '{"at":[1]}',
     `"${'x'.repeat(300)}"`,
   );
-  expect(`\n${told.join('\n')}\n`).toMatchInlineSnapshot(`
+  expect(`\n${reported.join('\n')}\n`).toMatchInlineSnapshot(`
     "
     it wrote Motor ready: no JSON object; write reports such as {"place":"docked"} to stdout, and everything else to stderr
     it wrote {"level":"info"}: no key of a report; write reports such as {"place":"docked"} to stdout, and everything else to stderr
@@ -92,80 +92,80 @@ const NOISE = [
 test.each(NOISE.map((line) => [line.slice(0, 30), line]))(
   'a program that prints only %s has hung',
   async (_, line) => {
-    const { time, told, says } = talk();
+    const { time, told: reported, says } = talk();
     says('{"place":"away"}');
     for (let ms = 0; ms < 2000 + ANSWER_WITHIN_MS; ms += 500) {
       says(line);
       await time.pass(500);
     }
     says(line);
-    expect(told.filter((text) => !text.startsWith('it wrote'))).toEqual(['hung']);
+    expect(reported.filter((text) => !text.startsWith('it wrote'))).toEqual(['hung']);
   },
 );
 
 test('a garbled answer is asked for again, also while the program counts as hung', async () => {
-  const { time, written, told, says } = talk();
+  const { time, written, told: reported, says } = talk();
   says('{"place":"away"}');
   await time.pass(2000);
   for (const count of [3, 4]) {
     says('lidar ok{"place":"away"}');
     await time.pass(60_000);
-    expect(told).toContain('hung');
+    expect(reported).toContain('hung');
     expect(written).toHaveLength(count);
   }
 });
 
 test('a program that prints while it loads has more time to start, but not for ever', async () => {
-  const { time, told, says } = talk();
+  const { time, told: reported, says } = talk();
   for (let ms = 0; ms < MAX_START_MS; ms += 30_000) {
-    expect(told).not.toContain('hung');
+    expect(reported).not.toContain('hung');
     says('loading');
     await time.pass(30_000);
   }
-  expect(told).toContain('hung');
+  expect(reported).toContain('hung');
 });
 
 test('a program that does not answer has hung, until it reports again', async () => {
-  const { time, written, told, says } = talk();
+  const { time, written, told: reported, says } = talk();
   await time.pass(ANSWER_WITHIN_MS - 1);
   says('{"place":"away"}');
   await time.pass(2000);
   expect(written).toHaveLength(2);
   await time.pass(ANSWER_WITHIN_MS - 1);
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
   await time.pass(1);
-  expect(told).toEqual(['hung']);
+  expect(reported).toEqual(['hung']);
   await time.pass(60_000);
   expect(written).toHaveLength(2);
   says('{}');
-  expect(told).toEqual(['hung', 'answers again']);
+  expect(reported).toEqual(['hung', 'answers again']);
   await time.pass(2000);
   expect(written).toHaveLength(3);
 });
 
 test('a program that loads for long has not hung, unless it never says anything', async () => {
-  const { time, told } = talk();
+  const { time, told: reported } = talk();
   await time.pass(START_WITHIN_MS - 1);
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
   await time.pass(1);
-  expect(told).toEqual(['hung']);
+  expect(reported).toEqual(['hung']);
 });
 
 test('whoever stood still itself does not take its program for hung', async () => {
-  const { time, told, says } = talk();
+  const { time, told: reported, says } = talk();
   for (let times = 0; times < 3; times += 1) {
     await time.freeze(60_000);
     says('{"place":"away"}');
     await time.pass(2000);
   }
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
 });
 
 test('once it is closed nothing is said or heard, and no alarm is left', () => {
   const { time, written, heard, session, says } = talk();
   session.hear(Buffer.from('{"battery":5}'));
   session.close();
-  session.say({ do: 'leave' });
+  session.send({ do: 'leave' });
   says('{"battery":6}');
   expect({ heard, written, pending: time.pending }).toEqual({
     heard: [{ battery: 5 }],
@@ -175,18 +175,18 @@ test('once it is closed nothing is said or heard, and no alarm is left', () => {
 });
 
 test('a line without an end fills no memory, and the next one is heard', () => {
-  const { heard, told, session, says } = talk();
+  const { heard, told: reported, session, says } = talk();
   for (let kilobytes = 0; kilobytes < 200; kilobytes += 1) session.hear(Buffer.alloc(1024, 'x'));
   says('', '{"battery":7}');
   expect(heard).toEqual([{ battery: 7 }]);
-  expect(told).toMatchInlineSnapshot(`
+  expect(reported).toMatchInlineSnapshot(`
     [
       "it wrote a line of more than 65536 bytes; end each object with a new line",
     ]
   `);
 });
 
-const words = fc.record(
+const values = fc.record(
   {
     place: fc.constantFrom('away', 'approaching', 'docked', 'leaving'),
     battery: fc.option(fc.double({ min: 0, max: 100, noNaN: true })),
@@ -201,8 +201,8 @@ const words = fc.record(
 test('whatever is right arrives whole, however its bytes are cut', () => {
   const cuts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 });
   fc.assert(
-    fc.property(fc.array(words), cuts, (all, sizes) => {
-      const { heard, told, session } = talk();
+    fc.property(fc.array(values), cuts, (all, sizes) => {
+      const { heard, told: reported, session } = talk();
       const bytes = Buffer.from(all.map((one) => `${JSON.stringify(one)}\n`).join(''));
       for (let at = 0, cut = 0; at < bytes.length; cut += 1) {
         const size = sizes[cut % sizes.length]!;
@@ -210,13 +210,13 @@ test('whatever is right arrives whole, however its bytes are cut', () => {
         at += size;
       }
       expect(heard).toEqual(JSON.parse(JSON.stringify(all)));
-      expect(told).toEqual([]);
+      expect(reported).toEqual([]);
     }),
   );
 });
 
 test('any line is either taken or told with a mend, and none breaks the talk', () => {
-  const nearly = words.chain((one) =>
+  const nearly = values.chain((one) =>
     fc.tuple(fc.constant(JSON.stringify(one)), fc.nat(), fc.string()).map(([text, at, more]) => {
       const place = at % (text.length + 1);
       return text.slice(0, place) + more + text.slice(place + 1);
@@ -225,11 +225,11 @@ test('any line is either taken or told with a mend, and none breaks the talk', (
   const line = fc.oneof(fc.string(), fc.json(), nearly).map((text) => text.replace(/\n/g, ' '));
   fc.assert(
     fc.property(line, (text) => {
-      const { heard, told, says } = talk();
+      const { heard, told: reported, says } = talk();
       says(text);
-      const wrong = told.filter((one) => !one.startsWith('unknown '));
-      expect(heard.length + wrong.length > 0).toBe(text.trim() !== '');
-      for (const one of wrong) expect(one).toMatch(/^.+; .+$/s);
+      const issue = reported.filter((one) => !one.startsWith('unknown '));
+      expect(heard.length + issue.length > 0).toBe(text.trim() !== '');
+      for (const one of issue) expect(one).toMatch(/^.+; .+$/s);
       says('{"battery":1}');
       expect(heard.at(-1)).toEqual({ battery: 1 });
     }),

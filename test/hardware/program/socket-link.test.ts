@@ -17,7 +17,7 @@ async function openLink(path: string) {
   const events: string[] = [];
   const link = await SocketLink.open(
     path,
-    { clock: time, makeAlarm: time.makeAlarm, onNotice: () => events.push('notice') },
+    { clock: time, makeTimer: time.makeTimer, onNotice: () => events.push('notice') },
     {
       onUp: () => events.push('up'),
       onBytes: (chunk) => events.push(Buffer.from(chunk).toString()),

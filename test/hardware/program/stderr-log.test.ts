@@ -16,7 +16,7 @@ function setUp() {
   const lines: string[] = [];
   const notices: string[] = [];
   const ports = {
-    ...{ clock: time, makeAlarm: time.makeAlarm },
+    ...{ clock: time, makeTimer: time.makeTimer },
     onStderr: (line: string) => void lines.push(line),
     onNotice: (text: string) => void notices.push(text),
   };

@@ -8,7 +8,7 @@ bodyContract('a virtual body', async (batteryPercent) => {
   const time = new HandTime();
   const reports: BodyReport[] = [];
   const options = { speed: 12, batteryPercent, requestBelow: 35, chargeTo: 90 };
-  const body = openVirtualBody(options, time, time.makeAlarm, (report) => reports.push(report));
+  const body = openVirtualBody(options, time, time.makeTimer, (report) => reports.push(report));
   await time.pass(1);
   return {
     body,

@@ -6,7 +6,7 @@ import {
   FAULT_REST_MS,
   FLICKER_MS,
   LONGEST_FAULT_REST_MS,
-  MOST_NUDGES,
+  MAX_NUDGES,
   Motion,
   SET_DOWN_MS,
 } from '../../../hardware/robot/motion.ts';
@@ -379,7 +379,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
 
   it('moves nothing while it only flickers, however often', () => {
     const stage = Stage.docked();
-    for (let round = 0; round < 10 * MOST_NUDGES; round += 1) {
+    for (let round = 0; round < 10 * MAX_NUDGES; round += 1) {
       stage.contact(false);
       expect(stage.pass(FLICKER_MS - 1)).toBe('approaching, motors off');
       stage.contact(true);
@@ -453,7 +453,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
 
   it('makes it give up after some pushes, however well each goes', () => {
     const stage = Stage.docked();
-    for (let push = 0; push < MOST_NUDGES; push += 1) {
+    for (let push = 0; push < MAX_NUDGES; push += 1) {
       stage.contact(false);
       expect(stage.pass(FLICKER_MS)).toBe('approaching, motors forward');
       stage.contact(true);

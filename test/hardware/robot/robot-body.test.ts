@@ -130,7 +130,7 @@ describe('closing', () => {
   it('while the contact still bounces leaves nothing that waits for it', () =>
     withRobot({}, async (stage) => {
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
-      await stage.until('it touches', () => stage.robot.way.touches !== null);
+      await stage.until('it touches', () => stage.robot.track.touches !== null);
       await stage.pass(8);
       expect(stage.report.place).toBe('approaching');
       await stage.openBodyOrFail.close();

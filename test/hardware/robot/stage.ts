@@ -9,15 +9,15 @@ import { parse } from 'yaml';
 import type { RobotBoard } from '../../../hardware/board/board.ts';
 import { robotBoardOf } from '../../../hardware/board/complete.ts';
 import { robotBoardSchema } from '../../../hardware/board/schema.ts';
-import type { HwmonPlace } from '../../../hardware/drivers/hwmon.ts';
+import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
-import { strike, type WorldCommand } from '../../../sim/devices/board/faults.ts';
+import { applyWorldCommand, type WorldCommand } from '../../../sim/devices/board/faults.ts';
 import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import type { Robot } from '../../../sim/devices/board/physics/robot.ts';
 import type { Change } from '../../../sim/devices/board/physics/world.ts';
-import { makeRoster, type Roster } from '../../../sim/devices/board/roster.ts';
+import { type BenchSetup, makeBenchSetup } from '../../../sim/devices/board/setup.ts';
 import { Stage as BoardStage } from '../../../sim/devices/board/stage.ts';
 import type { VirtualBoard } from '../../../sim/devices/board/virtual-board.ts';
 import type { RobotWiring } from '../../../sim/devices/board/wiring/robot-wiring.ts';
@@ -59,7 +59,7 @@ export function shippedBoard(name: string): RobotBoard {
 
 export class RobotStage {
   readonly time = new HandTime();
-  readonly roster: Roster;
+  readonly roster: BenchSetup;
   readonly robot: Robot;
   readonly reports: BodyReport[] = [];
   readonly notices: string[] = [];
@@ -71,7 +71,7 @@ export class RobotStage {
   isPlugged = true;
   private readonly options: Required<Omit<StageOptions, 'prepare'>>;
   readonly gpio = new FakeGpiox();
-  private readonly ticker = this.time.makeAlarm(() => this.tick());
+  private readonly ticker = this.time.makeTimer(() => this.tick());
   private readonly boards: BoardStage;
   private port: EmulatedPort | null = null;
 
@@ -87,7 +87,7 @@ export class RobotStage {
     };
     const { wire, board, batteryPercent, speed, driveMs, others } = this.options;
     const hex = firmwareHex(wire === 'RoostFirmata' ? 'roost' : 'standard');
-    this.roster = makeRoster({
+    this.roster = makeBenchSetup({
       members: [{ id: 'r1', role: 'robot', board, hex }],
       bodies: { robots: others, pads: ['p1'] },
       speed,
@@ -96,8 +96,8 @@ export class RobotStage {
       seed: 1,
       nowMs: 0,
       onChange: (change, atMs) => this.changes.push({ ...change, atMs }),
-      onHappening: (happening) => {
-        if (happening.event === 'led') this.isLit = happening.lit;
+      onBenchEvent: (event) => {
+        if (event.event === 'led') this.isLit = event.lit;
       },
     });
     this.robot = this.roster.world.robots[0]!;
@@ -147,7 +147,7 @@ export class RobotStage {
   }
 
   fault(command: WorldCommand): void {
-    strike(command, this.roster);
+    applyWorldCommand(command, this.roster);
   }
 
   async pass(ms: number): Promise<void> {
@@ -209,7 +209,7 @@ export class RobotStage {
       board,
       {
         clock: this.time,
-        makeAlarm: this.time.makeAlarm,
+        makeTimer: this.time.makeTimer,
         onReport: (report) => this.reports.push(report),
         onNotice: (text) => this.notices.push(text),
         openGpio: async () => (wire === 'GPIO' ? this.openGpioPlugin() : this.io),
@@ -241,12 +241,12 @@ export class RobotStage {
   }
 
   private openGpioPlugin(): GpioIo {
-    const { makeAlarm } = this.time;
-    return new GpioIo({ binding: this.gpio, clock: this.time, makeAlarm, atExit: () => () => {} });
+    const { makeTimer } = this.time;
+    return new GpioIo({ binding: this.gpio, clock: this.time, makeTimer, atExit: () => () => {} });
   }
 
   /** An INA219 that the kernel reads. */
-  private get hwmon(): HwmonPlace {
+  private get hwmon(): HwmonFiles {
     return {
       folder: '/sys/class/hwmon',
       list: async () => ['hwmon0'],

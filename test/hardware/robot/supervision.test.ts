@@ -66,7 +66,7 @@ describe("supervision of the Arduino body: a person's hands and a loose contact"
       await swarm.until('r1 pushes', 5 * SECOND_MS, () => r1.world.truth().isDriving);
       r1.repair();
       await charges(swarm, r1);
-      expect(r1.toldSince(r1.dockingsMs[0]!)).not.toContain('leave');
+      expect(r1.commandsSince(r1.dockingsMs[0]!)).not.toContain('leave');
     };
     return play({ percent: LOW_PERCENT, run }, openArduinoWorld);
   });

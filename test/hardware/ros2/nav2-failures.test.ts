@@ -27,7 +27,7 @@ async function openRobot(start: 'away' | 'docked') {
   const listeners: SocketListener[] = [];
   const opening = openRos2Body(BOARD, {
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
     onReport() {},
     pads: ['p1'],
     memory: {

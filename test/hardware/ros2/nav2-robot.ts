@@ -4,7 +4,7 @@
  */
 
 import type { OpenSocket } from '../../../hardware/ros2/rosbridge.ts';
-import type { Alarm } from '../../../src/runtime/ports.ts';
+import type { Timer } from '../../../src/runtime/ports.ts';
 import {
   type GoalHandle,
   type Message,
@@ -31,7 +31,7 @@ type Motors = 'off' | 'forward' | 'backward';
 interface Run {
   readonly goal: GoalHandle;
   readonly script: Script;
-  readonly alarm: Alarm;
+  readonly timer: Timer;
   motors: Motors;
   isStaging: boolean;
 }
@@ -88,7 +88,7 @@ export class Nav2Robot implements RosGraph {
   readonly openSocket: OpenSocket;
   private readonly options: Nav2RobotOptions;
   private readonly bridge: RosbridgeDouble;
-  private readonly batteryAlarm: Alarm;
+  private readonly batteryTimer: Timer;
   private runs: Run[] = [];
   private nav2: 'up' | 'crashed' | 'hung' = 'up';
   /** Nav2 remembers the dock that it detected, and the type that it docked at, until it restarts. */
@@ -101,7 +101,7 @@ export class Nav2Robot implements RosGraph {
     this.options = options;
     this.percent = options.batteryPercent;
     this.sinceMs = options.clock.nowMs();
-    this.batteryAlarm = options.makeAlarm(() => this.publishBattery());
+    this.batteryTimer = options.makeTimer(() => this.publishBattery());
     this.bridge = new RosbridgeDouble(this, options);
     this.goals = this.bridge.goals;
     this.heard = this.bridge.heard;
@@ -124,7 +124,7 @@ export class Nav2Robot implements RosGraph {
   /** Nav2's goals get no result. The servers of a hung Nav2 are still listed. */
   breakNav2(how: 'crashed' | 'hung'): void {
     this.nav2 = how;
-    for (const { alarm } of this.runs.splice(0)) alarm.set(null);
+    for (const { timer } of this.runs.splice(0)) timer.set(null);
   }
 
   restartNav2(): void {
@@ -147,7 +147,7 @@ export class Nav2Robot implements RosGraph {
 
   end(): void {
     this.breakNav2('crashed');
-    this.batteryAlarm.set(null);
+    this.batteryTimer.set(null);
   }
 
   fieldsOf(type: string): readonly string[] {
@@ -172,8 +172,8 @@ export class Nav2Robot implements RosGraph {
     if (this.nav2 !== 'up') return;
     const preempted = this.runs.find((run) => run.goal.action === goal.action);
     if (preempted !== undefined) this.finish(preempted, ABORTED, RESULT);
-    const alarm = this.options.makeAlarm(() => this.advance(run));
-    const run: Run = { goal, script: this.scriptOf(goal), alarm, motors: 'off', isStaging: false };
+    const timer = this.options.makeTimer(() => this.advance(run));
+    const run: Run = { goal, script: this.scriptOf(goal), timer, motors: 'off', isStaging: false };
     const isQueued = usesDockingServer(run) && this.runs.some(usesDockingServer);
     this.runs.push(run);
     if (!isQueued) this.advance(run);
@@ -202,7 +202,7 @@ export class Nav2Robot implements RosGraph {
     const step = run.script.next();
     if (!step.done) {
       run.motors = step.value[0];
-      run.alarm.set(this.options.clock.nowMs() + step.value[1]);
+      run.timer.set(this.options.clock.nowMs() + step.value[1]);
     } else if (step.value === 'no result') this.finish(run, ABORTED, RESULT);
     else if (step.value === 0) this.finish(run, SUCCEEDED, RESULT);
     else this.finish(run, ABORTED, { ...RESULT, success: false, error_code: step.value });
@@ -211,7 +211,7 @@ export class Nav2Robot implements RosGraph {
   private finish(run: Run, status: number, values: object): void {
     const hadServer = this.runs.find(usesDockingServer) === run;
     this.runs = this.runs.filter((other) => other !== run);
-    run.alarm.set(null);
+    run.timer.set(null);
     run.goal.finish(status, values);
     const queued = this.runs.find(usesDockingServer);
     if (hadServer && queued !== undefined) this.advance(queued);
@@ -370,7 +370,7 @@ export class Nav2Robot implements RosGraph {
       ...this.batteryFields,
     };
     if (this.batteryFields === null || this.bridge.publish(this.named('battery_state'), msg))
-      this.batteryAlarm.set(clock.nowMs() + BATTERY_EVERY_MS);
+      this.batteryTimer.set(clock.nowMs() + BATTERY_EVERY_MS);
   }
 }
 

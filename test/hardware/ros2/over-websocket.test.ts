@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openRobot } from '../../../firmware/body/open-body.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { Timers } from '../../../firmware/platform/alarm.ts';
+import type { Timers } from '../../../firmware/platform/timer.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
-import type { Alarm } from '../../../src/runtime/ports.ts';
+import type { Timer } from '../../../src/runtime/ports.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { HandTime } from '../hand-time.ts';
@@ -26,14 +26,14 @@ async function stage() {
       `robots: [{ id: r1, board: { ros2: "ws://127.0.0.1:${port}", docks: { p1: north } } }]\npads: [{ id: p1, board: virtual }]\n`,
   );
   const clock = new HandTime();
-  const { makeAlarm } = clock;
+  const { makeTimer } = clock;
   const timers: Timers = {
     setTimeout(callback, delayMs) {
-      const alarm = makeAlarm(callback);
-      alarm.set(clock.nowMs() + delayMs);
-      return alarm;
+      const timer = makeTimer(callback);
+      timer.set(clock.nowMs() + delayMs);
+      return timer;
     },
-    clearTimeout: (alarm) => (alarm as Alarm).set(null),
+    clearTimeout: (timer) => (timer as Timer).set(null),
   };
   const until = (what: string, condition: () => boolean) => clock.until(what, condition);
   async function complete<T>(task: Promise<T>): Promise<T> {
@@ -47,7 +47,7 @@ async function stage() {
     await until('the task is complete', () => isSettled);
     return await task;
   }
-  const robot = new Nav2Robot({ clock, makeAlarm, batteryPercent: 50, docks: ['north'] });
+  const robot = new Nav2Robot({ clock, makeTimer, batteryPercent: 50, docks: ['north'] });
   const reports: BodyReport[] = [];
   let saved: Uint8Array | null = null;
   const store = {
@@ -55,7 +55,7 @@ async function stage() {
       saved = bytes;
     },
   };
-  const ground = {
+  const resources = {
     config: loadSwarm(file, { env: {} }),
     self: 0,
     clock,
@@ -64,7 +64,9 @@ async function stage() {
   };
   async function open() {
     const memory = { remembered: saved, store };
-    const body = await complete(openRobot({ ...ground, memory }, (report) => reports.push(report)));
+    const body = await complete(
+      openRobot({ ...resources, memory }, (report) => reports.push(report)),
+    );
     onTestFinished(() => complete(body.close()));
     return body;
   }

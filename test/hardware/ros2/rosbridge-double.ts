@@ -1,7 +1,7 @@
 /** rosbridge_suite with its default launch settings, modelled on the sources of three releases. */
 
 import type { OpenSocket, SocketListener } from '../../../hardware/ros2/rosbridge.ts';
-import type { Alarm, Clock } from '../../../src/runtime/ports.ts';
+import type { Clock, Timer } from '../../../src/runtime/ports.ts';
 
 /**
  * `threads`: a running goal does not block its connection. `sharedGoals`: any connection can cancel
@@ -23,7 +23,7 @@ export interface RosbridgeSettings {
   /** A service call takes this long. It runs in a thread, so a later goal can overtake it. */
   readonly serviceDelayMs?: number;
   readonly clock: Clock;
-  makeAlarm(ring: () => void): Alarm;
+  makeTimer(fire: () => void): Timer;
 }
 
 interface PoseStamped {
@@ -160,10 +160,10 @@ export class RosbridgeDouble {
         break;
       }
       case 'call_service': {
-        const { services = true, serviceDelayMs, clock, makeAlarm } = this.settings;
+        const { services = true, serviceDelayMs, clock, makeTimer } = this.settings;
         if (!services) break;
         if (serviceDelayMs === undefined) this.callService(message, from);
-        else makeAlarm(() => this.callService(message, from)).set(clock.nowMs() + serviceDelayMs);
+        else makeTimer(() => this.callService(message, from)).set(clock.nowMs() + serviceDelayMs);
         break;
       }
       default:

@@ -4,12 +4,12 @@ import { onTestFinished } from 'vitest';
 import type { Ros2Board } from '../../../hardware/ros2/board.ts';
 import { openRos2Body } from '../../../hardware/ros2/ros2-body.ts';
 import type { Socket } from '../../../hardware/ros2/rosbridge.ts';
-import type { BodyReport, Place } from '../../../src/roles/body.ts';
+import type { BodyReport, DockState } from '../../../src/roles/body.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
 import { HandTime } from '../hand-time.ts';
 import { Nav2Robot, type Nav2RobotOptions } from './nav2-robot.ts';
 
-export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | 'makeAlarm'>> {
+export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | 'makeTimer'>> {
   readonly board?: Partial<Ros2Board>;
   /** What Roost has saved in an earlier life. */
   readonly remembered?: Uint8Array | null;
@@ -50,9 +50,9 @@ export async function robotOnStage({
   ...of
 }: StageOptions = {}): Promise<Stage> {
   const time = after?.time ?? new HandTime();
-  const { makeAlarm } = time;
+  const { makeTimer } = time;
   const robot =
-    after?.robot ?? new Nav2Robot({ clock: time, makeAlarm, batteryPercent: 50, ...of });
+    after?.robot ?? new Nav2Robot({ clock: time, makeTimer, batteryPercent: 50, ...of });
   prepare?.(robot);
   const reports: BodyReport[] = [];
   const saved: number[] = [];
@@ -62,7 +62,7 @@ export async function robotOnStage({
     { ...BOARD, detectDocking: true, ...board },
     {
       clock: time,
-      makeAlarm,
+      makeTimer,
       onReport: (report) => reports.push(report),
       onSpot: (spot) => spots.push(spot),
       pads: ['p1', 'p2'],
@@ -119,7 +119,7 @@ export async function openStage(options: StageOptions = {}): Promise<Stage> {
   return stage;
 }
 
-export function reach({ body, until }: Stage, place: Place): Promise<void> {
+export function reach({ body, until }: Stage, place: DockState): Promise<void> {
   return until(place, () => body.report().place === place);
 }
 

@@ -3,8 +3,8 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -13,19 +13,19 @@ const EXAMPLES = join(import.meta.dirname, '../../../examples');
 const PROGRAM = readFileSync(join(EXAMPLES, 'drive.py'), 'utf8');
 
 /** All that is said to be wrong with the example once this text in it is another. */
-async function mistakesWith(name: string, [right, wrong]: readonly [string, string]) {
+async function mistakesWith(name: string, [right, broken]: readonly [string, string]) {
   const folder = join(scratch, name);
   mkdirSync(folder);
   copyFileSync(join(EXAMPLES, 'motors.py'), join(folder, 'motors.py'));
   expect(PROGRAM).toContain(right);
   writeFileSync(
     join(folder, 'drive.py'),
-    PROGRAM.replace(right, () => wrong),
+    PROGRAM.replace(right, () => broken),
   );
   const clock = monotonicClock();
   return checkProgram({
     connection: { kind: 'program', program: ['python3', 'drive.py'], folder },
-    ports: { clock, makeAlarm: (ring) => clockAlarm(clock, ring) },
+    ports: { clock, makeTimer: (ring) => clockTimer(clock, ring) },
     ...{ leaveMs: 900, pad: 'p1', say: () => {}, onStderr: () => {} },
   });
 }

@@ -3,13 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { completionScript } from '../../../bin/commands/completion/scripts.ts';
-import { wordsOf } from '../../../bin/commands/completion/words.ts';
+import { commandSpecsOf } from '../../../bin/commands/completion/spec.ts';
 import { buildProgram } from '../../../bin/program.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();
-const commands = wordsOf(buildProgram());
+const commands = commandSpecsOf(buildProgram());
 
 function scriptFile(shell: 'bash' | 'zsh' | 'fish'): string {
   const path = join(folder, `roost.${shell}`);

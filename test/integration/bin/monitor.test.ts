@@ -141,8 +141,8 @@ describe('a monitor', () => {
       await until(
         'it stands in the history',
         async () => {
-          const told = await (await fetch(`${monitor.url}api/history/commands`)).json();
-          const [first] = (told as { commands: { by: string; outcome: string }[] }).commands;
+          const output = await (await fetch(`${monitor.url}api/history/commands`)).json();
+          const [first] = (output as { commands: { by: string; outcome: string }[] }).commands;
           return first?.by === 'alice' && first.outcome === 'ok';
         },
         BUSY_MS,
@@ -161,8 +161,8 @@ describe('a monitor', () => {
       expect(await monitor.end()).toBe(0);
     }
     const again = await new Monitor(path).ready();
-    const told = await (await fetch(`${again.url}api/history/commands`)).json();
-    expect((told as { commands: unknown[] }).commands).toHaveLength(1);
+    const output = await (await fetch(`${again.url}api/history/commands`)).json();
+    expect((output as { commands: unknown[] }).commands).toHaveLength(1);
     await again.end();
   }, 120_000);
 

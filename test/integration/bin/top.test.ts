@@ -19,10 +19,10 @@ beforeAll(async () => {
   broker = await startAedes();
   client = await connectAsync(broker.url);
   await roost(['init', '--swarm', 'orchard', '--broker', broker.url], { cwd: folder });
-  await tell('robots/r1/availability', 'online');
-  await tell('robots/r2/availability', 'offline');
-  await tell('robots/r1/state', state({ id: 'r1', phase: 'charging', battery: 54 }));
-  await tell('robots/r2/state', state({ id: 'r2', phase: 'waiting', battery: 30 }));
+  await publish('robots/r1/availability', 'online');
+  await publish('robots/r2/availability', 'offline');
+  await publish('robots/r1/state', state({ id: 'r1', phase: 'charging', battery: 54 }));
+  await publish('robots/r2/state', state({ id: 'r2', phase: 'waiting', battery: 30 }));
 });
 afterAll(async () => {
   await client.endAsync();
@@ -32,7 +32,7 @@ afterEach(() => {
   for (const child of terminals.splice(0)) child.kill('SIGKILL');
 });
 
-const tell = (topic: string, text: string) =>
+const publish = (topic: string, text: string) =>
   client.publishAsync(`roost/orchard/${topic}`, text, { retain: true, qos: 1 });
 const state = (fields: object) =>
   JSON.stringify({ v: 1, zone: 'main', boot: 1, leader: 'r1', epoch: 4, pads: [], ...fields });
@@ -106,7 +106,7 @@ class Terminal {
 test('on a terminal it shows changes, takes keys, and leaves the screen as it was', async () => {
   const terminal = new Terminal();
   await terminal.shows(/r1 .* 54 %/);
-  await tell('robots/r1/state', state({ id: 'r1', phase: 'leaving', battery: 91 }));
+  await publish('robots/r1/state', state({ id: 'r1', phase: 'leaving', battery: 91 }));
   await terminal.shows(/r1 .* 91 %/);
   const before = terminal.text.length;
   terminal.type('?');
@@ -121,10 +121,10 @@ test('on a terminal it shows changes, takes keys, and leaves the screen as it wa
 
 test('names that are escape sequences do not reach the terminal', async () => {
   const bell = 'x\x1b]0;gotcha\x07';
-  await tell(`robots/${bell}/availability`, 'online');
-  await tell('robots/r3/availability', 'online');
-  await tell('robots/r3/state', state({ id: 'r3', phase: `work\x1b[2Jing`, battery: 12 }));
-  await tell(
+  await publish(`robots/${bell}/availability`, 'online');
+  await publish('robots/r3/availability', 'online');
+  await publish('robots/r3/state', state({ id: 'r3', phase: `work\x1b[2Jing`, battery: 12 }));
+  await publish(
     'robots/r3/state',
     state({ id: 'r3', phase: 'working', battery: 12, fault: 'a\x1b[2Jb' }),
   );

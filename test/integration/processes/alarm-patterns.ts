@@ -5,7 +5,7 @@
 export const ALARM = {
   /** src/roles/robot-battery.ts */
   runsLow: /^battery at \d+ %: \S+ has parked and waits for \S+$/,
-  /** src/protocol/attendance.ts */
+  /** src/protocol/majority-tracker.ts */
   noMajority: /^no majority of the robots (votes|is in reach)/,
   /** src/protocol/join.ts */
   fewAnswers: /^too few others answer/,

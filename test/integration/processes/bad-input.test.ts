@@ -11,13 +11,13 @@ import {
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ALARM } from './alarm-patterns.ts';
-import type { Life } from './run.ts';
+import type { RunningProcess } from './run.ts';
 import { finalError, stableText } from './stable-text.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
-async function refusal(life: Life): Promise<string> {
-  expect(await life.ended).toEqual({ code: 3, signal: null });
-  return life.log();
+async function refusal(child: RunningProcess): Promise<string> {
+  expect(await child.ended).toEqual({ code: 3, signal: null });
+  return child.log();
 }
 
 test.concurrent('two processes with one id: the second is told so and stops, the first goes on', async ({
@@ -27,7 +27,7 @@ test.concurrent('two processes with one id: the second is told so and stops, the
     swarm.startAll();
     await swarm.entries(1);
     // The leader, and one that only follows.
-    const [r3, r1] = [swarm.life('r3'), swarm.life('r1')];
+    const [r3, r1] = [swarm.process('r3'), swarm.process('r1')];
     const onSameFolder = swarm.start('r1', { trace: 'r1-second' });
     expect(await refusal(onSameFolder)).toMatch(new RegExp(`\\b${r1.pid}\\b`));
     const errors = new Set<string>();
@@ -132,7 +132,7 @@ async function fillDisk(swarm: Swarm, id: string): Promise<() => void> {
 test.concurrent('a full disk', async () => {
   await withSwarm({ name: 'full-disk', traceFrames: true }, async (swarm) => {
     const reportsIt = (id: string) =>
-      swarm.until(`${id} reports ENOSPC`, () => swarm.life(id).log().includes('ENOSPC'));
+      swarm.until(`${id} reports ENOSPC`, () => swarm.process(id).log().includes('ENOSPC'));
     swarm.startAll(swarm.members.filter((id) => id !== 'r1'));
     await swarm.entries(1, swarm.busyBut('r1'));
 

@@ -1,6 +1,6 @@
 /** `roost board` as a process: the virtual Arduinos of a swarm, and what is seen at their pins. */
 
-import { startTold, type Told } from './told.ts';
+import { type ScriptedRobot, startScripted } from './scripted-robot.ts';
 
 /** A change at the pins or in the world, at `mono` of the host's CLOCK_MONOTONIC in milliseconds. */
 export interface BoardLine {
@@ -20,7 +20,7 @@ export interface BoardLine {
 }
 
 /** Commands such as `unplug r2`, `relay p1 welded`, `miss r1 2`. */
-export type Boards = Told<BoardLine>;
+export type Boards = ScriptedRobot<BoardLine>;
 
 export interface BoardsOptions {
   /** How many times faster than real batteries live. */
@@ -38,13 +38,13 @@ export function startBoards(
   file: string,
   { speed, battery, bootLoader, firmware }: BoardsOptions,
 ): Promise<Boards> {
-  const words = ['-c', file, '--speed', `${speed}`, '--battery', `${battery}`];
-  if (bootLoader !== undefined) words.push('--boot-loader', bootLoader);
-  if (firmware !== undefined) words.push('--firmware', firmware);
-  return startTold('board', ['board', ...words]);
+  const argv = ['-c', file, '--speed', `${speed}`, '--battery', `${battery}`];
+  if (bootLoader !== undefined) argv.push('--boot-loader', bootLoader);
+  if (firmware !== undefined) argv.push('--firmware', firmware);
+  return startScripted('board', ['board', ...argv]);
 }
 
 /** How long the boards have stood still because their process was held up, in milliseconds. */
 export async function missedMs(boards: Boards): Promise<number> {
-  return (await boards.tell('stats')).statistics!.missedMs;
+  return (await boards.send('stats')).statistics!.missedMs;
 }

@@ -7,17 +7,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type BrokerCredentials, NO_CREDENTIALS } from '../../../firmware/mqtt/broker-access.ts';
+import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
-import { describeBrokerTrouble } from '../../../firmware/mqtt/broker-trouble.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { selfSigned } from '../../support/certificate.ts';
 import { type SecuredBroker, startSecuredBroker } from '../../support/secured-broker.ts';
 import { until } from '../../support/until.ts';
-import { killAll, type Life, run } from './run.ts';
+import { killAll, type RunningProcess, run } from './run.ts';
 
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 const BASE = 'roost/orchard';
 
 let broker: SecuredBroker;
@@ -37,7 +37,7 @@ const utf8 = new TextEncoder();
 
 function open(credentials: BrokerCredentials, topics: readonly string[] = [], url = broker.url) {
   const heard: string[] = [];
-  const told: string[] = [];
+  const published: string[] = [];
   const link = openBrokerLink({
     url,
     credentials,
@@ -45,16 +45,16 @@ function open(credentials: BrokerCredentials, topics: readonly string[] = [], ur
     topics,
     backlogBytes: 65_536,
     timing: { firstRetryMs: 50, longestRetryMs: 200 },
-    onUp: () => told.push('up'),
-    onDown: (reason) => told.push(reason),
+    onUp: () => published.push('up'),
+    onDown: (reason) => published.push(reason),
     onMessage: (topic, payload) => heard.push(`${topic} ${Buffer.from(payload)}`),
   });
   return {
     link,
     heard,
-    told,
-    up: () => until('it is connected', () => told.includes('up'), PATIENCE_MS),
-    hears: (line: string) => until(`hears ${line}`, () => heard.includes(line), PATIENCE_MS),
+    told: published,
+    up: () => until('it is connected', () => published.includes('up'), TIMEOUT_MS),
+    hears: (line: string) => until(`hears ${line}`, () => heard.includes(line), TIMEOUT_MS),
     say: (topic: string, text: string) =>
       link.publish(utf8.encode(topic), utf8.encode(text), false),
   };
@@ -186,7 +186,7 @@ test('Home Assistant and a fleet manager ask, and see what they need', async () 
 
 describe('who is refused', () => {
   const messageFor = (code: string | number, ca: string | null = null) =>
-    describeBrokerTrouble(parseBrokerUrl(broker.url) as BrokerAddress, { code }, ca);
+    describeBrokerError(parseBrokerUrl(broker.url) as BrokerAddress, { code }, ca);
   const caFile = () => join(broker.folder, 'broker', 'ca.crt');
 
   test.each<[string, () => BrokerCredentials]>([
@@ -197,7 +197,7 @@ describe('who is refused', () => {
     ['an unknown name', () => ({ ...broker.credentials('r1'), user: 'r9' })],
   ])('%s', async (_who, credentials) => {
     const client = connect(credentials());
-    await until('it is told', () => client.told.length > 0, PATIENCE_MS);
+    await until('it is told', () => client.told.length > 0, TIMEOUT_MS);
     // The return codes of a CONNACK for bad credentials and for a user who is not authorized.
     expect([messageFor(4), messageFor(5)]).toContain(client.told[0]);
     expect(client.say(`${BASE}/robots/r1/event`, 'x')).toBe(false);
@@ -207,24 +207,24 @@ describe('who is refused', () => {
     const other = join(broker.folder, 'other.crt');
     writeFileSync(other, selfSigned().cert);
     const client = connect({ ...broker.credentials('r1'), caFile: other });
-    await until('it is told', () => client.told.length > 0, PATIENCE_MS);
+    await until('it is told', () => client.told.length > 0, TIMEOUT_MS);
     expect(client.told[0]).toBe(messageFor('SELF_SIGNED_CERT_IN_CHAIN', other));
   });
 
   test('words without TLS', async () => {
-    const told: string[] = [];
+    const published: string[] = [];
     const plain = openBrokerLink({
       url: broker.url.replace('mqtts:', 'mqtt:'),
       clientName: 'test',
       topics: [],
       backlogBytes: 1024,
-      onUp: () => told.push('up'),
-      onDown: (reason) => told.push(reason),
+      onUp: () => published.push('up'),
+      onDown: (reason) => published.push(reason),
       onMessage: () => {},
     });
     onTestFinished(() => plain.close());
-    await until('it is told', () => told.length > 0, PATIENCE_MS);
-    expect(told[0]).not.toBe('up');
+    await until('it is told', () => published.length > 0, TIMEOUT_MS);
+    expect(published[0]).not.toBe('up');
   });
 });
 
@@ -255,16 +255,16 @@ test('a gateway speaks for the robots behind it, and for nobody else', async () 
 });
 
 describe('a whole swarm', () => {
-  const lives: Life[] = [];
+  const children: RunningProcess[] = [];
   const file = () => join(broker.folder, 'swift.yaml');
-  const begin = (...words: string[]) => {
-    const life = run(words.join(' '), [ROOST, ...words, '-c', file()], { keepOutput: true });
-    lives.push(life);
-    return life;
+  const begin = (...argv: string[]) => {
+    const child = run(argv.join(' '), [ROOST, ...argv, '-c', file()], { keepOutput: true });
+    children.push(child);
+    return child;
   };
   const soon = (what: string, seen: () => boolean) =>
     until(what, seen, 60_000).catch((error) => {
-      throw new Error(lives.map((life) => life.log()).join('\n'), { cause: error });
+      throw new Error(children.map((child) => child.log()).join('\n'), { cause: error });
     });
   const heardBy = ({ heard }: { heard: readonly string[] }, start: string, part = '') =>
     soon(`${start} ${part}`, () =>
@@ -279,7 +279,7 @@ describe('a whole swarm', () => {
     for (const member of ['pad p1', 'robot r1', 'robot r2', 'robot r3'])
       begin(...member.split(' '));
   });
-  afterAll(() => killAll(lives));
+  afterAll(() => killAll(children));
 
   test('charges over it', async () => {
     for (const id of ['r1', 'r2', 'r3'])
@@ -302,10 +302,10 @@ describe('a whole swarm', () => {
 
   test('is found well by the doctor, and cleaned', async () => {
     /** Repeats the doctor until its radio row matches: on a busy machine it may give up on the broker too soon. */
-    const radioRow = async (matches: (row: Row) => boolean, ...words: string[]) => {
+    const radioRow = async (matches: (row: Row) => boolean, ...argv: string[]) => {
       let found: { code: number | null; row: Row } | undefined;
       const isFound = async () => {
-        const doctor = begin('doctor', '--json', ...words);
+        const doctor = begin('doctor', '--json', ...argv);
         const { code } = await doctor.ended;
         const rows: Row[] = JSON.parse(doctor.output().join('\n')).rows;
         found = { code, row: rows.find(({ check }) => check.startsWith('radio'))! };
@@ -321,7 +321,7 @@ describe('a whole swarm', () => {
     const asViewer = ['--set', 'broker.user=viewer', '--set', `broker.passwordFile=${mute}`];
     const topic = /roost\/orchard\/doctor\/r1\/\w+/;
     const { code, row } = await radioRow(
-      ({ mend }) => topic.test(`${mend}`),
+      ({ mend: fix }) => topic.test(`${fix}`),
       '--as',
       'r1',
       ...asViewer,
@@ -332,7 +332,7 @@ describe('a whole swarm', () => {
     ).toMatchInlineSnapshot(
       `"<broker> takes messages, but does not pass them on within 3 s; let this user publish and subscribe below roost/, as <topic>"`,
     );
-    const r3 = lives.find(({ id }) => id === 'robot r3')!;
+    const r3 = children.find(({ id }) => id === 'robot r3')!;
     r3.signal('SIGKILL');
     await heardBy(station, `${BASE}/robots/r3/availability offline`);
     writeFileSync(file(), readFileSync(file(), 'utf8').replace(/^ .*id: r3.*\n/m, ''));

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { describeBrokerTrouble } from '../../../firmware/mqtt/broker-trouble.ts';
+import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
@@ -11,7 +11,7 @@ import { withSwarm } from './swarm.ts';
 
 /** What a member logs for this error code of a socket, or return code of a CONNACK. */
 const messageFor = (url: string, code: string | number) =>
-  describeBrokerTrouble(parseBrokerUrl(url) as BrokerAddress, { code }, null);
+  describeBrokerError(parseBrokerUrl(url) as BrokerAddress, { code }, null);
 const NOT_AUTHORIZED = 5;
 
 test('a broker that is not there yet, is killed, and comes back', async () => {
@@ -20,7 +20,11 @@ test('a broker that is not there yet, is killed, and comes back', async () => {
     swarm.startAll();
     const said = messageFor(swarm.broker.url, 'ECONNREFUSED');
     for (const id of swarm.members)
-      await until(`${id} says so`, () => swarm.life(id).log().includes(said), swarm.patienceMs);
+      await until(
+        `${id} says so`,
+        () => swarm.process(id).log().includes(said),
+        swarm.waitTimeoutMs,
+      );
     await swarm.broker.restart();
     await swarm.entries(1, swarm.busy, 0);
 
@@ -33,7 +37,7 @@ test('a broker that is not there yet, is killed, and comes back', async () => {
     await swarm.broker.restart();
     await swarm.entries(1, swarm.busy, back);
     expect(swarm.judge()).toEqual([]);
-    for (const id of swarm.members) expect(swarm.life(id).isAlive()).toBe(true);
+    for (const id of swarm.members) expect(swarm.process(id).isAlive()).toBe(true);
   });
 });
 
@@ -50,8 +54,8 @@ test('a broker at localhost is found while the machine waits for its IPv4 addres
   try {
     expect((await roost(['init'], { cwd: folder })).code).toBe(0);
     const doctor = [ROOST, 'doctor', '--json', '-c', join(folder, 'swarm.yaml')];
-    const words = ['--net', 'sh', '-c', WITHOUT_IPV4, 'sh', ...doctor];
-    const { stdout } = await run('unshare', words);
+    const argv = ['--net', 'sh', '-c', WITHOUT_IPV4, 'sh', ...doctor];
+    const { stdout } = await run('unshare', argv);
     const radio = { check: expect.stringMatching(/^radio/), status: 'ok' };
     expect(JSON.parse(stdout).rows).toContainEqual(expect.objectContaining(radio));
   } finally {
@@ -65,7 +69,7 @@ test('a broker that refuses', async () => {
     await withSwarm({ name: 'refused', robots: 3 }, async (swarm) => {
       const r1 = swarm.start('r1', { broker: strict.url });
       const said = messageFor(strict.url, NOT_AUTHORIZED);
-      await until('it says why', () => r1.log().includes(said), swarm.patienceMs);
+      await until('it says why', () => r1.log().includes(said), swarm.waitTimeoutMs);
       expect(r1.isAlive()).toBe(true);
       r1.signal('SIGTERM');
       expect(await r1.ended).toEqual({ code: 0, signal: null });

@@ -9,12 +9,12 @@ import type { HubMessage } from '../../../monitor/view/wire.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { until } from '../../support/until.ts';
 
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 it('shows real robots as they charge, and lets a person command them', async () => {
   // Bodies are slow enough for a robot to be away from the pad when the command comes.
-  const words = ['demo', '--robots', '2', '--speed', '300', '--http', '0', '--json'];
-  const child = spawn(ROOST, words, { stdio: ['ignore', 'pipe', 'pipe'] });
+  const argv = ['demo', '--robots', '2', '--speed', '300', '--http', '0', '--json'];
+  const child = spawn(ROOST, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
   // Its robots end with it, however that was.
   onTestFinished(() => void child.kill('SIGKILL'));
   const ended = new Promise<number | null>((resolve) => child.once('exit', resolve));
@@ -27,7 +27,7 @@ it('shows real robots as they charge, and lets a person command them', async () 
     stderr += text;
   });
   const address = () => /(http:\S+)#token=(\S+)\n/.exec(stderr);
-  await until('the page is named', () => address() !== null, PATIENCE_MS);
+  await until('the page is named', () => address() !== null, TIMEOUT_MS);
   const [, url, token] = address()!;
 
   let view: SwarmView | null = null;
@@ -41,7 +41,7 @@ it('shows real robots as they charge, and lets a person command them', async () 
     if (message.type === 'events') for (const { event } of message.events) kinds.add(event);
   });
   const shows = (what: string, matches: (now: SwarmView) => boolean) =>
-    until(what, () => view !== null && matches(view), PATIENCE_MS);
+    until(what, () => view !== null && matches(view), TIMEOUT_MS);
   await shows('everybody online', ({ robots, pads }) =>
     [...Object.values(robots), ...Object.values(pads)].every(({ online }) => online === true),
   );
@@ -61,21 +61,21 @@ it('shows real robots as they charge, and lets a person command them', async () 
   expect((await command({ verb: 'resume', member: 'r1', reason: null })).ok).toBe(true);
   await shows('an entry', ({ figures }) => figures.entriesInAll > 0);
   await shows('frames', ({ figures }) => (figures.radioShare.hold ?? 0) > 0);
-  await until('events came', () => kinds.has('enter'), PATIENCE_MS);
+  await until('events came', () => kinds.has('enter'), TIMEOUT_MS);
   await until(
     'the stay stands in the timeline',
     async () => {
       const told = await (await fetch(`${url}api/history/timeline`)).json();
       return (told as { stays: unknown[] }).stays.length > 0;
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
   const hasHistory = async () => {
     const around = await fetch(`${url}api/history/around?at=${Date.now()}&window=60000`);
     const { frames, events } = (await around.json()) as { frames: unknown[]; events: unknown[] };
     return frames.length > 10 && events.length > 3;
   };
-  await until('the history has frames and events', hasHistory, PATIENCE_MS);
+  await until('the history has frames and events', hasHistory, TIMEOUT_MS);
 
   await shows('a robot on the pad', ({ pads }) => pads.p1!.occupant !== null);
   const [epoch] = view!.pads.p1!.fence!;

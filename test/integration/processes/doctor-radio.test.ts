@@ -34,7 +34,7 @@ describe.concurrent('the radio row', () => {
         `"the module answers, but nobody was heard in 15 s"`,
       );
 
-      await swarm.ether.tell('unplug r1');
+      await swarm.ether.send('unplug r1');
       const unplugged = await doctor(swarm, '--as', 'r1');
       expect(unplugged).toMatchObject({
         code: 4,

@@ -19,8 +19,8 @@ const UNFINISHED = 'unfinished';
 /** Replaces the files of the swarm by those of `roost init`. */
 async function init(swarm: Swarm): Promise<void> {
   for (const file of [swarm.file, swarm.keyFile]) rmSync(file);
-  const words = ['init', '--swarm', SWARM, '--board', 'program', '--broker', swarm.broker.url];
-  expect((await roost(words, { cwd: swarm.folder })).code).toBe(0);
+  const argv = ['init', '--swarm', SWARM, '--board', 'program', '--broker', swarm.broker.url];
+  expect((await roost(argv, { cwd: swarm.folder })).code).toBe(0);
 }
 
 /** The example's battery fills in seconds. This one takes a minute, and hardly drains. */
@@ -54,7 +54,7 @@ test.concurrent('one of three robots docks, stays through an outage of the broke
     const isStarting = (line: TraceLine) => is('waiting')(line) && line.reason === 'pad-starting';
     await swarm.line('r1 reports why it waits', isStarting, 0);
     const isDocked = (line: TraceLine) => is('renew')(line) && line.until! - line.mono > LEASE_MS;
-    await swarm.line('r1 has the docked lease', isDocked, 0, DOCKED_LEASE_MS + swarm.patienceMs);
+    await swarm.line('r1 has the docked lease', isDocked, 0, DOCKED_LEASE_MS + swarm.waitTimeoutMs);
 
     await swarm.broker.kill();
     await sleep(OUTAGE_MS);
@@ -86,7 +86,7 @@ test.concurrent('with all members started, a robot is admitted without a quarant
     const state = swarm.stateFile('p1');
     const peers = () => JSON.parse(readFileSync(state, 'utf8').split('\n')[1]!).peers;
     const knowsAll = () => existsSync(state) && Object.keys(peers()).length === swarm.robots.length;
-    await until('all robots have answered the pad', knowsAll, swarm.patienceMs);
+    await until('all robots have answered the pad', knowsAll, swarm.waitTimeoutMs);
 
     const client = await swarm.connect();
     const isAdmitted = async () => {
@@ -94,7 +94,7 @@ test.concurrent('with all members started, a robot is admitted without a quarant
       await sleep(500);
       return swarm.lines().some(is('admit'));
     };
-    await until('r1 is admitted', isAdmitted, swarm.patienceMs);
+    await until('r1 is admitted', isAdmitted, swarm.waitTimeoutMs);
     const reasons = swarm.lines().map(({ reason }) => reason);
     expect(reasons).not.toContain('quarantine');
     expect(reasons).not.toContain('pad-starting');

@@ -15,8 +15,8 @@ const folder = scratchFolder();
 const ROBOTS = ['r1', 'r2', 'own'];
 
 test('the example shares the pad of a demo', { timeout: 180_000 }, async () => {
-  const words = ['--program', 'python3 examples/drive.py', '--robots', '2', '--json'];
-  const demo = run('demo', ['env', '-C', ROOT, ROOST, 'demo', ...words, '--trace', folder], {
+  const argv = ['--program', 'python3 examples/drive.py', '--robots', '2', '--json'];
+  const demo = run('demo', ['env', '-C', ROOT, ROOST, 'demo', ...argv, '--trace', folder], {
     keepOutput: true,
   });
   const traces = new Traces<TraceLine>();

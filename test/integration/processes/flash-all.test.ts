@@ -67,10 +67,10 @@ afterAll(async () => {
   await mosquitto.dispose();
 });
 
-function flash(...words: string[]): Promise<Outcome> {
+function flash(...argv: string[]): Promise<Outcome> {
   const user = boards.get('r1')!.address.split('@')[0];
   const way = ['--all', '--ssh', `${user}@%id.board`];
-  return roost(['flash', ...way, ...words], { cwd: scratch, env: { ROOST_SSH: client } });
+  return roost(['flash', ...way, ...argv], { cwd: scratch, env: { ROOST_SSH: client } });
 }
 
 function verdictsOf({ stdout }: Outcome): string[] {
@@ -170,8 +170,8 @@ test.each([
   ['--status', 2],
   ['r1', 2],
   ['--without r9', 3],
-])('--all with %s is refused', async (words, code) => {
-  const outcome = await flash(...words.split(' '));
+])('--all with %s is refused', async (argv, code) => {
+  const outcome = await flash(...argv.split(' '));
   expect(outcome.code, outcome.stderr).toBe(code);
   expect(stableText(finalError(outcome.stderr), { folder: scratch })).toMatchSnapshot();
 });

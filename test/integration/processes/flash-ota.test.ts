@@ -30,7 +30,7 @@ import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import { judge, type TraceLine } from './judge.ts';
-import { killAll, type Life, run } from './run.ts';
+import { killAll, type RunningProcess, run } from './run.ts';
 import { finalError, stableText } from './stable-text.ts';
 import { monoMs } from './swarm.ts';
 
@@ -39,7 +39,7 @@ const root = join(scratch, 'board');
 const laptop = join(scratch, 'laptop');
 const update = join(root, 'var/lib/roost/update');
 const BASE = 'roost/orchard/robots/r1/update';
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 /** A major version above that of this checkout, which the board reports whichever release it runs. */
 const NEWER = Number.parseInt(ownVersion, 10) + 1;
 
@@ -62,8 +62,8 @@ let board: GuardBoard;
 let first: FakeRelease;
 let link: BrokerLink;
 let up = false;
-const others: Life[] = [];
-const senders: Life[] = [];
+const others: RunningProcess[] = [];
+const senders: RunningProcess[] = [];
 /** What the broker carried, by the last word of its topic. */
 const seen: { topic: string; payload: Buffer; retained: boolean }[] = [];
 const seenOf = (topic: string) => seen.filter((one) => one.topic === topic);
@@ -82,7 +82,7 @@ function release(version: string, behaviour: 'well' | 'exits', files: Record<str
   return makeFakeRelease(parent, { version, behaviour, files: all });
 }
 
-function member(role: 'robot' | 'pad', id: string): Life {
+function member(role: 'robot' | 'pad', id: string): RunningProcess {
   const trace = join(scratch, `${id}.ndjson`);
   return run(id, [ROOST, role, id, '-c', join(laptop, 'swarm.yaml'), '--trace', trace]);
 }
@@ -188,18 +188,18 @@ afterAll(async () => {
   await mosquitto?.dispose();
 });
 
-function flash({ folder }: FakeRelease, ...args: string[]): Life {
-  const words = ['flash', 'r1', '--ota', '-c', join(laptop, 'swarm.yaml'), '--image', folder];
-  const life = run('flash', [ROOST, ...words, '--json', ...args], { keepOutput: true });
-  senders.push(life);
-  return life;
+function flash({ folder }: FakeRelease, ...args: string[]): RunningProcess {
+  const argv = ['flash', 'r1', '--ota', '-c', join(laptop, 'swarm.yaml'), '--image', folder];
+  const child = run('flash', [ROOST, ...argv, '--json', ...args], { keepOutput: true });
+  senders.push(child);
+  return child;
 }
 
 const errorOf = (log: string) => stableText(finalError(log), { laptop });
 
-async function ended(life: Life) {
-  const { code } = await life.ended;
-  return { code, said: life.log(), document: JSON.parse(life.output()[0] ?? 'null') };
+async function ended(child: RunningProcess) {
+  const { code } = await child.ended;
+  return { code, said: child.log(), document: JSON.parse(child.output()[0] ?? 'null') };
 }
 
 const publish = (topic: string, payload: Uint8Array) =>
@@ -208,9 +208,9 @@ const publish = (topic: string, payload: Uint8Array) =>
 /** So that the next order waits for a member that is there, and knows what it runs. */
 async function settled(): Promise<void> {
   await guard;
-  await until('the guard is done', () => !existsSync(join(root, 'opt/roost/trial')), PATIENCE_MS);
-  await until('the member is there', () => existsSync(join(root, 'run/roost/health')), PATIENCE_MS);
-  await until('its folder is clear', () => !existsSync(join(update, 'order')), PATIENCE_MS);
+  await until('the guard is done', () => !existsSync(join(root, 'opt/roost/trial')), TIMEOUT_MS);
+  await until('the member is there', () => existsSync(join(root, 'run/roost/health')), TIMEOUT_MS);
+  await until('its folder is clear', () => !existsSync(join(update, 'order')), TIMEOUT_MS);
 }
 
 test('an update arrives, gets well, and is told; the same once more is nothing new', async () => {
@@ -250,7 +250,7 @@ test('robots charge while it is incomplete, and it resumes after the end of the 
     );
   };
   const killed = flash(next);
-  await until('a part is there', () => arrived() > 500_000, PATIENCE_MS);
+  await until('a part is there', () => arrived() > 500_000, TIMEOUT_MS);
   killed.signal('SIGKILL');
   await killed.ended;
   const sinceMs = monoMs();
@@ -258,15 +258,15 @@ test('robots charge while it is incomplete, and it resumes after the end of the 
   await until(
     'both robots charge',
     () => new Set(entered().map(({ from }) => from)).size === 2,
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
   const before = arrived();
   const chunks = seenOf('chunk').length;
   const sending = flash(next);
-  await until('more is there', () => arrived() > Math.max(before, 1_000_000), PATIENCE_MS);
+  await until('more is there', () => arrived() > Math.max(before, 1_000_000), TIMEOUT_MS);
   const memberPid = /^pid=(\d+)/.exec(readFileSync(join(root, 'run/roost/health'), 'utf8'))![1];
   process.kill(Number(memberPid), 'SIGKILL');
-  await until('more is there', () => arrived() > 1_600_000, PATIENCE_MS);
+  await until('more is there', () => arrived() > 1_600_000, TIMEOUT_MS);
   await mosquitto.restart();
   const { code, said, document } = await ended(sending);
   expect(code, said).toBe(0);
@@ -319,7 +319,7 @@ describe('what is refused', () => {
     isGuardAwake = false;
     const next = release(`${NEWER}.5.0`, 'well', { 'lib/five.js': 'five' });
     const changed = flash(next);
-    await until('all is there', () => existsSync(join(update, 'ready')), PATIENCE_MS);
+    await until('all is there', () => existsSync(join(update, 'ready')), TIMEOUT_MS);
     const kept = join(scratch, 'kept');
     cpSync(update, kept, { recursive: true });
     const files = readdirSync(join(update, 'files')).map((name) => join(update, 'files', name));
@@ -357,7 +357,7 @@ describe('what is refused', () => {
     const { payload } = seenOf('order').at(-1)!;
     const before = seenOf('progress').length;
     publish('order', payload);
-    await until('it answers', () => seenOf('progress').length > before, PATIENCE_MS);
+    await until('it answers', () => seenOf('progress').length > before, TIMEOUT_MS);
     expect(lastProgress()!.phase).not.toBe('receiving');
     expect(existsSync(join(update, 'order'))).toBe(false);
   });
@@ -384,10 +384,10 @@ describe('what is refused', () => {
     ];
     others[0]!.signal('SIGKILL');
     await others[0]!.ended;
-    const life = run('flash', [ROOST, ...args]);
-    expect(await life.ended).toMatchObject({ code: 4 });
+    const child = run('flash', [ROOST, ...args]);
+    expect(await child.ended).toMatchObject({ code: 4 });
     others[0] = member('robot', 'r2');
-    expect(errorOf(life.log())).toMatchInlineSnapshot(
+    expect(errorOf(child.log())).toMatchInlineSnapshot(
       `"roost: r2 is offline; start it, or flash it over ssh"`,
     );
   });
@@ -401,7 +401,7 @@ test('an update is given up with --abort, by the owner of the key', async () => 
   await until(
     'it is under way',
     () => (lastProgress()?.bytes ?? 0) > 100_000 && lastProgress()!.phase === 'receiving',
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
   const args = ['flash', 'r1', '--ota', '--abort', '-c', join(laptop, 'swarm.yaml')];
   expect(await run('abort', [ROOST, ...args]).ended).toMatchObject({ code: 0 });

@@ -154,13 +154,13 @@ describe('what stands in the way is told, and the board is as it was:', () => {
 
 describe('the machine itself', () => {
   eachItsBoard();
-  const here = (...words: string[]) => {
+  const here = (...argv: string[]) => {
     const env = {
       ROOST_ROOT: board.root,
       ROOST_SYSTEMCTL: join(board.root, '../bin/systemctl'),
       ROOST_STAY_S: '1',
     };
-    return roost(['flash', 'r1', '--here', ...words], { cwd: orchard, env });
+    return roost(['flash', 'r1', '--here', ...argv], { cwd: orchard, env });
   };
 
   // Without root there is no such way, and the guard of a folder is none.

@@ -12,10 +12,10 @@ import {
   eachItsBoard,
   flash,
   orchard,
-  PATIENCE_MS,
   release,
   snapshot,
   stable,
+  TIMEOUT_MS,
 } from './ssh-orchard.ts';
 import { finalError } from './stable-text.ts';
 
@@ -76,7 +76,7 @@ describe('a board', () => {
     await until(
       'the old one runs again',
       () => existsSync(join(board.root, 'run/roost/health')),
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
 
     const back = await flash('r1', '--rollback');
@@ -157,7 +157,7 @@ describe('a connection', () => {
     big();
     const half = stopsShort();
     const broken = flash('r1', '--image', 'big');
-    await until('half of it is there', () => existsSync(half), PATIENCE_MS);
+    await until('half of it is there', () => existsSync(half), TIMEOUT_MS);
     board.cut();
     const outcome = await broken;
     expect(outcome.code).toBe(4);
@@ -177,7 +177,7 @@ describe('a connection', () => {
     const getWell = slow();
     const running = flash('r1', '--image', 'slow', '--json');
     const trial = join(board.root, 'opt/roost/trial');
-    await until('the trial is on', () => existsSync(trial), PATIENCE_MS);
+    await until('the trial is on', () => existsSync(trial), TIMEOUT_MS);
     board.cut();
     getWell();
     const outcome = await running;
@@ -213,13 +213,13 @@ describe('a connection', () => {
       const ended = new Promise((resolve) =>
         child.once('close', (_code, signal) => resolve(signal)),
       );
-      await until('it is in the middle', () => existsSync(half), PATIENCE_MS);
+      await until('it is in the middle', () => existsSync(half), TIMEOUT_MS);
       child.kill('SIGINT');
       expect(await ended, stderr).toBe('SIGINT');
       expect(stable(finalError(stderr))).toMatchSnapshot();
       getWell();
       if (isCopy) expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
-      else await until('the board has decided', () => !existsSync(half), PATIENCE_MS);
+      else await until('the board has decided', () => !existsSync(half), TIMEOUT_MS);
     },
   );
 
@@ -227,7 +227,7 @@ describe('a connection', () => {
     big();
     const half = stopsShort();
     const first = flash('r1', '--image', 'big');
-    await until('the first is in the middle', () => existsSync(half), PATIENCE_MS);
+    await until('the first is in the middle', () => existsSync(half), TIMEOUT_MS);
     const second = await flash('r1', '--image', 'big');
     expect(second).toMatchObject({ code: 3 });
     expect(stable(finalError(second.stderr))).toMatchInlineSnapshot(

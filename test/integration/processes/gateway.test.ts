@@ -5,7 +5,11 @@ import { ALARM } from './alarm-patterns.ts';
 import { withSwarm } from './swarm.ts';
 
 /** The fastest of the radios that share a channel. */
-const SERIAL = { serial: 'driver: transparent, module: sik', timing: 'sik', patienceMs: 120_000 };
+const SERIAL = {
+  serial: 'driver: transparent, module: sik',
+  timing: 'sik',
+  waitTimeoutMs: 120_000,
+};
 const ROBOTS = 'roost/processes/robots';
 
 test('a gateway publishes for robots on a serial radio, and forwards commands to them', async () => {

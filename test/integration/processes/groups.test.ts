@@ -20,24 +20,24 @@ import { ROOST } from '../../bin/run-roost.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
 import { judge, type TraceLine } from './judge.ts';
-import { killAll, type Life, run } from './run.ts';
+import { killAll, type RunningProcess, run } from './run.ts';
 import { logMessages } from './stable-text.ts';
 import { Traces } from './traces.ts';
 
 const ROBOTS = 4;
 /** Five processes start at once, on a machine that may be busy. */
-const PATIENCE_MS = 100_000;
+const TIMEOUT_MS = 100_000;
 
 let folder: string;
 let broker: Mosquitto;
 let traces: Traces<TraceLine>;
-let lives: Life[];
+let children: RunningProcess[];
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'roost-groups-'));
   broker = await startMosquitto();
   traces = new Traces();
-  lives = [];
+  children = [];
   writeNewKey(join(folder, 'swarm.key'));
   const text = `swarm: alike
 zone: test
@@ -50,30 +50,30 @@ pads: [{ id: p1, board: virtual }]
 });
 
 afterEach(async () => {
-  await killAll(lives);
+  await killAll(children);
   traces.close();
   await broker.dispose();
   rmSync(folder, { recursive: true, force: true });
 });
 
 /** A machine: its disk and its trace are all that is its own. */
-function start(machine: string, words: readonly string[] = ['robot']): Life {
+function start(machine: string, argv: readonly string[] = ['robot']): RunningProcess {
   const disk = join(folder, machine);
   mkdirSync(disk, { recursive: true });
   const trace = join(disk, 'trace.ndjson');
   traces.follow(trace);
-  const life = run(machine, [
-    ...['env', `ROOST_STATE=${disk}`, ROOST, ...words],
+  const child = run(machine, [
+    ...['env', `ROOST_STATE=${disk}`, ROOST, ...argv],
     ...['-c', join(folder, 'swarm.yaml'), '--trace', trace],
   ]);
-  lives.push(life);
-  return life;
+  children.push(child);
+  return child;
 }
 
 const machines = Array.from({ length: ROBOTS }, (_, index) => `machine-${index}`);
 
 /** The id under which a machine has booted last, by its trace. */
-function placeOf({ id: machine }: Life): string | null {
+function slotOf({ id: machine }: RunningProcess): string | null {
   const trace = join(folder, machine, 'trace.ndjson');
   const texts = existsSync(trace) ? readFileSync(trace, 'utf8').split('\n').slice(0, -1) : [];
   const lines = texts.map((text): TraceLine => JSON.parse(text));
@@ -88,21 +88,21 @@ async function charged(since: number): Promise<void> {
         .slice(since)
         .flatMap(({ event, from }) => (event === 'enter' ? [from] : [])),
     );
-  await until('every robot was on the pad', () => entered().size === ROBOTS, PATIENCE_MS);
+  await until('every robot was on the pad', () => entered().size === ROBOTS, TIMEOUT_MS);
 }
 
 test('four robots draw four places, keep them, and share a pad; a fifth waits', async () => {
   start('pad', ['pad', 'p1']);
   const first = machines.map((machine) => start(machine));
   await charged(0);
-  const places = first.map(placeOf);
-  expect(places.toSorted()).toEqual(machines.map((_, index) => `robot-${index + 1}`));
+  const slots = first.map(slotOf);
+  expect(slots.toSorted()).toEqual(machines.map((_, index) => `robot-${index + 1}`));
 
   // One more, and power cuts: each comes back as who it was.
   const surplus = start('machine-5');
   const waits = () =>
     logMessages(surplus.log()).find((text) => text.includes('identical-robots.md'));
-  await until('the fifth reports that it waits', () => waits() !== undefined, PATIENCE_MS);
+  await until('the fifth reports that it waits', () => waits() !== undefined, TIMEOUT_MS);
   expect(waits()).toMatchInlineSnapshot(
     `"all 4 places of the swarm are taken, so this robot waits: it gets no charge; take it away, or give the swarm more places and new state (docs/run/identical-robots.md)"`,
   );
@@ -110,11 +110,11 @@ test('four robots draw four places, keep them, and share a pad; a fifth waits', 
   const since = traces.mark();
   const again = [start(machines[0]!), start(machines[1]!)];
   await charged(since);
-  expect(again.map(placeOf)).toEqual(places.slice(0, 2));
+  expect(again.map(slotOf)).toEqual(slots.slice(0, 2));
 
   const robots = machines.map((_, index) => `robot-${index + 1}`);
   expect(judge(traces.lines(), { robots })).toEqual([]);
-  expect(placeOf(surplus)).toBeNull();
+  expect(slotOf(surplus)).toBeNull();
   surplus.signal('SIGTERM');
   expect(await surplus.ended).toMatchObject({ code: 0 });
 });
@@ -122,16 +122,16 @@ test('four robots draw four places, keep them, and share a pad; a fifth waits', 
 test('a copied card: the robot that starts with it hears the first one, and draws a place of its own', async () => {
   start('pad', ['pad', 'p1']);
   const first = machines.slice(0, 3).map((machine) => start(machine));
-  await until('three robots have places', () => first.every(placeOf), PATIENCE_MS);
-  const taken = first.map(placeOf);
+  await until('three robots have places', () => first.every(slotOf), TIMEOUT_MS);
+  const taken = first.map(slotOf);
   const copied = `${taken[0]}.state`;
   const from = (name: string) => join(folder, machines[0]!, name);
-  await until('it has a state', () => existsSync(from(copied)), PATIENCE_MS);
+  await until('it has a state', () => existsSync(from(copied)), TIMEOUT_MS);
   mkdirSync(join(folder, 'copy'));
   for (const name of ['robot.places', copied]) copyFileSync(from(name), join(folder, 'copy', name));
   const copy = start('copy');
-  const hasOwnPlace = () => ![null, ...taken].includes(placeOf(copy));
-  await until('the copy has another place', hasOwnPlace, PATIENCE_MS);
-  expect(first.map(placeOf)).toEqual(taken);
-  expect(first.map((life) => life.isAlive())).toEqual([true, true, true]);
+  const hasOwnSlot = () => ![null, ...taken].includes(slotOf(copy));
+  await until('the copy has another place', hasOwnSlot, TIMEOUT_MS);
+  expect(first.map(slotOf)).toEqual(taken);
+  expect(first.map((child) => child.isAlive())).toEqual([true, true, true]);
 });

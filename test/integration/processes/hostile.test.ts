@@ -104,6 +104,6 @@ test('frames of strangers do no harm, and are counted', async () => {
     const lines = swarm.lines().filter((line) => !('wire' in line));
     expect(judge(lines, { robots: swarm.busy })).toEqual([]);
     for (const id of swarm.members)
-      expect(swarm.life(id).isAlive(), swarm.life(id).log()).toBe(true);
+      expect(swarm.process(id).isAlive(), swarm.process(id).log()).toBe(true);
   });
 });

@@ -73,7 +73,9 @@ describe('the judge', () => {
       exit(30, 'r2', 2),
       enter(40, 'r3', 3, 2040),
     ];
-    expect(judge(lines, nobody).filter((wrong) => wrong.startsWith('S1'))).toHaveLength(2);
+    expect(judge(lines, nobody).filter((violations) => violations.startsWith('S1'))).toHaveLength(
+      2,
+    );
   });
 
   test('sees an entry into the lease of a robot that was killed', () => {

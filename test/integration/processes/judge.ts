@@ -83,19 +83,19 @@ export function stays(lines: readonly TraceLine[]): Stay[] {
 
 /** S1: no two stays on one pad overlap. */
 export function overlaps(lines: readonly TraceLine[]): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const last = new Map<string, Stay>();
   for (const stay of stays(lines)) {
     const before = last.get(stay.pad);
     if (before && stay.fromMs < before.untilMs)
-      wrong.push(
+      violations.push(
         `S1: ${stay.robot} entered ${stay.pad} with ${show(stay.fence)} at ${stay.fromMs.toFixed(3)}, ` +
           `${(before.untilMs - stay.fromMs).toFixed(3)} ms before ${before.robot} with ` +
           `${show(before.fence)} was out`,
       );
     if (!before || stay.untilMs > before.untilMs) last.set(stay.pad, stay);
   }
-  return wrong;
+  return violations;
 }
 
 /** S3: what one acceptor admits to one pad strictly increases, across its restarts. */
@@ -105,15 +105,15 @@ export function fencesThatFall(lines: readonly TraceLine[]): string[] {
 
 /** S3: a restarted acceptor takes up only a lease that it has granted before. */
 export function unknownReadmits(lines: readonly TraceLine[]): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const granted = new Set<string>();
   for (const { event, from, pad, robot, fence } of byTime(lines)) {
     if (event !== 'admit' && event !== 'readmit') continue;
     const lease = `${from} at ${pad}: readmit of ${show(fence!)} (${robot})`;
     if (event === 'admit') granted.add(lease);
-    else if (!granted.has(lease)) wrong.push(`S3: ${lease}, which it never admitted`);
+    else if (!granted.has(lease)) violations.push(`S3: ${lease}, which it never admitted`);
   }
-  return wrong;
+  return violations;
 }
 
 /** S4: entries to a pad strictly increase, whoever makes them. */
@@ -127,20 +127,20 @@ function falling(
   keyOf: (line: TraceLine) => string,
   promise: string,
 ): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const last = new Map<string, TraceLine>();
   for (const line of byTime(lines)) {
     if (line.event !== event) continue;
     const key = keyOf(line);
     const before = last.get(key);
     if (before && compare(line.fence!, before.fence!) <= 0)
-      wrong.push(
+      violations.push(
         `${promise}: ${key}: ${event} of ${show(line.fence!)} (${line.robot ?? line.from}) after ` +
           `${show(before.fence!)} (${before.robot ?? before.from})`,
       );
     last.set(key, line);
   }
-  return wrong;
+  return violations;
 }
 
 /**
@@ -148,37 +148,37 @@ function falling(
  * counters of its own. A controller that dies before its save has sent nothing, and may use the epoch again.
  */
 export function doubleMints(lines: readonly TraceLine[]): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const minters = new Map<string, string>();
   for (const line of byTime(lines)) {
     if (line.event !== 'mint') continue;
     const { from, pad, boot, fence } = line;
     const isOfController = from === pad;
     if (isOfController !== isControllerFence({ epoch: fence![0], counter: fence![1] }))
-      wrong.push(`S2: ${from} minted ${show(fence!)}, outside its own counters`);
+      violations.push(`S2: ${from} minted ${show(fence!)}, outside its own counters`);
     const what = `${pad}, epoch ${line.epoch}`;
     const key = isOfController ? `${what}, boot ${boot}` : what;
     const before = minters.get(key);
-    if (before) wrong.push(`S2: two tokens for ${what}: by ${before} and by ${from}`);
+    if (before) violations.push(`S2: two tokens for ${what}: by ${before} and by ${from}`);
     minters.set(key, from);
   }
-  return wrong;
+  return violations;
 }
 
 /** S2: all who know the leader of an epoch know the same one. */
 export function doubleLeaders(lines: readonly TraceLine[]): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const leaders = new Map<number, string>();
   for (const line of byTime(lines)) {
     if (line.event !== 'leader') continue;
     const before = leaders.get(line.epoch!);
     if (before !== undefined && before !== line.leader)
-      wrong.push(
+      violations.push(
         `S2: two leaders of epoch ${line.epoch}: ${before}, and ${line.leader} says ${line.from}`,
       );
     leaders.set(line.epoch!, line.leader!);
   }
-  return wrong;
+  return violations;
 }
 
 /** S5: boot numbers of a member strictly increase, unless its disk was lost. */
@@ -186,16 +186,16 @@ export function bootsThatFall(
   lines: readonly TraceLine[],
   lostDisks: readonly string[] = [],
 ): string[] {
-  const wrong: string[] = [];
+  const violations: string[] = [];
   const boots = new Map<string, number>();
   for (const { event, from, boot } of byTime(lines)) {
     if (event !== 'boot') continue;
     const before = boots.get(from);
     if (before !== undefined && boot <= before && !lostDisks.includes(from))
-      wrong.push(`S5: ${from} booted as ${boot} after ${before}`);
+      violations.push(`S5: ${from} booted as ${boot} after ${before}`);
     boots.set(from, boot);
   }
-  return wrong;
+  return violations;
 }
 
 /**

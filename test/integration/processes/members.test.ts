@@ -20,8 +20,8 @@ function write(swarm: Swarm): void {
   writeFileSync(swarm.file, text);
 }
 
-async function change(swarm: Swarm, ...words: string[]): Promise<string> {
-  const { code, stdout, stderr } = await roost(['member', ...words, '-c', swarm.file]);
+async function change(swarm: Swarm, ...argv: string[]): Promise<string> {
+  const { code, stdout, stderr } = await roost(['member', ...argv, '-c', swarm.file]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   return stdout;
 }
@@ -43,7 +43,7 @@ test('members are added, removed and replaced while the swarm charges', {
     speed: 1200,
     battery,
     timing: UNHURRIED,
-    patienceMs: 120_000,
+    waitTimeoutMs: 120_000,
     timeoutMs: 1_185_000,
   };
   await withSwarm(options, async (swarm) => {

@@ -12,8 +12,8 @@ import { look, startMonitor, TOKEN, wronglyShown } from './monitored.ts';
 import { monoMs, PATIENT, type Swarm, type SwarmOptions, withSwarm } from './swarm.ts';
 
 const browser = chromiumForFile();
-const PATIENCE_MS = 60_000;
-const soon = (what: string, isSo: () => Promise<boolean>) => until(what, isSo, PATIENCE_MS);
+const TIMEOUT_MS = 60_000;
+const soon = (what: string, isSo: () => Promise<boolean>) => until(what, isSo, TIMEOUT_MS);
 
 /** Seven robots and a pad. At this speed a stay takes some seconds, and somebody always waits. */
 const EIGHT = { robots: 7, speed: 900, telemetry: true } as const;
@@ -31,7 +31,7 @@ async function withPage(
   await withSwarm(options, async (swarm) => {
     const opened = await openPage(browser(), `${await startMonitor(swarm)}/${hash}`);
     swarm.defer(() => opened.close());
-    opened.page.setDefaultTimeout(PATIENCE_MS);
+    opened.page.setDefaultTimeout(TIMEOUT_MS);
     swarm.startAll();
     await scenario({ swarm, page: opened.page });
     expect(opened.problems).toEqual([]);
@@ -62,8 +62,9 @@ async function follows(swarm: Swarm, page: Page, occupants: number): Promise<voi
   const seen = new Set<string>();
   await soon(`the page shows ${occupants} robots on the pad in turn`, async () => {
     const shown = await look(page);
-    const wrong = wronglyShown([shown], swarm.lines(), shown.monoMs - sinceMs);
-    if (shown.isLive && shown.occupant !== null && wrong.length === 0) seen.add(shown.occupant);
+    const violations = wronglyShown([shown], swarm.lines(), shown.monoMs - sinceMs);
+    if (shown.isLive && shown.occupant !== null && violations.length === 0)
+      seen.add(shown.occupant);
     await page.waitForTimeout(100);
     return seen.size >= occupants;
   });

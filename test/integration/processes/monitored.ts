@@ -19,16 +19,16 @@ export const TOKEN = {
 export async function startMonitor(swarm: Swarm): Promise<string> {
   const tokens = join(swarm.folder, 'monitor.tokens');
   writeFileSync(tokens, `${TOKEN.name} ${TOKEN.secret}\n`, { mode: 0o600 });
-  const life = run('monitor', [
+  const child = run('monitor', [
     ...[ROOST, 'monitor', '-c', swarm.file, '--http', '0'],
     ...['--history', join(swarm.folder, 'history.sqlite'), '--tokens', tokens],
   ]);
-  swarm.defer(() => killAll([life]));
-  const found = () => /http:\/\/127\.0\.0\.1:\d+/.exec(life.log())?.[0];
+  swarm.defer(() => killAll([child]));
+  const found = () => /http:\/\/127\.0\.0\.1:\d+/.exec(child.log())?.[0];
   await until(
     'the monitor says where its page is',
     () => {
-      if (!life.isAlive()) throw new Error(`the monitor has ended: ${life.log()}`);
+      if (!child.isAlive()) throw new Error(`the monitor has ended: ${child.log()}`);
       return found() !== undefined;
     },
     60_000,
@@ -78,7 +78,7 @@ export function wronglyShown(
     ['leader', leaders(ordered)],
   ]);
   for (const id of Object.keys(shown.at(-1)?.phases ?? {})) truths.set(id, phases(ordered, id));
-  const wrong: string[] = [];
+  const violations: string[] = [];
   for (const one of shown) {
     const values: Record<string, string | null> = {
       occupant: one.occupant,
@@ -89,12 +89,12 @@ export function wronglyShown(
       const true_ = truth.within(one.monoMs - withinMs, one.monoMs);
       const value = values[what] ?? null;
       if (!true_.includes(value))
-        wrong.push(
+        violations.push(
           `${one.monoMs.toFixed(0)}: ${what} is shown as ${value}; true was ${true_.join()}`,
         );
     }
   }
-  return wrong;
+  return violations;
 }
 
 /** A value that changes at moments. */

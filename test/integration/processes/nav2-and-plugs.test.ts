@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { connect } from 'mqtt';
 import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { type PlugDouble, Shelly, Tasmota } from '../../hardware/plug/plug-double.ts';
 import { Nav2Robot } from '../../hardware/ros2/nav2-robot.ts';
@@ -17,19 +17,19 @@ import { freePort } from '../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { startTcpProxy } from '../../support/tcp-proxy.ts';
 import { until } from '../../support/until.ts';
-import { killAll, type Life, run } from './run.ts';
+import { killAll, type RunningProcess, run } from './run.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const clock = monotonicClock();
-const time = { clock, makeAlarm: (ring: () => void) => clockAlarm(clock, ring) };
+const time = { clock, makeTimer: (ring: () => void) => clockTimer(clock, ring) };
 
 interface Stage {
   readonly broker: Mosquitto;
   /** Releases what a test opens, after its members have stopped. */
   readonly cleanup: AsyncDisposableStack;
   /** Starts a member; `settings` go before those that lead to this broker. */
-  start(role: 'robot' | 'pad', id: string, ...settings: string[]): Life;
+  start(role: 'robot' | 'pad', id: string, ...settings: string[]): RunningProcess;
 }
 
 function withExample(name: string, play: (stage: Stage) => Promise<void>): Promise<void> {
@@ -43,7 +43,7 @@ async function withSwarm(yaml: string, play: (stage: Stage) => Promise<void>): P
   writeNewKey(join(folder, 'swarm.key'));
   expect(execFileSync(ROOST, ['check', '-c', file], { encoding: 'utf8' })).toContain('p1');
   const broker = await startMosquitto();
-  const lives: Life[] = [];
+  const children: RunningProcess[] = [];
   await using cleanup = new AsyncDisposableStack();
   try {
     await play({
@@ -51,16 +51,16 @@ async function withSwarm(yaml: string, play: (stage: Stage) => Promise<void>): P
       cleanup,
       start(role, id, ...settings) {
         const set = [`radio.mqtt=${broker.url}`, ...settings].flatMap((one) => ['--set', one]);
-        const life = run(id, [ROOST, role, id, '-c', file, ...set]);
-        lives.push(life);
-        return life;
+        const child = run(id, [ROOST, role, id, '-c', file, ...set]);
+        children.push(child);
+        return child;
       },
     });
   } catch (error) {
-    for (const { id, log } of lives) console.error(`${id}:\n${log()}`);
+    for (const { id, log } of children) console.error(`${id}:\n${log()}`);
     throw error;
   } finally {
-    await killAll(lives);
+    await killAll(children);
     await broker.dispose();
     rmSync(folder, { recursive: true, force: true });
   }
@@ -112,9 +112,9 @@ test.concurrent.each([
         'the broker': () => broker.kill(),
       };
       for (const [what, die] of Object.entries(deaths)) {
-        await until('power flows', () => plug.isOn, PATIENCE_MS);
+        await until('power flows', () => plug.isOn, TIMEOUT_MS);
         await die();
-        await until(`the relay opens when ${what} dies`, () => !plug.isOn, PATIENCE_MS);
+        await until(`the relay opens when ${what} dies`, () => !plug.isOn, TIMEOUT_MS);
         if (what === 'the network') network.heal();
         if (what === 'Roost') pad = startPad();
       }
@@ -136,8 +136,8 @@ test.concurrent('a Nav2 robot charges, works, and comes back', async () => {
     start('robot', 'r1', ...settings, `robots.r1.board.ros2=ws://127.0.0.1:${port}`);
     start('robot', 'r2', ...settings);
     for (const round of [1, 2]) {
-      await until(`in the dock, ${round}`, () => robot.where === 'docked', PATIENCE_MS);
-      await until(`out of it, ${round}`, () => robot.where === 'away', PATIENCE_MS);
+      await until(`in the dock, ${round}`, () => robot.where === 'docked', TIMEOUT_MS);
+      await until(`out of it, ${round}`, () => robot.where === 'away', TIMEOUT_MS);
     }
     const orders = robot.heard.get('/roost')!.map((line) => JSON.parse(line).do);
     expect(orders).toEqual(expect.arrayContaining(['approach', 'leave', 'work']));
@@ -169,13 +169,13 @@ test.concurrent('the two Nav2 robots of the manual share a factory dock without 
       start('robot', id, ...settings, `robots.${id}.board.ros2=ws://127.0.0.1:${port}`);
     }
     const isCalled = ({ goals }: Nav2Robot) => goals.some(({ action }) => action === '/dock_robot');
-    await until('a robot docks', () => robots.some(({ where }) => where === 'docked'), PATIENCE_MS);
+    await until('a robot docks', () => robots.some(({ where }) => where === 'docked'), TIMEOUT_MS);
     const first = robots.find(({ where }) => where === 'docked')!;
     const second = robots.find((robot) => robot !== first)!;
     first.batteryFields = { percentage: 0.4 };
-    await until('the other robot is called', () => isCalled(second), PATIENCE_MS);
+    await until('the other robot is called', () => isCalled(second), TIMEOUT_MS);
     expect(first.where).toBe('away');
     expect(first.metersFromStaging).toBeGreaterThanOrEqual(1);
-    await until('the other robot docks', () => second.where === 'docked', PATIENCE_MS);
+    await until('the other robot docks', () => second.where === 'docked', TIMEOUT_MS);
   });
 });

@@ -65,8 +65,8 @@ const MISHAPS = {
   },
   async restart(swarm: Swarm, id: string) {
     if (id === 'r1') return signalProgram(swarm, 'SIGTERM');
-    swarm.life(id).signal('SIGTERM');
-    expect(await swarm.life(id).ended).toEqual({ code: 0, signal: null });
+    swarm.process(id).signal('SIGTERM');
+    expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
     start(swarm, id);
   },
 };

@@ -42,7 +42,7 @@ async function lead(swarm: Swarm, robot: string): Promise<void> {
   };
   // On a busy machine another robot may take the lead meanwhile.
   do {
-    await until(`${robot} leads`, isLeader, swarm.patienceMs);
+    await until(`${robot} leads`, isLeader, swarm.waitTimeoutMs);
     await swarm.entries(1, swarm.busy, swarm.mark());
   } while (swarm.leader() !== robot);
 }
@@ -83,7 +83,7 @@ test.concurrent.each(CASES)(
         swarm.startAll(['p1', 'r1']);
         await allServed(['r1']);
       }
-      swarm.startAll(swarm.members.filter((id) => !swarm.lives.has(id)));
+      swarm.startAll(swarm.members.filter((id) => !swarm.processes.has(id)));
       await lead(swarm, 'r5');
 
       // An old leader gives a silent robot up after the ordinary lease, and old robots ask to enter.

@@ -31,8 +31,8 @@ test('a swarm with a kill, a freeze and an orderly end', async () => {
     await sleep(3000);
     swarm.thaw('r2');
     await swarm.entries(1);
-    for (const id of ['r1', 'r2', 'r3']) swarm.life(id).signal('SIGTERM');
-    await Promise.all(['r1', 'r2', 'r3'].map((id) => swarm.life(id).ended));
+    for (const id of ['r1', 'r2', 'r3']) swarm.process(id).signal('SIGTERM');
+    await Promise.all(['r1', 'r2', 'r3'].map((id) => swarm.process(id).ended));
     await swarm.kill('p1');
 
     await swarm.until('an entry is published', () => published.includes('enter'));

@@ -9,7 +9,7 @@ export interface Ended {
 }
 
 /** One process of a member. */
-export interface Life {
+export interface RunningProcess {
   readonly id: string;
   readonly pid: number;
   readonly ended: Promise<Ended>;
@@ -20,7 +20,7 @@ export interface Life {
   /** Lines of its stdout, where they are kept. */
   output(): readonly string[];
   /** Writes a line to its stdin. */
-  tell(line: string): void;
+  send(line: string): void;
 }
 
 /** Runs a command. The kernel kills it when the process that started it is gone. */
@@ -28,7 +28,7 @@ export function run(
   id: string,
   command: readonly string[],
   { keepOutput = false }: { readonly keepOutput?: boolean } = {},
-): Life {
+): RunningProcess {
   const {
     ROOST_KEY: _,
     ROOST_STATE: __,
@@ -61,14 +61,14 @@ export function run(
     signal(signal) {
       child.kill(signal);
     },
-    tell(line) {
+    send(line) {
       child.stdin!.write(`${line}\n`);
     },
   };
 }
 
 /** Kills these processes, and resolves when they are gone. */
-export async function killAll(lives: readonly Life[]): Promise<void> {
-  for (const life of lives) life.signal('SIGKILL');
-  await Promise.all(lives.map(({ ended }) => ended));
+export async function killAll(children: readonly RunningProcess[]): Promise<void> {
+  for (const child of children) child.signal('SIGKILL');
+  await Promise.all(children.map(({ ended }) => ended));
 }

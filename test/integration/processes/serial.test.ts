@@ -22,7 +22,7 @@ test.concurrent.each([
       serial: `driver: ${driver}`,
       // A third of what the profiles have: nobody is to wait long for those who are gone.
       timing: `{ profile: ${profile}, leaseMs: 6000 }`,
-      patienceMs: 120_000,
+      waitTimeoutMs: 120_000,
       timeoutMs: 885_000,
     };
     await withSwarm(options, async (swarm) => {
@@ -34,12 +34,12 @@ test.concurrent.each([
       await swarm.entries(1, swarm.busyBut(killed));
       swarm.start(killed);
 
-      await swarm.ether.tell('loss 20');
+      await swarm.ether.send('loss 20');
       await swarm.entries(1);
-      await swarm.ether.tell('loss 0');
+      await swarm.ether.send('loss 0');
 
       const unplugged = await swarm.someoneInside();
-      await swarm.ether.tell(`unplug ${unplugged}`);
+      await swarm.ether.send(`unplug ${unplugged}`);
       const deaf = swarm.mark();
       await swarm.entries(1, swarm.busyBut(unplugged));
       // A robot without a radio stays off the pad. Only a grant from before the first other entry can have reached it.
@@ -51,9 +51,9 @@ test.concurrent.each([
       expect(granted.slice(granted.findIndex((robot) => robot !== unplugged))).not.toContain(
         unplugged,
       );
-      await swarm.ether.tell(`plug ${unplugged}`);
+      await swarm.ether.send(`plug ${unplugged}`);
 
-      await swarm.ether.tell('jam 7s');
+      await swarm.ether.send('jam 7s');
       await swarm.entries(1);
       // Elections may fail while the channel is jammed.
       expect(swarm.judge({ expectedAlarms: [ALARM.noMajority] })).toEqual([]);

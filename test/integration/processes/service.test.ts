@@ -71,11 +71,11 @@ async function startService(
   ];
   const node = [process.execPath, '--inspect-port=0', join(root, 'bin/main.ts')];
   const program = ['perl', LAUNCHER, ...node];
-  const life = run(id, ['env', ...settings, ...program, role, id, '-c', config, '--trace', trace]);
-  onTestFinished(() => killAll([life]));
+  const child = run(id, ['env', ...settings, ...program, role, id, '-c', config, '--trace', trace]);
+  onTestFinished(() => killAll([child]));
   const hears = async (text: string, since = 0): Promise<void> => {
     const isThere = () => {
-      if (!life.isAlive()) throw new Error(`${id} ended: ${life.log()}`);
+      if (!child.isAlive()) throw new Error(`${id} ended: ${child.log()}`);
       return receiver.heard.slice(since).some((message) => message.includes(text));
     };
     await until(`${id} says ${text}`, isThere, WITHIN_MS).catch((error: Error) => {
@@ -93,7 +93,7 @@ async function startService(
       .trimEnd()
       .split('\n')
       .map((text): TraceLine => JSON.parse(text));
-  return { traced, life, heard: receiver.heard, hears, isWell, health };
+  return { traced, life: child, heard: receiver.heard, hears, isWell, health };
 }
 
 test.concurrent('ready without a broker, joined with one; a robot on the pad leaves it before it ends', async (context) => {

@@ -31,7 +31,7 @@ test('roost shutdown ends every member with exit code 0', async () => {
         .replace(/\d+\.\d/, 'N'),
     ).toMatchInlineSnapshot(`"roost: 4 members have stopped, in N s"`);
     for (const id of swarm.members)
-      expect(await swarm.life(id).ended).toEqual({ code: 0, signal: null });
+      expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
     expect(swarm.judge({ robots: [], expectedAlarms: [ALARM.noMajority] })).toEqual([]);
   });
 });

@@ -17,7 +17,7 @@ import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
 import { stableText } from './stable-text.ts';
 
 /** Nothing here is about how quick the machine is. */
-export const PATIENCE_MS = 60_000;
+export const TIMEOUT_MS = 60_000;
 
 const scratch = scratchFolder();
 let count = 0;
@@ -57,9 +57,9 @@ export function release(name: string, options?: FakeReleaseOptions): string {
   return makeRelease(join(orchard, name), options);
 }
 
-export function flash(...words: string[]): Promise<Outcome> {
-  const way = words.includes('--ssh') ? [] : ['--ssh', board.address];
-  return roost(['flash', ...way, ...words], { cwd: orchard, env: { ROOST_SSH: board.client } });
+export function flash(...argv: string[]): Promise<Outcome> {
+  const way = argv.includes('--ssh') ? [] : ['--ssh', board.address];
+  return roost(['flash', ...way, ...argv], { cwd: orchard, env: { ROOST_SSH: board.client } });
 }
 
 /** For snapshots. */

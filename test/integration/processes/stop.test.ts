@@ -16,8 +16,8 @@ test('SIGTERM, SIGINT and SIGHUP stop a member with exit code 0, and a robot lea
 
     const signals = { r1: 'SIGTERM', r2: 'SIGINT', r3: 'SIGHUP' } as const;
     for (const [id, signal] of Object.entries(signals)) {
-      swarm.life(id).signal(signal);
-      expect(await swarm.life(id).ended).toEqual({ code: 0, signal: null });
+      swarm.process(id).signal(signal);
+      expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
       const stop = await swarm.line(
         'a stop',
         ({ event, from }) => event === 'stop' && from === id,

@@ -17,7 +17,7 @@ import { until } from '../../support/until.ts';
 import { type Boards, type BoardsOptions, startBoards } from './boards.ts';
 import { type Ether, startEther } from './ether.ts';
 import { compare, type JudgeOptions, judge, stays, type TraceLine } from './judge.ts';
-import { killAll, type Life, run } from './run.ts';
+import { killAll, type RunningProcess, run } from './run.ts';
 import { Traces } from './traces.ts';
 
 export interface SwarmOptions {
@@ -42,7 +42,7 @@ export interface SwarmOptions {
   /** Virtual Arduinos in place of virtual bodies. */
   readonly boards?: BoardsOptions | null;
   /** A lease, three slow beats and an election, many times over, since the machine may be busy. */
-  readonly patienceMs?: number;
+  readonly waitTimeoutMs?: number;
   /** Further words for the pad. */
   readonly pad?: string;
   readonly traceFrames?: boolean;
@@ -51,7 +51,7 @@ export interface SwarmOptions {
 }
 
 /** `args` are those of `bin/roost`: role, id and options. */
-export type Launch = (id: string, args: readonly string[]) => Life;
+export type Launch = (id: string, args: readonly string[]) => RunningProcess;
 
 export interface StartOptions {
   /** Another broker than the swarm's: a proxy. */
@@ -80,8 +80,8 @@ export class Swarm {
   readonly robots: readonly string[];
   readonly options: Required<SwarmOptions>;
   /** The newest process of each member. */
-  readonly lives = new Map<string, Life>();
-  private readonly all: Life[] = [];
+  readonly processes = new Map<string, RunningProcess>();
+  private readonly all: RunningProcess[] = [];
   private readonly traces = new Traces<TraceLine>();
   private readonly cleanups: (() => unknown)[] = [];
   private hasEnded = false;
@@ -99,7 +99,7 @@ export class Swarm {
       key: './swarm.key',
       serial: null,
       boards: null,
-      patienceMs: 20_000,
+      waitTimeoutMs: 20_000,
       pad: '',
       traceFrames: false,
       launch: roost,
@@ -192,7 +192,7 @@ export class Swarm {
     ].join('\n');
   }
 
-  start(id: string, options: StartOptions = {}): Life {
+  start(id: string, options: StartOptions = {}): RunningProcess {
     if (this.hasEnded) throw new Error(`${id} cannot start: the swarm has ended`);
     const trace = join(this.folder, 'traces', `${options.trace ?? id}.ndjson`);
     this.traces.follow(trace);
@@ -201,14 +201,14 @@ export class Swarm {
     if (options.broker && this.options.telemetry) set.push(`telemetry.mqtt=${options.broker}`);
     if (options.state) set.push(`state=${options.state}`);
     const role = this.robots.includes(id) || !id.startsWith('p') ? 'robot' : 'pad';
-    const life = this.options.launch(id, [
+    const child = this.options.launch(id, [
       ...[role, id, '-c', this.file, '--trace', trace],
       ...(this.options.traceFrames ? ['--trace-frames'] : []),
       ...set.flatMap((one) => ['--set', one]),
     ]);
-    this.lives.set(id, life);
-    this.all.push(life);
-    return life;
+    this.processes.set(id, child);
+    this.all.push(child);
+    return child;
   }
 
   /** Runs `cleanup` when the swarm is disposed, whether the test has passed or failed. */
@@ -225,7 +225,7 @@ export class Swarm {
 
   /** Waits for a condition, as long as for any other progress of the swarm. */
   until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-    return until(what, condition, this.patienceMs);
+    return until(what, condition, this.waitTimeoutMs);
   }
 
   /** Starts everybody, by their ids or all. */
@@ -233,27 +233,27 @@ export class Swarm {
     for (const id of ids) this.start(id);
   }
 
-  life(id: string): Life {
-    const life = this.lives.get(id);
-    if (!life) throw new Error(`${id} was never started`);
-    return life;
+  process(id: string): RunningProcess {
+    const child = this.processes.get(id);
+    if (!child) throw new Error(`${id} was never started`);
+    return child;
   }
 
   /** kill -9, all at once; resolves when they are gone. */
   kill(...ids: string[]): Promise<void> {
-    return killAll(ids.map((id) => this.life(id)));
+    return killAll(ids.map((id) => this.process(id)));
   }
 
   /** SIGSTOP; resolves when it stands still, with the place in the traces from which it is silent. */
   async freeze(id: string): Promise<number> {
-    const life = this.life(id);
-    life.signal('SIGSTOP');
-    await until(`${id} stands still`, () => stateOf(life.pid) === 'T');
+    const child = this.process(id);
+    child.signal('SIGSTOP');
+    await until(`${id} stands still`, () => stateOf(child.pid) === 'T');
     return this.mark();
   }
 
   thaw(id: string): void {
-    this.life(id).signal('SIGCONT');
+    this.process(id).signal('SIGCONT');
   }
 
   /** Everything that was traced so far. */
@@ -271,7 +271,7 @@ export class Swarm {
     what: string,
     matches: (line: TraceLine) => boolean,
     since = this.mark(),
-    withinMs = this.patienceMs,
+    withinMs = this.waitTimeoutMs,
   ): Promise<TraceLine> {
     return this.traces.line(what, matches, since, withinMs);
   }
@@ -281,7 +281,7 @@ export class Swarm {
     count: number,
     robots: readonly string[] = this.busy,
     since = this.mark(),
-    withinMs = this.patienceMs * (1 + count),
+    withinMs = this.waitTimeoutMs * (1 + count),
   ): Promise<void> {
     const counts = new Map<string, number>();
     let at = since;
@@ -384,9 +384,9 @@ export class Swarm {
    * How long a wait for the swarm to go on may take: with one charge of each robot, many times over.
    * Figures are the bench's.
    */
-  get patienceMs(): number {
+  get waitTimeoutMs(): number {
     const chargeMs = (30 * 60_000) / this.options.speed;
-    return this.options.patienceMs + 2 * this.options.robots * chargeMs;
+    return this.options.waitTimeoutMs + 2 * this.options.robots * chargeMs;
   }
 
   judge(options: Partial<JudgeOptions> = {}): string[] {
@@ -418,8 +418,8 @@ export class Swarm {
     cpSync(this.folder, place, { recursive: true, filter });
     const seen = this.bench?.lines().map((line) => JSON.stringify(line)) ?? [];
     writeFileSync(join(place, 'boards.ndjson'), `${seen.join('\n')}\n`);
-    this.all.forEach((life, index) => {
-      writeFileSync(join(place, `${index}-${life.id}-${life.pid}.log`), life.log());
+    this.all.forEach((child, index) => {
+      writeFileSync(join(place, `${index}-${child.id}-${child.pid}.log`), child.log());
     });
     return place;
   }
@@ -453,7 +453,7 @@ export async function withSwarm(
   scenario: (swarm: Swarm) => Promise<void>,
 ): Promise<void> {
   const needsBroker = !options.serial || options.telemetry;
-  const patient = { timing: defaultTiming(options), patienceMs: 60_000, ...options };
+  const patient = { timing: defaultTiming(options), waitTimeoutMs: 60_000, ...options };
   const swarm = new Swarm(patient, needsBroker ? await startMosquitto() : null);
   const overdue = Promise.withResolvers<never>();
   const timer = setTimeout(
@@ -473,7 +473,7 @@ export async function withSwarm(
   }
 }
 
-export function roost(id: string, args: readonly string[]): Life {
+export function roost(id: string, args: readonly string[]): RunningProcess {
   return run(id, [ROOST, ...args]);
 }
 

@@ -44,15 +44,15 @@ test('the alarm reaches the log, the events, the state and the trace, and a repl
       expect(told.get(id)).toMatchObject([{ event: 'alarm', wire: 2, from: id }]);
       await swarm.until(`${id} logs the alarm`, () =>
         swarm
-          .life(id)
+          .process(id)
           .log()
           .includes(`${reasonOf(id)}`),
       );
     }
     // Nobody minds: robots go on and off the pad.
     await swarm.entries(1);
-    for (const id of swarm.members) swarm.life(id).signal('SIGTERM');
-    await Promise.all(swarm.members.map((id) => swarm.life(id).ended));
+    for (const id of swarm.members) swarm.process(id).signal('SIGTERM');
+    await Promise.all(swarm.members.map((id) => swarm.process(id).ended));
 
     for (const id of swarm.members) {
       const path = join(swarm.folder, 'traces', `${id}.ndjson`);

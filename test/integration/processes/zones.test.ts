@@ -17,20 +17,20 @@ import { ROOST } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
-import { killAll, type Life, run } from './run.ts';
+import { killAll, type RunningProcess, run } from './run.ts';
 
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const ZONES = ['east', 'west'] as const;
 const folder = mkdtempSync(join(tmpdir(), 'roost-zones-'));
 const file = join(folder, 'swarm.yaml');
-const lives: Life[] = [];
+const children: RunningProcess[] = [];
 let mosquitto: Mosquitto;
 let url = '';
 
-const begin = (...words: string[]): Life => {
-  const life = run(words.join(' '), [ROOST, ...words, '-c', file]);
-  lives.push(life);
-  return life;
+const begin = (...argv: string[]): RunningProcess => {
+  const child = run(argv.join(' '), [ROOST, ...argv, '-c', file]);
+  children.push(child);
+  return child;
 };
 
 beforeAll(async () => {
@@ -58,7 +58,7 @@ zones: { east: {}, west: {} }
 });
 
 afterAll(async () => {
-  await killAll(lives);
+  await killAll(children);
   await mosquitto?.dispose();
   rmSync(folder, { recursive: true, force: true });
 });
@@ -83,10 +83,10 @@ function ear(id: string) {
   onTestFinished(() => link.close());
   return {
     link,
-    up: () => until(`${id} is connected`, () => isUp, PATIENCE_MS),
+    up: () => until(`${id} is connected`, () => isUp, TIMEOUT_MS),
     topics: () => [...new Set(heard.map(({ topic }) => topic))].sort(),
     hears: (text: string) =>
-      until(`${id} hears ${text}`, () => heard.some((one) => one.text === text), PATIENCE_MS),
+      until(`${id} hears ${text}`, () => heard.some((one) => one.text === text), TIMEOUT_MS),
     heard,
   };
 }
@@ -102,7 +102,7 @@ test('both charge, one monitor sees both, and neither hears the other', async ()
     for (const member of [`pad ${zone}-p1`, `robot ${zone}-r1`, `robot ${zone}-r2`])
       begin(...member.split(' '));
   const page = () => /http:\/\/127\.0\.0\.1:\d+\//.exec(monitor.log())?.[0];
-  await until('the monitor has a page', () => page() !== undefined, PATIENCE_MS);
+  await until('the monitor has a page', () => page() !== undefined, TIMEOUT_MS);
   ask = async (path) => (await fetch(`${page()}api/${path}`)).json();
 
   let view = {} as SwarmView;
@@ -116,9 +116,9 @@ test('both charge, one monitor sees both, and neither hears the other', async ()
       view = (await ask('state')) as SwarmView;
       return ZONES.every(isWhole);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   ).catch((error) => {
-    throw new Error(lives.map((life) => life.log()).join('\n'), { cause: error });
+    throw new Error(children.map((child) => child.log()).join('\n'), { cause: error });
   });
 
   // Of both zones the hub knows the frames, each opened with the key of its zone.
@@ -128,7 +128,7 @@ test('both charge, one monitor sees both, and neither hears the other', async ()
   };
   for (const zone of ZONES) {
     const hasMany = async () => (await framesOf(zone)).length > 10;
-    await until(`the hub has frames of ${zone}`, hasMany, PATIENCE_MS);
+    await until(`the hub has frames of ${zone}`, hasMany, TIMEOUT_MS);
     expect((await framesOf(zone)).every(({ from }) => from.startsWith(zone))).toBe(true);
   }
   expect(view.hub.dropped).toEqual({});
@@ -153,15 +153,15 @@ test('a courier charges in one zone, travels, and charges in the other, also aft
   await person.up();
   const begins = () => begin('robot', 'courier');
   /** Once it has charged so often there since this was called. */
-  const chargesIn = async (zone: string, life: Life) => {
+  const chargesIn = async (zone: string, child: RunningProcess) => {
     const robot = async () => ((await ask('state')) as SwarmView).robots.courier;
     const before = (await robot())?.entries ?? 0;
     const charged = async () => {
       const now = await robot();
       return now?.zone === zone && now.entries > before + 1;
     };
-    await until(`the courier charges in ${zone}`, charged, PATIENCE_MS).catch((error) => {
-      throw new Error(life.log(), { cause: error });
+    await until(`the courier charges in ${zone}`, charged, TIMEOUT_MS).catch((error) => {
+      throw new Error(child.log(), { cause: error });
     });
   };
   const first = begins();
@@ -177,7 +177,7 @@ test('a courier charges in one zone, travels, and charges in the other, also aft
     const { zones } = (await ask('state')) as SwarmView;
     return zones.east?.online === 3 && zones.west?.online === 4;
   };
-  await until('the courier is counted in the west only', isCounted, PATIENCE_MS);
+  await until('the courier is counted in the west only', isCounted, TIMEOUT_MS);
 }, 240_000);
 
 /** Reasons for which frames of another zone are dropped (docs/inside/wire.md). */

@@ -170,7 +170,7 @@ describe("the monitor's timeline", () => {
     const { page } = opened;
     await line(page, '(7,1)').waitFor();
     expect(lastSpan()).toBeGreaterThanOrEqual(10 * MINUTE_MS);
-    hub.tellEvents([
+    hub.emitEvents([
       {
         ...{ id: 900, atMs: Date.now() - 1000, from: 'r4', event: 'enter', pad: 'p2' },
         what: { fence: [7, 44] },
@@ -219,20 +219,23 @@ describe("the monitor's timeline", () => {
     const [fromMs, toMs] = [nowMs - 10 * MINUTE_MS, nowMs];
     await page.evaluate(STILL);
     await shown(page).getByText('(10 min)').waitFor();
-    const place = () => new URLSearchParams(new URL(page.url()).hash.split('?')[1]);
+    const position = () => new URLSearchParams(new URL(page.url()).hash.split('?')[1]);
     const box = (await page.getByRole('application').boundingBox())!;
     const middle = { x: box.x + box.width / 2, y: box.y + 10 };
     await page.mouse.move(middle.x, middle.y);
     await page.keyboard.down('Control');
     await page.mouse.wheel(0, -300);
     await page.keyboard.up('Control');
-    const windowMs = () => Number(place().get('window') ?? Number.POSITIVE_INFINITY);
+    const windowMs = () => Number(position().get('window') ?? Number.POSITIVE_INFINITY);
     await until('less time', () => windowMs() < 7 * MINUTE_MS);
-    expect(Math.abs(Number(place().get('at')) - (fromMs + toMs) / 2)).toBeLessThan(3000);
+    expect(Math.abs(Number(position().get('at')) - (fromMs + toMs) / 2)).toBeLessThan(3000);
     await page.mouse.down();
     await page.mouse.move(middle.x + 100, middle.y, { steps: 3 });
     await page.mouse.up();
-    await until('an earlier time', () => Number(place().get('at')) < (fromMs + toMs) / 2 - 20_000);
+    await until(
+      'an earlier time',
+      () => Number(position().get('at')) < (fromMs + toMs) / 2 - 20_000,
+    );
 
     const before = windowMs();
     const touch = await page.context().newCDPSession(page);
@@ -251,7 +254,7 @@ describe("the monitor's timeline", () => {
 
     const overview = (await page.locator('.v-sticky canvas').first().boundingBox())!;
     await page.mouse.click(overview.x + overview.width - 20, overview.y + 20);
-    await until('the end', () => Number(place().get('at')) > toMs - 3 * MINUTE_MS);
+    await until('the end', () => Number(position().get('at')) > toMs - 3 * MINUTE_MS);
   });
 
   test('says plainly when there is nothing, not all of it, or no answer; a late answer is dropped', async () => {

@@ -38,7 +38,7 @@ beforeEach(() => {
 test('the hub starts without one, says so, and begins one as soon as there is room', () => {
   disk.isFull = true;
   const it = stage(path);
-  expect(it.troubles).toEqual([expect.stringContaining('database or disk is full')]);
+  expect(it.warnings).toEqual([expect.stringContaining('database or disk is full')]);
   it.history.event(event(START_MS, 'r1', 'enter', { pad: 'p1' }), 'east');
   it.history.flush();
   expect(it.history.queries.timeline(ALL, null).stays).toEqual([]);
@@ -46,7 +46,7 @@ test('the hub starts without one, says so, and begins one as soon as there is ro
   it.nowMs += 30_000;
   it.history.event(event(it.nowMs, 'r2', 'enter', { pad: 'p1' }), 'east');
   it.history.flush();
-  expect(it.troubles).toHaveLength(2);
+  expect(it.warnings).toHaveLength(2);
   expect(it.history.status().trouble).toBeNull();
   expect([...it.history.queries.trace(ALL)].join('')).toContain('"from":"r2"');
   it.history.close();
@@ -75,9 +75,9 @@ test('no more than three copies of damaged files are kept', () => {
   for (let damage = 1; damage <= 5; damage += 1) {
     writeFileSync(path, 'no database '.repeat(1000));
     const it = stage(path, { wallMs: () => START_MS + damage });
-    expect(it.troubles[0]).toContain(`.aside-${START_MS + damage}`);
+    expect(it.warnings[0]).toContain(`.aside-${START_MS + damage}`);
     it.history.close();
   }
-  const asides = readdirSync(join(path, '..')).filter((name) => /aside-\d+$/.test(name));
-  expect(asides).toEqual([3, 4, 5].map((damage) => `history.aside-${START_MS + damage}`));
+  const backups = readdirSync(join(path, '..')).filter((name) => /aside-\d+$/.test(name));
+  expect(backups).toEqual([3, 4, 5].map((damage) => `history.aside-${START_MS + damage}`));
 });

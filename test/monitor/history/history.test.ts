@@ -120,8 +120,8 @@ describe('marks, alarms and commands', () => {
   it('gives an alarm its end, also that of a hub that died', () => {
     const path = newPath();
     const first = stage(path);
-    first.history.alarmsNow([alarm('a', START_MS), alarm('b', START_MS)], START_MS);
-    first.history.alarmsNow([alarm('b', START_MS)], START_MS + 50);
+    first.history.updateAlarms([alarm('a', START_MS), alarm('b', START_MS)], START_MS);
+    first.history.updateAlarms([alarm('b', START_MS)], START_MS + 50);
     first.history.flush();
     const [a, b] = first.history.queries.timeline(ALL, null).alarms;
     expect(a).toEqual({ ...alarm('a', START_MS), untilMs: START_MS + 50 });
@@ -173,15 +173,15 @@ describe('events, frames and traces', () => {
 
   it('gives back what members wrote, to the letter, in as many pieces as it takes', () => {
     const { history } = stage(newPath());
-    const told = Array.from({ length: 1203 }, (_, n) =>
+    const events = Array.from({ length: 1203 }, (_, n) =>
       event(START_MS + n, 'r1', 'body', { phase: '<b>"ü\u2028', n }),
     );
-    for (const one of told) history.event(one, null);
+    for (const one of events) history.event(one, null);
     history.flush();
     const pieces = [...history.queries.trace(ALL)];
     expect(pieces).toHaveLength(3);
     const lines = pieces.join('').trimEnd().split('\n');
-    expect(lines.map((line) => JSON.parse(line))).toEqual(told.map(({ what }) => what));
+    expect(lines.map((line) => JSON.parse(line))).toEqual(events.map(({ what }) => what));
   });
 
   it('goes on counting events after a restart', () => {
@@ -327,8 +327,8 @@ describe('bounds', () => {
     const it = stage(newPath(), { maxBytes: 1024 * 1024 });
     // Nothing trims here: SQLite refuses at its last bound, as it does on a full disk.
     fill(it.history, 0, 25_000);
-    expect(it.troubles).toHaveLength(1);
-    expect(portable(it.troubles[0])).toMatchInlineSnapshot(
+    expect(it.warnings).toHaveLength(1);
+    expect(portable(it.warnings[0])).toMatchInlineSnapshot(
       `"the history cannot be written: database or disk is full; make room at <folder>/history.sqlite (it is tried again every 30 s)"`,
     );
     expect(it.history.status().lost).toBeGreaterThan(1000);
@@ -338,7 +338,7 @@ describe('bounds', () => {
     while (it.history.trim());
     it.history.event(event(it.nowMs, 'r9', 'boot'), null);
     it.history.flush();
-    expect(it.troubles.slice(1)).toMatchInlineSnapshot(`
+    expect(it.warnings.slice(1)).toMatchInlineSnapshot(`
       [
         "the history is written again",
       ]
@@ -381,10 +381,10 @@ describe('files that are no history', () => {
     const path = newPath();
     writeFileSync(path, bytes, 'latin1');
     const it = stage(path);
-    expect(it.troubles).toHaveLength(1);
-    expect(portable(it.troubles[0])).toMatchSnapshot();
-    const aside = readdirSync(folder).find((name) => path.endsWith(name.split('.aside')[0]!));
-    expect(aside).toBeDefined();
+    expect(it.warnings).toHaveLength(1);
+    expect(portable(it.warnings[0])).toMatchSnapshot();
+    const backup = readdirSync(folder).find((name) => path.endsWith(name.split('.aside')[0]!));
+    expect(backup).toBeDefined();
     expect(readFileSync(`${path}.aside-${START_MS}`, 'latin1')).toBe(bytes);
     it.history.event(event(START_MS, 'r1', 'boot'), null);
     it.history.flush();
@@ -408,7 +408,7 @@ describe('files that are no history', () => {
       `"another hub keeps its history in <folder>/history.sqlite: stop it, or name another file with --history"`,
     );
     first.history.close();
-    expect(stage(path).troubles).toEqual([]);
+    expect(stage(path).warnings).toEqual([]);
   });
 
   it('begins anew when the file breaks while it is open, with what can be read', () => {
@@ -419,8 +419,8 @@ describe('files that are no history', () => {
     breakPages(path, 100, 200);
     it.nowMs += 172_800_000;
     while (it.history.trim());
-    expect(it.troubles).toHaveLength(1);
-    expect(it.troubles[0]).toMatch(/\.aside-\d+\b.* \d+ /);
+    expect(it.warnings).toHaveLength(1);
+    expect(it.warnings[0]).toMatch(/\.aside-\d+\b.* \d+ /);
     it.history.event(event(it.nowMs, 'r1', 'boot'), null);
     it.history.flush();
     expect(it.history.status().trouble).toBe(null);
@@ -458,7 +458,7 @@ describe('a file of another version, or one that was damaged', () => {
       'ALTER TABLE marks DROP COLUMN text; ALTER TABLE events DROP COLUMN pad; DROP TABLE stays',
     );
     const it = stage(path);
-    expect(it.troubles.map(portable)).toMatchInlineSnapshot(`
+    expect(it.warnings.map(portable)).toMatchInlineSnapshot(`
       [
         "<folder>/history.sqlite had no events.pad, stays, marks.text; now it has, with nothing about the time before",
       ]
@@ -469,7 +469,7 @@ describe('a file of another version, or one that was damaged', () => {
     });
     expect(it.history.queries.around(ALL, null).events).toHaveLength(11);
     it.history.close();
-    expect(stage(path).troubles).toEqual([]);
+    expect(stage(path).warnings).toEqual([]);
   });
 
   it('may have more in it than this version knows', () => {
@@ -483,7 +483,7 @@ describe('a file of another version, or one that was damaged', () => {
     it.history.event(event(START_MS, 'r1', 'boot'), null);
     it.history.flush();
     expect(it.history.queries.around(ALL, null).events).toHaveLength(12);
-    expect(it.troubles).toEqual([]);
+    expect(it.warnings).toEqual([]);
   });
 
   it('is kept when a later hub wrote it, and all that is known of it goes on', () => {
@@ -491,7 +491,7 @@ describe('a file of another version, or one that was damaged', () => {
     written(path, 10);
     change(path, 'ALTER TABLE events RENAME COLUMN event TO name; PRAGMA user_version = 99');
     const it = stage(path);
-    expect(portable(it.troubles[0])).toMatchInlineSnapshot(
+    expect(portable(it.warnings[0])).toMatchInlineSnapshot(
       `"<folder>/history.sqlite is of version 99, and this is 1; it was kept as <folder>/history.sqlite.aside-1800000000000, and a new history begins with 12 rows that could be read"`,
     );
     expect(it.history.queries.around(ALL, null).events).toHaveLength(11);
@@ -502,7 +502,7 @@ describe('a file of another version, or one that was damaged', () => {
     written(path, 3000);
     breakPages(path, 200, 202);
     const it = stage(path);
-    expect(portable(it.troubles[0]).replace(/ 29\d\d /, ' 29xx ')).toMatchInlineSnapshot(
+    expect(portable(it.warnings[0]).replace(/ 29\d\d /, ' 29xx ')).toMatchInlineSnapshot(
       `"<folder>/history.sqlite is damaged; it was kept as <folder>/history.sqlite.aside-1800000000000, and a new history begins with 29xx rows that could be read"`,
     );
     const kept = [...it.history.queries.trace(ALL)].join('').trimEnd().split('\n');

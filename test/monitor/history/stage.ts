@@ -7,19 +7,19 @@ export const START_MS = 1_800_000_000_000;
 
 export interface Stage {
   readonly history: History;
-  readonly troubles: string[];
+  readonly warnings: string[];
   nowMs: number;
 }
 
 export function stage(path: string, options: Partial<HistoryOptions> = {}): Stage {
-  const troubles: string[] = [];
-  const it = { nowMs: START_MS, troubles } as unknown as { -readonly [K in keyof Stage]: Stage[K] };
+  const warnings: string[] = [];
+  const it = { nowMs: START_MS, warnings } as unknown as { -readonly [K in keyof Stage]: Stage[K] };
   it.history = new History({
     path,
     keepMs: 86_400_000,
     maxBytes: 64 * 1024 * 1024,
     wallMs: () => it.nowMs,
-    onTrouble: (text) => troubles.push(text),
+    onWarning: (text) => warnings.push(text),
     ...options,
   });
   return it;

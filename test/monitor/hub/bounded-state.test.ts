@@ -24,19 +24,19 @@ describe('the view on its topic', () => {
     };
     const bytes = boundedState({ ...view, robots });
     expect(bytes!.length).toBeLessThanOrEqual(MAX_STATE_BYTES);
-    const told = read(bytes);
-    expect(told.robotsLeftOut).toBeGreaterThan(1000);
-    expect(Object.keys(told.robots).length + told.robotsLeftOut).toBe(3000);
-    expect(told.robots[odd].fault).toBe('stuck');
-    expect(Object.keys(told.pads)).toHaveLength(20);
+    const decoded = read(bytes);
+    expect(decoded.robotsLeftOut).toBeGreaterThan(1000);
+    expect(Object.keys(decoded.robots).length + decoded.robotsLeftOut).toBe(3000);
+    expect(decoded.robots[odd].fault).toBe('stuck');
+    expect(Object.keys(decoded.pads)).toHaveLength(20);
   });
 
   it('has no robots at all before it is too long, and is not told when even that is too long', () => {
     const view: SwarmView = fakeSwarm({ robots: 200, pads: 3 });
     const { robots: _, ...rest } = view;
-    const least = JSON.stringify(rest).length + 100;
-    const told = read(boundedState(view, least));
-    expect([told.robots, told.robotsLeftOut]).toEqual([{}, 200]);
+    const minBytes = JSON.stringify(rest).length + 100;
+    const decoded = read(boundedState(view, minBytes));
+    expect([decoded.robots, decoded.robotsLeftOut]).toEqual([{}, 200]);
     expect(boundedState(view, 1000)).toBe(null);
   });
 });

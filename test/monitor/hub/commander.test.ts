@@ -108,8 +108,8 @@ describe('a pad that a person takes from a robot', () => {
     await stage.wait(500);
     const answer = stage.hub.command(release('p2'), 'alice');
     const [sent] = stage.publishedOn('roost/orchard/robots/r2/cmd/release');
-    const { transaction, ...told } = JSON.parse(sent!.text);
-    expect(told).toEqual({ by: 'alice', reason: 'r2 is dead', pad: 'p2' });
+    const { transaction, ...published } = JSON.parse(sent!.text);
+    expect(published).toEqual({ by: 'alice', reason: 'r2 is dead', pad: 'p2' });
     stage.hear('robots/r2/cmd/release/reply', { status: 'ok', transaction });
     expect((await answer).ok).toBe(true);
   });
@@ -127,10 +127,10 @@ describe('a person has looked after a member that is silent', () => {
     const alarms = () => stage.hub.view().alarms.map(({ id }) => id);
     expect(alarms()).toEqual(['member-silent:r1']);
     expect(await stage.hub.command(looked('r1'), 'alice')).toMatchObject({ outcome: 'ok' });
-    const [told] = stage.publishedOn('roost/orchard/hub/looked/r1');
-    expect(told).toMatchObject({ retain: true });
-    expect(JSON.parse(told!.text)).toEqual({ atMs: stage.nowMs, by: 'alice' });
-    stage.hear('hub/looked/r1', told!.text);
+    const [published] = stage.publishedOn('roost/orchard/hub/looked/r1');
+    expect(published).toMatchObject({ retain: true });
+    expect(JSON.parse(published!.text)).toEqual({ atMs: stage.nowMs, by: 'alice' });
+    stage.hear('hub/looked/r1', published!.text);
     await stage.wait(1000);
     expect(alarms()).toEqual([]);
     expect(stage.hub.view().robots.r1?.looked).toBe(true);

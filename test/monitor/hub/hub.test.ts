@@ -22,7 +22,7 @@ describe('an open page', () => {
     await stage.wait(1500);
     stage.state('unknown-7', { phase: 'working', battery: 50 });
     await stage.wait(300);
-    const deltas = stage.toldOf('delta');
+    const deltas = stage.pageMessagesOf('delta');
     expect(deltas.map(({ seq }) => seq)).toEqual(deltas.map((_, n) => first.seq + 1 + n));
     const folded = deltas.reduce(applyDelta, first.view);
     const now = (JSON.parse(stage.hub.snapshot()) as Snapshot).view;
@@ -38,10 +38,10 @@ describe('an open page', () => {
       stage.state('r1', { phase: 'working', battery: n % 100 });
       await stage.wait(50);
     }
-    expect(stage.toldOf('delta').length).toBeLessThanOrEqual(101);
-    expect(stage.toldOf('delta').length).toBeGreaterThan(90);
-    expect(stage.toldOf('tick')).toHaveLength(10);
-    expect(stage.toldOf('tick')[9]!.atMs).toBe(START_MS + 10_000);
+    expect(stage.pageMessagesOf('delta').length).toBeLessThanOrEqual(101);
+    expect(stage.pageMessagesOf('delta').length).toBeGreaterThan(90);
+    expect(stage.pageMessagesOf('tick')).toHaveLength(10);
+    expect(stage.pageMessagesOf('tick')[9]!.atMs).toBe(START_MS + 10_000);
   });
 
   it('hears events in the form of the history, a bounded number at a time', async () => {
@@ -49,7 +49,7 @@ describe('an open page', () => {
     stage.listen();
     for (let n = 0; n < 300; n += 1) stage.event('r1', 'body', { phase: 'working', battery: 50 });
     await stage.wait(100);
-    const [message] = stage.toldOf('events');
+    const [message] = stage.pageMessagesOf('events');
     expect(message!.events).toHaveLength(200);
     expect(message!.events[0]).toMatchObject({ id: 1, from: 'r1', event: 'body', atMs: START_MS });
     stage.history.flush();
@@ -169,7 +169,7 @@ describe('the history', () => {
     stage.event('r1', 'boot', { reason: 'first start' });
     await stage.wait(20_000);
     expect(stage.hub.queries).toBe(null);
-    expect(stage.toldOf('events')[0]!.events[0]!.id).toBe(1);
+    expect(stage.pageMessagesOf('events')[0]!.events[0]!.id).toBe(1);
   });
 });
 

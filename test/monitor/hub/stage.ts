@@ -28,7 +28,7 @@ export class HubStage {
   linkTakes = true;
   linkClosed = false;
   readonly published: Published[] = [];
-  readonly told: HubMessage[] = [];
+  readonly pageMessages: HubMessage[] = [];
   readonly logged: string[] = [];
   readonly history: History;
   readonly hub: Hub;
@@ -39,7 +39,7 @@ export class HubStage {
     this.history = new History({
       ...{ path: ':memory:', keepMs: 86_400_000, maxBytes: 64e6 },
       wallMs: () => this.nowMs,
-      onTrouble: (text) => this.logged.push(text),
+      onWarning: (text) => this.logged.push(text),
     });
     const expected = [
       { kind: 'robots', id: 'r1', zone: 'east' },
@@ -96,11 +96,13 @@ export class HubStage {
 
   /** As an open page does. */
   listen(): void {
-    this.hub.listen((text) => this.told.push(JSON.parse(text)));
+    this.hub.listen((text) => this.pageMessages.push(JSON.parse(text)));
   }
 
-  toldOf<Type extends HubMessage['type']>(type: Type): Extract<HubMessage, { type: Type }>[] {
-    return this.told.filter((message) => message.type === type) as never;
+  pageMessagesOf<Type extends HubMessage['type']>(
+    type: Type,
+  ): Extract<HubMessage, { type: Type }>[] {
+    return this.pageMessages.filter((message) => message.type === type) as never;
   }
 
   publishedOn(topic: string): Published[] {

@@ -3,7 +3,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { SteadyFold } from '../../../monitor/hub/steady-fold.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
-import type { MemberKind } from '../../../monitor/view/told.ts';
+import type { MemberKind } from '../../../monitor/view/telemetry.ts';
 import { OPTIONS, START_MS } from '../view/stage.ts';
 
 const HOUR_MS = 3_600_000;

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
-import type { Told } from '../../../monitor/view/told.ts';
+import type { Telemetry } from '../../../monitor/view/telemetry.ts';
 import { arbitraryState } from './arbitrary.ts';
 
 const RUNS = 500;
@@ -31,11 +31,11 @@ test('never throws, and counts each message that it throws away', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(anyTopic, anyPayload, fc.boolean())), (messages) => {
       const ingest = new Ingest({ swarm: 'orchard' });
-      const told = messages.map(([topic, payload, retained]) =>
+      const telemetry = messages.map(([topic, payload, retained]) =>
         ingest.take(topic, payload, retained),
       );
       const dropped = Object.values(ingest.dropped).reduce((total, count) => total + count, 0);
-      expect(dropped).toBe(told.filter((one) => one === null).length);
+      expect(dropped).toBe(telemetry.filter((one) => one === null).length);
     }),
     { numRuns: RUNS },
   );
@@ -46,24 +46,24 @@ test('a state with anything in any known field is of the right types, or dropped
   fc.assert(
     fc.property(arbitraryState, (given) => {
       const payload = utf8.encode(JSON.stringify(given));
-      const told = new Ingest({ swarm: 'orchard' }).take(
+      const telemetry = new Ingest({ swarm: 'orchard' }).take(
         'roost/orchard/robots/r1/state',
         payload,
         false,
       );
-      if (told === null) return;
+      if (telemetry === null) return;
       passed += 1;
-      expectBounded(told);
+      expectBounded(telemetry);
     }),
     { numRuns: RUNS },
   );
   expect(passed).toBeGreaterThan(RUNS / 20);
 });
 
-function expectBounded(told: Told): void {
-  expect(told.what).toBe('state');
-  if (told.what !== 'state') return;
-  const { state } = told;
+function expectBounded(telemetry: Telemetry): void {
+  expect(telemetry.what).toBe('state');
+  if (telemetry.what !== 'state') return;
+  const { state } = telemetry;
   expect(['undefined', 'string']).toContain(typeof state.phase);
   expect(state.phase ?? 'working').toMatch(/^[a-z][a-z0-9-]{0,31}$/);
   if (typeof state.battery === 'number') {

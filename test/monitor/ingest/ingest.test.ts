@@ -81,8 +81,8 @@ test('a state as the book shows it', () => {
     health: { retries: 2, roundTripMs: null, tokenAgeMs: { p1: 12.5 } },
   };
   const ingest = newIngest();
-  const told = ingest.take(STATE, bytes({ v: 1, id: 'r1', ...state, mood: 'fine' }), true);
-  expect(told).toEqual({ what: 'state', kind: 'robots', id: 'r1', state, retained: true });
+  const telemetry = ingest.take(STATE, bytes({ v: 1, id: 'r1', ...state, mood: 'fine' }), true);
+  expect(telemetry).toEqual({ what: 'state', kind: 'robots', id: 'r1', state, retained: true });
   expect(ingest.dropped).toEqual({});
 });
 
@@ -198,26 +198,26 @@ test('text of members is cut, and what cannot be seen stands there as its code',
 
 test('names that every object has change nothing, wherever they stand', () => {
   const frames = '{"sent":{"__proto__":{"polluted":1},"constructor":5,"hello":1}}';
-  const told = newIngest().take(
+  const telemetry = newIngest().take(
     STATE,
     bytes(`{"__proto__":{"phase":"x"},"frames":{"sent":{"constructor":5,"hello":1}}}`),
     false,
   );
-  expect(told).toMatchObject({ state: { frames: { sent: { hello: 1 } } } });
-  expect(JSON.stringify(told)).not.toContain('constructor');
+  expect(telemetry).toMatchObject({ state: { frames: { sent: { hello: 1 } } } });
+  expect(JSON.stringify(telemetry)).not.toContain('constructor');
   newIngest().take(STATE, bytes(`{"frames":${frames}}`), false);
   expect(({} as { polluted?: number }).polluted).toBeUndefined();
 });
 
 test('there is room for 10,000 members, and always for those of the swarm file', () => {
   const ingest = new Ingest({ swarm: 'orchard', expected: ['r1'] });
-  const tell = (id: string) => ingest.take(`roost/orchard/robots/${id}/state`, bytes({}), false);
-  for (let number = 0; number < 10_000; number += 1) expect(tell(`x${number}`)).not.toBeNull();
-  expect(tell('one-more')).toBeNull();
+  const feed = (id: string) => ingest.take(`roost/orchard/robots/${id}/state`, bytes({}), false);
+  for (let number = 0; number < 10_000; number += 1) expect(feed(`x${number}`)).not.toBeNull();
+  expect(feed('one-more')).toBeNull();
   expect(ingest.dropped).toEqual({ 'too-many-members': 1 });
-  expect(tell('r1')).not.toBeNull();
-  expect(tell('x5')).not.toBeNull();
+  expect(feed('r1')).not.toBeNull();
+  expect(feed('x5')).not.toBeNull();
   ingest.take('roost/orchard/robots/x5/state', bytes(''), false);
   ingest.take('roost/orchard/robots/x6/state', bytes(''), false);
-  expect(tell('one-more')).not.toBeNull();
+  expect(feed('one-more')).not.toBeNull();
 });

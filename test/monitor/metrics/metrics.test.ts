@@ -17,7 +17,7 @@ function stage(view: SwarmView = fakeSwarm({ robots: 4, pads: 2, nowMs: NOW_MS }
   });
   const read = async () => parseMetrics((await metrics.text()).text);
   const event = (from: string, name: string, atMs: number, what: object = {}) =>
-    metrics.told(
+    metrics.onTelemetry(
       {
         ...{ what: 'event', kind: 'robots', id: from },
         event: { v: 1, t: atMs, mono: 0, from, boot: 1, seq: 1, event: name, ...what },
@@ -113,8 +113,8 @@ describe('counters and histograms', () => {
   it('have no label for every word that somebody makes up', async () => {
     const { event, read, metrics } = stage();
     for (let n = 0; n < 100; n += 1) event('r1', `made-up-${n}`, NOW_MS);
-    metrics.frame('hold');
-    metrics.frame('hold');
+    metrics.onFrame('hold');
+    metrics.onFrame('hold');
     const { value, text } = await read();
     expect(text).not.toContain('made-up');
     expect(value('roost_frames_total', { kind: 'hold' })).toBe(2);

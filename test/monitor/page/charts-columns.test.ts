@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
-  appended,
+  appendColumns,
   figuresOf,
+  fillForward,
   groupedBy,
-  held,
   NOTHING,
   spreadOf,
   stacked,
@@ -14,7 +14,7 @@ import {
   radioPlot,
   waitPlot,
 } from '../../../monitor/page/charts/plots.ts';
-import { batteriesOf, lowestOf, MOST_LINES } from '../../../monitor/page/charts/robots.ts';
+import { batteriesOf, lowestOf, MAX_LINES } from '../../../monitor/page/charts/robots.ts';
 import type { SeriesAnswer } from '../../../monitor/view/wire.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 
@@ -27,7 +27,7 @@ const answer = (atMs: number[], series: SeriesAnswer['series']): SeriesAnswer =>
 
 describe('values that hold on', () => {
   test('until the next one, but no longer than they can be believed', () => {
-    const { series } = held(
+    const { series } = fillForward(
       {
         atMs: [0, 30_000, 60_000, 90_000, 120_000, 150_000],
         series: { r1: [80, null, 70, null, null, null] },
@@ -35,20 +35,23 @@ describe('values that hold on', () => {
       1000,
     );
     expect(series.r1).toEqual([80, 80, 70, 70, 70, 70]);
-    const gap = held({ atMs: [0, 90_000, 90_001], series: { r1: [80, null, null] } }, 1000);
+    const gap = fillForward({ atMs: [0, 90_000, 90_001], series: { r1: [80, null, null] } }, 1000);
     expect(gap.series.r1).toEqual([80, 80, null]);
   });
 
   test('longer where a point stands for more time; and nothing before the first', () => {
-    const { series } = held({ atMs: [0, 1, 300_000], series: { r1: [null, 80, null] } }, 120_000);
+    const { series } = fillForward(
+      { atMs: [0, 1, 300_000], series: { r1: [null, 80, null] } },
+      120_000,
+    );
     expect(series.r1).toEqual([null, 80, 80]);
   });
 });
 
 describe('what comes later', () => {
   test('goes behind what there is, and is right where both know', () => {
-    const before = appended(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
-    const after = appended(before, answer([30, 40], { r1: [4, 5], r2: [6, 7] }), 0);
+    const before = appendColumns(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
+    const after = appendColumns(before, answer([30, 40], { r1: [4, 5], r2: [6, 7] }), 0);
     expect(after).toEqual({
       atMs: [10, 20, 30, 40],
       series: { r1: [1, 2, 4, 5], r2: [null, null, 6, 7] },
@@ -56,8 +59,8 @@ describe('what comes later', () => {
   });
 
   test('lets go of what is too old, and keeps what nothing new is told of', () => {
-    const before = appended(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
-    expect(appended(before, answer([], {}), 20)).toEqual({
+    const before = appendColumns(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
+    expect(appendColumns(before, answer([], {}), 20)).toEqual({
       atMs: [20, 30],
       series: { r1: [2, 3] },
     });
@@ -119,7 +122,7 @@ describe('whose batteries', () => {
   test('the lowest now', () => {
     const view = fakeSwarm({ robots: 30 });
     const lowest = lowestOf(view);
-    expect(lowest).toHaveLength(MOST_LINES);
+    expect(lowest).toHaveLength(MAX_LINES);
     const batteries = Object.values(view.robots).flatMap(({ battery }) => battery ?? []);
     expect(view.robots[lowest[0]!]!.battery).toBe(Math.min(...batteries));
   });
@@ -147,10 +150,10 @@ describe('charts', () => {
   });
 
   test('lines have colours and dashes of their own', () => {
-    const ids = Array.from({ length: MOST_LINES }, (_, i) => `r${i + 1}`);
+    const ids = Array.from({ length: MAX_LINES }, (_, i) => `r${i + 1}`);
     const series = Object.fromEntries(ids.map((id) => [id, [50]]));
     const { lines } = batteryPlot({ atMs: [1], series }, false, '');
-    expect(new Set(lines.map(({ colour }) => colour)).size).toBe(MOST_LINES);
+    expect(new Set(lines.map(({ colour }) => colour)).size).toBe(MAX_LINES);
     expect(lines[0]!.dash).not.toEqual(lines[1]!.dash);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { understood } from '../../../monitor/page/command-answer.ts';
+import { interpretResponse } from '../../../monitor/page/command-answer.ts';
 
 test.each<[status: number, text: string, ok: boolean]>([
   [200, '{"schemaVersion":1,"ok":true,"error":null}', true],
@@ -13,7 +13,7 @@ test.each<[status: number, text: string, ok: boolean]>([
   [504, '', false],
   [502, '<html>', false],
 ])('%i %s', (status, text, ok) => {
-  const { error, ...rest } = understood(status, text);
+  const { error, ...rest } = interpretResponse(status, text);
   expect(rest).toEqual({ schemaVersion: 1, ok });
   expect(error).toMatchSnapshot();
 });

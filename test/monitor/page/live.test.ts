@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import {
   CONNECTING,
-  type Live,
   LiveFeed,
+  type LiveStatus,
   type SocketListener,
 } from '../../../monitor/page/live.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
@@ -15,11 +15,11 @@ const HUB_MS = 1_800_000_000_000;
 class Stage {
   monoMs = 5000;
   readonly sockets: { listener: SocketListener; closed: boolean; openedMs: number }[] = [];
-  readonly lives: Live[] = [];
+  readonly statuses: LiveStatus[] = [];
   readonly views: SwarmView[] = [];
   readonly events: HistoryEvent[] = [];
   commands: boolean | null = null;
-  chance = 1;
+  randomValue = 1;
   asleepMs = 0;
   readonly feed: LiveFeed;
   private timers: { atMs: number; act: () => void }[] = [];
@@ -38,7 +38,7 @@ class Stage {
         },
         monoMs: () => this.monoMs,
         wallMs: () => 77 + this.asleepMs,
-        random: () => this.chance,
+        random: () => this.randomValue,
         later: (afterMs, act) => {
           this.timers.push({ atMs: this.monoMs + afterMs, act });
         },
@@ -48,7 +48,7 @@ class Stage {
         onCommands: (taken) => {
           this.commands = taken;
         },
-        onLive: (live) => this.lives.push(live),
+        onLive: (live) => this.statuses.push(live),
         onEvents: (events) => this.events.push(...events),
       },
     );
@@ -59,8 +59,8 @@ class Stage {
     return this.sockets.at(-1)!;
   }
 
-  get live(): Live {
-    return this.lives.at(-1)!;
+  get live(): LiveStatus {
+    return this.statuses.at(-1)!;
   }
 
   hear(message: HubMessage | string): void {
@@ -83,10 +83,10 @@ class Stage {
 }
 
 const view = fakeSwarm({ robots: 3, nowMs: HUB_MS });
-const snapshot = (seq: number, told = view): HubMessage => ({
+const snapshot = (seq: number, sentView = view): HubMessage => ({
   type: 'snapshot',
   seq,
-  view: told,
+  view: sentView,
   commands: true,
 });
 const tick = (atMs: number): HubMessage => ({ type: 'tick', atMs });
@@ -195,7 +195,7 @@ describe('the link to the hub', () => {
       stage.pass(1000);
       stage.hear(tick(HUB_MS + second * 1000));
     }
-    expect(stage.lives.filter(({ up }) => up)).toHaveLength(1);
+    expect(stage.statuses.filter(({ up }) => up)).toHaveLength(1);
     expect(stage.live.up).toBe(true);
   });
 
@@ -210,9 +210,9 @@ describe('the link to the hub', () => {
   });
 
   test('tries again after waits that double up to ten seconds, half of each by chance', () => {
-    const waits = (chance: number) => {
+    const waits = (randomValue: number) => {
       const other = new Stage();
-      other.chance = chance;
+      other.randomValue = randomValue;
       return Array.from({ length: 8 }, () => {
         const beforeMs = other.monoMs;
         const { length } = other.sockets;

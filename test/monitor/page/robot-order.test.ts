@@ -22,8 +22,8 @@ function swarmOf(robots: readonly (Partial<RobotView> & { id: string })[]) {
   };
 }
 
-function waiting(id: string, place: number | null, sinceMs: number | null, expectedMs: number) {
-  const wait = { robot: id, pad: 'p1', place, sinceMs, urgency: 0, expectedMs };
+function waiting(id: string, position: number | null, sinceMs: number | null, expectedMs: number) {
+  const wait = { robot: id, pad: 'p1', place: position, sinceMs, urgency: 0, expectedMs };
   return { id, phase: 'waiting', wait };
 }
 

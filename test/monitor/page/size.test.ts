@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { pageFolder } from '../../../monitor/page/build.ts';
 
-const MOST_BYTES = 60 * 1024;
+const MAX_BYTES = 60 * 1024;
 
 test('what a view needs is small, with the page around it', async () => {
   const folder = await pageFolder();
@@ -20,7 +20,7 @@ test('what a view needs is small, with the page around it', async () => {
     let bytes = 0;
     for (const script of loaded) bytes += gzipSync(readFileSync(join(folder, script))).length;
     expect(bytes, view).toBeGreaterThan(5000);
-    expect(bytes, view).toBeLessThan(MOST_BYTES);
+    expect(bytes, view).toBeLessThan(MAX_BYTES);
   }
 });
 

@@ -1,10 +1,10 @@
 /** What the monitor's page makes of the hub's answers for the viewer, and what stands in its address. */
 import { describe, expect, test } from 'vitest';
-import { hashOf, lookingAt, placeOf } from '../../../monitor/page/timeline/address.ts';
+import { hashOf, parsePosition, positionFor } from '../../../monitor/page/timeline/address.ts';
 import { epochsOf } from '../../../monitor/page/timeline/epochs.ts';
-import { groundOf, PADS_PER_PAGE } from '../../../monitor/page/timeline/ground.ts';
+import { PADS_PER_PAGE, selectLanes } from '../../../monitor/page/timeline/lane-selection.ts';
 import { withEvents } from '../../../monitor/page/timeline/live.ts';
-import { modelOf } from '../../../monitor/page/timeline/picture.ts';
+import { modelOf } from '../../../monitor/page/timeline/model.ts';
 import { LONGEST_MS, withinHistory } from '../../../monitor/page/timeline/span.ts';
 import type { ZoneView } from '../../../monitor/view/view.ts';
 import type {
@@ -13,9 +13,9 @@ import type {
   HistoryStay,
   TimelineAnswer,
 } from '../../../monitor/view/wire.ts';
-import { Data } from '../../../viewer/data.ts';
+import { ModelIndex } from '../../../viewer/model-index.ts';
 import { lineText } from '../../../viewer/sentences.ts';
-import { around, lengthOf } from '../../../viewer/span.ts';
+import { lengthOf, spanAround } from '../../../viewer/span.ts';
 import { fakeHistory } from '../../support/fake-history.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 
@@ -45,13 +45,13 @@ describe('the picture of a swarm', () => {
   const span = { fromMs: NOON_MS - 10 * MINUTE_MS, toMs: NOON_MS };
   const view = fakeSwarm({ robots: 6, pads: 2, zones: 2, nowMs: NOON_MS });
   const pictureOf = (query: string | null) => {
-    const told = {
+    const input = {
       answer: history.timeline(new URL('http://hub/'))!,
       close: query === null ? null : history.around(new URL(query, 'http://hub/'))!,
-      ground: groundOf(view, [], ALL),
+      selection: selectLanes(view, [], ALL),
       ...{ view, span, nowMs: NOON_MS, offsetMs: 0 },
     };
-    const data = new Data(modelOf(told));
+    const data = new ModelIndex(modelOf(input));
     const lines = [...data.atMs.keys()].map((line) => lineText(data, line));
     return { ...data.model, data, lines };
   };
@@ -118,10 +118,10 @@ describe('the picture of a swarm', () => {
 
   test('many pads come in pages; each pad is on one, p2 before p10', () => {
     const pads = Array.from({ length: 2 * PADS_PER_PAGE + 1 }, (_, i) => `p${i + 1}`);
-    const seen = [0, 1, 2].flatMap((page) => groundOf(null, pads, { zone: null, page }).pads);
+    const seen = [0, 1, 2].flatMap((page) => selectLanes(null, pads, { zone: null, page }).pads);
     expect(seen).toEqual(pads);
-    expect(groundOf(null, pads, { zone: null, page: 99 }).page).toBe(2);
-    expect(groundOf(view, [], { zone: 'west', page: 0 })).toMatchObject({
+    expect(selectLanes(null, pads, { zone: null, page: 99 }).page).toBe(2);
+    expect(selectLanes(view, [], { zone: 'west', page: 0 })).toMatchObject({
       ...{ pads: ['p2'], zones: ['west'], allZones: ['east', 'west'] },
     });
   });
@@ -232,21 +232,21 @@ describe('the address', () => {
 
   test('says what is shown, and is understood again', () => {
     const hash = '#timeline?from=1000&to=61000&at=5000&window=1000';
-    const place = placeOf(hash);
-    expect(place).toEqual({
+    const position = parsePosition(hash);
+    expect(position).toEqual({
       ...{ span, close: { fromMs: 4500, toMs: 5500 }, chosen: { atMs: 5000, nth: 0 } },
     });
-    expect(hashOf(place)).toBe(hash);
+    expect(hashOf(position)).toBe(hash);
     const all = { span, close: null, chosen: { atMs: 9000, nth: 0 } };
-    expect(placeOf(hashOf(all))).toEqual(all);
+    expect(parsePosition(hashOf(all))).toEqual(all);
   });
 
   test('of an instant alone shows ten minutes around it; without anything the page follows the present', () => {
-    const { span: whole, close } = placeOf(`#timeline?at=${NOON_MS}`);
-    expect(whole).toEqual(around(NOON_MS, 10 * MINUTE_MS));
-    expect(close).toEqual(around(NOON_MS, 5000));
-    expect(placeOf('#timeline')).toEqual({ span: null, close: null, chosen: null });
-    expect(hashOf(placeOf('#timeline'))).toBe('#timeline');
+    const { span: whole, close } = parsePosition(`#timeline?at=${NOON_MS}`);
+    expect(whole).toEqual(spanAround(NOON_MS, 10 * MINUTE_MS));
+    expect(close).toEqual(spanAround(NOON_MS, 5000));
+    expect(parsePosition('#timeline')).toEqual({ span: null, close: null, chosen: null });
+    expect(hashOf(parsePosition('#timeline'))).toBe('#timeline');
   });
 
   test.each([
@@ -254,12 +254,12 @@ describe('the address', () => {
     ['an end before the beginning', '#timeline?from=2000&to=1000'],
     ['times that no calendar has', '#timeline?from=-5&to=9e99&at=1e300'],
   ])('leaves out %s', (_name, hash) => {
-    expect(placeOf(hash)).toEqual({ span: null, close: null, chosen: null });
+    expect(parsePosition(hash)).toEqual({ span: null, close: null, chosen: null });
   });
 
   test('what lies beyond the whole takes it along; what lies within does not', () => {
     const at = (fromMs: number, toMs: number) =>
-      lookingAt(span, { view: { fromMs, toMs }, chosen: null });
+      positionFor(span, { view: { fromMs, toMs }, chosen: null });
     expect(at(5000, 6000)).toMatchObject({ span, close: { fromMs: 5000, toMs: 6000 } });
     expect(at(-9000, 51_000)).toMatchObject({
       ...{ span: { fromMs: -9000, toMs: 51_000 }, close: null },
@@ -270,8 +270,8 @@ describe('the address', () => {
   });
 
   test('a span is no longer than the hub answers for, and not in the future', () => {
-    expect(lengthOf(withinHistory(around(NOON_MS, 1e12), NOON_MS))).toBe(LONGEST_MS);
-    expect(withinHistory(around(NOON_MS + 1e7, 1000), NOON_MS).toMs).toBe(NOON_MS + 50);
+    expect(lengthOf(withinHistory(spanAround(NOON_MS, 1e12), NOON_MS))).toBe(LONGEST_MS);
+    expect(withinHistory(spanAround(NOON_MS + 1e7, 1000), NOON_MS).toMs).toBe(NOON_MS + 50);
     expect(withinHistory(span, NOON_MS)).toBe(span);
   });
 });

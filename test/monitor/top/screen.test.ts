@@ -1,28 +1,28 @@
 /** `roost top` as text: what stands where on 80 columns and 24 lines, and what gives way. */
 import { describe, expect, test } from 'vitest';
 import type { Paint } from '../../../monitor/top/fit.ts';
-import { FIRST_LOOK, type Look } from '../../../monitor/top/look.ts';
 import { type Frame, screen } from '../../../monitor/top/screen.ts';
+import { INITIAL_STATE, type TopState } from '../../../monitor/top/state.ts';
+import { waitText } from '../../../monitor/view/format.ts';
 import type { AlarmView, SwarmView } from '../../../monitor/view/view.ts';
-import { waitText } from '../../../monitor/view/words.ts';
 import { NOW_MS, pad, robot, view } from './a-view.ts';
 
 const plain: Paint = (_tone, text) => text;
 
-function text(of: SwarmView, look: Partial<Look> = {}, size: Partial<Frame> = {}): string {
+function text(of: SwarmView, look: Partial<TopState> = {}, size: Partial<Frame> = {}): string {
   const { lines } = screen(
     of,
-    { ...FIRST_LOOK, ...look },
+    { ...INITIAL_STATE, ...look },
     { width: 80, height: 24, note: null, ...size },
     plain,
   );
   return `\n${lines.map((line) => line.trimEnd()).join('\n')}\n`;
 }
 
-const wait = (id: string, place: number | null, expectedMs: number | null) => ({
+const wait = (id: string, position: number | null, expectedMs: number | null) => ({
   robot: id,
   pad: 'p1',
-  place,
+  place: position,
   sinceMs: NOW_MS - 40_000,
   urgency: 1,
   expectedMs,
@@ -151,7 +151,7 @@ describe('the screen', () => {
   test('what the broker kept is told apart from what is new', () => {
     const faint: Paint = (tone, text) => (tone === 'faint' ? `<${text}>` : text);
     const old = view({ robots: [robot('r1', { stale: true }), robot('r2')] });
-    const { lines } = screen(old, FIRST_LOOK, { width: 80, height: 8, note: null }, faint);
+    const { lines } = screen(old, INITIAL_STATE, { width: 80, height: 8, note: null }, faint);
     expect(lines.find((line) => line.includes('r1'))).toMatch(/^< r1/);
     expect(lines.find((line) => line.includes('r2'))).toMatch(/^ r2/);
   });
@@ -166,7 +166,7 @@ describe('the screen', () => {
         for (const help of [false, true]) {
           const { lines } = screen(
             of,
-            { ...FIRST_LOOK, help },
+            { ...INITIAL_STATE, help },
             { width, height, note: help ? null : 'a page is at http://127.0.0.1:8080/' },
             plain,
           );
@@ -181,7 +181,7 @@ describe('the screen', () => {
       robot(`r${index + 1}`, { zone: index % 2 === 0 ? 'east' : 'west' }),
     );
     const of = view({ robots });
-    const ids = (look: Partial<Look>) =>
+    const ids = (look: Partial<TopState>) =>
       [...text(of, look, { height: 8 }).matchAll(/^ (r\d+) /gm)].map(([, id]) => id);
     expect(ids({ sort: 'name' })).toEqual(['r1', 'r2', 'r3', 'r4']);
     expect(ids({ sort: 'name', scroll: 27 })).toEqual(['r27', 'r28', 'r29', 'r30']);

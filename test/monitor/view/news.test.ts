@@ -104,7 +104,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
 
   test('or until a person has looked', () => {
     const stage = lost();
-    stage.tell({ what: 'looked', id: 'r1', atMs: stage.view.atMs }).at(310);
+    stage.feed({ what: 'looked', id: 'r1', atMs: stage.view.atMs }).at(310);
     expect(texts(stage).filter((text) => text.startsWith('r1'))).toEqual([]);
     expect(stage.view.pads.p1?.lost).toEqual([]);
     expect(stage.view.robots.r1?.looked).toBe(true);
@@ -117,10 +117,10 @@ describe('a robot that fell silent on a pad may still stand there', () => {
     const later = (lookedAt: number | null) => {
       const stage = new Stage({ expected: EXPECTED });
       const t = stage.view.atMs;
-      if (lookedAt !== null) stage.tell({ what: 'looked', id: 'r1', atMs: t + lookedAt });
+      if (lookedAt !== null) stage.feed({ what: 'looked', id: 'r1', atMs: t + lookedAt });
       const pads = [{ pad: 'p1', fence: [2, 3], holder: 'r1', occupied: true } as const];
       stage.state('r1', { phase: 'charging', t, pads }, true);
-      stage.tell({ what: 'availability', kind: 'robots', id: 'r1', online: false, retained: true });
+      stage.feed({ what: 'availability', kind: 'robots', id: 'r1', online: false, retained: true });
       return texts(stage.at(20));
     };
     expect(later(null)).toContainEqual(LOST);
@@ -136,7 +136,7 @@ test('a pad that is off for good can be written off, and counts again when it sp
       "Pad p2 is silent: nobody can charge there",
     ]
   `);
-  stage.tell({ what: 'looked', id: 'p2', atMs: stage.view.atMs }).at(27);
+  stage.feed({ what: 'looked', id: 'p2', atMs: stage.view.atMs }).at(27);
   expect(texts(stage)).toEqual([]);
   stage.online('p2').at(30).offline('p2');
   expect(texts(stage.at(33))).toHaveLength(1);
@@ -160,7 +160,7 @@ describe('one alarm is enough', () => {
     // What the broker had kept; and one after the other.
     for (const [at, id] of ALL.entries()) {
       const kind = id.startsWith('p') ? 'pads' : 'robots';
-      stage.tell({ what: 'availability', kind, id, online: false, retained: true });
+      stage.feed({ what: 'availability', kind, id, online: false, retained: true });
       stage.at(91 + 2 * at).online(id);
       look();
     }
@@ -206,7 +206,7 @@ test('a first start has no warnings: those of the last time are off until they h
   const stage = new Stage({ expected: EXPECTED });
   for (const id of ALL) {
     const kind = id.startsWith('p') ? 'pads' : 'robots';
-    stage.tell({ what: 'availability', kind, id, online: false, retained: true });
+    stage.feed({ what: 'availability', kind, id, online: false, retained: true });
   }
   for (const [at, id] of ALL.entries()) {
     expect(texts(stage.at(2 * at))).toEqual([]);

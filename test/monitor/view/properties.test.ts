@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
-import type { MemberState, Told } from '../../../monitor/view/told.ts';
+import type { MemberState, Telemetry } from '../../../monitor/view/telemetry.ts';
 import { ALARM_KINDS } from '../../../monitor/view/view.ts';
 import { OPTIONS, START_MS } from './stage.ts';
 
@@ -79,37 +79,47 @@ const event = fc.record(
   { requiredKeys: ['event', 'mono'] },
 );
 
-const told: fc.Arbitrary<Told> = fc.oneof(
-  fc
-    .tuple(about, fc.boolean(), retained)
-    .map(([who, online, kept]): Told => ({ what: 'availability', ...who, online, retained: kept })),
+const telemetry: fc.Arbitrary<Telemetry> = fc.oneof(
+  fc.tuple(about, fc.boolean(), retained).map(
+    ([who, online, kept]): Telemetry => ({
+      what: 'availability',
+      ...who,
+      online,
+      retained: kept,
+    }),
+  ),
   {
     weight: 3,
-    arbitrary: fc
-      .tuple(about, state, retained)
-      .map(([who, given, kept]): Told => ({ what: 'state', ...who, state: given, retained: kept })),
+    arbitrary: fc.tuple(about, state, retained).map(
+      ([who, given, kept]): Telemetry => ({
+        what: 'state',
+        ...who,
+        state: given,
+        retained: kept,
+      }),
+    ),
   },
   {
     weight: 6,
     arbitrary: fc.tuple(about, event).map(
-      ([who, given]): Told => ({
+      ([who, given]): Telemetry => ({
         what: 'event',
         ...who,
         event: { v: 1, t: 5, boot: 1, seq: 1, from: who.id, ...given },
       }),
     ),
   },
-  about.map((who): Told => ({ what: 'cleared', ...who })),
+  about.map((who): Telemetry => ({ what: 'cleared', ...who })),
 );
 
 type Deed =
-  | { readonly do: 'tell'; readonly told: Told }
+  | { readonly do: 'tell'; readonly telemetry: Telemetry }
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'broker'; readonly up: boolean }
   | { readonly do: 'frame' | 'changes' | 'view' };
 
 const deed: fc.Arbitrary<Deed> = fc.oneof(
-  { weight: 12, arbitrary: told.map((one): Deed => ({ do: 'tell', told: one })) },
+  { weight: 12, arbitrary: telemetry.map((one): Deed => ({ do: 'tell', telemetry: one })) },
   {
     weight: 4,
     arbitrary: fc.integer({ min: -1000, max: 60_000 }).map((ms): Deed => ({ do: 'wait', ms })),
@@ -133,7 +143,7 @@ test('deltas add up to the view, and the view keeps its promises', () => {
         if (delta) copy = applyDelta(copy, JSON.parse(JSON.stringify(delta)));
       };
       for (const one of deeds) {
-        if (one.do === 'tell') fold.take(one.told, nowMs);
+        if (one.do === 'tell') fold.take(one.telemetry, nowMs);
         else if (one.do === 'wait') {
           nowMs += one.ms;
           fold.tick(nowMs);
@@ -161,8 +171,10 @@ test('deltas add up to the view, and the view keeps its promises', () => {
         const robots = queue.map((wait) => wait.robot);
         expect(new Set(robots).size).toBe(robots.length);
         if (occupant) expect(robots).not.toContain(occupant.robot);
-        const places = queue.map(({ place }) => place).filter((place) => place !== null);
-        expect(places).toEqual(places.map((_, at) => at + 1));
+        const positions = queue
+          .map(({ place: position }) => position)
+          .filter((position) => position !== null);
+        expect(positions).toEqual(positions.map((_, at) => at + 1));
       }
       for (const { id, wait } of Object.values(view.robots))
         if (wait) expect(view.pads[wait.pad]?.queue).toContainEqual({ ...wait, robot: id });

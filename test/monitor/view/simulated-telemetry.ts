@@ -24,7 +24,7 @@ const STATE_EVERY_MS = 30_000;
 export class SimulatedTelemetry implements Observer {
   private readonly swarm: Swarm;
   private readonly options: TelemetryOptions;
-  private readonly chance: Chance;
+  private readonly random: Chance;
   /** When the last message of a member arrives. */
   private readonly arrivals = new Map<Host, number>();
   private readonly planned = new Set<Host>();
@@ -33,7 +33,7 @@ export class SimulatedTelemetry implements Observer {
   constructor(swarm: Swarm, options: TelemetryOptions) {
     this.swarm = swarm;
     this.options = options;
-    this.chance = new Chance(swarm.seed, 'telemetry');
+    this.random = new Chance(swarm.seed, 'telemetry');
     this.repeat();
   }
 
@@ -56,7 +56,7 @@ export class SimulatedTelemetry implements Observer {
       seq: this.seq,
     };
     const record = traceRecord(this.swarm.roster, host.index, event, stamp, (atMs) => atMs);
-    if (!this.chance.happens(this.options.lost))
+    if (!this.random.happens(this.options.lost))
       this.publish(host, 'event', JSON.stringify(record));
     this.changed(host);
   }
@@ -68,7 +68,7 @@ export class SimulatedTelemetry implements Observer {
     const { schedule } = this.swarm;
     schedule.after(STATE_DELAY_MS, () => {
       const text = this.stateOf(host);
-      schedule.after(this.chance.between(0, STATE_GAP_MS), () => {
+      schedule.after(this.random.between(0, STATE_GAP_MS), () => {
         this.planned.delete(host);
         const moment = { t: schedule.nowMs, mono: host.localMs() };
         if (text !== null && host.awake)
@@ -99,7 +99,7 @@ export class SimulatedTelemetry implements Observer {
     const kind = host.isRobot ? 'robots' : 'pads';
     const atMs = Math.max(
       this.arrivals.get(host) ?? 0,
-      schedule.nowMs + this.chance.between(0, this.options.delayMs),
+      schedule.nowMs + this.random.between(0, this.options.delayMs),
     );
     this.arrivals.set(host, atMs);
     const topic = `roost/${options.zone}/${kind}/${host.name}/${leaf}`;

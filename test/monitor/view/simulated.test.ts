@@ -43,7 +43,7 @@ function watch(parts: Partial<Scenario>, telemetry: Omit<TelemetryOptions, 'send
   const ingest = new Ingest({ swarm: 'z1' });
   let view = fold.view();
   fold.changes();
-  const wrong: string[] = [];
+  const mismatches: string[] = [];
   const alarms = new Set<string>();
   let occupied = 0;
   /** Since when the fold and the truth differ, by pad. */
@@ -56,8 +56,8 @@ function watch(parts: Partial<Scenario>, telemetry: Omit<TelemetryOptions, 'send
       const truth = new Truth(swarm);
       const { schedule } = swarm;
       const send = (topic: string, text: string) => {
-        const told = ingest.take(topic, new TextEncoder().encode(text), false);
-        if (told) fold.take(told, schedule.nowMs);
+        const telemetry = ingest.take(topic, new TextEncoder().encode(text), false);
+        if (telemetry) fold.take(telemetry, schedule.nowMs);
       };
       const lookAt = (pad: string, shown: string | null) => {
         const { nowMs } = schedule;
@@ -70,13 +70,13 @@ function watch(parts: Partial<Scenario>, telemetry: Omit<TelemetryOptions, 'send
         const forMs = nowMs - (differs.get(pad) ?? nowMs);
         const slackMs = telemetry.lost > 0 ? LOST_SLACK_MS : real === null ? RENEWAL_SLACK_MS : 0;
         if (forMs > LATE_MS + telemetry.delayMs + slackMs)
-          wrong.push(`${nowMs} ${pad}: shown ${shown}, really ${real}, for ${forMs} ms`);
+          mismatches.push(`${nowMs} ${pad}: shown ${shown}, really ${real}, for ${forMs} ms`);
       };
       const lookForWait = (id: string) => {
         const isShown = view.robots[id]?.wait != null;
         const forMs = isShown ? 0 : (waitsNowhereMs.get(id) ?? 0) + LOOK_MS;
         waitsNowhereMs.set(id, forMs);
-        if (forMs > WAIT_MS) wrong.push(`${schedule.nowMs} ${id} waits, and is shown nowhere`);
+        if (forMs > WAIT_MS) mismatches.push(`${schedule.nowMs} ${id} waits, and is shown nowhere`);
       };
       const look = () => {
         schedule.after(LOOK_MS, look);
@@ -99,15 +99,22 @@ function watch(parts: Partial<Scenario>, telemetry: Omit<TelemetryOptions, 'send
   if (last) view = applyDelta(view, last);
   // While nothing changes there is no delta that would bring the time.
   expect(view).toEqual({ ...fold.view(), atMs: view.atMs });
-  return { view, wrong, alarms, occupied, swarm: run.zones[0]!.swarm, run };
+  return { view, wrong: mismatches, alarms, occupied, swarm: run.zones[0]!.swarm, run };
 }
 
 const FAST = { delayMs: 20, lost: 0 };
 const BAD_NETWORK = { delayMs: 200, lost: 0.2 };
 
 test('a calm day', () => {
-  const { view, wrong, alarms, occupied, swarm, run } = watch({ seed: 1, forMs: 240_000 }, FAST);
-  expect(wrong).toEqual([]);
+  const {
+    view,
+    wrong: mismatches,
+    alarms,
+    occupied,
+    swarm,
+    run,
+  } = watch({ seed: 1, forMs: 240_000 }, FAST);
+  expect(mismatches).toEqual([]);
   expect(occupied).toBeGreaterThan(1000);
   expect([...alarms]).toEqual([]);
   expect(view.zones.z1).toMatchObject({ leader: 'r5', online: 6, members: 6 });
@@ -123,8 +130,8 @@ test.each(['controller', 'robots'] as const)(
   (guard) => {
     const timing = { ...timingNumbers({ timing: 'lan', robots: 5, guard }), dockedLeaseMs: 30_000 };
     const day = { guard, timing, pads: 2, speed: 120, forMs: 400_000 };
-    const { wrong, alarms, occupied } = watch(day, BAD_NETWORK);
-    expect(wrong).toEqual([]);
+    const { wrong: mismatches, alarms, occupied } = watch(day, BAD_NETWORK);
+    expect(mismatches).toEqual([]);
     expect(occupied).toBeGreaterThan(1000);
     expect([...alarms]).toEqual([]);
   },
@@ -139,8 +146,12 @@ test.each([
 ] as const)('%s', (_what, parts, telemetry) => {
   // Whatever else the seed draws, one robot is off for long enough to be missed.
   const script = [{ do: 'crash', atMs: 20_000, member: 'r1', forMs: 3000, torn: false }] as const;
-  const { wrong, alarms, occupied } = watch({ ...parts, script, faults: ALL_FAULTS }, telemetry);
-  expect(wrong).toEqual([]);
+  const {
+    wrong: mismatches,
+    alarms,
+    occupied,
+  } = watch({ ...parts, script, faults: ALL_FAULTS }, telemetry);
+  expect(mismatches).toEqual([]);
   expect(occupied).toBeGreaterThan(200);
   expect([...alarms].some((id) => id.includes('member-silent'))).toBe(true);
   // The promises held, so nobody may see them broken. Two leaders of two epochs break none.

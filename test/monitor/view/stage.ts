@@ -1,7 +1,7 @@
 /** A fold that is told things at times, and what it shows as text. */
 
 import { type ExpectedMember, type FoldOptions, SwarmFold } from '../../../monitor/view/fold.ts';
-import type { MemberKind, MemberState, Told } from '../../../monitor/view/told.ts';
+import type { MemberKind, MemberState, Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 
@@ -48,19 +48,19 @@ export class Stage {
     return this;
   }
 
-  tell(told: Told): this {
-    this.fold.take(told, this.nowMs);
+  feed(telemetry: Telemetry): this {
+    this.fold.take(telemetry, this.nowMs);
     return this;
   }
 
   online(...ids: string[]): this {
     for (const id of ids)
-      this.tell({ what: 'availability', kind: kindOf(id), id, online: true, retained: false });
+      this.feed({ what: 'availability', kind: kindOf(id), id, online: true, retained: false });
     return this;
   }
 
   offline(id: string): this {
-    return this.tell({
+    return this.feed({
       what: 'availability',
       kind: kindOf(id),
       id,
@@ -72,7 +72,7 @@ export class Stage {
   /** The member's monotonic clock shows the seconds since the start. */
   state(id: string, state: MemberState, retained = false): this {
     const stamped = { t: this.nowMs, mono: this.nowMs - START_MS, ...state };
-    return this.tell({ what: 'state', kind: kindOf(id), id, state: stamped, retained });
+    return this.feed({ what: 'state', kind: kindOf(id), id, state: stamped, retained });
   }
 
   event(from: string, event: string, fields: Record<string, unknown> = {}): this {
@@ -87,7 +87,7 @@ export class Stage {
       event,
       ...fields,
     };
-    return this.tell({ what: 'event', kind: kindOf(from), id: from, event: record });
+    return this.feed({ what: 'event', kind: kindOf(from), id: from, event: record });
   }
 
   enter(id: string, pad: string, fence: [number, number], leaseSeconds = 2): this {

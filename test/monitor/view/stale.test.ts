@@ -41,7 +41,7 @@ test('a member whose topics were cleared is forgotten; one of the swarm file sta
     .state('x9', { zone: 'west', phase: 'working' });
   stage.state('r1', { zone: 'east', phase: 'working' });
   stage.fold.changes();
-  for (const id of ['x9', 'r1']) stage.tell({ what: 'cleared', kind: 'robots', id });
+  for (const id of ['x9', 'r1']) stage.feed({ what: 'cleared', kind: 'robots', id });
   expect(stage.fold.changes()).toMatchObject({
     robots: { x9: null, r1: { online: null, stale: true } },
     zones: { west: null },
@@ -54,7 +54,7 @@ test('a robot that was renamed leaves no guest and no place in a queue', () => {
   const stage = new Stage().at(1).online('x9');
   stage.enter('x9', 'p1', [1, 1]).event('x9', 'request', { pad: 'p1', urgency: 0 });
   expect(stage.view.pads.p1?.occupant?.robot).toBe('x9');
-  stage.tell({ what: 'cleared', kind: 'robots', id: 'x9' });
+  stage.feed({ what: 'cleared', kind: 'robots', id: 'x9' });
   expect(stage.pads()).toBe('p1: free; token x9; nobody waits');
 });
 
@@ -62,7 +62,7 @@ test('a pad that was taken out leaves nobody on it and nobody waiting for it', (
   const stage = new Stage().at(1).online('p9').enter('r1', 'p9', [1, 1], 60);
   stage.event('r2', 'request', { pad: 'p9', urgency: 0 });
   expect(stage.view.robots).toMatchObject({ r1: { pad: 'p9' }, r2: { wait: { pad: 'p9' } } });
-  stage.tell({ what: 'cleared', kind: 'pads', id: 'p9' });
+  stage.feed({ what: 'cleared', kind: 'pads', id: 'p9' });
   expect(stage.view.robots).toMatchObject({ r1: { pad: null }, r2: { wait: null } });
   // Nor does its former wait keep it from another pad.
   stage.state('r2', { phase: 'waiting', pads: [{ pad: 'p1' }] });

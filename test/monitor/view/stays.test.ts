@@ -85,7 +85,7 @@ test('the hub has just started: what the broker has kept of the pad', () => {
   const pads = [{ pad: 'p1', lease: 'r1' }];
   stage.state('p1', { phase: 'leased', pads }, true);
   expect(stage.view.pads.p1).toMatchObject({ occupant: null, stale: true });
-  stage.tell({ what: 'availability', kind: 'pads', id: 'p1', online: true, retained: true });
+  stage.feed({ what: 'availability', kind: 'pads', id: 'p1', online: true, retained: true });
   expect(stage.view.pads.p1?.occupant?.robot).toBe('r1');
   expect(padSays(stage, null).view.pads.p1?.occupant).toBeNull();
 });

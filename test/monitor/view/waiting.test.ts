@@ -1,6 +1,6 @@
 /** Why robots wait, as the view shows it, and what follows for estimates and alarms. */
 import { expect, test } from 'vitest';
-import { waitText } from '../../../monitor/view/words.ts';
+import { waitText } from '../../../monitor/view/format.ts';
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 

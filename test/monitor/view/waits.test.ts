@@ -1,6 +1,6 @@
 /** The order of those who wait, where it is known from, and how long it will take them yet. */
 import { expect, test } from 'vitest';
-import type { PadOverheard } from '../../../monitor/view/told.ts';
+import type { PadReport } from '../../../monitor/view/telemetry.ts';
 import { Stage } from './stage.ts';
 
 const R = ['r1', 'r2', 'r3', 'r4', 'r5'];
@@ -20,7 +20,7 @@ function heard(
   fence: [number, number],
   holder: string | null,
   queue: string[],
-  more: Partial<PadOverheard> & { phase?: string; leader?: string; epoch?: number } = {},
+  more: Partial<PadReport> & { phase?: string; leader?: string; epoch?: number } = {},
 ): Stage {
   const { phase = 'working', leader = 'r5', epoch = 1, ...pad } = more;
   return stage.state(id, {

@@ -110,15 +110,15 @@ describe('a page that does not read', () => {
 
 describe('the server', () => {
   it('lives on when somebody speaks nonsense', async () => {
-    const nonsense = connect(web.port, '127.0.0.1');
-    nonsense.on('error', () => {}).resume();
-    nonsense.write('\x16\x03\x01\x02nonsense\r\n\r\n');
+    const malformed = connect(web.port, '127.0.0.1');
+    malformed.on('error', () => {}).resume();
+    malformed.write('\x16\x03\x01\x02nonsense\r\n\r\n');
     const half = connect(web.port, '127.0.0.1');
     half.on('error', () => {}).resume();
     half.write(
       'GET /api/live HTTP/1.1\r\nhost: localhost\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n',
     );
-    await until('both are closed', () => nonsense.closed && half.closed);
+    await until('both are closed', () => malformed.closed && half.closed);
     const page = open();
     await until('a snapshot', () => page.texts.length === 1);
   });

@@ -112,14 +112,14 @@ describe('who may ask', () => {
   });
 
   it('and the log says once who was refused, and what to do if that was wrong', async () => {
-    const told: string[] = [];
-    const other = await startTestWeb(hub, { onRefused: (reason) => told.push(reason) });
+    const reported: string[] = [];
+    const other = await startTestWeb(hub, { onRefused: (reason) => reported.push(reason) });
     const headers = { host: '127.0.0.1:8080', origin: 'https://hub.example' };
     for (let times = 0; times < 3; times += 1) await ask(other.port, '/', { headers });
     for (let n = 0; n < 50; n += 1)
       await ask(other.port, '/', { headers: { host: `h${n}.example` } });
-    expect(told[0]).toContain('--name hub.example');
-    expect(told).toHaveLength(10);
+    expect(reported[0]).toContain('--name hub.example');
+    expect(reported).toHaveLength(10);
     await other.close();
   });
 });

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { understood } from '../../../monitor/page/command-answer.ts';
+import { interpretResponse } from '../../../monitor/page/command-answer.ts';
 import { headerMistake, parseTokens } from '../../../monitor/web/tokens.ts';
 import { ask, FakeHub, startTestWeb } from './stage.ts';
 
@@ -47,7 +47,7 @@ test.each([`${TOKEN} # laptop`, `${TOKEN}.`, `'${TOKEN}`, `alice ${TOKEN}`])(
     const { status, text } = await ask(web.port, '/api/command', { method: 'POST', headers });
     expect(status).toBe(401);
     expect(text).not.toContain(TOKEN);
-    expect(understood(status, text).error).toMatchSnapshot();
+    expect(interpretResponse(status, text).error).toMatchSnapshot();
   },
 );
 

@@ -147,7 +147,7 @@ export const ADMISSION: readonly Mutant[] = [
     name: 'freed-while-on-the-pad',
     rule: '5: a restart frees a lease only when the body is not on the pad',
     endangers: 'S1',
-    file: 'src/protocol/hear.ts',
+    file: 'src/protocol/dispatch.ts',
     find: '      if (!message.offPad) break;\n',
     replace: '',
     hunt: within(10, { ...only('crash'), speed: 300, forMs: 120_000 }),
@@ -193,7 +193,7 @@ export const ADMISSION: readonly Mutant[] = [
     rule: '5: a turn that no acceptor answers is over after two leases',
     endangers: 'L1',
     file: 'src/protocol/turn.ts',
-    find: 'want !== null && entry.isInVain;',
+    find: 'want !== null && entry.hasTimedOut;',
     replace: 'want !== null && !entry;',
     hunt: within(5, {
       ...HARDY,

@@ -32,11 +32,9 @@ export const BODY: readonly Mutant[] = [
     rule: '5: a process that thaws after its lease leaves at once, whatever else it wakes up to',
     endangers: 'S1',
     file: 'src/protocol/member.ts',
-    find:
-      '    this.endOverdueEntries();\n' +
-      '    this.forgiveFrozenTime();\n' +
-      '    this.fireTimers();\n',
+    find: '    this.endOverdueEntries();\n    this.extendTimeoutsAfterFreeze();\n    this.fireTimers();\n',
     replace:
+      '    const { context } = this.layers;\n' +
       '    const dueMs = context.timers.nextDeadlineMs();\n' +
       '    const frozen = dueMs !== null && context.now - dueMs > context.timing.beatMs;\n' +
       '    for (const key of frozen ? context.timers.due(context.now) : [])\n' +

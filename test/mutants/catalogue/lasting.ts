@@ -64,7 +64,7 @@ export const LASTING: readonly Mutant[] = [
     rule: '6: a request that the holder does not hear comes to it through others',
     endangers: 'L3',
     file: 'src/protocol/pad.ts',
-    find: '        turn.hearRequest(from);\n',
+    find: '        turn.handleRequest(from);\n',
     replace: '',
     hunt: within(30, {
       ...lasting(...deaf('r1 r3', 'r3 r1')),

@@ -42,8 +42,8 @@ export const LEAD: readonly Mutant[] = [
     rule: '6: a leader that is silent for too long is replaced',
     endangers: 'L3',
     file: 'src/protocol/election.ts',
-    find: '    this.following.suspect();\n    this.start();\n',
-    replace: '    this.following.suspect();\n    if (!this.leader) this.start();\n',
+    find: '    this.follower.suspect();\n    this.start();\n',
+    replace: '    this.follower.suspect();\n    if (!this.leader) this.start();\n',
     hunt: within(10, {
       ...PASSIVE,
       ...HARDY,

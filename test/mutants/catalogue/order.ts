@@ -55,7 +55,7 @@ export const ORDER: readonly Mutant[] = [
     file: 'src/protocol/requests.ts',
     find: "    if (want.namedEpoch < epoch) {\n      want.namedEpoch = epoch;\n      context.output({ do: 'named', pad });\n    }\n",
     replace: "    context.output({ do: 'named', pad });\n    return;\n",
-    hunt: { ...within(3, only()), mostRequests: 1.6 },
+    hunt: { ...within(3, only()), maxRequests: 1.6 },
   },
   {
     name: 'overtaken-without-bound',

@@ -55,7 +55,7 @@ export const RECOVERY: readonly Mutant[] = [
     name: 'late-admit-belies-the-report',
     rule: "an ADMIT of an acceptor's former life does not count after its HELLO",
     endangers: 'S1',
-    file: 'src/protocol/hear.ts',
+    file: 'src/protocol/dispatch.ts',
     find: '      turn.entry.forgetAnswers();',
     replace: '      void turn;',
     hunt: null,
@@ -97,7 +97,8 @@ export const RECOVERY: readonly Mutant[] = [
     endangers: 'S5',
     file: 'src/protocol/join.ts',
     find: "|| 1, standing: 'outsider' });",
-    replace: '|| 1 });\n    this.forget(boot);\n    if (boot >= 0) this.goBeyond(boot, false);',
+    replace:
+      '|| 1 });\n    this.noteLostDiskBoot(boot);\n    if (boot >= 0) this.advanceBoot(boot, false);',
     hunt: within(10, only('restored-backup')),
   },
   {
@@ -115,7 +116,7 @@ export const RECOVERY: readonly Mutant[] = [
     rule: 'a pad wakes a flat robot only on command',
     endangers: 'S6',
     file: 'src/roles/pad.ts',
-    find: '    this.watch();',
+    find: '    this.updateAlarms();',
     replace: '    if (this.report.contact && !this.lease) this.setWake(nowMs + WAKE_MS);',
     hunt: within(10, only('crash', 'dead-on-pad', 'freeze')),
   },

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
 const MACHINE = 'src/roles/robot-state-machine.ts';
-const HOW_FAR = 'src/roles/charging/how-far.ts';
+const HOW_FAR = 'src/roles/charging/charge-verdict.ts';
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 const BODIES: Partial<Scenario> = { ...PASSIVE, ...only('bodies'), speed: 300, forMs: 120_000 };
 /** Slow enough that an approach outlasts the delivery of an announcement. */
@@ -116,7 +116,7 @@ export const SUPERVISION: readonly Mutant[] = [
     name: 'gauge-jump-believed',
     rule: 'a gauge that jumps on the charger is compensated, so the robot does not hop',
     endangers: 'L6',
-    file: 'src/roles/charging/charger-lift.ts',
+    file: 'src/roles/charging/charger-bias.ts',
     find: 'this.points = Math.max(this.points, fall);',
     replace: '',
     hunt: within(

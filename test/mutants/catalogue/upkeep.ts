@@ -37,7 +37,7 @@ export const UPKEEP: readonly Mutant[] = [
     rule: '5: after a crash an acceptor refuses everybody for one full ttl, whatever was planned before',
     endangers: 'S1',
     file: 'src/protocol/member.ts',
-    find: '...(rested.size > 0 ? awakened(durable) : {})',
+    find: '...(cleanPads.size > 0 ? withoutCleanStopMarks(durable) : {}),',
     replace: '',
     hunt: within(10, {
       ...PASSIVE,

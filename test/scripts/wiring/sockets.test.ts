@@ -56,10 +56,10 @@ describe.each(COMPUTERS)('$title', (computer) => {
   });
 
   test('says where the power, the card and the Arduino go', () => {
-    const words = texts.map(({ text }) => text).join('; ');
-    expect(words).toMatch(/5\.1 V/);
-    expect(words).toMatch(/card with Raspberry Pi OS Lite, 64-bit/);
-    expect(words).toMatch(/Arduino/);
+    const textShape = texts.map(({ text }) => text).join('; ');
+    expect(textShape).toMatch(/5\.1 V/);
+    expect(textShape).toMatch(/card with Raspberry Pi OS Lite, 64-bit/);
+    expect(textShape).toMatch(/Arduino/);
   });
 
   test('its sockets do not lie on one another', () => {

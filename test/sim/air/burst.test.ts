@@ -1,11 +1,11 @@
 /** Burst losses against the theory of Gilbert's model. */
 import { describe, expect, test } from 'vitest';
 import { BurstLinks } from '../../../sim/air/burst.ts';
-import type { Mishap } from '../../../sim/air/fate.ts';
+import type { FrameFault } from '../../../sim/air/decisions.ts';
 import type { Burst } from '../../../sim/air/weather.ts';
 import { nextFraction } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { SeededFate, Stage } from './stage.ts';
+import { SeededDecisions, Stage } from './stage.ts';
 
 /** Share of frames that meet a bad link, and the mean length of the runs of such frames. */
 function measure(burst: Burst, frames: number): { share: number; meanRun: number } {
@@ -58,22 +58,22 @@ test('every directed link has a state of its own', () => {
 });
 
 test('on the air: losses one by one and in bursts are one decision for each copy', () => {
-  const fate = new SeededFate(1);
-  fate.fraction = (purpose, { number }, to) => {
+  const decisions = new SeededDecisions(1);
+  decisions.fraction = (purpose, { number }, to) => {
     expect(purpose).toBe('burst');
     // The first frame turns the link from 0 to 1 bad, the third turns it good again.
     return to === 1 && number !== 1 ? 0 : 0.99;
   };
-  const asked: [Mishap, number, number, number][] = [];
-  fate.strikes = (mishap, { number }, to, probability) => {
-    asked.push([mishap, number, to, probability]);
+  const asked: [FrameFault, number, number, number][] = [];
+  decisions.occurs = (frameFault, { number }, to, probability) => {
+    asked.push([frameFault, number, to, probability]);
     return false;
   };
   const stage = new Stage({
     profile: RADIO_PROFILES.lan,
     stations: 3,
     weather: { loss: 0.5, burst: { begin: 0.1, end: 0.1, loss: 0.8 } },
-    fate,
+    decisions,
   });
   stage.sendAt(0, 0);
   stage.sendAt(1, 2);

@@ -5,7 +5,7 @@ import { milliwatts } from '../../../sim/air/links.ts';
 import type { Transmission } from '../../../sim/air/transmission.ts';
 import type { RadioProfile, SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { PLAIN, SeededFate, Stage } from './stage.ts';
+import { PLAIN, SeededDecisions, Stage } from './stage.ts';
 
 const STATIONS = 4;
 
@@ -42,7 +42,7 @@ const profiles = fc.constantFrom<RadioProfile>(
 );
 
 function play(profile: RadioProfile, plan: readonly Send[], links: readonly Gain[]): Stage {
-  const stage = new Stage({ profile, stations: STATIONS, fate: new SeededFate(5) });
+  const stage = new Stage({ profile, stations: STATIONS, decisions: new SeededDecisions(5) });
   for (const { from, to, gainDb } of links) stage.air.setGain(from, to, gainDb);
   for (const { atMs, from, size } of plan) stage.sendAt(atMs, from, size);
   stage.timeline.run();
@@ -64,14 +64,14 @@ test('each frame is unsent, or has one fate at every other station', () => {
       const stage = play(profile, plan, links);
       const transmissions = transmissionsOf(stage);
       expect(transmissions.length + stage.unsent().length).toBe(plan.length);
-      const fates = [
+      const outcomes = [
         ...stage.heard().map((note) => `${note.transmission.number} at ${note.heard}`),
         ...stage.lost().map((note) => `${note.transmission.number} at ${note.lost}`),
       ];
       const expected = transmissions.flatMap(({ number, from }) =>
         [0, 1, 2, 3].filter((to) => to !== from).map((to) => `${number} at ${to}`),
       );
-      expect(fates.sort()).toEqual(expected.sort());
+      expect(outcomes.sort()).toEqual(expected.sort());
     }),
   );
 });
@@ -150,7 +150,7 @@ test('the same seed gives the same run again, note by note; another seed another
     const stage = new Stage({
       profile,
       stations: 6,
-      fate: new SeededFate(seed),
+      decisions: new SeededDecisions(seed),
       weather: {
         loss: 0.1,
         duplication: 0.1,

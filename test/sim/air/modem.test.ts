@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ListenBeforeTalk, SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { frame, PLAIN, SeededFate, Stage } from './stage.ts';
+import { frame, PLAIN, SeededDecisions, Stage } from './stage.ts';
 
 const LISTENING: ListenBeforeTalk = {
   senseDbm: -90,
@@ -59,13 +59,13 @@ describe('listen before talk', () => {
   const profile: SharedProfile = { ...PLAIN, listenBeforeTalk: LISTENING };
 
   test('waits a random number of slots, of which there are twice as many after each try', () => {
-    const fate = new SeededFate(1);
+    const decisions = new SeededDecisions(1);
     const asked: string[] = [];
-    fate.fraction = (purpose, { number }, to) => {
+    decisions.fraction = (purpose, { number }, to) => {
       asked.push(`${number} ${purpose} at ${to}`);
       return 0.99;
     };
-    const stage = new Stage({ profile, stations: 3, fate });
+    const stage = new Stage({ profile, stations: 3, decisions });
     stage.sendAt(0, 0, 30); // waits 7 slots: on the air from 7.2 to 37.2
     stage.sendAt(2, 1, 10); // listens at 2 + 7 = 9 and at 9 + 15 = 24, free at 24 + 31 = 55
     stage.timeline.run();
@@ -81,9 +81,9 @@ describe('listen before talk', () => {
   });
 
   test('two that listen within one turnaround collide', () => {
-    const fate = new SeededFate(1);
-    fate.fraction = () => 0;
-    const stage = new Stage({ profile, stations: 3, fate });
+    const decisions = new SeededDecisions(1);
+    decisions.fraction = () => 0;
+    const stage = new Stage({ profile, stations: 3, decisions });
     stage.sendAt(0, 0);
     stage.sendAt(0.1, 1);
     stage.timeline.run();

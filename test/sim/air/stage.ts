@@ -1,6 +1,6 @@
 /** A stage for the air: a timeline that is a sorted list, a fate from a seed, and a log of all that happens. */
 import { Air } from '../../../sim/air/air.ts';
-import type { Fate, Mishap } from '../../../sim/air/fate.ts';
+import type { DecisionSource, FrameFault } from '../../../sim/air/decisions.ts';
 import type {
   AirListener,
   LossReason,
@@ -31,17 +31,23 @@ export class ListTimeline implements Timeline {
 }
 
 /** Draws by hash of seed, purpose, frame and receiver, so that no draw depends on another. */
-export class SeededFate implements Fate {
-  readonly asked: { mishap: Mishap; number: number; to: number; probability: number }[] = [];
+export class SeededDecisions implements DecisionSource {
+  readonly asked: { frameFault: FrameFault; number: number; to: number; probability: number }[] =
+    [];
   private readonly seed: number;
 
   constructor(seed: number) {
     this.seed = seed;
   }
 
-  strikes(mishap: Mishap, { number }: Transmission, to: number, probability: number): boolean {
-    this.asked.push({ mishap, number, to, probability });
-    return this.draw(mishap, number, to) < probability;
+  occurs(
+    frameFault: FrameFault,
+    { number }: Transmission,
+    to: number,
+    probability: number,
+  ): boolean {
+    this.asked.push({ frameFault, number, to, probability });
+    return this.draw(frameFault, number, to) < probability;
   }
 
   fraction(purpose: string, { number }: Transmission, to: number): number {
@@ -50,8 +56,8 @@ export class SeededFate implements Fate {
 
   private draw(purpose: string, number: number, to: number): number {
     let hash = Math.imul(this.seed + 1, 0x9e3779b1);
-    const words = [number, to, ...Array.from(purpose, (letter) => letter.charCodeAt(0))];
-    for (const word of words) {
+    const inputs = [number, to, ...Array.from(purpose, (letter) => letter.charCodeAt(0))];
+    for (const word of inputs) {
       hash = Math.imul(hash ^ word, 0x85ebca6b);
       hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
       hash ^= hash >>> 16;
@@ -69,7 +75,7 @@ export interface StageOptions {
   readonly profile: RadioProfile;
   readonly stations: number;
   readonly weather?: Partial<Weather>;
-  readonly fate?: Fate;
+  readonly decisions?: DecisionSource;
 }
 
 export class Stage implements AirListener {
@@ -77,9 +83,14 @@ export class Stage implements AirListener {
   readonly air: Air;
   readonly notes: Note[] = [];
 
-  constructor({ profile, stations, weather = {}, fate = new SeededFate(1) }: StageOptions) {
+  constructor({
+    profile,
+    stations,
+    weather = {},
+    decisions = new SeededDecisions(1),
+  }: StageOptions) {
     const { timeline } = this;
-    this.air = new Air({ profile, stations, timeline, fate, listener: this, weather });
+    this.air = new Air({ profile, stations, timeline, decisions, listener: this, weather });
   }
 
   onHear(heard: number, bytes: Uint8Array, transmission: Transmission): void {

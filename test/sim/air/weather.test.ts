@@ -1,27 +1,27 @@
 /** What the weather does to copies, and that it is asked no more than it must. */
 import { describe, expect, test } from 'vitest';
-import type { Mishap } from '../../../sim/air/fate.ts';
+import type { FrameFault } from '../../../sim/air/decisions.ts';
 import { CALM, type Weather } from '../../../sim/air/weather.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { frame, SeededFate, Stage } from './stage.ts';
+import { frame, SeededDecisions, Stage } from './stage.ts';
 
 const LAN = RADIO_PROFILES.lan;
 
-function stageIn(weather: Partial<Weather>, fate = new SeededFate(1)): Stage {
-  return new Stage({ profile: LAN, stations: 3, weather, fate });
+function stageIn(weather: Partial<Weather>, decisions = new SeededDecisions(1)): Stage {
+  return new Stage({ profile: LAN, stations: 3, weather, decisions });
 }
 
 test('calm air gives everybody the very same bytes and asks fate nothing', () => {
-  const fate = new SeededFate(1);
+  const decisions = new SeededDecisions(1);
   const bytes = frame(9, 40);
   for (const profile of [LAN, RADIO_PROFILES.hc12]) {
-    const stage = new Stage({ profile, stations: 5, fate });
+    const stage = new Stage({ profile, stations: 5, decisions });
     stage.air.send(2, bytes);
     stage.timeline.run();
     expect(stage.heard().map(({ heard }) => heard)).toEqual([0, 1, 3, 4]);
     for (const note of stage.heard()) expect(note.bytes).toBe(bytes);
   }
-  expect(fate.asked).toEqual([]);
+  expect(decisions.asked).toEqual([]);
 });
 
 describe('one kind of bad luck, always', () => {
@@ -40,15 +40,15 @@ describe('one kind of bad luck, always', () => {
     for (let count = 0; count < 50; count += 1) stage.air.send(0, bytes);
     stage.timeline.run();
     expect(bytes).toEqual(before);
-    const places = new Set<number>();
+    const offsets = new Set<number>();
     for (const { bytes: damaged } of stage.heard()) {
       const changed = damaged.map((byte, at) => byte ^ before[at]!);
-      const [place, ...more] = [...changed.keys()].filter((at) => changed[at] !== 0);
+      const [offset, ...more] = [...changed.keys()].filter((at) => changed[at] !== 0);
       expect(more).toEqual([]);
-      expect(Number.isInteger(Math.log2(changed[place!]!))).toBe(true);
-      places.add(place! * 8 + Math.log2(changed[place!]!));
+      expect(Number.isInteger(Math.log2(changed[offset!]!))).toBe(true);
+      offsets.add(offset! * 8 + Math.log2(changed[offset!]!));
     }
-    expect(places.size).toBeGreaterThan(60); // of 320 bits, by 100 copies
+    expect(offsets.size).toBeGreaterThan(60); // of 320 bits, by 100 copies
   });
 
   test('a cut leaves a prefix', () => {
@@ -133,7 +133,7 @@ test('damage adds up: a frame may be cut, flipped and late at once', () => {
   }
 });
 
-test.each<[key: keyof Weather, mishap: Mishap]>([
+test.each<[key: keyof Weather, mishap: FrameFault]>([
   ['loss', 'lose'],
   ['duplication', 'double'],
   ['late', 'delay'],
@@ -142,18 +142,18 @@ test.each<[key: keyof Weather, mishap: Mishap]>([
   ['merges', 'merge'],
 ])(
   '%s alone asks only whether to %s, with its probability, and strikes its share',
-  (key, mishap) => {
+  (key, frameFault) => {
     const share = 0.2;
-    const fate = new SeededFate(7);
-    const stage = stageIn({ [key]: share, lateMs: 0 }, fate);
+    const decisions = new SeededDecisions(7);
+    const stage = stageIn({ [key]: share, lateMs: 0 }, decisions);
     const bytes = frame(0, 4);
     const frames = 3000;
     for (let count = 0; count < frames; count += 1) stage.air.send(0, bytes);
     stage.timeline.run();
-    expect(new Set(fate.asked.map((one) => `${one.mishap} ${one.probability}`))).toEqual(
-      new Set([`${mishap} ${share}`]),
+    expect(new Set(decisions.asked.map((one) => `${one.frameFault} ${one.probability}`))).toEqual(
+      new Set([`${frameFault} ${share}`]),
     );
-    expect(fate.asked.length).toBeLessThanOrEqual(2 * frames);
+    expect(decisions.asked.length).toBeLessThanOrEqual(2 * frames);
     const unharmed = stage.heard().filter((note) => note.bytes === bytes).length;
     const struck = {
       lose: stage.lost().length,
@@ -162,11 +162,11 @@ test.each<[key: keyof Weather, mishap: Mishap]>([
       flip: 2 * frames - unharmed,
       cut: 2 * frames - unharmed,
       merge: stage.lost().length,
-    }[mishap];
+    }[frameFault];
     // Who has a frame held back is not asked again for the next one: of 1 + share frames, share.
-    const expected = mishap === 'merge' ? share / (1 + share) : share;
+    const expected = frameFault === 'merge' ? share / (1 + share) : share;
     const deviation = Math.sqrt((expected * (1 - expected)) / (2 * frames));
-    if (mishap !== 'delay') {
+    if (frameFault !== 'delay') {
       expect(Math.abs(struck / (2 * frames) - expected)).toBeLessThan(4 * deviation);
     } else expect(unharmed).toBe(2 * frames);
   },
@@ -178,7 +178,7 @@ test('the same draws strike on a radio as on a LAN', () => {
       profile,
       stations: 4,
       weather: { loss: 0.3 },
-      fate: new SeededFate(3),
+      decisions: new SeededDecisions(3),
     });
     for (let index = 0; index < 30; index += 1) stage.sendAt(1000 * index, index % 4);
     stage.timeline.run();

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { SwitchedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { SeededFate, Stage } from './stage.ts';
+import { SeededDecisions, Stage } from './stage.ts';
 
 const WIFI = RADIO_PROFILES.wifi;
 const STEP_MS = 250;
@@ -52,7 +52,7 @@ describe('stalls', () => {
   const HOURS_MS = 2 * 3_600_000;
   const calm: SwitchedProfile = { ...WIFI, jitterMs: 0 };
   const stageOf = (seed: number, stations = 2) =>
-    new Stage({ profile: calm, stations, fate: new SeededFate(seed) });
+    new Stage({ profile: calm, stations, decisions: new SeededDecisions(seed) });
 
   test('last 1 to 8 s, every four minutes for the sender and for the receiver', () => {
     const lengthsMs = [...stallsIn(chatter(stageOf(1), [0], HOURS_MS)).values()];

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCampaign } from '../../../bin/commands/sim/campaign.ts';
 import { commitOf } from '../../../bin/commands/sim/commit.ts';
-import { failureText, summaryText } from '../../../bin/commands/sim/tell.ts';
+import { failureText, summaryText } from '../../../bin/commands/sim/summary-text.ts';
 import { missedStates } from '../../../sim/campaign/summary.ts';
 import { SOMETIMES, type SometimesName } from '../../../sim/checks/sometimes.ts';
 import { ALL_FAULTS } from '../../../sim/faults/faults.ts';

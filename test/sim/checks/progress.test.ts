@@ -1,9 +1,9 @@
 /** L1 to L3: each check notices when its promise is broken, and says nothing while it is kept. */
 import { describe, expect, test } from 'vitest';
-import { watchPromises } from '../../../sim/checks/checks.ts';
-import { servedWithinMs } from '../../../sim/checks/l1.ts';
-import { resumesWithinMs } from '../../../sim/checks/l3.ts';
-import { lifeOf } from '../../../src/protocol/index.ts';
+import { installChecks } from '../../../sim/checks/checks.ts';
+import { servedWithinMs } from '../../../sim/checks/eventual-admission.ts';
+import { resumesWithinMs } from '../../../sim/checks/resumption.ts';
+import { incarnationOf } from '../../../src/protocol/index.ts';
 import { at, Scene } from './scene.ts';
 
 describe('L1 and L3, after a heal', () => {
@@ -49,8 +49,8 @@ describe('L1 and L3, after a heal', () => {
 
   test('L1 is kept when everybody in the core was admitted', () => {
     const { scene, serveMs } = healed();
-    [3, 1, 4, 2].forEach((number, place) => {
-      scene.visit(number, at(place + 1));
+    [3, 1, 4, 2].forEach((number, index) => {
+      scene.visit(number, at(index + 1));
     });
     expect(scene.stage.checks.served.done).toBe(true);
     scene.stage.run(serveMs + 1);
@@ -84,7 +84,7 @@ describe('L1, in a run without faults', () => {
     const scene = new Scene();
     const { swarm, run } = scene.stage;
     swarm.observers.length = 0;
-    watchPromises(swarm, { clocksWithinBound: true, undisturbed });
+    installChecks(swarm, { clocksWithinBound: true, undisturbed });
     run(2000);
     const request = { pad: 0, epoch: 50, number: [1, 1], urgency: 1 } as const;
     swarm.onEvent(scene.robot(2), { event: 'request', ...request });
@@ -163,7 +163,7 @@ describe('L2', () => {
   });
 
   test('what a former life has asked for, and a passer still names, is overtaken by nobody', () => {
-    const named = (life: number) => {
+    const named = (incarnation: number) => {
       const scene = new Scene({ maxOvertakes: 0 });
       scene.say(scene.robot(2), { kind: 'welcome', answers: [] }, 5);
       scene.token(1, [2], at(1));
@@ -175,13 +175,13 @@ describe('L2', () => {
         fence: at(1),
         released: null,
         lastServed: [0, 0, 0, 0],
-        queue: [{ robot: scene.robot(2).index, life, urgency: 0, overtaken: 0 }],
+        queue: [{ robot: scene.robot(2).index, life: incarnation, urgency: 0, overtaken: 0 }],
       });
       scene.visit(3, at(2));
       return scene.broken;
     };
-    expect(named(lifeOf(4))).toBeNull();
-    expect(named(lifeOf(5))).toBe('L2');
+    expect(named(incarnationOf(4))).toBeNull();
+    expect(named(incarnationOf(5))).toBe('L2');
   });
 
   test('a robot that the token is on its way to is overtaken by nobody', () => {

@@ -1,6 +1,6 @@
 /** S1 to S5: each check notices when its promise is broken, and says nothing while it is kept. */
 import { describe, expect, test } from 'vitest';
-import { watchPromises } from '../../../sim/checks/checks.ts';
+import { installChecks } from '../../../sim/checks/checks.ts';
 import type { Fence } from '../../../src/protocol/index.ts';
 import { at, Scene } from './scene.ts';
 
@@ -56,7 +56,7 @@ describe('S1, one belief at a time', () => {
     const scene = new Scene();
     const { swarm } = scene.stage;
     swarm.observers.length = 0;
-    watchPromises(swarm, { clocksWithinBound: false, undisturbed: false });
+    installChecks(swarm, { clocksWithinBound: false, undisturbed: false });
     scene.enter(1, at(1));
     scene.enter(2, at(2));
     expect(scene.broken).toBeNull();
@@ -122,7 +122,7 @@ describe('S3', () => {
   test('is broken by who forgets in a restart what others have heard', () => {
     const scene = new Scene();
     scene.admit(at(2));
-    scene.tellAdmitted(scene.pad, at(2));
+    scene.emitAdmitted(scene.pad, at(2));
     scene.pad.crash('killed', false);
     scene.pad.start();
     scene.admit(at(2));
@@ -193,7 +193,7 @@ describe('S4', () => {
     const refusal = { robot: 1, attempt: 1, reason: 'stale', waitMs: 0 } as const;
     const fences = { fence: at(1), highest: at(1, 51) };
     scene.say(scene.pad, { kind: 'refuse', pad: 0, ...refusal, ...fences });
-    scene.tellAdmitted(scene.pad, at(2));
+    scene.emitAdmitted(scene.pad, at(2));
     expect(scene.broken).toBe('S4');
   });
 
@@ -227,7 +227,7 @@ describe('S5', () => {
   test.each<[string, (scene: Scene) => void]>([
     ['votes', (scene) => scene.vote(1, 2, 50)],
     ['claims', (scene) => scene.say(scene.robot(1), { kind: 'claim', epoch: 50 })],
-    ['admits', (scene) => scene.tellAdmitted(scene.robot(1), at(1))],
+    ['admits', (scene) => scene.emitAdmitted(scene.robot(1), at(1))],
   ])('is broken by who has lost its disk and %s', (_, speak) => {
     const scene = new Scene();
     scene.vote(1, 3, 49);
@@ -241,7 +241,7 @@ describe('S5', () => {
     const scene = new Scene();
     scene.robot(1).disk.wipe();
     scene.vote(1, 2, 50);
-    scene.tellAdmitted(scene.robot(1), at(1));
+    scene.emitAdmitted(scene.robot(1), at(1));
     expect(scene.broken).toBeNull();
   });
 
@@ -254,7 +254,7 @@ describe('S5', () => {
     scene.say(scene.robot(3), { kind: 'claim', epoch: 50 });
     scene.vote(3, 3, 50);
     scene.pad.disk.wipe();
-    scene.tellAdmitted(scene.pad, at(1));
+    scene.emitAdmitted(scene.pad, at(1));
     expect(scene.broken).toBeNull();
   });
 

@@ -54,7 +54,7 @@ export class Scene {
   }
 
   /** A frame of the boot that has the number of the life, or another one. */
-  say(host: Host, message: Message, boot: number = host.life): void {
+  say(host: Host, message: Message, boot: number = host.incarnation): void {
     for (const observer of this.stage.swarm.observers)
       observer.onSay?.(host, message, { boot } as Frame, new Uint8Array());
   }
@@ -88,7 +88,7 @@ export class Scene {
   }
 
   /** Somebody hears of the admission. */
-  tellAdmitted(host: Host, fence: Fence): void {
+  emitAdmitted(host: Host, fence: Fence): void {
     this.say(host, { kind: 'admit', pad: 0, fence, robot: 0, attempt: 1, leaseMs: 2000 });
   }
 

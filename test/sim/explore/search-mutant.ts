@@ -8,7 +8,7 @@
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 import { register } from '../../mutants/apply.ts';
 import { MUTANTS } from '../../mutants/catalogue.ts';
-import type { Stride, Walk } from './walk.ts';
+import type { Walk, WalkStep } from './walk.ts';
 
 /** What the process prints. */
 export interface Found {
@@ -37,18 +37,18 @@ const { nextFraction } = await import('../../../src/protocol/index.ts');
 const { ROUNDS } = await import('../../../sim/explore/rounds.ts');
 const { search } = await import('../../../sim/explore/search.ts');
 const { choicesIn, labelOf, stepBy } = await import('../../../sim/explore/explain.ts');
-const { shrinkWalk, walkUntilBroken } = await import('./walk.ts');
-const { calmSwarm } = await import('../../../sim/explore/warm-up.ts');
+const { shrinkWalk, walkUntilViolation } = await import('./walk.ts');
+const { warmedUpModel } = await import('../../../sim/explore/warm-up.ts');
 
 const round = ROUNDS.find((candidate) => candidate.name === roundName);
 if (!round) throw new Error(`no such round: ${roundName}`);
 /** The way again by its words, with random steps in between; null when it leads nowhere. */
 function withDetours(
   model: SwarmModel,
-  way: readonly Stride[],
+  way: readonly WalkStep[],
   fraction: () => number,
 ): Walk | null {
-  const strides: Stride[] = [];
+  const strides: WalkStep[] = [];
   let state: Int32Array = model.initial();
   for (let at = 0; at < way.length; ) {
     const detour = fraction() < 0.5;
@@ -60,15 +60,15 @@ function withDetours(
     strides.push({ action: choice.action, label: labelOf(model, state, choice.action) });
     state = choice.next;
     const promise = model.violation(state);
-    if (promise !== null) return { promise, strides };
+    if (promise !== null) return { promise, steps: strides };
   }
   return null;
 }
 
-const model = calmSwarm(round.bounds);
+const model = warmedUpModel(round.bounds);
 const { violations, states } = search(model, { maxDepth: round.depth, stopAtFirst: true });
 const path = violations[0]?.path ?? [];
-const way: Stride[] = [];
+const way: WalkStep[] = [];
 let state: Int32Array = model.initial();
 for (const action of path) {
   way.push({ action, label: labelOf(model, state, action) });
@@ -83,16 +83,16 @@ for (let tries = 0; path.length > 0 && tries < TRIES && ways.length < WAYS; trie
 
 const walked: number[] = [];
 for (let tries = 0; path.length > 0 && tries < WAYS; tries += 1) {
-  const walk = walkUntilBroken(model, { length: 60, walks: 20 }, () => nextFraction(random));
-  if (walk) walked.push(shrinkWalk(model, walk).strides.length);
+  const walk = walkUntilViolation(model, { length: 60, walks: 20 }, () => nextFraction(random));
+  if (walk) walked.push(shrinkWalk(model, walk).steps.length);
 }
 
 const found: Found = {
   promise: violations[0]?.promise ?? null,
   length: path.length,
   states,
-  longest: Math.max(0, ...ways.map(({ strides }) => strides.length)),
-  shrunk: Math.max(0, ...ways.map((walk) => shrinkWalk(model, walk).strides.length)),
+  longest: Math.max(0, ...ways.map(({ steps }) => steps.length)),
+  shrunk: Math.max(0, ...ways.map((walk) => shrinkWalk(model, walk).steps.length)),
   walked: walked.length > 0 ? Math.min(...walked) : null,
 };
 process.stdout.write(JSON.stringify(found));

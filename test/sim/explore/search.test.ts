@@ -117,8 +117,8 @@ test('limits: a bound on the depth is completed, a bound on the states is not', 
 });
 
 test('progress is told now and then', () => {
-  const told: number[] = [];
-  search(eightPuzzle(SOLVED), { onProgress: ({ states }) => told.push(states) });
-  expect(told).toHaveLength(2);
-  expect(told[0]).toBeGreaterThan(65_536);
+  const reported: number[] = [];
+  search(eightPuzzle(SOLVED), { onProgress: ({ states }) => reported.push(states) });
+  expect(reported).toHaveLength(2);
+  expect(reported[0]).toBeGreaterThan(65_536);
 });

@@ -6,7 +6,7 @@ import { searchRound } from '../../../sim/explore/explore.ts';
 import { ROUNDS, type Round } from '../../../sim/explore/rounds.ts';
 import { type Model, search } from '../../../sim/explore/search.ts';
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
-import { calmSwarm } from '../../../sim/explore/warm-up.ts';
+import { warmedUpModel } from '../../../sim/explore/warm-up.ts';
 import { nextFraction } from '../../../src/protocol/index.ts';
 
 const LIMITS = { maxStates: 1_000_000 };
@@ -111,8 +111,8 @@ function backwards(model: SwarmModel): Model {
 test('what is found does not depend on what is tried first', () => {
   // A state of a member that was first met late must do for an earlier moment, too.
   const { bounds } = round('everything');
-  const forwards = search(calmSwarm(bounds), { maxDepth: 6 });
-  expect(search(backwards(calmSwarm(bounds)), { maxDepth: 6 })).toEqual(forwards);
+  const forwards = search(warmedUpModel(bounds), { maxDepth: 6 });
+  expect(search(backwards(warmedUpModel(bounds)), { maxDepth: 6 })).toEqual(forwards);
 });
 
 test('a bound that is too small for the states is not complete', () => {
@@ -141,14 +141,14 @@ function wander(model: SwarmModel, look: (state: Int32Array, labels: string[]) =
 test('nothing happens beyond its budget', () => {
   const bounds = { ...DEFAULT_BOUNDS, requests: 0, crashes: 0, duplicates: 0, timeOuts: 0 };
   const seen = new Set<string>();
-  wander(calmSwarm(bounds), (_, labels) => {
+  wander(warmedUpModel(bounds), (_, labels) => {
     for (const label of labels) seen.add(label);
   });
   // A calm swarm in which nobody may ask, and no time passes, stays as it is.
   expect([...seen]).toEqual([]);
 
   const all = new Set<string>();
-  wander(calmSwarm(DEFAULT_BOUNDS), (_, labels) => {
+  wander(warmedUpModel(DEFAULT_BOUNDS), (_, labels) => {
     for (const label of labels) all.add(label.split(' ')[0]!);
   });
   expect([...all].sort()).toMatchInlineSnapshot(`
@@ -168,7 +168,13 @@ test('nothing happens beyond its budget', () => {
 });
 
 test('a path reads like a transcript', () => {
-  const model = calmSwarm({ ...DEFAULT_BOUNDS, losses: 0, duplicates: 0, crashes: 0, timeOuts: 0 });
+  const model = warmedUpModel({
+    ...DEFAULT_BOUNDS,
+    losses: 0,
+    duplicates: 0,
+    crashes: 0,
+    timeOuts: 0,
+  });
   const path: number[] = [];
   let state = model.initial();
   for (const wanted of ['want the pad: 0', ...'request token enter admit'.split(' ')]) {
@@ -191,7 +197,13 @@ test('a path reads like a transcript', () => {
 });
 
 test('an order in which things happen makes no difference to where they lead', () => {
-  const model = calmSwarm({ ...DEFAULT_BOUNDS, losses: 0, duplicates: 0, crashes: 0, timeOuts: 0 });
+  const model = warmedUpModel({
+    ...DEFAULT_BOUNDS,
+    losses: 0,
+    duplicates: 0,
+    crashes: 0,
+    timeOuts: 0,
+  });
   // Two robots ask; whoever asks first, the state is the same, so the search meets it once.
   const { states } = search(model, { maxDepth: 2 });
   const ends = new Set<string>();

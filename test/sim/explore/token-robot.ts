@@ -72,9 +72,9 @@ export function act(member: Member, input: TokenInput): TokenMessage[] {
   const pad = padOf(member);
   // Only the order of the moments at which this robot has heard something matters.
   context.now += 1;
-  if (input.do === 'want') pad.turn.ask(input.urgency);
+  if (input.do === 'want') pad.turn.request(input.urgency);
   else if (input.do === 'leave') pad.turn.leave('done');
-  else pad.hear(input.from, BOOT, input.message);
+  else pad.handleMessage(input.from, BOOT, input.message);
   const sent: TokenMessage[] = [];
   for (const output of context.drain()) {
     if (output.do !== 'send') continue;
@@ -90,7 +90,7 @@ function admit(member: Member, { fence, attempt }: Enter): void {
   const { context } = member.layers;
   const { leaseMs } = context.timing;
   const answer = { kind: 'admit', pad: PAD, robot: context.self, fence, attempt, leaseMs } as const;
-  padOf(member).hear(controllerOf(context.roster, PAD), BOOT, answer);
+  padOf(member).handleMessage(controllerOf(context.roster, PAD), BOOT, answer);
   context.drain();
 }
 

@@ -8,14 +8,14 @@ import { type Choice, choicesIn, labelOf } from '../../../sim/explore/explain.ts
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 
 /** One step of a walk: the action, and a label that identifies it in another walk. */
-export interface Stride {
+export interface WalkStep {
   readonly action: number;
   readonly label: string;
 }
 
 export interface Walk {
   readonly promise: string;
-  readonly strides: Stride[];
+  readonly steps: WalkStep[];
 }
 
 export interface WalkLimits {
@@ -25,21 +25,21 @@ export interface WalkLimits {
 }
 
 /** The first random walk that violates an invariant, or null. `fraction` draws from [0, 1). */
-export function walkUntilBroken(
+export function walkUntilViolation(
   model: SwarmModel,
   limits: WalkLimits,
   fraction: () => number,
 ): Walk | null {
   for (let walk = 0; walk < limits.walks; walk += 1) {
-    const strides: Stride[] = [];
+    const steps: WalkStep[] = [];
     let state: Int32Array = model.initial();
     for (let step = 0; step < limits.length; step += 1) {
       const choice = drawn(choicesIn(model, state), fraction);
       if (!choice) break;
-      strides.push({ action: choice.action, label: labelOf(model, state, choice.action) });
+      steps.push({ action: choice.action, label: labelOf(model, state, choice.action) });
       state = choice.next;
       const promise = model.violation(state);
-      if (promise !== null) return { promise, strides };
+      if (promise !== null) return { promise, steps };
     }
   }
   return null;
@@ -62,15 +62,15 @@ function drawn(choices: readonly Choice[], fraction: () => number): Choice | und
  */
 export function replay(
   model: SwarmModel,
-  strides: readonly Stride[],
+  steps: readonly WalkStep[],
   promise: string,
-): Stride[] | null {
-  const done: Stride[] = [];
+): WalkStep[] | null {
+  const done: WalkStep[] = [];
   let state: Int32Array = model.initial();
-  for (const stride of strides) {
-    const choice = same(model, state, stride);
+  for (const step of steps) {
+    const choice = same(model, state, step);
     if (!choice) continue;
-    done.push({ action: choice.action, label: stride.label });
+    done.push({ action: choice.action, label: step.label });
     state = choice.next;
     const broken = model.violation(state);
     if (broken !== null) return broken === promise ? done : null;
@@ -78,37 +78,37 @@ export function replay(
   return null;
 }
 
-function same(model: SwarmModel, state: Int32Array, stride: Stride): Choice | undefined {
+function same(model: SwarmModel, state: Int32Array, step: WalkStep): Choice | undefined {
   const choices = choicesIn(model, state);
   return (
-    choices.find(({ action }) => action === stride.action) ??
-    choices.find(({ action }) => labelOf(model, state, action) === stride.label)
+    choices.find(({ action }) => action === step.action) ??
+    choices.find(({ action }) => labelOf(model, state, action) === step.label)
   );
 }
 
 /**
  * Shrinks a walk until no step, and no pair of steps, can be removed without losing the failure.
  */
-export function shrinkWalk(model: SwarmModel, { promise, strides }: Walk): Walk {
-  const breaks = (subset: readonly Stride[]) => replay(model, subset, promise) !== null;
-  let rest = replay(model, strides, promise)!;
+export function shrinkWalk(model: SwarmModel, { promise, steps }: Walk): Walk {
+  const breaks = (subset: readonly WalkStep[]) => replay(model, subset, promise) !== null;
+  let rest = replay(model, steps, promise)!;
   for (;;) {
     const part = ddmin(rest, breaks);
     const fewer = withoutTwo(part, breaks) ?? part;
     const done = replay(model, fewer, promise)!;
-    if (done.length >= rest.length) return { promise, strides: done };
+    if (done.length >= rest.length) return { promise, steps: done };
     rest = done;
   }
 }
 
 /** The first failing subset that lacks two steps: some steps can only be removed together. */
 function withoutTwo(
-  strides: readonly Stride[],
-  breaks: (subset: readonly Stride[]) => boolean,
-): Stride[] | null {
-  for (let first = 0; first < strides.length; first += 1)
-    for (let second = first + 1; second < strides.length; second += 1) {
-      const part = strides.filter((_, at) => at !== first && at !== second);
+  steps: readonly WalkStep[],
+  breaks: (subset: readonly WalkStep[]) => boolean,
+): WalkStep[] | null {
+  for (let first = 0; first < steps.length; first += 1)
+    for (let second = first + 1; second < steps.length; second += 1) {
+      const part = steps.filter((_, at) => at !== first && at !== second);
       if (breaks(part)) return part;
     }
   return null;

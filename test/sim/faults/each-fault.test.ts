@@ -5,7 +5,7 @@ import { FAULT_NAMES, FAULTS, type FaultName } from '../../../sim/faults/faults.
 import { FaultInjector } from '../../../sim/faults/injector.ts';
 import type { RadioName } from '../../../sim/scenario/scenario.ts';
 import { Chance } from '../../../sim/world/chance.ts';
-import { Digest } from '../../../sim/world/digest.ts';
+import { TraceDigest } from '../../../sim/world/digest.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { timingOf } from '../../../src/radio/timing.ts';
 import { makeStage } from '../stage.ts';
@@ -24,14 +24,14 @@ function deedsUnder(faults: readonly FaultName[], radio: RadioName = 'lan', visi
     visitors,
   });
   const { swarm, schedule } = stage;
-  const digest = new Digest(schedule);
+  const digest = new TraceDigest(schedule);
   swarm.observers.push(digest);
   const injector = new FaultInjector(swarm, { records: true, clearAir: CALM, log: null });
   for (const fault of faults) {
     // A stream for each, so that one kind strikes alike with and without the others.
     const scene = injector.contextFor(new Chance(5, fault));
     for (let strike = 1; strike <= STRIKES_COUNT; strike += 1)
-      schedule.at(strike * 7 * timing.beatMs, () => FAULTS[fault].strike(scene));
+      schedule.at(strike * 7 * timing.beatMs, () => FAULTS[fault].trigger(scene));
   }
   schedule.run((STRIKES_COUNT + 1) * 7 * timing.beatMs);
   // A frame that came twice is noticed and dropped: it changes nothing but the count.

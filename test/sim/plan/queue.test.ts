@@ -52,9 +52,9 @@ describe('whatever the fleet is like', () => {
 
 /** The same queue, played for some years: days differ by up to 30 %, and visits by up to 20 %. */
 function played({ robots, pads, workMs, visitMs }: Fleet): { waitMs: number; longWaitMs: number } {
-  const chance = new Chance(1, 'a played queue');
-  const about = (ms: number, by: number): number => ms * chance.between(1 - by, 1 + by);
-  const asks = Array.from({ length: robots }, () => workMs * chance.between(0, 1));
+  const random = new Chance(1, 'a played queue');
+  const about = (ms: number, by: number): number => ms * random.between(1 - by, 1 + by);
+  const asks = Array.from({ length: robots }, () => workMs * random.between(0, 1));
   const frees = Array.from({ length: pads }, () => 0);
   const waits: number[] = [];
   while (waits.length < 40_000) {
@@ -84,9 +84,9 @@ test.each([
 });
 
 test('a plan names the fewest pads that are enough, and the most robots', () => {
-  const life = { batteryMs: 480 * MINUTE_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
+  const profile = { batteryMs: 480 * MINUTE_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
   const plan = (robots: number, pads: number) =>
-    planOf(robots, pads, { ...life, requestBelow: 35, chargeTo: 90 });
+    planOf(robots, pads, { ...profile, requestBelow: 35, chargeTo: 90 });
   const { isEnough, fewestPads, mostRobots } = plan(12, 2);
   expect([isEnough, fewestPads]).toEqual([false, 3]);
   expect([plan(12, 3).isEnough, plan(mostRobots, 2).isEnough]).toEqual([true, true]);

@@ -24,9 +24,9 @@ it('passes over empty lines at the end, and a mark at the beginning', async () =
 });
 
 it('names the line that is not in UTF-8', async () => {
-  const told = read(Buffer.from('{}\n{ü}\n', 'latin1'));
-  await expect(told).rejects.toMatchObject({ line: 2 });
-  await expect(told).rejects.toThrowErrorMatchingInlineSnapshot(
+  const error = read(Buffer.from('{}\n{ü}\n', 'latin1'));
+  await expect(error).rejects.toMatchObject({ line: 2 });
+  await expect(error).rejects.toThrowErrorMatchingInlineSnapshot(
     `[TraceError: this is not in UTF-8, as a program wrote it that copied the file; give a file that was written by --trace, as it is]`,
   );
 });
@@ -37,13 +37,13 @@ it('gives back what was written, however long the lines are', async () => {
     maxLength: 9,
   });
   await fc.assert(
-    fc.asyncProperty(lines, fc.nat(200_000), async (words, length) => {
+    fc.asyncProperty(lines, fc.nat(200_000), async (texts, length) => {
       fc.pre(
-        words.every(
+        texts.every(
           (word) => !/[\r\n]/.test(word) && word.trim() !== '' && !word.startsWith('\uFEFF'),
         ),
       );
-      const long = [...words, 'é'.repeat(length + 1)];
+      const long = [...texts, 'é'.repeat(length + 1)];
       writeFileSync(path, `${long.join('\n')}\n`);
       const back: string[] = [];
       for await (const { text } of linesOf(path)) back.push(text);

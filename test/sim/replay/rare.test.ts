@@ -5,7 +5,7 @@ import { makeRoster } from '../../../sim/world/rosters.ts';
 import { freshDurable, memberCount } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { Driver } from '../../../src/runtime/driver.ts';
-import { type Life, roleOf } from '../../../src/runtime/life.ts';
+import { createRole, type Incarnation } from '../../../src/runtime/incarnation.ts';
 import { type TraceEvent, traceRecord } from '../../../src/runtime/trace.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { Link } from '../../../src/wire/link.ts';
@@ -32,13 +32,13 @@ function start(self: number) {
   };
 }
 
-const ROBOT: Life = {
+const ROBOT: Incarnation = {
   ...start(0),
   role: 'robot',
   charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
   report: { place: 'away', batteryPercent: 60, charging: null, fault: null, alarm: null },
 };
-const PAD_LIFE: Life = {
+const PAD_INCARNATION: Incarnation = {
   ...start(PAD),
   role: 'pad',
   report: { contact: false, fault: null, alarm: null },
@@ -52,14 +52,14 @@ class Bench {
   readonly link: Link;
   nowMs = 1000.5;
 
-  constructor(life: Life) {
-    const { self } = life.config;
+  constructor(incarnation: Incarnation) {
+    const { self } = incarnation.config;
     this.link = new Link(CODEC, self);
     this.driver = new Driver(
-      roleOf(life),
+      createRole(incarnation),
       {
         clock: { nowMs: () => this.nowMs },
-        alarm: { set: () => {} },
+        timer: { set: () => {} },
         // biome-ignore lint/suspicious/noThenProperty: a disk that is done at once.
         store: { save: () => ({ then: (done: () => void) => done() }) as never },
         radio: {
@@ -74,10 +74,10 @@ class Bench {
         onEvent: (event) => this.write(event),
         onReply: () => {},
         onFinished: () => {},
-        onAside: () => {},
-        onTwin: () => this.driver.close(),
+        onServiceFrame: () => {},
+        onDuplicateIdentity: () => this.driver.close(),
       },
-      { self, roster: ROSTER, traceFrames: true, life },
+      { self, roster: ROSTER, traceFrames: true, life: incarnation },
     );
     this.driver.feed({ type: 'start', offPad: true, reason: 'test' });
   }
@@ -102,22 +102,22 @@ class Bench {
 
 it('a twin that uses the same sequence numbers, and answers when it is asked who it is', () => {
   const bench = new Bench(ROBOT);
-  const twin = new Link(CODEC, 0);
-  twin.startBoot(bench.driver.bootNumber);
-  bench.driver.hear(twin.seal({ kind: 'claim', epoch: 9 })!);
+  const duplicate = new Link(CODEC, 0);
+  duplicate.startBoot(bench.driver.bootNumber);
+  bench.driver.hear(duplicate.seal({ kind: 'claim', epoch: 9 })!);
   const hello = CODEC.open(bench.sent.at(-1)!);
   if (typeof hello === 'string' || hello.message.kind !== 'hello') throw new Error('no HELLO');
   const answer = { to: 0, nonce: hello.message.nonce, boot: 1, otherDisk: true };
-  bench.driver.hear(twin.seal({ kind: 'welcome', answers: [answer] })!);
+  bench.driver.hear(duplicate.seal({ kind: 'welcome', answers: [answer] })!);
   expect(bench.events().slice(-3)).toEqual(['rx', 'twin', 'closed']);
   expect(replay(bench.lines)).toMatchObject({ differences: [], lives: 1 });
 });
 
 it('a HELLO under the own name, and a life beyond it', () => {
   const bench = new Bench(ROBOT);
-  const twin = new Link(CODEC, 0);
-  twin.startBoot(7);
-  bench.driver.hear(twin.seal({ kind: 'hello', nonce: 1, disk: 2, offPad: false })!);
+  const duplicate = new Link(CODEC, 0);
+  duplicate.startBoot(7);
+  bench.driver.hear(duplicate.seal({ kind: 'hello', nonce: 1, disk: 2, offPad: false })!);
   expect(bench.events()).toContain('reboot');
   expect(bench.wait(500).driver.bootNumber).toBe(8);
   expect(replay(bench.lines).differences).toEqual([]);
@@ -157,7 +157,7 @@ it('a boot without numbers for its frames', () => {
 });
 
 it('a pad with something on it', () => {
-  const bench = new Bench(PAD_LIFE).wait(100);
+  const bench = new Bench(PAD_INCARNATION).wait(100);
   const report = { contact: true, fault: null, alarm: null };
   bench.driver.feed({ type: 'pad-body', report });
   bench.driver.feed({ type: 'command', verb: 'hold', ticket: 1 });

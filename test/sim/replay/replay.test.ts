@@ -256,9 +256,9 @@ describe('a member that was killed', () => {
     const lines = all.filter((line) => JSON.parse(line).from === from);
     const events = lines.map((line) => JSON.parse(line).event as string);
     const end = events.indexOf('closed');
-    const life = lines.slice(0, end + 1);
-    expect(replay(life).differences).toEqual([]);
-    const shorter = without(life, events.lastIndexOf('tx', end));
+    const incarnation = lines.slice(0, end + 1);
+    expect(replay(incarnation).differences).toEqual([]);
+    const shorter = without(incarnation, events.lastIndexOf('tx', end));
     expect(replay(shorter).differences).toHaveLength(1);
   });
 });

@@ -1,15 +1,15 @@
 /** How a report shows outcomes, docked leases and a controller's token. */
 import { describe, expect, test } from 'vitest';
 import { outcomeFigures } from '../../../sim/campaign/outcomes.ts';
-import { castOf } from '../../../sim/report/cast.ts';
+import { describeMessage } from '../../../sim/report/describe-message.ts';
 import { leasesOf } from '../../../sim/report/leases.ts';
-import { messageWords } from '../../../sim/report/message-words.ts';
+import { participantsOf } from '../../../sim/report/participants.ts';
 import { renderReport } from '../../../sim/report/report.ts';
 import { tokenStepsOf } from '../../../sim/report/token.ts';
 import { DOCKED_ATTEMPTS, type Message, NO_FENCE } from '../../../src/protocol/index.ts';
 import { brokenInput, fence, fenced, ROBOTS, TraceWriter } from './sample.ts';
 
-const cast = castOf(ROBOTS, ['p1', 'p2'], []);
+const cast = participantsOf(ROBOTS, ['p1', 'p2'], []);
 const BY_CONTROLLER = 2 ** 30 + 5;
 
 describe('the outcomes', () => {
@@ -52,7 +52,7 @@ test.each<[Message]>([
     },
   ],
 ])('message %# is described', (message) => {
-  expect(messageWords(message, cast)).toMatchSnapshot();
+  expect(describeMessage(message, cast)).toMatchSnapshot();
 });
 
 test('a lease continues when a restarted controller readmits its robot', () => {

@@ -2,15 +2,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildModel } from '../../../sim/report/build-model.ts';
-import { castOf } from '../../../sim/report/cast.ts';
+import { describeMessage } from '../../../sim/report/describe-message.ts';
 import { focusOf } from '../../../sim/report/focus.ts';
 import { framesOf } from '../../../sim/report/frames.ts';
 import { KeptRecords } from '../../../sim/report/kept.ts';
-import { messageWords } from '../../../sim/report/message-words.ts';
-import { lastBefore, mainHappenings } from '../../../sim/report/story.ts';
+import { participantsOf } from '../../../sim/report/participants.ts';
+import { lastBefore, mainEvents } from '../../../sim/report/story.ts';
 import type { Message, MessageKind } from '../../../src/protocol/index.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
-import { eventWords } from '../../../viewer/event-words.ts';
+import { describeEvent } from '../../../viewer/describe-event.ts';
 import { groupOf } from '../../../viewer/kinds.ts';
 import { brokenInput, brokenRecords, fence, PADS, ROBOTS, rhythm, TraceWriter } from './sample.ts';
 
@@ -97,8 +97,8 @@ test('the model refers only to what is in it, whatever the trace', () => {
       for (const line of lines) expect(Math.floor(line / 3)).toBeLessThan(sizes[line % 3]!);
       for (const frame of arrivals.frame) expect(frame).toBeLessThan(frames.name.length);
       for (const kind of frames.kind) expect(model.kinds[kind]).toBeDefined();
-      for (const fate of arrivals.fate) expect(model.fates[fate]).toBeDefined();
-      for (const words of frames.words) expect(model.words[words]).toBeDefined();
+      for (const outcome of arrivals.fate) expect(model.fates[outcome]).toBeDefined();
+      for (const text of frames.words) expect(model.words[text]).toBeDefined();
       expect(frames.sentMs).toEqual(frames.sentMs.toSorted((a, b) => a - b));
     }),
   );
@@ -114,13 +114,13 @@ test('bars lead to the lines of their records, whatever has no line before them'
     brokenInput({ records: trace.records(), failure: null }),
   );
   const line = model.lanes.find(({ id }) => id === 'wrong')!.bars[0]!.line;
-  const words = model.happenings.words[Math.floor(model.lines[line]! / 3)]!;
-  expect(model.words[words]).toBe('fault: no air time is left');
+  const text = model.happenings.words[Math.floor(model.lines[line]! / 3)]!;
+  expect(model.words[text]).toBe('fault: no air time is left');
   expect(transcript.leftOut).toBe(1);
 });
 
 describe('words', () => {
-  const cast = castOf(ROBOTS, PADS, []);
+  const cast = participantsOf(ROBOTS, PADS, []);
   const messages: Readonly<Record<MessageKind, Message>> = {
     hello: { kind: 'hello', nonce: 1, disk: 2, offPad: true },
     welcome: { kind: 'welcome', answers: [{ to: 1, nonce: 1, boot: 1, otherDisk: false }] },
@@ -175,7 +175,7 @@ describe('words', () => {
   };
 
   test.each(Object.values(messages))('$kind', (message) => {
-    expect(messageWords(message, cast)).toMatchSnapshot();
+    expect(describeMessage(message, cast)).toMatchSnapshot();
     expect(groupOf(message.kind)).toBeDefined();
   });
 
@@ -185,7 +185,7 @@ describe('words', () => {
     expect(cast.nameOf(9)).toBe('#9');
     const trace = new TraceWriter();
     trace.at(1, 'p1', 'boot', { reason: 'start' });
-    expect(castOf(ROBOTS, PADS, trace.records()).members).toEqual([...ROBOTS, 'p1']);
+    expect(participantsOf(ROBOTS, PADS, trace.records()).members).toEqual([...ROBOTS, 'p1']);
   });
 
   test('events of members and of the world are told apart', () => {
@@ -195,8 +195,8 @@ describe('words', () => {
     trace.at(3, 'r1', 'exit', { pad: 'p1', fence: [1, 2], reason: 'lease-over' });
     trace.at(4, 'r1', 'timer', { at: 4, due: 4 });
     trace.at(5, 'r1', 'constructor');
-    const words = trace.records().map((record) => eventWords(record, false));
-    expect(words).toMatchInlineSnapshot(`
+    const text = trace.records().map((record) => describeEvent(record, false));
+    expect(text).toMatchInlineSnapshot(`
       [
         "leads epoch 2 now",
         "follows r3 in epoch 2",
@@ -209,14 +209,16 @@ describe('words', () => {
 });
 
 describe('the story', () => {
-  const { transcript, cast } = buildModel(brokenInput());
+  const { transcript, participants } = buildModel(brokenInput());
 
   test('ends with the failure', () => {
-    const last = lastBefore(transcript, cast.members, 5000, 5);
+    const last = lastBefore(transcript, participants.members, 5000, 5);
     expect(last).toHaveLength(5);
-    expect(last.at(-1)?.words).toBe('S1 is broken: r2 may be on the pad beside r1');
+    expect(last.at(-1)?.text).toBe('S1 is broken: r2 may be on the pad beside r1');
     expect(last.at(-2)).toMatchObject({ who: 'r2', atMs: 5000 });
-    expect(lastBefore(transcript, cast.members, 3000, 1)[0]?.words).toMatch(/^fault: r1 and/);
+    expect(lastBefore(transcript, participants.members, 3000, 1)[0]?.text).toMatch(
+      /^fault: r1 and/,
+    );
   });
 
   test('has what comes again and again once', () => {
@@ -225,17 +227,17 @@ describe('the story', () => {
     for (const robot of ['r2', 'r3']) trace.at(4, robot, 'election', { epoch: 1 });
     trace.at(5, 'r2', 'alarm', { reason: 'x' });
     const built = buildModel(brokenInput({ records: trace.records(), failure: null }));
-    const { lines, leftOut } = mainHappenings(built.transcript, built.cast.members, 1);
+    const { lines, leftOut } = mainEvents(built.transcript, built.participants.members, 1);
     expect(lines).toMatchObject([{ who: 'r2', times: 1, line: 5 }]);
     expect(leftOut).toBe(1);
-    const all = mainHappenings(built.transcript, built.cast.members, 9);
+    const all = mainEvents(built.transcript, built.participants.members, 9);
     expect(all.lines[0]).toMatchObject({ who: 'r1', times: 3, others: ['r2', 'r3'], line: 0 });
   });
 });
 
 describe('of a run that is too long for a page', () => {
-  const keep = (records: readonly TraceRecord[], most: number) => {
-    const kept = new KeptRecords(most);
+  const keep = (records: readonly TraceRecord[], max: number) => {
+    const kept = new KeptRecords(max);
     for (const record of records) kept.add(record);
     return kept.end();
   };

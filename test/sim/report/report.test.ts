@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import vm from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { buildModel } from '../../../sim/report/build-model.ts';
-import { escaped } from '../../../sim/report/html.ts';
-import { promiseWords } from '../../../sim/report/promises.ts';
+import { explainGuarantee } from '../../../sim/report/guarantees.ts';
+import { escapeHtml } from '../../../sim/report/html.ts';
 import { renderReport } from '../../../sim/report/report.ts';
 import { brokenInput, TraceWriter } from './sample.ts';
 
@@ -69,7 +69,7 @@ describe('a report', () => {
 
   test('says in words what was broken, when, and how to see it again', () => {
     expect(html).toContain('<title>seed 7: S1 broken at 5.000 s</title>');
-    expect(html).toContain(promiseWords('S1').meaning);
+    expect(html).toContain(explainGuarantee('S1').meaning);
     expect(html).toContain('<code id="command">roost sim --seed 7 --faults all</code>');
     expect(html).toContain('r2 may be on the pad beside r1');
     expect(html).toContain('abc1234');
@@ -124,10 +124,10 @@ test.each(['S1', 'S2', 'S3', 'S4', 'S5', 'L1', 'L2', 'L3', 'L4', 'crash'])(
   (promise) => {
     const failure = { promise, atMs: 5000, what: 'something' };
     const html = renderReport(brokenInput({ failure }));
-    const { name, meaning, look } = promiseWords(promise);
+    const { name, meaning, look } = explainGuarantee(promise);
     // A promise without an explanation is called by its id.
     expect(name).not.toBe(promise);
-    for (const text of [meaning, look]) expect(html).toContain(escaped(text));
+    for (const text of [meaning, look]) expect(html).toContain(escapeHtml(text));
   },
 );
 

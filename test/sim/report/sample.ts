@@ -12,7 +12,7 @@ export const ROBOTS = ['r1', 'r2', 'r3'];
 export const PADS = ['p1'];
 
 /** What becomes of a copy of a frame: heard after so long, or lost, or refused, for a reason. */
-export type Fate = number | { readonly lost: string } | { readonly refused: string };
+export type Delivery = number | { readonly lost: string } | { readonly refused: string };
 
 const LATENCY_MS = 0.25;
 
@@ -36,19 +36,19 @@ export class TraceWriter {
     mono: number,
     from: string,
     message: Message,
-    fates: Readonly<Record<string, Fate>>,
+    deliveries: Readonly<Record<string, Delivery>>,
   ): string {
     const sequence = (this.sequence.get(from) ?? 0) + 1;
     this.sequence.set(from, sequence);
     const frame = `${from}/1/${sequence}`;
     const { kind } = message;
     this.at(mono, from, 'tx', { kind, bytes: 24, frame, message });
-    for (const [to, fate] of Object.entries(fates)) {
-      if (typeof fate === 'number')
-        this.at(mono + fate, to, 'rx', { kind, bytes: 24, frame, sender: from, message });
-      else if ('lost' in fate)
-        this.world(mono + LATENCY_MS, 'lost', { frame, to, reason: fate.lost });
-      else this.at(mono + LATENCY_MS, to, 'drop', { reason: fate.refused, bytes: 24, frame });
+    for (const [to, outcome] of Object.entries(deliveries)) {
+      if (typeof outcome === 'number')
+        this.at(mono + outcome, to, 'rx', { kind, bytes: 24, frame, sender: from, message });
+      else if ('lost' in outcome)
+        this.world(mono + LATENCY_MS, 'lost', { frame, to, reason: outcome.lost });
+      else this.at(mono + LATENCY_MS, to, 'drop', { reason: outcome.refused, bytes: 24, frame });
     }
     return frame;
   }

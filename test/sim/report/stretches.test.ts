@@ -1,12 +1,12 @@
 /** What lasts: lives, beliefs, leases, epochs, tokens, waits and faults, each from its records. */
 import { describe, expect, test } from 'vitest';
-import { castOf } from '../../../sim/report/cast.ts';
+import { downtimesOf } from '../../../sim/report/downtime.ts';
 import { epochsOf, leadershipsOf } from '../../../sim/report/epochs.ts';
 import { faultsOf } from '../../../sim/report/faults.ts';
 import { grantsOf, leasesOf } from '../../../sim/report/leases.ts';
-import { livesOf } from '../../../sim/report/life.ts';
 import { beliefsOf, clashesOf } from '../../../sim/report/occupancy.ts';
-import { placesOf, tokenStepsOf, waitsOf } from '../../../sim/report/token.ts';
+import { participantsOf } from '../../../sim/report/participants.ts';
+import { queuePositionsOf, tokenStepsOf, waitsOf } from '../../../sim/report/token.ts';
 import { brokenRecords, fence, fenced, PADS, ROBOTS, TraceWriter } from './sample.ts';
 
 const END_MS = 10_000;
@@ -19,13 +19,13 @@ function traced(write: (trace: TraceWriter) => void) {
 }
 
 describe('lives', () => {
-  const lives = (write: (trace: TraceWriter) => void) =>
-    livesOf(traced(write), { fromMs: 0, toMs: END_MS }).map(
+  const downtimes = (write: (trace: TraceWriter) => void) =>
+    downtimesOf(traced(write), { fromMs: 0, toMs: END_MS }).map(
       ({ member, state, fromMs, toMs }) => `${member} ${state} ${fromMs}..${toMs}`,
     );
 
   test('a member is down before its first start, and between down and start', () => {
-    const found = lives((trace) => {
+    const found = downtimes((trace) => {
       trace.world(5, 'start', { member: 'r1' });
       trace.world(100, 'down', { member: 'r1', reason: 'fault' });
       trace.world(150, 'start', { member: 'r1' });
@@ -34,7 +34,7 @@ describe('lives', () => {
   });
 
   test('one that was heard before is not taken for down', () => {
-    const found = lives((trace) => {
+    const found = downtimes((trace) => {
       trace.at(3, 'r1', 'body', { phase: 'working' });
       trace.world(5, 'start', { member: 'r1' });
     });
@@ -42,7 +42,7 @@ describe('lives', () => {
   });
 
   test('a freeze lasts until the thaw, is told once, and a crash ends it', () => {
-    const found = lives((trace) => {
+    const found = downtimes((trace) => {
       trace.world(10, 'fault', { fault: 'freeze', members: ['r1', 'r2'], what: '' });
       trace.world(10, 'freeze', { member: 'r1' });
       trace.world(40, 'thaw', { member: 'r1' });
@@ -54,7 +54,7 @@ describe('lives', () => {
 
 describe('beliefs', () => {
   const found = (write: (trace: TraceWriter) => void) => beliefsOf(traced(write), END_MS);
-  const told = (write: (trace: TraceWriter) => void) =>
+  const describeSpans = (write: (trace: TraceWriter) => void) =>
     found(write).map(
       ({ robot, fromMs, toMs, renewals, end }) =>
         `${robot} ${fromMs}..${toMs}, ${renewals} renewed, ${end}`,
@@ -62,29 +62,29 @@ describe('beliefs', () => {
 
   test('end with exit, with their time, with their robot, or not at all', () => {
     expect(
-      told((trace) => {
+      describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
         trace.at(50, 'r1', 'renew', { ...fenced(1, 2), until: 150 });
         trace.at(120, 'r1', 'exit', { ...fenced(1, 2), reason: 'done' });
       }),
     ).toEqual(['r1 10..120, 1 renewed, exit']);
-    expect(told((trace) => trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 }))).toEqual([
-      'r1 10..100, 0 renewed, lease over',
-    ]);
     expect(
-      told((trace) => {
+      describeSpans((trace) => trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 })),
+    ).toEqual(['r1 10..100, 0 renewed, lease over']);
+    expect(
+      describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
         trace.world(30, 'down', { member: 'r1' });
       }),
     ).toEqual(['r1 10..30, 0 renewed, robot down']);
-    expect(told((trace) => trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 1e9 }))).toEqual([
-      `r1 10..${END_MS}, 0 renewed, none`,
-    ]);
+    expect(
+      describeSpans((trace) => trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 1e9 })),
+    ).toEqual([`r1 10..${END_MS}, 0 renewed, none`]);
   });
 
   test('a late exit does not draw out a belief that was over', () => {
     expect(
-      told((trace) => {
+      describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
         trace.at(400, 'r1', 'exit', { ...fenced(1, 2), reason: 'lease-over' });
       }),
@@ -93,7 +93,7 @@ describe('beliefs', () => {
 
   test('a renewal after the end is a belief of its own', () => {
     expect(
-      told((trace) => {
+      describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
         trace.at(200, 'r1', 'renew', { ...fenced(1, 2), until: 300 });
       }),
@@ -182,11 +182,11 @@ test('epochs: each member lives in its own, and two may lead at once in differen
     }),
     END_MS,
   );
-  const told = epochs.map(
+  const describeSpans = epochs.map(
     ({ member, leader, epoch, fromMs, toMs }) =>
       `${member}: ${leader} in ${epoch}, ${fromMs}..${toMs}`,
   );
-  expect(told).toEqual([
+  expect(describeSpans).toEqual([
     'r2: r1 in 1, 20..50',
     'r1: r1 in 1, 10..80',
     'r2: r2 in 2, 50..90',
@@ -201,7 +201,7 @@ test('epochs: each member lives in its own, and two may lead at once in differen
 describe('the token', () => {
   const steps = (write: (trace: TraceWriter) => void) => {
     const records = traced(write);
-    return tokenStepsOf(records, castOf(ROBOTS, PADS, records), END_MS);
+    return tokenStepsOf(records, participantsOf(ROBOTS, PADS, records), END_MS);
   };
 
   test('goes from hand to hand, and HOLD adds to its queue', () => {
@@ -220,7 +220,12 @@ describe('the token', () => {
       ['r2', ['r3', 'r1'], 40, END_MS],
     ]);
     expect(
-      placesOf(found).map(({ robot, place, fromMs, toMs }) => [robot, place, fromMs, toMs]),
+      queuePositionsOf(found).map(({ robot, position, fromMs, toMs }) => [
+        robot,
+        position,
+        fromMs,
+        toMs,
+      ]),
     ).toEqual([
       ['r1', 0, 10, 20],
       ['r2', 0, 20, END_MS],

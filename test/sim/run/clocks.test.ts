@@ -23,7 +23,7 @@ function vectorTimesOf(events: readonly Event[]): vector.VectorTime[] {
   for (const { member, heard } of events) {
     const clock = clocks[member]!;
     const time =
-      heard === null ? vector.tick(clock, member) : vector.hear(clock, times[heard]!, member);
+      heard === null ? vector.tick(clock, member) : vector.receive(clock, times[heard]!, member);
     clocks[member] = time;
     times.push(time);
   }

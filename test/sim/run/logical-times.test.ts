@@ -66,7 +66,7 @@ function lived({ from, member, members }: TraceRecord): readonly unknown[] {
 
 test('whatever could have influenced a record of a storm has a smaller time', () => {
   const seen = { replayed: 0, late: 0, lost: 0, restarts: 0, 'names again': 0 };
-  const wrong: TraceRecord[] = [];
+  const violations: TraceRecord[] = [];
   for (const seed of [1, 3, 6]) {
     const latest = new Map<unknown, number>();
     const sent = new Map<unknown, TraceRecord>();
@@ -75,7 +75,7 @@ test('whatever could have influenced a record of a storm has a smaller time', ()
       const time = record.lamport as number;
       const sending = event === 'tx' ? undefined : sent.get(frame);
       const causes = [...lived(record).map((name) => latest.get(name)), sending?.lamport];
-      if (causes.some((cause) => (cause as number) >= time)) wrong.push(record);
+      if (causes.some((cause) => (cause as number) >= time)) violations.push(record);
       for (const name of lived(record)) latest.set(name, time);
       if (event === 'tx' && sent.has(frame)) seen['names again'] += 1;
       if (event === 'tx') sent.set(frame, record);
@@ -85,6 +85,6 @@ test('whatever could have influenced a record of a storm has a smaller time', ()
       if (event === 'down') seen.restarts += 1;
     });
   }
-  expect(wrong).toEqual([]);
+  expect(violations).toEqual([]);
   for (const [what, times] of Object.entries(seen)) expect(times, what).toBeGreaterThan(0);
 });

@@ -1,8 +1,8 @@
 /** Whole runs over the `wifi` radio: its settings reach the air, and a script repeats its stalls. */
 import { expect, test } from 'vitest';
 import { nodeCrypto as crypto } from '../../../firmware/platform/crypto.ts';
-import { mixed } from '../../../sim/campaign/mix.ts';
-import { withoutChance } from '../../../sim/campaign/shrink.ts';
+import { mixScenario } from '../../../sim/campaign/mix.ts';
+import { asScript } from '../../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../../sim/faults/faults.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { Run, run } from '../../../sim/run/run.ts';
@@ -53,7 +53,7 @@ test('a run that is written as a script has the same stalls', () => {
   const decisions: ScenarioEvent[] = [];
   const first = run(scenario, { crypto, onDecision: (event) => decisions.push(event) });
   expect(decisions).not.toEqual([]);
-  const written = parseScenario(scenarioText(withoutChance(scenario, decisions)), 'script.yaml');
+  const written = parseScenario(scenarioText(asScript(scenario, decisions)), 'script.yaml');
   expect(run(written, { crypto }).traceHash).toBe(first.traceHash);
   expect(run({ ...written, stalls: null }, { crypto }).traceHash).not.toBe(first.traceHash);
 });
@@ -62,7 +62,7 @@ test('a campaign keeps stalls and docked lease, and its batteries outlast a stal
   const text = 'radio: wifi\nstalls: { every: 1m }\ntiming: { dockedLeaseMs: 45000 }';
   const base = parseScenario(text, 'wifi.yaml');
   for (let seed = 1; seed <= 30; seed += 1) {
-    const { options } = new Run(mixed(base, seed, new Set()), { crypto }).zones[0]!.swarm;
+    const { options } = new Run(mixScenario(base, seed, new Set()), { crypto }).zones[0]!.swarm;
     expect(options.radio).toMatchObject({ stalls: { everyMs: 60_000 } });
     expect(options.timing).toMatchObject({ leaseMs: 30_000, dockedLeaseMs: 45_000 });
     expect(options.speed).toBeLessThanOrEqual(160);

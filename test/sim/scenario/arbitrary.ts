@@ -5,23 +5,23 @@ import {
   EVENT_NAMES,
   FAULT_NAMES,
   faultsOf,
-  isMishap,
-  isOfFrame,
+  isFrameFault,
+  isFrameFaultName,
   type ScenarioEvent,
 } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import {
-  nonsenseOfLinks,
-  nonsenseOfScript,
-  strangersInScript,
-} from '../../../sim/scenario/nonsense.ts';
-import {
   LIMITS,
-  type Members,
+  type MemberCounts,
   memberIds,
   PROMISES,
   type Scenario,
 } from '../../../sim/scenario/scenario.ts';
+import {
+  validateLinks,
+  validateScriptMembers,
+  validateScriptOrder,
+} from '../../../sim/scenario/validation.ts';
 import { PAUSE_SIGNALS } from '../../../sim/world/defects.ts';
 import { LAN_TIMING, TIMING_PROFILES } from '../../../src/radio/timing.ts';
 import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
@@ -36,7 +36,7 @@ const share = between(0, 1);
 const spanMs = fc.oneof(between(Number.MIN_VALUE, 1e9), fc.integer({ min: 1, max: 10_000_000 }));
 const forMs = fc.option(spanMs);
 
-function anyEvent(members: Members, atMs: number): fc.Arbitrary<ScenarioEvent> {
+function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEvent> {
   const ids = memberIds(members);
   const member = fc.constantFrom(...ids);
   const robot = fc.constantFrom(...ids.filter((id) => id.startsWith('r')));
@@ -105,7 +105,7 @@ function anyEvent(members: Members, atMs: number): fc.Arbitrary<ScenarioEvent> {
     }),
     fc.record({ do: one('heal', 'settle'), atMs: at }),
     fc.record({
-      do: one(...EVENT_NAMES.filter(isOfFrame)),
+      do: one(...EVENT_NAMES.filter(isFrameFaultName)),
       frame,
       to: member,
       copy: fc.integer({ min: 1, max: 9 }),
@@ -127,7 +127,7 @@ const weather = fc
   // What is late is late by something.
   .map((drawn) => ({ ...drawn, late: drawn.lateMs === 0 ? 0 : drawn.late }));
 
-const members: fc.Arbitrary<Members> = fc.record({
+const members: fc.Arbitrary<MemberCounts> = fc.record({
   robots: fc.integer({ min: 2, max: LIMITS.robots }),
   pads: fc.integer({ min: 1, max: LIMITS.pads }),
   guard: fc.constantFrom('controller', 'robots'),
@@ -137,23 +137,26 @@ const members: fc.Arbitrary<Members> = fc.record({
 /** Leaves out what cannot happen after what stands before it. */
 function sensible(
   script: readonly ScenarioEvent[],
-  among: Members,
+  among: MemberCounts,
   forMs: number,
 ): ScenarioEvent[] {
   const kept: ScenarioEvent[] = [];
   for (const next of script) {
     const longer = [...kept, next];
-    const found = [...nonsenseOfScript(longer, among, forMs), ...strangersInScript(longer, among)];
+    const found = [
+      ...validateScriptOrder(longer, among, forMs),
+      ...validateScriptMembers(longer, among),
+    ];
     if (found.length === 0) kept.push(next);
   }
   return kept;
 }
 
 function timeOf(next: ScenarioEvent): number {
-  return isMishap(next) ? 0 : next.atMs;
+  return isFrameFault(next) ? 0 : next.atMs;
 }
 
-function parts(among: Members): fc.Arbitrary<Partial<Scenario>> {
+function parts(among: MemberCounts): fc.Arbitrary<Partial<Scenario>> {
   const member = fc.constantFrom(...memberIds(among));
   const script = fc
     .array(
@@ -238,7 +241,7 @@ export const scenarios: fc.Arbitrary<Scenario> = members
       // Who draws a place is nobody whom a person could add, or who has a place elsewhere.
       anonymous: scenario.anonymous && scenario.late + scenario.visitors === 0,
       stalls: scenario.radio === 'wifi' ? scenario.stalls : null,
-      gains: nonsenseOfLinks({ gains, hidden }, scenario).length === 0 ? gains : [],
+      gains: validateLinks({ gains, hidden }, scenario).length === 0 ? gains : [],
       zones: script.length === 0 ? zones : 1,
       script,
     };

@@ -40,25 +40,23 @@ test('the defaults are those of the page', () => {
 });
 
 test('every fault has its row, in its own words', () => {
-  const rows = rowsOf('Faults').map(([name, words]) => [unquoted(name!), words]);
-  expect(rows).toEqual(FAULT_NAMES.map((name) => [name, FAULTS[name].words]));
+  const rows = rowsOf('Faults').map(([name, description]) => [unquoted(name!), description]);
+  expect(rows).toEqual(FAULT_NAMES.map((name) => [name, FAULTS[name].description]));
 });
 
 describe('the happenings of the page', () => {
-  const happenings = rowsOf('The script')
-    .map(([happening]) => unquoted(happening!))
+  const events = rowsOf('The script')
+    .map(([event]) => unquoted(event!))
     .filter((text) => text.startsWith('{'));
 
   test('can all be read', () => {
-    const script = happenings.map((text) => `  - ${text}`).join('\n');
+    const script = events.map((text) => `  - ${text}`).join('\n');
     const scenario = parseScenario(`script:\n${spread(script)}`, 'page');
-    expect(scenario.script).toHaveLength(happenings.length);
+    expect(scenario.script).toHaveLength(events.length);
   });
 
   test('have every verb', () => {
-    const shown = EVENT_NAMES.filter((verb) =>
-      happenings.some((text) => text.includes(`${verb}: `)),
-    );
+    const shown = EVENT_NAMES.filter((verb) => events.some((text) => text.includes(`${verb}: `)));
     expect(shown).toEqual(EVENT_NAMES);
   });
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { timeText } from '../../../sim/scenario/duration.ts';
+import { formatExactDuration } from '../../../sim/scenario/duration.ts';
 import { parseDuration, parseTime } from '../../../src/runtime/duration.ts';
 
 test.each<[ms: number, text: string]>([
@@ -17,7 +17,7 @@ test.each<[ms: number, text: string]>([
   [1e-7, '0.0000001ms'],
   [1234.5678901234567, '1.2345678901234567s'],
 ])('%d ms is written as %s', (ms, text) => {
-  expect(timeText(ms)).toBe(text);
+  expect(formatExactDuration(ms)).toBe(text);
   expect(parseTime(text)).toBe(ms);
 });
 
@@ -32,7 +32,7 @@ test('every number of milliseconds is read back to its last bit', () => {
   const numbers = fc.double({ noNaN: true, noDefaultInfinity: true }).map((ms) => ms + 0);
   fc.assert(
     fc.property(numbers, (ms) => {
-      expect(parseTime(timeText(ms))).toBe(ms);
+      expect(parseTime(formatExactDuration(ms))).toBe(ms);
     }),
   );
 });
@@ -40,7 +40,7 @@ test('every number of milliseconds is read back to its last bit', () => {
 test('what stands in a file may be typed as an option, too', () => {
   fc.assert(
     fc.property(fc.double({ min: 1e-300, max: 1e300, noNaN: true }), (ms) => {
-      expect(parseDuration(timeText(ms))).toBe(ms);
+      expect(parseDuration(formatExactDuration(ms))).toBe(ms);
     }),
   );
 });

@@ -27,8 +27,8 @@ function complaintAbout(file: string): string {
 }
 
 /** About a script with these happenings. */
-function ofScript(...happenings: string[]): string {
-  return complaint(`script:\n${happenings.map((happening) => `  - ${happening}\n`).join('')}`);
+function ofScript(...events: string[]): string {
+  return complaint(`script:\n${events.map((event) => `  - ${event}\n`).join('')}`);
 }
 
 test('a good file has no complaint', () => {

@@ -1,7 +1,7 @@
 /** A pad's relay keeps the time that it was given, by the pad's own clock, whoever is alive. */
 import { describe, expect, it } from 'vitest';
 import { DriftingClock } from '../../../sim/world/clock.ts';
-import { Relay } from '../../../sim/world/relay.ts';
+import { PadRelay } from '../../../sim/world/relay.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 
 /** The pad's clock shows 5000 at the start, and goes twice as fast. */
@@ -9,7 +9,7 @@ function bench() {
   const schedule = new Schedule();
   const clock = new DriftingClock(schedule, 2, 5000);
   const changes: [closed: boolean, atMs: number][] = [];
-  const relay = new Relay(schedule, clock, (closed) =>
+  const relay = new PadRelay(schedule, clock, (closed) =>
     changes.push([closed, Math.round(schedule.nowMs)]),
   );
   const give = (forMs: number): void =>
@@ -75,7 +75,7 @@ describe('a relay', () => {
     give(2000);
     schedule.at(500, () => {
       clock.setRate(0.5);
-      relay.look();
+      relay.update();
     });
     schedule.run(10_000);
     expect(changes).toEqual([

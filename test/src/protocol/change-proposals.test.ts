@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import type { Beat, Change } from '../../../src/protocol/message.ts';
-import { Company } from './company.ts';
+import { Cluster } from './cluster.ts';
 import { Actor, fence, LAN } from './stage.ts';
 
 const DOCKED_MS = 30_000;
@@ -63,7 +63,7 @@ describe('a robot that restarts while a docked lease of an earlier roster may be
   });
 
   it('proposes the next change, as the leader, only after its quarantine', () => {
-    const company = new Company(options);
+    const company = new Cluster(options);
     // The quarantine would end early if every robot reported that it holds no lease.
     company.away.add(0);
     company.enter(1, { disk: 101, changes });

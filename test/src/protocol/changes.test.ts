@@ -1,18 +1,18 @@
 /** Roster changes that would give one slot to two robots, or leave no robot to vote. */
 import { describe, expect, it } from 'vitest';
-import { changed, type RosterChange, whyNotChange } from '../../../src/protocol/changes.ts';
+import { applyChange, type RosterChange, validateChange } from '../../../src/protocol/changes.ts';
 import { MAX_ROBOTS } from '../../../src/protocol/roster.ts';
 import { rosterOf } from './stage.ts';
 
 /** r1 has disk 11, r2 was removed, r3 is in slot 2 and p1 in slot 3. */
-const ROSTER = changed(changed(rosterOf({}), { do: 'remove', place: 1 }), {
+const ROSTER = applyChange(applyChange(rosterOf({}), { do: 'remove', place: 1 }), {
   do: 'replace',
   place: 0,
   disk: 11,
 });
-const add = (id: string, place: number): RosterChange => ({
+const add = (id: string, member: number): RosterChange => ({
   do: 'add',
-  place,
+  place: member,
   id,
   rank: 9,
   disk: 77,
@@ -28,14 +28,14 @@ describe('a roster change', () => {
     ['gives a member a second slot', add('r3', 4)],
     ['replaces a disk with itself', { do: 'replace', place: 0, disk: 11 }],
   ])('is refused when it %s', (_, change) => {
-    const reason = whyNotChange(ROSTER, change);
+    const reason = validateChange(ROSTER, change);
     expect(reason).not.toBeNull();
     expect(reason).toMatchSnapshot();
   });
 
   it('is refused when it removes the last robot', () => {
-    const alone = changed(ROSTER, { do: 'remove', place: 0 });
-    expect(whyNotChange(alone, { do: 'remove', place: 2 })).toMatchInlineSnapshot(
+    const alone = applyChange(ROSTER, { do: 'remove', place: 0 });
+    expect(validateChange(alone, { do: 'remove', place: 2 })).toMatchInlineSnapshot(
       `"r3 is the last robot"`,
     );
   });
@@ -46,6 +46,6 @@ describe('a roster change', () => {
     ['replaces a disk with another', { do: 'replace', place: 0, disk: 12 }],
     ['removes one of two robots', { do: 'remove', place: 0 }],
   ])('is allowed when it %s', (_, change) => {
-    expect(whyNotChange(ROSTER, change)).toBeNull();
+    expect(validateChange(ROSTER, change)).toBeNull();
   });
 });

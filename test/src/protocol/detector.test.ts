@@ -55,12 +55,12 @@ describe('the failure detector', () => {
 
   it('grows by half an interval with each suspicion that was wrong, up to six', () => {
     const watch = startWatch(0, BEAT);
-    for (let wrong = 1; wrong <= 20; wrong += 1) {
+    for (let falseSuspicions = 1; falseSuspicions <= 20; falseSuspicions += 1) {
       watch.suspected = true;
-      expect(noteSign(watch, wrong * 1000, BEAT)).toBe(true);
+      expect(noteSign(watch, falseSuspicions * 1000, BEAT)).toBe(true);
       expect(watch.suspected).toBe(false);
-      const expected = BEAT * (2 + Math.min(6, wrong / 2)) + MARGIN;
-      expect(suspectAtMs(watch, MARGIN) - wrong * 1000).toBeCloseTo(expected);
+      const expected = BEAT * (2 + Math.min(6, falseSuspicions / 2)) + MARGIN;
+      expect(suspectAtMs(watch, MARGIN) - falseSuspicions * 1000).toBeCloseTo(expected);
     }
   });
 
@@ -70,14 +70,14 @@ describe('the failure detector', () => {
       fc.property(gaps, (late) => {
         const watch = startWatch(0, BEAT);
         let nowMs = 0;
-        let wrong = 0;
+        let falseSuspicions = 0;
         for (const gap of late) {
           nowMs += BEAT + gap;
           watch.suspected = nowMs >= suspectAtMs(watch, MARGIN);
-          if (noteSign(watch, nowMs, BEAT)) wrong += 1;
+          if (noteSign(watch, nowMs, BEAT)) falseSuspicions += 1;
         }
         // Each adds a half to what sinks by 1/64 a sign, and six are there at most.
-        expect(wrong).toBeLessThanOrEqual(late.length / 32 + 12);
+        expect(falseSuspicions).toBeLessThanOrEqual(late.length / 32 + 12);
       }),
       { numRuns: 50 },
     );
@@ -97,9 +97,9 @@ describe('the failure detector', () => {
     watch.suspected = true;
     noteSign(watch, 0, BEAT);
     for (let sign = 1; sign < 32; sign += 1) expect(noteSign(watch, sign * BEAT, BEAT)).toBe(false);
-    expect(watch.patience).toBeGreaterThan(0);
+    expect(watch.extraIntervals).toBeGreaterThan(0);
     noteSign(watch, 32 * BEAT, BEAT);
-    expect(watch.patience).toBe(0);
+    expect(watch.extraIntervals).toBe(0);
   });
 
   it('follows the pace that was promised last', () => {

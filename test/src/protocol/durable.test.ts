@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { atNewPlace, type Durable, freshDurable } from '../../../src/protocol/durable.ts';
+import { atNewSlot, type Durable, freshDurable } from '../../../src/protocol/durable.ts';
 
 describe('a robot that is given a new slot', () => {
   it('votes at once if its disk has never been used', () => {
-    expect(atNewPlace(freshDurable(7)).standing).toBe('member');
+    expect(atNewSlot(freshDurable(7)).standing).toBe('member');
   });
 
   it.each<[string, Partial<Durable>]>([
@@ -11,6 +11,6 @@ describe('a robot that is given a new slot', () => {
     ['has lost its state', { standing: 'outsider' }],
   ])('gains no vote if it %s', (_, state) => {
     const durable = { ...freshDurable(7), ...state };
-    expect(atNewPlace(durable)).toEqual(durable);
+    expect(atNewSlot(durable)).toEqual(durable);
   });
 });

@@ -241,9 +241,9 @@ describe('an orphaned entry: a newer token was minted', () => {
     robot.outputs = [];
     robot.wait(untilMs - robot.now);
     // Somebody has to tell the body to leave, and that its lease is over.
-    const told = robot.take(/must-leave|exit/);
-    expect(told).toContainEqual(expect.stringContaining('- must-leave pad=0'));
-    expect(told).toContain('* exit pad=0 fence=(5,11) reason=lease-over');
-    expect(told).toContain('- exited pad=0 reason=lease-over');
+    const outputs = robot.take(/must-leave|exit/);
+    expect(outputs).toContainEqual(expect.stringContaining('- must-leave pad=0'));
+    expect(outputs).toContain('* exit pad=0 fence=(5,11) reason=lease-over');
+    expect(outputs).toContain('- exited pad=0 reason=lease-over');
   });
 });

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { robotMembers } from '../../../src/protocol/roster.ts';
-import { Company } from './company.ts';
+import { Cluster } from './cluster.ts';
 import { Actor, fence, settled } from './stage.ts';
 
 const FIVE = { robots: 5 };
@@ -16,24 +16,24 @@ const members = (actor: Actor) => robotMembers(actor.state.context.roster);
 
 describe('a change of the roster', () => {
   it('is made by the leader, and reaches everybody', () => {
-    const company = new Company(FIVE).wait(1000).change(REMOVE).wait(500);
+    const company = new Cluster(FIVE).wait(1000).change(REMOVE).wait(500);
     expect(company.versions).toEqual([1, 1, 1, 1, 1, 1]);
     expect(members(company.actors[2]!)).toEqual([0, 2, 3, 4]);
     expect(company.actors[2]!.disk).toMatchObject({ changes: [{ change: REMOVE }] });
   });
 
   it('is made by nobody else', () => {
-    const company = new Company(FIVE).wait(1000);
+    const company = new Cluster(FIVE).wait(1000);
     expect(company.leader.self).toBe(4);
     company.actors[0]!.step({ type: 'change', change: REMOVE });
     expect(company.wait(1000).versions).toEqual([0, 0, 0, 0, 0, 0]);
   });
 
   it('is the only one at its time', () => {
-    const company = new Company(FIVE).wait(1000);
+    const company = new Cluster(FIVE).wait(1000);
     const { leader } = company;
     company.change(REMOVE);
-    expect(leader.member.whyNotChange(ADD)).toMatchInlineSnapshot(
+    expect(leader.member.validateChange(ADD)).toMatchInlineSnapshot(
       `"another change is under way: wait for it"`,
     );
     company.change(ADD).wait(1000);
@@ -41,7 +41,7 @@ describe('a change of the roster', () => {
   });
 
   it('needs a majority of the robots, and is made as soon as there is one', () => {
-    const company = new Company(FIVE).wait(1000);
+    const company = new Cluster(FIVE).wait(1000);
     for (const robot of [0, 1, 2]) company.away.add(robot);
     company.change(REMOVE).wait(3000);
     expect(company.versions).toEqual([0, 0, 0, 0, 0, 0]);
@@ -50,7 +50,7 @@ describe('a change of the roster', () => {
   });
 
   it('needs a majority of those after it as well', () => {
-    const company = new Company({ robots: 3 }).wait(1000);
+    const company = new Cluster({ robots: 3 }).wait(1000);
     // Two of three agree, and that is not enough for four, of which the new one says nothing.
     company.away.add(0);
     company.change({ ...ADD, place: 4, id: 'r4' });
@@ -60,7 +60,7 @@ describe('a change of the roster', () => {
   });
 
   it('is gone on with by the next leader, when its own one is gone', () => {
-    const company = new Company(FIVE).wait(1000).change(REMOVE).wait(10);
+    const company = new Cluster(FIVE).wait(1000).change(REMOVE).wait(10);
     company.away.add(4);
     company.wait(4000);
     expect(company.leader.self).not.toBe(1);
@@ -71,7 +71,7 @@ describe('a change of the roster', () => {
 
   it('is told to the robot that it adds by whoever wants to lead next: without its vote nobody could (L1)', () => {
     // r1 is gone, and r3 is cut off while it adds r4: of four robots three must vote, and r2 and r3 are two.
-    const company = new Company({ robots: 3 }).wait(1000);
+    const company = new Cluster({ robots: 3 }).wait(1000);
     const newcomer = company.enter(4, { disk: 77, standing: 'joining', peers: {} });
     company.wait(1000).away.add(4).add(0);
     company.change({ do: 'add', place: 4, id: 'r4', rank: 4, disk: 77 }).wait(20);
@@ -85,7 +85,7 @@ describe('a change of the roster', () => {
   });
 
   it('is told to whoever was away, one after the other', () => {
-    const company = new Company(FIVE).wait(1000);
+    const company = new Cluster(FIVE).wait(1000);
     company.away.add(0);
     company.change(REMOVE).wait(1000).change({ do: 'rank', place: 2, rank: 9 }).wait(1000);
     expect(company.versions).toEqual([0, 2, 2, 2, 2, 2]);
@@ -97,7 +97,7 @@ describe('a change of the roster', () => {
 
 describe('a robot that is added', () => {
   it('votes and leads like all others, also after a restart', () => {
-    const company = new Company(FIVE).wait(1000);
+    const company = new Cluster(FIVE).wait(1000);
     const newcomer = company.enter(6, { disk: 77, standing: 'joining', peers: {} });
     company.change(ADD).wait(1000);
     expect(newcomer.disk.standing).toBe('member');
@@ -108,7 +108,7 @@ describe('a robot that is added', () => {
   });
 
   it('does not vote with another disk than the one that it was taken in with (S5)', () => {
-    const company = new Company(FIVE).wait(1000).change(ADD).wait(1000);
+    const company = new Cluster(FIVE).wait(1000).change(ADD).wait(1000);
     const impostor = company.enter(6, { disk: 78, standing: 'joining', peers: {} });
     company.wait(3000);
     expect(impostor.disk.standing).toBe('outsider');
@@ -170,7 +170,7 @@ describe('a pad that robots guard', () => {
   });
 
   it('keeps the next change waiting until leases of before the last one are over', () => {
-    const company = new Company(PASSIVE).wait(1000).change(REMOVE).wait(1000);
+    const company = new Cluster(PASSIVE).wait(1000).change(REMOVE).wait(1000);
     company.change({ do: 'rank', place: 2, rank: 9 }).wait(500);
     expect(company.versions[0]).toBe(1);
     expect(company.wait(3000).versions[0]).toBe(2);
@@ -178,7 +178,7 @@ describe('a pad that robots guard', () => {
 });
 
 it('a robot that was removed leads no more, and asks for no pad', () => {
-  const company = new Company(FIVE).wait(1000).change({ do: 'remove', place: 4 }).wait(100);
+  const company = new Cluster(FIVE).wait(1000).change({ do: 'remove', place: 4 }).wait(100);
   const gone = company.actors[4]!;
   gone.step({ type: 'want', pad: 0, urgency: 3 });
   expect(gone.messages('request')).toEqual([]);

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   enqueue,
+  incarnationOf,
   isQueued,
-  lifeOf,
   type Queue,
   type Urgency,
-  withoutFormerLife,
+  withoutOldIncarnation,
   withoutRobot,
 } from '../../../src/protocol/queue.ts';
 
@@ -39,8 +39,8 @@ describe('the queue of a token', () => {
           queue = enqueue(queue, request(robot, urgency), maxOvertakes);
           // Counted from the order alone: whom does the robot now precede that it did not before?
           const was = before.indexOf(robot);
-          const place = robots(queue).indexOf(robot);
-          for (const other of robots(queue).slice(place + 1))
+          const position = robots(queue).indexOf(robot);
+          for (const other of robots(queue).slice(position + 1))
             if (was < 0 || before.indexOf(other) < was)
               overtaken.set(other, (overtaken.get(other) ?? 0) + 1);
           for (const entry of queue) {
@@ -145,10 +145,10 @@ describe('the queue of a token', () => {
   });
 
   it('keeps what a later life asked for when an older one is heard to be over, and drops the older', () => {
-    const queue: Queue = [{ robot: 0, life: lifeOf(5), urgency: 0, overtaken: 1 }];
-    for (const boot of [4, 5]) expect(withoutFormerLife(queue, 0, boot)).toBe(queue);
-    for (const boot of [6, 7]) expect(withoutFormerLife(queue, 0, boot)).toEqual([]);
-    expect(withoutFormerLife(queue, 1, 6)).toBe(queue);
+    const queue: Queue = [{ robot: 0, life: incarnationOf(5), urgency: 0, overtaken: 1 }];
+    for (const boot of [4, 5]) expect(withoutOldIncarnation(queue, 0, boot)).toBe(queue);
+    for (const boot of [6, 7]) expect(withoutOldIncarnation(queue, 0, boot)).toEqual([]);
+    expect(withoutOldIncarnation(queue, 1, 6)).toBe(queue);
   });
 });
 

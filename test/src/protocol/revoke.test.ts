@@ -7,7 +7,7 @@ import type {
   Refuse,
   TokenPass,
 } from '../../../src/protocol/message.ts';
-import { passPatienceMs } from '../../../src/protocol/token.ts';
+import { passTimeoutMs } from '../../../src/protocol/token.ts';
 import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
 const PAD = 3;
@@ -86,7 +86,7 @@ describe('the controller', () => {
 
   it('says it again until it sees the newer token, also when the pad is free by then', () => {
     const pad = release(leased());
-    const everyMs = passPatienceMs(pad.state.context);
+    const everyMs = passTimeoutMs(pad.state.context);
     pad.wait(3 * everyMs);
     expect(pad.messages('refuse')).toHaveLength(4);
     // Somebody has only heard that the old token is void.

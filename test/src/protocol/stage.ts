@@ -69,12 +69,12 @@ function text(value: unknown): string {
     if ('epoch' in fields && 'counter' in fields && Object.keys(fields).length === 2)
       return `(${fields.epoch},${fields.counter})`;
     if ('overtaken' in fields) return `${fields.robot}^${fields.urgency}+${fields.overtaken}`;
-    return `{${words(fields, '')}}`;
+    return `{${formatFields(fields, '')}}`;
   }
   return String(value);
 }
 
-function words(fields: object, head: string): string {
+function formatFields(fields: object, head: string): string {
   const rest = Object.entries(fields).map(([name, value]) => `${name}=${text(value)}`);
   return [head, ...rest].filter((word) => word !== '').join(' ');
 }
@@ -85,19 +85,19 @@ export function line(output: Output): string | null {
     case 'send': {
       const { kind, ...fields } = output.message;
       const to = output.air ? (output.self ? '>@' : '>') : '@';
-      return words(fields, `${to} ${kind}${output.durable ? '!' : ''}`);
+      return formatFields(fields, `${to} ${kind}${output.durable ? '!' : ''}`);
     }
     case 'event': {
       const { event, ...fields } = output.event;
-      return words(fields, `* ${event}`);
+      return formatFields(fields, `* ${event}`);
     }
     case 'persist': {
       const { boot, epoch, votedFor, standing } = output.durable;
-      return words({ boot, epoch, votedFor, standing }, 'disk');
+      return formatFields({ boot, epoch, votedFor, standing }, 'disk');
     }
     default: {
       const { do: what, ...fields } = output;
-      return words(fields, `- ${what}`);
+      return formatFields(fields, `- ${what}`);
     }
   }
 }

@@ -113,16 +113,16 @@ describe('admissions to a passive pad', () => {
 
   it('begin with another robot at each attempt', () => {
     // r1 asks: it may not hear those that answer first, and they silence the rest.
-    const places = [1, 2, 3, 4, 5].map((attempt) =>
+    const positions = [1, 2, 3, 4, 5].map((attempt) =>
       [1, 2, 3, 4].map((self) => {
         const robot = Actor.ready(self, PASSIVE).hear(0, enter(attempt));
-        let place = 0;
-        for (; place < 9 && robot.messages('admit').length === 0; place += 1)
+        let position = 0;
+        for (; position < 9 && robot.messages('admit').length === 0; position += 1)
           robot.wait(STAGGER_MS);
-        return place;
+        return position;
       }),
     );
-    expect(places).toEqual([
+    expect(positions).toEqual([
       [0, 1, 2, 3],
       [1, 2, 3, 0],
       [2, 3, 0, 1],
@@ -163,11 +163,11 @@ describe('WELCOMEs', () => {
   it('and HELLOs of one member never leave in the same place', () => {
     const r4 = Actor.ready(3, SHARED);
     const spoke: number[] = [];
-    for (let place = 0; place < 60; place += 1) {
+    for (let position = 0; position < 60; position += 1) {
       const from = { type: 'message', from: 0, boot: 2, sequence: 1 } as const;
-      if (place % 6 === 0) r4.step({ ...from, message: hello(), proven: false });
+      if (position % 6 === 0) r4.step({ ...from, message: hello(), proven: false });
       const kinds = r4.wait(STAGGER_MS).take(/^> (?:hello|welcome)/);
-      spoke.push(...kinds.map(() => place));
+      spoke.push(...kinds.map(() => position));
     }
     expect(spoke).toHaveLength(10);
     expect(new Set(spoke)).toHaveLength(10);

@@ -5,14 +5,14 @@
 
 import { expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
-import { Company } from './company.ts';
+import { Cluster } from './cluster.ts';
 
 const VISITED = { robots: 3, visitors: 2 };
 const [P1, V1, V2] = [3, 4, 5];
 const FRESH = { standing: 'joining', peers: {} } as const;
 
-function visited(): Company {
-  const company = new Company(VISITED).wait(1000);
+function visited(): Cluster {
+  const company = new Cluster(VISITED).wait(1000);
   company.enter(V1, { ...FRESH, disk: 77 });
   company.enter(V2, { ...FRESH, disk: 78 });
   return company.wait(1000);
@@ -55,7 +55,7 @@ test('nor is it missed: two of three robots go on without it', () => {
 
 test('no change of the roster makes more of it', () => {
   const { leader } = visited();
-  const whyNot = (change: RosterChange) => leader.member.whyNotChange(change);
+  const whyNot = (change: RosterChange) => leader.member.validateChange(change);
   const reason = whyNot({ do: 'add', place: V1, id: 'v1', rank: 9, disk: 77 });
   expect(reason).toMatchInlineSnapshot(
     `"v1 is a visitor here, as the swarm file has it, and no change makes it more"`,

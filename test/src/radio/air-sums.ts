@@ -6,11 +6,11 @@ export interface OnAir {
 }
 
 /** The most air time in any span of `windowMs`, wherever it begins. */
-export function mostOnAirMs(transmissions: readonly OnAir[], windowMs: number): number {
+export function maxOnAirMs(transmissions: readonly OnAir[], windowMs: number): number {
   const sorted = [...transmissions].sort((a, b) => a.startMs - b.startMs);
   // Moving the span to the next start or end only adds to it, so these are all that have to be looked at.
   const edges = sorted.flatMap(({ startMs, airMs }) => [startMs, startMs + airMs - windowMs]);
-  let mostMs = 0;
+  let maxMs = 0;
   for (const fromMs of edges) {
     let sumMs = 0;
     for (const { startMs, airMs } of sorted) {
@@ -18,7 +18,7 @@ export function mostOnAirMs(transmissions: readonly OnAir[], windowMs: number): 
       const endMs = Math.min(startMs + airMs, fromMs + windowMs);
       sumMs += Math.max(0, endMs - Math.max(startMs, fromMs));
     }
-    mostMs = Math.max(mostMs, sumMs);
+    maxMs = Math.max(maxMs, sumMs);
   }
-  return mostMs;
+  return maxMs;
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { airtimeMs, type LoraAirtime, uartMs } from '../../../src/radio/airtime.ts';
 import { endToEndMs, frameAirMs, frameUartMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { SeededFate, Stage } from '../../sim/air/stage.ts';
+import { SeededDecisions, Stage } from '../../sim/air/stage.ts';
 
 const LORA: LoraAirtime = {
   kind: 'lora',
@@ -70,9 +70,9 @@ describe('a frame of 40 bytes from computer to computer', () => {
     expect(endToEndMs(profile, 40)).toBeCloseTo(expectedMs, 1);
     if (publishedMs !== null) expect(Math.round(endToEndMs(profile, 40))).toBe(publishedMs);
 
-    const fate = new SeededFate(1);
-    fate.fraction = () => 0; // no back-off
-    const stage = new Stage({ profile, stations: 3, fate });
+    const decisions = new SeededDecisions(1);
+    decisions.fraction = () => 0; // no back-off
+    const stage = new Stage({ profile, stations: 3, decisions });
     stage.sendAt(1000, 1);
     stage.timeline.run();
     expect(stage.heard().map(({ heard, bytes }) => [heard, bytes.length])).toEqual([

@@ -5,7 +5,7 @@ import { DutyBudget, type FrameClass, RESTARTS } from '../../../src/radio/duty-b
 import { longestBusyMs } from '../../../src/radio/occupancy.ts';
 import { frameAirMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { mostOnAirMs, type OnAir } from './air-sums.ts';
+import { maxOnAirMs, type OnAir } from './air-sums.ts';
 import { frameOf, TransmitStage } from './transmit-stage.ts';
 
 const RULE = { share: 0.1, windowMs: 3_600_000 };
@@ -19,9 +19,9 @@ test('the sum over a span counts what of a frame lies within it', () => {
     { startMs: 108, airMs: 10 },
     { startMs: 300, airMs: 10 },
   ];
-  expect(mostOnAirMs(onAir, 100)).toBe(20);
-  expect(mostOnAirMs(onAir, 109)).toBe(21);
-  expect(mostOnAirMs(onAir, 1000)).toBe(40);
+  expect(maxOnAirMs(onAir, 100)).toBe(20);
+  expect(maxOnAirMs(onAir, 109)).toBe(21);
+  expect(maxOnAirMs(onAir, 1000)).toBe(40);
 });
 
 /** Something to send: how long after the one before, and how far into its lag it goes on the air. */
@@ -48,10 +48,10 @@ const anyWish: fc.Arbitrary<Wish> = fc.record({
 const LAG_MS = 40_000;
 
 /** Lives of one member, one after the other on one clock; returns what was on the air. */
-function live(lives: readonly (readonly Wish[])[]): (OnAir & { kind: FrameClass })[] {
+function live(incarnations: readonly (readonly Wish[])[]): (OnAir & { kind: FrameClass })[] {
   const onAir: (OnAir & { kind: FrameClass })[] = [];
   let nowMs = 0;
-  for (const wishes of lives) {
+  for (const wishes of incarnations) {
     const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs });
     for (const { afterMs, airMs, kind, lagShare } of wishes) {
       nowMs += afterMs;
@@ -62,7 +62,7 @@ function live(lives: readonly (readonly Wish[])[]): (OnAir & { kind: FrameClass 
   return onAir;
 }
 
-const anyLives = fc.array(fc.array(anyWish, { maxLength: 60 }), {
+const anyIncarnations = fc.array(fc.array(anyWish, { maxLength: 60 }), {
   minLength: 1,
   maxLength: RESTARTS + 1,
 });
@@ -70,8 +70,8 @@ const anyLives = fc.array(fc.array(anyWish, { maxLength: 60 }), {
 describe('in any hour', () => {
   test('all frames together stay within the budget, through ten restarts', () => {
     fc.assert(
-      fc.property(anyLives, (lives) => {
-        expect(mostOnAirMs(live(lives), RULE.windowMs)).toBeLessThanOrEqual(BUDGET_MS);
+      fc.property(anyIncarnations, (incarnations) => {
+        expect(maxOnAirMs(live(incarnations), RULE.windowMs)).toBeLessThanOrEqual(BUDGET_MS);
       }),
       { numRuns: 200 },
     );
@@ -79,9 +79,9 @@ describe('in any hour', () => {
 
   test('reports stay within half of it', () => {
     fc.assert(
-      fc.property(anyLives, (lives) => {
-        const reports = live(lives).filter(({ kind }) => kind === 'report');
-        expect(mostOnAirMs(reports, RULE.windowMs)).toBeLessThanOrEqual(BUDGET_MS / 2);
+      fc.property(anyIncarnations, (incarnations) => {
+        const reports = live(incarnations).filter(({ kind }) => kind === 'report');
+        expect(maxOnAirMs(reports, RULE.windowMs)).toBeLessThanOrEqual(BUDGET_MS / 2);
       }),
       { numRuns: 200 },
     );
@@ -105,9 +105,9 @@ describe('in any hour', () => {
         while (budget.spend(kind, nowMs, airMs))
           onAir.push({ startMs: Math.max(nowMs, startMs), airMs });
       }
-      const mostMs = mostOnAirMs(thinned(onAir), RULE.windowMs);
-      expect(mostMs).toBeLessThanOrEqual(limitMs);
-      expect(mostMs).toBeGreaterThan(0.97 * limitMs);
+      const maxMs = maxOnAirMs(thinned(onAir), RULE.windowMs);
+      expect(maxMs).toBeLessThanOrEqual(limitMs);
+      expect(maxMs).toBeGreaterThan(0.97 * limitMs);
     },
   );
 });
@@ -202,9 +202,9 @@ describe('a queue that is asked for more than the band allows', () => {
 
   test('uses most of the budget, and says of the rest why it was not sent', () => {
     const stage = flood(200);
-    const mostMs = mostOnAirMs(byMinute(onAirOf(stage)), RULE.windowMs);
-    expect(mostMs).toBeLessThanOrEqual(BUDGET_MS);
-    expect(mostMs).toBeGreaterThan(0.85 * BUDGET_MS);
+    const maxMs = maxOnAirMs(byMinute(onAirOf(stage)), RULE.windowMs);
+    expect(maxMs).toBeLessThanOrEqual(BUDGET_MS);
+    expect(maxMs).toBeGreaterThan(0.85 * BUDGET_MS);
     expect(new Set(stage.unsent.map(({ reason }) => reason))).toEqual(new Set(['duty-cycle']));
   });
 
@@ -212,7 +212,7 @@ describe('a queue that is asked for more than the band allows', () => {
     // 31.47 ms each 800 ms are 3.9 %; half of what flows in is 4.2 %.
     const stage = flood(800);
     expect(stage.losses).toEqual([]);
-    const reportsMs = mostOnAirMs(byMinute(onAirOf(stage, 2)), RULE.windowMs);
+    const reportsMs = maxOnAirMs(byMinute(onAirOf(stage, 2)), RULE.windowMs);
     expect(reportsMs).toBeLessThanOrEqual(BUDGET_MS / 2);
     expect(reportsMs).toBeGreaterThan(0.42 * BUDGET_MS);
   });
@@ -236,9 +236,9 @@ describe('a queue that is asked for more than the band allows', () => {
     const paid = stage.puts.map(({ atMs }) => ({ startMs: atMs, airMs: frameAirMs(lora, 40) }));
     const lagMs = (lora.queueFrames + 1) * longestBusyMs(lora, lora.mtuBytes);
     // All that was handed over in this time may come onto the air within one period.
-    const mostMs = mostOnAirMs(paid, rule.windowMs + lagMs);
-    expect(mostMs).toBeLessThanOrEqual(rule.share * rule.windowMs);
-    expect(mostMs).toBeGreaterThan(0.85 * rule.share * rule.windowMs);
+    const maxMs = maxOnAirMs(paid, rule.windowMs + lagMs);
+    expect(maxMs).toBeLessThanOrEqual(rule.share * rule.windowMs);
+    expect(maxMs).toBeGreaterThan(0.85 * rule.share * rule.windowMs);
   });
 
   test('reckons with a lag that costs it little of the inflow', () => {

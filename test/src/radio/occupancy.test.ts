@@ -1,7 +1,7 @@
 /** How long modules are busy, at least and at most, beside the simulator's modems. */
 import { describe, expect, test } from 'vitest';
 import { Air } from '../../../sim/air/air.ts';
-import type { Fate } from '../../../sim/air/fate.ts';
+import type { DecisionSource } from '../../../sim/air/decisions.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import { busyMs, longestBackOffMs, longestBusyMs } from '../../../src/radio/occupancy.ts';
 import { endToEndMs, frameUartMs, type SharedProfile } from '../../../src/radio/profile.ts';
@@ -12,13 +12,13 @@ const SHARED = ['hc12', 'sik', 'lora-sf7', 'lora-sf9', 'xbee'] as const;
 /** When a simulated modem has sent its frame; null if it gave up. Of the back-offs it always draws this one. */
 function sentMs(profile: SharedProfile, bytes: number, fraction: number): number | null {
   const schedule = new Schedule();
-  const fate: Fate = { strikes: () => false, fraction: () => fraction };
+  const decisions: DecisionSource = { occurs: () => false, fraction: () => fraction };
   let sent: number | null = null;
   const onHear = (_to: number, _bytes: Uint8Array, { endMs }: { endMs: number }) => {
     sent = endMs;
   };
   const listener = { onHear, onLost: () => {}, onUnsent: () => {} };
-  const air = new Air({ profile, stations: 2, timeline: schedule, fate, listener });
+  const air = new Air({ profile, stations: 2, timeline: schedule, decisions, listener });
   air.send(0, new Uint8Array(bytes));
   schedule.run(60_000);
   return sent;

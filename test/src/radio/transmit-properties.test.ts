@@ -159,10 +159,10 @@ test('no frame is sent when it is stale, nor after the link went down', () => {
 
 test('coordination never waits behind more than one report', () => {
   always(({ stage: { puts }, sent, reports }) => {
-    puts.forEach(({ atMs, frame }, place) => {
+    puts.forEach(({ atMs, frame }, index) => {
       const sinceMs = sent.get(frame[0]!);
       if (sinceMs === undefined) return;
-      const before = puts.slice(0, place);
+      const before = puts.slice(0, index);
       const passed = before.filter((put) => reports.has(put.frame[0]!) && put.atMs > sinceMs);
       expect(passed).toEqual([]);
       expect(atMs).toBeGreaterThanOrEqual(sinceMs);
@@ -171,11 +171,11 @@ test('coordination never waits behind more than one report', () => {
 });
 
 test('the timeline holds a few calls at most, however long it goes on', () => {
-  let most = 0;
+  let max = 0;
   always(({ stage }) => {
-    most = Math.max(most, stage.mostPending);
-    expect(stage.mostPending).toBeLessThanOrEqual(5);
+    max = Math.max(max, stage.maxPending);
+    expect(stage.maxPending).toBeLessThanOrEqual(5);
     expect(stage.pending).toBeLessThanOrEqual(1);
   });
-  expect(most).toBeGreaterThan(1);
+  expect(max).toBeGreaterThan(1);
 });

@@ -26,7 +26,7 @@ export class TransmitStage {
   readonly queue: TransmitQueue;
   /** Calls that the queue has asked for and not had yet. */
   pending = 0;
-  mostPending = 0;
+  maxPending = 0;
   /** What the module does besides taking the frame. */
   onPut: (frame: Uint8Array) => void = () => {};
 
@@ -74,7 +74,7 @@ export class TransmitStage {
       },
       at(atMs, act) {
         stage.pending += 1;
-        stage.mostPending = Math.max(stage.mostPending, stage.pending);
+        stage.maxPending = Math.max(stage.maxPending, stage.pending);
         schedule.at(atMs, () => {
           stage.pending -= 1;
           act();

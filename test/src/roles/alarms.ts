@@ -24,6 +24,8 @@ function robotAlarm(robot: string, raise: (alarms: RobotAlarms) => void): string
 export const OCCUPIED_WITHOUT_LEASE: string = firstAlarm(padActor(true));
 /** In a swarm whose pads have controllers. */
 export const NO_MAJORITY: string = firstAlarm(new RobotActor().wait(60_000));
-export const NO_CHARGE: string = robotAlarm('r1', (alarms) => alarms.gotNothing('p1', 'no-charge'));
-export const NO_GAIN: string = robotAlarm('r1', (alarms) => alarms.gotNothing('p1', 'no-gain'));
+export const NO_CHARGE: string = robotAlarm('r1', (alarms) =>
+  alarms.chargeStalled('p1', 'no-charge'),
+);
+export const NO_GAIN: string = robotAlarm('r1', (alarms) => alarms.chargeStalled('p1', 'no-gain'));
 export const CANNOT_DOCK: string = robotAlarm('r1', (alarms) => alarms.cannotDock('p1'));

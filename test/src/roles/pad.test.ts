@@ -167,7 +167,7 @@ describe('an alarm of its board', () => {
 });
 
 describe('a lease without contact', () => {
-  const PATIENCE_MS = 120_000;
+  const CONTACT_TIMEOUT_MS = 120_000;
 
   /** Renews for so long. */
   function renew(pad: ReturnType<typeof ready>, forMs: number, first = 2): number {
@@ -180,13 +180,13 @@ describe('a lease without contact', () => {
   /** The alarm of a pad whose robot never arrives. */
   function missedAlarm(): string | undefined {
     const pad = ready(false).hear(0, enter(10));
-    renew(pad, PATIENCE_MS);
+    renew(pad, CONTACT_TIMEOUT_MS);
     return pad.take(/alarm/)[0];
   }
 
   it('becomes an alarm after two minutes, once, though nobody says a word just then', () => {
     const pad = ready(false).hear(0, enter(10));
-    renew(pad, PATIENCE_MS - 1);
+    renew(pad, CONTACT_TIMEOUT_MS - 1);
     expect(pad.take(/alarm/)).toEqual([]);
     expect(pad.role.nextDeadlineMs()).toBeLessThanOrEqual(pad.now + 1);
     const alarms = pad.wait(1).take(/alarm/);
@@ -202,9 +202,9 @@ describe('a lease without contact', () => {
 
   it('is over when the robot comes, and counted anew when it drops off', () => {
     const pad = ready(false).hear(0, enter(10));
-    const attempt = renew(pad, PATIENCE_MS - 10);
+    const attempt = renew(pad, CONTACT_TIMEOUT_MS - 10);
     pad.step(contact(true)).step(contact(false));
-    renew(pad, PATIENCE_MS - 1, attempt);
+    renew(pad, CONTACT_TIMEOUT_MS - 1, attempt);
     expect(pad.take(/alarm/)).toEqual([]);
     expect(pad.wait(1).take(/alarm/)).toEqual([missedAlarm()]);
     expect(pad.step(contact(true)).role.describe()).toMatchObject({ alarm: null });
@@ -212,14 +212,14 @@ describe('a lease without contact', () => {
 
   it('is not counted from one robot to the next', () => {
     const pad = ready(false).hear(0, enter(10));
-    renew(pad, PATIENCE_MS - 10);
+    renew(pad, CONTACT_TIMEOUT_MS - 10);
     pad.hear(1, { ...enter(12), released: fence(5, 10) } as Message);
     expect(pad.wait(1000).take(/alarm/)).toEqual([]);
   });
 
   it('stands back behind a fault, without waking anybody for it again and again', () => {
     const pad = ready(false).hear(0, enter(10));
-    renew(pad, PATIENCE_MS - 1);
+    renew(pad, CONTACT_TIMEOUT_MS - 1);
     pad.step(contact(false, 'the relay is welded'));
     expect(pad.wait(5).take(/alarm/)).toEqual(['* alarm reason=the relay is welded']);
     expect(pad.role.nextDeadlineMs()).toBeGreaterThan(pad.now);
@@ -228,7 +228,7 @@ describe('a lease without contact', () => {
 
   it('is nothing to a pad without a sensor', () => {
     const pad = ready(null).hear(0, enter(10));
-    renew(pad, PATIENCE_MS + 1000);
+    renew(pad, CONTACT_TIMEOUT_MS + 1000);
     expect(pad.take(/alarm/)).toEqual([]);
   });
 });

@@ -242,9 +242,9 @@ describe('a pad that is broken', () => {
     expect(asked(broken().wait(60 * LAN.beatMs - 1))).toContain('pad=1');
     expect(asked(broken().wait(60 * LAN.beatMs))).toContain('pad=0');
     const admit = { kind: 'admit' as const, pad: 0, robot: 1, fence: fence(5, 21), attempt: 1 };
-    const mended = broken().hear(3, { ...admit, leaseMs: LAN.leaseMs });
-    mended.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 21) });
-    expect(asked(mended)).toContain('pad=0');
+    const repaired = broken().hear(3, { ...admit, leaseMs: LAN.leaseMs });
+    repaired.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 21) });
+    expect(asked(repaired)).toContain('pad=0');
   });
 
   it('is left by a robot that a person has sent to a pad', () => {

@@ -19,7 +19,7 @@ function member(options: StageOptions = {}): Member {
 
 function led(member: Member, by: number): Member {
   const { election } = member.layers;
-  election.following.leader = { member: by, epoch: 5 };
+  election.follower.leader = { member: by, epoch: 5 };
   election.phase = by === 1 ? 'leading' : 'follower';
   return member;
 }

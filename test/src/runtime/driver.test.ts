@@ -55,14 +55,14 @@ class Bench {
   readonly heardFrom: number[] = [];
   readonly saves: { resolve(): void; reject(): void; durable: Durable }[] = [];
   readonly link = new Link(ours, 0);
-  readonly alarms: (number | null)[] = [];
+  readonly deadlines: (number | null)[] = [];
   onSend: (frame: Uint8Array) => void = () => {};
   readonly driver: Driver;
 
   constructor() {
     const ports = {
       clock: { nowMs: () => 100 },
-      alarm: { set: (atMs: number | null) => void this.alarms.push(atMs) },
+      timer: { set: (atMs: number | null) => void this.deadlines.push(atMs) },
       store: { save: (durable: Durable) => this.save(durable) },
       radio: {
         mtuBytes: 255,
@@ -91,9 +91,9 @@ class Bench {
       onReply: (ticket: number, error: string | null) =>
         void this.log.push(`reply ${ticket} ${error ?? 'ok'}`),
       onFinished: (again: boolean) => void this.log.push(`finished ${again}`),
-      onAside: () => {},
+      onServiceFrame: () => {},
       onHeard: (from: number) => void this.heardFrom.push(from),
-      onTwin: () => void this.log.push('twin'),
+      onDuplicateIdentity: () => void this.log.push('twin'),
     };
     const options = { self: 0, roster: ROSTER, traceFrames: false };
     this.driver = new Driver(this.role, ports, listener, options);
@@ -243,7 +243,7 @@ describe('a promise', () => {
     expect(bench.take()).toEqual(['save boot 1 epoch 4']);
     bench.tick(send(5));
     expect(bench.take()).toEqual([]);
-    expect(bench.alarms.at(-1)).toBeNull();
+    expect(bench.deadlines.at(-1)).toBeNull();
   });
 });
 
@@ -290,10 +290,10 @@ describe('inputs', () => {
 
   it('set the alarm once each, to what the role wants then', async () => {
     const bench = await Bench.started();
-    bench.alarms.length = 0;
+    bench.deadlines.length = 0;
     bench.role.deadlineMs = 250;
     bench.tick();
-    expect(bench.alarms).toEqual([250]);
+    expect(bench.deadlines).toEqual([250]);
   });
 
   it('that are frames are counted, by kind or by reason', async () => {

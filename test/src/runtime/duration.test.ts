@@ -73,7 +73,7 @@ const part = ([unitMs, names]: (typeof UNITS)[number]) =>
       fc.mixedCase(fc.constantFrom<string>(...names)),
       space,
     )
-    .map((words) => ({ text: words.join(''), ms: (words[0] + (words[1] ? 0.5 : 0)) * unitMs }));
+    .map((parts) => ({ text: parts.join(''), ms: (parts[0] + (parts[1] ? 0.5 : 0)) * unitMs }));
 const durations = fc
   .subarray([...UNITS], { minLength: 1 })
   .chain((units) => fc.tuple(...units.map(part)))

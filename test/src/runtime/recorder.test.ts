@@ -4,7 +4,7 @@ import { freshDurable, type Message } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import { Driver } from '../../../src/runtime/driver.ts';
-import type { Life } from '../../../src/runtime/life.ts';
+import type { Incarnation } from '../../../src/runtime/incarnation.ts';
 import { isRecord, type TraceEvent } from '../../../src/runtime/trace.ts';
 import { Link } from '../../../src/wire/link.ts';
 import { codec, ROSTER } from '../wire/swarm.ts';
@@ -12,7 +12,7 @@ import { codec, ROSTER } from '../wire/swarm.ts';
 const ours = codec();
 const claim = (epoch: number): Message => ({ kind: 'claim', epoch });
 const DURABLE = freshDurable(5);
-const LIFE: Life = {
+const INCARNATION: Incarnation = {
   roost: '1.2.3',
   role: 'robot',
   config: { roster: ROSTER, timing: LAN_TIMING, self: 0, maxOvertakes: 4, undockMs: 1 },
@@ -45,7 +45,7 @@ class Bench implements Role {
     const deed = (): void => this.onDeed();
     const ports = {
       clock: { nowMs: () => this.nowMs++ },
-      alarm: { set: () => {} },
+      timer: { set: () => {} },
       // biome-ignore lint/suspicious/noThenProperty: a disk that the test tells when it is done.
       store: { save: () => ({ then: (done: () => void) => this.saves.push(done) }) as never },
       radio: { mtuBytes: 255, send: deed, close: async () => {} },
@@ -56,10 +56,10 @@ class Bench implements Role {
       onEvent: (event: TraceEvent) => void this.events.push(event),
       onReply: () => {},
       onFinished: deed,
-      onAside: () => {},
-      onTwin: deed,
+      onServiceFrame: () => {},
+      onDuplicateIdentity: deed,
     };
-    const options = { self: 0, roster: ROSTER, traceFrames, life: LIFE };
+    const options = { self: 0, roster: ROSTER, traceFrames, life: INCARNATION };
     this.driver = new Driver(this, ports, listener, options);
   }
 
@@ -117,7 +117,7 @@ describe('a record', () => {
     expect(bench.take()).toEqual([]);
     bench.driver.feed({ type: 'start', offPad: true, reason: 'test' });
     expect(bench.take()).toEqual([
-      { event: 'life', format: 1, wire: 1, ...LIFE },
+      { event: 'life', format: 1, wire: 1, ...INCARNATION },
       { event: 'input', at: 100, input: { type: 'start', offPad: true, reason: 'test' } },
       { event: 'persist', save: 1, change: { ...DURABLE, boot: 1 } },
     ]);
@@ -129,7 +129,7 @@ describe('a record', () => {
     bench.tick();
     bench.nowMs = 260.125;
     bench.tick();
-    const body: RoleInput = { type: 'body', report: LIFE.report as never };
+    const body: RoleInput = { type: 'body', report: INCARNATION.report as never };
     bench.driver.feed(body);
     expect(bench.take()).toEqual([
       { event: 'timer', at: 101, due: null },
@@ -163,13 +163,13 @@ describe('a record', () => {
 
   it('of a frame under the own name tells a twin from an echo', () => {
     const bench = Bench.started().tick(send(1));
-    const twin = said(0, claim(9), 2);
+    const duplicate = said(0, claim(9), 2);
     bench.take();
     const echo = new Link(ours, 0);
     echo.startBoot(1);
     bench.driver.hear(echo.seal(claim(1))!);
     expect(bench.take()).toEqual([]);
-    bench.driver.hear(twin.bytes);
+    bench.driver.hear(duplicate.bytes);
     expect(bench.take()).toMatchObject([{ event: 'rx', from: 0, frame: 'r1/2/1', proven: true }]);
     expect(bench.heard.at(-1)).toMatchObject({ type: 'own-frame', boot: 2 });
   });

@@ -136,15 +136,15 @@ describe.each(KINDS)('%s', (kind) => {
   });
 
   it('is nothing with a field above its limit, and something at the limit', () => {
-    LIMITS[kind].forEach((limit, place) => {
+    LIMITS[kind].forEach((limit, index) => {
       if (limit === null) return;
       // ENTER and TOKEN bound the distance to the released fence by the fence itself.
-      if (limit !== 40 && !(kind === 'hold' && place > 1))
+      if (limit !== 40 && !(kind === 'hold' && index > 1))
         expect(
-          decodeFields(kind, fields.with(place, limit)),
-          `${place} at its limit`,
+          decodeFields(kind, fields.with(index, limit)),
+          `${index} at its limit`,
         ).not.toBeNull();
-      expect(decodeFields(kind, fields.with(place, limit + 1)), `${place} above`).toBeNull();
+      expect(decodeFields(kind, fields.with(index, limit + 1)), `${index} above`).toBeNull();
     });
   });
 
@@ -163,15 +163,15 @@ describe.each(KINDS)('%s', (kind) => {
     ['a date', new Date(0)],
     ['a set', new Set([1])],
   ])('is nothing with a field that is %s', (_, odd) => {
-    fields.forEach((_field, place) => {
-      expect(decodeFields(kind, fields.with(place, odd)), `field ${place}`).toBeNull();
+    fields.forEach((_field, index) => {
+      expect(decodeFields(kind, fields.with(index, odd)), `field ${index}`).toBeNull();
     });
   });
 
   it('is nothing with bytes in place of a number, or a number in place of bytes', () => {
-    fields.forEach((field, place) => {
+    fields.forEach((field, index) => {
       const other = typeof field === 'number' ? Uint8Array.of(0) : 0;
-      expect(decodeFields(kind, fields.with(place, other)), `field ${place}`).toBeNull();
+      expect(decodeFields(kind, fields.with(index, other)), `field ${index}`).toBeNull();
     });
   });
 

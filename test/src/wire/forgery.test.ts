@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
 import { type Message, nextUint32, type RandomState } from '../../../src/protocol/index.ts';
-import { ADMINISTRATOR, type Aside } from '../../../src/wire/aside.ts';
 import { type Content, kindNumber } from '../../../src/wire/codec.ts';
 import { FrameCodec, MAX_FRAME_BYTES } from '../../../src/wire/frame.ts';
 import { wrapOffer } from '../../../src/wire/key-offer.ts';
@@ -17,6 +16,7 @@ import {
 } from '../../../src/wire/keyring.ts';
 import { Link, type Received } from '../../../src/wire/link.ts';
 import { Rekey } from '../../../src/wire/rekey.ts';
+import { ADMINISTRATOR, type ServiceFrame } from '../../../src/wire/service-frames.ts';
 import { ROSTER } from './swarm.ts';
 
 const FORGERIES = 300_000;
@@ -87,14 +87,14 @@ const SAID: readonly Exclude<Content, { kind: 'key' | 'keyed' | 'roll' }>[] = [
   { kind: 'command', to: SELF, ticket: 4, verb: bytes },
   { kind: 'reply', to: SELF, ticket: 4, error: bytes },
 ];
-const OFFER: Aside = {
+const OFFER: ServiceFrame = {
   kind: 'key',
   to: SELF,
   ticket: 5,
   wrapped: wrapOffer(nodeKeyWrap, kekOf(SELF), { ...NEXT, id: 3 }),
 };
-const ANSWER: Aside = { kind: 'keyed', ticket: 5, newest: 2, sending: 2, refused: false };
-const ROLL: Aside = { kind: 'roll', keyId: 2 };
+const ANSWER: ServiceFrame = { kind: 'keyed', ticket: 5, newest: 2, sending: 2, refused: false };
+const ROLL: ServiceFrame = { kind: 'roll', keyId: 2 };
 
 /** What PEER says, under each of the two keys, and what the administrator says to SELF. */
 const GENUINE: readonly Uint8Array[] = [
@@ -160,7 +160,7 @@ function withHeader(random: RandomState, at: number, values: readonly number[]):
 const upTo = (count: number) => Array.from({ length: count }, (_, value) => value);
 const KIND_BYTES = [...SAID, OFFER, ANSWER, ROLL].map(({ kind }) => (1 << 6) | kindNumber(kind));
 
-const strangers = codecOf(
+const otherSwarm = codecOf(
   ringOfOne(FIRST.namespace, new Uint8Array(32).fill(99)),
   () => false,
   'test',
@@ -219,7 +219,7 @@ const WAYS: Readonly<Record<string, (random: RandomState) => Uint8Array>> = {
   'another boot': (random) => withHeader(random, 6 + below(random, 2), upTo(256)),
   'another sequence number': (random) => withHeader(random, 8 + below(random, 3), upTo(256)),
   'of a swarm with another key, in our namespace': (random) =>
-    strangers.seal({ source: PEER, boot: 2, sequence: below(random, 1e6) }, oneOf(random, SAID))!,
+    otherSwarm.seal({ source: PEER, boot: 2, sequence: below(random, 1e6) }, oneOf(random, SAID))!,
   'of a swarm of another name with our first key': (random) => {
     const header = { source: PEER, boot: 2, sequence: below(random, 1e6) };
     const frame = namesakes.seal(header, oneOf(random, SAID))!;
@@ -317,14 +317,20 @@ describe('one frame of each kind', () => {
 });
 
 describe('recorded frames, played again', () => {
-  const MESSAGES = SAID.filter((said): said is Exclude<typeof said, Aside> => !isOfAside(said));
+  const MESSAGES = SAID.filter(
+    (said): said is Exclude<typeof said, ServiceFrame> => !isServiceFrameKind(said),
+  );
 
-  function isOfAside({ kind }: Content): boolean {
+  function isServiceFrameKind({ kind }: Content): boolean {
     return kind === 'report' || kind === 'command' || kind === 'reply';
   }
 
   /** A life of PEER on the air: all that it says, several times over. */
-  function recordedLife(boot: number): { sealed: Uint8Array[]; said: Content[]; link: Link } {
+  function recordedIncarnation(boot: number): {
+    sealed: Uint8Array[];
+    said: Content[];
+    link: Link;
+  } {
     const link = new Link(
       codecOf(BOTH, () => false),
       PEER,
@@ -356,7 +362,7 @@ describe('recorded frames, played again', () => {
 
   it('are taken once in the same life of the receiver, and never again', () => {
     const { link: self } = listener();
-    const { sealed, said } = recordedLife(2);
+    const { sealed, said } = recordedIncarnation(2);
     const first = sealed.filter((frame) => isTaken(self.receive(frame))).length;
     expect(first).toBe(said.filter(({ kind }) => kind !== 'hello').length);
     expect(play(self, sealed)).toBe(0);
@@ -364,7 +370,7 @@ describe('recorded frames, played again', () => {
 
   it('are never taken by a receiver that has started again, before it has a proof and after', () => {
     const { link: self } = listener(BOTH, false);
-    const { sealed, link: sender } = recordedLife(2);
+    const { sealed, link: sender } = recordedIncarnation(2);
     expect(play(self, sealed)).toBe(0);
     self.prove(PEER, 2, sender.lastSequence);
     expect(play(self, sealed)).toBe(0);
@@ -374,14 +380,14 @@ describe('recorded frames, played again', () => {
 
   it('are never taken once their sender has started again', () => {
     const { link: self } = listener();
-    const { sealed, link: sender } = recordedLife(2);
+    const { sealed, link: sender } = recordedIncarnation(2);
     sender.startBoot(3);
     expect(isTaken(self.receive(sender.seal({ kind: 'claim', epoch: 1 })!))).toBe(true);
     expect(play(self, sealed)).toBe(0);
   });
 
   it('are worth nothing after a change of key, not even to a receiver that has just started', () => {
-    const { sealed } = recordedLife(2);
+    const { sealed } = recordedIncarnation(2);
     const after = switchedTo(withKey(BOTH, { ...NEXT, id: 3 }), 3);
     for (const proven of [true, false]) {
       const { link: self } = listener(withoutOlder(after), proven);

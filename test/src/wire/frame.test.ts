@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Message } from '../../../src/protocol/index.ts';
-import { ADMINISTRATOR, type KeyAside } from '../../../src/wire/aside.ts';
 import { FrameCodec, MAX_FRAME_BYTES, MAX_SEQUENCE, tagOf } from '../../../src/wire/frame.ts';
 import {
   type KeyRing,
@@ -12,6 +11,7 @@ import {
   switchedTo,
   withKey,
 } from '../../../src/wire/keyring.ts';
+import { ADMINISTRATOR, type KeyServiceFrame } from '../../../src/wire/service-frames.ts';
 import { message, padOfMessage } from './arbitraries.ts';
 import { codec, ROSTER } from './swarm.ts';
 
@@ -273,8 +273,14 @@ describe('a codec with several keys', () => {
 describe('a frame between the administrator and a member', () => {
   const administrator = ringed(withKey(FIRST, key(2)));
   const from = { source: ADMINISTRATOR, boot: 0, sequence: 5 };
-  const said: KeyAside = { kind: 'key', to: 3, ticket: 9, wrapped: Uint8Array.of(1, 2, 3) };
-  const answer: KeyAside = { kind: 'keyed', ticket: 9, newest: 2, sending: 1, refused: false };
+  const said: KeyServiceFrame = { kind: 'key', to: 3, ticket: 9, wrapped: Uint8Array.of(1, 2, 3) };
+  const answer: KeyServiceFrame = {
+    kind: 'keyed',
+    ticket: 9,
+    newest: 2,
+    sending: 1,
+    refused: false,
+  };
   const offer = administrator.seal(from, said)!;
   const reply = ringed(FIRST, 3).seal(header, answer)!;
 

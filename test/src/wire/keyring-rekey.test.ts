@@ -84,9 +84,9 @@ describe('a member that is offered a key', () => {
       'tell refused 1',
     ],
     ['one that revokes itself', offer(3, 7, { revoked: [SELF] }), 'tell refused 3'],
-  ])('does not take %s, and tells of it once', (_, input, told) => {
+  ])('does not take %s, and tells of it once', (_, input, reported) => {
     const { step } = member({ ...FIRST, keys: [key(2)], sendingId: 2 });
-    expect(step(input)).toEqual(['answer 7: has 2, sends 2, refused', told]);
+    expect(step(input)).toEqual(['answer 7: has 2, sends 2, refused', reported]);
     expect(step(input)).toEqual(['answer 7: has 2, sends 2, refused']);
   });
 

@@ -4,7 +4,6 @@
  */
 import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
 import { nextUint32, type RandomState, type Roster } from '../../../src/protocol/index.ts';
-import type { Keyed } from '../../../src/wire/aside.ts';
 import { type DropReason, FrameCodec } from '../../../src/wire/frame.ts';
 import { unwrapOffer, wrapOffer } from '../../../src/wire/key-offer.ts';
 import {
@@ -20,6 +19,7 @@ import {
 } from '../../../src/wire/keyring.ts';
 import { Link } from '../../../src/wire/link.ts';
 import { type KeyNews, Rekey, type RekeyInput } from '../../../src/wire/rekey.ts';
+import type { Keyed } from '../../../src/wire/service-frames.ts';
 import { RollOver } from '../../../tools/keys/roll-over.ts';
 
 export const OVERLAP_MS = 1000;

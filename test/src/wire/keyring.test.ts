@@ -170,9 +170,9 @@ describe('an offer', () => {
   it('has one form: any other, however it was wrapped, says nothing', () => {
     const plain = encodeOffer(key(2, { revoked: [4] }));
     expect(decodeOffer(plain)).toEqual(key(2, { revoked: [4] }));
-    const at = (place: number, value: number) => {
+    const at = (index: number, value: number) => {
       const changed = plain.slice();
-      changed[place] = value;
+      changed[index] = value;
       return decodeOffer(changed);
     };
     expect(at(0, 2), 'another format').toBeNull();

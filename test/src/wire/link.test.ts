@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Hello, Message } from '../../../src/protocol/index.ts';
-import { ADMINISTRATOR } from '../../../src/wire/aside.ts';
 import { FrameCodec, MAX_SEQUENCE } from '../../../src/wire/frame.ts';
 import {
   type KeyRing,
@@ -11,6 +10,7 @@ import {
   withKey,
 } from '../../../src/wire/keyring.ts';
 import { Link } from '../../../src/wire/link.ts';
+import { ADMINISTRATOR } from '../../../src/wire/service-frames.ts';
 import { codec, ROSTER } from './swarm.ts';
 
 const ours = codec();
@@ -62,22 +62,22 @@ describe('what a member says', () => {
 describe('a twin', () => {
   it('shows by frames under our name that we did not send', () => {
     const a = link(0, 7);
-    const twin = link(0, 7);
+    const duplicate = link(0, 7);
     a.seal(CLAIM);
-    const other = twin.seal({ kind: 'claim', epoch: 5 })!;
+    const other = duplicate.seal({ kind: 'claim', epoch: 5 })!;
     expect(a.receive(other)).toMatchObject({ type: 'own-frame', boot: 7 });
     expect(a.receive(link(0, 9).seal(CLAIM)!)).toMatchObject({ type: 'own-frame', boot: 9 });
   });
 
   it('of an earlier boot shows by its HELLO alone: other frames may just be late', () => {
     const a = link(0, 7);
-    const twin = link(0, 6);
-    expect(a.receive(twin.seal(HELLO)!)).toMatchObject({
+    const duplicate = link(0, 6);
+    expect(a.receive(duplicate.seal(HELLO)!)).toMatchObject({
       type: 'own-hello',
       boot: 6,
       hello: HELLO,
     });
-    expect(a.receive(twin.seal(CLAIM)!)).toMatchObject({ type: 'drop', reason: 'echo' });
+    expect(a.receive(duplicate.seal(CLAIM)!)).toMatchObject({ type: 'drop', reason: 'echo' });
   });
 
   it('is heard when it answers our HELLO', () => {

@@ -12,6 +12,7 @@ import {
   ReportCodec,
   type ReportContent,
 } from '../../../src/wire/report.ts';
+import { FIELDS } from '../../../src/wire/report-dictionary.ts';
 import {
   packCounts,
   packEvent,
@@ -20,7 +21,6 @@ import {
   unpackEvent,
   unpackState,
 } from '../../../src/wire/report-fields.ts';
-import { FIELDS } from '../../../src/wire/report-words.ts';
 
 const ROSTER: Roster = {
   robots: Array.from({ length: 8 }, (_, index) => ({ id: `r${index + 1}`, rank: index + 1 })),
@@ -297,12 +297,12 @@ describe('a report', () => {
   });
 
   it('takes words and field names as they are, also unusual ones', () => {
-    const words = fc.oneof(
+    const values = fc.oneof(
       fc.constantFrom(...FIELDS, 'working', 'r1', 'p2', 'SIGINT', '__proto__', 'constructor', '7'),
       fc.string({ unit: 'binary', maxLength: 200 }),
     );
     fc.assert(
-      fc.property(fc.array(fc.tuple(words, words), { maxLength: 6 }), (pairs) => {
+      fc.property(fc.array(fc.tuple(values, values), { maxLength: 6 }), (pairs) => {
         const fields = plainFields(Object.fromEntries(pairs));
         const content: ReportContent = { what: 'events', gateway: 0, fields: [fields] };
         const bytes = codec.encode(content);

@@ -80,7 +80,7 @@ class Run {
   }
 }
 
-const bench = (...words: string[]) => new Run(ROOST, ['bench', ...words, '-c', swarm]);
+const bench = (...args: string[]) => new Run(ROOST, ['bench', ...args, '-c', swarm]);
 
 /** What happened at the boards since then. */
 const since = (count: number) => boards.lines().slice(count);
@@ -114,7 +114,7 @@ test.each([
 
 test('a pipe: power by hand and a docking, one line after the other', async () => {
   const before = boards.lines().length;
-  await boards.tell('put r1 p1');
+  await boards.send('put r1 p1');
   const run = bench('p1');
   run.type('relay close 5', 'no', 'dock', 'yes', 'read', 'foo');
   run.child.stdin!.end();
@@ -149,7 +149,7 @@ test('a pipe: power by hand and a docking, one line after the other', async () =
   await sees(before, { event: 'relay', closed: false });
   const relay = since(before).filter(({ event }) => event === 'relay');
   expect(relay.map(({ closed }) => closed)).toEqual([true, false]);
-  await boards.tell('take r1');
+  await boards.send('take r1');
 }, 60_000);
 
 test('the dead-man is measured, and so the pins have it', async () => {
@@ -157,10 +157,10 @@ test('the dead-man is measured, and so the pins have it', async () => {
   const outcome = await roost(['bench', 'p1', 'deadman', '--yes', '-c', swarm]);
   expect(outcome.stderr).not.toMatch(/^roost:/m);
   expect(outcome.code).toBe(0);
-  const [, told] = /(\d+) ms .*\b2000 ms/.exec(outcome.stdout)!;
+  const [, output] = /(\d+) ms .*\b2000 ms/.exec(outcome.stdout)!;
   const opened = await sees(before, { event: 'relay', closed: false });
   const closed = seen(before, { event: 'relay', closed: true })!;
-  expect(Number(told)).toBeGreaterThan(1900);
+  expect(Number(output)).toBeGreaterThan(1900);
   // It was closed for a moment longer than it was left alone.
   expect(opened.mono - closed.mono).toBeGreaterThan(1900);
 }, 60_000);

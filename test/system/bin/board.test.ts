@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SerialPort } from 'serialport';
 import { afterEach, expect, test, vi } from 'vitest';
-import { castOf } from '../../../bin/commands/board/action.ts';
+import { boardSetupOf } from '../../../bin/commands/board/action.ts';
 import { SafeFirmata } from '../../../hardware/link/safe-firmata.ts';
 import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
@@ -39,7 +39,7 @@ function freshPath(): string {
   return join(scratch, `board${paths}`);
 }
 
-interface Told {
+interface BoardEvent {
   readonly mono: number;
   readonly event: string;
   readonly [field: string]: unknown;
@@ -70,28 +70,28 @@ class Run {
   }
 
   /** Types a command and waits for its answer. */
-  async type(line: string): Promise<Told> {
+  async type(line: string): Promise<BoardEvent> {
     const before = this.of('answer').length;
     this.child.stdin?.write(`${line}\n`);
     await until(`an answer to ${line}`, () => this.of('answer').length > before, WITHIN_MS);
     return this.of('answer')[before]!;
   }
 
-  told(): Told[] {
+  events(): BoardEvent[] {
     const whole = this.out.slice(0, this.out.lastIndexOf('\n') + 1);
     return whole
       .split('\n')
       .slice(0, -1)
-      .map((line) => JSON.parse(line) as Told);
+      .map((line) => JSON.parse(line) as BoardEvent);
   }
 
-  of(event: string): Told[] {
-    return this.told().filter((told) => told.event === event);
+  of(event: string): BoardEvent[] {
+    return this.events().filter((printed) => printed.event === event);
   }
 
   async says(event: string, fields: object): Promise<void> {
-    const isIt = (told: Told) =>
-      Object.entries(fields).every(([field, value]) => told[field] === value);
+    const isIt = (printed: BoardEvent) =>
+      Object.entries(fields).every(([field, value]) => printed[field] === value);
     await until(`${event} ${JSON.stringify(fields)}`, () => this.of(event).some(isIt), WITHIN_MS);
   }
 }
@@ -113,7 +113,7 @@ const monoMs = () => Number(process.hrtime.bigint()) / 1e6;
 test('a robot: opening the port resets it, its pins move it, and quit leaves nothing behind', async () => {
   const path = freshPath();
   const run = await new Run(['--pty', path, '--json', '--drive', '300ms', '--speed', '60']).ready();
-  expect(run.told()[0]).toEqual({
+  expect(run.events()[0]).toEqual({
     schemaVersion: 1,
     mono: expect.any(Number),
     event: 'ready',
@@ -152,7 +152,7 @@ test('a robot: opening the port resets it, its pins move it, and quit leaves not
   });
   expect(await run.type('quit')).toMatchObject({ ok: true });
   expect(await run.ended).toBe(0);
-  expect(run.told().at(-1)).toMatchObject({ event: 'end', statistics: { bumps: 0 } });
+  expect(run.events().at(-1)).toMatchObject({ event: 'end', statistics: { bumps: 0 } });
   expect(existsSync(path)).toBe(false);
 });
 
@@ -226,12 +226,13 @@ test('frozen for a while, it tells what its boards have missed', async () => {
   run.child.kill('SIGSTOP');
   await new Promise((resolve) => setTimeout(resolve, 700));
   run.child.kill('SIGCONT');
-  const sum = (told: readonly Told[]) => told.reduce((ms, one) => ms + Number(one.ms ?? 0), 0);
+  const sum = (printed: readonly BoardEvent[]) =>
+    printed.reduce((ms, one) => ms + Number(one.ms ?? 0), 0);
   await until('it is told', () => sum(run.of('missed')) > 500, WITHIN_MS);
   const { mono, statistics } = await run.type('stats');
   const { missedMs, elapsedMs } = statistics as Record<string, number>;
   // A busy machine may hold it up once more, after the answer.
-  const before = run.of('missed').filter((told) => told.mono <= mono);
+  const before = run.of('missed').filter((printed) => printed.mono <= mono);
   expect(Math.abs(missedMs! - sum(before))).toBeLessThan(1);
   expect(missedMs).toBeLessThan(elapsedMs!);
 });
@@ -283,7 +284,7 @@ test('all boards of a swarm stand at their ports, in one world with those that h
   const file = swarmFile(AT_PORT, AT_PORT);
   const run = await new Run(['-c', file, '--json', '--battery', '40']).ready(2);
   const folder = dirname(file);
-  expect(run.told()[0]!.boards).toEqual([
+  expect(run.events()[0]!.boards).toEqual([
     { id: 'r1', role: 'robot', path: join(folder, 'r1.port') },
     { id: 'p1', role: 'pad', path: join(folder, 'p1.port') },
   ]);
@@ -299,7 +300,7 @@ test('all boards of a swarm stand at their ports, in one world with those that h
   });
   run.child.kill('SIGTERM');
   expect(await run.ended).toBe(0);
-  expect(run.told().at(-1)!.event).toBe('end');
+  expect(run.events().at(-1)!.event).toBe('end');
   expect(existsSync(join(folder, 'p1.port'))).toBe(false);
 });
 
@@ -315,7 +316,7 @@ test('a swarm without an Arduino has no board to be virtual', async () => {
 
 test('each board gets the firmware that its dead-man needs', () => {
   const lone = (board: string) => {
-    const { members, bodies } = castOf({
+    const { members, bodies } = boardSetupOf({
       config: 'swarm.yaml',
       set: [],
       pty: '/tmp/x',
@@ -336,7 +337,7 @@ test('each board gets the firmware that its dead-man needs', () => {
 
 test('a boot loader is one of an Uno, and an empty chip is one that can be flashed', () => {
   const lone = (firmware: string | undefined, bootLoader: string | undefined) =>
-    castOf({
+    boardSetupOf({
       ...{
         config: 'swarm.yaml',
         set: [],

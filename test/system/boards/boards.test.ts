@@ -36,7 +36,7 @@ const OPTIONS = {
   speed: SPEED,
   // A charge takes about six seconds and work fifteen, which a real gauge would only do when faulty.
   charging: '{ requestBelow: 35, chargeTo: 55, settleMs: 0 }',
-  patienceMs: 90_000,
+  waitTimeoutMs: 90_000,
   timeoutMs: 585_000,
 };
 /** From a command to the contacts of the relay, over a serial line on a busy machine; without one the dead-man takes longer. */
@@ -78,7 +78,7 @@ async function charging(swarm: Swarm): Promise<Span> {
       last = charges(swarm.boards.lines()).at(-1);
       return last !== undefined && open(last) && last.fromMs > begun;
     },
-    swarm.patienceMs,
+    swarm.waitTimeoutMs,
   );
   return last!;
 }
@@ -91,7 +91,7 @@ async function closedAfter(swarm: Swarm, fault: () => Promise<unknown>): Promise
   await until(
     'the relay is open',
     () => !closures(swarm.boards.lines()).some(open),
-    swarm.patienceMs,
+    swarm.waitTimeoutMs,
   );
   const lost = (await missedMs(swarm.boards)) - missedBeforeMs;
   const last = closures(swarm.boards.lines()).at(-1)!;
@@ -107,7 +107,7 @@ async function goesOn(swarm: Swarm, robots = swarm.busy): Promise<void> {
       robots.every((robot) =>
         charges(swarm.boards.lines()).some(({ who, fromMs }) => who === robot && fromMs > before),
       ),
-    swarm.patienceMs * 3,
+    swarm.waitTimeoutMs * 3,
   );
 }
 
@@ -160,33 +160,33 @@ describe.concurrent('three robots and a pad on virtual Arduinos', () => {
 
         await charging(swarm);
         let mark = swarm.mark();
-        expect(await closedAfter(swarm, () => boards.tell('cut p1'))).toBeLessThan(DEAD_MAN_MS);
+        expect(await closedAfter(swarm, () => boards.send('cut p1'))).toBeLessThan(DEAD_MAN_MS);
         await alarm(/p1/, mark);
-        await boards.tell('plug p1');
+        await boards.send('plug p1');
 
         await charging(swarm);
-        expect(await closedAfter(swarm, () => boards.tell('reset p1'))).toBeLessThan(SLACK_MS);
+        expect(await closedAfter(swarm, () => boards.send('reset p1'))).toBeLessThan(SLACK_MS);
 
         await charging(swarm);
-        await boards.tell('garbage p1 2000');
+        await boards.send('garbage p1 2000');
         const { who } = await charging(swarm);
 
         mark = swarm.mark();
-        expect(await closedAfter(swarm, () => boards.tell('firmware p1 standard'))).toBeLessThan(
+        expect(await closedAfter(swarm, () => boards.send('firmware p1 standard'))).toBeLessThan(
           SLACK_MS,
         );
         await alarm(/StandardFirmata/, mark);
         const closed = closures(boards.lines()).length;
         // It would wait for its charge for a while, and nobody else would come.
-        swarm.life(who).signal('SIGTERM');
-        await swarm.life(who).ended;
+        swarm.process(who).signal('SIGTERM');
+        await swarm.process(who).ended;
         await swarm.line(
           'the pad refuses somebody',
           ({ from, event, reason }) => from === 'p1' && event === 'refuse' && reason === 'fault',
           mark,
         );
         expect(closures(boards.lines())).toHaveLength(closed);
-        await boards.tell('firmware p1 roost');
+        await boards.send('firmware p1 roost');
         swarm.start(who);
         await charging(swarm);
       }),
@@ -206,7 +206,7 @@ describe.concurrent('three robots and a pad on virtual Arduinos', () => {
         const [lost, missing] = swarm.busyBut(inside);
 
         const mark = swarm.mark();
-        await boards.tell(`unplug ${lost}`);
+        await boards.send(`unplug ${lost}`);
         const unplugged = monoMs();
         await swarm.line(
           `${lost} says that its board is gone`,
@@ -218,12 +218,12 @@ describe.concurrent('three robots and a pad on virtual Arduinos', () => {
           ({ from, event, phase }) => from === lost && event === 'body' && phase === 'fault',
           mark,
         );
-        await boards.tell(`miss ${missing} 2`);
+        await boards.send(`miss ${missing} 2`);
         await goesOn(swarm, [inside, missing!]);
         const turned = drives(boards.lines()).filter(({ who }) => who === lost);
         expect(turned.some(({ fromMs }) => fromMs > unplugged)).toBe(false);
 
-        await boards.tell(`plug ${lost}`);
+        await boards.send(`plug ${lost}`);
         await goesOn(swarm, [lost!]);
         expect(atThePins(swarm)).toEqual([]);
         expect(charges(boards.lines()).length).toBeGreaterThanOrEqual(6);

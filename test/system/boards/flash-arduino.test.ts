@@ -20,10 +20,10 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
 import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { ROOST } from '../../bin/run-roost.ts';
-import { killAll, type Life, run } from '../../integration/processes/run.ts';
+import { killAll, type RunningProcess, run } from '../../integration/processes/run.ts';
+import { startScripted } from '../../integration/processes/scripted-robot.ts';
 import { finalError, stableText } from '../../integration/processes/stable-text.ts';
 import { withSwarm } from '../../integration/processes/swarm.ts';
-import { startTold } from '../../integration/processes/told.ts';
 import { bootLoaderHex, OLD_BOOT_LOADER } from '../../support/boot-loader.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -43,8 +43,8 @@ interface Board extends AsyncDisposable {
 
 async function boardWith(firmware: string, bootLoader = UNO_BOOT_LOADER): Promise<Board> {
   const port = join(mkdtempSync(join(scratch, 'board-')), 'arduino');
-  const words = ['--pty', port, '--firmware', firmware, '--boot-loader', bootLoader];
-  const board = await startTold<object>('board', ['board', ...words]);
+  const argv = ['--pty', port, '--firmware', firmware, '--boot-loader', bootLoader];
+  const board = await startScripted<object>('board', ['board', ...argv]);
   return { port, [Symbol.asyncDispose]: () => board.dispose() };
 }
 
@@ -54,13 +54,13 @@ interface Answer {
   readonly log: string;
 }
 
-async function flash(port: string, ...words: string[]): Promise<Answer> {
-  const life = run('flash', [ROOST, 'flash', '--arduino', port, '--json', ...words], {
+async function flash(port: string, ...argv: string[]): Promise<Answer> {
+  const child = run('flash', [ROOST, 'flash', '--arduino', port, '--json', ...argv], {
     keepOutput: true,
   });
-  const { code } = await life.ended;
-  const text = life.output().join('\n');
-  return { code, document: text === '' ? {} : JSON.parse(text), log: life.log() };
+  const { code } = await child.ended;
+  const text = child.output().join('\n');
+  return { code, document: text === '' ? {} : JSON.parse(text), log: child.log() };
 }
 
 const ROOST_FIRMATA = { name: 'RoostFirmata', version: '1.1', firmata: '2.6' };
@@ -161,14 +161,14 @@ describe('a flashing', () => {
     async () => {
       await using board = await boardWith('roost');
       const { port } = board;
-      const words = ['flash', '--arduino', port, '--firmware', 'standard'];
-      const life: Life = run('flash', [ROOST, ...words]);
-      await until('it writes', () => life.log().includes('writing StandardFirmata'), 60_000);
-      life.signal('SIGINT');
-      const { signal } = await life.ended;
+      const argv = ['flash', '--arduino', port, '--firmware', 'standard'];
+      const child: RunningProcess = run('flash', [ROOST, ...argv]);
+      await until('it writes', () => child.log().includes('writing StandardFirmata'), 60_000);
+      child.signal('SIGINT');
+      const { signal } = await child.ended;
       expect(signal).toBe('SIGINT');
       // On a busy machine all of it may be written before the signal is there.
-      expect(life.log()).toMatch(
+      expect(child.log()).toMatch(
         /(half written, and its boot loader is still there|written, and was not checked): run the same/,
       );
       const again = await flash(port, '--firmware', 'standard');
@@ -184,7 +184,7 @@ describe('a flashing', () => {
       const boards = { speed: 100, battery: 38, bootLoader: UNO_BOOT_LOADER, firmware: 'none' };
       const charging = '{ requestBelow: 35, chargeTo: 55, settleMs: 0 }';
       const options = { name: 'flash-arduino', robots: 1, boards, speed: 100, charging } as const;
-      return withSwarm({ ...options, patienceMs: 90_000 }, async (swarm) => {
+      return withSwarm({ ...options, waitTimeoutMs: 90_000 }, async (swarm) => {
         const flashed = await Promise.all(
           swarm.members.map((id) => flash(join(swarm.folder, 'ports', id), id, '-c', swarm.file)),
         );
@@ -284,15 +284,15 @@ async function answering(port: string, keys: string): Promise<string> {
 
 /** It gives up at once when answers come late, as they do from a board that is emulated on a busy machine. */
 async function avrdude(port: string, memory: string): Promise<void> {
-  const words = ['-q', '-c', 'arduino', '-p', 'm328p', '-b', '115200', '-D', '-P', port];
+  const argv = ['-q', '-c', 'arduino', '-p', 'm328p', '-b', '115200', '-D', '-P', port];
   for (let tries = 1; ; tries += 1) {
     await until('the port is there again', () => existsSync(port));
-    const trouble = await promisify(execFile)('avrdude', [...words, '-U', memory]).then(
+    const problem = await promisify(execFile)('avrdude', [...argv, '-U', memory]).then(
       () => null,
       (error: unknown) => error,
     );
-    if (trouble === null) break;
-    if (tries === 5) throw trouble;
+    if (problem === null) break;
+    if (tries === 5) throw problem;
   }
   await until('the port is there again', () => existsSync(port));
 }

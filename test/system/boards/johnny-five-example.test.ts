@@ -3,12 +3,12 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { clockAlarm } from '../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import type { BoardLine } from '../../integration/processes/boards.ts';
 import { killAll, run } from '../../integration/processes/run.ts';
-import { startTold } from '../../integration/processes/told.ts';
+import { startScripted } from '../../integration/processes/scripted-robot.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 
@@ -23,8 +23,8 @@ async function startBoard() {
   const usual = readFileSync(join(ROOT, 'hardware/boards/robot-uno.yaml'), 'utf8');
   writeFileSync(file, usual.replace('pin: D2', 'pin: D8'));
   const port = join(site, 'uno');
-  const words = ['board', '--pty', port, '--board', file, '--drive', '2s', '--speed', '60'];
-  const boards = await startTold<BoardLine>('board', words);
+  const argv = ['board', '--pty', port, '--board', file, '--drive', '2s', '--speed', '60'];
+  const boards = await startScripted<BoardLine>('board', argv);
   onTestFinished(() => boards.dispose());
   return { boards, port };
 }
@@ -32,12 +32,12 @@ async function startBoard() {
 /** Resolves when the example has found its board, which is first given `boardCommand`. */
 async function startExample(boardCommand = 'stats') {
   const { boards, port } = await startBoard();
-  await boards.tell(boardCommand);
+  await boards.send(boardCommand);
   const command = [process.execPath, join(ROOT, 'examples/johnny-five.mjs'), port];
   const program = run('example', command, { keepOutput: true });
   onTestFinished(() => killAll([program]));
   const places = (): string[] => program.output().map((line) => JSON.parse(line).place);
-  const order = (verb: string) => program.tell(JSON.stringify({ do: verb }));
+  const order = (verb: string) => program.send(JSON.stringify({ do: verb }));
   const speed = () => boards.lines().findLast(({ event }) => event === 'motors')?.left ?? 0;
   await until('the first report', () => places().length > 0, WAIT_MS);
   return { boards, program, places, order, speed };
@@ -52,7 +52,7 @@ test('the example passes the checks for a robot program', OPTIONS, async () => {
       program: [process.execPath, 'johnny-five.mjs', port],
       folder: join(ROOT, 'examples'),
     },
-    ports: { clock, makeAlarm: (ring) => clockAlarm(clock, ring) },
+    ports: { clock, makeTimer: (ring) => clockTimer(clock, ring) },
     ...{ leaveMs: 900, pad: 'pad', say: () => {}, onStderr: () => {} },
   });
   expect(mistakes).toEqual([]);
@@ -68,7 +68,7 @@ test.each(['unplug', 'hang'])(
     const { boards, program, places, order, speed } = await startExample('contact robot open');
     order('approach');
     await until('the robot drives', () => speed() > 0, WAIT_MS);
-    await boards.tell(`${failure} robot`);
+    await boards.send(`${failure} robot`);
     order('leave');
     await until('the example exits', () => !program.isAlive(), WAIT_MS);
     expect((await program.ended).code).toBe(1);

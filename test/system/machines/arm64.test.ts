@@ -20,7 +20,7 @@ import { realRelease } from './release.ts';
 import { ARM_BOARD } from './root.ts';
 
 /** Emulated, a start takes ten seconds on a busy machine. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const ARM_ROBOT = 'r1';
 
 const scratch = scratchFolder();
@@ -75,7 +75,7 @@ test('a robot there charges in a swarm with members of this machine', async () =
     robots: 3,
     speed: 600,
     launch,
-    patienceMs: PATIENCE_MS,
+    waitTimeoutMs: TIMEOUT_MS,
     timeoutMs: 885_000,
   };
   enter();
@@ -115,7 +115,7 @@ test('its serial port sends through a real terminal device', async () => {
     const node = ['chroot', board.folder, program('bin/node'), '--input-type=module', '-e', script];
     const sent = run('port', node);
     onTestFinished(() => sent.signal('SIGKILL'));
-    const reader = execute('head', ['-c', '5', far], { withinMs: PATIENCE_MS });
+    const reader = execute('head', ['-c', '5', far], { withinMs: TIMEOUT_MS });
     const early = sent.ended.then(() => sent.log());
     expect(await Promise.race([reader.then(({ stdout }) => stdout), early])).toBe('hello');
     writeFileSync(far, 'thanks');

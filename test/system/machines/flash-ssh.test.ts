@@ -5,10 +5,10 @@ import { chmodSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { sizeText } from '../../../tools/flash/facts.ts';
+import { formatBytes } from '../../../src/runtime/format.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
-import { type Life, run } from '../../integration/processes/run.ts';
+import { type RunningProcess, run } from '../../integration/processes/run.ts';
 import { freePort } from '../../support/free-port.ts';
 import { writeSums } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
@@ -22,7 +22,7 @@ const client = join(scratch, 'ssh');
 const padTrace = join(scratch, 'p1.ndjson');
 let mosquitto: Mosquitto;
 let machine: Machine;
-let others: Life[] = [];
+let others: RunningProcess[] = [];
 
 const say = (line: string) => console.log(`flash-ssh: ${line}`);
 
@@ -62,11 +62,11 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  for (const life of others) life.signal('SIGKILL');
+  for (const child of others) child.signal('SIGKILL');
   await mosquitto?.dispose();
 });
 
-async function flash(...words: string[]): Promise<Outcome & { seconds: string }> {
+async function flash(...argv: string[]): Promise<Outcome & { seconds: string }> {
   const beganMs = performance.now();
   const all = [
     'flash',
@@ -75,7 +75,7 @@ async function flash(...words: string[]): Promise<Outcome & { seconds: string }>
     join(scratch, 'swarm.yaml'),
     '--ssh',
     `pi@${machine.address}`,
-    ...words,
+    ...argv,
   ];
   const outcome = await roost(all, { env: { ROOST_SSH: client } });
   return { ...outcome, seconds: ((performance.now() - beganMs) / 1000).toFixed(1) };
@@ -106,7 +106,7 @@ test('a bare board is flashed, updated, flashed with a bad build, and taken back
     health: { id: 'r1', store: 'ok' },
   });
   expect(report.health.radio).toMatch(/up|joined/);
-  say(`bare Debian to running in ${first.seconds} s, ${sizeText(report.bytesSent)} sent`);
+  say(`bare Debian to running in ${first.seconds} s, ${formatBytes(report.bytesSent)} sent`);
   expect(await machine.run('systemctl is-active roost-robot')).toBe('active');
   expect(await machine.run('stat -L -c "%a %U" /etc/roost/swarm.key')).toBe('600 roost');
   expect(await machine.run('ls /tmp')).not.toContain('roost-guard');
@@ -128,7 +128,7 @@ test('a bare board is flashed, updated, flashed with a bad build, and taken back
   const second = JSON.parse(update.stdout);
   expect(second).toMatchObject({ verdict: 'good', filesSent: 2, health: { radio: 'joined' } });
   expect(second.bytesSent).toBeLessThan(100_000);
-  say(`an update of one file: ${update.seconds} s, ${sizeText(second.bytesSent)} sent`);
+  say(`an update of one file: ${update.seconds} s, ${formatBytes(second.bytesSent)} sent`);
 
   const bad = variant(folder, 'bad', (at) => {
     const program = '#!/bin/sh\n[ "$1" = check ] && exit\necho "no such pin" >&2\nexit 7\n';

@@ -11,8 +11,8 @@ import { flashLines, tinyPackage, tinyRelease } from './tiny-firmware.ts';
 
 const scratch = scratchFolder();
 /** Five machines boot at a time, and other tests have theirs. */
-const PATIENCE_MS = 180_000;
-const tell = (line: string) => process.stderr.write(`${line}\n`);
+const TIMEOUT_MS = 180_000;
+const report = (line: string) => process.stderr.write(`${line}\n`);
 
 const flash = (machine: Machine, release: FakeRelease, wait?: number) =>
   machine.exec(flashLines(machine, scratch, release, wait));
@@ -51,13 +51,13 @@ describe.concurrent('a board', () => {
     expect(first.stdout).toContain('radio=up store=ok body=ok');
     expect(await result(board)).toBe('good 1');
     expect(await running(board)).toBe(good.id);
-    tell(`bare board: ${first.stdout.trim().split('\n').at(-1)}`);
+    report(`bare board: ${first.stdout.trim().split('\n').at(-1)}`);
 
     await board.reboot();
     await until(
       'the member runs after a boot',
       async () => (await isActive(board)) === 'active',
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
     expect(await board.run('systemctl show -p ActiveState --value roost-trial')).toBe('inactive');
 
@@ -73,13 +73,9 @@ describe.concurrent('a board', () => {
       );
       expect(code).toBe(1);
       expect(await result(board)).toMatch(reason);
-      await until(
-        'the old one runs',
-        async () => (await isActive(board)) === 'active',
-        PATIENCE_MS,
-      );
+      await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
       expect(await running(board)).toBe(good.id);
-      tell(`a release that ${does}: ${await result(board)}`);
+      report(`a release that ${does}: ${await result(board)}`);
     }
     const refuses = await flash(board, tinyRelease(scratch, '2.0.0', 'refuses'));
     expect(refuses.stderr).toContain('roost: swarm.yaml:3:1');
@@ -101,24 +97,22 @@ describe.concurrent('a board', () => {
     const started = performance.now();
     await board.run('touch /var/lib/roost/crash');
     const readsCurrent = () => board.run('basename $(readlink /opt/roost/current/release)');
-    await until('it goes back', async () => (await readsCurrent()) === before!.id, PATIENCE_MS);
-    tell(`a crash loop was taken back after ${Math.round((performance.now() - started) / 1000)} s`);
+    await until('it goes back', async () => (await readsCurrent()) === before!.id, TIMEOUT_MS);
+    report(
+      `a crash loop was taken back after ${Math.round((performance.now() - started) / 1000)} s`,
+    );
     const verdict = /^rolled-back 2 .*the wheel came off$/;
-    await until('it says why', async () => verdict.test(await result(board)), PATIENCE_MS);
+    await until('it says why', async () => verdict.test(await result(board)), TIMEOUT_MS);
     // That one crashes as well.
     const waits = 'systemctl show -p ActiveState --value roost-rollback';
     await until(
       'it is started again later',
       async () => (await board.run(waits)) === 'activating',
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
     expect(await readsCurrent()).toBe(before!.id);
     await board.run('rm /var/lib/roost/crash');
-    await until(
-      'it runs in the end',
-      async () => (await isActive(board)) === 'active',
-      PATIENCE_MS,
-    );
+    await until('it runs in the end', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
     expect(await readsCurrent()).toBe(before!.id);
     expect(await board.run('/opt/roost/guard/slots status')).toContain('the wheel came off');
   });
@@ -133,16 +127,16 @@ describe.concurrent('a board', () => {
     const offline = tinyRelease(scratch, '2.0.0', 'offline');
     const watching = board.exec(flashLines(board, scratch, offline, 15), { signal: gone.signal });
     const switched = async () => (await board.exec('grep state=wait /opt/roost/trial')).code === 0;
-    await until('it has switched', switched, PATIENCE_MS);
+    await until('it has switched', switched, TIMEOUT_MS);
     gone.abort();
     await watching;
     await board.powerCut();
     await board.boot();
-    await until('its verdict', async () => (await result(board)) !== 'trial', PATIENCE_MS);
+    await until('its verdict', async () => (await result(board)) !== 'trial', TIMEOUT_MS);
     expect(await result(board)).toMatch(/^rolled-back 2 .*radio.*down/);
-    await until('the old one runs', async () => (await isActive(board)) === 'active', PATIENCE_MS);
+    await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
     expect(await running(board)).toBe(good.id);
-    tell(`a trial went on after a power cut: ${await result(board)}`);
+    report(`a trial went on after a power cut: ${await result(board)}`);
   });
 });
 
@@ -171,19 +165,19 @@ test.concurrent('the package: install, upgrade, a bad one, remove, install again
   const bad = await install(tinyRelease(scratch, '1.2.0', 'exits'));
   expect(bad.code).not.toBe(0);
   expect(await result(board)).toMatch(/^rolled-back 3 /);
-  await until('the old one runs', async () => (await isActive(board)) === 'active', PATIENCE_MS);
+  await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
   expect(await running(board)).toBe(two!.id);
 
   expect(await install(two!)).toMatchObject({ code: 0 });
   expect(await board.exec('dpkg -r roost')).toMatchObject({ code: 0 });
   expect(await isActive(board)).toBe('inactive');
   expect(await install(two!)).toMatchObject({ code: 0 });
-  await until('it runs again', async () => (await isActive(board)) === 'active', PATIENCE_MS);
+  await until('it runs again', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
   expect(await board.exec('dpkg -P roost')).toMatchObject({ code: 0 });
   expect(await board.run(files)).toBe('');
   expect((await board.exec('id roost')).code).toBe(1);
   expect(await board.run('systemctl --failed --plain --no-legend')).toBe('');
-  tell('the package was installed, upgraded, taken back, removed, installed again and purged');
+  report('the package was installed, upgraded, taken back, removed, installed again and purged');
 });
 
 test.concurrent('the package goes into a root that does not run, and its firmware starts at the first boot', async () => {
@@ -201,6 +195,6 @@ test.concurrent('the package goes into a root that does not run, and its firmwar
   expect(upgraded.code, upgraded.stderr).toBe(0);
   expect(await board.run('cat /opt/roost/trial')).toContain('deployment=2');
   await board.boot();
-  await until('it is well', async () => (await result(board)) === 'good 2', PATIENCE_MS);
+  await until('it is well', async () => (await result(board)) === 'good 2', TIMEOUT_MS);
   expect(await running(board)).toBe(third.id);
 });

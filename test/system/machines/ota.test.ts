@@ -7,7 +7,7 @@ import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { etcTar } from '../../../tools/flash/tar-stream.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
-import { type Life, run } from '../../integration/processes/run.ts';
+import { type RunningProcess, run } from '../../integration/processes/run.ts';
 import { freePort } from '../../support/free-port.ts';
 import { writeSums } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
@@ -21,7 +21,7 @@ const scratch = scratchFolder();
 const file = join(scratch, 'swarm.yaml');
 let mosquitto: Mosquitto;
 let machine: Machine;
-let others: Life[] = [];
+let others: RunningProcess[] = [];
 
 const say = (line: string) => console.log(`ota: ${line}`);
 
@@ -47,7 +47,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  for (const life of others) life.signal('SIGKILL');
+  for (const child of others) child.signal('SIGKILL');
   await mosquitto?.dispose();
 });
 
@@ -70,9 +70,9 @@ function variant(from: string, name: string, change: (folder: string) => void): 
   return folder;
 }
 
-async function flash(...words: string[]) {
+async function flash(...argv: string[]) {
   const beganMs = performance.now();
-  const all = ['flash', 'r1', '--ota', '-c', file, '--json', ...words];
+  const all = ['flash', 'r1', '--ota', '-c', file, '--json', ...argv];
   const { code, stdout, stderr } = await roost(all);
   const seconds = ((performance.now() - beganMs) / 1000).toFixed(1);
   return { code, stderr, seconds, document: JSON.parse(stdout || 'null') };

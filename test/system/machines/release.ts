@@ -25,6 +25,6 @@ export async function realRelease(arch: 'amd64' | 'arm64' = ARCH): Promise<RealR
   const build = [LAUNCHER, 'build', '--arch', arch, '--out', out];
   const { code, stderr } = await execute('flock', [lock, ...build], { withinMs: LONG_MS });
   if (code !== 0) throw new Error(`roost build ended with ${code}: ${stderr}`);
-  const tree = await buildRelease({ arch, tell: () => {} });
+  const tree = await buildRelease({ arch, log: () => {} });
   return { tree, deb: await packageFile(tree, 'deb') };
 }

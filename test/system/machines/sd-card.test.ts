@@ -21,7 +21,7 @@ import { BOARD, CLOUD_BOARD } from './root.ts';
 import { type Flashed, flashCard, realPackage, WIFI, writeSwarm } from './sd-boards.ts';
 
 /** For a board that boots beside other machines. */
-const PATIENCE_MS = 180_000;
+const TIMEOUT_MS = 180_000;
 const scratch = scratchFolder();
 let deb: CardPackage;
 let broker: Mosquitto;
@@ -46,7 +46,7 @@ async function setUp(board: Machine, card: Flashed): Promise<void> {
   const unit = join(board.folder, 'etc/systemd/system/roost-first-boot.service');
   const isDone = () => !existsSync(join(card.folder, 'roost')) && !existsSync(unit);
   try {
-    await until('the board is set up', isDone, PATIENCE_MS);
+    await until('the board is set up', isDone, TIMEOUT_MS);
   } catch (error) {
     const { stdout } = await board.exec(
       'journalctl -b --no-pager -n 60; ls -la /var/lib/roost-first-boot',
@@ -88,7 +88,7 @@ async function expectRobot(board: Machine, card: Flashed): Promise<void> {
   await until(
     'r3 has joined the others',
     async () => (await board.exec('grep radio /run/roost/health')).stdout === 'radio=joined\n',
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
   expect(await board.run('hostname; systemctl is-active roost-robot')).toBe('r3\nactive');
   expect(await board.run('cat /run/roost/health')).toMatch(/^id=r3$/m);
@@ -166,14 +166,14 @@ describe('Trixie', () => {
     ];
     for (const [moment, isNow] of moments) {
       const booting = board.boot().catch(() => {});
-      await until(moment, isNow, PATIENCE_MS);
+      await until(moment, isNow, TIMEOUT_MS);
       await Promise.all([board.powerCut(), booting]);
       tell(`Trixie: power cut when ${moment}`);
     }
     await board.boot();
     await setUp(board, card);
     const isActive = async () => (await board.exec('systemctl is-active roost-robot')).code === 0;
-    await until('the member runs', isActive, PATIENCE_MS);
+    await until('the member runs', isActive, TIMEOUT_MS);
     expect(
       await board.run('systemctl is-active roost-robot; stat -L -c "%a %U" /etc/roost/swarm.key'),
     ).toBe('active\n600 roost');
@@ -198,9 +198,9 @@ describe('Bookworm', () => {
       '[main]\nWirelessEnabled=false\n',
     );
     // What the kernel is told there, the init of a container is; and a boot of it ends in place of a second one.
-    const words = card.cmdline.split(' ').filter((word) => word.startsWith('systemd.'));
-    expect(words).toHaveLength(4);
-    const init = words.map((word) => word.replace('=reboot', '=exit'));
+    const argv = card.cmdline.split(' ').filter((word) => word.startsWith('systemd.'));
+    expect(argv).toHaveLength(4);
+    const init = argv.map((word) => word.replace('=reboot', '=exit'));
     const nspawn = [
       '--quiet',
       '--register=no',
@@ -211,7 +211,7 @@ describe('Bookworm', () => {
     ];
     const ended = spawnSync('systemd-nspawn', [...nspawn, bind, ...init], {
       encoding: 'utf8',
-      timeout: PATIENCE_MS,
+      timeout: TIMEOUT_MS,
     });
     expect(ended, ended.stdout).toMatchObject({ status: 0 });
     expect(readFileSync(join(card.folder, 'cmdline.txt'), 'utf8').trim()).toBe(

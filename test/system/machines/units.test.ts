@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { TraceLine } from '../../integration/processes/judge.ts';
-import { type Life, run } from '../../integration/processes/run.ts';
+import { type RunningProcess, run } from '../../integration/processes/run.ts';
 import { Traces } from '../../integration/processes/traces.ts';
 import { debuggerUrl, evaluateAt } from '../../support/inspector.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
@@ -21,14 +21,14 @@ const scratch = scratchFolder();
 const WITHIN_MS = 60_000;
 const WATCHDOG_SEC = 10;
 /** As in the description of the units: how exposed a service may be, of 10. */
-const MOST_EXPOSED = 2;
+const MAX_EXPOSURE = 2;
 
 const KEY = Buffer.from(Array.from({ length: 32 }, (_, i) => i + 1));
 const MEMBER = 'ROOST_ROLE=robot\nROOST_ID=r1\nROOST_MONITOR=yes\nROOST_MONITOR_OPTIONS=--http 0\n';
 
 const board = makeMachine({ name: 'units' });
 let broker: Mosquitto;
-let others: Life[] = [];
+let others: RunningProcess[] = [];
 
 const say = (text: string) => process.stdout.write(`units: ${text}\n`);
 const show = (unit: string, property: string) =>
@@ -103,7 +103,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  for (const life of others) life.signal('SIGKILL');
+  for (const child of others) child.signal('SIGKILL');
   await broker?.dispose();
 });
 
@@ -162,7 +162,7 @@ describe('closed in', () => {
       const score = Number(/Overall exposure level for \S+: ([\d.]+)/.exec(text)?.[1]);
       say(`systemd-analyze security roost-${name}: ${score}`);
       expect(score).toBeGreaterThan(0);
-      expect(score).toBeLessThanOrEqual(MOST_EXPOSED);
+      expect(score).toBeLessThanOrEqual(MAX_EXPOSURE);
     },
   );
 

@@ -1,7 +1,7 @@
 /** A campaign with imperfect robots keeps every promise (docs/inside/simulator.md). */
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { type MixedPart, mixed } from '../../../sim/campaign/mix.ts';
+import { type MixedPart, mixScenario } from '../../../sim/campaign/mix.ts';
 import { faultsOf } from '../../../sim/faults/faults.ts';
 import { run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
@@ -16,7 +16,7 @@ test.each<[string, number, Partial<Scenario>]>([
 ])('%s, %i seeds', { timeout: 600_000 }, (_, seeds, parts) => {
   const given = new Set(Object.keys(parts) as MixedPart[]);
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const scenario = mixed(scenarioWith(parts), seed, given);
+    const scenario = mixScenario(scenarioWith(parts), seed, given);
     const { failure, outcomes } = run(scenario, { crypto: nodeCrypto });
     expect(failure, `seed ${seed}`).toBeNull();
     expect(outcomes.chargesCompleted, `seed ${seed}`).toBeGreaterThan(0);

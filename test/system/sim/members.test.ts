@@ -12,7 +12,7 @@ const FIRST = 30;
 const SEEDS = 12;
 
 /** The most versions of the roster that one of the seeds has come to. */
-function mostVersions(parts: Partial<Scenario>): number {
+function maxVersions(parts: Partial<Scenario>): number {
   const swarms: Swarm[] = [];
   const observe = (swarm: Swarm) => {
     swarms.push(swarm);
@@ -28,11 +28,11 @@ function mostVersions(parts: Partial<Scenario>): number {
 
 describe.each(['controller', 'robots'] as const)('guard: %s', (guard) => {
   test('with every fault there is', { timeout: 120_000 }, () => {
-    expect(mostVersions({ guard, faults: [...ALL_FAULTS, 'change-members'] })).toBeGreaterThan(5);
+    expect(maxVersions({ guard, faults: [...ALL_FAULTS, 'change-members'] })).toBeGreaterThan(5);
   });
 
   test('while members cannot hear each other', { timeout: 120_000 }, () => {
     const faults = ['crash', 'partition', 'one-way', 'change-members'] as const;
-    expect(mostVersions({ guard, faults })).toBeGreaterThan(5);
+    expect(maxVersions({ guard, faults })).toBeGreaterThan(5);
   });
 });

@@ -54,12 +54,12 @@ function typingAt(
         file: file ?? shippedBoardFile(`${role}-uno.yaml`),
         swarmFile: join(folder, 'swarm.yaml'),
       },
-      isSure,
+      skipConfirmation: isSure,
       clock: time,
-      makeAlarm: time.makeAlarm,
+      makeTimer: time.makeTimer,
     },
     {
-      say: (text) => said.push(text),
+      print: (text) => said.push(text),
       show: (readings) => said.push(`readings of a ${readings.role}`),
       question: (text) => text !== null && said.push(`? ${text}`),
       failed: (text) => said.push(`! ${text}`),
@@ -144,11 +144,11 @@ test('the end says why the first command failed', async () => {
         file: join(folder, 'x.yaml'),
         swarmFile: join(folder, 's.yaml'),
       },
-      isSure: false,
+      skipConfirmation: false,
       clock: stage.time,
-      makeAlarm: stage.time.makeAlarm,
+      makeTimer: stage.time.makeTimer,
     },
-    { say() {}, show() {}, question() {}, failed() {} },
+    { print() {}, show() {}, question() {}, failed() {} },
   );
   let why: string | null = null;
   void session.run().then((ended) => {

@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { diskRow, rootRow } from '../../../tools/doctor/board/disk.ts';
-import { memberHere, releaseRow, runningRow } from '../../../tools/doctor/board/installed.ts';
+import { installedMember, releaseRow, runningRow } from '../../../tools/doctor/board/installed.ts';
 import { modelRow } from '../../../tools/doctor/board/model.ts';
 import { gpioRow, i2cRow } from '../../../tools/doctor/board/pins.ts';
 import { powerRow } from '../../../tools/doctor/board/power.ts';
@@ -45,7 +45,7 @@ describe('board', () => {
 });
 
 describe('power', () => {
-  const told = (flags: string) => powerRow(bare, () => `throttled=${flags}\n`);
+  const rowFor = (flags: string) => powerRow(bare, () => `throttled=${flags}\n`);
 
   test.each([
     ['0x0', 'ok'],
@@ -55,8 +55,8 @@ describe('power', () => {
     ['0x20000', 'warn'],
     ['0x80008', 'ok'],
   ])('flags %s', (flags, status) => {
-    expect(told(flags)?.status).toBe(status);
-    expect(told(flags)?.detail).toMatchSnapshot();
+    expect(rowFor(flags)?.status).toBe(status);
+    expect(rowFor(flags)?.detail).toMatchSnapshot();
   });
 
   test('asks the firmware of the Pi', () => {
@@ -166,9 +166,9 @@ describe('disk', () => {
     ['0x02', '0x01 0x01', 'warn'],
     ['0x01', '0x02 0x0a', 'warn'],
     ['0x01', '0x0b 0x01', 'warn'],
-  ])('wear of an eMMC: %s, %s', (end, lives, status) => {
+  ])('wear of an eMMC: %s, %s', (end, wearEstimates, status) => {
     const folder = 'sys/block/mmcblk0/device';
-    const found = row({ [`${folder}/pre_eol_info`]: end, [`${folder}/life_time`]: lives });
+    const found = row({ [`${folder}/pre_eol_info`]: end, [`${folder}/life_time`]: wearEstimates });
     expect(found.status).toBe(status);
   });
 });
@@ -319,9 +319,9 @@ describe('what is installed', () => {
   }
 
   test('who it is', () => {
-    expect(memberHere(board())).toEqual({ role: 'robot', id: 'r3' });
-    expect(memberHere(bare)).toBeNull();
-    expect(memberHere(machine({ 'etc/roost/member.env': 'ROOST_ID=r3\n' }))).toBeNull();
+    expect(installedMember(board())).toEqual({ role: 'robot', id: 'r3' });
+    expect(installedMember(bare)).toBeNull();
+    expect(installedMember(machine({ 'etc/roost/member.env': 'ROOST_ID=r3\n' }))).toBeNull();
   });
 
   test('which release', () => {
@@ -363,7 +363,7 @@ describe('what is installed', () => {
 });
 
 test('a machine that tells nothing gets the lines that always are', () => {
-  const ground = { root: bare, ask: nobody, nowMs: 1.8e12, state: scratch, needsGpio: false };
-  expect(boardRows(ground).map(({ check }) => check)).toEqual(['time', 'disk']);
-  expect(boardRows({ ...ground, needsGpio: true }).map(({ check }) => check)).toContain('gpio');
+  const context = { root: bare, ask: nobody, nowMs: 1.8e12, state: scratch, needsGpio: false };
+  expect(boardRows(context).map(({ check }) => check)).toEqual(['time', 'disk']);
+  expect(boardRows({ ...context, needsGpio: true }).map(({ check }) => check)).toContain('gpio');
 });

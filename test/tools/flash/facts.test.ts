@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { formatBytes } from '../../../src/runtime/format.ts';
-import { checkFacts, checkFit, type Demands, parseFacts } from '../../../tools/flash/facts.ts';
+import {
+  checkFacts,
+  checkFit,
+  type PreflightOptions,
+  parseFacts,
+} from '../../../tools/flash/facts.ts';
 
 const TEXT = `arch=arm64
 kernel=6.6
@@ -23,8 +28,8 @@ health_radio=joined
 health_pid=17
 `;
 
-const demands: Demands = {
-  shell: { shown: 'pi@r3', byHand: (command) => `ssh pi@r3 ${command}` },
+const demands: PreflightOptions = {
+  shell: { shown: 'pi@r3', manualCommand: (command) => `ssh pi@r3 ${command}` },
   id: 'r3',
   nowMs: 1_700_000_000_000,
   force: false,
@@ -63,7 +68,7 @@ test('a board that says nothing is known to have nothing', () => {
 
 describe('what stands in the way', () => {
   const check =
-    (change: Record<string, string>, more: Partial<Demands> = {}) =>
+    (change: Record<string, string>, more: Partial<PreflightOptions> = {}) =>
     () => {
       const lines = TEXT.split('\n').filter((line) => !Object.hasOwn(change, line.split('=')[0]!));
       const text = [

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Roster } from '../../../src/protocol/index.ts';
 import type { BoardShell, RunOptions } from '../../../tools/flash/board-shell.ts';
 import { parseFacts } from '../../../tools/flash/facts.ts';
-import { type AllRequest, flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
+import { type FlashAllRequest, flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
 import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 
@@ -27,7 +27,7 @@ function stage(given: Given) {
   const held = new Set<string>();
   const shellOf = (id: string): BoardShell => ({
     shown: `pi@${id}`,
-    byHand: (command) => command,
+    manualCommand: (command) => command,
     // The lock is all that is run.
     async run(_script: string, { input, onLine }: RunOptions = {}) {
       onLine?.(id === given.taken ? 'taken' : 'held');
@@ -41,7 +41,7 @@ function stage(given: Given) {
       log.push(`close ${id}`);
     },
   });
-  const request: AllRequest = {
+  const request: FlashAllRequest = {
     ids: given.ids ?? ['r1', 'r2', 'p1'],
     async open(id) {
       if (id === given.away) throw new FlashError('unreachable', `pi@${id}: it does not answer`);
@@ -75,7 +75,7 @@ function stage(given: Given) {
     },
     waitMs: 30,
     dryRun: false,
-    tell: () => {},
+    log: () => {},
   };
   return { request, log };
 }
@@ -140,7 +140,7 @@ describe('it stops', () => {
         return {};
       },
     });
-    expect(error.trouble).toBe('rolled-back');
+    expect(error.kind).toBe('rolled-back');
     expect(error.message).toMatchInlineSnapshot(`
       "pi@r2: was taken back
       Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import type { Keyed } from '../../../src/wire/aside.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { type KeyRing, namespaceOf, ringOfOne, withKey } from '../../../src/wire/keyring.ts';
+import type { Keyed } from '../../../src/wire/service-frames.ts';
 import { RollOver } from '../../../tools/keys/roll-over.ts';
 import { ROSTER } from './stage.ts';
 

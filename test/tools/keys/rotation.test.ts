@@ -80,8 +80,8 @@ function change(from: Administrator, options: Partial<RotationOptions> = {}): Pr
     zone: 'hall',
     openRadio: (listener) => air.open(listener),
     stepMs: 2,
-    linkPatienceMs: 1000,
-    patienceMs: 10_000,
+    linkTimeoutMs: 1000,
+    timeoutMs: 10_000,
     goOn: false,
     notAwaited: new Set(),
     onProgress: (text) => progress.push(text),
@@ -186,7 +186,7 @@ describe('a change of key', () => {
 
   test('without an answer of all changes nothing, and can be gone on with', async () => {
     start(0, 1, 2);
-    expect(await change(await plan(), { patienceMs: 200 })).toEqual({ how: 'silent', silent: [3] });
+    expect(await change(await plan(), { timeoutMs: 200 })).toEqual({ how: 'silent', silent: [3] });
     expect(stations.map(({ codec }) => codec.sendingId)).toEqual([1, 1, 1]);
     expect(deafness([0, 1, 2])).toEqual([]);
     start(3);
@@ -197,7 +197,7 @@ describe('a change of key', () => {
 
   test('goes on without one that is silent when told so, and takes it along later', async () => {
     start(0, 1, 2);
-    const end = await change(await plan(), { patienceMs: 200, goOn: true });
+    const end = await change(await plan(), { timeoutMs: 200, goOn: true });
     expect(end).toMatchObject({ how: 'done', switched: [0, 1, 2], missing: [3] });
     for (const station of stations) station.wait(OVERLAP_MS);
     start(3);
@@ -233,17 +233,17 @@ describe('a change of key', () => {
 
   test('does not go on with too few robots for a leader, or with nobody', async () => {
     start(0, 3);
-    const few = await change(await plan(), { patienceMs: 200, goOn: true });
+    const few = await change(await plan(), { timeoutMs: 200, goOn: true });
     expect(few).toEqual({ how: 'too-few', having: 1, silent: [1, 2] });
     await Promise.all(stations.map((station) => station?.stop()));
-    const nobody = await change(administrator(), { patienceMs: 50, goOn: true });
+    const nobody = await change(administrator(), { timeoutMs: 50, goOn: true });
     expect(nobody).toEqual({ how: 'silent', silent: EVERYBODY });
     expect(administrator().file.ring.sendingId).toBe(1);
   });
 
   test('ends when the radio does not come up', async () => {
     air.isDown = true;
-    const end = await change(await plan(), { linkPatienceMs: 50 });
+    const end = await change(await plan(), { linkTimeoutMs: 50 });
     expect(end).toEqual({ how: 'no-radio', reason: 'the air is down' });
   });
 
@@ -393,7 +393,7 @@ describe('a revoked member', () => {
 
   test('while another change was under way gets no further than the key that it has', async () => {
     start(0, 1, 2);
-    await change(await plan(), { patienceMs: 100 });
+    await change(await plan(), { timeoutMs: 100 });
     start(3);
     const end = await change(await plan([1]));
     expect(end).toMatchObject({ how: 'done', keyId: 3, switched: [0, 2, 3] });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { needOwnKeys } from '../../../tools/keys/shared-key.ts';
+import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
 import { complaints, withLines } from '../../firmware/config/complaint.ts';
 import { normalize, thrownBy } from '../../support/messages.ts';
 
@@ -9,10 +9,10 @@ const { complaint, folder } = complaints();
 test('the key of robots that are all alike cannot be changed; that of their pad, and of others, can', () => {
   expect(complaint(withLines({ robots: 'robots: 3' }))).toBe('nothing');
   const alike = loadSwarm(`${folder}/swarm.yaml`, { env: {} });
-  expect(normalize(thrownBy(() => needOwnKeys(alike, [2])))).toMatchInlineSnapshot(
+  expect(normalize(thrownBy(() => requirePerMemberKeys(alike, [2])))).toMatchInlineSnapshot(
     `"ConfigError: <scratch>/swarm.yaml: its robots are all alike and share one copy of the key, so it cannot be changed while they run; make a new key, and flash them all again with new state (docs/run/identical-robots.md)"`,
   );
-  needOwnKeys(alike, [3]);
+  requirePerMemberKeys(alike, [3]);
   expect(complaint(withLines({}))).toBe('nothing');
-  needOwnKeys(loadSwarm(`${folder}/swarm.yaml`, { env: {} }), [0]);
+  requirePerMemberKeys(loadSwarm(`${folder}/swarm.yaml`, { env: {} }), [0]);
 });

@@ -48,9 +48,9 @@ describe('a key over ssh', () => {
     expect(readFileSync(join(folder, 'swarm.key'), 'utf8')).toBe(LINE);
     expect(statSync(join(folder, 'swarm.key')).mode & 0o777).toBe(0o600);
     expect(existsSync(join(folder, 'swarm.key.part'))).toBe(false);
-    const words = readFileSync(`${ssh}.arguments`, 'utf8');
-    expect(words).toMatch(/^--\npi@robot\n/);
-    expect(words).not.toContain('secret');
+    const argv = readFileSync(`${ssh}.arguments`, 'utf8');
+    expect(argv).toMatch(/^--\npi@robot\n/);
+    expect(argv).not.toContain('secret');
   });
 
   test('goes to a path with odd characters as it is written', async () => {

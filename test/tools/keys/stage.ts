@@ -7,10 +7,10 @@ import { loadStartKeys, type StartKeys } from '../../../firmware/member/start-ke
 import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
 import type { FileLayer } from '../../../firmware/store/files.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
-import type { Alarm, Radio, RadioListener } from '../../../src/runtime/ports.ts';
-import { ADMINISTRATOR } from '../../../src/wire/aside.ts';
+import type { Radio, RadioListener, Timer } from '../../../src/runtime/ports.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { Link } from '../../../src/wire/link.ts';
+import { ADMINISTRATOR } from '../../../src/wire/service-frames.ts';
 
 export const ROSTER: Roster = {
   robots: [
@@ -69,7 +69,7 @@ export class Station {
   readonly start: StartKeys;
   private readonly keys: MemberKeys;
   private readonly radio: Radio;
-  private alarmAtMs: number | null = null;
+  private timerAtMs: number | null = null;
   private nowMs = 0;
   private wake: () => void = () => {};
 
@@ -102,7 +102,7 @@ export class Station {
       wrap: nodeKeyWrap,
       codec: this.codec,
       clock: { nowMs: () => this.nowMs },
-      makeAlarm: (ringIt) => this.alarm(ringIt),
+      makeTimer: (fire) => this.createTimer(fire),
       answerEveryMs: 0,
       log: { info: say('info'), warn: say('warn'), error: say('error') },
       answer: (keyed) => this.radio.send(this.link.seal(keyed)!),
@@ -121,11 +121,11 @@ export class Station {
     });
   }
 
-  private alarm(ringIt: () => void): Alarm {
-    this.wake = ringIt;
+  private createTimer(fire: () => void): Timer {
+    this.wake = fire;
     return {
       set: (atMs) => {
-        this.alarmAtMs = atMs;
+        this.timerAtMs = atMs;
       },
     };
   }
@@ -138,7 +138,7 @@ export class Station {
   /** Advances the member's clock, and fires its timer if it is due. */
   wait(forMs: number): void {
     this.nowMs += forMs;
-    if (this.alarmAtMs !== null && this.alarmAtMs <= this.nowMs) this.wake();
+    if (this.timerAtMs !== null && this.timerAtMs <= this.nowMs) this.wake();
   }
 
   /** Broadcasts a message. */

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadZones } from '../../../firmware/config/load.ts';
-import { chooseMembers, type Ground } from '../../../tools/up/choose.ts';
+import { chooseMembers, type Machine } from '../../../tools/up/choose.ts';
 import { normalize, rejectionOf } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -12,7 +12,7 @@ const folder = scratchFolder();
 const file = join(folder, 'swarm.yaml');
 const COMMON = 'key: { file: ./swarm.key }\nradio: { mqtt: "mqtt://localhost" }\n';
 const ONE_ZONE = `swarm: orchard\nzone: main\n${COMMON}`;
-const PC: Ground = {
+const PC: Machine = {
   exists: () => false,
   mayOpen: () => true,
   hasPins: false,
@@ -21,7 +21,7 @@ const PC: Ground = {
 
 async function choose(
   text: string,
-  { ids = [], ...machine }: Partial<Ground> & { ids?: string[] } = {},
+  { ids = [], ...machine }: Partial<Machine> & { ids?: string[] } = {},
 ) {
   writeFileSync(file, text);
   const asked = { zones: loadZones(file, { env: {} }), file, set: ['queue.maxOvertakes=3'], ids };

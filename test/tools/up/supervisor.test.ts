@@ -1,7 +1,7 @@
 // Who keeps the members of `roost up` running, with processes that are only pretended.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type End, type Member, Supervisor } from '../../../tools/up/supervisor.ts';
+import { type Member, type ProcessExit, Supervisor } from '../../../tools/up/supervisor.ts';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
@@ -11,30 +11,30 @@ afterEach(() => {
 });
 
 function stage(ids = ['r1', 'r2', 'p1']) {
-  const told: string[] = [];
+  const reported: string[] = [];
   const signals: string[] = [];
-  const running = new Map<string, (end: End) => void>();
+  const running = new Map<string, (end: ProcessExit) => void>();
   let allGone = 0;
   let starts = 0;
   const supervisor = new Supervisor({
     members: ids.map((id): Member => ({ id, role: id.startsWith('p') ? 'pad' : 'robot' })),
     launch({ id }) {
       starts += 1;
-      const { promise: gone, resolve } = Promise.withResolvers<End>();
+      const { promise: gone, resolve } = Promise.withResolvers<ProcessExit>();
       running.set(id, resolve);
       return { gone, kill: (signal) => void signals.push(`${signal} ${id}`) };
     },
-    tell: (text) => told.push(text),
+    report: (text) => reported.push(text),
     onAllGone: () => {
       allGone += 1;
     },
   });
-  const end = async (id: string, inOrder: boolean, why: string) => {
-    running.get(id)!({ inOrder, why });
+  const end = async (id: string, isGraceful: boolean, why: string) => {
+    running.get(id)!({ isGraceful, why });
     await vi.advanceTimersByTimeAsync(0);
   };
   return {
-    ...{ supervisor, told, signals, end },
+    ...{ supervisor, told: reported, signals, end },
     starts: () => starts,
     allGone: () => allGone,
     crash: (id: string) => end(id, false, 'out of memory'),
@@ -42,10 +42,10 @@ function stage(ids = ['r1', 'r2', 'p1']) {
 }
 
 test('who crashes is named and started again, ever more rarely, and soon again after a long life', async () => {
-  const { supervisor, crash, told, starts } = stage(['r1']);
+  const { supervisor, crash, told: reported, starts } = stage(['r1']);
   for (const seconds of [1, 2, 4, 8, 16, 32, 60, 60]) {
     await crash('r1');
-    expect(told.at(-1)).toMatch(new RegExp(`r1.*out of memory.* ${seconds} s`));
+    expect(reported.at(-1)).toMatch(new RegExp(`r1.*out of memory.* ${seconds} s`));
     const before = starts();
     await vi.advanceTimersByTimeAsync(seconds * 1000 - 1);
     expect(starts()).toBe(before);
@@ -54,7 +54,9 @@ test('who crashes is named and started again, ever more rarely, and soon again a
   }
   await vi.advanceTimersByTimeAsync(61_000);
   await crash('r1');
-  expect(told.at(-1)).toMatchInlineSnapshot(`"r1 crashed: out of memory; it starts again in 1 s"`);
+  expect(reported.at(-1)).toMatchInlineSnapshot(
+    `"r1 crashed: out of memory; it starts again in 1 s"`,
+  );
   expect(supervisor.restarts.get('r1')).toBe(8);
 });
 

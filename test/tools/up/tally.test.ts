@@ -21,34 +21,34 @@ function tallyOf(lines = {}, started = ['r1', 'r2']) {
   const file = join(folder, 'swarm.yaml');
   writeFileSync(file, text.join(''));
   const tally = new Tally(loadZones(file, { env: {} }), started);
-  const tell = (event: string, from: string, pad: string, mono: number, until = mono + 2000) =>
+  const emit = (event: string, from: string, pad: string, mono: number, until = mono + 2000) =>
     tally.event({ v: 1, t: 0, boot: 1, seq: 1, event, from, pad, mono, until });
-  return { tally, tell, summary: () => tally.summary(10) };
+  return { tally, tell: emit, summary: () => tally.summary(10) };
 }
 
 test('stays on two pads are no overlap, and news that overtakes other news is none either', () => {
-  const { tell, summary } = tallyOf();
-  tell('request', 'r1', 'p1', 500);
-  tell('enter', 'r1', 'p1', 1000);
-  tell('enter', 'r2', 'p2', 1100);
-  tell('exit', 'r2', 'p2', 1500);
-  tell('enter', 'r2', 'p1', 1600);
-  tell('exit', 'r1', 'p1', 1550);
+  const { tell: emit, summary } = tallyOf();
+  emit('request', 'r1', 'p1', 500);
+  emit('enter', 'r1', 'p1', 1000);
+  emit('enter', 'r2', 'p2', 1100);
+  emit('exit', 'r2', 'p2', 1500);
+  emit('enter', 'r2', 'p1', 1600);
+  emit('exit', 'r1', 'p1', 1550);
   expect(summary()).toMatchObject({
     ...{ entries: 3, entriesByRobot: { r1: 1, r2: 2 }, waitP50Ms: 500, overlaps: 0 },
   });
 });
 
 test('two robots on one pad are seen, also long ago', () => {
-  const { tell, summary } = tallyOf();
-  tell('enter', 'r1', 'p1', 1000);
-  tell('renew', 'r1', 'p1', 2500, 4500);
-  tell('enter', 'r2', 'p1', 4000);
+  const { tell: emit, summary } = tallyOf();
+  emit('enter', 'r1', 'p1', 1000);
+  emit('renew', 'r1', 'p1', 2500, 4500);
+  emit('enter', 'r2', 'p1', 4000);
   expect(summary().overlaps).toBe(1);
-  tell('exit', 'r2', 'p1', 5000);
+  emit('exit', 'r2', 'p1', 5000);
   for (let stay = 0; stay < 50; stay += 1) {
-    tell('enter', 'r1', 'p1', 10_000 + stay * 100);
-    tell('exit', 'r1', 'p1', 10_050 + stay * 100);
+    emit('enter', 'r1', 'p1', 10_000 + stay * 100);
+    emit('exit', 'r1', 'p1', 10_050 + stay * 100);
   }
   expect(summary().overlaps).toBe(1);
 });
@@ -57,22 +57,22 @@ test('robots elsewhere have other clocks, and a gateway may lose news: neither i
   const here = tallyOf({}, ['r1']);
   const radio = '{ serial: { driver: transparent, path: ./%id } }';
   const far = tallyOf({ radio, telemetry: '{ mqtt: "mqtt://localhost" }' });
-  for (const { tell } of [here, far]) {
-    tell('enter', 'r1', 'p1', 1000);
-    tell('enter', 'r2', 'p1', 1100);
+  for (const { tell: emit } of [here, far]) {
+    emit('enter', 'r1', 'p1', 1000);
+    emit('enter', 'r2', 'p1', 1100);
   }
   expect(here.summary()).toMatchObject({ overlaps: 0, entriesByRobot: { r1: 1 } });
   expect(far.summary()).toMatchObject({ overlaps: null, entries: 2 });
 });
 
 test('nobody charges in a corridor', () => {
-  const { tell, summary } = tallyOf({
+  const { tell: emit, summary } = tallyOf({
     pads: '[{ id: p1, board: virtual, through: [way] }]',
     corridors: '[{ id: way }]',
     timing: '{ leaseMs: 30000 }',
   });
-  tell('enter', 'r1', 'way', 1000);
-  tell('enter', 'r2', 'way', 1100);
+  emit('enter', 'r1', 'way', 1000);
+  emit('enter', 'r2', 'way', 1100);
   expect(summary()).toMatchObject({ entries: 0, overlaps: 1 });
 });
 
@@ -81,16 +81,16 @@ test.each([
   ['has lost events', { boot: 1, seq: 3 }, 0],
   ['has neither restarted nor lost events', { boot: 1, seq: 2 }, 1],
 ])('a docked robot without an exit that %s', (_what, stamp, overlaps) => {
-  const { tally, tell, summary } = tallyOf();
-  tell('enter', 'r1', 'p1', 1000);
-  tell('renew', 'r1', 'p1', 2000, 182_000);
-  tell('enter', 'r2', 'p1', 9000);
+  const { tally, tell: emit, summary } = tallyOf();
+  emit('enter', 'r1', 'p1', 1000);
+  emit('renew', 'r1', 'p1', 2000, 182_000);
+  emit('enter', 'r2', 'p1', 9000);
   tally.event({ v: 1, t: 0, mono: 9500, from: 'r1', event: 'leader', ...stamp });
   expect(summary().overlaps).toBe(overlaps);
 });
 
 test("a controller's token counts as minted", () => {
-  const { tell, summary } = tallyOf();
-  for (const from of ['p1', 'r1', 'stranger']) tell('mint', from, 'p1', 1000);
+  const { tell: emit, summary } = tallyOf();
+  for (const from of ['p1', 'r1', 'stranger']) emit('mint', from, 'p1', 1000);
   expect(summary().tokens).toBe(2);
 });

@@ -8,15 +8,15 @@ import type { LiveBoard } from '../../../hardware/link/board-link.ts';
 import type { LinkPorts } from '../../../hardware/link/connection.ts';
 import type { PadDevices } from '../../../hardware/pad/devices.ts';
 import type { RobotDevices } from '../../../hardware/robot/devices.ts';
-import type { BoardHold, Holder } from './board-hold.ts';
+import type { BoardListener, BoardSession } from './board-session.ts';
 import type { Taps } from './taps.ts';
 
 export abstract class BoardBench<Board, Devices extends PadDevices | RobotDevices>
-  implements Holder
+  implements BoardListener
 {
   protected current: Board;
   protected readonly ports: LinkPorts;
-  protected hold: BoardHold | null = null;
+  protected hold: BoardSession | null = null;
   protected devices: Devices | null = null;
   protected taps: Taps | null = null;
   protected pattern: LedPattern = 'dark';
@@ -32,7 +32,7 @@ export abstract class BoardBench<Board, Devices extends PadDevices | RobotDevice
 
   /** Throws BoardAway. */
   led(pattern: LedPattern): void {
-    this.hold!.need();
+    this.hold!.requireLive();
     this.pattern = pattern;
     this.devices?.led?.show(pattern);
   }

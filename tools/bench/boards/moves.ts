@@ -33,7 +33,7 @@ export type MoveEnd =
   /** The operator stopped the move. */
   | 'stopped';
 
-export class MoveWatch {
+export class MoveMonitor {
   private readonly move: Move;
   private readonly limitAmps: number;
   private readonly untilMs: number;
@@ -47,7 +47,7 @@ export class MoveWatch {
   }
 
   /** Returns why the move ends, or null while it continues. */
-  look(closed: boolean | null, amps: number | null, nowMs: number): MoveEnd | null {
+  poll(closed: boolean | null, amps: number | null, nowMs: number): MoveEnd | null {
     const { until } = this.move;
     if (closed === false) this.openSinceMs ??= nowMs;
     else this.openSinceMs = null;

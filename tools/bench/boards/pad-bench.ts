@@ -11,55 +11,55 @@ import type { Connection, LinkPorts } from '../../../hardware/link/connection.ts
 import { GRANT_EVERY_MS, relayGrantMs } from '../../../hardware/link/grants.ts';
 import { openPadDevices, type PadDevices } from '../../../hardware/pad/devices.ts';
 import { padPlan } from '../../../hardware/pad-body.ts';
-import type { Alarm } from '../../../src/runtime/ports.ts';
+import type { Timer } from '../../../src/runtime/ports.ts';
 import { BoardBench } from './board-bench.ts';
-import { BoardHold } from './board-hold.ts';
+import { BoardSession } from './board-session.ts';
 import type { PadReadings } from './readings.ts';
 import { ampsReading, contactReading, Taps } from './taps.ts';
 
 /** How long before the last grant expires this process opens the relay. */
 const OPEN_BEFORE_MS = 200;
 /** The dead-man test fails after twice the dead-man's timeout plus this margin. */
-const SILENCE_PATIENCE_MS = 2000;
+const DEAD_MAN_MARGIN_MS = 2000;
 
 /** Result of a dead-man test. Times count from the last grant; null means not observed. */
-export interface Silence {
+export interface DeadManResult {
   /** When the relay's feedback contact opened. */
   readonly openedMs: number | null;
   /** When the firmware reported the trip. */
-  readonly toldMs: number | null;
+  readonly reportedMs: number | null;
 }
 
-interface ClosedByHand {
+interface ManualClosure {
   readonly untilMs: number;
   nextGrantMs: number;
-  silence: { readonly sinceMs: number; openedMs: number | null; toldMs: number | null } | null;
+  silence: { readonly sinceMs: number; openedMs: number | null; reportedMs: number | null } | null;
 }
 
 export class PadBench extends BoardBench<PadBoard, PadDevices> {
   readonly role = 'pad';
-  private byHand: ClosedByHand | null = null;
-  private ended: ((silence: Silence) => void) | null = null;
-  private readonly alarm: Alarm;
+  private manual: ManualClosure | null = null;
+  private ended: ((silence: DeadManResult) => void) | null = null;
+  private readonly timer: Timer;
 
   private constructor(board: PadBoard, ports: LinkPorts) {
     super(board, ports);
-    this.alarm = ports.makeAlarm(() => this.look());
+    this.timer = ports.makeTimer(() => this.poll());
   }
 
   /** Rejects with BoardAway if the board does not come up. */
   static async open(connection: Connection, board: PadBoard, ports: LinkPorts): Promise<PadBench> {
     const bench = new PadBench(board, ports);
-    bench.hold = await BoardHold.open(connection, padPlan(board), ports, bench);
+    bench.hold = await BoardSession.open(connection, padPlan(board), ports, bench);
     return bench;
   }
 
   readings(): PadReadings {
-    const { current: board, devices, taps, byHand } = this;
+    const { current: board, devices, taps, manual } = this;
     const relay = devices?.relay ?? null;
     const says = devices?.readings() ?? null;
-    const amps = says && { amps: () => says.amps, fault: says.currentTrouble };
-    const leftMs = byHand === null ? 0 : byHand.untilMs - this.ports.clock.nowMs();
+    const amps = says && { amps: () => says.amps, fault: says.currentFault };
+    const leftMs = manual === null ? 0 : manual.untilMs - this.ports.clock.nowMs();
     const feedback = relay && { closed: relay.feedback, openings: null };
     return {
       role: 'pad',
@@ -68,7 +68,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
         pin: board.relay.pin,
         closed: relay?.commandedClosed ?? false,
         remainingMs: Math.max(0, Math.round(leftMs)),
-        trouble: relay?.trouble ?? null,
+        trouble: relay?.fault ?? null,
       },
       feedback: board.relay.feedback && contactReading(board.relay.feedback, feedback, taps),
       contact: board.contact && contactReading(board.contact, says?.contact ?? null, taps),
@@ -81,42 +81,43 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
    * Closes the relay for `forMs`. Returns the reason if it refuses, else null. Throws BoardAway.
    */
   closeRelay(forMs: number): string | null {
-    const { deadMan } = this.hold!.need();
+    const { deadMan } = this.hold!.requireLive();
     const { relay } = this.devices!;
     const nowMs = this.ports.clock.nowMs();
-    if (this.byHand === null && !relay.mayClose) {
-      if (relay.trouble === 'welded') return 'its feedback says that it is closed already: welded?';
+    if (this.manual === null && !relay.mayClose) {
+      if (relay.fault === 'welded') return 'its feedback says that it is closed already: welded?';
       return 'it has not been seen open yet; try again in a moment';
     }
-    this.byHand = { untilMs: nowMs + forMs, nextGrantMs: nowMs, silence: null };
+    this.manual = { untilMs: nowMs + forMs, nextGrantMs: nowMs, silence: null };
     // Grant first: the board ignores outputs that are written without a grant.
-    this.grant(this.byHand, deadMan, nowMs);
+    this.grant(this.manual, deadMan, nowMs);
     relay.close();
     return null;
   }
 
   /** Throws BoardAway. */
   openRelay(): void {
-    this.hold!.need();
-    this.endByHand();
+    this.hold!.requireLive();
+    this.endManual();
   }
 
   /**
    * Stops granting while the relay is closed, to test the dead-man. Resolves with the relay open.
    */
-  fallSilent(): Promise<Silence> {
-    const { deadMan } = this.hold!.need();
-    if (this.byHand === null) return Promise.resolve<Silence>({ openedMs: null, toldMs: null });
+  testDeadMan(): Promise<DeadManResult> {
+    const { deadMan } = this.hold!.requireLive();
+    if (this.manual === null)
+      return Promise.resolve<DeadManResult>({ openedMs: null, reportedMs: null });
     const sinceMs = this.ports.clock.nowMs();
-    const { promise, resolve } = Promise.withResolvers<Silence>();
+    const { promise, resolve } = Promise.withResolvers<DeadManResult>();
     this.ended = resolve;
-    this.byHand = {
-      untilMs: sinceMs + 2 * this.deadManMs + SILENCE_PATIENCE_MS,
+    this.manual = {
+      untilMs: sinceMs + 2 * this.deadManMs + DEAD_MAN_MARGIN_MS,
       nextGrantMs: Number.POSITIVE_INFINITY,
-      silence: { sinceMs, openedMs: null, toldMs: null },
+      silence: { sinceMs, openedMs: null, reportedMs: null },
     };
     deadMan.grant(this.deadManMs);
-    this.alarm.set(this.byHand.untilMs);
+    this.timer.set(this.manual.untilMs);
     return promise;
   }
 
@@ -128,76 +129,76 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
     }
     if (board.current?.kind === 'analog') taps.analog(board.current.pin);
     this.taps = taps;
-    this.devices = openPadDevices(live, board, this.ports, () => this.look());
+    this.devices = openPadDevices(live, board, this.ports, () => this.poll());
     this.devices.led?.show(this.pattern);
   }
 
   override down(): void {
-    this.endByHand();
+    this.endManual();
     super.down();
   }
 
   trip(): void {
-    const silence = this.byHand?.silence ?? null;
+    const silence = this.manual?.silence ?? null;
     if (silence === null) {
-      this.endByHand();
+      this.endManual();
       return;
     }
-    silence.toldMs ??= this.ports.clock.nowMs() - silence.sinceMs;
-    this.look();
+    silence.reportedMs ??= this.ports.clock.nowMs() - silence.sinceMs;
+    this.poll();
   }
 
   private get deadManMs(): number {
     return relayGrantMs(this.current.deadMan);
   }
 
-  private grant(byHand: ClosedByHand, deadMan: DeadMan, nowMs: number): void {
-    if (nowMs >= byHand.nextGrantMs) {
-      deadMan.grant(Math.min(this.deadManMs, Math.max(0, byHand.untilMs - nowMs)));
-      byHand.nextGrantMs = nowMs + GRANT_EVERY_MS;
+  private grant(manual: ManualClosure, deadMan: DeadMan, nowMs: number): void {
+    if (nowMs >= manual.nextGrantMs) {
+      deadMan.grant(Math.min(this.deadManMs, Math.max(0, manual.untilMs - nowMs)));
+      manual.nextGrantMs = nowMs + GRANT_EVERY_MS;
     }
-    this.alarm.set(Math.min(byHand.untilMs - OPEN_BEFORE_MS, byHand.nextGrantMs));
+    this.timer.set(Math.min(manual.untilMs - OPEN_BEFORE_MS, manual.nextGrantMs));
   }
 
   /** Runs when a sensor changes or the next grant is due. */
-  private look(): void {
-    const { byHand, devices } = this;
-    if (byHand === null || devices === null) return;
+  private poll(): void {
+    const { manual, devices } = this;
+    if (manual === null || devices === null) return;
     const nowMs = this.ports.clock.nowMs();
-    if (byHand.silence !== null) {
-      this.lookAtSilence(byHand.silence, nowMs >= byHand.untilMs);
+    if (manual.silence !== null) {
+      this.pollDeadManTest(manual.silence, nowMs >= manual.untilMs);
       return;
     }
     const amps = devices.readings().amps ?? 0;
     const isOver = amps > this.current.maxAmps;
     if (isOver) this.ports.onNotice(`relay opened: ${amps.toFixed(2)} A are more than maxAmps`);
-    if (isOver || nowMs >= byHand.untilMs - OPEN_BEFORE_MS) {
-      this.endByHand();
+    if (isOver || nowMs >= manual.untilMs - OPEN_BEFORE_MS) {
+      this.endManual();
       return;
     }
-    this.grant(byHand, devices.live.deadMan, nowMs);
+    this.grant(manual, devices.live.deadMan, nowMs);
   }
 
-  private lookAtSilence(silence: NonNullable<ClosedByHand['silence']>, isOver: boolean): void {
+  private pollDeadManTest(silence: NonNullable<ManualClosure['silence']>, isOver: boolean): void {
     const { relay, live } = this.devices!;
     const nowMs = this.ports.clock.nowMs();
     if (relay.feedback === false) silence.openedMs ??= nowMs - silence.sinceMs;
     const hasFeedback = this.current.relay.feedback !== null;
     const isSeen = !hasFeedback || silence.openedMs !== null;
     // Without feedback or a firmware report, wait the full time so the operator can listen.
-    const isTold = live.deadMan.kind === 'firmware' ? silence.toldMs !== null : hasFeedback;
-    if (isOver || (isSeen && isTold)) this.endByHand();
+    const isReported = live.deadMan.kind === 'firmware' ? silence.reportedMs !== null : hasFeedback;
+    if (isOver || (isSeen && isReported)) this.endManual();
   }
 
-  private endByHand(): void {
-    const { byHand, devices, ended } = this;
-    this.byHand = null;
+  private endManual(): void {
+    const { manual, devices, ended } = this;
+    this.manual = null;
     this.ended = null;
-    this.alarm.set(null);
+    this.timer.set(null);
     devices?.relay.open();
     devices?.live.deadMan.grant(0);
     if (ended === null) return;
-    const { openedMs, toldMs } = byHand!.silence!;
-    ended({ openedMs, toldMs });
+    const { openedMs, reportedMs } = manual!.silence!;
+    ended({ openedMs, reportedMs });
   }
 }

@@ -84,11 +84,11 @@ export type BenchReadings = RobotReadings | PadReadings;
 /** True once every sensor has reported, which happens shortly after the board comes up. */
 export function isComplete(readings: BenchReadings): boolean {
   const heard = (contact: ContactReading | null): boolean => contact?.closed !== null;
-  const told = (sense: AmpsReading | null): boolean =>
-    sense === null || sense.amps !== null || sense.fault !== null;
+  const hasReported = (sensor: AmpsReading | null): boolean =>
+    sensor === null || sensor.amps !== null || sensor.fault !== null;
   if (readings.role === 'pad') {
-    return heard(readings.contact) && heard(readings.feedback) && told(readings.current);
+    return heard(readings.contact) && heard(readings.feedback) && hasReported(readings.current);
   }
   const { battery, dock, draw } = readings;
-  return heard(dock) && told(draw) && (battery.percent !== null || battery.fault !== null);
+  return heard(dock) && hasReported(draw) && (battery.percent !== null || battery.fault !== null);
 }

@@ -10,18 +10,18 @@ import type { Connection, LinkPorts } from '../../../hardware/link/connection.ts
 import { MOTOR_GRANT_MS, motorGrantEveryMs } from '../../../hardware/link/grants.ts';
 import { openRobotDevices, type RobotDevices } from '../../../hardware/robot/devices.ts';
 import { robotPlan } from '../../../hardware/robot-body.ts';
-import type { Alarm } from '../../../src/runtime/ports.ts';
+import type { Timer } from '../../../src/runtime/ports.ts';
 import { BoardBench } from './board-bench.ts';
-import { BoardHold } from './board-hold.ts';
-import { type Move, type MoveEnd, MoveWatch } from './moves.ts';
+import { BoardSession } from './board-session.ts';
+import { type Move, type MoveEnd, MoveMonitor } from './moves.ts';
 import type { RobotReadings } from './readings.ts';
 import { ampsReading, contactReading, Taps } from './taps.ts';
 
 const BATTERY_EVERY_MS = 200;
 /** Polling interval while the motors run. */
-const LOOK_EVERY_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
-export interface EndOfMove {
+export interface MoveResult {
   readonly how: MoveEnd;
   /** Time since the move started. For a silent move, that is also the time since the last grant. */
   readonly afterMs: number;
@@ -29,23 +29,23 @@ export interface EndOfMove {
 
 interface Running {
   readonly move: Move;
-  readonly watch: MoveWatch;
+  readonly watch: MoveMonitor;
   readonly startedMs: number;
   nextGrantMs: number;
-  readonly done: (end: EndOfMove) => void;
+  readonly done: (end: MoveResult) => void;
 }
 
 export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
   readonly role = 'robot';
   private gauge: BatteryGauge | null = null;
   private running: Running | null = null;
-  private readonly batteryAlarm: Alarm;
-  private readonly moveAlarm: Alarm;
+  private readonly batteryTimer: Timer;
+  private readonly moveTimer: Timer;
 
   private constructor(board: RobotBoard, ports: LinkPorts) {
     super(board, ports);
-    this.batteryAlarm = ports.makeAlarm(() => this.lookAtBattery());
-    this.moveAlarm = ports.makeAlarm(() => this.look());
+    this.batteryTimer = ports.makeTimer(() => this.pollBattery());
+    this.moveTimer = ports.makeTimer(() => this.poll());
   }
 
   /** Rejects with BoardAway if the board does not come up. */
@@ -55,7 +55,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     ports: LinkPorts,
   ): Promise<RobotBench> {
     const bench = new RobotBench(board, ports);
-    bench.hold = await BoardHold.open(connection, robotPlan(board), ports, bench);
+    bench.hold = await BoardSession.open(connection, robotPlan(board), ports, bench);
     return bench;
   }
 
@@ -89,17 +89,17 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
   }
 
   /** Runs the motors and resolves when they are off again. Throws BoardAway. */
-  async move(move: Move): Promise<EndOfMove> {
-    const { deadMan } = this.hold!.need();
+  async move(move: Move): Promise<MoveResult> {
+    const { deadMan } = this.hold!.requireLive();
     this.stop();
     const startedMs = this.ports.clock.nowMs();
-    const { promise, resolve } = Promise.withResolvers<EndOfMove>();
-    const watch = new MoveWatch(move, this.current.drive.limitAmps, startedMs);
+    const { promise, resolve } = Promise.withResolvers<MoveResult>();
+    const watch = new MoveMonitor(move, this.current.drive.limitAmps, startedMs);
     this.running = { move, watch, startedMs, nextGrantMs: startedMs, done: resolve };
     // Grant first: the board ignores outputs that are written without a grant.
     if (move.isSilent) deadMan.grant(this.timeoutMs);
     this.gauge?.driving();
-    this.look();
+    this.poll();
     if (this.running) this.devices?.motors.turn(move.wheels, move.drive, move.speedPercent);
     return promise;
   }
@@ -118,14 +118,14 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     if (board.drive.current) taps.analog(board.drive.current.pin);
     this.taps = taps;
     this.gauge = new BatteryGauge(board.battery, this.ports.clock.nowMs());
-    this.devices = openRobotDevices(live, board, this.ports, () => this.look(), {});
+    this.devices = openRobotDevices(live, board, this.ports, () => this.poll(), {});
     this.devices.led?.show(this.pattern);
-    this.lookAtBattery();
+    this.pollBattery();
   }
 
   override down(): void {
     this.end('lost');
-    this.batteryAlarm.set(null);
+    this.batteryTimer.set(null);
     super.down();
     this.gauge = null;
   }
@@ -139,12 +139,12 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     return deadMan.kind === 'firmware' ? deadMan.timeoutMs : MOTOR_GRANT_MS;
   }
 
-  private look(): void {
+  private poll(): void {
     const { running, devices } = this;
     if (running === null || devices === null) return;
     const nowMs = this.ports.clock.nowMs();
     const closed = devices.dock.closed;
-    const how = running.watch.look(closed, devices.draw?.amps() ?? null, nowMs);
+    const how = running.watch.poll(closed, devices.draw?.amps() ?? null, nowMs);
     if (how !== null) {
       this.end(how);
       return;
@@ -153,25 +153,25 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
       devices.live.deadMan.grant(MOTOR_GRANT_MS);
       running.nextGrantMs = nowMs + motorGrantEveryMs(this.current.deadMan);
     }
-    this.moveAlarm.set(nowMs + LOOK_EVERY_MS);
+    this.moveTimer.set(nowMs + POLL_INTERVAL_MS);
   }
 
   private end(how: MoveEnd): void {
     const { running, devices } = this;
     if (running === null) return;
     this.running = null;
-    this.moveAlarm.set(null);
+    this.moveTimer.set(null);
     devices?.motors.set('off');
     devices?.live.deadMan.grant(0);
     running.done({ how, afterMs: this.ports.clock.nowMs() - running.startedMs });
   }
 
-  private lookAtBattery(): void {
+  private pollBattery(): void {
     const { devices, gauge } = this;
     if (devices === null || gauge === null) return;
     const nowMs = this.ports.clock.nowMs();
     if (this.running !== null) gauge.driving();
     gauge.note(devices.battery.reading(), devices.battery.fault, nowMs);
-    this.batteryAlarm.set(nowMs + BATTERY_EVERY_MS);
+    this.batteryTimer.set(nowMs + BATTERY_EVERY_MS);
   }
 }

@@ -7,7 +7,7 @@
 
 import type { ContactBoard, CurrentBoard, Level, Pin } from '../../../hardware/board/board.ts';
 import type { Contact } from '../../../hardware/drivers/contact.ts';
-import type { CurrentSense } from '../../../hardware/drivers/current.ts';
+import type { CurrentSensor } from '../../../hardware/drivers/current.ts';
 import type { Io } from '../../../hardware/link/io.ts';
 import { analogChannel, devicePin } from '../../../hardware/link/pins.ts';
 import type { AmpsReading, ContactReading } from './readings.ts';
@@ -50,11 +50,11 @@ export class Taps {
   }
 }
 
-type ContactSays = Pick<Contact, 'closed'> & { readonly openings: number | null };
+type ContactState = Pick<Contact, 'closed'> & { readonly openings: number | null };
 
 export function contactReading(
   { pin }: ContactBoard,
-  contact: ContactSays | null,
+  contact: ContactState | null,
   taps: Taps | null,
 ): ContactReading {
   return {
@@ -67,12 +67,12 @@ export function contactReading(
 
 export function ampsReading(
   board: CurrentBoard,
-  sense: Pick<CurrentSense, 'amps' | 'fault'> | null,
+  sensor: Pick<CurrentSensor, 'amps' | 'fault'> | null,
   taps: Taps | null,
 ): AmpsReading {
   return {
-    amps: sense?.amps() ?? null,
+    amps: sensor?.amps() ?? null,
     raw: board.kind === 'analog' ? (taps?.sample(board.pin) ?? null) : null,
-    fault: sense?.fault ?? null,
+    fault: sensor?.fault ?? null,
   };
 }

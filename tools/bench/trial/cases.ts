@@ -3,18 +3,18 @@
  * and reports the program's mistakes with a suggested fix.
  */
 
-import { shown } from '../../../hardware/program/words.ts';
-import { START_MS, type Trial } from './trial.ts';
+import { forLog } from '../../../hardware/program/messages.ts';
+import { type ProgramHarness, START_MS } from './harness.ts';
 
-export interface Case {
+export interface ConformanceCase {
   readonly title: string;
   /** The case restarts the program, so it needs one that Roost launches. */
   readonly restarts?: boolean;
-  play(trial: Trial, pad: string, tell: (mistake: string) => void): Promise<void>;
+  play(harness: ProgramHarness, pad: string, report: (mistake: string) => void): Promise<void>;
 }
 
 /** The robot cannot be brought to the next case's starting position. */
-export class NoWayOn extends Error {}
+export class CannotContinue extends Error {}
 
 /** A responsive program answers within this time, even on a slow machine. */
 const SOON_MS = 1000;
@@ -29,169 +29,178 @@ const MEASURED_MS = 3000;
 const REPORTS = 5;
 const REPORTED_MS = 1500;
 /** How long to wait for docking after the program has reported that it gave up. */
-const PATIENCE_MS = 60_000;
+const GAVE_UP_TIMEOUT_MS = 60_000;
 /** Roost kills a program that takes longer than this to exit. */
 const END_MS = 1800;
 
-export const CASES: readonly Case[] = [
+export const CASES: readonly ConformanceCase[] = [
   {
     title: 'it starts, and says where its robot is',
-    async play(trial, _pad, tell) {
-      const says = await trial.until(() => trial.place !== null, START_MS);
+    async play(harness, _pad, report) {
+      const says = await harness.until(() => harness.dockState !== null, START_MS);
       if (!says) {
-        tell('it does not say where its robot is: answer {"do":"report"} with {"place":"away"}');
-        throw new NoWayOn();
+        report('it does not say where its robot is: answer {"do":"report"} with {"place":"away"}');
+        throw new CannotContinue();
       }
-      await trial.until(() => typeof trial.words.battery === 'number', MEASURED_MS);
-      const { battery = null } = trial.words;
+      await harness.until(() => typeof harness.state.battery === 'number', MEASURED_MS);
+      const { battery = null } = harness.state;
       if (battery === null)
-        tell(
+        report(
           'it does not say how full its battery is, so it never asks for a pad: write "battery":61',
         );
       else if (battery > 0 && battery <= 1)
-        tell(`its battery is ${battery} percent: write 61 for 61 %, and not 0.61`);
-      if (!isAway(trial)) await leave(trial, tell, 'at the start');
+        report(`its battery is ${battery} percent: write 61 for 61 %, and not 0.61`);
+      if (!isAway(harness)) await leave(harness, report, 'at the start');
     },
   },
   {
     title: 'it answers when it is asked',
-    async play(trial, _pad, tell) {
-      trial.say({ do: 'work' });
-      for (let time = 0; time < REPORTS; time += 1) trial.ask();
+    async play(harness, _pad, report) {
+      harness.send({ do: 'work' });
+      for (let time = 0; time < REPORTS; time += 1) harness.requestReport();
       // Unsolicited reports are rarer than answers, and do not repeat the previous line.
-      const answers = ({ lines }: Trial) =>
+      const answers = ({ lines }: ProgramHarness) =>
         lines.length >= REPORTS || lines.some((line, index) => line === lines[index - 1]);
-      if (!(await trial.until(() => answers(trial), REPORTED_MS)))
-        tell(
+      if (!(await harness.until(() => answers(harness), REPORTED_MS)))
+        report(
           'it does not answer {"do":"report"}: write the whole line then, though nothing has changed, or it is taken to have hung',
         );
     },
   },
   {
     title: 'while it waits it keeps off the pad',
-    async play(trial, pad, tell) {
-      trial.say({ do: 'wait', pad, ahead: 1 });
-      if (await trial.until(() => isAtPad(trial), SOON_MS)) {
-        tell(
+    async play(harness, pad, report) {
+      harness.send({ do: 'wait', pad, ahead: 1 });
+      if (await harness.until(() => isAtPad(harness), SOON_MS)) {
+        report(
           'it drives to the pad when it is told to wait: another robot is there; go only at {"do":"approach"}',
         );
-        await leave(trial, tell, 'after that');
+        await leave(harness, report, 'after that');
       }
     },
   },
   {
     title: 'it approaches and docks, and leaves when its turn is over',
-    async play(trial, pad, tell) {
-      await approach(trial, pad, tell);
-      const named = trial.words.pad ?? pad;
+    async play(harness, pad, report) {
+      await approach(harness, pad, report);
+      const named = harness.state.pad ?? pad;
       if (named !== pad)
-        tell(
-          `it was sent to ${pad}, and reports the pad "${shown(named)}": write the id from the swarm file`,
+        report(
+          `it was sent to ${pad}, and reports the pad "${forLog(named)}": write the id from the swarm file`,
         );
       // A robot that docked on its own initiative gets `stop`, and charges where it is.
-      trial.say({ do: 'stop', resume: true });
-      if (await trial.until(() => trial.place !== 'docked', HEARD_MS))
-        tell('it leaves the pad after {"do":"stop"}: stay docked until {"do":"leave"}');
-      await leave(trial, tell, 'on the pad');
+      harness.send({ do: 'stop', resume: true });
+      if (await harness.until(() => harness.dockState !== 'docked', HEARD_MS))
+        report('it leaves the pad after {"do":"stop"}: stay docked until {"do":"leave"}');
+      await leave(harness, report, 'on the pad');
     },
   },
   {
     title: 'its turn is lost on the way: it turns round',
-    async play(trial, pad, tell) {
-      await setOut(trial, pad);
-      if (trial.place === 'docked') {
-        await leave(trial, tell, 'on the pad');
+    async play(harness, pad, report) {
+      await startApproach(harness, pad);
+      if (harness.dockState === 'docked') {
+        await leave(harness, report, 'on the pad');
         return;
       }
-      await leave(trial, tell, 'on its way');
+      await leave(harness, report, 'on its way');
     },
   },
   {
     title: 'it stops where it is',
-    async play(trial, pad, tell) {
-      await setOut(trial, pad);
-      if (trial.place !== 'docked') {
-        trial.say({ do: 'stop' });
-        if (await trial.until(() => trial.place === 'docked', SOON_MS))
-          tell('it drives on after {"do":"stop"}: switch the motors off at once, and stay');
+    async play(harness, pad, report) {
+      await startApproach(harness, pad);
+      if (harness.dockState !== 'docked') {
+        harness.send({ do: 'stop' });
+        if (await harness.until(() => harness.dockState === 'docked', SOON_MS))
+          report('it drives on after {"do":"stop"}: switch the motors off at once, and stay');
       }
-      await leave(trial, tell, 'after it was stopped');
+      await leave(harness, report, 'after it was stopped');
     },
   },
   {
     title: 'Roost ends and starts again while the robot is on the pad',
     restarts: true,
-    async play(trial, pad, tell) {
-      await approach(trial, pad, tell);
-      if ((await trial.close()) > END_MS)
-        tell('it goes on when Roost has gone: when stdin ends, stop the motors and end');
-      await trial.open();
-      if (!(await trial.until(() => trial.place !== null, START_MS))) {
-        tell('started anew with its robot on the pad, it says nothing');
-        throw new NoWayOn();
+    async play(harness, pad, report) {
+      await approach(harness, pad, report);
+      if ((await harness.close()) > END_MS)
+        report('it goes on when Roost has gone: when stdin ends, stop the motors and end');
+      await harness.open();
+      if (!(await harness.until(() => harness.dockState !== null, START_MS))) {
+        report('started anew with its robot on the pad, it says nothing');
+        throw new CannotContinue();
       }
-      await leave(trial, tell, 'started anew with its robot on the pad');
+      await leave(harness, report, 'started anew with its robot on the pad');
     },
   },
 ];
 
-const isAway = ({ place }: Trial): boolean => place === 'away';
-const isAtPad = ({ place }: Trial): boolean => place === 'approaching' || place === 'docked';
+const isAway = ({ dockState }: ProgramHarness): boolean => dockState === 'away';
+const isAtPad = ({ dockState }: ProgramHarness): boolean =>
+  dockState === 'approaching' || dockState === 'docked';
 
 /** Sends `approach` and waits until the robot is under way or docked. */
-async function setOut(trial: Trial, pad: string): Promise<void> {
-  trial.say({ do: 'approach', pad });
-  await trial.until(() => false, HEARD_MS);
+async function startApproach(harness: ProgramHarness, pad: string): Promise<void> {
+  harness.send({ do: 'approach', pad });
+  await harness.until(() => false, HEARD_MS);
 }
 
-async function approach(trial: Trial, pad: string, tell: (mistake: string) => void): Promise<void> {
-  await setOut(trial, pad);
-  if (isAway(trial)) await freshWord(trial);
-  const gaveUp = isAway(trial);
+async function approach(
+  harness: ProgramHarness,
+  pad: string,
+  report: (mistake: string) => void,
+): Promise<void> {
+  await startApproach(harness, pad);
+  if (isAway(harness)) await awaitFreshReport(harness);
+  const gaveUp = isAway(harness);
   if (gaveUp)
-    tell(
+    report(
       'it says away when it has set out for the pad, which means that it has given up: say approaching as soon as it drives',
     );
-  const isThere = () => trial.place === 'docked' || !!trial.words.fault;
-  const hasEnded = () => isThere() || (!gaveUp && isAway(trial));
-  await trial.until(hasEnded, gaveUp ? PATIENCE_MS : LONGEST_WAY_MS);
-  if (trial.place === 'docked') return;
-  tell(`it does not come onto the pad: ${trial.words.fault ?? `it says ${trial.place}`}`);
-  if (!isAway(trial)) await leave(trial, tell, 'on its way');
-  throw new NoWayOn();
+  const isThere = () => harness.dockState === 'docked' || !!harness.state.fault;
+  const hasEnded = () => isThere() || (!gaveUp && isAway(harness));
+  await harness.until(hasEnded, gaveUp ? GAVE_UP_TIMEOUT_MS : LONGEST_WAY_MS);
+  if (harness.dockState === 'docked') return;
+  report(`it does not come onto the pad: ${harness.state.fault ?? `it says ${harness.dockState}`}`);
+  if (!isAway(harness)) await leave(harness, report, 'on its way');
+  throw new CannotContinue();
 }
 
 /** Sends `leave`, on the pad or during the approach, and reports mistakes in the reaction. */
-async function leave(trial: Trial, tell: (mistake: string) => void, when: string): Promise<void> {
-  const { leaveMs } = trial;
-  const wasOnPad = trial.place === 'docked';
+async function leave(
+  harness: ProgramHarness,
+  report: (mistake: string) => void,
+  when: string,
+): Promise<void> {
+  const { leaveMs } = harness;
+  const wasOnPad = harness.dockState === 'docked';
   const fromMs = performance.now();
-  trial.say({ do: 'leave' });
+  harness.send({ do: 'leave' });
   // Roost repeats the command until the robot is away.
-  trial.say({ do: 'leave' });
-  if (isAway(trial)) await freshWord(trial);
-  const isClear = () => isAway(trial);
-  const inTime = await trial.until(isClear, leaveMs + HEARD_MS);
-  if (!inTime) await trial.until(isClear, 4 * leaveMs + SLOW_MS);
+  harness.send({ do: 'leave' });
+  if (isAway(harness)) await awaitFreshReport(harness);
+  const isClear = () => isAway(harness);
+  const inTime = await harness.until(isClear, leaveMs + HEARD_MS);
+  if (!inTime) await harness.until(isClear, 4 * leaveMs + SLOW_MS);
   const tookMs = Math.ceil(performance.now() - fromMs);
-  if (!wasOnPad && trial.places.includes('docked'))
-    tell(
+  if (!wasOnPad && harness.dockStates.includes('docked'))
+    report(
       'it does not hear {"do":"leave"} on its way, and docks: never wait for the robot while you should listen; read stdin in a thread of its own',
     );
   else if (isClear() && !inTime)
-    tell(
+    report(
       `${when} it took ${tookMs} ms to be clear of the pad, and its leaveMs is ${leaveMs}: write a longer one, beside the program in the swarm file, too`,
     );
   if (isClear()) return;
-  tell(
-    `${when} it is told to leave, and still says ${trial.place}: drive clear of the pad, and then say away`,
+  report(
+    `${when} it is told to leave, and still says ${harness.dockState}: drive clear of the pad, and then say away`,
   );
-  throw new NoWayOn();
+  throw new CannotContinue();
 }
 
 /** Requests a new report, because the last one may predate the last command. */
-async function freshWord(trial: Trial): Promise<void> {
-  const before = trial.lines.length;
-  trial.ask();
-  await trial.until(() => trial.lines.length > before, START_MS);
+async function awaitFreshReport(harness: ProgramHarness): Promise<void> {
+  const before = harness.lines.length;
+  harness.requestReport();
+  await harness.until(() => harness.lines.length > before, START_MS);
 }

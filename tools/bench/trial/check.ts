@@ -1,9 +1,9 @@
 /** Runs all conformance cases against a user's robot program and collects its mistakes. */
 
-import { CASES, NoWayOn } from './cases.ts';
-import { ProgramLost, Trial, type TrialOptions } from './trial.ts';
+import { CASES, CannotContinue } from './cases.ts';
+import { type HarnessOptions, ProgramHarness, ProgramLost } from './harness.ts';
 
-export interface CheckOptions extends Omit<TrialOptions, 'onNotice'> {
+export interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
   /** The pad that the robot is sent to. */
   readonly pad: string;
   say(text: string): void;
@@ -15,17 +15,17 @@ export interface CheckOptions extends Omit<TrialOptions, 'onNotice'> {
  */
 export async function checkProgram({ pad, say, ...options }: CheckOptions): Promise<string[]> {
   const mistakes = new Set<string>();
-  const trial = new Trial({ ...options, onNotice: (text) => void mistakes.add(text) });
-  await trial.open();
+  const harness = new ProgramHarness({ ...options, onNotice: (text) => void mistakes.add(text) });
+  await harness.open();
   const cases = CASES.filter(({ restarts }) => !restarts || options.connection.kind === 'program');
   try {
     for (const [index, { title, play }] of cases.entries()) {
       const before = mistakes.size;
-      const end = await play(trial, pad, (mistake) => void mistakes.add(mistake)).catch(
+      const end = await play(harness, pad, (mistake) => void mistakes.add(mistake)).catch(
         (error: unknown) => error,
       );
       if (end instanceof ProgramLost) mistakes.add(end.message);
-      else if (end !== undefined && !(end instanceof NoWayOn)) throw end;
+      else if (end !== undefined && !(end instanceof CannotContinue)) throw end;
       const isRight = mistakes.size === before && end === undefined;
       say(`${index + 1}/${cases.length} ${title}: ${isRight ? 'yes' : 'NO'}`);
       if (end === undefined) continue;
@@ -33,7 +33,7 @@ export async function checkProgram({ pad, say, ...options }: CheckOptions): Prom
       break;
     }
   } finally {
-    await trial.close();
+    await harness.close();
   }
   return [...mistakes];
 }

@@ -4,17 +4,17 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readAuthority } from '../../../firmware/mqtt/authority.ts';
 import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import { describeBrokerTrouble } from '../../../firmware/mqtt/broker-trouble.ts';
+import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import { isSecure, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 import { clientOpener } from '../../../firmware/mqtt/open-client.ts';
-import { Trouble } from '../../../firmware/platform/trouble.ts';
-import type { Kept } from './leftovers.ts';
+import { UserError } from '../../../firmware/platform/user-error.ts';
+import type { RetainedMessage } from './leftovers.ts';
 
 export interface CleanBroker {
   /** For messages: without user name and password. */
   readonly shown: string;
   /** All retained messages that match the filters, each topic once. */
-  kept(filters: readonly string[]): Promise<Kept[]>;
+  readRetained(filters: readonly string[]): Promise<RetainedMessage[]>;
   /** Clears the retained message of a topic. */
   clear(topic: string): Promise<void>;
   close(): void;
@@ -32,7 +32,7 @@ const QUIET_MS = 250;
 /** On a slow connection, the silence must last this many round trips. */
 const QUIET_ROUND_TRIPS = 4;
 const TIMEOUT_MS = 5000;
-const MOST_TOPICS = 200_000;
+const MAX_TOPICS = 200_000;
 const BATCH = 100;
 /** Return code of SUBACK (MQTT 3.1.1, section 3.9.3). */
 const REFUSED = 0x80;
@@ -41,19 +41,19 @@ const REFUSED = 0x80;
 export async function openCleanBroker(options: CleanOptions): Promise<CleanBroker> {
   const { url, credentials, quietMs = QUIET_MS, timeoutMs = TIMEOUT_MS } = options;
   const address = parseBrokerUrl(url);
-  if (typeof address === 'string') throw new Trouble(address, 'config');
+  if (typeof address === 'string') throw new UserError(address, 'config');
   const ca = readAuthority(isSecure(address) ? credentials.caFile : null);
-  if (typeof ca === 'string') throw new Trouble(ca, 'config');
+  if (typeof ca === 'string') throw new UserError(ca, 'config');
   const clientId = `roost-clean-${randomBytes(4).toString('hex')}`;
   const access = { ...credentials, ca };
   const open = await clientOpener(address);
-  const life = open({ clientId, connectTimeout: timeoutMs }, access);
-  const { client } = life;
+  const connection = open({ clientId, connectTimeout: timeoutMs }, access);
+  const { client } = connection;
 
   // Rejects on any connection failure. Every wait races against it.
   const lost = new Promise<never>((_, reject) => {
     const give = (error: unknown) =>
-      reject(new Trouble(describeBrokerTrouble(address, error, credentials.caFile), 'unreachable'));
+      reject(new UserError(describeBrokerError(address, error, credentials.caFile), 'unreachable'));
     client.on('error', give);
     client.on('close', () => give(undefined));
     client.stream.on('error', give);
@@ -61,14 +61,14 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
   lost.catch(() => {});
   const close = () => {
     client.end();
-    life.reset();
+    connection.reset();
   };
   /** Limits the time that the broker may take for `work`. */
   const within = async <T>(what: string, work: Promise<T>): Promise<T> => {
     const waiting = new AbortController();
     const late = sleep(timeoutMs, null, { signal: waiting.signal }).then(() => {
       const text = `the broker at ${address.shown} does not ${what} within ${timeoutMs / 1000} s; try again`;
-      throw new Trouble(text, 'unreachable');
+      throw new UserError(text, 'unreachable');
     });
     late.catch(() => {});
     try {
@@ -87,13 +87,13 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
 
   return {
     shown: address.shown,
-    async kept(filters) {
+    async readRetained(filters) {
       const found = new Map<string, Uint8Array>();
       let lastMs = 0;
       const hear = (topic: string, payload: Buffer, { retain }: { retain: boolean }) => {
         // Live messages arrive without the retain flag.
         if (!retain || payload.length === 0) return;
-        if (found.size < MOST_TOPICS) found.set(topic, payload);
+        if (found.size < MAX_TOPICS) found.set(topic, payload);
         lastMs = performance.now();
       };
       client.on('message', hear);
@@ -106,7 +106,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
       }
       if (refused.length > 0) {
         const text = `the broker at ${address.shown} does not let this user hear ${refused.join(', ')}; look at its access list`;
-        throw new Trouble(text, 'unreachable');
+        throw new UserError(text, 'unreachable');
       }
       lastMs = performance.now();
       for (let leftMs = silenceMs; leftMs > 0; leftMs = lastMs + silenceMs - performance.now()) {

@@ -19,7 +19,7 @@ import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/to
 import { allRobots } from '../../../src/protocol/index.ts';
 
 /** A retained message. */
-export interface Kept {
+export interface RetainedMessage {
   readonly topic: string;
   readonly payload: Uint8Array;
 }
@@ -92,11 +92,11 @@ export function usualTopics({ swarm }: Pick<SwarmConfig, 'swarm'>, leftovers: Le
 /** With `all`, includes the topics of current members and of the hub. */
 export function leftoversOf(
   config: Pick<SwarmConfig, 'swarm' | 'roster' | 'telemetry'>,
-  kept: readonly Kept[],
+  kept: readonly RetainedMessage[],
   all: boolean,
 ): Leftovers {
   const found = kept.flatMap((one) => {
-    const mine = findOut(config.swarm, one);
+    const mine = classify(config.swarm, one);
     return mine === null ? [] : [mine];
   });
   const topics = found
@@ -129,7 +129,7 @@ function whyOf(
 }
 
 /** The members that are online although their availability is about to be cleared. */
-function onlineAmong(topics: readonly Leftover[], kept: readonly Kept[]): string[] {
+function onlineAmong(topics: readonly Leftover[], kept: readonly RetainedMessage[]): string[] {
   const leaving = new Map(topics.map(({ topic, member }) => [topic, member]));
   return kept.flatMap(({ topic, payload }) => {
     const member = topic.endsWith('/availability') ? leaving.get(topic) : null;
@@ -138,7 +138,7 @@ function onlineAmong(topics: readonly Leftover[], kept: readonly Kept[]): string
 }
 
 /** Null for a topic that does not belong to this swarm. */
-function findOut(swarm: string, { topic, payload }: Kept): Found | null {
+function classify(swarm: string, { topic, payload }: RetainedMessage): Found | null {
   const [root, of, ...parts] = topic.split('/');
   if (root === 'roost') return of === swarm ? ownTopic(topic, parts) : null;
   if (root === 'homeassistant') return announcement(swarm, topic, payload);

@@ -6,7 +6,7 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { writeNewSecret } from '../../../firmware/config/key.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { Trouble } from '../../../firmware/platform/trouble.ts';
+import { UserError } from '../../../firmware/platform/user-error.ts';
 import { type KeyPair, newAuthority, newServer } from './certificates.ts';
 import type { SetUpOptions } from './set-up-options.ts';
 
@@ -34,7 +34,7 @@ export function ensureCertificates(options: SetUpOptions): Outcome {
   if (!isKeptApart && !isPair(caFile, caKeyFile, 'put the other one back beside it')) {
     write(newAuthority(config.swarm), caFile, caKeyFile);
   }
-  if (hasServer) return { written, notes: judge(serverFile, caFile, options) };
+  if (hasServer) return { written, notes: checkCertificate(serverFile, caFile, options) };
   const authority = {
     certificate: readFileSync(caFile, 'utf8'),
     key: readFileSync(caKeyFile, 'utf8'),
@@ -43,15 +43,19 @@ export function ensureCertificates(options: SetUpOptions): Outcome {
   return { written, notes: [] };
 }
 
-function isPair(certificate: string, key: string, mend: string): boolean {
+function isPair(certificate: string, key: string, hint: string): boolean {
   const [one, other] = [certificate, key].map((path) => existsSync(path));
   if (one === other) return one!;
   const [here, gone] = one ? [certificate, key] : [key, certificate];
-  const text = `${shownPath(here)} is there and ${shownPath(gone)} is not; ${mend}`;
-  throw new Trouble(text, 'config');
+  const text = `${shownPath(here)} is there and ${shownPath(gone)} is not; ${hint}`;
+  throw new UserError(text, 'config');
 }
 
-function judge(serverFile: string, caFile: string, { hosts, nowMs }: SetUpOptions): string[] {
+function checkCertificate(
+  serverFile: string,
+  caFile: string,
+  { hosts, nowMs }: SetUpOptions,
+): string[] {
   const server = new X509Certificate(readFileSync(serverFile));
   const authority = new X509Certificate(readFileSync(caFile));
   const shown = shownPath(serverFile);

@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Trouble } from '../../../firmware/platform/trouble.ts';
+import { UserError } from '../../../firmware/platform/user-error.ts';
 
 export interface KeyPair {
   /** Both are PEM texts. */
@@ -114,10 +114,10 @@ function pairIn(folder: string): KeyPair {
 function openssl(folder: string, args: readonly string[]): void {
   const { status, error, stderr } = spawnSync('openssl', args, { cwd: folder, encoding: 'utf8' });
   if (error !== undefined && (error as NodeJS.ErrnoException).code === 'ENOENT') {
-    const mend = 'type: sudo apt install openssl';
-    throw new Trouble(`there is no openssl, which makes certificates; ${mend}`, 'config');
+    const hint = 'type: sudo apt install openssl';
+    throw new UserError(`there is no openssl, which makes certificates; ${hint}`, 'config');
   }
   if (status === 0) return;
   const why = error?.message ?? stderr.trim().split('\n').slice(-2).join('; ');
-  throw new Trouble(`openssl could not make a certificate: ${why}`, 'config');
+  throw new UserError(`openssl could not make a certificate: ${why}`, 'config');
 }

@@ -9,7 +9,7 @@ export interface ConfigurationOptions {
 }
 
 /** The loopback names and addresses. */
-export const HERE: readonly string[] = ['localhost', '127.0.0.1', '::1'];
+export const LOOPBACK_HOSTS: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
 /** The largest message is the hub's state, with at most 256 KiB (monitor/hub/bounded-state.ts). */
 const LARGEST_PACKET_BYTES = 1024 * 1024;
@@ -58,16 +58,16 @@ log_type notice
  * access list.
  */
 function listenerLines(port: number, hosts: readonly string[]): string {
-  if (!isForHereAlone(hosts)) return `listener ${port}`;
+  if (!isLoopbackOnly(hosts)) return `listener ${port}`;
   return `# For members on this machine, which call it ${hosts[0]}. For robots on other boards take the address out.
 listener ${port} ${hosts[0] === '::1' ? '::1' : '127.0.0.1'}`;
 }
 
-function isForHereAlone(hosts: readonly string[]): boolean {
-  return hosts.every((host) => HERE.includes(host));
+function isLoopbackOnly(hosts: readonly string[]): boolean {
+  return hosts.every((host) => LOOPBACK_HOSTS.includes(host));
 }
 
 /** Whether an existing configuration listens only on loopback although members are now remote. */
-export function shutsOut(text: string, hosts: readonly string[]): boolean {
-  return !isForHereAlone(hosts) && /^listener \d+ (127\.0\.0\.1|::1)\s*$/m.test(text);
+export function excludesRemoteMembers(text: string, hosts: readonly string[]): boolean {
+  return !isLoopbackOnly(hosts) && /^listener \d+ (127\.0\.0\.1|::1)\s*$/m.test(text);
 }

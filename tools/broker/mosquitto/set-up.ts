@@ -8,12 +8,12 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { join } from 'node:path';
 import { writeNewSecret } from '../../../firmware/config/key.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { writeWhole } from '../../../firmware/store/write-whole.ts';
+import { writeAtomically } from '../../../firmware/store/write-atomically.ts';
 import { withSections } from './acl.ts';
 import { ensureCertificates } from './broker-certificates.ts';
-import { configurationText, shutsOut } from './configuration.ts';
+import { configurationText, excludesRemoteMembers } from './configuration.ts';
 import { newPassword, passwordLine, usersIn } from './passwords.ts';
-import { readMeText } from './read-me.ts';
+import { readmeText } from './readme.ts';
 import type { SetUpOptions } from './set-up-options.ts';
 import { type BrokerUser, brokerUsers } from './users.ts';
 
@@ -46,9 +46,10 @@ export function setUpMosquitto(options: SetUpOptions): SetUpReport {
     written.push(path);
   };
   add('mosquitto.conf', () => configurationText({ folder, port, hosts }));
-  add('README.txt', () => readMeText(options));
+  add('README.txt', () => readmeText(options));
   const configuration = join(folder, 'mosquitto.conf');
-  if (shutsOut(readFileSync(configuration, 'utf8'), hosts)) notes.push(alone(configuration, hosts));
+  if (excludesRemoteMembers(readFileSync(configuration, 'utf8'), hosts))
+    notes.push(alone(configuration, hosts));
   const passwords = addPasswords(folder, users);
   const sections = addSections(folder, users);
   written.push(...passwords.written, ...sections.written);
@@ -94,7 +95,7 @@ function addPasswords(
   }
   const names = users.map(({ name }) => name);
   const others = known.filter((name) => !names.includes(name));
-  if (others.length > 0) notes.push(strangers(path, others));
+  if (others.length > 0) notes.push(unknownUsersNote(path, others));
   return { written, notes, added };
 }
 
@@ -112,7 +113,7 @@ function lostPassword(path: string, own: string, name: string): string {
   );
 }
 
-function strangers(path: string, names: readonly string[]): string {
+function unknownUsersNote(path: string, names: readonly string[]): string {
   return (
     `${names.join(', ')} may connect, and the swarm file does not name them; whoever is gone is shut out by ` +
     `mosquitto_passwd -D ${shownPath(path)} NAME`
@@ -125,7 +126,7 @@ function addSections(folder: string, users: readonly BrokerUser[]): Part {
   const { text, added, differing } = withSections(present, users);
   const isNew = present === null || added.length > 0;
   // Mosquitto warns about an access list that other users can read, and will refuse it in future.
-  if (isNew) writeWhole(path, text, 0o600);
+  if (isNew) writeAtomically(path, text, 0o600);
   const note =
     `the rights of ${differing.join(', ')} in ${shownPath(path)} are not those that the swarm file asks for; ` +
     'where nobody wanted that, take these sections out and type this again';

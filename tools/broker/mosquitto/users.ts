@@ -5,7 +5,7 @@
  */
 
 import { configError } from '../../../firmware/config/config-error.ts';
-import { ALIKE_ID } from '../../../firmware/config/shared-id.ts';
+import { IDENTICAL_ID } from '../../../firmware/config/shared-id.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import {
   type PlugBoardConfig,
@@ -15,7 +15,11 @@ import {
 import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/broker-access.ts';
 import { discoveryTopic } from '../../../firmware/telemetry/home-assistant/discovery.ts';
 import { vdaTopics } from '../../../firmware/telemetry/vda5050/topics.ts';
-import { HEARD_BY_MEMBER, SAID_BY_MEMBER, updateTopic } from '../../../firmware/update/topics.ts';
+import {
+  MEMBER_PUBLISHES,
+  MEMBER_SUBSCRIBES,
+  updateTopic,
+} from '../../../firmware/update/topics.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 
 export interface BrokerUser {
@@ -37,7 +41,7 @@ interface Member {
 
 /** Identical robots all connect as `robot`, whichever slot they draw. */
 function logsInAs({ anonymous }: SwarmConfig, { kind, id }: Member): string {
-  return anonymous && kind === 'robots' ? ALIKE_ID : id;
+  return anonymous && kind === 'robots' ? IDENTICAL_ID : id;
 }
 
 /** The users that are not members, by id. */
@@ -152,8 +156,8 @@ function updateRights({ update, swarm }: SwarmConfig, { kind, id }: Member): Rig
   if (update === null) return [];
   const owner = { swarm, kind, id };
   return [
-    ...HEARD_BY_MEMBER.map((topic): Right => ['read', updateTopic(owner, topic)]),
-    ...SAID_BY_MEMBER.map((topic): Right => ['write', updateTopic(owner, topic)]),
+    ...MEMBER_SUBSCRIBES.map((topic): Right => ['read', updateTopic(owner, topic)]),
+    ...MEMBER_PUBLISHES.map((topic): Right => ['write', updateTopic(owner, topic)]),
   ];
 }
 

@@ -8,24 +8,28 @@ import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 
 /** A release takes about 130 MB with its runtime, and an update temporarily needs a second one. */
-const LITTLE_MB = 300;
-const NOTHING_MB = 20;
+const LOW_SPACE_MB = 300;
+const CRITICAL_SPACE_MB = 20;
 
-export interface Room {
+export interface DiskSpace {
   readonly freeMb: number;
   readonly totalMb: number;
 }
 
-export function roomAt(path: string): Room {
+export function diskSpaceAt(path: string): DiskSpace {
   const { bavail, blocks, bsize } = statfsSync(path);
   return { freeMb: (bavail * bsize) / 1e6, totalMb: (blocks * bsize) / 1e6 };
 }
 
 /** `path` is an existing absolute folder on the disk to check. */
-export function diskRow(root: string, path: string, room: (path: string) => Room = roomAt): Row {
+export function diskRow(
+  root: string,
+  path: string,
+  room: (path: string) => DiskSpace = diskSpaceAt,
+): Row {
   const { freeMb, totalMb } = room(path);
   const mount = mountOf(mountsOf(root), path);
-  const text = roomText({ freeMb, totalMb });
+  const text = formatDiskSpace({ freeMb, totalMb });
   const errors = mount === null ? 0 : errorsOf(root, mount);
   if (errors > 0) {
     return warn(
@@ -36,17 +40,17 @@ export function diskRow(root: string, path: string, room: (path: string) => Room
   }
   const worn = mount === null ? null : wearOf(root, mount);
   if (worn !== null) return warn('disk', worn, 'put in a new one before it fails');
-  if (freeMb < NOTHING_MB) {
-    const mend = 'make room: journalctl --vacuum-size=50M, apt-get clean, old traces';
-    return failed('disk', `${text}: the state can soon not be saved`, mend);
+  if (freeMb < CRITICAL_SPACE_MB) {
+    const hint = 'make room: journalctl --vacuum-size=50M, apt-get clean, old traces';
+    return failed('disk', `${text}: the state can soon not be saved`, hint);
   }
-  if (freeMb < LITTLE_MB) {
+  if (freeMb < LOW_SPACE_MB) {
     return warn('disk', `${text}: too little for an update`, 'make room, or take a larger card');
   }
   return ok('disk', text);
 }
 
-function roomText({ freeMb, totalMb }: Room): string {
+function formatDiskSpace({ freeMb, totalMb }: DiskSpace): string {
   const [unit, per] = freeMb >= 10_000 ? ['GB', 1000] : ['MB', 1];
   return `${(freeMb / per).toFixed(0)} of ${(totalMb / per).toFixed(0)} ${unit} free`;
 }
@@ -95,8 +99,8 @@ function wearOf(root: string, { device }: Mount): string | null {
   if (disk === undefined) return null;
   const folder = `sys/block/${disk}/device`;
   const end = numberOf(root, `${folder}/pre_eol_info`);
-  const lives = (textOf(root, `${folder}/life_time`) ?? '').split(/\s+/).map(Number);
-  const tenths = Math.max(0, ...lives.filter(Number.isFinite));
+  const wearEstimates = (textOf(root, `${folder}/life_time`) ?? '').split(/\s+/).map(Number);
+  const tenths = Math.max(0, ...wearEstimates.filter(Number.isFinite));
   if (end !== null && end >= 2) return `${device} says that its spare blocks are nearly used up`;
   return tenths >= 10 ? `${device} says that it is worn to 90 percent or more` : null;
 }

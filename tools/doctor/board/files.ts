@@ -34,4 +34,4 @@ export function namesIn(root: string, folder: string): string[] {
 }
 
 /** Runs a program and returns its output, or null if it is missing or fails. */
-export type Ask = (program: string, args: readonly string[]) => string | null;
+export type QueryProgram = (program: string, args: readonly string[]) => string | null;

@@ -9,7 +9,9 @@ import { ok, type Row, warn } from '../row.ts';
 import { textOf } from './files.ts';
 
 /** The member installed on this board, or null. */
-export function memberHere(root: string): { readonly role: string; readonly id: string } | null {
+export function installedMember(
+  root: string,
+): { readonly role: string; readonly id: string } | null {
   const { ROOST_ROLE: role, ROOST_ID: id } = pairsOf(textOf(root, 'etc/roost/member.env'));
   return role && id ? { role, id } : null;
 }
@@ -21,8 +23,8 @@ export function releaseRow(root: string): Row | null {
   const previous = releaseOf(root, 'previous');
   const before = previous === null ? 'none before it' : `before it ${previous}`;
   if (textOf(root, 'opt/roost/trial') !== null) {
-    const mend = 'wait for its end: sudo /opt/roost/guard/slots result';
-    return warn('release', `${current} is on trial; ${before}`, mend);
+    const hint = 'wait for its end: sudo /opt/roost/guard/slots result';
+    return warn('release', `${current} is on trial; ${before}`, hint);
   }
   return ok('release', `${current}; ${before}`);
 }

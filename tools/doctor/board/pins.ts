@@ -17,8 +17,8 @@ export function gpioRow(root: string, needed: boolean, mayOpen: MayOpen = canOpe
     return failed('gpio', 'this machine has no GPIO pins', 'use an Arduino: johnny-five: firmata');
   }
   if (!chips.some((name) => mayOpen(join(root, 'dev', name)))) {
-    const mend = 'type: sudo usermod -aG gpio $USER, and log in again';
-    return bad('gpio', `this user may not open /dev/${chips[0]}`, mend);
+    const hint = 'type: sudo usermod -aG gpio $USER, and log in again';
+    return bad('gpio', `this user may not open /dev/${chips[0]}`, hint);
   }
   return ok('gpio', `/dev/${chips.join(', /dev/')}`);
 }
@@ -35,6 +35,6 @@ export function i2cRow(root: string, mayOpen: MayOpen = canOpen): Row | null {
   // hwmon values are world-readable, so they need no group membership.
   if (seen !== '' || buses.some((name) => mayOpen(join(root, 'dev', name))))
     return ok('i2c', `${shown}${seen}`);
-  const mend = 'type: sudo usermod -aG i2c $USER, and log in again';
-  return warn('i2c', `this user may not open ${shown}`, mend);
+  const hint = 'type: sudo usermod -aG i2c $USER, and log in again';
+  return warn('i2c', `this user may not open ${shown}`, hint);
 }

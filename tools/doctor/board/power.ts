@@ -7,41 +7,41 @@
  */
 
 import { ok, type Row, warn } from '../row.ts';
-import { type Ask, namesIn, numberOf, textOf } from './files.ts';
+import { namesIn, numberOf, type QueryProgram, textOf } from './files.ts';
 
 /** Flags of get_throttled for the present. Shifted left by 16, they mean "since boot". */
 const UNDERVOLTAGE = 1 << 0;
 const THROTTLED = (1 << 1) | (1 << 2);
 const SINCE_START = 16;
 
-const MEND =
+const HINT =
   'take a stronger supply (5.1 V at the board) and a short, thick cable; power motors apart from the board';
 
 /** Null if the machine does not report its supply. */
-export function powerRow(root: string, ask: Ask): Row | null {
+export function powerRow(root: string, ask: QueryProgram): Row | null {
   const flags = throttledFlags(ask);
   if (flags !== null) return ofFlags(flags);
   const alarm = hwmonAlarm(root);
   if (alarm === null) return null;
   return alarm
-    ? warn('power', 'the board gets too few volts', MEND)
+    ? warn('power', 'the board gets too few volts', HINT)
     : ok('power', 'the board gets the volts that it needs');
 }
 
 function ofFlags(flags: number): Row {
   const since = flags >>> SINCE_START;
-  if (flags & UNDERVOLTAGE) return warn('power', 'the board gets too few volts now', MEND);
+  if (flags & UNDERVOLTAGE) return warn('power', 'the board gets too few volts now', HINT);
   if (since & UNDERVOLTAGE)
-    return warn('power', 'the board has got too few volts since its start', MEND);
+    return warn('power', 'the board has got too few volts since its start', HINT);
   if ((flags | since) & THROTTLED) {
-    const mend = 'see the temperature; a heat sink, or air around the board';
-    return warn('power', 'enough volts, but the board has slowed itself down', mend);
+    const hint = 'see the temperature; a heat sink, or air around the board';
+    return warn('power', 'enough volts, but the board has slowed itself down', hint);
   }
   return ok('power', 'enough volts since the start');
 }
 
 /** Parses `throttled=0x50000`. Null if vcgencmd is missing or this user may not run it. */
-function throttledFlags(ask: Ask): number | null {
+function throttledFlags(ask: QueryProgram): number | null {
   const match = /^throttled=(0x[0-9a-f]+)/i.exec(ask('vcgencmd', ['get_throttled']) ?? '');
   return match ? Number(match[1]) : null;
 }

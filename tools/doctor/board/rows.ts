@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Row } from '../row.ts';
 import { diskRow, rootRow } from './disk.ts';
-import type { Ask } from './files.ts';
+import type { QueryProgram } from './files.ts';
 import { releaseRow, runningRow } from './installed.ts';
 import { modelRow } from './model.ts';
 import { gpioRow, i2cRow } from './pins.ts';
@@ -11,10 +11,10 @@ import { powerRow } from './power.ts';
 import { temperatureRow } from './temperature.ts';
 import { timeRow } from './time.ts';
 
-export interface BoardGround {
+export interface BoardCheckContext {
   /** `/`, or another folder in tests. */
   readonly root: string;
-  readonly ask: Ask;
+  readonly ask: QueryProgram;
   readonly nowMs: number;
   /** The absolute path of the state folder, or of its nearest existing ancestor. */
   readonly state: string;
@@ -22,7 +22,7 @@ export interface BoardGround {
   readonly needsGpio: boolean;
 }
 
-export function boardRows({ root, ask, nowMs, state, needsGpio }: BoardGround): Row[] {
+export function boardRows({ root, ask, nowMs, state, needsGpio }: BoardCheckContext): Row[] {
   const rows = [
     modelRow(root),
     releaseRow(root),
@@ -38,14 +38,14 @@ export function boardRows({ root, ask, nowMs, state, needsGpio }: BoardGround): 
   return rows.filter((row) => row !== null);
 }
 
-const PATIENCE_MS = 2000;
+const PROGRAM_TIMEOUT_MS = 2000;
 
-export const askProgram: Ask = (program, args) => {
+export const queryProgram: QueryProgram = (program, args) => {
   try {
     const stdio = ['ignore', 'pipe', 'ignore'] as const;
     return execFileSync(program, args, {
       encoding: 'utf8',
-      timeout: PATIENCE_MS,
+      timeout: PROGRAM_TIMEOUT_MS,
       stdio: [...stdio],
     });
   } catch {

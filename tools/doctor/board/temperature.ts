@@ -18,8 +18,8 @@ export function temperatureRow(root: string): Row | null {
   const celsius = Math.max(...degrees) / 1000;
   const text = `${celsius.toFixed(0)} °C`;
   if (celsius >= HOT_CELSIUS) {
-    const mend = 'give it a heat sink, or air; the battery beside it suffers, too';
-    return warn('temperature', `${text}: the board slows itself down`, mend);
+    const hint = 'give it a heat sink, or air; the battery beside it suffers, too';
+    return warn('temperature', `${text}: the board slows itself down`, hint);
   }
   if (celsius >= WARM_CELSIUS) {
     return warn(

@@ -6,10 +6,10 @@
 
 import { type BoardPort, closePort, type OpenBoardPort } from './port.ts';
 import { ProgrammerError } from './programmer-error.ts';
-import { Talk } from './talk.ts';
+import { Stk500Client } from './stk500-client.ts';
 
 export interface BootLoader {
-  readonly talk: Talk;
+  readonly client: Stk500Client;
   readonly baud: number;
   /** Name of the chip, such as `ATmega328P`. */
   readonly chip: string;
@@ -30,7 +30,7 @@ const CALLS = [1, 1, 1, 1, 1, 1, 1, 2, 4, 8];
 /** A late answer to an earlier request spoils an exchange, so identification is retried. */
 const TRIES = 3;
 
-export interface Patience {
+export interface BootLoaderTimeouts {
   /** Timeout of the first sync requests. */
   readonly callMs: number;
   /** Timeout of each command once connected. */
@@ -41,63 +41,63 @@ export interface Patience {
  * Rejects with ProgrammerError if no boot loader answers or the chip is unsupported, and with a
  * user-readable error if the port fails.
  */
-export async function reachBootLoader(
+export async function connectBootLoader(
   path: string,
   openPort: OpenBoardPort,
   /** The error message for a board that does not answer. */
   silence: string,
-  patience?: Patience,
+  timeouts?: BootLoaderTimeouts,
 ): Promise<BootLoader> {
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const { baud, room } of KINDS) {
-      const talk = await call(await openPort(path, baud), patience);
-      if (talk === null) continue;
-      const chip = await identify(talk, path);
-      return { talk, baud, chip, room };
+      const client = await call(await openPort(path, baud), timeouts);
+      if (client === null) continue;
+      const chip = await identify(client, path);
+      return { client, baud, chip, room };
     }
   }
   throw new ProgrammerError('unreachable', silence);
 }
 
 /** Resets the board and tries to sync. Returns null if no boot loader answers. */
-async function call(port: BoardPort, patience?: Patience): Promise<Talk | null> {
-  const talk = new Talk(port, patience?.answerMs);
-  const callMs = patience?.callMs ?? CALL_MS;
+async function call(port: BoardPort, timeouts?: BootLoaderTimeouts): Promise<Stk500Client | null> {
+  const client = new Stk500Client(port, timeouts?.answerMs);
+  const callMs = timeouts?.callMs ?? CALL_MS;
   await port.reset();
   for (const times of CALLS) {
-    if (talk.lost !== null) break;
-    const answers = await talk.sync(times * callMs).then(
+    if (client.lost !== null) break;
+    const answers = await client.sync(times * callMs).then(
       () => true,
       () => false,
     );
-    if (answers) return talk;
+    if (answers) return client;
   }
   await closePort(port);
   return null;
 }
 
-async function identify(talk: Talk, path: string): Promise<string> {
-  for (let tries = 0; tries < TRIES && talk.lost === null; tries += 1) {
-    await talk.quiet();
-    const signature = await talk.signature().catch(() => null);
+async function identify(client: Stk500Client, path: string): Promise<string> {
+  for (let tries = 0; tries < TRIES && client.lost === null; tries += 1) {
+    await client.drain();
+    const signature = await client.signature().catch(() => null);
     if (signature === null) continue;
     const { name, fits } = chipOf(signature);
     if (!fits) {
-      await talk.close();
+      await client.close();
       throw new ProgrammerError(
         'refused',
         `the board at ${path} has ${name}, and this firmware is for the ATmega328P of an Uno or a Nano; nothing was ` +
           'written',
       );
     }
-    const enters = await talk.enter().then(
+    const enters = await client.enter().then(
       () => true,
       () => false,
     );
     if (enters) return name;
   }
-  const why = talk.lost ?? 'no answer';
-  await talk.close();
+  const why = client.lost ?? 'no answer';
+  await client.close();
   throw new ProgrammerError(
     'unreachable',
     `the boot loader of the board at ${path} answered, and then no more (${why}); nothing was written: try again, with ` +

@@ -6,10 +6,10 @@
  */
 
 import { describe, type Identity } from '../../../hardware/link/identity.ts';
-import { type BootLoader, type Patience, reachBootLoader } from './boot-loader.ts';
+import { type BootLoader, type BootLoaderTimeouts, connectBootLoader } from './boot-loader.ts';
 import { type Image, PAGE_BYTES } from './image.ts';
-import { type Looked, lookAt } from './look.ts';
 import { type OpenBoardPort, reopening } from './port.ts';
+import { type ProbeResult, probeFirmware } from './probe.ts';
 import { ProgrammerError } from './programmer-error.ts';
 
 export type Step = 'look' | 'reach' | 'compare' | 'write' | 'verify' | 'ask';
@@ -27,21 +27,21 @@ export interface ProgramOptions {
   readonly confirm: () => Promise<boolean>;
   readonly openPort: OpenBoardPort;
   /** Timeouts for the Firmata probe and the boot loader. Tests shorten them. */
-  readonly patience?: Patience & { readonly lookMs: number };
+  readonly timeouts?: BootLoaderTimeouts & { readonly lookMs: number };
   /** Called at the start of each step, and as bytes are transferred. */
   readonly onProgress: (step: Step, doneBytes: number, ofBytes: number) => void;
   /** Called as soon as the existing firmware is known. */
-  readonly onFound: (found: Found) => void;
+  readonly onFound: (found: ExistingFirmware) => void;
 }
 
-export interface Found extends Looked {
+export interface ExistingFirmware extends ProbeResult {
   /** True if the flash is blank; null if that is not known yet. */
   readonly empty: boolean | null;
 }
 
-export interface Programmed {
+export interface ProgramResult {
   /** The previous firmware. */
-  readonly found: Found;
+  readonly found: ExistingFirmware;
   readonly bootLoader: { readonly baud: number; readonly chip: string };
   /** `same` means that the board already had this firmware. */
   readonly did: 'written' | 'same' | 'nothing';
@@ -53,14 +53,14 @@ export interface Programmed {
 const NEW_FIRMWARE_MS = 15_000;
 
 /** Rejects with ProgrammerError, or with a user-readable error if the port fails. */
-export async function program(options: ProgramOptions): Promise<Programmed> {
+export async function program(options: ProgramOptions): Promise<ProgramResult> {
   const { path, image, openPort, dryRun, force, onProgress, onFound } = options;
   onProgress('look', 0, 0);
-  const looked = await lookAt(path, openPort, options.patience?.lookMs);
-  if (looked.identity !== null) onFound({ ...looked, empty: false });
+  const probed = await probeFirmware(path, openPort, options.timeouts?.lookMs);
+  if (probed.identity !== null) onFound({ ...probed, empty: false });
 
-  let bootLoader = await reach(options, looked);
-  let found: Found = { ...looked, empty: false };
+  let bootLoader = await reach(options, probed);
+  let found: ExistingFirmware = { ...probed, empty: false };
   let same = false;
   try {
     if (image.length > bootLoader.room) {
@@ -69,19 +69,19 @@ export async function program(options: ProgramOptions): Promise<Programmed> {
         `the firmware takes ${image.length} bytes, and the boot loader at ${path} leaves ${bootLoader.room}; nothing was written`,
       );
     }
-    const there = await bytesThere(bootLoader, image, options);
+    const there = await matchingBytes(bootLoader, image, options);
     same = there === image.length;
-    if (looked.identity === null) {
-      found = { ...looked, empty: await isEmpty(bootLoader) };
+    if (probed.identity === null) {
+      found = { ...probed, empty: await isEmpty(bootLoader) };
       onFound(found);
     }
     // Matching first pages (`there > 0`) are left from an interrupted attempt.
-    const known = looked.identity !== null || found.empty || there > 0 || force;
+    const known = probed.identity !== null || found.empty || there > 0 || force;
     if (!known && !dryRun) {
       // The boot loader would time out during the prompt, so reconnect afterwards.
       await leave(bootLoader);
       if (!(await options.confirm())) throw new ProgrammerError('refused', unknown(path));
-      bootLoader = await reach(options, looked);
+      bootLoader = await reach(options, probed);
     }
     if (!dryRun && (!same || force)) {
       await write(bootLoader, image, options);
@@ -92,21 +92,21 @@ export async function program(options: ProgramOptions): Promise<Programmed> {
   }
   const { baud, chip } = bootLoader;
   const about = { found, bootLoader: { baud, chip } };
-  if (dryRun) return { ...about, did: 'nothing', now: looked.identity };
+  if (dryRun) return { ...about, did: 'nothing', now: probed.identity };
   const did = same && !force ? 'same' : 'written';
-  if (did === 'same' && looked.identity !== null) return { ...about, did, now: looked.identity };
+  if (did === 'same' && probed.identity !== null) return { ...about, did, now: probed.identity };
   onProgress('ask', 0, 0);
   return { ...about, did, now: await ask(options) };
 }
 
-async function reach(options: ProgramOptions, looked: Looked): Promise<BootLoader> {
-  const { path, openPort, patience, onProgress } = options;
+async function reach(options: ProgramOptions, probed: ProbeResult): Promise<BootLoader> {
+  const { path, openPort, timeouts, onProgress } = options;
   onProgress('reach', 0, 0);
-  const silent = silence(path, looked);
-  return reachBootLoader(path, reopening(openPort), silent, patience);
+  const silent = silence(path, probed);
+  return connectBootLoader(path, reopening(openPort), silent, timeouts);
 }
 
-function silence(path: string, { identity }: Looked): string {
+function silence(path: string, { identity }: ProbeResult): string {
   if (identity !== null) {
     return (
       `the board at ${path} runs ${describe(identity)}, but its boot loader does not answer; nothing was written. ` +
@@ -127,13 +127,13 @@ function unknown(path: string): string {
   );
 }
 
-async function leave({ talk }: BootLoader): Promise<void> {
-  if (talk.lost === null) await talk.leave();
-  await talk.close();
+async function leave({ client }: BootLoader): Promise<void> {
+  if (client.lost === null) await client.leave();
+  await client.close();
 }
 
 /** The number of image bytes already in flash, up to the first page that differs. */
-async function bytesThere(
+async function matchingBytes(
   bootLoader: BootLoader,
   image: Image,
   options: ProgramOptions,
@@ -146,20 +146,20 @@ async function bytesThere(
   return image.length;
 }
 
-async function isEmpty({ talk }: BootLoader): Promise<boolean> {
-  return (await talk.readPage(0)).every((byte) => byte === 0xff);
+async function isEmpty({ client }: BootLoader): Promise<boolean> {
+  return (await client.readPage(0)).every((byte) => byte === 0xff);
 }
 
-async function write({ talk }: BootLoader, image: Image, options: ProgramOptions): Promise<void> {
+async function write({ client }: BootLoader, image: Image, options: ProgramOptions): Promise<void> {
   const { path, onProgress } = options;
   for (let at = 0; at < image.length; at += PAGE_BYTES) {
     onProgress('write', at, image.length);
     try {
-      await talk.writePage(at, image.subarray(at, at + PAGE_BYTES));
+      await client.writePage(at, image.subarray(at, at + PAGE_BYTES));
     } catch {
       throw new ProgrammerError(
         'unreachable',
-        `the board at ${path} stopped answering after ${at} of ${image.length} bytes${because(talk.lost)}; its ` +
+        `the board at ${path} stopped answering after ${at} of ${image.length} bytes${because(client.lost)}; its ` +
           'firmware is half written, and its boot loader is still there: run the same command again',
       );
     }
@@ -176,11 +176,11 @@ async function verify(
   for (let at = 0; at < image.length; at += PAGE_BYTES) {
     onProgress('verify', at, image.length);
     const page = await pageAt(bootLoader, at, options, 'run the same command again');
-    const wrong = differsAt(page, image, at);
-    if (wrong === null) continue;
+    const mismatchAt = differsAt(page, image, at);
+    if (mismatchAt === null) continue;
     throw new ProgrammerError(
       'unreachable',
-      `what was written to the board at ${path} reads back differently at byte ${wrong}; its boot loader is still ` +
+      `what was written to the board at ${path} reads back differently at byte ${mismatchAt}; its boot loader is still ` +
         'there: run the same command again, with another cable or another board if it happens again',
     );
   }
@@ -188,15 +188,15 @@ async function verify(
 }
 
 async function pageAt(
-  { talk }: BootLoader,
+  { client }: BootLoader,
   at: number,
   { path, image }: ProgramOptions,
-  mend: string,
+  hint: string,
 ): Promise<Uint8Array> {
-  return talk.readPage(at).catch(() => {
+  return client.readPage(at).catch(() => {
     throw new ProgrammerError(
       'unreachable',
-      `the board at ${path} stopped answering when ${at} of ${image.length} bytes were read back${because(talk.lost)}; ${mend}`,
+      `the board at ${path} stopped answering when ${at} of ${image.length} bytes were read back${because(client.lost)}; ${hint}`,
     );
   });
 }
@@ -212,8 +212,12 @@ function because(lost: string | null): string {
 }
 
 async function ask(options: ProgramOptions): Promise<Identity | null> {
-  const { path, expected, openPort, patience } = options;
-  const { identity } = await lookAt(path, reopening(openPort), patience?.lookMs ?? NEW_FIRMWARE_MS);
+  const { path, expected, openPort, timeouts } = options;
+  const { identity } = await probeFirmware(
+    path,
+    reopening(openPort),
+    timeouts?.lookMs ?? NEW_FIRMWARE_MS,
+  );
   if (expected === null || identity?.name.replace(/\.(ino|cpp)$/, '') === expected) return identity;
   const says =
     identity === null ? 'it does not answer' : `it says that it is ${describe(identity)}`;

@@ -6,10 +6,10 @@
  */
 export class ProgrammerError extends Error {
   override readonly name = 'ProgrammerError';
-  readonly trouble: 'refused' | 'unreachable';
+  readonly kind: 'refused' | 'unreachable';
 
-  constructor(trouble: ProgrammerError['trouble'], message: string) {
+  constructor(kind: ProgrammerError['kind'], message: string) {
     super(message);
-    this.trouble = trouble;
+    this.kind = kind;
   }
 }

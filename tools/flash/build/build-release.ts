@@ -46,7 +46,7 @@ import { SBOM_FILE, sbomText } from './sbom.ts';
 export interface BuildRequest {
   readonly arch: Manifest['arch'];
   /** Receives progress lines. */
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 /** A cached build is kept this long after its last use. */
@@ -62,7 +62,7 @@ const BOARD_FOLDERS: Readonly<Record<string, string>> = {
  * Returns this checkout's release for an architecture, in a cache folder that callers must not
  * modify. Rejects with ConfigError, or with FlashError if a package cannot be fetched.
  */
-export async function buildRelease({ arch, tell }: BuildRequest): Promise<ReleaseTree> {
+export async function buildRelease({ arch, log }: BuildRequest): Promise<ReleaseTree> {
   const folder = await buildFolder(arch);
   const kept = await readTree(join(folder, 'release')).catch(() => null);
   if (kept !== null) {
@@ -73,7 +73,7 @@ export async function buildRelease({ arch, tell }: BuildRequest): Promise<Releas
   await clearOld(dirname(folder));
   const unfinished = await mkdtemp(`${folder}.unfinished-`);
   try {
-    await buildInto(join(unfinished, 'release'), { arch, tell });
+    await buildInto(join(unfinished, 'release'), { arch, log });
     await rm(folder, { recursive: true, force: true });
     await rename(unfinished, folder).catch((error: NodeJS.ErrnoException) => {
       // A concurrent build finished first, with identical content.
@@ -115,10 +115,10 @@ async function clearOld(builds: string): Promise<void> {
   }
 }
 
-async function buildInto(folder: string, { arch, tell }: BuildRequest): Promise<void> {
-  const runtime = await npmPackage(`node-linux-${NODE_ARCH[arch]}`, tell);
-  const native = await nativeParts(arch, tell);
-  tell(`building the release for ${arch}`);
+async function buildInto(folder: string, { arch, log }: BuildRequest): Promise<void> {
+  const runtime = await npmPackage(`node-linux-${NODE_ARCH[arch]}`, log);
+  const native = await nativeParts(arch, log);
+  log(`building the release for ${arch}`);
   const { files: bundled, metafile } = await bundle(BOARD);
   const pagePackages = await buildPage(join(folder, PAGE_FOLDER));
   const copies = [

@@ -5,7 +5,7 @@
 
 import type { OnLoadResult, Plugin } from 'esbuild';
 
-interface Spared {
+interface Stub {
   /** The imported package. */
   readonly name: string;
   /** Replace it only for these importing packages. By default, for all. */
@@ -14,7 +14,7 @@ interface Spared {
   readonly instead: string;
 }
 
-const SPARED: readonly Spared[] = [
+const STUBS: readonly Stub[] = [
   {
     // A copy of Node.js's own streams, for browsers and old runtimes.
     name: 'readable-stream',
@@ -58,14 +58,14 @@ export function leanPlugin(): Plugin {
   return {
     name: 'lean',
     setup(build) {
-      for (const { name, by } of SPARED) {
+      for (const { name, by } of STUBS) {
         build.onResolve({ filter: new RegExp(`^${name}$`) }, ({ path, importer, resolveDir }) => {
           const isMeant = by === undefined || by.includes(packageOf(importer) ?? '');
           return isMeant ? { path, namespace: NAMESPACE, pluginData: resolveDir } : null;
         });
       }
       build.onLoad({ filter: /.*/, namespace: NAMESPACE }, ({ path }): OnLoadResult => {
-        const { instead } = SPARED.find(({ name }) => name === path)!;
+        const { instead } = STUBS.find(({ name }) => name === path)!;
         return { contents: instead, loader: 'js' };
       });
       // Avoid the Node.js entry point of cbor-x, which loads the addon and bypasses the bundler.

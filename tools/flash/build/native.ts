@@ -35,13 +35,13 @@ const GPIO = '@iiot2k/gpiox';
 const GPIO_FILES = ['LICENSE', 'package.json', 'gpiox.js', 'gpiox_arm64.node'];
 
 /** Fetches packages that are not installed. Throws ConfigError or FlashError. */
-export async function nativeParts(arch: Arch, tell: (line: string) => void): Promise<NativeParts> {
-  const serial = await npmPackage('@serialport/bindings-cpp', tell);
+export async function nativeParts(arch: Arch, log: (line: string) => void): Promise<NativeParts> {
+  const serial = await npmPackage('@serialport/bindings-cpp', log);
   const copies: Copy[] = [
     { path: `lib/${SERIAL}`, from: join(serial, 'prebuilds', SERIAL_PREBUILDS[arch]) },
   ];
   if (arch !== 'arm64') return { copies, packages: [] };
-  const gpio = await npmPackage(GPIO, tell);
+  const gpio = await npmPackage(GPIO, log);
   // The bundle imports this package by name, as a checkout does.
   for (const name of GPIO_FILES)
     copies.push({ path: `lib/node_modules/${GPIO}/${name}`, from: join(gpio, name) });

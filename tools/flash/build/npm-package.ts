@@ -13,7 +13,7 @@ import { configError } from '../../../firmware/config/config-error.ts';
 import { FlashError } from '../flash-error.ts';
 import { CHECKOUT, cacheFolder, type LockedPackage, lockedPackage } from './checkout.ts';
 
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 /** The runtime's headers and manuals: thousands of files that a release does not need. */
 const LEFT_OUT = /^[^/]+\/(?:include|share|examples|cpp)\//;
 
@@ -21,7 +21,7 @@ const LEFT_OUT = /^[^/]+\/(?:include|share|examples|cpp)\//;
  * Returns a package's folder: the installed one, or a cached download. Throws ConfigError or
  * FlashError.
  */
-export async function npmPackage(name: string, tell: (line: string) => void): Promise<string> {
+export async function npmPackage(name: string, log: (line: string) => void): Promise<string> {
   const locked = lockedPackage(`node_modules/${name}`);
   if (locked === null)
     throw configError(
@@ -38,7 +38,7 @@ export async function npmPackage(name: string, tell: (line: string) => void): Pr
     `${name.replaceAll(/[@/]/g, '_')}-${locked.version}-${digest}`,
   );
   if (isVersion(kept, locked.version)) return kept;
-  tell(`fetching ${name} ${locked.version}, once`);
+  log(`fetching ${name} ${locked.version}, once`);
   await fetchInto(kept, name, locked);
   return kept;
 }
@@ -80,7 +80,7 @@ async function fetchInto(
 /** Downloads with npm itself, which knows the user's registry, proxy and credentials. */
 async function pack(spec: string, folder: string): Promise<string> {
   const args = ['pack', spec, '--pack-destination', folder, '--ignore-scripts', '--silent'];
-  await promisify(execFile)('npm', args, { cwd: CHECKOUT, timeout: PATIENCE_MS }).catch(
+  await promisify(execFile)('npm', args, { cwd: CHECKOUT, timeout: TIMEOUT_MS }).catch(
     (error: Error & { readonly stderr?: string; readonly code?: unknown }) => {
       const why =
         error.code === 'ENOENT'

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { CHECKOUT } from './checkout.ts';
 
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** Builds in a child process, as the monitor does. Returns the bundled packages' folders. */
 export async function buildPage(folder: string): Promise<string[]> {
@@ -13,7 +13,7 @@ export async function buildPage(folder: string): Promise<string[]> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [join(CHECKOUT, 'monitor/page/build.ts'), folder],
-    { env, timeout: PATIENCE_MS },
+    { env, timeout: TIMEOUT_MS },
   ).catch((error: Error & { readonly stderr?: string }) => {
     throw new Error(`the page of the monitor could not be built: ${error.stderr || error.message}`);
   });

@@ -85,8 +85,8 @@ function partIn(folder: string, role: Part['role']): Part {
   const { name, version, license, licenses, description } = JSON.parse(
     readFileSync(join(folder, 'package.json'), 'utf8'),
   );
-  const place = relative(CHECKOUT, folder).replaceAll(sep, '/');
-  const locked = lockedPackage(place) ?? lockedPackage(`node_modules/${name}`);
+  const lockPath = relative(CHECKOUT, folder).replaceAll(sep, '/');
+  const locked = lockedPackage(lockPath) ?? lockedPackage(`node_modules/${name}`);
   const given = license ?? licenses;
   return {
     name,

@@ -8,15 +8,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
 import type { LinkTiming } from '../../../firmware/mqtt/broker-link.ts';
 import type { TopicOwner } from '../../../firmware/telemetry/topics.ts';
-import type { UpdateBoard } from '../../../firmware/update/board-word.ts';
+import type { UpdateBoard } from '../../../firmware/update/board-info.ts';
 import { signAbort } from '../../../firmware/update/order.ts';
-import { LAST_PHASES, type Phase, type Progress } from '../../../firmware/update/progress.ts';
+import { FINAL_PHASES, type Phase, type Progress } from '../../../firmware/update/progress.ts';
 import type { Manifest } from '../../../firmware/update/release.ts';
 import { publicKeyText } from '../../../firmware/update/signature.ts';
 import type { LocalRelease } from '../flash-board.ts';
 import { FlashError } from '../flash-error.ts';
 import { orderOf, Sender } from './sender.ts';
-import { openStation, type Station } from './station.ts';
+import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';
 
 export interface SendUpdateOptions {
   readonly url: string;
@@ -30,13 +30,13 @@ export interface SendUpdateOptions {
    */
   readonly waitMs: number;
   readonly signal: AbortSignal;
-  tell(line: string): void;
+  log(line: string): void;
   onBytes(bytes: number, totalBytes: number): void;
   /** Overrides for tests. */
-  readonly timing?: Partial<typeof USUAL> & { readonly link?: LinkTiming };
+  readonly timing?: Partial<typeof DEFAULT_TIMING> & { readonly link?: LinkTiming };
 }
 
-const USUAL = {
+const DEFAULT_TIMING = {
   /** For connecting to the broker. */
   connectMs: 10_000,
   /** For the member's retained messages to arrive. */
@@ -49,9 +49,9 @@ const USUAL = {
   /** For the guard to verify and unpack the release, and for the member to restart. */
   guardMs: 300_000,
 };
-const LOOK_MS = 50;
+const POLL_INTERVAL_MS = 50;
 
-export interface Sent {
+export interface UpdateOutcome {
   readonly phase: Phase;
   readonly release: string;
   /** True if the member already ran this release, or in a dry run. */
@@ -62,7 +62,7 @@ export interface Sent {
 }
 
 /** What to send. The release is chosen once the board's architecture is known. */
-export interface UpdateWish {
+export interface UpdateRequest {
   readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
   readonly downgrade: boolean;
   /** Runs the checks but sends nothing. */
@@ -70,10 +70,12 @@ export interface UpdateWish {
 }
 
 /** Rejects with a FlashError unless the new release ends up running, or this is a dry run. */
-export async function sendUpdate(options: SendUpdateOptions & UpdateWish): Promise<Sent> {
+export async function sendUpdate(
+  options: SendUpdateOptions & UpdateRequest,
+): Promise<UpdateOutcome> {
   const { owner, key, downgrade, dryRun } = options;
-  await using station = await connected(options);
-  const board = await present(station, options);
+  await using connection = await connect(options);
+  const board = await awaitBoardInfo(connection, options);
   const release = await options.release(knownArch(board, owner.id));
   refuseEarly(release, board, options);
   const sent = { release: release.id, bytes: 0, message: null };
@@ -86,27 +88,27 @@ export async function sendUpdate(options: SendUpdateOptions & UpdateWish): Promi
     release,
     order,
     key,
-    publish: (chunk) => station.say('chunk', chunk),
+    publish: (chunk) => connection.publish('chunk', chunk),
   });
-  station.onWant = (payload) => sender.hear(payload);
+  connection.onWant = (payload) => sender.handleWant(payload);
   try {
-    options.tell(`orders ${release.id} for ${owner.id}`);
-    const first = await answered(station, options, 'order', order.text, (progress) =>
+    options.log(`orders ${release.id} for ${owner.id}`);
+    const first = await sendUntilAnswered(connection, options, 'order', order.text, (progress) =>
       progress.order === order.id ? progress : null,
     );
-    return await followed(station, options, order.value.release, order.id, first);
+    return await followProgress(connection, options, order.value.release, order.id, first);
   } finally {
     sender.close();
   }
 }
 
 /** Aborts the update in progress. Rejects with a FlashError if there is none or it is too late. */
-export async function abortUpdate(options: SendUpdateOptions): Promise<Sent> {
+export async function abortUpdate(options: SendUpdateOptions): Promise<UpdateOutcome> {
   const { owner, key } = options;
-  await using station = await connected(options);
-  await present(station, options);
-  const { progress } = station;
-  if (progress === null || progress.order === null || LAST_PHASES.includes(progress.phase)) {
+  await using connection = await connect(options);
+  await awaitBoardInfo(connection, options);
+  const { progress } = connection;
+  if (progress === null || progress.order === null || FINAL_PHASES.includes(progress.phase)) {
     throw new FlashError('refused', `no update of ${owner.id} is under way`);
   }
   const id = progress.order;
@@ -117,34 +119,41 @@ export async function abortUpdate(options: SendUpdateOptions): Promise<Sent> {
     );
   if (progress.phase !== 'receiving') throw tooLate();
   const abort = { schemaVersion: 1, swarm: owner.swarm, member: owner.id, abort: id } as const;
-  const last = await answered(station, options, 'abort', signAbort(abort, key).text, (heard) =>
-    heard.order === id && heard.phase !== 'receiving' ? heard : null,
+  const last = await sendUntilAnswered(
+    connection,
+    options,
+    'abort',
+    signAbort(abort, key).text,
+    (heard) => (heard.order === id && heard.phase !== 'receiving' ? heard : null),
   );
   if (last.phase !== 'aborted') throw tooLate();
   const { phase, bytes, release } = last;
   return { phase, release: release ?? '', isUnchanged: false, bytes, message: null };
 }
 
-async function connected(options: SendUpdateOptions): Promise<Station> {
+async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
   const { url, credentials, owner, timing } = options;
-  const station = openStation({ url, credentials, owner, timing: timing?.link });
-  const { connectMs } = { ...USUAL, ...timing };
-  const isUp = await eventually(options, connectMs, () => station.isUp);
-  if (isUp) return station;
-  await station.close();
-  throw new FlashError('unreachable', station.trouble ?? 'the broker does not answer');
+  const connection = openUpdateConnection({ url, credentials, owner, timing: timing?.link });
+  const { connectMs } = { ...DEFAULT_TIMING, ...timing };
+  const isUp = await eventually(options, connectMs, () => connection.isUp);
+  if (isUp) return connection;
+  await connection.close();
+  throw new FlashError('unreachable', connection.downReason ?? 'the broker does not answer');
 }
 
 /** Reads the member's retained messages. Throws unless it is online and accepts updates. */
-async function present(station: Station, options: SendUpdateOptions): Promise<UpdateBoard> {
+async function awaitBoardInfo(
+  connection: UpdateConnection,
+  options: SendUpdateOptions,
+): Promise<UpdateBoard> {
   const { id } = options.owner;
-  const { presentMs } = { ...USUAL, ...options.timing };
+  const { presentMs } = { ...DEFAULT_TIMING, ...options.timing };
   await eventually(
     options,
     presentMs,
-    () => station.availability === 'online' && station.board !== null,
+    () => connection.availability === 'online' && connection.board !== null,
   );
-  const { availability, board } = station;
+  const { availability, board } = connection;
   if (availability === null) {
     throw new FlashError(
       'unreachable',
@@ -186,21 +195,21 @@ function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpd
 }
 
 /** Publishes `text` repeatedly until the member answers. */
-async function answered(
-  station: Station,
+async function sendUntilAnswered(
+  connection: UpdateConnection,
   options: SendUpdateOptions,
   topic: 'order' | 'abort',
   text: string,
   answerOf: (progress: Progress) => Progress | null,
 ): Promise<Progress> {
-  const { answerMs, repeatMs } = { ...USUAL, ...options.timing };
+  const { answerMs, repeatMs } = { ...DEFAULT_TIMING, ...options.timing };
   let answer: Progress | null = null;
-  station.onProgress = (progress) => {
+  connection.onProgress = (progress) => {
     answer ??= answerOf(progress);
   };
   const endMs = performance.now() + answerMs;
   while (performance.now() < endMs && answer === null) {
-    station.say(topic, Buffer.from(text));
+    connection.publish(topic, Buffer.from(text));
     await eventually(options, repeatMs, () => answer !== null);
   }
   if (answer !== null) return answer;
@@ -212,35 +221,35 @@ async function answered(
   );
 }
 
-async function followed(
-  station: Station,
+async function followProgress(
+  connection: UpdateConnection,
   options: SendUpdateOptions,
   release: string,
   order: string,
   first: Progress,
-): Promise<Sent> {
-  const { owner, tell, onBytes, waitMs } = options;
-  const { silenceMs, guardMs } = { ...USUAL, ...options.timing };
+): Promise<UpdateOutcome> {
+  const { owner, log, onBytes, waitMs } = options;
+  const { silenceMs, guardMs } = { ...DEFAULT_TIMING, ...options.timing };
   let progress = first;
   let other: string | null = null;
   let handedMs: number | null = null;
   let phase: Phase | null = null;
   // Keep the maximum: the member restarts before its final report, which resets its count.
   let bytes = 0;
-  station.onProgress = (heard) => {
+  connection.onProgress = (heard) => {
     if (heard.order === order) progress = heard;
     else if (heard.phase !== 'refused' && heard.order !== null) other = heard.release;
   };
   for (;;) {
     if (progress.phase !== phase) {
       phase = progress.phase;
-      const words = PHASE_WORDS.get(phase);
-      if (words !== undefined) tell(`${owner.id}: ${words}`);
+      const label = PHASE_MESSAGES.get(phase);
+      if (label !== undefined) log(`${owner.id}: ${label}`);
       if (phase === 'checking' || phase === 'trial') handedMs ??= performance.now();
     }
     bytes = Math.max(bytes, progress.bytes);
     onBytes(progress.bytes, progress.totalBytes);
-    if (LAST_PHASES.includes(phase)) {
+    if (FINAL_PHASES.includes(phase)) {
       throwUnlessGood(progress, owner.id);
       return { phase, release, isUnchanged: false, bytes, message: progress.message };
     }
@@ -251,10 +260,12 @@ async function followed(
       );
     }
     const nowMs = performance.now();
-    if (handedMs === null && nowMs - station.heardMs > silenceMs) {
-      const trouble = station.isUp ? `${owner.id} has gone silent` : (station.trouble ?? '');
-      const mend = 'it keeps what has arrived, and the same command goes on with it';
-      throw new FlashError(station.isUp ? 'time-out' : 'unreachable', `${trouble}; ${mend}`);
+    if (handedMs === null && nowMs - connection.heardMs > silenceMs) {
+      const problem = connection.isUp
+        ? `${owner.id} has gone silent`
+        : (connection.downReason ?? '');
+      const hint = 'it keeps what has arrived, and the same command goes on with it';
+      throw new FlashError(connection.isUp ? 'time-out' : 'unreachable', `${problem}; ${hint}`);
     }
     if (handedMs !== null && nowMs - handedMs > guardMs + waitMs) {
       throw new FlashError(
@@ -262,7 +273,7 @@ async function followed(
         `${owner.id} has not told what came of it; its board goes back by itself when it does not get well`,
       );
     }
-    await rest(options);
+    await pause(options);
   }
 }
 
@@ -282,7 +293,7 @@ function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: st
 }
 
 /** Messages for the intermediate phases. The command reports the final one. */
-const PHASE_WORDS: ReadonlyMap<Phase, string> = new Map([
+const PHASE_MESSAGES: ReadonlyMap<Phase, string> = new Map([
   ['checking', 'all has arrived; its board checks it'],
   ['trial', 'the new release starts, and has to get well'],
 ]);
@@ -296,13 +307,13 @@ async function eventually(
   const endMs = performance.now() + withinMs;
   while (!condition()) {
     if (performance.now() >= endMs) return false;
-    await rest(options);
+    await pause(options);
   }
   return true;
 }
 
-async function rest({ signal, owner }: SendUpdateOptions): Promise<void> {
-  await sleep(LOOK_MS);
+async function pause({ signal, owner }: SendUpdateOptions): Promise<void> {
+  await sleep(POLL_INTERVAL_MS);
   if (!signal.aborted) return;
   throw new FlashError(
     'interrupted',

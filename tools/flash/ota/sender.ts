@@ -14,9 +14,9 @@ import { type Range, readWant } from '../../../firmware/update/want.ts';
 import type { LocalRelease } from '../flash-board.ts';
 
 /** One day: long enough for the slowest link, and short enough to limit a leaked order. */
-const GOOD_FOR_MS = 24 * 3600 * 1000;
+const ORDER_VALIDITY_MS = 24 * 3600 * 1000;
 /** Queue limit, above what a well-behaved member requests. Dropped ranges are requested again. */
-const MOST_RANGES = 512;
+const MAX_QUEUED_RANGES = 512;
 const FULL_MS = 20;
 
 export interface OrderFor {
@@ -43,7 +43,7 @@ export async function orderOf(
     sumsBytes: sums.length,
     sizes,
     serial: Math.round(nowMs),
-    expires: Math.round(nowMs + GOOD_FOR_MS),
+    expires: Math.round(nowMs + ORDER_VALIDITY_MS),
     downgrade,
   };
   return signOrder(order, key);
@@ -73,11 +73,11 @@ export class Sender {
   }
 
   /** Handles an untrusted `want` payload. Returns whether it refers to this sender's order. */
-  hear(payload: Uint8Array): boolean {
+  handleWant(payload: Uint8Array): boolean {
     const want = readWant(payload);
     if (want === null || want.order !== this.options.order.id) return false;
     if (want.anew) this.queue = [];
-    this.queue.push(...want.ranges.slice(0, MOST_RANGES - this.queue.length));
+    this.queue.push(...want.ranges.slice(0, MAX_QUEUED_RANGES - this.queue.length));
     void this.send();
     return true;
   }

@@ -17,7 +17,7 @@ export interface OpenRelease extends ReleaseTree, AsyncDisposable {}
 
 /** The release's folder inside the Debian package. */
 const DEB_FOLDER = 'usr/lib/roost/release/';
-const AGAIN = 'bring it here once more, or make it with: roost build';
+const REBUILD_HINT = 'bring it here once more, or make it with: roost build';
 /** Limit on the unpacked size. The runtime alone takes 130 MB. */
 const MAX_BYTES = 1 << 30;
 
@@ -68,7 +68,7 @@ async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<
     throw configError(
       shown,
       'this is no Debian package that roost build has written, or only half of one',
-      AGAIN,
+      REBUILD_HINT,
     );
   const tar = Readable.from([data.bytes]).pipe(createZstdDecompress());
   return unpackTar(tar, shown, folder, new RegExp(`^\\./${DEB_FOLDER}`));
@@ -112,10 +112,14 @@ async function unpackTar(
       throw configError(
         shown,
         `it cannot be unpacked: it was changed, or came here only half (${error.message})`,
-        AGAIN,
+        REBUILD_HINT,
       );
     },
   );
   if (odd !== null)
-    throw configError(shown, `it holds ${JSON.stringify(odd)}, which no release does`, AGAIN);
+    throw configError(
+      shown,
+      `it holds ${JSON.stringify(odd)}, which no release does`,
+      REBUILD_HINT,
+    );
 }

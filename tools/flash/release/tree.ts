@@ -23,8 +23,8 @@ export interface ReleaseTree {
   readonly files: readonly ReleaseFile[];
 }
 
-const AGAIN = 'bring it here once more, or make it with: roost build';
-const NAMED_AT_MOST = 3;
+const REBUILD_HINT = 'bring it here once more, or make it with: roost build';
+const MAX_PATHS_SHOWN = 3;
 
 /**
  * Throws ConfigError if the folder is not a release, or is incomplete or modified. `shown` is its
@@ -40,7 +40,7 @@ export async function readTree(folder: string, shown = shownPath(folder)): Promi
     );
   const files = parseSums(sums.toString('latin1'));
   if (files === null)
-    throw configError(shown, `its ${SUMS_FILE} is not what roost build writes`, AGAIN);
+    throw configError(shown, `its ${SUMS_FILE} is not what roost build writes`, REBUILD_HINT);
   await compare(folder, files, shown);
   const manifest = parseManifest(
     await readFile(join(folder, MANIFEST_FILE), 'utf8').catch(() => ''),
@@ -49,7 +49,7 @@ export async function readTree(folder: string, shown = shownPath(folder)): Promi
     throw configError(
       shown,
       `its ${MANIFEST_FILE} is not that of a release that this version knows`,
-      AGAIN,
+      REBUILD_HINT,
     );
   return { id: releaseId(manifest.version, sums), folder, manifest, files };
 }
@@ -80,8 +80,12 @@ async function compare(
 
 function complain(shown: string, what: string, paths: readonly string[]): void {
   if (paths.length === 0) return;
-  const more = paths.length > NAMED_AT_MOST ? ` and ${paths.length - NAMED_AT_MOST} more` : '';
-  throw configError(shown, `${what} ${paths.slice(0, NAMED_AT_MOST).join(', ')}${more}`, AGAIN);
+  const more = paths.length > MAX_PATHS_SHOWN ? ` and ${paths.length - MAX_PATHS_SHOWN} more` : '';
+  throw configError(
+    shown,
+    `${what} ${paths.slice(0, MAX_PATHS_SHOWN).join(', ')}${more}`,
+    REBUILD_HINT,
+  );
 }
 
 /**

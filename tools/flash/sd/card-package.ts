@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { configError } from '../../../firmware/config/config-error.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import { sha256 } from '../../../firmware/update/sha256.ts';
-import { openPackages, type PackageChoice } from '../packages.ts';
+import { openReleaseSource, type PackageChoice } from '../release-source.ts';
 import type { CardPackage } from './card-request.ts';
 
 /** Only 64-bit Raspberry Pi OS is supported. card.ts refuses other cards. */
@@ -13,10 +13,10 @@ const ARCH = 'arm64';
 /** Throws ConfigError if the package is damaged or for another architecture. */
 export async function cardPackage(
   choice: PackageChoice,
-  telling: { readonly tell: (line: string) => void },
+  reporter: { readonly log: (line: string) => void },
 ): Promise<CardPackage> {
   const { image } = choice;
-  await using packages = openPackages(choice, telling);
+  await using packages = openReleaseSource(choice, reporter);
   const release = await packages.of(ARCH);
   const { arch } = release.manifest;
   if (arch !== ARCH)

@@ -14,7 +14,7 @@ import { parse } from 'yaml';
 import type { Card } from './card.ts';
 import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
 import { withoutTokens, withRegion } from './cmdline.ts';
-import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, SCRIPT_NAME } from './places.ts';
+import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, SCRIPT_NAME } from './paths.ts';
 import { yamlText } from './quote.ts';
 import type { Wifi } from './wifi.ts';
 

@@ -13,14 +13,14 @@
 import { shellWord } from '../../../firmware/platform/shell-word.ts';
 import { sha256 } from '../../../firmware/update/sha256.ts';
 import type { CardRequest } from './card-request.ts';
-import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './places.ts';
+import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';
 import { WIPE } from './wipe.ts';
 
 const STATE_FOLDER = '/var/lib/roost-first-boot';
 const UNIT = 'roost-first-boot.service';
 /** Where the Debian package installs the release, including the guard. */
 const PACKAGED = '/usr/lib/roost/release';
-const MOST_STARTS = 10;
+const MAX_STARTS = 10;
 const RETRY_S = 30;
 
 /** Not a oneshot unit, so neither the boot nor ssh logins wait for it. */
@@ -106,7 +106,7 @@ arm() {
   if ! take; then
     # What could not be taken is not left on the card for ever either.
     echo try >>"$HERE/tries"
-    [ "$(wc -l <"$HERE/tries")" -lt ${MOST_STARTS} ] || wipe "$HERE/etc.tar"
+    [ "$(wc -l <"$HERE/tries")" -lt ${MAX_STARTS} ] || wipe "$HERE/etc.tar"
     say "the configuration of $ID could not be taken from the card; is the system's partition full or read-only?"
     return 1
   fi
@@ -130,12 +130,12 @@ said() {
 
 fail() {
   say "$*"
-  if [ "$starts" -ge ${MOST_STARTS} ]; then
-    say "this was try $starts of ${MOST_STARTS}; $ID is not set up, and its key was removed: mend the cause and flash the card again"
+  if [ "$starts" -ge ${MAX_STARTS} ]; then
+    say "this was try $starts of ${MAX_STARTS}; $ID is not set up, and its key was removed: mend the cause and flash the card again"
     finish
     exit 0
   fi
-  say "try $starts of ${MOST_STARTS}; the next one comes in ${RETRY_S} s, or at the next boot"
+  say "try $starts of ${MAX_STARTS}; the next one comes in ${RETRY_S} s, or at the next boot"
   exit 1
 }
 

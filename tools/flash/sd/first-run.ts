@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { shellWord } from '../../../firmware/platform/shell-word.ts';
 import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
 import { withoutTokens, withRegion } from './cmdline.ts';
-import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './places.ts';
+import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';
 import { keyfileBytes } from './quote.ts';
 import type { Wifi } from './wifi.ts';
 import { WIPE } from './wipe.ts';

@@ -9,7 +9,7 @@ import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
 import { cloudInit } from './cloud-init.ts';
 import { firstBootScript } from './first-boot.ts';
 import { firstRun } from './first-run.ts';
-import { PAYLOAD_FOLDER, SCRIPT_NAME } from './places.ts';
+import { PAYLOAD_FOLDER, SCRIPT_NAME } from './paths.ts';
 
 export interface CardPlan {
   readonly os: CardOs;

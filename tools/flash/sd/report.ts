@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Card, CardOs } from './card.ts';
-import { PAYLOAD_FOLDER, REPORT_NAME } from './places.ts';
+import { PAYLOAD_FOLDER, REPORT_NAME } from './paths.ts';
 
 export interface CardReport {
   readonly folder: string;
@@ -18,7 +18,7 @@ export interface CardReport {
   readonly log: readonly string[];
 }
 
-const MOST_LINES = 40;
+const MAX_LINES = 40;
 
 export function reportOf({ folder, os }: Card): CardReport {
   const payload = join(folder, PAYLOAD_FOLDER);
@@ -33,7 +33,7 @@ export function reportOf({ folder, os }: Card): CardReport {
     isWaiting,
     holdsKey,
     state: stateOf(isWaiting, holdsKey, log),
-    log: log.slice(-MOST_LINES),
+    log: log.slice(-MAX_LINES),
   };
 }
 

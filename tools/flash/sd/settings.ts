@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { configError } from '../../../firmware/config/config-error.ts';
 import { shownPath } from '../../../firmware/config/shown-path.ts';
 import {
-  MOST_SETTINGS_BYTES,
+  MAX_SETTINGS_BYTES,
   PLAIN,
   parseBytes,
   readBytes,
@@ -85,7 +85,7 @@ export function readSshKeys(path: string | null, home = homedir()): string[] {
       'make one with ssh-keygen -t ed25519, or name the file of another with --ssh-key',
     );
   const where = shownPath(file);
-  const { bytes } = readBytes(file, MOST_SETTINGS_BYTES, KEY_FILE);
+  const { bytes } = readBytes(file, MAX_SETTINGS_BYTES, KEY_FILE);
   return parseBytes(bytes, where, (text) => parseSshKeys(text, where));
 }
 
@@ -98,10 +98,12 @@ function parseSshKeys(text: string, where: string): string[] {
     );
   const lines = text.split(/\r?\n/).map((line) => line.trim());
   const keys = lines.filter((line) => line !== '' && !line.startsWith('#'));
-  const wrong = keys.find((line) => !PUBLIC_KEY.test(line));
-  if (keys.length > 0 && wrong === undefined) return keys;
+  const invalid = keys.find((line) => !PUBLIC_KEY.test(line));
+  if (keys.length > 0 && invalid === undefined) return keys;
   const what =
-    wrong === undefined ? 'there is no key in it' : `this line is no key: ${wrong.slice(0, 40)}`;
+    invalid === undefined
+      ? 'there is no key in it'
+      : `this line is no key: ${invalid.slice(0, 40)}`;
   throw configError(
     where,
     what,

@@ -8,7 +8,7 @@
 
 import { pbkdf2Sync } from 'node:crypto';
 import { configError } from '../../../firmware/config/config-error.ts';
-import { oddCharacters, oddWords } from '../../../firmware/config/text/clean-text.ts';
+import { describeOddCharacter, oddCharacters } from '../../../firmware/config/text/clean-text.ts';
 
 export interface Wifi {
   /** Name of the network. */
@@ -52,7 +52,7 @@ function keyOf(ssid: string, password: string): string | null {
     'the password of the Wi-Fi',
     odd === undefined
       ? `this one of ${password.length} characters cannot be one`
-      : `at character ${odd + 1}, ${oddWords(password[odd]!)[0]}`,
+      : `at character ${odd + 1}, ${describeOddCharacter(password[odd]!)[0]}`,
     'it has 8 to 63 plain characters; the file holds it in its first line, and nothing else',
   );
 }

@@ -23,7 +23,7 @@ import { sha256, sha256OfFile } from '../../../firmware/update/sha256.ts';
 import { FlashError } from '../flash-error.ts';
 import type { Card } from './card.ts';
 import type { PlannedFile } from './card-request.ts';
-import { PAYLOAD_FOLDER, REPORT_NAME } from './places.ts';
+import { PAYLOAD_FOLDER, REPORT_NAME } from './paths.ts';
 import { bytesOf, type CardPlan } from './plan.ts';
 import { wipeFile } from './wipe.ts';
 
@@ -33,7 +33,7 @@ const CHUNK_BYTES = 1024 * 1024;
 const PART = '.part';
 
 /** Throws ConfigError if the card has too little free space for the plan. */
-export function checkRoom({ folder, freeBytes }: Card, plan: CardPlan): void {
+export function checkFreeSpace({ folder, freeBytes }: Card, plan: CardPlan): void {
   const needed = bytesOf(plan) + SPARE_BYTES;
   if (freeBytes >= needed) return;
   throw configError(
@@ -47,7 +47,7 @@ function mebibytes(bytes: number): string {
   return (bytes / 1024 / 1024).toFixed(0);
 }
 
-export interface Writing {
+export interface WriteOptions {
   /** Reports the bytes written so far. */
   readonly onBytes: (written: number, total: number) => void;
   /** Aborts the write. */
@@ -58,7 +58,7 @@ export interface Writing {
 export async function writeCard(
   { folder }: Card,
   plan: CardPlan,
-  { onBytes, signal }: Writing,
+  { onBytes, signal }: WriteOptions,
 ): Promise<void> {
   const payload = join(folder, PAYLOAD_FOLDER);
   try {
@@ -76,11 +76,11 @@ export async function writeCard(
     for (const file of plan.files) await readBack(folder, file);
   } catch (error) {
     dropParts(folder, plan);
-    throw troubleOf(folder, error, signal.aborted);
+    throw toWriteError(folder, error, signal.aborted);
   }
   clearPayload(payload);
   for (const { path, as } of plan.kept) renameSync(join(folder, path), join(folder, as));
-  for (const file of plan.files) putInPlace(folder, file);
+  for (const file of plan.files) commitFile(folder, file);
   rmSync(join(folder, REPORT_NAME), { force: true });
   flushFolder(folder);
 }
@@ -96,7 +96,7 @@ function dropParts(folder: string, { files }: CardPlan): void {
   }
 }
 
-const TROUBLES: Readonly<Record<string, readonly [string, string]>> = {
+const WRITE_ERRORS: Readonly<Record<string, readonly [string, string]>> = {
   ENOSPC: [
     'there is no room left on it',
     'remove what does not belong there, or take a larger card',
@@ -110,15 +110,15 @@ const TROUBLES: Readonly<Record<string, readonly [string, string]>> = {
   ENOENT: ['it is not there any more', 'put it in again, and start anew'],
 };
 
-function troubleOf(folder: string, error: unknown, isAborted: boolean): unknown {
+function toWriteError(folder: string, error: unknown, isAborted: boolean): unknown {
   if (isAborted)
     return new FlashError('interrupted', `${folder}: broken off; the card is as it was`, {
       cause: error,
     });
-  const trouble = TROUBLES[(error as NodeJS.ErrnoException).code ?? ''];
-  return trouble === undefined
+  const known = WRITE_ERRORS[(error as NodeJS.ErrnoException).code ?? ''];
+  return known === undefined
     ? error
-    : configError(folder, `the card cannot be written: ${trouble[0]}`, trouble[1]);
+    : configError(folder, `the card cannot be written: ${known[0]}`, known[1]);
 }
 
 /** Writes a file under its temporary name. Yields the size of each synced chunk. */
@@ -156,7 +156,7 @@ function clearPayload(payload: string): void {
   }
 }
 
-function putInPlace(folder: string, { path, isSecret }: PlannedFile): void {
+function commitFile(folder: string, { path, isSecret }: PlannedFile): void {
   const target = join(folder, path);
   if (isSecret) wipeFile(target);
   renameSync(`${target}${PART}`, target);

@@ -11,15 +11,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
   type BoardShell,
-  complaintOf,
-  type Ran,
+  type CommandResult,
+  errorSummary,
   type RunOptions,
-  shellWords,
+  shellCommand,
 } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
 import { runProgram } from '../run-program.ts';
-import { type RootAccess, rootAccess, type SudoPrefix, sudoWords } from './sudo.ts';
-import { sshTrouble } from './trouble.ts';
+import { sshError } from './ssh-error.ts';
+import { type RootAccess, rootAccess, type SudoPrefix, sudoPrefix } from './sudo.ts';
 
 export interface SshOptions {
   /** A result of `boardAddress`. */
@@ -59,10 +59,10 @@ export async function openSshShell(options: SshOptions): Promise<BoardShell> {
     if (seen.code !== 0)
       throw new FlashError(
         'unreachable',
-        `${options.address}: there is no shell that runs commands: ${complaintOf(seen)}`,
+        `${options.address}: there is no shell that runs commands: ${errorSummary(seen)}`,
       );
-    const root = await rootAccess(seen.stdout, options, (words, first) =>
-      connection.send(words, { first }),
+    const root = await rootAccess(seen.stdout, options, (argv, first) =>
+      connection.send(argv, { first }),
     );
     connection.root = root;
     return connection;
@@ -85,32 +85,32 @@ class Connection implements BoardShell {
     this.shown = options.address;
   }
 
-  byHand(command: string): string {
+  manualCommand(command: string): string {
     return `ssh ${this.options.address} ${command}`;
   }
 
   async run(
     script: string,
-    { args = [], asRoot = false, input, onLine, isLast = false }: RunOptions = {},
-  ): Promise<Ran> {
-    const { words, first }: SudoPrefix = asRoot ? sudoWords(this.root) : { words: [], first: '' };
-    return this.send([...words, 'sh', '-c', script, 'roost', ...args], {
+    { args = [], asRoot = false, input, onLine, isCleanup = false }: RunOptions = {},
+  ): Promise<CommandResult> {
+    const { argv, first }: SudoPrefix = asRoot ? sudoPrefix(this.root) : { argv: [], first: '' };
+    return this.send([...argv, 'sh', '-c', script, 'roost', ...args], {
       first,
-      isLast,
+      isCleanup,
       ...(input ? { input } : {}),
       ...(onLine ? { onLine } : {}),
     });
   }
 
   async send(
-    words: readonly string[],
-    more: Pick<RunOptions, 'input' | 'onLine' | 'isLast'> & { readonly first?: string } = {},
-  ): Promise<Ran> {
+    argv: readonly string[],
+    more: Pick<RunOptions, 'input' | 'onLine' | 'isCleanup'> & { readonly first?: string } = {},
+  ): Promise<CommandResult> {
     const { address, onStderr } = this.options;
-    const signal = more.isLast ? undefined : this.options.signal;
+    const signal = more.isCleanup ? undefined : this.options.signal;
     if (signal?.aborted) throw new FlashError('interrupted', `${address}: broken off`);
     const wasOpen = this.isOpen;
-    const command = shellWords(words);
+    const command = shellCommand(argv);
     const end = await runProgram([this.program(), ...this.settings(), '--', address, command], {
       ...more,
       env: { ...process.env, LC_ALL: 'C' },
@@ -123,7 +123,7 @@ class Connection implements BoardShell {
       this.isOpen = true;
       return { ...end, isCut: end.code === null };
     }
-    if (!wasOpen) throw sshTrouble(address, end.stderr);
+    if (!wasOpen) throw sshError(address, end.stderr);
     this.isOpen = false;
     return { ...end, isCut: true };
   }

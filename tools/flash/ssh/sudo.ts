@@ -3,7 +3,7 @@
  * with a password that is prompted for once.
  */
 
-import type { Ran } from '../board-shell.ts';
+import type { CommandResult } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
 
 export type RootAccess =
@@ -13,11 +13,11 @@ export type RootAccess =
   | { readonly by: 'password'; readonly password: string };
 
 export interface SudoPrefix {
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   readonly first: string;
 }
 
-interface Asking {
+interface PromptOptions {
   readonly address: string;
   readonly isInteractive: boolean;
   readonly askSecret: (question: string) => Promise<string>;
@@ -27,14 +27,14 @@ interface Asking {
  * The prefixes for a command and for its stdin. `-k` makes sudo ignore cached credentials: a
  * password that sudo did not read would become the command's input.
  */
-export function sudoWords(access: RootAccess | null): SudoPrefix {
+export function sudoPrefix(access: RootAccess | null): SudoPrefix {
   switch (access?.by) {
     case 'being-root':
-      return { words: [], first: '' };
+      return { argv: [], first: '' };
     case 'password':
-      return { words: ['sudo', '-k', '-S', '-p', ''], first: `${access.password}\n` };
+      return { argv: ['sudo', '-k', '-S', '-p', ''], first: `${access.password}\n` };
     default:
-      return { words: ['sudo', '-n'], first: '' };
+      return { argv: ['sudo', '-n'], first: '' };
   }
 }
 
@@ -44,32 +44,32 @@ export function sudoWords(access: RootAccess | null): SudoPrefix {
  */
 export async function rootAccess(
   seen: string,
-  { address, isInteractive, askSecret }: Asking,
-  send: (words: readonly string[], first: string) => Promise<Ran>,
+  { address, isInteractive, askSecret }: PromptOptions,
+  send: (argv: readonly string[], first: string) => Promise<CommandResult>,
 ): Promise<RootAccess> {
   const [user, sudo] = seen.trim().split('\n').slice(-2);
   if (user === '0') return { by: 'being-root' };
   if (sudo === 'free') return { by: 'sudo' };
-  const mend =
+  const hint =
     'log in as a user who may, or let this one: put "USER ALL=(ALL) NOPASSWD: ALL" into a file in /etc/sudoers.d there';
   if (sudo !== 'asks')
     throw new FlashError(
       'refused',
-      `${address}: this user is not root, and there is no sudo; ${mend}`,
+      `${address}: this user is not root, and there is no sudo; ${hint}`,
     );
   if (!isInteractive)
     throw new FlashError(
       'refused',
-      `${address}: sudo asks for a password there (or does not let this user), and nobody is here to type it; ${mend}`,
+      `${address}: sudo asks for a password there (or does not let this user), and nobody is here to type it; ${hint}`,
     );
   const password = await askSecret(`Password of ${address} for sudo: `);
   const access: RootAccess = { by: 'password', password };
-  const { words, first } = sudoWords(access);
-  const tried = await send([...words, 'true'], first);
+  const { argv, first } = sudoPrefix(access);
+  const tried = await send([...argv, 'true'], first);
   if (tried.code === 0) return access;
   const may = /not in the sudoers|not allowed|may not run sudo/.test(tried.stderr);
   throw new FlashError(
     'refused',
-    `${address}: ${may ? 'this user may not use sudo' : 'sudo does not take that password'}; ${mend}`,
+    `${address}: ${may ? 'this user may not use sudo' : 'sudo does not take that password'}; ${hint}`,
   );
 }

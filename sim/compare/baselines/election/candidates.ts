@@ -1,7 +1,7 @@
 /** The table of compared election algorithms: the textbook ones and Roost's. */
 import { MAX_ROBOTS } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
-import { MOST_ROBOTS } from '../frame.ts';
+import { MAX_BASELINE_ROBOTS } from '../frame.ts';
 import type { AnyMessage } from '../network.ts';
 import { bully } from './bully.ts';
 import { changRoberts } from './chang-roberts.ts';
@@ -15,7 +15,7 @@ import { textbookElection } from './textbook-group.ts';
 export interface Candidate {
   readonly name: string;
   /** The largest supported group. */
-  readonly mostRobots: number;
+  readonly maxRobots: number;
   readonly make: (world: ElectionWorld, listener: LeaderListener) => ElectionGroup;
 }
 
@@ -24,7 +24,7 @@ export function textbook<Message extends AnyMessage>(
 ): Candidate {
   return {
     name: algorithm.name,
-    mostRobots: MOST_ROBOTS,
+    maxRobots: MAX_BASELINE_ROBOTS,
     make: (world, listener) => textbookElection(algorithm, world, listener),
   };
 }
@@ -38,5 +38,5 @@ const TEXTBOOKS: readonly Candidate[] = [
 
 export function candidates(crypto: Crypto): readonly Candidate[] {
   const make: Candidate['make'] = (world, listener) => roostElection(crypto, world, listener);
-  return [...TEXTBOOKS, { name: 'Roost', mostRobots: MAX_ROBOTS, make }];
+  return [...TEXTBOOKS, { name: 'Roost', maxRobots: MAX_ROBOTS, make }];
 }

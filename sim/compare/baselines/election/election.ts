@@ -23,7 +23,7 @@ export interface Election<Message extends AnyMessage> extends Process<Message> {
 }
 
 /** What an election algorithm needs besides the network. */
-export interface Ground {
+export interface ElectionContext {
   readonly timing: Timing;
   /** T in the papers: the longest time for a broadcast and all its answers, without loss. */
   readonly answersMs: number;
@@ -55,5 +55,5 @@ export interface ElectionAlgorithm<Message extends AnyMessage = AnyMessage> {
    */
   readonly isRing: boolean;
   /** Creates one robot's process. */
-  start(network: Network<Message>, ground: Ground): Election<Message>;
+  start(network: Network<Message>, context: ElectionContext): Election<Message>;
 }

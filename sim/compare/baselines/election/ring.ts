@@ -30,8 +30,8 @@ export class Ring {
   /** The live robots in ring order, starting with this one. */
   private members(): number[] {
     const { order, self } = this;
-    const place = order.indexOf(self);
-    return [...order.slice(place), ...order.slice(0, place)].filter(
+    const index = order.indexOf(self);
+    return [...order.slice(index), ...order.slice(0, index)].filter(
       (robot) => robot === self || this.seemsUp(robot),
     );
   }

@@ -21,27 +21,27 @@ export interface Order {
   readonly looks: readonly number[];
 }
 
-export interface WatchOptions {
+export interface TimeoutDetectorOptions {
   readonly network: Network<AnyMessage>;
   readonly order: Order;
   readonly isRing: boolean;
   readonly nowMs: () => number;
   readonly timing: Timing;
   /** An election that takes longer has failed. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly begin: () => void;
 }
 
-export class Watch implements Process<AnyMessage> {
+export class TimeoutDetector implements Process<AnyMessage> {
   readonly ring: Ring;
-  private readonly options: WatchOptions;
+  private readonly options: TimeoutDetectorOptions;
   /** By robot. */
   private readonly heardMs: number[];
   private leader: number | null = null;
   /** When this robot first learned of the current election. */
   private electionMs: number | null = null;
 
-  constructor(options: WatchOptions) {
+  constructor(options: TimeoutDetectorOptions) {
     const { network, order, nowMs, timing } = options;
     const { self, robots } = network;
     this.options = options;
@@ -65,12 +65,12 @@ export class Watch implements Process<AnyMessage> {
   }
 
   private look(): void {
-    const { network, isRing, nowMs, timing, patienceMs, begin } = this.options;
+    const { network, isRing, nowMs, timing, timeoutMs, begin } = this.options;
     const { leader, electionMs } = this;
     if (isRing || leader === network.self) network.send(network.others, [ALIVE]);
     network.after(timing.beatMs, () => this.look());
     if (leader !== null && this.seemsUp(leader)) return;
-    if (electionMs !== null && nowMs() < electionMs + patienceMs) return;
+    if (electionMs !== null && nowMs() < electionMs + timeoutMs) return;
     this.electionMs = nowMs();
     begin();
   }

@@ -1,7 +1,7 @@
 /** The table of compared mutual exclusion algorithms: the textbook ones and Roost. */
 import { MAX_ROBOTS } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
-import { MOST_ROBOTS } from '../frame.ts';
+import { MAX_BASELINE_ROBOTS } from '../frame.ts';
 import type { AnyMessage } from '../network.ts';
 import type { World } from '../processes.ts';
 import { centralised } from './centralised.ts';
@@ -19,14 +19,14 @@ import { tokenRing } from './token-ring.ts';
 export interface Contender {
   readonly name: string;
   /** The largest supported group. */
-  readonly mostRobots: number;
+  readonly maxRobots: number;
   readonly make: (world: World, listener: PadListener) => ExclusionGroup;
 }
 
 function textbook<Message extends AnyMessage>(algorithm: ExclusionAlgorithm<Message>): Contender {
   return {
     name: algorithm.name,
-    mostRobots: MOST_ROBOTS,
+    maxRobots: MAX_BASELINE_ROBOTS,
     make: (world, listener) => textbookGroup(algorithm, world, listener),
   };
 }
@@ -44,7 +44,7 @@ export const TEXTBOOKS: readonly Contender[] = [
 export function roost(crypto: Crypto, options?: RoostOptions): Contender {
   return {
     name: 'Roost',
-    mostRobots: MAX_ROBOTS,
+    maxRobots: MAX_ROBOTS,
     make: (world, listener) => roostGroup(crypto, world, listener, options),
   };
 }

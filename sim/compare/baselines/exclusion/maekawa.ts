@@ -83,20 +83,20 @@ export const maekawa: ExclusionAlgorithm<Message> = {
 };
 
 /** The voter role of each process. Its single vote goes to the oldest known request. */
-function arbiterOf(tell: (robot: number, kind: Message[0], time: number) => void) {
+function arbiterOf(reply: (robot: number, kind: Message[0], time: number) => void) {
   let locked: Timestamp | null = null;
   let hasInquired = false;
   /** The oldest first. */
   const waiting: Timestamp[] = [];
 
   const wait = (request: Timestamp): void => {
-    const place = waiting.findIndex((other) => isBefore(request, other));
-    waiting.splice(place < 0 ? waiting.length : place, 0, request);
+    const index = waiting.findIndex((other) => isBefore(request, other));
+    waiting.splice(index < 0 ? waiting.length : index, 0, request);
   };
   const lockNext = (): void => {
     locked = waiting.shift() ?? null;
     hasInquired = false;
-    if (locked) tell(locked.robot, 'locked', locked.time);
+    if (locked) reply(locked.robot, 'locked', locked.time);
   };
 
   return {
@@ -105,11 +105,11 @@ function arbiterOf(tell: (robot: number, kind: Message[0], time: number) => void
       wait(request);
       if (!locked) lockNext();
       else if (waiting[0] !== request || isBefore(locked, request))
-        tell(request.robot, 'failed', request.time);
+        reply(request.robot, 'failed', request.time);
       else {
         // The previously oldest request has had no reply yet.
-        if (first && isBefore(first, locked)) tell(first.robot, 'failed', first.time);
-        if (!hasInquired) tell(locked.robot, 'inquire', locked.time);
+        if (first && isBefore(first, locked)) reply(first.robot, 'failed', first.time);
+        if (!hasInquired) reply(locked.robot, 'inquire', locked.time);
         hasInquired = true;
       }
     },

@@ -17,9 +17,9 @@ export const raymond: ExclusionAlgorithm<Message> = {
   source: 'Raymond, A tree-based algorithm for distributed mutual exclusion, ACM TOCS 7(1) 1989',
   kinds: ['request', 'privilege'],
 
-  start({ self, isFirstLife, send }, enter) {
+  start({ self, isFirstIncarnation, send }, enter) {
     /** The neighbour in the direction of the token, or this robot if it has the token. */
-    let holder = self === 0 && isFirstLife ? self : parentOf(self);
+    let holder = self === 0 && isFirstIncarnation ? self : parentOf(self);
     let isUsing = false;
     let hasAsked = false;
     /** Pending requests of neighbours and of this robot. */

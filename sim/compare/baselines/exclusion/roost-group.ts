@@ -25,7 +25,7 @@ export function roostGroup(
   listener: PadListener,
   { guard = 'controller', prepare = () => {} }: RoostOptions = {},
 ): ExclusionGroup {
-  const { swarm, tell, copies } = roostSwarm(crypto, world, guard);
+  const { swarm, setBattery, copies } = roostSwarm(crypto, world, guard);
   const tally = new Tally(swarm);
   const beliefs = new Beliefs(swarm, listener);
   let leader: number | null = null;
@@ -53,8 +53,8 @@ export function roostGroup(
     get coordinator() {
       return leader;
     },
-    request: (robot) => tell(robot, EMPTY),
-    release: (robot) => tell(robot, FULL),
+    request: (robot) => setBattery(robot, EMPTY),
+    release: (robot) => setBattery(robot, FULL),
     crash: (station) => host(station).crash('compared', false),
     start: (station) => host(station).start(),
     freeze: (station) => host(station).freeze(),

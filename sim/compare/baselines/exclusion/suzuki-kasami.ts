@@ -15,13 +15,13 @@ export const suzukiKasami: ExclusionAlgorithm<Message> = {
   source: 'Suzuki & Kasami, A distributed mutual exclusion algorithm, ACM TOCS 3(4) 1985',
   kinds: ['request', 'token'],
 
-  start({ self, robots, others, isFirstLife, send }, enter) {
+  start({ self, robots, others, isFirstIncarnation, send }, enter) {
     const none = Array.from({ length: robots }, () => 0);
     /** RN of the paper: the highest request number heard of each robot. */
     const requested = [...none];
     /** Null while another robot has it; LN and Q of the paper. */
     let token: { lastServed: number[]; queue: number[] } | null =
-      self === 0 && isFirstLife ? { lastServed: none, queue: [] } : null;
+      self === 0 && isFirstIncarnation ? { lastServed: none, queue: [] } : null;
     let isInside = false;
 
     const isWaiting = (robot: number): boolean =>

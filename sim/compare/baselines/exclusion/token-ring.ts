@@ -12,14 +12,14 @@ export const tokenRing: ExclusionAlgorithm<Message> = {
   source: 'Le Lann, Distributed systems: towards a formal approach, IFIP Congress 1977',
   kinds: ['token'],
 
-  start({ self, robots, isFirstLife, send, after }, enter) {
+  start({ self, robots, isFirstIncarnation, send, after }, enter) {
     let wants = false;
     const take = (): void => {
       if (wants) enter();
       else pass();
     };
     const pass = (): void => send((self + 1) % robots, ['token']);
-    if (self === 0 && isFirstLife) after(0, take);
+    if (self === 0 && isFirstIncarnation) after(0, take);
     return {
       request() {
         wants = true;

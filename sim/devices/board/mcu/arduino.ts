@@ -8,10 +8,10 @@ import type { Level, Pin } from '../../../../hardware/board/board.ts';
 import { CLOCK_HZ } from './chip.ts';
 import { Flash } from './flash.ts';
 import type { I2cDevice } from './i2c.ts';
-import { Idle } from './idle.ts';
-import { Life, MCUSR } from './life.ts';
+import { IdleDetector } from './idle.ts';
+import { MCUSR, Mcu } from './mcu.ts';
 import { Outputs } from './outputs.ts';
-import { channelOf, PINS, type Place, placeOf } from './pins.ts';
+import { channelOf, PINS, type PortBit, portBitOf } from './pins.ts';
 
 export type { I2cDevice } from './i2c.ts';
 
@@ -45,7 +45,7 @@ export class Arduino {
   private readonly driven = new Map<string, Level>();
   private readonly volts: number[] = new Array<number>(ANALOG_CHANNELS).fill(0);
   private readonly devices = new Map<number, I2cDevice>();
-  private life: Life;
+  private mcu: Mcu;
   /** The cycles executed before the last reset. */
   private pastCycles = 0;
   private wantsReset = 0;
@@ -54,36 +54,36 @@ export class Arduino {
     this.flash = 'flash' in options ? options.flash : new Flash(options);
     this.skipIdle = options.skipIdle ?? true;
     this.outputs = new Outputs(
-      PINS.map((pin) => [pin, placeOf(pin)] as const),
-      (place) => this.life.output(place),
+      PINS.map((pin) => [pin, portBitOf(pin)] as const),
+      (portBit) => this.mcu.output(portBit),
       {
         onPin: (pin, level) => this.onPin(pin, level, this.nowMs),
         onDuty: (pin, duty) => this.onDuty(pin, duty, this.nowMs),
       },
     );
-    this.life = this.begin(POWER_ON);
+    this.mcu = this.begin(POWER_ON);
   }
 
   /** Emulated time since power-on. */
   get nowMs(): number {
-    return (this.pastCycles + this.life.chip.cycles) / CYCLES_PER_MS;
+    return (this.pastCycles + this.mcu.chip.cycles) / CYCLES_PER_MS;
   }
 
   /** Bytes lost since the last reset because the firmware did not read them in time. */
   get overruns(): number {
-    return this.life.usart.overruns;
+    return this.mcu.usart.overruns;
   }
 
   /** The time skipped as idle since the last reset (idle.ts). */
   get skippedMs(): number {
-    return this.life.chip.skippedCycles / CYCLES_PER_MS;
+    return this.mcu.chip.skippedCycles / CYCLES_PER_MS;
   }
 
   /** Runs until an emulated time. The last instruction may end slightly later. */
   advance(toMs: number): void {
     const toCycle = Math.ceil(toMs * CYCLES_PER_MS);
-    while (this.pastCycles + this.life.chip.cycles < toCycle) {
-      this.life.chip.run(toCycle - this.pastCycles);
+    while (this.pastCycles + this.mcu.chip.cycles < toCycle) {
+      this.mcu.chip.run(toCycle - this.pastCycles);
       if (this.wantsReset !== 0) this.restart(this.wantsReset);
     }
   }
@@ -97,38 +97,38 @@ export class Arduino {
    * Hangs the program with interrupts disabled, as after a stray jump. Only a reset recovers it.
    */
   hang(): void {
-    this.life.chip.stuck = true;
+    this.mcu.chip.stuck = true;
   }
 
   /** Sends bytes to the serial port. They arrive at the baud rate that the firmware has set. */
   feed(bytes: Uint8Array): void {
-    this.life.usart.feed(bytes);
+    this.mcu.usart.feed(bytes);
   }
 
   /**
    * Drives a digital pin externally. Null floats it: it reads high with a pull-up, otherwise low.
    */
   drive(pin: Pin, level: Level | null): void {
-    const place = placeOf(pin);
-    if (level === null) this.driven.delete(keyOf(place));
-    else this.driven.set(keyOf(place), level);
-    this.life.settleInputs(place.port);
+    const portBit = portBitOf(pin);
+    if (level === null) this.driven.delete(keyOf(portBit));
+    else this.driven.set(keyOf(portBit), level);
+    this.mcu.settleInputs(portBit.port);
   }
 
   /** Sets the voltage at an analog pin. Full scale is 5 V. */
   setVolts(pin: Pin, volts: number): void {
     this.volts[channelOf(pin)] = volts;
-    this.life.setVolts();
+    this.mcu.setVolts();
   }
 
   /** The pin's current output level. Null if the pin is an input. */
   level(pin: Pin): Level | null {
-    return this.life.output(placeOf(pin)).level;
+    return this.mcu.output(portBitOf(pin)).level;
   }
 
   /** Share of the time that an output is high, 0 to 1. */
   duty(pin: Pin): number {
-    return this.life.output(placeOf(pin)).duty;
+    return this.mcu.output(portBitOf(pin)).duty;
   }
 
   /** Puts a device on the I2C bus (A4, A5). */
@@ -141,15 +141,15 @@ export class Arduino {
     this.devices.delete(address);
   }
 
-  private begin(resetFlags: number): Life {
+  private begin(resetFlags: number): Mcu {
     const { flash, devices, volts } = this;
-    return new Life({
+    return new Mcu({
       flash,
       devices,
       volts,
-      idle: this.skipIdle ? new Idle() : null,
+      idle: this.skipIdle ? new IdleDetector() : null,
       resetFlags,
-      driven: (place) => this.driven.get(keyOf(place)) ?? null,
+      driven: (portBit) => this.driven.get(keyOf(portBit)) ?? null,
       onByte: (byte) => this.onBytes(Uint8Array.of(byte)),
       onOutput: (changed) => this.outputs.changed(changed),
       onWatchdog: () => {
@@ -159,16 +159,16 @@ export class Arduino {
   }
 
   private restart(cause: number): void {
-    const { chip } = this.life;
+    const { chip } = this.mcu;
     this.wantsReset = 0;
     this.pastCycles += chip.cycles;
     const flags = chip.data[MCUSR]! | cause;
     // The new chip counts from cycle 0, so `nowMs` is unchanged for listeners.
-    this.life = this.begin(flags);
+    this.mcu = this.begin(flags);
     this.outputs.release();
   }
 }
 
-function keyOf({ port, bit }: Place): string {
+function keyOf({ port, bit }: PortBit): string {
   return `${port}${bit}`;
 }

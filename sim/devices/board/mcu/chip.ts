@@ -7,7 +7,7 @@
  */
 
 import { avrInstruction, CPU } from 'avr8js';
-import { DATA_BYTES, type Idle } from './idle.ts';
+import { DATA_BYTES, type IdleDetector } from './idle.ts';
 
 export const CLOCK_HZ = 16_000_000;
 
@@ -20,7 +20,7 @@ const SLEEP_ENABLE = 1;
 const SREG = 0x5f;
 const INTERRUPTS = 0x80;
 
-interface Due {
+interface ClockEvent {
   readonly atCycle: number;
   readonly act: () => void;
 }
@@ -30,12 +30,12 @@ export interface ChipOptions {
   /** The word address of the first instruction. */
   readonly startWord?: number;
   /** The idle-loop detector. Null executes every cycle. */
-  readonly idle: Idle | null;
+  readonly idle: IdleDetector | null;
 }
 
 export class Chip extends CPU {
   /** Counts side effects that are not visible in memory (idle.ts). */
-  touches = 0;
+  sideEffects = 0;
   /** Set to make `run` return immediately, when the chip is about to be reset. */
   stopped = false;
   /** The chip executes no instructions and takes no interrupts. Peripherals keep running. */
@@ -44,11 +44,11 @@ export class Chip extends CPU {
   onStore: (pc: number) => void = () => {};
   /** Cycles skipped in idle loops or in sleep. */
   skippedCycles = 0;
-  private readonly idle: Idle | null;
+  private readonly idle: IdleDetector | null;
   /**
    * Sorted with the next event last. The queue of avr8js loses events that reschedule themselves.
    */
-  private readonly queue: Due[] = [];
+  private readonly queue: ClockEvent[] = [];
   private dueCycle = Number.POSITIVE_INFINITY;
   private asleep = false;
 
@@ -61,18 +61,18 @@ export class Chip extends CPU {
 
   override addClockEvent(act: () => void, inCycles: number): () => void {
     const atCycle = this.cycles + Math.max(1, inCycles);
-    let place = this.queue.length;
+    let index = this.queue.length;
     // Events due in the same cycle run in the order in which they were added.
-    while (place > 0 && this.queue[place - 1]!.atCycle <= atCycle) place -= 1;
-    this.queue.splice(place, 0, { atCycle, act });
+    while (index > 0 && this.queue[index - 1]!.atCycle <= atCycle) index -= 1;
+    this.queue.splice(index, 0, { atCycle, act });
     this.dueCycle = this.queue.at(-1)!.atCycle;
     return act;
   }
 
   override clearClockEvent(act: () => void): boolean {
-    const place = this.queue.findIndex((due) => due.act === act);
-    if (place < 0) return false;
-    this.queue.splice(place, 1);
+    const index = this.queue.findIndex((due) => due.act === act);
+    if (index < 0) return false;
+    this.queue.splice(index, 1);
     this.dueCycle = this.queue.at(-1)?.atCycle ?? Number.POSITIVE_INFINITY;
     return true;
   }
@@ -84,13 +84,13 @@ export class Chip extends CPU {
     for (const [address, hook] of Object.entries(this.writeHooks)) {
       const isPlain = plain.has(Number(address));
       this.writeHooks[Number(address)] = (value, oldValue, at, mask) => {
-        if (!isPlain || value !== oldValue) this.touches += 1;
+        if (!isPlain || value !== oldValue) this.sideEffects += 1;
         return hook(value, oldValue, at, mask);
       };
     }
     for (const [address, hook] of Object.entries(this.readHooks)) {
       this.readHooks[Number(address)] = (at) => {
-        this.touches += 1;
+        this.sideEffects += 1;
         return hook(at);
       };
     }
@@ -109,7 +109,7 @@ export class Chip extends CPU {
         if (opcode === SLEEP && (this.data[SMCR]! & SLEEP_ENABLE) !== 0) this.asleep = true;
         else if (opcode === SPM) this.onStore(pc);
       }
-      if (this.cycles >= this.dueCycle) this.doWhatIsDue();
+      if (this.cycles >= this.dueCycle) this.runDueEvents();
       // SEI and RETI delay interrupts by one instruction, so "sei; sleep" cannot miss its wake-up.
       if (this.nextInterrupt >= 0 && opcode !== SEI && opcode !== RETI) this.interrupt();
       else if (idle !== null && !this.asleep && !this.stuck && this.mayBeIdle(idle, pc)) {
@@ -118,8 +118,8 @@ export class Chip extends CPU {
     }
   }
 
-  private mayBeIdle(idle: Idle, before: number): boolean {
-    return this.pc === idle.place || (this.pc <= before && this.cycles > idle.coldFromCycle);
+  private mayBeIdle(idle: IdleDetector, before: number): boolean {
+    return this.pc === idle.loopPc || (this.pc <= before && this.cycles > idle.coldFromCycle);
   }
 
   private doze(untilCycle: number): void {
@@ -132,8 +132,8 @@ export class Chip extends CPU {
     this.skippedCycles += cycles;
   }
 
-  private doWhatIsDue(): void {
-    this.touches += 1;
+  private runDueEvents(): void {
+    this.sideEffects += 1;
     while (this.dueCycle <= this.cycles && !this.stopped) {
       const { act } = this.queue.pop()!;
       this.dueCycle = this.queue.at(-1)?.atCycle ?? Number.POSITIVE_INFINITY;
@@ -143,7 +143,7 @@ export class Chip extends CPU {
 
   private interrupt(): void {
     if ((this.data[SREG]! & INTERRUPTS) === 0 || this.stuck) return;
-    this.touches += 1;
+    this.sideEffects += 1;
     this.asleep = false;
     // The queue of avr8js is empty, so this only enters the interrupt handler.
     this.tick();

@@ -4,7 +4,7 @@
  * time to skip.
  */
 
-export interface Course {
+export interface CountSequence {
   /** The count at tick 0. */
   readonly from: number;
   readonly top: number;
@@ -15,25 +15,25 @@ export interface Course {
 }
 
 /** A count that starts above `top` first runs to `max`. Returns the ticks until it wraps. */
-function leadOf({ from, top, max, bothWays }: Course): number {
+function leadOf({ from, top, max, bothWays }: CountSequence): number {
   return !bothWays && from > top ? max + 1 - from : 0;
 }
 
-export function countAt(course: Course, tick: number): number {
-  const { from, top, bothWays } = course;
+export function countAt(sequence: CountSequence, tick: number): number {
+  const { from, top, bothWays } = sequence;
   if (bothWays) {
     if (top === 0) return 0;
-    const place = (from + tick) % (2 * top);
-    return place <= top ? place : 2 * top - place;
+    const offset = (from + tick) % (2 * top);
+    return offset <= top ? offset : 2 * top - offset;
   }
-  const lead = leadOf(course);
+  const lead = leadOf(sequence);
   if (tick < lead) return from + tick;
   return ((lead > 0 ? 0 : from) + tick - lead) % (top + 1);
 }
 
 /** The first tick after `tick` at which the count reaches `value`, or Infinity. */
-export function nextMatch(course: Course, value: number, tick: number): number {
-  const { from, top, bothWays } = course;
+export function nextMatch(sequence: CountSequence, value: number, tick: number): number {
+  const { from, top, bothWays } = sequence;
   if (bothWays) {
     if (value > top || top === 0) return Number.POSITIVE_INFINITY;
     const period = 2 * top;
@@ -41,7 +41,7 @@ export function nextMatch(course: Course, value: number, tick: number): number {
     const down = next(period - value - from, period, tick);
     return Math.min(up, down);
   }
-  const lead = leadOf(course);
+  const lead = leadOf(sequence);
   const inLead = value - from;
   if (lead > 0 && inLead > tick && inLead < lead) return inLead;
   if (value > top) return Number.POSITIVE_INFINITY;
@@ -50,10 +50,10 @@ export function nextMatch(course: Course, value: number, tick: number): number {
 }
 
 /** The first tick after `tick` at which the count overflows: at the bottom, or past its maximum. */
-export function nextOverflow(course: Course, atTop: boolean, tick: number): number {
-  const { from, top, max, bothWays } = course;
+export function nextOverflow(sequence: CountSequence, atTop: boolean, tick: number): number {
+  const { from, top, max, bothWays } = sequence;
   if (bothWays) return top === 0 ? Number.POSITIVE_INFINITY : next(-from, 2 * top, tick);
-  const lead = leadOf(course);
+  const lead = leadOf(sequence);
   if (lead > tick) return lead;
   if (top !== max && !atTop) return Number.POSITIVE_INFINITY;
   const start = lead > 0 ? 0 : from;
@@ -61,6 +61,6 @@ export function nextOverflow(course: Course, atTop: boolean, tick: number): numb
 }
 
 /** The smallest number above `after` that is congruent to `offset` modulo `period`. */
-function next(place: number, period: number, after: number): number {
-  return place + (Math.floor((after - place) / period) + 1) * period;
+function next(offset: number, period: number, after: number): number {
+  return offset + (Math.floor((after - offset) / period) + 1) * period;
 }

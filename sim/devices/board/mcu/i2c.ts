@@ -14,7 +14,7 @@ export interface I2cDevice {
 }
 
 /** The buffer size of Arduino's library, and so the longest read. */
-const MOST_BYTES = 32;
+const MAX_READ_BYTES = 32;
 /** Eight bits and the acknowledgement. */
 const BITS_PER_BYTE = 9;
 
@@ -71,7 +71,7 @@ export function makeBus(
         device = devices.get(address);
         if (isWrite) written = [];
         else {
-          toRead = device?.read(MOST_BYTES) ?? new Uint8Array();
+          toRead = device?.read(MAX_READ_BYTES) ?? new Uint8Array();
           readCount = 0;
         }
         twi.completeConnect(device !== undefined);

@@ -8,12 +8,12 @@
  */
 
 /** The processor state that is compared between iterations. */
-export interface Looping {
+export interface LoopState {
   readonly pc: number;
   readonly cycles: number;
   readonly data: Uint8Array;
   /** Incremented by each interrupt, each event, and each register access with a side effect. */
-  readonly touches: number;
+  readonly sideEffects: number;
 }
 
 /** Registers and SRAM of an ATmega328P. */
@@ -21,23 +21,23 @@ export const DATA_BYTES = 0x100 + 2048;
 /** After this many cycles without a skip, the search for a loop resumes. */
 const COLD_CYCLES = 20_000;
 /** A candidate address is abandoned after this many backward jumps. The limit doubles each time. */
-const FIRST_PATIENCE = 4;
-const MAX_PATIENCE = 2048;
+const FIRST_JUMP_LIMIT = 4;
+const MAX_JUMP_LIMIT = 2048;
 
 class Snapshot {
   private readonly data = new Uint8Array(DATA_BYTES);
   private cycles = 0;
-  private touches = -1;
+  private sideEffects = -1;
 
-  take({ data, cycles, touches }: Looping): void {
+  take({ data, cycles, sideEffects }: LoopState): void {
     this.data.set(data);
     this.cycles = cycles;
-    this.touches = touches;
+    this.sideEffects = sideEffects;
   }
 
   /** The length in cycles of the iteration that ends now, or 0 if the state has changed. */
-  round({ data, cycles, touches }: Looping): number {
-    if (touches !== this.touches || Buffer.compare(data, this.data) !== 0) return 0;
+  round({ data, cycles, sideEffects }: LoopState): number {
+    if (sideEffects !== this.sideEffects || Buffer.compare(data, this.data) !== 0) return 0;
     return cycles - this.cycles;
   }
 
@@ -48,22 +48,22 @@ class Snapshot {
 }
 
 /** The idle-loop detector for one program, from one reset to the next. */
-export class Idle {
+export class IdleDetector {
   /** The address at which a loop was last found, or -1. */
-  place = -1;
+  loopPc = -1;
   /** From this cycle on, every backward jump is checked, because the known loop has become rare. */
   coldFromCycle = 0;
   private readonly snapshot = new Snapshot();
   /** The candidate address for another loop. */
-  private triedPlace = -1;
+  private candidatePc = -1;
   private readonly tried = new Snapshot();
   private triedFor = 0;
-  private patience = FIRST_PATIENCE;
+  private jumpLimit = FIRST_JUMP_LIMIT;
 
   /** The number of cycles that can be skipped now. */
-  skippable(at: Looping, beforeCycle: number): number {
-    if (at.pc !== this.place) {
-      this.look(at);
+  skippable(at: LoopState, beforeCycle: number): number {
+    if (at.pc !== this.loopPc) {
+      this.searchLoop(at);
       return 0;
     }
     const round = this.snapshot.round(at);
@@ -79,19 +79,19 @@ export class Idle {
   }
 
   /** Brent's cycle detection: watch one address for a while, then another for twice as long. */
-  private look(at: Looping): void {
-    if (at.pc === this.triedPlace && this.tried.round(at) > 0) {
-      this.place = at.pc;
+  private searchLoop(at: LoopState): void {
+    if (at.pc === this.candidatePc && this.tried.round(at) > 0) {
+      this.loopPc = at.pc;
       this.snapshot.take(at);
       this.coldFromCycle = at.cycles + COLD_CYCLES;
-      this.patience = FIRST_PATIENCE;
+      this.jumpLimit = FIRST_JUMP_LIMIT;
       return;
     }
     this.triedFor += 1;
-    if (this.triedFor < this.patience && this.triedPlace >= 0) return;
+    if (this.triedFor < this.jumpLimit && this.candidatePc >= 0) return;
     this.tried.take(at);
-    this.triedPlace = at.pc;
+    this.candidatePc = at.pc;
     this.triedFor = 0;
-    this.patience = this.patience >= MAX_PATIENCE ? FIRST_PATIENCE : this.patience * 2;
+    this.jumpLimit = this.jumpLimit >= MAX_JUMP_LIMIT ? FIRST_JUMP_LIMIT : this.jumpLimit * 2;
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Level, Pin } from '../../../../hardware/board/board.ts';
-import type { Place } from './pins.ts';
+import type { PortBit } from './pins.ts';
 
 export interface Output {
   /** Null if the pin is an input. */
@@ -19,42 +19,42 @@ export interface OutputListener {
 }
 
 export class Outputs {
-  private readonly places: readonly (readonly [Pin, Place])[];
-  private readonly look: (place: Place) => Output;
+  private readonly portBits: readonly (readonly [Pin, PortBit])[];
+  private readonly read: (portBit: PortBit) => Output;
   private readonly listener: OutputListener;
-  private readonly told = new Map<Pin, Output>();
+  private readonly reported = new Map<Pin, Output>();
 
   constructor(
-    places: readonly (readonly [Pin, Place])[],
-    look: (place: Place) => Output,
+    portBits: readonly (readonly [Pin, PortBit])[],
+    read: (portBit: PortBit) => Output,
     listener: OutputListener,
   ) {
-    this.places = places;
-    this.look = look;
+    this.portBits = portBits;
+    this.read = read;
     this.listener = listener;
   }
 
   /** Rechecks a port, or one of its pins. */
   changed({ port, bit }: { readonly port: string; readonly bit?: number }): void {
-    for (const [pin, place] of this.places) {
-      if (place.port === port && (bit === undefined || place.bit === bit)) {
-        this.tell(pin, this.look(place));
+    for (const [pin, portBit] of this.portBits) {
+      if (portBit.port === port && (bit === undefined || portBit.bit === bit)) {
+        this.report(pin, this.read(portBit));
       }
     }
   }
 
   /** The chip was reset: all pins are inputs. */
   release(): void {
-    for (const [pin] of this.places) this.tell(pin, { level: null, duty: 0 });
+    for (const [pin] of this.portBits) this.report(pin, { level: null, duty: 0 });
   }
 
-  private tell(pin: Pin, { level, duty }: Output): void {
-    const told = this.told.get(pin) ?? { level: null, duty: 0 };
+  private report(pin: Pin, { level, duty }: Output): void {
+    const reported = this.reported.get(pin) ?? { level: null, duty: 0 };
     // During PWM the level is only momentary, so keep the last steady one.
     const flickers = duty > 0 && duty < 1;
-    const now = { level: flickers ? told.level : level, duty };
-    this.told.set(pin, now);
-    if (now.level !== told.level) this.listener.onPin(pin, now.level);
-    if (now.duty !== told.duty) this.listener.onDuty(pin, now.duty);
+    const now = { level: flickers ? reported.level : level, duty };
+    this.reported.set(pin, now);
+    if (now.level !== reported.level) this.listener.onPin(pin, now.level);
+    if (now.duty !== reported.duty) this.listener.onDuty(pin, now.duty);
   }
 }

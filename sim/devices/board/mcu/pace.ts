@@ -13,33 +13,33 @@ export interface Paced {
   advance(toMs: number): void;
 }
 
-export interface PaceOptions {
+export interface PacerOptions {
   readonly timeline: Timeline;
   /** The interval between advances, which is also the latency of bytes. */
   readonly everyMs?: number;
   /** The longest stall that the boards catch up on. */
-  readonly mostMs?: number;
+  readonly maxCatchUpMs?: number;
 }
 
 const EVERY_MS = 2;
-const MOST_MS = 100;
+const MAX_CATCH_UP_MS = 100;
 
-export class Pace {
+export class Pacer {
   /** The total time that the boards have missed. */
   missedMs = 0;
   /** The time that each board was last advanced to. Its own clock may be slightly ahead. */
   private readonly boards = new Map<Paced, number>();
   private readonly timeline: Timeline;
   private readonly everyMs: number;
-  private readonly mostMs: number;
+  private readonly maxCatchUpMs: number;
   private lastMs: number;
   private running = false;
   private closed = false;
 
-  constructor({ timeline, everyMs = EVERY_MS, mostMs = MOST_MS }: PaceOptions) {
+  constructor({ timeline, everyMs = EVERY_MS, maxCatchUpMs = MAX_CATCH_UP_MS }: PacerOptions) {
     this.timeline = timeline;
     this.everyMs = everyMs;
-    this.mostMs = mostMs;
+    this.maxCatchUpMs = maxCatchUpMs;
     this.lastMs = timeline.nowMs;
   }
 
@@ -59,7 +59,7 @@ export class Pace {
   catchUp(): void {
     const { nowMs } = this.timeline;
     const passedMs = nowMs - this.lastMs;
-    const givenMs = Math.min(passedMs, this.mostMs);
+    const givenMs = Math.min(passedMs, this.maxCatchUpMs);
     this.missedMs += passedMs - givenMs;
     this.lastMs = nowMs;
     for (const [board, livedMs] of this.boards) {

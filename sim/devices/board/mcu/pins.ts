@@ -4,7 +4,7 @@ import type { Pin } from '../../../../hardware/board/board.ts';
 
 export type Port = 'B' | 'C' | 'D';
 
-export interface Place {
+export interface PortBit {
   readonly port: Port;
   readonly bit: number;
 }
@@ -15,23 +15,25 @@ export const PINS: readonly Pin[] = [
   ...Array.from({ length: 6 }, (_, number) => `A${number}`),
 ];
 
-const PLACES: ReadonlyMap<Pin, Place> = new Map(PINS.map((pin, number) => [pin, numbered(number)]));
+const PORT_BITS: ReadonlyMap<Pin, PortBit> = new Map(
+  PINS.map((pin, number) => [pin, numbered(number)]),
+);
 
-function numbered(number: number): Place {
+function numbered(number: number): PortBit {
   if (number < 8) return { port: 'D', bit: number };
   return number < 14 ? { port: 'B', bit: number - 8 } : { port: 'C', bit: number - 14 };
 }
 
-export function placeOf(pin: Pin): Place {
-  const place = PLACES.get(pin);
-  if (place === undefined)
+export function portBitOf(pin: Pin): PortBit {
+  const portBit = PORT_BITS.get(pin);
+  if (portBit === undefined)
     throw new Error(`an Uno has no pin ${pin}; it has D0 to D13 and A0 to A5`);
-  return place;
+  return portBit;
 }
 
 /** The ADC channel of a pin. */
 export function channelOf(pin: Pin): number {
-  const { port, bit } = placeOf(pin);
+  const { port, bit } = portBitOf(pin);
   if (port !== 'C') throw new Error(`${pin} of an Uno is not analog; A0 to A5 are`);
   return bit;
 }

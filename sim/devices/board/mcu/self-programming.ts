@@ -64,7 +64,7 @@ export class SelfProgramming {
     if ((wanted & ENABLE) === 0 || chip.cycles > this.untilCycle + 1) return;
     // SPM works only from the boot section.
     if (pc * 2 < this.bootByte) return;
-    chip.touches += 1;
+    chip.sideEffects += 1;
     const at = chip.dataView.getUint16(Z, true) % this.flash.bytes.length;
     const page = at - (at % PAGE_BYTES);
     if ((wanted & ERASE) !== 0) this.work(page, () => this.erase(page));
@@ -76,11 +76,11 @@ export class SelfProgramming {
 
   private fill(at: number): void {
     const { chip, buffer } = this;
-    const place = (at % PAGE_BYTES) & ~1;
+    const offset = (at % PAGE_BYTES) & ~1;
     // Each word of the buffer can be written only once.
-    if (buffer[place] !== 0xff || buffer[place + 1] !== 0xff) return;
-    buffer[place] = chip.data[0]!;
-    buffer[place + 1] = chip.data[1]!;
+    if (buffer[offset] !== 0xff || buffer[offset + 1] !== 0xff) return;
+    buffer[offset] = chip.data[0]!;
+    buffer[offset + 1] = chip.data[1]!;
   }
 
   private erase(page: number): void {

@@ -9,8 +9,8 @@
  */
 
 import type { Chip } from './chip.ts';
-import { type Course, countAt, nextMatch, nextOverflow } from './counter.ts';
-import type { Place } from './pins.ts';
+import { type CountSequence, countAt, nextMatch, nextOverflow } from './counter.ts';
+import type { PortBit } from './pins.ts';
 
 export interface TimerWiring {
   readonly bits: 8 | 16;
@@ -27,7 +27,7 @@ export interface TimerWiring {
   /** Addresses of the interrupts of overflow, compare A and compare B. */
   readonly interrupts: readonly [number, number, number];
   /** Outputs of compare A and B. */
-  readonly outputs: readonly [Place, Place];
+  readonly outputs: readonly [PortBit, PortBit];
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -69,7 +69,7 @@ export class Timer {
   private readonly chip: Chip;
   private readonly wiring: TimerWiring;
   /** Called when the duty of an output may have changed. */
-  private readonly onOutput: (place: Place) => void;
+  private readonly onOutput: (portBit: PortBit) => void;
   private readonly interrupts: readonly TimerInterrupt[];
   private readonly max: number;
   /** The temporary high byte for 16-bit register access. */
@@ -80,13 +80,13 @@ export class Timer {
   private readonly nextTicks = [NEVER, NEVER, NEVER];
   private divider = 0;
   private mode = NORMAL;
-  private course: Course = { from: 0, top: 0xff, max: 0xff, bothWays: false };
+  private sequence: CountSequence = { from: 0, top: 0xff, max: 0xff, bothWays: false };
   private readonly act = () => {
     this.catchUp();
     this.schedule();
   };
 
-  constructor(chip: Chip, wiring: TimerWiring, onOutput: (place: Place) => void) {
+  constructor(chip: Chip, wiring: TimerWiring, onOutput: (portBit: PortBit) => void) {
     this.chip = chip;
     this.wiring = wiring;
     this.onOutput = onOutput;
@@ -112,7 +112,7 @@ export class Timer {
     const compareMode = this.compareMode(output);
     // A square wave.
     if (compareMode === 1 || !pwm) return 0.5;
-    const { top } = this.course;
+    const { top } = this.sequence;
     const compare = Math.min(this.compare(output), top);
     const share = bothWays ? compare / Math.max(1, top) : (compare + 1) / (top + 1);
     return compareMode === 3 ? 1 - share : share;
@@ -153,7 +153,7 @@ export class Timer {
     };
     writeHooks[TCNT] = (value) => {
       this.catchUp();
-      this.goOnFrom(wiring.bits === 16 ? (this.highByte << 8) | value : value);
+      this.restartFrom(wiring.bits === 16 ? (this.highByte << 8) | value : value);
       return true;
     };
     if (wiring.bits === 16) this.hookHighBytes();
@@ -189,16 +189,16 @@ export class Timer {
     const { chip, wiring } = this;
     this.divider = wiring.dividers[chip.data[wiring.TCCRB]! & 7]!;
     this.mode = this.readMode();
-    this.goOnFrom(count);
+    this.restartFrom(count);
     const enabled = chip.data[wiring.TIMSK]!;
     for (const interrupt of this.interrupts) chip.updateInterruptEnable(interrupt, enabled);
-    for (const place of wiring.outputs) this.onOutput(place);
+    for (const portBit of wiring.outputs) this.onOutput(portBit);
     return true;
   }
 
-  private goOnFrom(count: number): void {
+  private restartFrom(count: number): void {
     const { max, mode } = this;
-    this.course = { from: count, top: this.readTop(), max, bothWays: mode.bothWays };
+    this.sequence = { from: count, top: this.readTop(), max, bothWays: mode.bothWays };
     this.fromTick = this.tick;
     for (const kind of this.nextTicks.keys()) this.nextTicks[kind] = this.nextTick(kind);
     this.schedule();
@@ -229,10 +229,10 @@ export class Timer {
   /** The next tick at which this flag is set. */
   private nextTick(kind: number): number {
     if (this.divider === 0) return NEVER;
-    const { course, fromTick } = this;
+    const { sequence, fromTick } = this;
     const after = this.tick - fromTick;
-    if (kind === OVERFLOW) return fromTick + nextOverflow(course, this.mode.pwm, after);
-    return fromTick + nextMatch(course, this.compare(kind === COMPARE_A ? 0 : 1), after);
+    if (kind === OVERFLOW) return fromTick + nextOverflow(sequence, this.mode.pwm, after);
+    return fromTick + nextMatch(sequence, this.compare(kind === COMPARE_A ? 0 : 1), after);
   }
 
   /** The prescaler runs from the start of the chip. */
@@ -242,7 +242,7 @@ export class Timer {
   }
 
   private get count(): number {
-    return countAt(this.course, this.tick - this.fromTick);
+    return countAt(this.sequence, this.tick - this.fromTick);
   }
 
   private readMode(): Mode {

@@ -16,11 +16,11 @@ const PRESCALER = 0x27;
 const RESET_FLAG = 0x08;
 
 /** The timeout at prescaler 0 (2048 cycles at 128 kHz), in processor cycles. */
-const LEAST_CYCLES = (2048 * 16_000_000) / 128_000;
+const MIN_TIMEOUT_CYCLES = (2048 * 16_000_000) / 128_000;
 /** The change-enable bit stays valid for this many cycles. */
 const CHANGE_CYCLES = 4;
 
-const BARK = {
+const TIMEOUT_INTERRUPT = {
   address: 0x0c,
   flagRegister: WDTCSR,
   flagMask: FIRED,
@@ -30,20 +30,20 @@ const BARK = {
 
 export class Watchdog {
   private readonly chip: Chip;
-  private readonly onBite: () => void;
+  private readonly onReset: () => void;
   private changeUntil = -1;
   private readonly act = () => this.expire();
 
-  constructor(chip: Chip, onBite: () => void) {
+  constructor(chip: Chip, onReset: () => void) {
     this.chip = chip;
-    this.onBite = onBite;
+    this.onReset = onReset;
     chip.writeHooks[WDTCSR] = (value, oldValue) => {
       this.write(value, oldValue);
       return true;
     };
     chip.onWatchdogReset = () => {
       // Restarting the timeout is a side effect that memory does not show (idle.ts).
-      chip.touches += 1;
+      chip.sideEffects += 1;
       this.restart();
     };
   }
@@ -63,7 +63,7 @@ export class Watchdog {
     if ((chip.data[MCUSR]! & RESET_FLAG) !== 0) next |= RESET;
     const fired = (value & FIRED) !== 0 ? 0 : oldValue & FIRED;
     chip.data[WDTCSR] = (next & (INTERRUPT | RESET | PRESCALER)) | fired;
-    chip.updateInterruptEnable(BARK, next);
+    chip.updateInterruptEnable(TIMEOUT_INTERRUPT, next);
     this.restart();
   }
 
@@ -73,16 +73,16 @@ export class Watchdog {
     const control = chip.data[WDTCSR]!;
     if ((control & (INTERRUPT | RESET)) === 0) return;
     const prescaler = ((control & 0x20) >> 2) | (control & 0x07);
-    chip.addClockEvent(this.act, LEAST_CYCLES << prescaler);
+    chip.addClockEvent(this.act, MIN_TIMEOUT_CYCLES << prescaler);
   }
 
   private expire(): void {
     const { chip } = this;
     const control = chip.data[WDTCSR]!;
-    if ((control & INTERRUPT) !== 0) chip.setInterruptFlag(BARK);
+    if ((control & INTERRUPT) !== 0) chip.setInterruptFlag(TIMEOUT_INTERRUPT);
     if ((control & RESET) !== 0) {
       if ((control & INTERRUPT) === 0) {
-        this.onBite();
+        this.onReset();
         return;
       }
       // The first timeout only interrupts. The next one resets.

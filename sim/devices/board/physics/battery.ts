@@ -7,7 +7,7 @@
  * straight line.
  */
 
-export interface BatteryNature {
+export interface BatterySpec {
   /** The resting voltages when empty and when full. */
   readonly emptyVolts: number;
   readonly fullVolts: number;
@@ -36,20 +36,20 @@ const OHM_AMP_HOURS = 0.18;
 const MS_PER_HOUR = 3_600_000;
 
 export class Battery {
-  readonly nature: BatteryNature;
+  readonly spec: BatterySpec;
   readonly ohms: number;
   /** 0 to 1. */
   charge: number;
 
-  constructor(nature: BatteryNature, charge: number) {
-    this.nature = nature;
-    this.ohms = OHM_AMP_HOURS / nature.capacityAh;
+  constructor(spec: BatterySpec, charge: number) {
+    this.spec = spec;
+    this.ohms = OHM_AMP_HOURS / spec.capacityAh;
     this.charge = Math.min(1, Math.max(0, charge));
   }
 
   /** The voltage at zero current. */
   get restingVolts(): number {
-    const { emptyVolts, fullVolts } = this.nature;
+    const { emptyVolts, fullVolts } = this.spec;
     return emptyVolts + (fullVolts - emptyVolts) * rise(this.charge);
   }
 
@@ -60,7 +60,7 @@ export class Battery {
 
   /** Applies a current for `ms` of battery time. Returns the change in ampere hours. */
   flow(amps: number, ms: number): number {
-    const { capacityAh } = this.nature;
+    const { capacityAh } = this.spec;
     const before = this.charge;
     this.charge = Math.min(1, Math.max(0, before + (amps * ms) / MS_PER_HOUR / capacityAh));
     return (this.charge - before) * capacityAh;

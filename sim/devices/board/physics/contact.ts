@@ -10,7 +10,7 @@ export type ContactFault = 'open' | 'closed' | 'flapping';
 
 /** The half period of a flapping contact: long enough to pass debouncing. */
 const FLAP_MS = 90;
-const HAIR = 1e-6;
+const EPSILON = 1e-6;
 
 export class Contact {
   private isTouched = false;
@@ -65,6 +65,6 @@ export class Contact {
 
   /** The number of flaps so far. The epsilon keeps rounding from missing an edge at `nowMs`. */
   private flaps(nowMs: number): number {
-    return Math.floor((nowMs - this.brokenMs) / FLAP_MS + HAIR);
+    return Math.floor((nowMs - this.brokenMs) / FLAP_MS + EPSILON);
   }
 }

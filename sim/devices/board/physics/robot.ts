@@ -6,15 +6,15 @@
  * real time. Shortly after its motors stop clear of the pads, the robot starts working, which draws
  * current and moves it to the far end of its track.
  */
-import { Battery, type BatteryNature } from './battery.ts';
+import { Battery, type BatterySpec } from './battery.ts';
 import { type Flow, flowOf, type Supply } from './charger.ts';
 import { Contact } from './contact.ts';
 import { Motor } from './motor.ts';
-import { type Entrance, Way } from './way.ts';
+import { type Entrance, Track } from './track.ts';
 
 export interface RobotOptions {
   readonly id: string;
-  readonly battery: BatteryNature;
+  readonly battery: BatterySpec;
   /** The initial charge, 0 to 1. */
   readonly charge: number;
   /** How many times faster than real time the battery runs. */
@@ -42,7 +42,7 @@ const WORK_AFTER_MS = 1000;
 /** The integration step for the charge, in battery time. */
 const STEP_MS = 2000;
 /** How often a charging battery is checked for being full, in battery time. */
-const LOOK_MS = 60_000;
+const FULL_CHECK_MS = 60_000;
 /** The integration step during a motor's inrush. */
 const START_STEP_MS = 5;
 
@@ -51,7 +51,7 @@ export class Robot {
   readonly battery: Battery;
   readonly left = new Motor();
   readonly right = new Motor();
-  readonly way: Way;
+  readonly track: Track;
   readonly dock = new Contact();
   /** The charger that the robot is docked to, while it has power. */
   supply: Supply | null = null;
@@ -74,7 +74,7 @@ export class Robot {
     this.battery = new Battery(battery, charge);
     this.speed = speed;
     this.workMmPerMs = TOP_MM_PER_MS * power;
-    this.way = new Way({ lengthMm: this.workMmPerMs * driveMs, enter: () => enter(this) });
+    this.track = new Track({ lengthMm: this.workMmPerMs * driveMs, enter: () => enter(this) });
     this.atMs = nowMs;
     this.restsSinceMs = nowMs;
   }
@@ -99,7 +99,7 @@ export class Robot {
   /** Whether the robot is clear of the pads and moved by its work, not by its motors. */
   private isAway(nowMs: number): boolean {
     const rested = nowMs - this.restsSinceMs >= WORK_AFTER_MS;
-    return rested && !this.isDriven && this.way.stand.at === 'outside';
+    return rested && !this.isDriven && this.track.stand.at === 'outside';
   }
 
   motorAmps(nowMs: number): number {
@@ -107,22 +107,22 @@ export class Robot {
   }
 
   flow(nowMs: number): Flow {
-    return flowOf(this.battery, this.calmAmps(nowMs) + this.motorAmps(nowMs), this.supply);
+    return flowOf(this.battery, this.baseAmps(nowMs) + this.motorAmps(nowMs), this.supply);
   }
 
   /** Whether the battery is charging, ignoring the momentary current of the motors. */
   isCharging(nowMs: number): boolean {
     if (this.supply === null) return false;
-    return flowOf(this.battery, this.calmAmps(nowMs), this.supply).batteryAmps > CHARGING_AMPS;
+    return flowOf(this.battery, this.baseAmps(nowMs), this.supply).batteryAmps > CHARGING_AMPS;
   }
 
   /** The time of the next spontaneous change. */
   get nextMs(): number {
     const restedMs = this.restsSinceMs + WORK_AFTER_MS;
     const workMs = restedMs > this.atMs ? restedMs : Number.POSITIVE_INFINITY;
-    const lookMs = this.supply === null ? Number.POSITIVE_INFINITY : LOOK_MS / this.speed;
+    const lookMs = this.supply === null ? Number.POSITIVE_INFINITY : FULL_CHECK_MS / this.speed;
     const { atMs } = this;
-    return Math.min(atMs + this.way.untilNextMs, workMs, this.dock.nextMs(atMs), atMs + lookMs);
+    return Math.min(atMs + this.track.untilNextMs, workMs, this.dock.nextMs(atMs), atMs + lookMs);
   }
 
   /** Advances to a time no later than `nextMs`. */
@@ -131,8 +131,8 @@ export class Robot {
     if (ms <= 0) return;
     this.fill(toMs);
     // Use the state at the start of the step, because steps end at state changes.
-    if (this.isAway(this.atMs)) this.way.wander(this.workMmPerMs * ms);
-    else this.way.advance(ms);
+    if (this.isAway(this.atMs)) this.track.wander(this.workMmPerMs * ms);
+    else this.track.advance(ms);
     this.atMs = toMs;
     this.turnWheels(toMs);
   }
@@ -140,8 +140,8 @@ export class Robot {
   private turnWheels(nowMs: number): void {
     const isAlive = this.battery.charge > 0 || this.supply !== null;
     const power = isAlive ? (this.left.power + this.right.power) / 2 : 0;
-    this.way.speedMmPerMs = power * TOP_MM_PER_MS;
-    const { isHeld } = this.way;
+    this.track.speedMmPerMs = power * TOP_MM_PER_MS;
+    const { isHeld } = this.track;
     this.left.hold(isHeld, nowMs);
     this.right.hold(isHeld, nowMs);
   }
@@ -156,7 +156,7 @@ export class Robot {
         isStarting ? START_STEP_MS : Number.POSITIVE_INFINITY,
       );
       // Motors run in real time, so their load on the accelerated battery is scaled down.
-      const loadAmps = this.calmAmps(nowMs) + this.motorAmps(nowMs) / this.speed;
+      const loadAmps = this.baseAmps(nowMs) + this.motorAmps(nowMs) / this.speed;
       const { batteryAmps, supplyAmps } = flowOf(this.battery, loadAmps, this.supply);
       const moved = this.battery.flow(batteryAmps, stepMs * this.speed);
       if (moved > 0) this.charged += moved;
@@ -168,8 +168,8 @@ export class Robot {
   }
 
   /** The current of everything except the motors. */
-  private calmAmps(nowMs: number): number {
-    const { capacityAh } = this.battery.nature;
+  private baseAmps(nowMs: number): number {
+    const { capacityAh } = this.battery.spec;
     return (ELECTRONICS_AMPS + (this.isWorking(nowMs) ? WORK_AMPS : 0)) * capacityAh;
   }
 }

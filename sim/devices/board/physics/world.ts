@@ -7,7 +7,7 @@
 import type { Motor } from './motor.ts';
 import { Pad, type PadOptions } from './pad.ts';
 import { Robot, type RobotOptions } from './robot.ts';
-import type { Entrance, Stand } from './way.ts';
+import type { DockState, Entrance } from './track.ts';
 
 /** An observable change in the world. */
 export type Change =
@@ -28,7 +28,7 @@ export type Change =
       readonly percent: number;
     }
   /** The robot entered a pad's mouth, missed the contacts, or left. */
-  | { readonly what: 'stand'; readonly robot: string; readonly stand: Stand }
+  | { readonly what: 'stand'; readonly robot: string; readonly stand: DockState }
   /** The robot pushes against another one that occupies the pad. */
   | { readonly what: 'bump'; readonly robot: string; readonly pad: string; readonly into: string }
   | { readonly what: 'empty'; readonly robot: string };
@@ -91,7 +91,7 @@ export class World {
   /** Advances to this time. A time in the past has no effect. */
   advance(toMs: number): void {
     while (this.atMs < toMs) {
-      const stepMs = Math.min(toMs, Math.max(this.nextMs, this.atMs + HAIR_MS));
+      const stepMs = Math.min(toMs, Math.max(this.nextMs, this.atMs + MIN_STEP_MS));
       for (const pad of this.pads) pad.advance(stepMs);
       for (const robot of this.robots) robot.advance(stepMs);
       this.atMs = stepMs;
@@ -106,15 +106,15 @@ export class World {
       pad.contact.touch(this.robotOn(pad) !== null, this.atMs);
     }
     for (const robot of this.robots) {
-      robot.dock.touch(robot.way.touches !== null, this.atMs);
-      const pad = this.pads.find(({ id }) => id === robot.way.touches);
-      robot.supply = pad?.supplyFor(robot.battery.nature.fullVolts) ?? null;
+      robot.dock.touch(robot.track.touches !== null, this.atMs);
+      const pad = this.pads.find(({ id }) => id === robot.track.touches);
+      robot.supply = pad?.supplyFor(robot.battery.spec.fullVolts) ?? null;
     }
-    this.tell();
+    this.emitChanges();
   }
 
   robotOn(pad: Pad): Robot | null {
-    return this.robots.find(({ way }) => way.touches === pad.id) ?? null;
+    return this.robots.find(({ track }) => track.touches === pad.id) ?? null;
   }
 
   /** The current through a pad's contacts. */
@@ -135,11 +135,12 @@ export class World {
 
   private standsAt(pad: string): Robot | null {
     return (
-      this.robots.find(({ way }) => way.stand.at !== 'outside' && way.stand.pad === pad) ?? null
+      this.robots.find(({ track }) => track.stand.at !== 'outside' && track.stand.pad === pad) ??
+      null
     );
   }
 
-  private tell(): void {
+  private emitChanges(): void {
     const { atMs } = this;
     for (const [index, pad] of this.pads.entries()) {
       const seen = this.seenPads[index]!;
@@ -155,14 +156,14 @@ export class World {
       }
     }
     for (const [index, robot] of this.robots.entries()) {
-      this.tellRobot(robot, this.seenRobots[index]!);
+      this.emitRobotChanges(robot, this.seenRobots[index]!);
     }
   }
 
-  private tellRobot(robot: Robot, seen: Seen): void {
+  private emitRobotChanges(robot: Robot, seen: Seen): void {
     const { atMs } = this;
-    const { id, way, battery } = robot;
-    const { stand } = way;
+    const { id, track, battery } = robot;
+    const { stand } = track;
     const [left, right] = [percentOf(robot.left), percentOf(robot.right)];
     if (left !== seen.left || right !== seen.right) {
       seen.left = left;
@@ -183,18 +184,21 @@ export class World {
     if (charging !== seen.charging) {
       seen.charging = charging;
       const percent = Math.round(battery.charge * 1000) / 10;
-      this.onChange({ what: 'charging', robot: id, pad: way.touches, on: charging, percent }, atMs);
+      this.onChange(
+        { what: 'charging', robot: id, pad: track.touches, on: charging, percent },
+        atMs,
+      );
     }
-    if (way.bumps !== seen.bumps) {
-      seen.bumps = way.bumps;
-      if (way.bumps) this.tellBump(robot);
+    if (track.bumps !== seen.bumps) {
+      seen.bumps = track.bumps;
+      if (track.bumps) this.emitBump(robot);
     }
     const empty = battery.charge === 0;
     if (empty && !seen.empty) this.onChange({ what: 'empty', robot: id }, atMs);
     seen.empty = empty;
   }
 
-  private tellBump(robot: Robot): void {
+  private emitBump(robot: Robot): void {
     this.bumps += 1;
     const pad = robot.aim ?? this.pads[0]?.id ?? '';
     const into = this.standsAt(pad)?.id ?? '';
@@ -208,4 +212,4 @@ function percentOf({ power }: Motor): number {
 }
 
 /** The minimum step, so that time advances even if rounding puts the next change at the present. */
-const HAIR_MS = 1e-6;
+const MIN_STEP_MS = 1e-6;

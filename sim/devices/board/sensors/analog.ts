@@ -15,12 +15,12 @@ export function currentVolts(board: AnalogCurrentBoard, amps: number): number {
   return within(board.zeroVolts + amps * board.voltsPerAmp, board.referenceVolts);
 }
 
-export function dividerNoise(chance: Chance): number {
-  return chance.between(-ADC_NOISE_VOLTS, ADC_NOISE_VOLTS);
+export function dividerNoise(random: Chance): number {
+  return random.between(-ADC_NOISE_VOLTS, ADC_NOISE_VOLTS);
 }
 
-export function currentNoise(chance: Chance): number {
-  return chance.between(-ACS712_NOISE_VOLTS, ACS712_NOISE_VOLTS);
+export function currentNoise(random: Chance): number {
+  return random.between(-ACS712_NOISE_VOLTS, ACS712_NOISE_VOLTS);
 }
 
 function within(volts: number, highest: number): number {

@@ -13,7 +13,7 @@ export interface PadWiringOptions {
   readonly board: PadBoard;
   readonly pad: Pad;
   readonly world: World;
-  readonly chance: Chance;
+  readonly random: Chance;
   readonly onLight: (lit: boolean) => void;
   readonly onCoil: (on: boolean) => void;
 }
@@ -65,7 +65,7 @@ export class PadWiring implements Wiring {
   }
 
   inputs(pins: Inputs, nowMs: number): void {
-    const { board, pad, world, chance } = this.options;
+    const { board, pad, world, random } = this.options;
     const { feedback } = board.relay;
     if (feedback !== null) {
       pins.drive(feedback.pin, contactLevel(feedback, pad.feedback.isClosed(nowMs)));
@@ -75,7 +75,7 @@ export class PadWiring implements Wiring {
     }
     if (board.current?.kind === 'analog') {
       const volts = currentVolts(board.current, world.padAmps(pad));
-      pins.setVolts(board.current.pin, volts + currentNoise(chance));
+      pins.setVolts(board.current.pin, volts + currentNoise(random));
     }
   }
 }

@@ -16,7 +16,7 @@ export interface RobotWiringOptions {
   readonly board: RobotBoard;
   readonly robot: Robot;
   readonly world: World;
-  readonly chance: Chance;
+  readonly random: Chance;
   readonly onLight: (lit: boolean) => void;
 }
 
@@ -39,7 +39,7 @@ export class RobotWiring implements Wiring {
   /** Connects or disconnects the INA219. False if the board has none. */
   connect(isThere = true): boolean {
     const { volts, current } = this.options.board.battery;
-    const chips = [volts, current].filter((sense) => sense?.kind === 'ina219');
+    const chips = [volts, current].filter((sensor) => sensor?.kind === 'ina219');
     for (const chip of chips) {
       // One chip may measure both.
       if (isThere) this.devices.set(chip.address, this.ina219(chip.shuntOhms));
@@ -71,21 +71,21 @@ export class RobotWiring implements Wiring {
   }
 
   inputs(pins: Inputs, nowMs: number): void {
-    const { board, robot, chance } = this.options;
+    const { board, robot, random } = this.options;
     const { battery, dock, drive } = board;
     pins.drive(dock.pin, contactLevel(dock, robot.dock.isClosed(nowMs)));
     if (battery.volts.kind === 'divider') {
-      const noise = this.gauge.isStuck ? 0 : dividerNoise(chance);
+      const noise = this.gauge.isStuck ? 0 : dividerNoise(random);
       const shown = this.gauge.shown(this.flow.volts, nowMs);
       pins.setVolts(battery.volts.pin, Math.max(0, dividerVolts(battery.volts, shown) + noise));
     }
     if (battery.current?.kind === 'analog') {
       const volts = currentVolts(battery.current, this.flow.batteryAmps);
-      pins.setVolts(battery.current.pin, volts + currentNoise(chance));
+      pins.setVolts(battery.current.pin, volts + currentNoise(random));
     }
     if (drive.current !== null) {
       const volts = currentVolts(drive.current, robot.motorAmps(nowMs));
-      pins.setVolts(drive.current.pin, volts + currentNoise(chance));
+      pins.setVolts(drive.current.pin, volts + currentNoise(random));
     }
   }
 
@@ -95,8 +95,9 @@ export class RobotWiring implements Wiring {
   }
 
   private ina219(shuntOhms: number): Ina219 {
-    const { world, chance } = this.options;
-    const noise = (most: number) => (this.gauge.isStuck ? 0 : chance.between(-most, most));
+    const { world, random } = this.options;
+    const noise = (amplitude: number) =>
+      this.gauge.isStuck ? 0 : random.between(-amplitude, amplitude);
     const sees = {
       amps: () =>
         this.gauge.isStuck ? this.heldAmps : this.flow.batteryAmps + noise(INA219_NOISE_AMPS),

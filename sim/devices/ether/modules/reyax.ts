@@ -117,7 +117,7 @@ export class ReyaxModule implements RadioModule {
     } else if (text === 'AT+FACTORY') {
       this.change(FACTORY);
       this.say('+FACTORY');
-    } else if (text.endsWith('?')) this.tell(text.slice(3, -1));
+    } else if (text.endsWith('?')) this.answerQuery(text.slice(3, -1));
     else this.set(text.slice(3));
   }
 
@@ -140,7 +140,7 @@ export class ReyaxModule implements RadioModule {
     }
   }
 
-  private tell(name: string): void {
+  private answerQuery(name: string): void {
     const { address, network, bandHz, parameter, powerDbm, baud } = this.settings;
     const values: Readonly<Record<string, string | number>> = {
       ADDRESS: address,

@@ -96,7 +96,7 @@ export class SikCommander implements Commander {
 
   watch(bytes: Uint8Array): void {
     if (this.mode === 'command') return;
-    for (const letter of textOf(bytes)) this.look(letter);
+    for (const letter of textOf(bytes)) this.detectEscape(letter);
   }
 
   command(bytes: Uint8Array): void {
@@ -106,7 +106,7 @@ export class SikCommander implements Commander {
     }
   }
 
-  private look(letter: string): void {
+  private detectEscape(letter: string): void {
     const { nowMs } = this.ports.timeline;
     const wasSilent = nowMs - this.lastByteMs >= GUARD_MS;
     this.lastByteMs = nowMs;

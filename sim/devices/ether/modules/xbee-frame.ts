@@ -42,11 +42,11 @@ export class ApiFrameReader {
     else {
       this.frame.push(this.isEscaped ? byte ^ FLIP : byte);
       this.isEscaped = false;
-      this.look(this.frame, onData);
+      this.checkFrame(this.frame, onData);
     }
   }
 
-  private look(frame: readonly number[], onData: (data: Uint8Array) => void): void {
+  private checkFrame(frame: readonly number[], onData: (data: Uint8Array) => void): void {
     if (frame.length < 2) return;
     const length = (frame[0]! << 8) | frame[1]!;
     if (length === 0 || length > MAX_DATA_BYTES) this.clear();

@@ -98,7 +98,7 @@ export class XbeeModule implements RadioModule {
     if (!isBroadcast && destination !== MY && destination !== SL + LONG) return;
     const options = isBroadcast ? WAS_BROADCAST : 0;
     const rssi = Math.min(0xff, Math.max(0, Math.round(-powerDbm)));
-    this.tell([...this.receivedHead(packet.source, rssi, options), ...bytes]);
+    this.sendFrame([...this.receivedHead(packet.source, rssi, options), ...bytes]);
   }
 
   onOver(packet: Packet): void {
@@ -117,7 +117,7 @@ export class XbeeModule implements RadioModule {
     this.pending = [];
     this.registers = { ...this.kept };
     this.ports.retuned();
-    this.tell([FRAME.modemStatus, status]);
+    this.sendFrame([FRAME.modemStatus, status]);
   }
 
   private run(data: Uint8Array): void {
@@ -165,23 +165,23 @@ export class XbeeModule implements RadioModule {
   }
 
   private finish(packet: Packet, status: number): void {
-    const place = this.pending.findIndex((pending) => pending.packet === packet);
-    if (place < 0) return;
-    this.status(this.pending.splice(place, 1)[0]!, status);
+    const index = this.pending.findIndex((pending) => pending.packet === packet);
+    if (index < 0) return;
+    this.status(this.pending.splice(index, 1)[0]!, status);
   }
 
   private status({ frameId, isExtended }: Pending, status: number): void {
     if (frameId === 0) return;
     if (isExtended) {
       const [high, low] = [NO_ADDRESS >> 8, NO_ADDRESS & 0xff];
-      this.tell([FRAME.extendedStatus, frameId, high, low, 0, status, 0]);
-    } else this.tell([FRAME.transmitStatus, frameId, status]);
+      this.sendFrame([FRAME.extendedStatus, frameId, high, low, 0, status, 0]);
+    } else this.sendFrame([FRAME.transmitStatus, frameId, status]);
   }
 
   private command(frameId: number, name: string, value: Uint8Array): void {
     const answer = (status: number, data: readonly number[] = []) => {
       if (frameId === 0) return;
-      this.tell([FRAME.commandResponse, frameId, ...bytesOf(name), status, ...data]);
+      this.sendFrame([FRAME.commandResponse, frameId, ...bytesOf(name), status, ...data]);
     };
     if (isRegister(name)) {
       if (value.length === 0) {
@@ -233,7 +233,7 @@ export class XbeeModule implements RadioModule {
     return [FRAME.received16, source >> 8, source & 0xff, rssi, options];
   }
 
-  private tell(data: readonly number[]): void {
+  private sendFrame(data: readonly number[]): void {
     this.ports.toHost(apiFrame(Uint8Array.from(data)));
   }
 }

@@ -7,14 +7,14 @@ import {
   promptLine,
   wrapped,
 } from '../../../../bin/commands/bench/panel.ts';
-import { rowsText } from '../../../../bin/commands/bench/plain-talk.ts';
+import { rowsText } from '../../../../bin/commands/bench/plain-output.ts';
 import type { DeadManState } from '../../../../hardware/link/board-link.ts';
 import type {
   BoardReading,
   PadReadings,
   RobotReadings,
 } from '../../../../tools/bench/boards/readings.ts';
-import { padRows, robotRows, signed } from '../../../../tools/bench/rows.ts';
+import { formatAmps, padRows, robotRows } from '../../../../tools/bench/rows.ts';
 import { PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { shippedBoard } from '../../../hardware/robot/stage.ts';
 import { ROBOT } from '../../../tools/bench/boards/stage.ts';
@@ -185,8 +185,8 @@ test('a pad with nothing but a relay', () => {
   `);
 });
 
-test.each(['welded', 'silent'] as const)('a relay that is %s', (trouble) => {
-  const relay = { ...PAD_READINGS.relay, trouble };
+test.each(['welded', 'silent'] as const)('a relay that is %s', (problem) => {
+  const relay = { ...PAD_READINGS.relay, trouble: problem };
   const rows = padRows({ ...PAD_READINGS, relay }, PAD_UNO);
   expect(rows.filter(({ tone }) => tone === 'bad')).toMatchSnapshot();
 });
@@ -228,10 +228,10 @@ test('a robot with an INA219: charge flows, or nothing comes', () => {
 });
 
 test('what its dead-man says', () => {
-  const words = (deadMan: BoardReading['deadMan']) =>
+  const args = (deadMan: BoardReading['deadMan']) =>
     robotRows({ ...ROBOT_READINGS, board: { ...UP, deadMan } }, ROBOT)[1];
   const state = { ...STATE, granted: false, trips: 2, tripped: true, resetCause: 12 };
-  expect(words({ kind: 'firmware', state })).toMatchInlineSnapshot(`
+  expect(args({ kind: 'firmware', state })).toMatchInlineSnapshot(`
     {
       "label": "dead-man",
       "text": "armed, 1000 ms, HAS SWITCHED OFF, 2 trips, started by low supply and watchdog",
@@ -239,21 +239,21 @@ test('what its dead-man says', () => {
     }
   `);
   const calm = { ...STATE, granted: false, resetCause: 0, trips: 0 };
-  expect(words({ kind: 'firmware', state: calm })).toMatchInlineSnapshot(`
+  expect(args({ kind: 'firmware', state: calm })).toMatchInlineSnapshot(`
     {
       "label": "dead-man",
       "text": "armed, 1000 ms, nothing granted, 0 trips, started by its boot loader",
       "tone": "plain",
     }
   `);
-  expect(words({ kind: 'none', state: null })).toMatchInlineSnapshot(`
+  expect(args({ kind: 'none', state: null })).toMatchInlineSnapshot(`
     {
       "label": "dead-man",
       "text": "none: what is on stays on if this computer dies",
       "tone": "bad",
     }
   `);
-  expect(words({ kind: 'pulse', state: null })!.text).toMatchInlineSnapshot(
+  expect(args({ kind: 'pulse', state: null })!.text).toMatchInlineSnapshot(
     `"pulses to a timer outside, which tells nothing"`,
   );
 });
@@ -273,5 +273,10 @@ test('a board that is not there has no readings, only a reason', () => {
 });
 
 test('amps have a sign', () => {
-  expect([0.5, -0.5, 0, -0.001].map(signed)).toEqual(['+0.50 A', '-0.50 A', '+0.00 A', '+0.00 A']);
+  expect([0.5, -0.5, 0, -0.001].map(formatAmps)).toEqual([
+    '+0.50 A',
+    '-0.50 A',
+    '+0.00 A',
+    '+0.00 A',
+  ]);
 });

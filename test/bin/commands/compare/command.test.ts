@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LESSONS } from '../../../../sim/compare/experiments/lessons.ts';
+import { EXPERIMENTS } from '../../../../sim/compare/experiments/experiments.ts';
 import { PROFILE_NAMES, TOPICS } from '../../../../sim/compare/names.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { STRIKES } from '../../../../sim/compare/rows.ts';
@@ -12,7 +12,7 @@ const scratch = scratchFolder();
 
 test('every topic and every place of the command line is there', () => {
   expect(Object.keys(TOPICS).sort()).toEqual(
-    ['elections', 'policies', ...LESSONS.map(({ name }) => name)].sort(),
+    ['elections', 'policies', ...EXPERIMENTS.map(({ name }) => name)].sort(),
   );
   expect([...PROFILE_NAMES].sort()).toEqual(Object.keys(PROFILES).sort());
 });

@@ -11,8 +11,8 @@ describe('roost flash', () => {
     [['--here', '--all']],
     [['r1', '--here', '--status', '--rollback']],
     [['r1', '--here', '--wait', 'long']],
-  ])('%j', async (words) => {
-    const { code, stdout, stderr } = await roostHere(['flash', ...words]);
+  ])('%j', async (args) => {
+    const { code, stdout, stderr } = await roostHere(['flash', ...args]);
     expect(stderr).toMatchSnapshot();
     expect([code, stdout]).toEqual([2, '']);
   });

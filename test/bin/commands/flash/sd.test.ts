@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { askSecret } from '../../../../bin/commands/flash/ask.ts';
+import { askSecret } from '../../../../bin/commands/flash/ask-secret.ts';
 import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
 import { makeRelease } from '../../../support/fake-release.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

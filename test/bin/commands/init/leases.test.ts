@@ -17,10 +17,10 @@ test.each([
   ['--board program --speed 10', 'lan with changes', 2000, 18_000],
   ['--board program --speed 600', 'lan with changes', 2000, 2000],
   ['--board program --speed 600 --radio hc12 --guard robots', 'hc12 with changes', 16_500, 16_500],
-])('the leases of %s', async (words, label, leaseMs, dockedLeaseMs) => {
+])('the leases of %s', async (args, label, leaseMs, dockedLeaseMs) => {
   const cwd = mkdtempSync(join(folder, 'swarm-'));
   const here = (...args: string[]) => roostHere(args, { cwd });
-  expect((await here('init', ...words.split(' '))).code).toBe(0);
+  expect((await here('init', ...args.split(' '))).code).toBe(0);
   const { timing, recoveryMs } = JSON.parse((await here('check', '--json')).stdout);
   expect(timing).toMatchObject({ leaseMs, dockedLeaseMs });
   expect(recoveryMs).toBeGreaterThan(dockedLeaseMs);

@@ -9,8 +9,8 @@ import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { freshDurable } from '../../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../../src/runtime/durable-file.ts';
 import { changeMembers, type ShownState } from '../../../../tools/members/ask-leader.ts';
-import { keptRoster } from '../../../../tools/members/kept-roster.ts';
-import { Company } from '../../../src/protocol/company.ts';
+import { storedRoster } from '../../../../tools/members/stored-roster.ts';
+import { Cluster } from '../../../src/protocol/cluster.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'roost-members-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -44,16 +44,16 @@ describe('roost member', () => {
 
   test('asks again when a little time may help, and not otherwise', async () => {
     // changeMembers recognizes this refusal by its text, so the text comes from a real leader.
-    const company = new Company({ robots: 5 }).wait(1000);
+    const company = new Cluster({ robots: 5 }).wait(1000);
     company.change({ do: 'remove', place: 1 });
-    const refusal = company.leader.member.whyNotChange({ do: 'remove', place: 2 });
+    const refusal = company.leader.member.validateChange({ do: 'remove', place: 2 });
     expect(refusal).not.toBeNull();
     const busy = swarmLedBy('r2', [refusal]);
     expect(await changeMembers(busy, REMOVE, Number.POSITIVE_INFINITY)).toMatchObject({
       done: true,
     });
-    const wrong = swarmLedBy('r2', ['r3 is no robot of the swarm']);
-    expect(await changeMembers(wrong, REMOVE, Number.POSITIVE_INFINITY)).toEqual({
+    const refused = swarmLedBy('r2', ['r3 is no robot of the swarm']);
+    expect(await changeMembers(refused, REMOVE, Number.POSITIVE_INFINITY)).toEqual({
       done: false,
       why: 'r3 is no robot of the swarm',
     });
@@ -87,18 +87,18 @@ describe('the roster that members here have on disk', () => {
     );
     const config = loadSwarm(file);
     expect(config.roster.later).toEqual([{ id: 'r9', rank: 9, out: true }]);
-    expect(keptRoster(config)).toBeNull();
+    expect(storedRoster(config)).toBeNull();
     const changes = [
       { epoch: 3, change: { do: 'remove', place: 1 } },
       { epoch: 3, change: { do: 'add', place: 4, id: 'r9', rank: 9, disk: 7 } },
     ] as const;
     const durable = { ...freshDurable(5), changes };
     writeFileSync(join(folder, 'r3.state'), encodeDurable(nodeCrypto, durable));
-    expect(keptRoster(config)).toMatchObject({
+    expect(storedRoster(config)).toMatchObject({
       by: 'r3',
       version: 2,
     });
-    expect(keptRoster(config)?.differences).toMatchInlineSnapshot(`
+    expect(storedRoster(config)?.differences).toMatchInlineSnapshot(`
   [
     "r9 was added",
     "r2 was removed",

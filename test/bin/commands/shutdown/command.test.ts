@@ -11,7 +11,7 @@ const SILENT: CommandResult = { ...OK, ok: false, error: 'no answer', outcome: '
 /** r3 leads; r2 is on the pad, and leaves it half a second after it is told to. */
 class Stage {
   readonly asked: string[] = [];
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   nowMs = 0;
   private readonly offline = new Set<string>();
   private readonly deaf: ReadonlySet<string>;
@@ -37,7 +37,7 @@ class Stage {
   }
 
   async run(change: Partial<ShutdownPlan> = {}) {
-    const plan = { robots: ['r1', 'r2', 'r3'], pads: ['p1'], gateway: null, patienceMs: 5000 };
+    const plan = { robots: ['r1', 'r2', 'r3'], pads: ['p1'], gateway: null, timeoutMs: 5000 };
     return new Shutdown(
       { ...plan, ...change },
       {
@@ -53,7 +53,7 @@ class Stage {
           this.nowMs += ms;
         },
         nowMs: () => this.nowMs,
-        tell: (text) => this.told.push(text),
+        log: (text) => this.reported.push(text),
       },
     ).run();
   }
@@ -67,7 +67,7 @@ describe('a swarm is shut down', () => {
       ...['hold r1', 'hold r2', 'hold r3', 'release r2'],
       ...['stop r1', 'stop r2', 'stop r3', 'stop p1'],
     ]);
-    expect(stage.told).toMatchInlineSnapshot(`
+    expect(stage.reported).toMatchInlineSnapshot(`
       [
         "nobody goes to a pad any more (r1, r2, r3)",
         "r2 leaves p1",
@@ -88,7 +88,7 @@ describe('a swarm is shut down', () => {
     const { stopped, left } = await stage.run();
     expect(left).toEqual({ r2: 'no answer' });
     expect(stopped).toEqual(['r1', 'r3', 'p1']);
-    expect(stage.told).toMatchInlineSnapshot(`
+    expect(stage.reported).toMatchInlineSnapshot(`
       [
         "r2 may still go to a pad: no answer",
         "r2 leaves p1",

@@ -138,8 +138,8 @@ describe('a run', () => {
     expect(read('run.html')).toMatch(/^<!doctype html>/i);
     const replayed = await roostHere(['replay', 'run.ndjson', '--json'], { cwd: folder });
     expect(replayed.code).toBe(0);
-    const { differences, lives } = JSON.parse(replayed.stdout);
-    expect([differences, lives >= 6]).toEqual([[], true]);
+    const { differences, lives: incarnations } = JSON.parse(replayed.stdout);
+    expect([differences, incarnations >= 6]).toEqual([[], true]);
   });
 });
 
@@ -147,11 +147,11 @@ describe('a broken promise', () => {
   test('ends with 6, and with the command that breaks it again', LONG, async () => {
     const { code, stdout } = await broken('--seeds', '4..6', ...STORM);
     expect(code).toBe(6);
-    const told =
+    const output =
       /^seed (\d+): S2 at (\S+): .*\n {2}.*\n {2}\w+: roost (.*?)(?: \(commit .*\))?$/m.exec(
         stdout,
       );
-    const [, seed, when, command] = told!;
+    const [, seed, when, command] = output!;
     expect(command).toBe(`sim --seeds ${seed}..${seed} --for 10s --faults all`);
     const [, ...args] = command!.split(' ');
     const again = await broken(...args);

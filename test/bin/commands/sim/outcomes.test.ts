@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { summaryText } from '../../../../bin/commands/sim/tell.ts';
+import { summaryText } from '../../../../bin/commands/sim/summary-text.ts';
 import { outcomeFigures } from '../../../../sim/campaign/outcomes.ts';
-import { merged, noRuns, type Summary } from '../../../../sim/campaign/summary.ts';
+import { emptySummary, mergeSummaries, type Summary } from '../../../../sim/campaign/summary.ts';
 import type { Outcomes } from '../../../../sim/world/outcomes.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
@@ -21,7 +21,7 @@ const BUSY = '--speed 600 --for 20s';
 function summaryWith(parts: Partial<Outcomes>): Summary {
   const none = { dockings: 9, chargesCompleted: 9, chargesInterrupted: 0, ranEmpty: 0 };
   const figures = outcomeFigures({ ...none, interruptions: {}, ...parts });
-  return { ...noRuns(null), seeds: 1, simulatedSeconds: 60, ...figures, workShare: 0.7754 };
+  return { ...emptySummary(null), seeds: 1, simulatedSeconds: 60, ...figures, workShare: 0.7754 };
 }
 
 const textOf = (summary: Summary): string => summaryText(summary, { allFaults: false });
@@ -61,7 +61,7 @@ describe('the text', () => {
   });
 
   test('does not let other runs hide one without a charge', () => {
-    const both = merged(summaryWith({}), summaryWith({ chargesCompleted: 0 }));
+    const both = mergeSummaries(summaryWith({}), summaryWith({ chargesCompleted: 0 }));
     expect(verdictOf(both)).toMatchInlineSnapshot(
       `"2 runs of 1m on average: no charge finished in 1 of 2 runs, though no promise was broken"`,
     );

@@ -52,7 +52,7 @@ export const DEADLINES: readonly Scenario[] = [
         const startMs = await setOut(swarm, { isBlocked: true });
         swarm.order(r2, 'charge');
         await swarm.pass(ms - 5 * SECOND_MS);
-        expect(r1.toldSince(startMs + 1)).not.toContain('leave');
+        expect(r1.commandsSince(startMs + 1)).not.toContain('leave');
         await swarm.until('r1 is called off', 10 * SECOND_MS, () => r1.lastCommand !== 'approach');
         await isNamed(swarm, SECOND_MS);
         await charges(swarm, r2);

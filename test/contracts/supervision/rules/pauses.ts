@@ -37,7 +37,7 @@ export const PAUSES: readonly Scenario[] = [
         const { nowMs } = swarm;
         await r1.injectFor(15 * MINUTE_MS, { pause });
         await finishesCharge(swarm);
-        expect(r1.toldSince(nowMs)).not.toContain('leave');
+        expect(r1.commandsSince(nowMs)).not.toContain('leave');
       },
     },
     {

@@ -37,7 +37,7 @@ function onFreePad(arrival: Arrival, guard: (typeof GUARDS)[number]): Scenario {
       swarm.order(r2, 'charge');
       await charges(swarm, r1);
       await swarm.pass(MINUTE_MS);
-      expect(r1.toldSince(r1.dockingsMs[0]!)).not.toContain('approach');
+      expect(r1.commandsSince(r1.dockingsMs[0]!)).not.toContain('approach');
       expect(r1.dockingsMs).toHaveLength(1);
       swarm.order(r1, 'release');
       await leavesFirst(swarm);

@@ -31,7 +31,7 @@ export const READINGS: readonly Scenario[] = [
         const { r1, nowMs } = swarm;
         await r1.injectFor(ms, defects);
         await swarm.pass(MINUTE_MS);
-        expect(r1.toldSince(nowMs)).toEqual([]);
+        expect(r1.commandsSince(nowMs)).toEqual([]);
         expect(swarm.alarms).toEqual([]);
       },
     }),
@@ -51,7 +51,7 @@ export const READINGS: readonly Scenario[] = [
           await swarm.pass(20 * SECOND_MS);
         }
         await charges(swarm, r1);
-        expect(r1.toldSince(nowMs)).toEqual([]);
+        expect(r1.commandsSince(nowMs)).toEqual([]);
         expect(r1.dockingsMs).toHaveLength(1);
         expect(r2.timesOf('approach')).toEqual([]);
       },
@@ -87,7 +87,7 @@ export const READINGS: readonly Scenario[] = [
       const { nowMs } = swarm;
       await r1.injectFor(500, { gaugeOffset: 45 });
       await swarm.pass(30 * SECOND_MS);
-      expect(r1.toldSince(nowMs)).not.toContain('work');
+      expect(r1.commandsSince(nowMs)).not.toContain('work');
       swarm.order(r2, 'release');
       await charges(swarm, r1);
     },

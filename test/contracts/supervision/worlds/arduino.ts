@@ -7,12 +7,12 @@ import { setImmediate } from 'node:timers/promises';
 import type { RobotBoard } from '../../../../hardware/board/board.ts';
 import { devicePin } from '../../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../../hardware/robot-body.ts';
-import { strike } from '../../../../sim/devices/board/faults.ts';
+import { applyWorldCommand } from '../../../../sim/devices/board/faults.ts';
 import type { Robot } from '../../../../sim/devices/board/physics/robot.ts';
-import { makeRoster, type Roster } from '../../../../sim/devices/board/roster.ts';
+import { type BenchSetup, makeBenchSetup } from '../../../../sim/devices/board/setup.ts';
 import type { RobotWiring } from '../../../../sim/devices/board/wiring/robot-wiring.ts';
 import type { PadIndex } from '../../../../src/protocol/index.ts';
-import type { Alarm, Body } from '../../../../src/runtime/ports.ts';
+import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import { FakeIo } from '../../../hardware/fake-io.ts';
 import { shippedBoard } from '../../../hardware/robot/stage.ts';
 import { SEED } from '../../../support/seed.ts';
@@ -45,10 +45,10 @@ class ArduinoWorld implements World {
   body!: Body;
   private readonly options: WorldOptions;
   private readonly board: RobotBoard;
-  private readonly roster: Roster;
+  private readonly roster: BenchSetup;
   private readonly robot: Robot;
   private readonly wiring: RobotWiring;
-  private readonly sampleAlarm: Alarm;
+  private readonly sampleTimer: Timer;
   private io = new FakeIo();
   private defects = NO_DEFECTS;
   private hasPower = true;
@@ -58,16 +58,16 @@ class ArduinoWorld implements World {
     this.options = options;
     // With an ammeter the body counts charge, and wrong volts would not reach the role.
     this.board = situations.includes('wrong level') ? VOLTS_ONLY : WITH_AMMETER;
-    this.roster = makeRoster({
+    this.roster = makeBenchSetup({
       members: [{ id: 'r1', role: 'robot', board: this.board, hex: null }],
       bodies: { robots: [], pads },
       ...{ speed: 1, charge: percent / 100, driveMs: DRIVE_MS, seed: SEED, nowMs: time.nowMs() },
       onChange() {},
-      onHappening() {},
+      onBenchEvent() {},
     });
     this.robot = this.roster.world.robots[0]!;
     this.wiring = this.roster.robotWirings.get('r1')!;
-    this.sampleAlarm = time.makeAlarm(() => this.sampleInputs());
+    this.sampleTimer = time.makeTimer(() => this.sampleInputs());
     this.setPower(false);
     this.sampleInputs();
   }
@@ -82,7 +82,7 @@ class ArduinoWorld implements World {
       return this.io;
     };
     time.flush = () => setImmediate();
-    const ports = { clock: time, makeAlarm: time.makeAlarm, onReport, onNotice() {}, openGpio };
+    const ports = { clock: time, makeTimer: time.makeTimer, onReport, onNotice() {}, openGpio };
     const body = await time.resolve(openRobotBody({ kind: 'gpio' }, this.board, ports));
     this.body = {
       undockMs: body.undockMs,
@@ -98,7 +98,7 @@ class ArduinoWorld implements World {
   truth(): Truth {
     const { robot } = this;
     this.advance();
-    const { touches } = robot.way;
+    const { touches } = robot.track;
     const pad = touches === null ? null : this.options.pads.indexOf(touches);
     return { pad, isDriving: robot.isDriven, isWorking: null, percent: 100 * robot.battery.charge };
   }
@@ -107,7 +107,7 @@ class ArduinoWorld implements World {
     if (on === this.hasPower) return;
     this.hasPower = on;
     this.advance();
-    for (const id of this.options.pads) strike({ do: 'power', id, on }, this.roster);
+    for (const id of this.options.pads) applyWorldCommand({ do: 'power', id, on }, this.roster);
   }
 
   setDefects(defects: Defects): void {
@@ -118,7 +118,7 @@ class ArduinoWorld implements World {
     this.advance();
     this.robot.misses = misses ? Number.POSITIVE_INFINITY : 0;
     const contact = dockSignal === 'position' ? null : dockSignal ? 'closed' : 'open';
-    strike({ do: 'contact', id: 'r1', fault: contact }, roster);
+    applyWorldCommand({ do: 'contact', id: 'r1', fault: contact }, roster);
     const gauge = gaugeShows === 'level' ? null : gaugeShows === null ? 'off' : 'stuck';
     if (gaugeShows !== before.gaugeShows) this.wiring.breakGauge(gauge);
     if (hasFault && !before.hasFault) this.io.emit('trouble', 'the board is unplugged');
@@ -129,8 +129,8 @@ class ArduinoWorld implements World {
   carry(pad: PadIndex | null): void {
     const { roster, options } = this;
     this.advance();
-    if (pad === null) strike({ do: 'take', id: 'r1' }, roster);
-    else strike({ do: 'put', id: 'r1', pad: options.pads[pad]! }, roster);
+    if (pad === null) applyWorldCommand({ do: 'take', id: 'r1' }, roster);
+    else applyWorldCommand({ do: 'put', id: 'r1', pad: options.pads[pad]! }, roster);
   }
 
   driveTo(): void {
@@ -148,13 +148,13 @@ class ArduinoWorld implements World {
   private driveMotors(): void {
     const { io, robot, options } = this;
     this.advance();
-    const isJammed = this.defects.refusesLeave && robot.way.touches !== null;
+    const isJammed = this.defects.refusesLeave && robot.track.touches !== null;
     const pins = {
       level: (pin: string) => io.level(devicePin(pin)),
       duty: (pin: string) => io.duty(devicePin(pin)),
     };
     this.wiring.outputs(isJammed ? null : pins, options.time.nowMs());
-    if (robot.isDriven) this.sampleAlarm.set(options.time.nowMs());
+    if (robot.isDriven) this.sampleTimer.set(options.time.nowMs());
   }
 
   private sampleInputs(): void {
@@ -181,6 +181,6 @@ class ArduinoWorld implements World {
     robot.supply = supply;
     // The link reconnects in promises and immediates.
     if (this.body?.report().fault) time.requestFlush();
-    this.sampleAlarm.set(time.nowMs() + SAMPLE_MS[robot.isDriven ? 'driving' : 'resting']);
+    this.sampleTimer.set(time.nowMs() + SAMPLE_MS[robot.isDriven ? 'driving' : 'resting']);
   }
 }

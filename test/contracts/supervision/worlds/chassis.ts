@@ -1,10 +1,10 @@
 /** The physical robot that a user's program drives: a base with a dock sensor, and a battery with a gauge. */
 
-import type { RobotWords } from '../../../../hardware/program/words.ts';
+import type { RobotFields } from '../../../../hardware/program/messages.ts';
 import type { PadIndex } from '../../../../src/protocol/index.ts';
-import type { Place } from '../../../../src/roles/body.ts';
+import type { DockState } from '../../../../src/roles/body.ts';
 import { USUAL_PACE } from '../../../../src/roles/virtual-body.ts';
-import type { Alarm } from '../../../../src/runtime/ports.ts';
+import type { Timer } from '../../../../src/runtime/ports.ts';
 import { SECOND_MS } from '../time.ts';
 import {
   type Defects,
@@ -12,7 +12,7 @@ import {
   gaugeReading,
   NO_DEFECTS,
   PAUSE_TEXT,
-  sensedPlace,
+  sensedDockState,
   type Truth,
   type World,
   type WorldOptions,
@@ -25,13 +25,13 @@ export const LEAVE_MS = 5 * SECOND_MS;
 const UNDOCK_MS = 3 * SECOND_MS;
 
 export class Chassis {
-  place: Place = 'away';
+  place: DockState = 'away';
   defects = NO_DEFECTS;
   /** Called after each change of place or defects, and every second for the battery. */
   onChange = (): void => {};
   private readonly options: WorldOptions;
   private readonly battery: Battery;
-  private readonly driveAlarm: Alarm;
+  private readonly driveTimer: Timer;
   private target: PadIndex = 0;
   private isOnContacts = false;
   private isDriving = false;
@@ -42,7 +42,7 @@ export class Chassis {
     const { time, percent } = options;
     this.options = options;
     this.battery = new Battery(time, percent);
-    this.driveAlarm = time.makeAlarm(() => this.endDrive());
+    this.driveTimer = time.makeTimer(() => this.endDrive());
     const tick = (): void => {
       this.onChange();
       time.after(SECOND_MS, tick);
@@ -69,10 +69,10 @@ export class Chassis {
   }
 
   /** Everything that the robot's sensors show. */
-  words(): RobotWords {
+  values(): RobotFields {
     const { defects, isCharging } = this;
     const { pads, situations } = this.options;
-    const place = sensedPlace(this.place, defects);
+    const place = sensedDockState(this.place, defects);
     const level = gaugeReading(this.battery.percent, isCharging, defects);
     const reachMs = Object.fromEntries(pads.map((id) => [id, DRIVE_MS]));
     return {
@@ -130,11 +130,11 @@ export class Chassis {
     else this.change();
   }
 
-  private drive(place: Place, forMs: number | null): void {
+  private drive(place: DockState, forMs: number | null): void {
     this.place = place;
     this.isDriving = true;
     this.isWorking = false;
-    this.driveAlarm.set(forMs === null ? null : this.options.time.nowMs() + forMs);
+    this.driveTimer.set(forMs === null ? null : this.options.time.nowMs() + forMs);
     this.change();
   }
 
@@ -142,12 +142,12 @@ export class Chassis {
     this.standAt(this.place === 'approaching' && !this.defects.misses ? 'docked' : 'away');
   }
 
-  private standAt(place: Place): void {
+  private standAt(place: DockState): void {
     this.place = place;
     this.isOnContacts = place === 'docked';
     this.isDriving = false;
     this.isWorking = false;
-    this.driveAlarm.set(null);
+    this.driveTimer.set(null);
     this.change();
   }
 

@@ -1,8 +1,8 @@
 /** A TypeScript program that drives a chassis through the library, assembled as `joinSwarm` does it. */
 
 import { Robot, type SwarmRobot, type Turn } from '../../../../firmware/library/robot.ts';
+import type { RobotFields } from '../../../../hardware/program/messages.ts';
 import { OwnRobot } from '../../../../hardware/program/own-robot.ts';
-import type { RobotWords } from '../../../../hardware/program/words.ts';
 import { OFF_PAD_MEMORY, type OpenWorld, type WorldOptions } from '../world.ts';
 import { Chassis, LEAVE_MS } from './chassis.ts';
 
@@ -12,11 +12,11 @@ export const openLibraryWorld: OpenWorld = async (options) => {
   const program = new Program(chassis, options);
   const robot = new Robot(() => program.backOff());
   const ports = {
-    ...{ clock: time, makeAlarm: time.makeAsyncAlarm, onReport, pads, memory: OFF_PAD_MEMORY },
-    ...{ leaveMs: LEAVE_MS, mostLeaveMs: 2 * LEAVE_MS, crossingMs: 0 },
+    ...{ clock: time, makeTimer: time.makeAsyncTimer, onReport, pads, memory: OFF_PAD_MEMORY },
+    ...{ leaveMs: LEAVE_MS, maxLeaveMs: 2 * LEAVE_MS, crossingMs: 0 },
   };
   robot.watchBattery(ports);
-  const body = robot.embody((say) => new OwnRobot(ports, say, 'the program has not reported'));
+  const body = robot.createBody((say) => new OwnRobot(ports, say, 'the program has not reported'));
   const close = (): Promise<void> => body.close();
   program.start(robot.joined({ ended: new Promise(() => {}), close }));
   return { ...chassis.world, body, close };
@@ -27,7 +27,7 @@ class Program {
   private readonly options: WorldOptions;
   /** Ends the drive that the library has asked for. */
   private onStandstill: (() => void) | null = null;
-  private lastPlace: RobotWords['place'] = 'away';
+  private lastDockState: RobotFields['place'] = 'away';
 
   constructor(chassis: Chassis, options: WorldOptions) {
     this.chassis = chassis;
@@ -74,16 +74,16 @@ class Program {
 
   /** The library knows the place during its own drives, so the program reports only other changes of place. */
   private report(robot: SwarmRobot): void {
-    const { chassis, lastPlace, onStandstill } = this;
-    const words = chassis.words();
-    const { place, ...rest } = words;
+    const { chassis, lastDockState, onStandstill } = this;
+    const values = chassis.values();
+    const { place, ...rest } = values;
     if (onStandstill !== null && !chassis.truth().isDriving) onStandstill();
     this.options.time.requestFlush();
-    this.lastPlace = place;
-    const isNewPlace = onStandstill === null && place !== lastPlace;
+    this.lastDockState = place;
+    const isNewDockState = onStandstill === null && place !== lastDockState;
     const badField = chassis.defects.hasBadField ? { charging: 'perhaps' as never } : {};
     try {
-      robot.report({ ...(isNewPlace ? words : rest), ...badField });
+      robot.report({ ...(isNewDockState ? values : rest), ...badField });
     } catch (error) {
       if (!(error instanceof TypeError && chassis.defects.hasBadField)) throw error;
     }

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
+import type { RobotOrder } from '../../../../hardware/program/messages.ts';
 import { openProgramRobot } from '../../../../hardware/program/program-robot.ts';
-import type { RobotOrder } from '../../../../hardware/program/words.ts';
 import { until } from '../../../support/until.ts';
 import { OFF_PAD_MEMORY, type OpenWorld, type WorldOptions } from '../world.ts';
 import { Chassis, LEAVE_MS } from './chassis.ts';
@@ -23,8 +23,8 @@ export const openProgramWorld: OpenWorld = async (options) => {
   const opening = openProgramRobot(
     { kind: 'socket', path },
     {
-      ...{ clock: time, makeAlarm: time.makeAsyncAlarm, onReport, pads, memory: OFF_PAD_MEMORY },
-      ...{ leaveMs: LEAVE_MS, mostLeaveMs: 2 * LEAVE_MS, onNotice() {} },
+      ...{ clock: time, makeTimer: time.makeAsyncTimer, onReport, pads, memory: OFF_PAD_MEMORY },
+      ...{ leaveMs: LEAVE_MS, maxLeaveMs: 2 * LEAVE_MS, onNotice() {} },
     },
   );
   await until('the socket exists', () => existsSync(path));
@@ -46,8 +46,8 @@ function runProgram(chassis: Chassis, socket: Socket, { time, pads }: WorldOptio
   let lastLine = '';
   const report = (): void => {
     const { hasBadField, sendsGarbage } = chassis.defects;
-    const words = { ...chassis.words(), ...(hasBadField && { charging: 'perhaps' }) };
-    const line = sendsGarbage ? `debug: tick ${time.nowMs()}` : JSON.stringify(words);
+    const values = { ...chassis.values(), ...(hasBadField && { charging: 'perhaps' }) };
+    const line = sendsGarbage ? `debug: tick ${time.nowMs()}` : JSON.stringify(values);
     if (line === lastLine || !socket.writable) return;
     lastLine = line;
     socket.write(`${line}\n`);

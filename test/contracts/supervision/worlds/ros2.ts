@@ -4,7 +4,7 @@ import { defaultRos2LeaveMs, type Pose, type Ros2Board } from '../../../../hardw
 import { openRos2Body } from '../../../../hardware/ros2/ros2-body.ts';
 import type { OpenSocket } from '../../../../hardware/ros2/rosbridge.ts';
 import type { PadIndex } from '../../../../src/protocol/index.ts';
-import type { Alarm, Body } from '../../../../src/runtime/ports.ts';
+import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import { Nav2Robot } from '../../../hardware/ros2/nav2-robot.ts';
 import { BOARD } from '../../../hardware/ros2/stage.ts';
 import {
@@ -46,12 +46,12 @@ class Ros2World implements World {
     this.options = options;
     this.battery = new Battery(time, percent);
     // The double acts only in its timers and on messages, and must see the current state then.
-    const makeAlarm = (ring: () => void): Alarm =>
-      time.makeAsyncAlarm(() => {
+    const makeTimer = (fire: () => void): Timer =>
+      time.makeAsyncTimer(() => {
         this.update();
-        ring();
+        fire();
       });
-    this.robot = new Nav2Robot({ clock: time, makeAlarm, batteryPercent: percent, docks: pads });
+    this.robot = new Nav2Robot({ clock: time, makeTimer, batteryPercent: percent, docks: pads });
     this.setPower(false);
     this.update();
   }
@@ -63,7 +63,7 @@ class Ros2World implements World {
       ...{ ...BOARD, detectDocking: true, leaveMs: defaultRos2LeaveMs(false) },
       ...(situations.includes('names its pad') && { dockPoses }),
     };
-    const ports = { clock: time, makeAlarm: time.makeAsyncAlarm, onReport, pads };
+    const ports = { clock: time, makeTimer: time.makeAsyncTimer, onReport, pads };
     const body = await time.resolve(
       openRos2Body(board, { ...ports, memory: OFF_PAD_MEMORY, openSocket: this.openSocket }),
     );
@@ -83,7 +83,7 @@ class Ros2World implements World {
     const { where, motors } = this.robot;
     const pad = where === 'docked' ? this.target : null;
     // Without rosbridge no command reaches the work program.
-    const isWorking = this.defects.hasFault ? null : where === 'away' && this.isToldToWork;
+    const isWorking = this.defects.hasFault ? null : where === 'away' && this.isCommandedToWork;
     return { pad, isDriving: motors !== 'off', isWorking, percent: this.battery.percent };
   }
 
@@ -114,7 +114,7 @@ class Ros2World implements World {
   }
 
   /** The user's work program follows the topic `roost`, and works until it hears otherwise. */
-  private get isToldToWork(): boolean {
+  private get isCommandedToWork(): boolean {
     const last = this.robot.heard.get('/roost')?.at(-1);
     return last === undefined || JSON.parse(last).do === 'work';
   }
@@ -135,7 +135,7 @@ class Ros2World implements World {
     const isDocked = robot.where === 'docked';
     const isPaused = isDocked && defects.pause !== null;
     const isCharging = isDocked && robot.hasPower && !isPaused;
-    battery.use(isCharging, robot.motors !== 'off' || (!isDocked && this.isToldToWork));
+    battery.use(isCharging, robot.motors !== 'off' || (!isDocked && this.isCommandedToWork));
     robot.isStuck = isDocked ? defects.refusesLeave : robot.where === 'away' && defects.isBlocked;
     if (defects.misses) robot.failure = MISSED;
     const level = gaugeReading(battery.percent, isCharging, defects);

@@ -5,7 +5,7 @@ import { runVirtualBody } from '../../../../hardware/virtual.ts';
 import type { PadIndex } from '../../../../src/protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../../../../src/roles/body.ts';
 import { USUAL_PACE, VirtualBody } from '../../../../src/roles/virtual-body.ts';
-import type { Alarm, Body } from '../../../../src/runtime/ports.ts';
+import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import {
   type Defects,
   FAULT_TEXT,
@@ -13,7 +13,7 @@ import {
   NO_DEFECTS,
   type OpenWorld,
   PAUSE_TEXT,
-  sensedPlace,
+  sensedDockState,
   type Truth,
   type World,
   type WorldOptions,
@@ -29,8 +29,8 @@ class VirtualWorld implements World {
   private readonly options: WorldOptions;
   private readonly model: VirtualBody;
   private readonly adapter: Body;
-  private readonly reportAlarm: Alarm;
-  private readonly missAlarm: Alarm;
+  private readonly reportTimer: Timer;
+  private readonly missTimer: Timer;
   private defects = NO_DEFECTS;
   private command: BodyCommand = { do: 'work' };
   private target: PadIndex = 0;
@@ -44,17 +44,17 @@ class VirtualWorld implements World {
 
   constructor(options: WorldOptions) {
     const { time, percent } = options;
-    const life = { speed: 1, requestBelow: 35, chargeTo: 90, measures: true };
+    const levels = { speed: 1, requestBelow: 35, chargeTo: 90, measures: true };
     this.options = options;
-    this.model = new VirtualBody({ ...life, batteryPercent: percent }, this.nowMs());
+    this.model = new VirtualBody({ ...levels, batteryPercent: percent }, this.nowMs());
     this.model.setPower(false, this.nowMs());
-    this.reportAlarm = time.makeAlarm(() => this.publish());
-    this.missAlarm = time.makeAlarm(() => this.adapter.command({ do: 'leave' }));
-    const makeAlarm = (ring: () => void): Alarm => {
-      const alarm = time.makeAlarm(ring);
-      return { set: (atMs) => alarm.set(atMs === null ? null : atMs - this.skippedMs) };
+    this.reportTimer = time.makeTimer(() => this.publish());
+    this.missTimer = time.makeTimer(() => this.adapter.command({ do: 'leave' }));
+    const makeTimer = (fire: () => void): Timer => {
+      const timer = time.makeTimer(fire);
+      return { set: (atMs) => timer.set(atMs === null ? null : atMs - this.skippedMs) };
     };
-    this.adapter = runVirtualBody(this.model, this.nowMs(), this, makeAlarm, () => this.publish());
+    this.adapter = runVirtualBody(this.model, this.nowMs(), this, makeTimer, () => this.publish());
     this.reported = this.report();
     this.body = {
       undockMs: this.adapter.undockMs,
@@ -93,8 +93,8 @@ class VirtualWorld implements World {
     if (this.isStuck && !defects.isBlocked) this.obey(this.command);
     // The rate may have changed, and a command makes the adapter plan its next report again.
     if (this.model.report(this.nowMs()).place === 'docked') this.adapter.command({ do: 'stop' });
-    if (!defects.misses) this.missAlarm.set(null);
-    this.reportAlarm.set(this.options.time.nowMs());
+    if (!defects.misses) this.missTimer.set(null);
+    this.reportTimer.set(this.options.time.nowMs());
   }
 
   carry(pad: PadIndex | null): void {
@@ -121,16 +121,16 @@ class VirtualWorld implements World {
     this.command = command;
     this.isStuck = setsOut && defects.isBlocked;
     this.adapter.command(this.isStuck ? { do: 'stop' } : command);
-    this.missAlarm.set(setsOut && defects.misses ? options.time.nowMs() + MISS_MS : null);
-    this.reportAlarm.set(options.time.nowMs());
+    this.missTimer.set(setsOut && defects.misses ? options.time.nowMs() + MISS_MS : null);
+    this.reportTimer.set(options.time.nowMs());
   }
 
   private report(): BodyReport {
     const { defects } = this;
     const { pads, situations } = this.options;
-    const { place: truePlace, batteryPercent } = this.adapter.report();
+    const { place: trueDockState, batteryPercent } = this.adapter.report();
     const isCharging = this.model.report(this.nowMs()).charging === true;
-    const place = sensedPlace(this.isStuck ? 'approaching' : truePlace, defects);
+    const place = sensedDockState(this.isStuck ? 'approaching' : trueDockState, defects);
     const reachMs = Object.fromEntries(pads.map((_, pad) => [pad, USUAL_PACE.driveMs]));
     return {
       place,

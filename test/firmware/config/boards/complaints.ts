@@ -25,12 +25,12 @@ export function complaint(text: string, role: BoardRole): string {
 /** Each change of a shipped file with all that is said of it; `from -> to`, or text to add at the end. */
 export function complaints(name: (typeof SHIPPED)[number], changes: readonly string[]): string {
   const role = name.startsWith('pad') ? 'pad' : 'robot';
-  const told = changes.map((change) => {
+  const reported = changes.map((change) => {
     const [from, to] = change.split(' -> ');
     const text = shippedText(name);
     if (to !== undefined) expect(text).toContain(from);
     const changed = to === undefined ? `${text}${from}\n` : text.replace(from!, () => to);
     return `${change}\n  ${complaint(changed, role)}`;
   });
-  return `\n${told.join('\n')}\n`;
+  return `\n${reported.join('\n')}\n`;
 }

@@ -27,13 +27,13 @@ function judge(text: string): 'board' | 'problems' {
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     expect(error.problems.length).toBeGreaterThan(0);
-    for (const { where, line, column, what, mend } of error.problems) {
+    for (const { where, line, column, what, mend: hint } of error.problems) {
       expect(where).toBe(`b.yaml:${line}:${column}`);
-      for (const words of [what, mend]) {
-        expect(words).not.toBe('');
+      for (const texts of [what, hint]) {
+        expect(texts).not.toBe('');
         // A message may quote these words only when the file contains them.
         for (const [leak, source] of LEAKS)
-          if (!source.test(text)) expect(words).not.toContain(leak);
+          if (!source.test(text)) expect(texts).not.toContain(leak);
       }
     }
     return 'problems';
@@ -144,8 +144,8 @@ test('values of any kind in place of good ones', () => {
     fc.property(file, changes, (name, given) => {
       const board = parse(shippedText(name));
       for (const [index, changed] of given) {
-        const places = placesIn(board);
-        const [holder, key] = places[index % places.length]!;
+        const paths = pathsIn(board);
+        const [holder, key] = paths[index % paths.length]!;
         holder[key] = changeOf(changed, holder[key]);
       }
       seen[judge(stringify(board))] += 1;
@@ -158,7 +158,7 @@ test('values of any kind in place of good ones', () => {
 
 test.each(SHIPPED)('%s: no setting takes NaN or an infinity, and -0 counts as 0', (name) => {
   const board = parse(shippedText(name));
-  for (const [holder, key] of placesIn(board)) {
+  for (const [holder, key] of pathsIn(board)) {
     const original = holder[key];
     const verdictWith = (value: number) => {
       holder[key] = value;
@@ -178,10 +178,10 @@ function changeOf(changed: unknown, before: unknown): unknown {
   return typeof before === 'number' ? before * (changed.timesAsMuch as number) : before;
 }
 
-function placesIn(value: unknown): [Record<string, unknown>, string][] {
+function pathsIn(value: unknown): [Record<string, unknown>, string][] {
   if (typeof value !== 'object' || value === null) return [];
   const holder = value as Record<string, unknown>;
-  return Object.keys(holder).flatMap((key) => [[holder, key], ...placesIn(holder[key])]) as [
+  return Object.keys(holder).flatMap((key) => [[holder, key], ...pathsIn(holder[key])]) as [
     Record<string, unknown>,
     string,
   ][];

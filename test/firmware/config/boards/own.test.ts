@@ -97,11 +97,11 @@ test('mistakes are told with their mend', () => {
     '{ plug: tasmota, topic: barn, outlet: 0 }',
     '{ plug: tasmota, topic: barn, broker: localhost }',
   ];
-  const told = [
+  const reported = [
     ...robots.map((entry) => `${entry}${about(`robots: [{ id: r1, board: ${entry} }]`)}`),
     ...pads.map((entry) => `${entry}${about(`pads: [{ id: p1, board: ${entry} }]`)}`),
   ];
-  expect(`\n${told.join('')}`).toMatchInlineSnapshot(`
+  expect(`\n${reported.join('')}`).toMatchInlineSnapshot(`
     "
     { program: python3 ./drive.py }
     swarm.yaml:5:38: robots.0.board.program is text 'python3 ./drive.py', not a list; write for instance program: [python3, ./drive.py]

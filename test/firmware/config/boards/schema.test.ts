@@ -70,8 +70,10 @@ describe.each(['robot', 'pad'] as const)('the schema of a %s', (role) => {
     const look = (schema: Schema, path: string) => {
       if (schema.type === 'object' && schema.additionalProperties !== false) lacking.push(path);
       for (const [key, part] of Object.entries(schema.properties ?? {})) {
-        const words = [part, ...(part.anyOf ?? [])].some((each) => each.description !== undefined);
-        if (!words) lacking.push(`${path}.${key}`);
+        const isDescribed = [part, ...(part.anyOf ?? [])].some(
+          (each) => each.description !== undefined,
+        );
+        if (!isDescribed) lacking.push(`${path}.${key}`);
         look(part, `${path}.${key}`);
       }
       for (const branch of schema.anyOf ?? []) look(branch, path);

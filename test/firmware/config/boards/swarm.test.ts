@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { defaultBoardFile } from '../../../../firmware/config/default-boards.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
-import { boardWarnings } from '../../../../tools/doctor/board-fit.ts';
+import { boardWarnings } from '../../../../tools/doctor/board-warnings.ts';
 import { complaints, withLines } from '../complaint.ts';
 import { shippedText } from './complaints.ts';
 
@@ -127,8 +127,8 @@ describe('mistakes', () => {
       '{ johnny-five: firmata, port: "" }',
       'firmata',
     ];
-    const told = entries.map((entry) => `${entry}${about(pad(entry))}`);
-    expect(`\n${told.join('')}`).toMatchInlineSnapshot(`
+    const reported = entries.map((entry) => `${entry}${about(pad(entry))}`);
+    expect(`\n${reported.join('')}`).toMatchInlineSnapshot(`
       "
       {}
       swarm.yaml:8:25: pads.0.board is {}; write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }

@@ -1,6 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cleanText, oddCharacters, oddWords } from '../../../../firmware/config/text/clean-text.ts';
+import {
+  cleanText,
+  describeOddCharacter,
+  oddCharacters,
+} from '../../../../firmware/config/text/clean-text.ts';
 import { inCodePage, SAVED_AS } from '../../../support/saved-as.ts';
 
 const lines = (text: string | object) =>
@@ -43,12 +47,12 @@ describe('whatever the bytes are', () => {
   });
 
   test('a text comes through every way to save it', () => {
-    const words = fc.array(fc.stringMatching(/^[ -~äöüßéЖ果]{1,20}$/), {
+    const texts = fc.array(fc.stringMatching(/^[ -~äöüßéЖ果]{1,20}$/), {
       minLength: 1,
       maxLength: 5,
     });
     fc.assert(
-      fc.property(words, fc.constantFrom(...Object.values(SAVED_AS)), (given, saved) => {
+      fc.property(texts, fc.constantFrom(...Object.values(SAVED_AS)), (given, saved) => {
         const text = `a: ${given.join('\n')}`;
         expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());
       }),
@@ -60,16 +64,16 @@ describe('whatever the bytes are', () => {
 test('what looks like a space, or like nothing, is found and named', () => {
   expect(oddCharacters('a\tb\r\nc d')).toEqual([]);
   expect(oddCharacters('a\u00A0b\u200Bc\uFFFD')).toEqual([1, 3, 5]);
-  expect(oddWords('\u00A0')).toMatchInlineSnapshot(`
+  expect(describeOddCharacter('\u00A0')).toMatchInlineSnapshot(`
     [
       "this is a no-break space (U+00A0)",
       "type a plain space in its place",
     ]
   `);
-  expect(oddWords('\u200B')[0]).toMatchInlineSnapshot(
+  expect(describeOddCharacter('\u200B')[0]).toMatchInlineSnapshot(
     `"here is a character that cannot be seen (U+200B)"`,
   );
-  expect(oddWords('\uFFFD')[0]).toMatchInlineSnapshot(
+  expect(describeOddCharacter('\uFFFD')[0]).toMatchInlineSnapshot(
     `"a letter here is not in UTF-8, or was lost when the file was saved"`,
   );
 });

@@ -31,12 +31,12 @@ test('what is too large is refused at once', async () => {
     resourceLimits: { maxOldGenerationSizeMb: 64 },
   });
   onTestFinished(async () => void (await worker.terminate()));
-  const told = await new Promise<Record<string, string>>((resolve, reject) => {
+  const reported = await new Promise<Record<string, string>>((resolve, reject) => {
     worker.once('message', resolve);
     worker.once('error', reject);
   });
-  expect(Object.keys(told)).toEqual(Object.keys(ROWS));
-  const messages = Object.entries(told).map(([name, message]) => `${name}: ${message}`);
+  expect(Object.keys(reported)).toEqual(Object.keys(ROWS));
+  const messages = Object.entries(reported).map(([name, message]) => `${name}: ${message}`);
   expect(normalize(messages)).toMatchInlineSnapshot(`
     [
       "settings: length: <scratch>/a.yaml: it is longer than 4 MB, the most that is read; look whether it is the file that you mean",

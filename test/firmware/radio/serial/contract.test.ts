@@ -52,7 +52,7 @@ function airOf(config: SerialConfig, makeModule: () => FakeModule): Air {
     fail: async () => {
       for (const plug of plugs) plug.unplug();
     },
-    mend: async () => {
+    restore: async () => {
       for (const plug of plugs) plug.plug();
     },
     dispose: async () => timeline.close(),

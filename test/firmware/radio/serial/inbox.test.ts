@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ascii, Inbox, linesOf, shown } from '../../../../firmware/radio/serial/inbox.ts';
+import { encodeAscii, Inbox, linesOf, printable } from '../../../../firmware/radio/serial/inbox.ts';
 import { VirtualTime } from './virtual-time.ts';
 
 const lineOf = (held: Uint8Array) => linesOf(held)[0] ?? null;
@@ -9,13 +9,13 @@ describe('waiting for an answer', () => {
     const time = new VirtualTime();
     const inbox = new Inbox(time);
     const answer = inbox.wait(lineOf, 100);
-    for (const part of ['\r\nO', 'K', '\r']) inbox.push(ascii(part));
+    for (const part of ['\r\nO', 'K', '\r']) inbox.push(encodeAscii(part));
     expect(await answer).toBe('OK');
   });
 
   test('sees what came before it', async () => {
     const inbox = new Inbox(new VirtualTime());
-    inbox.push(ascii('OK\n'));
+    inbox.push(encodeAscii('OK\n'));
     expect(await inbox.wait(lineOf, 100)).toBe('OK');
     inbox.clear();
     expect(inbox.size).toBe(0);
@@ -24,12 +24,12 @@ describe('waiting for an answer', () => {
   test('ends when the time is up, and the time of an earlier wait is not that of the next', async () => {
     const time = new VirtualTime();
     const inbox = new Inbox(time);
-    inbox.push(ascii('OK\n'));
+    inbox.push(encodeAscii('OK\n'));
     await inbox.wait(lineOf, 100);
     inbox.clear();
     const second = inbox.wait(lineOf, 1000);
     await time.pass(500);
-    inbox.push(ascii('late\n'));
+    inbox.push(encodeAscii('late\n'));
     expect(await second).toBe('late');
     inbox.clear();
     expect(await time.until(inbox.wait(lineOf, 300))).toBeNull();
@@ -41,7 +41,7 @@ describe('waiting for an answer', () => {
     inbox.end();
     expect(await waiting).toBeNull();
     await inbox.pause(1e9);
-    inbox.push(ascii('OK\n'));
+    inbox.push(encodeAscii('OK\n'));
     expect(await inbox.wait(lineOf, 1e9)).toBeNull();
   });
 });
@@ -55,6 +55,6 @@ test('what is held is bounded, and the newest stays', () => {
 });
 
 test('text of a module is shown short and harmless', () => {
-  expect(shown('OK\x1b[31m\x00\xff!')).toBe('OK.[31m.!');
-  expect(shown('x'.repeat(100))).toBe(`${'x'.repeat(60)}...`);
+  expect(printable('OK\x1b[31m\x00\xff!')).toBe('OK.[31m.!');
+  expect(printable('x'.repeat(100))).toBe(`${'x'.repeat(60)}...`);
 });

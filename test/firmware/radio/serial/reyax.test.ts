@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ReyaxLines, type ReyaxSaid } from '../../../../firmware/radio/serial/reyax-lines.ts';
+import { ReyaxLines, type ReyaxOutput } from '../../../../firmware/radio/serial/reyax-lines.ts';
 import type { ReyaxConfig, ReyaxSettings } from '../../../../firmware/radio/serial/reyax-setup.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { FakeReyax } from './fake-commanded.ts';
@@ -236,9 +236,9 @@ describe('in operation', () => {
 });
 
 describe('taking apart', () => {
-  function said(...chunks: Uint8Array[]): ReyaxSaid[] {
+  function said(...chunks: Uint8Array[]): ReyaxOutput[] {
     const lines = new ReyaxLines();
-    const all: ReyaxSaid[] = [];
+    const all: ReyaxOutput[] = [];
     for (const chunk of chunks) lines.push(chunk, (one) => all.push(one));
     return all;
   }
@@ -303,7 +303,7 @@ describe('taking apart', () => {
 
   test('noise is counted, and takes no memory', () => {
     const lines = new ReyaxLines();
-    const all: ReyaxSaid[] = [];
+    const all: ReyaxOutput[] = [];
     const push = (chunk: Uint8Array) => lines.push(chunk, (one) => all.push(one));
     for (let i = 0; i < 500; i++) {
       push(new Uint8Array(10_000).fill(0x2b));

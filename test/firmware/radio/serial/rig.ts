@@ -31,7 +31,7 @@ export function rigOn(
   { time = new VirtualTime(), profile = RADIO_PROFILES.hc12 as SharedProfile } = {},
 ): Rig {
   const plug = new FakePlug(module);
-  const told = { heard: [], drops: [], links: [], notices: [], unsent: [] } as Pick<
+  const reported = { heard: [], drops: [], links: [], notices: [], unsent: [] } as Pick<
     Rig,
     'heard' | 'drops' | 'links' | 'notices' | 'unsent'
   >;
@@ -42,13 +42,13 @@ export function rigOn(
     openPort: plug.open,
     fraction: () => 0,
     listener: {
-      onFrame: (frame) => told.heard.push(hex(frame)),
-      onDrop: (reason) => told.drops.push(reason),
-      onLink: (up, reason) => told.links.push(up ? 'up' : reason),
+      onFrame: (frame) => reported.heard.push(hex(frame)),
+      onDrop: (reason) => reported.drops.push(reason),
+      onLink: (up, reason) => reported.links.push(up ? 'up' : reason),
     },
-    onNotice: (text) => told.notices.push(text),
-    onUnsent: (reason) => told.unsent.push(reason),
+    onNotice: (text) => reported.notices.push(text),
+    onUnsent: (reason) => reported.unsent.push(reason),
   });
   onTestFinished(() => time.until(radio.close()));
-  return { radio, plug, time, ...told };
+  return { radio, plug, time, ...reported };
 }

@@ -10,7 +10,7 @@ function read(yaml: string) {
     'serial',
   ]);
   if (!Array.isArray(checked)) return serialConfigOf(checked);
-  return checked.map(({ what, mend }) => `${what}: ${mend}`);
+  return checked.map(({ what, mend: fix }) => `${what}: ${fix}`);
 }
 
 const at = 'path: /dev/ttyUSB0';

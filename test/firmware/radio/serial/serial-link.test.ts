@@ -17,17 +17,17 @@ function linkOn(
     /** Time that opening the port takes. */
     openMs?: number;
     /** Told of each thing as it is told. */
-    onTold?: (text: string) => void;
+    onReported?: (text: string) => void;
   } = {},
 ) {
-  const { fraction = () => 0, ready = async () => null, openMs = 0, onTold } = options;
+  const { fraction = () => 0, ready = async () => null, openMs = 0, onReported } = options;
   const time = new VirtualTime();
   const module = new FakePlain();
   const plug = new FakePlug(module);
-  const told: string[] = [];
-  const tell = (text: string) => {
-    told.push(text);
-    onTold?.(text);
+  const reported: string[] = [];
+  const report = (text: string) => {
+    reported.push(text);
+    onReported?.(text);
   };
   const opens: number[] = [];
   let events: SessionEvents | null = null;
@@ -65,24 +65,33 @@ function linkOn(
     firstRetryMs: 100,
     longestRetryMs: 5000,
     fraction,
-    onFrame: (frame) => tell(`frame ${frame.join()}`),
-    onDrop: (reason) => tell(`drop ${reason}`),
-    onFinished: () => tell('finished'),
-    onNotice: (text) => tell(`notice ${text}`),
-    onUp: () => tell('up'),
-    onDown: (reason) => tell(`down ${reason}`),
+    onFrame: (frame) => report(`frame ${frame.join()}`),
+    onDrop: (reason) => report(`drop ${reason}`),
+    onFinished: () => report('finished'),
+    onNotice: (text) => report(`notice ${text}`),
+    onUp: () => report('up'),
+    onDown: (reason) => report(`down ${reason}`),
   });
-  return { link, time, plug, module, told, opens, events: () => events!, ended: () => ended };
+  return {
+    link,
+    time,
+    plug,
+    module,
+    told: reported,
+    opens,
+    events: () => events!,
+    ended: () => ended,
+  };
 }
 
 const waits = (opens: readonly number[]) => opens.slice(1).map((atMs, i) => atMs - opens[i]!);
 
 test('the waits between tries grow to the longest, and the reason is told once', async () => {
-  const { plug, time, told, opens } = linkOn();
+  const { plug, time, told: reported, opens } = linkOn();
   plug.unplug();
   await time.pass(20_000);
   expect(waits(opens).slice(0, 8)).toEqual([50, 100, 200, 400, 800, 1600, 2500, 2500]);
-  expect(told).toMatchInlineSnapshot(`
+  expect(reported).toMatchInlineSnapshot(`
     [
       "down there is no port /dev/ttyFAKE; is it plugged in?",
     ]
@@ -110,7 +119,7 @@ test('the waits are jittered, between half and all of what they grow to', async 
 });
 
 test('another reason is told, and the same one again after the link was up', async () => {
-  const { plug, time, told } = linkOn();
+  const { plug, time, told: reported } = linkOn();
   plug.refusal = 'a';
   await time.pass(500);
   plug.refusal = 'b';
@@ -120,7 +129,7 @@ test('another reason is told, and the same one again after the link was up', asy
   plug.unplug('b');
   plug.refusal = 'c';
   await time.pass(10_000);
-  expect(told).toEqual(['down a', 'down b', 'up', 'down b', 'down c']);
+  expect(reported).toEqual(['down a', 'down b', 'up', 'down b', 'down c']);
 });
 
 test('a link that stood for a while is tried again soon, and one that did not, later', async () => {
@@ -144,15 +153,21 @@ test('a link that stood for a while is tried again soon, and one that did not, l
 
 test('a module that is not ready gives the port back, and is tried again', async () => {
   const answers: (string | null)[] = ['not yet', 'not yet', null];
-  const { plug, time, told } = linkOn({ ready: async () => answers.shift() ?? null });
+  const { plug, time, told: reported } = linkOn({ ready: async () => answers.shift() ?? null });
   await time.pass(5000);
-  expect(told).toEqual(['down not yet', 'up']);
+  expect(reported).toEqual(['down not yet', 'up']);
   expect(plug.opened).toBe(3);
 });
 
 test('what comes while the module is set up is not heard, and nothing is sent', async () => {
-  let isReady: (trouble: null) => void = () => {};
-  const { link, module, plug, time, told } = linkOn({
+  let isReady: (error: null) => void = () => {};
+  const {
+    link,
+    module,
+    plug,
+    time,
+    told: reported,
+  } = linkOn({
     ready: () =>
       new Promise((resolve) => {
         isReady = resolve;
@@ -161,17 +176,21 @@ test('what comes while the module is set up is not heard, and nothing is sent', 
   await time.pass(10);
   module.toHost(Uint8Array.of(1));
   link.put(Uint8Array.of(9));
-  expect([told, plug.written]).toEqual([[], []]);
+  expect([reported, plug.written]).toEqual([[], []]);
   isReady(null);
   await time.pass(1);
   module.toHost(Uint8Array.of(2));
   link.put(Uint8Array.of(8));
-  expect([told, plug.written]).toEqual([['up', 'frame 2'], [Uint8Array.of(8)]]);
+  expect([reported, plug.written]).toEqual([['up', 'frame 2'], [Uint8Array.of(8)]]);
 });
 
 test('a port that breaks while the module is set up does not come up', async () => {
-  let isReady: (trouble: null) => void = () => {};
-  const { plug, time, told } = linkOn({
+  let isReady: (error: null) => void = () => {};
+  const {
+    plug,
+    time,
+    told: reported,
+  } = linkOn({
     ready: () =>
       new Promise((resolve) => {
         isReady = resolve;
@@ -181,50 +200,50 @@ test('a port that breaks while the module is set up does not come up', async () 
   plug.unplug('gone');
   isReady(null);
   await time.pass(1);
-  expect(told).toEqual(['down gone']);
+  expect(reported).toEqual(['down gone']);
 });
 
 test('a session that is over is not heard', async () => {
-  const { plug, time, told, events } = linkOn();
+  const { plug, time, told: reported, events } = linkOn();
   await time.pass(1);
   const old = events();
   plug.unplug('gone');
-  told.length = 0;
+  reported.length = 0;
   old.onFrame(Uint8Array.of(1), 1);
   old.onDrop('malformed', 1);
   old.onFinished();
   old.onNotice('text');
-  old.onTrouble('trouble');
-  expect(told).toEqual([]);
+  old.onFailure('trouble');
+  expect(reported).toEqual([]);
 });
 
 test('trouble ends the session once, and gives the port back', async () => {
-  const { plug, time, told, events, ended } = linkOn();
+  const { plug, time, told: reported, events, ended } = linkOn();
   await time.pass(1);
-  events().onTrouble('it restarted');
-  events().onTrouble('it restarted again');
-  expect([told, ended()]).toEqual([['up', 'down it restarted'], 1]);
+  events().onFailure('it restarted');
+  events().onFailure('it restarted again');
+  expect([reported, ended()]).toEqual([['up', 'down it restarted'], 1]);
   await time.pass(1000);
-  expect([told.at(-1), plug.opened]).toEqual(['up', 2]);
+  expect([reported.at(-1), plug.opened]).toEqual(['up', 2]);
 });
 
 describe('close', () => {
   test('gives the port back, tells nothing, and may come twice', async () => {
-    const { link, plug, time, told } = linkOn();
+    const { link, plug, time, told: reported } = linkOn();
     await time.pass(1);
     await link.close();
     await link.close();
-    expect([plug.isOpen, link.isUp, told]).toEqual([false, false, ['up']]);
+    expect([plug.isOpen, link.isUp, reported]).toEqual([false, false, ['up']]);
     await time.pass(10_000);
     expect(plug.opened).toBe(1);
   });
 
   test('while the port is being opened gives it back all the same', async () => {
-    const { link, plug, time, told } = linkOn();
+    const { link, plug, time, told: reported } = linkOn();
     await link.close();
     expect(plug.isOpen).toBe(false);
     await time.pass(10_000);
-    expect([plug.isOpen, told]).toEqual([false, []]);
+    expect([plug.isOpen, reported]).toEqual([false, []]);
   });
 
   test('waits for a port that opens slowly, and gives it back', async () => {
@@ -240,8 +259,14 @@ describe('close', () => {
   });
 
   test('while the module is set up ends that', async () => {
-    let isReady: (trouble: null) => void = () => {};
-    const { link, plug, time, ended, told } = linkOn({
+    let isReady: (error: null) => void = () => {};
+    const {
+      link,
+      plug,
+      time,
+      ended,
+      told: reported,
+    } = linkOn({
       ready: () =>
         new Promise((resolve) => {
           isReady = resolve;
@@ -252,7 +277,7 @@ describe('close', () => {
     expect(ended()).toBe(1);
     isReady(null);
     await closing;
-    expect([plug.isOpen, told]).toEqual([false, []]);
+    expect([plug.isOpen, reported]).toEqual([false, []]);
   });
 
   test('between two tries ends them', async () => {
@@ -266,15 +291,15 @@ describe('close', () => {
   });
 
   test('from within what is told is fine', async () => {
-    const onTold = (text: string) => {
+    const onReported = (text: string) => {
       if (text.startsWith('down')) void rig.link.close();
     };
-    const rig = linkOn({ onTold });
-    const { plug, time, told } = rig;
+    const rig = linkOn({ onReported });
+    const { plug, time, told: reported } = rig;
     await time.pass(1);
     plug.unplug('gone');
     plug.plug();
     await time.pass(10_000);
-    expect([told, plug.opened]).toEqual([['up', 'down gone'], 1]);
+    expect([reported, plug.opened]).toEqual([['up', 'down gone'], 1]);
   });
 });

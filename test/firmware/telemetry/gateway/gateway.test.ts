@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Gateway } from '../../../../firmware/telemetry/gateway/gateway.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
-import type { Aside, Command, Report } from '../../../../src/wire/aside.ts';
 import { type PlainFields, ReportCodec } from '../../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../../src/wire/report-fields.ts';
+import type { Command, Report, ServiceFrame } from '../../../../src/wire/service-frames.ts';
 import { COUNTS, P1, R3, ROSTER, record, stateOf, TIMES } from '../reports/stage.ts';
 import { FakeTelemetry, settle } from './fake-telemetry.ts';
 
@@ -43,7 +43,7 @@ class Stage {
   /** A report in one piece. */
   bytes(bytes: Uint8Array, from = R3, boot = 4): void {
     const piece: Report = { kind: 'report', number: this.number++, part: 0, parts: 1, bytes };
-    this.gateway.onAside(from, piece, boot);
+    this.gateway.onServiceFrame(from, piece, boot);
   }
 
   report(what: 'state' | 'counts' | 'events', fields: PlainFields[], gateway = P1, from = R3) {
@@ -108,7 +108,11 @@ describe('a state', () => {
     const half = bytes.length >> 1;
     const parts = [bytes.slice(0, half), bytes.slice(half)];
     for (const [part, piece] of parts.entries())
-      stage.gateway.onAside(R3, { kind: 'report', number: 9, part, parts: 2, bytes: piece }, 4);
+      stage.gateway.onServiceFrame(
+        R3,
+        { kind: 'report', number: 9, part, parts: 2, bytes: piece },
+        4,
+      );
     expect(stage.links[0]!.states).toMatchObject([{ id: 'r3' }]);
     expect(stage.dropped).toEqual([]);
   });
@@ -154,7 +158,7 @@ describe('what cannot be shown is counted, and opens no connection', () => {
     [
       'a piece of a former life',
       (stage) => {
-        stage.gateway.onAside(
+        stage.gateway.onServiceFrame(
           R3,
           { kind: 'report', number: 0, part: 0, parts: 2, bytes: Uint8Array.of(1) },
           5,
@@ -166,7 +170,11 @@ describe('what cannot be shown is counted, and opens no connection', () => {
     [
       'a reply that nobody waits for',
       (stage) => {
-        stage.gateway.onAside(R3, { kind: 'reply', to: P1, ticket: 3, error: new Uint8Array() }, 4);
+        stage.gateway.onServiceFrame(
+          R3,
+          { kind: 'reply', to: P1, ticket: 3, error: new Uint8Array() },
+          4,
+        );
       },
       ['reply-unasked'],
     ],
@@ -178,14 +186,18 @@ describe('what cannot be shown is counted, and opens no connection', () => {
     [
       'a command of somebody else',
       (stage) =>
-        stage.gateway.onAside(
+        stage.gateway.onServiceFrame(
           R3,
           { kind: 'command', to: P1, ticket: 3, verb: new Uint8Array() },
           4,
         ),
       [],
     ],
-    ['what is about keys', (stage) => stage.gateway.onAside(R3, { kind: 'roll', keyId: 2 }, 4), []],
+    [
+      'what is about keys',
+      (stage) => stage.gateway.onServiceFrame(R3, { kind: 'roll', keyId: 2 }, 4),
+      [],
+    ],
     ['frames of a member that never reported', (stage) => stage.gateway.heard(R3), []],
   ])('%s', (_, act, dropped) => {
     const stage = new Stage();
@@ -196,7 +208,7 @@ describe('what cannot be shown is counted, and opens no connection', () => {
 
   it('anything at all', () => {
     const stage = new Stage();
-    const aside: fc.Arbitrary<Aside> = fc.oneof(
+    const serviceFrame: fc.Arbitrary<ServiceFrame> = fc.oneof(
       fc.record({
         kind: fc.constant('report' as const),
         number: fc.nat(3),
@@ -212,8 +224,8 @@ describe('what cannot be shown is counted, and opens no connection', () => {
       }),
     );
     fc.assert(
-      fc.property(fc.nat(9), aside, fc.nat(3), (from, each, boot) => {
-        stage.gateway.onAside(from, each, boot);
+      fc.property(fc.nat(9), serviceFrame, fc.nat(3), (from, each, boot) => {
+        stage.gateway.onServiceFrame(from, each, boot);
       }),
       { numRuns: 1000 },
     );
@@ -260,7 +272,7 @@ describe('a command', () => {
     const outcome = stage.links[0]!.command('charge');
     const [{ ticket, to }] = stage.said as [Command];
     expect(to).toBe(R3);
-    stage.gateway.onAside(R3, { kind: 'reply', to: P1, ticket, error: new Uint8Array() }, 4);
+    stage.gateway.onServiceFrame(R3, { kind: 'reply', to: P1, ticket, error: new Uint8Array() }, 4);
     expect(await outcome).toEqual({ status: 'ok' });
     expect(stage.dropped).toEqual([]);
   });

@@ -7,8 +7,8 @@ import {
 import { Schedule } from '../../../../sim/world/schedule.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { reportShareOf, TransmitQueue } from '../../../../src/radio/transmit.ts';
-import type { Aside } from '../../../../src/wire/aside.ts';
 import { utf8 } from '../../../../src/wire/bytes.ts';
+import type { ServiceFrame } from '../../../../src/wire/service-frames.ts';
 import { codec as makeCodec } from '../../../src/wire/swarm.ts';
 import { COUNTS, P1, R3, ROSTER, record, stateOf } from '../reports/stage.ts';
 import { FakeTelemetry, settle } from './fake-telemetry.ts';
@@ -43,7 +43,7 @@ class Zone {
       self,
       gateway,
       profile,
-      relayed: false,
+      hasRepeater: false,
       timeline: schedule,
       clock: { wallMs: () => schedule.nowMs, monoMs: () => schedule.nowMs },
       log: { info() {}, warn() {} },
@@ -52,9 +52,9 @@ class Zone {
         return this.links.at(-1)!;
       },
       radio,
-      seal: (aside) => {
+      seal: (serviceFrame) => {
         this.sequence += 1;
-        return frames.seal({ source: self, boot: 1, sequence: this.sequence }, aside);
+        return frames.seal({ source: self, boot: 1, sequence: this.sequence }, serviceFrame);
       },
       describe: () => this.state,
       counts: () => COUNTS,
@@ -70,15 +70,16 @@ class Zone {
   }
 
   /** What somebody says who is none of the members. */
-  say(source: number, aside: Aside): void {
-    for (const member of this.members.values()) member.onAside(source, aside, 1);
+  say(source: number, serviceFrame: ServiceFrame): void {
+    for (const member of this.members.values()) member.onServiceFrame(source, serviceFrame, 1);
   }
 
   private deliver(from: number, bytes: Uint8Array): void {
     const frame = frames.open(bytes);
     if (typeof frame === 'string') throw new Error(frame);
     for (const [self, member] of this.members)
-      if (self !== from) member.onAside(frame.source, frame.message as Aside, frame.boot);
+      if (self !== from)
+        member.onServiceFrame(frame.source, frame.message as ServiceFrame, frame.boot);
   }
 }
 

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Reassembler } from '../../../../firmware/telemetry/gateway/reassembler.ts';
-import type { Report } from '../../../../src/wire/aside.ts';
 import { MAX_REPORT_BYTES } from '../../../../src/wire/report.ts';
+import type { Report } from '../../../../src/wire/service-frames.ts';
 
 /** The pieces of a report whose bytes all are `mark`. */
 function pieces(number: number, parts: number, mark = number): Report[] {
@@ -91,8 +91,8 @@ describe('a report', () => {
 
 it('on a bad channel: what comes out was sent, whole, and once', () => {
   const report = fc.record({ sender: fc.nat(2), parts: fc.integer({ min: 1, max: 5 }) });
-  const fate = fc.record({
-    lost: fc.integer({ min: 0, max: 9 }).map((chance) => chance === 0),
+  const outcome = fc.record({
+    lost: fc.integer({ min: 0, max: 9 }).map((random) => random === 0),
     copies: fc.integer({ min: 1, max: 2 }),
     delay: fc.nat(3),
   });
@@ -100,9 +100,9 @@ it('on a bad channel: what comes out was sent, whole, and once', () => {
   fc.assert(
     fc.property(
       fc.array(report, { minLength: 5, maxLength: 40 }),
-      fc.array(fate, { minLength: 50, maxLength: 50 }),
+      fc.array(outcome, { minLength: 50, maxLength: 50 }),
       fc.array(fc.nat(2), { maxLength: 3 }),
-      (reports, fates, restarts) => {
+      (reports, outcomes, restarts) => {
         const boots = [1, 1, 1];
         const numbers = [0, 0, 0];
         const untouched = new Set<number>();
@@ -115,7 +115,7 @@ it('on a bad channel: what comes out was sent, whole, and once', () => {
           }
           untouched.add(index);
           for (const piece of pieces(numbers[sender]!, parts, index)) {
-            const { lost, copies, delay } = fates[said % fates.length]!;
+            const { lost, copies, delay } = outcomes[said % outcomes.length]!;
             said += 1;
             const at = said + delay;
             if (lost) untouched.delete(index);

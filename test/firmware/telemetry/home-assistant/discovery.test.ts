@@ -97,7 +97,7 @@ describe('what is announced', () => {
 /** The schema would be worth nothing if it took anything. */
 describe('what Home Assistant does not take', () => {
   type Changed = Record<string, unknown>;
-  const wrong = (
+  const broken = (
     change: (payload: Record<string, Changed>, parts: Record<string, Changed>) => void,
   ) => {
     const payload = JSON.parse(JSON.stringify(robot.payload));
@@ -107,10 +107,10 @@ describe('what Home Assistant does not take', () => {
   };
 
   test('the payload as it is would do', () => {
-    expect(wrong(() => {})).toBeUndefined();
+    expect(broken(() => {})).toBeUndefined();
   });
 
-  test.each<[string, string, Parameters<typeof wrong>[0]]>([
+  test.each<[string, string, Parameters<typeof broken>[0]]>([
     ['no origin', 'origin', (payload) => delete payload.origin],
     ['an origin without a name', 'origin.name', ({ origin }) => delete origin!.name],
     ['no device', 'device', (payload) => delete payload.device],
@@ -224,7 +224,7 @@ describe('what Home Assistant does not take', () => {
       (_, { battery }) => (battery!.availability = []),
     ],
   ])('%s', (_, where, change) => {
-    expect(wrong(change)).toBe(where);
+    expect(broken(change)).toBe(where);
   });
 
   test.each([

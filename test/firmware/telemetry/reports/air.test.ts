@@ -7,8 +7,8 @@ import { Schedule } from '../../../../sim/world/schedule.ts';
 import { frameAirMs, type SharedProfile } from '../../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { reportShareOf, TransmitQueue } from '../../../../src/radio/transmit.ts';
-import type { Report } from '../../../../src/wire/aside.ts';
 import { type PlainFields, ReportCodec } from '../../../../src/wire/report.ts';
+import type { Report } from '../../../../src/wire/service-frames.ts';
 import { codec as frames } from '../../../src/wire/swarm.ts';
 import { COUNTS, P1, ROSTER, record, stateOf } from './stage.ts';
 

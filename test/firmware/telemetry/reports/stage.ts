@@ -6,7 +6,7 @@ import { Schedule } from '../../../../sim/world/schedule.ts';
 import type { Roster } from '../../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import type { TraceRecord } from '../../../../src/runtime/trace.ts';
-import type { Report } from '../../../../src/wire/aside.ts';
+import type { Report } from '../../../../src/wire/service-frames.ts';
 
 export const ROSTER: Roster = {
   robots: Array.from({ length: 8 }, (_, index) => ({ id: `r${index + 1}`, rank: index + 1 })),

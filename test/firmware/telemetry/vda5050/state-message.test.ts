@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/config/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { headerSource } from '../../../../firmware/telemetry/vda5050/header.ts';
-import { InstantActionBook } from '../../../../firmware/telemetry/vda5050/instant-action-book.ts';
+import { InstantActionTracker } from '../../../../firmware/telemetry/vda5050/instant-action-tracker.ts';
 import { MessageErrors } from '../../../../firmware/telemetry/vda5050/message-errors.ts';
 import { robotFacts } from '../../../../firmware/telemetry/vda5050/robot-facts.ts';
 import {
@@ -52,7 +52,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
   test('instant actions and errors satisfy it, however long', () => {
     const long = 'x\u0000\ud800'.repeat(1000);
     const errors = new MessageErrors(dialectOf(version));
-    const book = new InstantActionBook((_, reason) => errors.add('chargingFailed', reason, {}));
+    const book = new InstantActionTracker((_, reason) => errors.add('chargingFailed', reason, {}));
     for (let i = 0; i < 40; i++) {
       errors.add('unsupportedAction', `${i} ${long}`, { actionId: String(i) });
       book.note({ actionId: String(i), actionType: 'dance' }, 'FAILED', null);

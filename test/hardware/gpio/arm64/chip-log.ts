@@ -9,7 +9,7 @@ export interface ChipEntry {
   readonly what: 'high' | 'low' | 'input' | 'given back';
 }
 
-const WORDS: Readonly<Record<string, ChipEntry['what']>> = {
+const EVENT_KINDS: Readonly<Record<string, ChipEntry['what']>> = {
   h: 'high',
   l: 'low',
   i: 'input',
@@ -21,7 +21,7 @@ export function readChipLog(path: string): ChipEntry[] {
   const lines = readFileSync(path, 'latin1').split('\n').slice(0, -1);
   return lines.map((line) => {
     const [nanoseconds, pin, letter] = line.split(' ');
-    const what = WORDS[letter ?? ''];
+    const what = EVENT_KINDS[letter ?? ''];
     if (what === undefined)
       throw new Error(`${path} has a line that the chip never writes: ${line}`);
     return { atMs: Number(nanoseconds) / 1e6, pin: Number(pin), what };

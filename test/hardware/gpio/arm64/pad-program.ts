@@ -5,8 +5,8 @@
  * a signal, `exit` by process.exit, `throw` by an error that nobody catches.
  */
 
-import { clockAlarm } from '../../../../firmware/platform/alarm.ts';
 import { monotonicClock } from '../../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../../firmware/platform/timer.ts';
 import { openPadBody } from '../../../../hardware/pad-body.ts';
 import { PAD_PI } from '../../pad/boards.ts';
 
@@ -20,7 +20,7 @@ const board = { ...PAD_PI, relay: { ...PAD_PI.relay, feedback: null } };
 
 const body = await openPadBody({ kind: 'gpio' }, board, {
   clock,
-  makeAlarm: (ring) => clockAlarm(clock, ring),
+  makeTimer: (fire) => clockTimer(clock, fire),
   onReport: (report) => console.log(JSON.stringify(report)),
   onNotice: (text) => console.log(text),
 });

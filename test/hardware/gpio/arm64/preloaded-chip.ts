@@ -38,7 +38,7 @@ export class PreloadedChip implements GpioWorld {
   /** What the thread of an input calls. */
   private readonly calls = new Map<number, () => void>();
   /** Levels as the program has heard of them last. */
-  private readonly told = new Map<number, Level>();
+  private readonly reported = new Map<number, Level>();
 
   static async open(pinsPath: string, logPath: string): Promise<PreloadedChip> {
     return new PreloadedChip(await loadGpioBinding(), pinsPath, logPath);
@@ -62,14 +62,14 @@ export class PreloadedChip implements GpioWorld {
       init_gpio: (...args) => then(gpiox.init_gpio(...args)),
       watch_gpio: (pin, mode, debounceUs, edge, onEdge) => {
         const hear = (): void => {
-          this.told.set(pin, this.input(pin));
+          this.reported.set(pin, this.input(pin));
           if (!this.isDeaf) onEdge();
         };
         const seen = gpiox.watch_gpio(pin, mode, debounceUs, edge, hear);
         if (seen !== undefined) this.inputs.set(pin, mode);
         this.unheard.delete(pin);
         this.calls.set(pin, hear);
-        this.told.set(pin, this.input(pin));
+        this.reported.set(pin, this.input(pin));
         return then(seen);
       },
       deinit_gpio: (pin) => {
@@ -94,7 +94,7 @@ export class PreloadedChip implements GpioWorld {
 
   async arrived(): Promise<void> {
     const late = () =>
-      [...this.inputs.keys()].filter((pin) => this.told.get(pin) !== this.input(pin));
+      [...this.inputs.keys()].filter((pin) => this.reported.get(pin) !== this.input(pin));
     for (let tries = 0; late().length > 0; tries++) {
       if (tries > EDGE_TRIES) this.giveUp(late());
       for (const pin of late()) if (this.unheard.has(pin)) this.calls.get(pin)!();

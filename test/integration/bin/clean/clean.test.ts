@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import type { Kept } from '../../../../tools/broker/clean/leftovers.ts';
+import type { RetainedMessage } from '../../../../tools/broker/clean/leftovers.ts';
 import { roostHere } from '../../../bin/roost-here.ts';
 import type { Outcome } from '../../../bin/run-roost.ts';
 import { freePort } from '../../../support/free-port.ts';
@@ -56,7 +56,7 @@ function clean(args: readonly string[] = [], telemetry?: string): Promise<Outcom
   return roostHere(['clean', ...args], { cwd: folder });
 }
 
-async function leave(messages: readonly Kept[]): Promise<void> {
+async function leave(messages: readonly RetainedMessage[]): Promise<void> {
   for (const { topic, payload } of messages) {
     await client.publishAsync(topic, Buffer.from(payload), { retain: true, qos: 1 });
   }
@@ -94,7 +94,7 @@ const foreign = [
   kept('zigbee2mqtt/lamp'),
 ];
 const hub = [kept('roost/orchard/hub/state'), kept('roost/orchard/hub/health')];
-const topicsOf = (...all: (readonly Kept[])[]) =>
+const topicsOf = (...all: (readonly RetainedMessage[])[]) =>
   all
     .flat()
     .map(({ topic }) => topic)
@@ -104,9 +104,9 @@ test('tells first, then clears a robot that is no more, and nothing else', async
   await leave([...members, ...gone, ...foreign, ...hub]);
   const everything = topicsOf(members, gone, foreign, hub);
 
-  const told = await clean(['--dry-run']);
-  expect(told).toMatchObject({ code: 0, stderr: '' });
-  expect(told.stdout).toMatchInlineSnapshot(`
+  const output = await clean(['--dry-run']);
+  expect(output).toMatchObject({ code: 0, stderr: '' });
+  expect(output.stdout).toMatchInlineSnapshot(`
     "would clear homeassistant/device/orchard_r9/config (not in the swarm file)
     would clear uagv/v2/roost/orchard.r9/connection (not in the swarm file)
     would clear vda5050/v3/roost/orchard.r9/connection (not in the swarm file)
@@ -209,9 +209,12 @@ test('no broker, a wrong password, and no telemetry', async () => {
   expect(nobody).toMatchObject({ code: 4, stdout: '' });
   expect(nobody.stderr).toContain(`mqtt://127.0.0.1:${port}`);
 
-  const wrong = await clean([], `telemetry: { mqtt: "mqtt://all:wrong@127.0.0.1:${broker.port}" }`);
-  expect(wrong).toMatchObject({ code: 4, stdout: '' });
-  expect(withoutPorts(wrong.stderr)).toMatchInlineSnapshot(`
+  const refused = await clean(
+    [],
+    `telemetry: { mqtt: "mqtt://all:wrong@127.0.0.1:${broker.port}" }`,
+  );
+  expect(refused).toMatchObject({ code: 4, stdout: '' });
+  expect(withoutPorts(refused.stderr)).toMatchInlineSnapshot(`
     "roost: the broker at mqtt://127.0.0.1:PORT refused the connection: this user may not connect; look at user name, password and access rights
     "
   `);

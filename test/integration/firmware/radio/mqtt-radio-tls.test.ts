@@ -31,7 +31,7 @@ radioContract('the MQTT radio, over TLS,', async (): Promise<Air> => {
   return {
     open: (listener) => openMqttRadio({ url: broker.url, topic, listener, connect: quick }),
     fail: () => broker.kill(),
-    mend: () => broker.restart(),
+    restore: () => broker.restart(),
     dispose: () => broker.kill(),
   };
 });

@@ -55,7 +55,7 @@ radioContract('the MQTT radio, through Mosquitto,', async (): Promise<Air> => {
   return {
     open: (listener) => openMqttRadio({ url: broker.url, topic, listener, connect: quick }),
     fail: () => broker.kill(),
-    mend: () => broker.restart(),
+    restore: () => broker.restart(),
     dispose: () => broker.dispose(),
   };
 });
@@ -66,7 +66,7 @@ radioContract("the MQTT radio, through Mosquitto's WebSocket,", async (): Promis
   return {
     open: (listener) => openMqttRadio({ url, topic, listener, connect: quick }),
     fail: () => broker.kill(),
-    mend: () => broker.restart(),
+    restore: () => broker.restart(),
     dispose: () => broker.dispose(),
   };
 });
@@ -76,7 +76,7 @@ radioContract('the MQTT radio, through aedes,', async (): Promise<Air> => {
   return {
     open: (listener) => openMqttRadio({ url: broker.url, topic, listener, connect: quick }),
     fail: () => broker.kill(),
-    mend: () => broker.restart(),
+    restore: () => broker.restart(),
     dispose: () => broker.kill(),
   };
 });

@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { publicKeyBytes } from '../../../../firmware/config/public-key.ts';
 import {
-  isSigned,
   newReleaseKeyText,
   publicKeyOf,
   publicKeyText,
   readReleaseKey,
-  signed,
+  signMessage,
+  verifySignature,
 } from '../../../../firmware/update/signature.ts';
 import { normalize, thrownBy } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -23,22 +23,22 @@ const publicKey = publicKeyOf(publicKeyText(privateKey));
 const bytes = Buffer.from('an order');
 
 describe('a signature', () => {
-  const signature = signed('order', bytes, privateKey);
+  const signature = signMessage('order', bytes, privateKey);
 
   test('is known by the public half as the swarm file has it', () => {
-    expect(isSigned('order', bytes, signature, publicKey)).toBe(true);
+    expect(verifySignature('order', bytes, signature, publicKey)).toBe(true);
   });
 
   test('is worth nothing for other bytes, another purpose, another key, or when it is changed', () => {
     const other = publicKeyOf(publicKeyText(createPrivateKey(newReleaseKeyText())));
     const changed = Buffer.from(signature);
     changed[10]! ^= 1;
-    expect(isSigned('order', Buffer.from('an 0rder'), signature, publicKey)).toBe(false);
-    expect(isSigned('abort', bytes, signature, publicKey)).toBe(false);
-    expect(isSigned('order', bytes, signature, other)).toBe(false);
-    expect(isSigned('order', bytes, changed, publicKey)).toBe(false);
-    expect(isSigned('order', bytes, signature.subarray(1), publicKey)).toBe(false);
-    expect(isSigned('order', bytes, Buffer.alloc(0), publicKey)).toBe(false);
+    expect(verifySignature('order', Buffer.from('an 0rder'), signature, publicKey)).toBe(false);
+    expect(verifySignature('abort', bytes, signature, publicKey)).toBe(false);
+    expect(verifySignature('order', bytes, signature, other)).toBe(false);
+    expect(verifySignature('order', bytes, changed, publicKey)).toBe(false);
+    expect(verifySignature('order', bytes, signature.subarray(1), publicKey)).toBe(false);
+    expect(verifySignature('order', bytes, Buffer.alloc(0), publicKey)).toBe(false);
   });
 });
 

@@ -41,7 +41,7 @@ async function openRobot(kind: Kind, batteryPercent: number): Promise<BodyUnderT
   const notices: string[] = [];
   const connection = connectionTo(kind, [ROBOT, `${batteryPercent}`, `${SPEED}`, worldPath]);
   const opening = openProgramRobot(connection, {
-    ...{ clock: time, makeAlarm: time.makeAlarm, pads: ['p1'], leaveMs: null, mostLeaveMs: 9000 },
+    ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1'], leaveMs: null, maxLeaveMs: 9000 },
     memory: { remembered: null, store: { save: async () => {} } },
     onReport: (report) => reports.push(report),
     onNotice: (text) => notices.push(text),
@@ -71,7 +71,7 @@ async function openPad(kind: Kind): Promise<PadUnderTest> {
   });
   const { time } = world;
   const opening = openProgramPad(connectionTo(kind, [PAD, worldPath]), {
-    ...{ clock: time, makeAlarm: time.makeAlarm, onNotice() {} },
+    ...{ clock: time, makeTimer: time.makeTimer, onNotice() {} },
     onReport: (report) => reports.push(report),
   });
   const body = await world.open(opening);

@@ -10,21 +10,21 @@ const body = new VirtualBody({ ...options, requestBelow: 35, chargeTo: 90 }, 0);
 const { orders, output } = await joinRoost(path);
 let nowMs = 0;
 
-let told = '';
-function tell(always: boolean): void {
+let reported = '';
+function emitReport(always: boolean): void {
   const { place, batteryPercent: battery } = body.report(nowMs);
   const line = JSON.stringify({ place, battery });
-  if (always || line !== told) output.write(`${line}\n`);
-  told = line;
+  if (always || line !== reported) output.write(`${line}\n`);
+  reported = line;
 }
 
 joinWorld(worldPath!, (state) => {
   nowMs = state.nowMs;
-  tell(false);
+  emitReport(false);
 });
 orders.on('line', (line) => {
   const order = JSON.parse(line);
   if (order.do !== 'report') body.command({ ...order, pad: 0 }, nowMs);
-  tell(order.do === 'report');
+  emitReport(order.do === 'report');
 });
 orders.on('close', () => process.exit());

@@ -175,14 +175,14 @@ describe('nothing is found in', () => {
     await page.setViewportSize({ width: 1280, height: 900 });
     await goTo(page, '#swarm');
     await robots(page);
-    hub.tell({ broker: { up: false, sinceMs: Date.now() - 8000, reason: 'connection refused' } });
+    hub.emit({ broker: { up: false, sinceMs: Date.now() - 8000, reason: 'connection refused' } });
     await page.locator('main[data-live="no"]').waitFor();
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, forcedColors: 'none' });
       await picture(page, `not-live-${colorScheme}`);
       expect((await axeFindings(page)).join('\n')).toBe('');
     }
-    hub.tell({ broker: { up: true, sinceMs: Date.now(), reason: null } });
+    hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null } });
     await page.locator('main[data-live="yes"]').waitFor();
   });
 

@@ -68,10 +68,10 @@ describe('the charts', () => {
       ]
     `);
     // In each canvas there is ink of the colour of its first line.
-    for (const [place, colour] of ['series-1', 'series-2', 'series-1', 'asking'].entries()) {
+    for (const [index, colour] of ['series-1', 'series-2', 'series-1', 'asking'].entries()) {
       // A canvas is painted after it is added.
-      const ink = () => page.evaluate<number>(inkOf(place, colour));
-      await until(`ink in chart ${place}`, async () => (await ink()) > 50);
+      const ink = () => page.evaluate<number>(inkOf(index, colour));
+      await until(`ink in chart ${index}`, async () => (await ink()) > 50);
     }
     // And it changes with the theme.
     const light = await page.evaluate<string>(VARIABLE);
@@ -186,9 +186,9 @@ function rowsOf(region: ReturnType<Awaited<ReturnType<typeof open>>['page']['get
 const VARIABLE = "getComputedStyle(document.documentElement).getPropertyValue('--series-1')";
 
 /** How many points of a canvas have about the colour of a variable. */
-function inkOf(place: number, variable: string): string {
+function inkOf(index: number, variable: string): string {
   return `(() => {
-    const canvas = document.querySelectorAll('.ch-canvas canvas')[${place}];
+    const canvas = document.querySelectorAll('.ch-canvas canvas')[${index}];
     const hex = getComputedStyle(document.documentElement).getPropertyValue('--${variable}').trim();
     const want = [1, 3, 5].map((from) => parseInt(hex.slice(from, from + 2), 16));
     const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
@@ -213,10 +213,10 @@ function seriesOf(url: URL): SeriesAnswer | undefined {
   switch (name) {
     case 'battery': {
       const members = url.searchParams.getAll('member');
-      const falls = (place: number) => atMs.map((_, i) => 80 + 5 * (place % 4) - i / 2);
+      const falls = (index: number) => atMs.map((_, i) => 80 + 5 * (index % 4) - i / 2);
       return {
         ...base,
-        series: Object.fromEntries(members.map((id, place) => [id, falls(place)])),
+        series: Object.fromEntries(members.map((id, index) => [id, falls(index)])),
       };
     }
     case 'wait':

@@ -4,8 +4,8 @@
  */
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { understood } from '../../../../monitor/page/command-answer.ts';
-import type { Verb } from '../../../../monitor/page/swarm/command-words.ts';
+import { interpretResponse } from '../../../../monitor/page/command-answer.ts';
+import type { Verb } from '../../../../monitor/page/swarm/command-options.ts';
 import type {
   CommandAnswer,
   CommandsAnswer,
@@ -132,11 +132,11 @@ describe('live or not', () => {
 
   test('one that has lost its broker says since when, and why', async () => {
     const sinceMs = Date.UTC(2026, 0, 2, 3, 4, 5);
-    hub.tell({ broker: { up: false, sinceMs, reason: 'no broker listens at b:1883' } });
+    hub.emit({ broker: { up: false, sinceMs, reason: 'no broker listens at b:1883' } });
     await banner()
       .getByText(/03:04:05.*no broker listens at b:1883/)
       .waitFor();
-    hub.tell({ broker: { up: true, sinceMs: Date.now(), reason: null } });
+    hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null } });
     await isUp('yes');
   });
 });
@@ -187,7 +187,7 @@ describe('commands', () => {
     await enterToken('another');
     await verb('resume').click();
     await submit(form());
-    expect(await textOf(outcome('no'))).toContain(understood(401, '').error);
+    expect(await textOf(outcome('no'))).toContain(interpretResponse(401, '').error);
     await page.keyboard.press('Escape');
 
     expect(await textOf(accessButton())).toMatchInlineSnapshot(`"Commands on"`);
@@ -257,19 +257,19 @@ describe('commands', () => {
       { service: 'held' },
       { occupant: p1.occupant },
     ] as const) {
-      hub.tell({ pads: { p1: free } });
+      hub.emit({ pads: { p1: free } });
       await wake.waitFor();
-      hub.tell({ pads: { p1: { ...free, ...unfit } } });
+      hub.emit({ pads: { p1: { ...free, ...unfit } } });
       await wake.waitFor({ state: 'detached' });
     }
-    hub.tell({ pads: { p1: free } });
+    hub.emit({ pads: { p1: free } });
     await wake.click();
     expect(await textOf(form())).toMatchInlineSnapshot(
       `"Put the robot on the contacts of p1 first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts. Reason (if you like) Switch p1 on Cancel"`,
     );
     expect(hub.commands).toHaveLength(before);
     expect(await confirm()).toMatchInlineSnapshot(`"Done: wake a flat robot."`);
-    hub.tell({ pads: { p1: { ...free, waking: true } } });
+    hub.emit({ pads: { p1: { ...free, waking: true } } });
     await verb('release').click();
     expect(await textOf(dialog().locator('.occupant'))).toMatchInlineSnapshot(
       `"Power is on for a flat robot"`,
@@ -286,7 +286,7 @@ describe('commands', () => {
   test('whoever is silent hears nothing: a person looks after the robot, and writes the pad off', async () => {
     await passTokenInAddress();
     const { pads, robots } = hub.view;
-    hub.tell({
+    hub.emit({
       pads: { p1: { ...pads.p1!, online: false } },
       robots: { r1: { ...robots.r1!, online: false } },
     });

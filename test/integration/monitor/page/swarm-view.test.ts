@@ -1,8 +1,8 @@
 /** The swarm view in Chromium: shows what the hub tells, and changes with it. One page sees one swarm after the other. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { waitText } from '../../../../monitor/view/format.ts';
 import type { AlarmView, PadView, SwarmView } from '../../../../monitor/view/view.ts';
-import { waitText } from '../../../../monitor/view/words.ts';
 import { chromiumForFile, type OpenedPage, openPage, textOf } from '../../../support/browser.ts';
 import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
 import { fakeRobot, fakeSwarm } from '../../../support/fake-swarm.ts';
@@ -104,7 +104,7 @@ describe('shows', () => {
     expect(await page.locator('.alarms').count()).toBe(0);
     const warning = alarmOf({ id: 'b', severity: 'warning', text: 'its clock drifts', pad: null });
     const many = Array.from({ length: 12 }, (_, i) => alarmOf({ id: `a${i}`, text: `alarm ${i}` }));
-    hub.tell({ alarms: [...many, warning] });
+    hub.emit({ alarms: [...many, warning] });
     await page.locator('.alarm').first().waitFor();
     expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
       `"2 robots, 1 pad. 12 alarms, 1 warning below."`,
@@ -160,7 +160,7 @@ describe('shows', () => {
     await show(view);
     expect(await page.locator('.map').count()).toBe(0);
     const { r2 } = view.robots;
-    hub.tell({
+    hub.emit({
       pads: { p1: { ...view.pads.p1!, at: [4, 2] } },
       robots: { r2: { ...r2!, phase: 'approaching', pad: 'p1', wait: null, at: [9, 5] } },
     });
@@ -186,7 +186,7 @@ describe('changes', () => {
       occupant: { robot: 'r2', sinceMs: Date.now(), fence: [7, 13] },
       queue: p1.queue.slice(1).map((wait, at) => ({ ...wait, place: at + 1 })),
     };
-    hub.tell({
+    hub.emit({
       pads: { p1: next },
       robots: {
         r1: { ...r1!, phase: 'leaving', pad: null, battery: 90 },
@@ -201,10 +201,10 @@ describe('changes', () => {
     expect(await row('r1').locator('.phase').getAttribute('data-phase')).toBe('leaving');
     expect(await textOf(row('r1').locator('.battery'))).toBe('90 %');
 
-    hub.tell({ robots: { r2: null, r10: fakeRobot('r10', 'east', 4, Date.now()) } });
+    hub.emit({ robots: { r2: null, r10: fakeRobot('r10', 'east', 4, Date.now()) } });
     await row('r10').waitFor();
     await row('r2').waitFor({ state: 'detached' });
-    hub.tell({ pads: { p1: null } });
+    hub.emit({ pads: { p1: null } });
     await card('p1').waitFor({ state: 'detached' });
     expect(await textOf(page.locator('.ground .notice'))).toMatchInlineSnapshot(`"No pads."`);
   });
@@ -214,7 +214,7 @@ describe('changes', () => {
     const { r2, r3, r6 } = hub.view.robots;
     const waiting = { pad: 'p1', reason: 'pad-starting', position: 1, secondsLeft: 23 };
     const markup = '<img src=x>';
-    hub.tell({
+    hub.emit({
       robots: {
         r2: { ...r2!, waiting },
         r3: { ...r3!, waiting: { ...waiting, reason: markup } },
@@ -233,8 +233,8 @@ describe('changes', () => {
   test('after a delta that got lost the page asks anew and shows what is so', async () => {
     await show(fakeSwarm({ robots: 3 }));
     hub.loseOne();
-    hub.tell({ robots: { r3: { ...hub.view.robots.r3!, battery: 3 } } });
-    hub.tell({ robots: { r2: { ...hub.view.robots.r2!, battery: 4 } } });
+    hub.emit({ robots: { r3: { ...hub.view.robots.r3!, battery: 3 } } });
+    hub.emit({ robots: { r2: { ...hub.view.robots.r2!, battery: 4 } } });
     await row('r3').getByText('3 %', { exact: true }).waitFor();
     await row('r2').getByText('4 %', { exact: true }).waitFor();
     await page.locator('.live[data-up="yes"]').waitFor();
@@ -298,10 +298,10 @@ describe('a large swarm', () => {
     `);
     for (let i = 1500; i < 1600; i += 1) {
       const id = `r${i}`;
-      hub.tell({ robots: { [id]: { ...hub.view.robots[id]!, fault: 'a fault', battery: 7 } } });
+      hub.emit({ robots: { [id]: { ...hub.view.robots[id]!, fault: 'a fault', battery: 7 } } });
     }
     // The one that is shown comes last: when it is there, all others have been taken.
-    hub.tell({ robots: { r2: { ...hub.view.robots.r2!, fault: 'seen' } } });
+    hub.emit({ robots: { r2: { ...hub.view.robots.r2!, fault: 'seen' } } });
     await row('r2').locator('.mark.bad', { hasText: 'seen' }).waitFor();
     const seen = Number(await page.evaluate('watcher.disconnect(), window.seen'));
     expect(seen).toBeGreaterThan(0);

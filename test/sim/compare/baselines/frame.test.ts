@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { addressOf, frameOf, isFor, letterOf } from '../../../../sim/compare/baselines/frame.ts';
+import {
+  addressOf,
+  decodeFrame,
+  encodeFrame,
+  isFor,
+} from '../../../../sim/compare/baselines/frame.ts';
 import { HEADER_BYTES, TAG_BYTES } from '../../../../src/wire/frame.ts';
 
 const stations = fc.integer({ min: 2, max: 128 }).chain((robots) =>
@@ -22,7 +27,7 @@ test('a frame comes to those whom it is for, and says what was said', () => {
         fc.pre(others.length > 0);
         const address = addressOf(from, others, robots);
         const said = { from, boot, sequence: 70_000, kind: 3, address, parts };
-        const letter = letterOf(frameOf(said));
+        const letter = decodeFrame(encodeFrame(said));
         expect(letter.parts).toEqual(parts);
         expect({ ...letter, address: null }).toEqual({ ...said, address: null });
         const heard = Array.from({ length: robots + 1 }, (_, station) => station).filter(
@@ -35,6 +40,6 @@ test('a frame comes to those whom it is for, and says what was said', () => {
 });
 
 test("the smallest frame is as long as Roost's own without a body, and three bytes", () => {
-  const frame = frameOf({ from: 1, boot: 1, sequence: 1, address: 2, kind: 1, parts: [] });
+  const frame = encodeFrame({ from: 1, boot: 1, sequence: 1, address: 2, kind: 1, parts: [] });
   expect(frame.length).toBe(HEADER_BYTES + 2 + TAG_BYTES);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Letter } from '../../../../sim/compare/baselines/frame.ts';
+import type { DecodedFrame } from '../../../../sim/compare/baselines/frame.ts';
 import { Link, type LinkOptions } from '../../../../sim/compare/baselines/link.ts';
 import { Chance } from '../../../../sim/world/chance.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
@@ -36,7 +36,7 @@ test.each([
   const schedule = new Schedule();
   const saidMs: number[] = [];
   const send = (): void => void saidMs.push(schedule.nowMs);
-  const letter: Letter = { from: 0, boot: 1, sequence: 1, address, kind: 1, parts: [1, []] };
+  const letter: DecodedFrame = { from: 0, boot: 1, sequence: 1, address, kind: 1, parts: [1, []] };
   linkOn(schedule, { self: 40, random: () => 0, send }).hear(letter);
   schedule.run(1000 * FRAME_MS);
   expect(saidMs).toEqual([frames * FRAME_MS]);

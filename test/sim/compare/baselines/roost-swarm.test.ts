@@ -5,8 +5,8 @@ import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { worldOf } from '../../../../sim/compare/world.ts';
 
 test('a fault of its own code is no property of the algorithm: the comparison ends', () => {
-  const place = { profile: PROFILES.lan[0]!, robots: 3, medium: 'broadcast', seed: 1 } as const;
-  const { world } = worldOf(place);
+  const setup = { profile: PROFILES.lan[0]!, robots: 3, medium: 'broadcast', seed: 1 } as const;
+  const { world } = worldOf(setup);
   // No frame has room for half a millisecond.
   const timing = { ...world.timing, leaseMs: world.timing.leaseMs + 0.5 };
   const listener = { onEnter: () => {}, onExit: () => {} };

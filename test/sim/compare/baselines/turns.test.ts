@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Network, Process } from '../../../../sim/compare/baselines/network.ts';
-import { inTurn } from '../../../../sim/compare/baselines/turns.ts';
+import { staggerAnswers } from '../../../../sim/compare/baselines/turns.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 
 type Message = readonly ['question' | 'answer' | 'news'];
 
 interface Talker extends Process<Message> {
-  tell(): void;
+  announce(): void;
 }
 
 const ROBOTS = 4;
@@ -17,17 +17,17 @@ function saidAfter(heard: Message[0]) {
   const said: [atMs: number, robot: number, kind: string][] = [];
   for (const self of [0, 2, 3]) {
     const network: Network<Message> = {
-      ...{ self, robots: ROBOTS, others: [], isFirstLife: true, random: () => 0 },
+      ...{ self, robots: ROBOTS, others: [], isFirstIncarnation: true, random: () => 0 },
       send: (_, [kind]) => said.push([schedule.nowMs, self, kind]),
       after: (delayMs, act) => schedule.after(delayMs, act),
     };
     const start = ({ send }: Network<Message>): Talker => ({
       receive: (from) => send(from, ['answer']),
-      tell: () => send(1, ['news']),
+      announce: () => send(1, ['news']),
     });
-    const process = inTurn(network, 10, ['question'], start);
+    const process = staggerAnswers(network, 10, ['question'], start);
     process.receive(1, [heard]);
-    schedule.after(5, () => process.tell());
+    schedule.after(5, () => process.announce());
   }
   schedule.run(1000);
   return said;

@@ -11,7 +11,7 @@ import {
 } from '../../../../sim/compare/election/compare.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import type { ElectionRow } from '../../../../sim/compare/rows.ts';
-import { placeWith } from '../../../contracts/election.ts';
+import { setupWith } from '../../../contracts/election.ts';
 
 const all = candidates(nodeCrypto);
 const [bully] = all;
@@ -54,17 +54,17 @@ test('the same seed gives the same rows, and another one others', () => {
 test.each([3, 9, 32])(
   '%i robots: Roost needs a frame for each and one more, and never more',
   (robots) => {
-    const { framesPerElection, worstFrames } = electionCost(roost!, placeWith({ robots }));
+    const { framesPerElection, worstFrames } = electionCost(roost!, setupWith({ robots }));
     expect([framesPerElection, worstFrames]).toEqual([robots + 1, robots + 1]);
   },
 );
 
 test('on a channel that all share, Roost elects with fewer frames than Raft', () => {
-  const place = placeWith({ profile: PROFILES.hc12[0]!, robots: 9 });
-  const framesOf = (one: Candidate) => electionCost(one, place).framesPerElection!;
+  const setup = setupWith({ profile: PROFILES.hc12[0]!, robots: 9 });
+  const framesOf = (one: Candidate) => electionCost(one, setup).framesPerElection!;
   expect(framesOf(roost!)).toBeLessThan(framesOf(raft!));
 });
 
 test('a group that is too large for an algorithm has no row', () => {
-  expect(rowsWith({ candidates: [{ ...bully!, mostRobots: 5 }], sizes: [5, 6] })).toHaveLength(1);
+  expect(rowsWith({ candidates: [{ ...bully!, maxRobots: 5 }], sizes: [5, 6] })).toHaveLength(1);
 });

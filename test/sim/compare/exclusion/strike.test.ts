@@ -7,17 +7,17 @@ import { outcomesOf } from '../../../../sim/compare/exclusion/strike.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { STRIKES, strikesWhere } from '../../../../sim/compare/rows.ts';
 
-const PLACE = { profile: PROFILES.lan[0]!, robots: 5, medium: 'broadcast', seed: 7 } as const;
+const SETUP = { profile: PROFILES.lan[0]!, robots: 5, medium: 'broadcast', seed: 7 } as const;
 
 test('Roost goes on, and never lets two onto the pad, whatever is tried', () => {
   const roost = contenders(nodeCrypto).find(({ name }) => name === 'Roost')!;
-  const outcomes = outcomesOf(roost, PLACE);
+  const outcomes = outcomesOf(roost, SETUP);
   expect(strikesWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(STRIKES));
   expect(strikesWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(STRIKES));
 }, 60_000);
 
 describe('the textbooks', () => {
-  const outcomes = new Map(TEXTBOOKS.map((one) => [one.name, outcomesOf(one, PLACE)]));
+  const outcomes = new Map(TEXTBOOKS.map((one) => [one.name, outcomesOf(one, SETUP)]));
   const unsafe = (strike: string) =>
     [...outcomes]
       .filter(([, all]) => !all.find((one) => one.strike === strike)!.safe)

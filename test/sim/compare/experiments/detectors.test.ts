@@ -7,13 +7,13 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
   test('only a detector that waits longer after each mistake makes none any more', () => {
     const hours = 5;
     const fixed = watch('three beats', seed, hours);
-    const patient = watch('and one more after each mistake', seed, hours);
+    const adaptive = watch('and one more after each mistake', seed, hours);
     const roost = watch('Roost', seed, hours);
-    expect(patient.mistakes[0]).toBeGreaterThan(0);
-    expect(patient.mistakes.slice(1)).toEqual([0, 0, 0, 0]);
+    expect(adaptive.mistakes[0]).toBeGreaterThan(0);
+    expect(adaptive.mistakes.slice(1)).toEqual([0, 0, 0, 0]);
     for (const { mistakes } of [fixed, roost]) expect(Math.min(...mistakes)).toBeGreaterThan(0);
-    expect(patient.noticedMs).toBeGreaterThan(fixed.noticedMs);
-    expect(roost.noticedMs).toBeLessThan(patient.noticedMs);
+    expect(adaptive.noticedMs).toBeGreaterThan(fixed.noticedMs);
+    expect(roost.noticedMs).toBeLessThan(adaptive.noticedMs);
   });
 
   test('one deaf link makes two leaders, unless a majority votes', () => {

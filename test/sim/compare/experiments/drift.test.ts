@@ -9,9 +9,9 @@ const FRAMES_MS = 5;
 test.each([1, 2, 3, 4, 5, 6])(
   'the guard time is enough, and no more than that (seed %i)',
   (seed) => {
-    const chance = new Chance(seed, 'leases');
-    const leaseMs = 2000 + chance.below(30_000);
-    const drift = chance.between(3e-3, 2e-2);
+    const random = new Chance(seed, 'leases');
+    const leaseMs = 2000 + random.below(30_000);
+    const drift = random.between(3e-3, 2e-2);
     const unguarded = overlapMs(nodeCrypto, seed, { leaseMs, drift, believedDrift: 0 });
     expect(unguarded).toBeGreaterThan(2 * drift * leaseMs - FRAMES_MS);
     const guarded = overlapMs(nodeCrypto, seed, { leaseMs, drift, believedDrift: drift });

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
-import { Contest } from '../../../../sim/compare/exclusion/contest.ts';
-import { cutInTwo, type Half, rivals } from '../../../../sim/compare/experiments/partitions.ts';
+import { ExclusionRun } from '../../../../sim/compare/exclusion/exclusion-run.ts';
+import { baselines, cutInTwo, type Half } from '../../../../sim/compare/experiments/partitions.ts';
 import { worldOf } from '../../../../sim/compare/experiments/world.ts';
 
-const [highest, coordinator, token, roost, guardedByRobots] = rivals(nodeCrypto);
+const [highest, coordinator, token, roost, guardedByRobots] = baselines(nodeCrypto);
 const HALVES: readonly Half[] = ['majority', 'minority'];
 
 test('without a cut the highest robot that is heard lets in one at a time', () => {
   const world = worldOf(5, 1);
-  const contest = new Contest(highest!, world, { wants: 'all', stayMs: 1000, pauseMs: 1000 });
+  const contest = new ExclusionRun(highest!, world, { wants: 'all', stayMs: 1000, pauseMs: 1000 });
   world.schedule.run(60_000);
   expect(contest.entries.length).toBeGreaterThan(50);
   expect(contest.overlapMs).toBeNull();
@@ -23,9 +23,9 @@ describe.each([11, 12, 13])('a swarm is cut in two (seed %i)', (seed) => {
   });
 
   test('who has no leases waits for somebody in the other half until the cut is over', () => {
-    for (const rival of [coordinator!, token!])
+    for (const baseline of [coordinator!, token!])
       for (const padIn of HALVES) {
-        const { visits, safe, allServedMs } = cutInTwo(rival, seed, padIn);
+        const { visits, safe, allServedMs } = cutInTwo(baseline, seed, padIn);
         expect(safe).toBe(true);
         expect(visits.majority + visits.minority).toBeLessThan(5);
         expect(allServedMs).toBeLessThan(15_000);

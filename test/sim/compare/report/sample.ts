@@ -9,7 +9,7 @@ import {
   type Verdict,
 } from '../../../../sim/compare/rows.ts';
 
-const place = { medium: 'broadcast', profile: 'hall' } as const;
+const setup = { medium: 'broadcast', profile: 'hall' } as const;
 
 export function outcomes<Name extends string = Strike>(
   parts: Partial<Verdict> = {},
@@ -24,7 +24,7 @@ export function outcomes<Name extends string = Strike>(
 export function exclusionRow(parts: Partial<ExclusionRow> = {}): ExclusionRow {
   const { robots = 5 } = parts;
   return {
-    ...{ ...place, algorithm: 'quick', robots, struckRobots: 5, outcomes: outcomes(), churn: null },
+    ...{ ...setup, algorithm: 'quick', robots, struckRobots: 5, outcomes: outcomes(), churn: null },
     ...{ framesPerEntry: robots, bytesPerEntry: 40 * robots, aloneFramesPerEntry: 3 },
     ...{ theory: { formula: 'N', frames: robots }, idleFramesPerMinute: 0 },
     ...{ clientDelayMs: 20, syncDelayMs: 10, waitP50Ms: 30, waitP99Ms: 60, waitMaxMs: 80 },
@@ -36,7 +36,7 @@ export function exclusionRow(parts: Partial<ExclusionRow> = {}): ExclusionRow {
 export function electionRow(parts: Partial<ElectionRow> = {}): ElectionRow {
   const { robots = 5 } = parts;
   return {
-    ...{ ...place, algorithm: 'loud', robots, struckRobots: 5 },
+    ...{ ...setup, algorithm: 'loud', robots, struckRobots: 5 },
     ...{ outcomes: outcomes({}, ELECTION_STRIKES) },
     ...{ framesPerElection: robots ** 2, worstFrames: 2 * robots ** 2 },
     ...{ electionMs: 900, worstMs: 2000, theory: { formula: 'N²', frames: robots ** 2 } },

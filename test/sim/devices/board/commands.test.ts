@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { HELP, type Names, parseCommand } from '../../../../sim/devices/board/commands.ts';
 import {
-  type Happening,
+  type BoardBenchEvent,
   jsonLine,
   type Statistics,
   textLine,
-} from '../../../../sim/devices/board/tell.ts';
+} from '../../../../sim/devices/board/events.ts';
 
 const NAMES: Names = {
   robots: ['r1', 'r2'],
@@ -125,7 +125,7 @@ const STATISTICS: Statistics = {
 };
 
 describe('what is told', () => {
-  test.each<[happening: Happening]>([
+  test.each<[happening: BoardBenchEvent]>([
     [{ event: 'relay', board: 'p1', closed: true }],
     [{ event: 'relay', board: 'p1', closed: false }],
     [{ event: 'coil', board: 'p1', on: true }],
@@ -147,12 +147,12 @@ describe('what is told', () => {
     [{ event: 'closed', board: 'r2' }],
     [{ event: 'start', board: 'r2' }],
     [{ event: 'trouble', board: 'r2', reason: 'no pty' }],
-  ])('%j', (happening) => {
-    expect(textLine(happening, 4812.4)).toMatchSnapshot();
-    expect(JSON.parse(jsonLine(happening, 1234.56789))).toEqual({
+  ])('%j', (benchEvent) => {
+    expect(textLine(benchEvent, 4812.4)).toMatchSnapshot();
+    expect(JSON.parse(jsonLine(benchEvent, 1234.56789))).toEqual({
       schemaVersion: 1,
       mono: 1234.568,
-      ...happening,
+      ...benchEvent,
     });
   });
 

@@ -1,7 +1,7 @@
 /** What commands do to the world: each is felt, and each can be taken back. */
 import { describe, expect, test } from 'vitest';
 import { type Names, parseCommand } from '../../../../sim/devices/board/commands.ts';
-import { strike, type WorldCommand } from '../../../../sim/devices/board/faults.ts';
+import { applyWorldCommand, type WorldCommand } from '../../../../sim/devices/board/faults.ts';
 import { padBoard, robotBoard, Scene } from './stage.ts';
 
 function sceneOf(robot = 'robot-uno') {
@@ -19,7 +19,8 @@ function sceneOf(robot = 'robot-uno') {
     boards: ['r1', 'p1'],
     switches: ['p2'],
   };
-  const type = (line: string) => strike(parseCommand(line, names) as WorldCommand, scene.roster);
+  const type = (line: string) =>
+    applyWorldCommand(parseCommand(line, names) as WorldCommand, scene.roster);
   const pass = (ms: number) => world.advance(world.nowMs + ms);
   const drive = (id: string, power: number) => {
     scene.robot(id).drive(power, power, world.nowMs);
@@ -31,14 +32,14 @@ function sceneOf(robot = 'robot-uno') {
 test('put, take: somebody carries a robot; one pad is for one robot', () => {
   const { type, robot, scene } = sceneOf();
   expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 stands on p1"`);
-  expect(robot.way.touches).toBe('p1');
+  expect(robot.track.touches).toBe('p1');
   expect(() => type('put r2 p1')).toThrowErrorMatchingInlineSnapshot(
     `[Error: r1 stands there; take r1 away first]`,
   );
   expect(type('put r2 p2')).toMatchInlineSnapshot(`"r2 stands on p2"`);
   expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 stands on p1"`);
   expect(type('take r1')).toMatchInlineSnapshot(`"r1 is at its work"`);
-  expect(robot.way.touches).toBe(null);
+  expect(robot.track.touches).toBe(null);
   expect(type('put r2 p1')).toMatchInlineSnapshot(`"r2 stands on p1"`);
   expect(scene.of('contact').map(({ board, closed }) => `${board} ${closed}`)).toEqual([
     'p1 true',
@@ -155,7 +156,7 @@ test('miss: so many times, and then it finds the contacts; aim: which pad', () =
     'outside null',
     'pad p2',
   ]);
-  expect(robot.way.touches).toBe('p2');
+  expect(robot.track.touches).toBe('p2');
   expect(type('aim r1 any')).toMatchInlineSnapshot(`"r1 drives to the first pad that is free"`);
   expect(robot.aim).toBe(null);
 });

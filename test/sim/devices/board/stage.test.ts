@@ -1,10 +1,10 @@
 /** The world and its boards in one time. */
 import { expect, test } from 'vitest';
-import { makeRoster } from '../../../../sim/devices/board/roster.ts';
+import { makeBenchSetup } from '../../../../sim/devices/board/setup.ts';
 import { Stage, type StageBoard } from '../../../../sim/devices/board/stage.ts';
 
 function stageWith(makeBoard: (nowMs: () => number) => StageBoard) {
-  const { world } = makeRoster({
+  const { world } = makeBenchSetup({
     members: [],
     bodies: { robots: ['r1'], pads: ['p1'] },
     speed: 1,
@@ -13,7 +13,7 @@ function stageWith(makeBoard: (nowMs: () => number) => StageBoard) {
     seed: 1,
     nowMs: 100,
     onChange: () => {},
-    onHappening: () => {},
+    onBenchEvent: () => {},
   });
   const stage = new Stage(world, [makeBoard(() => world.nowMs)]);
   return { world, stage };
@@ -29,7 +29,7 @@ test('pins see every bounce of a contact, however far time is moved at once', ()
     advance: () => {},
   }));
   stage.advance(105);
-  world.robots[0]!.way.put('p1');
+  world.robots[0]!.track.put('p1');
   world.settle();
   stage.advance(150);
   expect(seen).toEqual([false, true, false, true, false, true]);

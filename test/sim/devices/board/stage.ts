@@ -4,10 +4,10 @@ import { readBoardFile } from '../../../../firmware/config/board-file.ts';
 import { shippedBoardFile } from '../../../../firmware/config/default-boards.ts';
 import type { PadBoard, RobotBoard } from '../../../../hardware/board/board.ts';
 import { SafeFirmata } from '../../../../hardware/link/safe-firmata.ts';
+import { type BoardBenchEvent, eventOfChange } from '../../../../sim/devices/board/events.ts';
 import { type FirmwareName, firmwareHex } from '../../../../sim/devices/board/mcu/firmware.ts';
-import { makeRoster, type Roster } from '../../../../sim/devices/board/roster.ts';
+import { type BenchSetup, makeBenchSetup } from '../../../../sim/devices/board/setup.ts';
 import { Stage } from '../../../../sim/devices/board/stage.ts';
-import { type Happening, physical } from '../../../../sim/devices/board/tell.ts';
 import type { VirtualBoard } from '../../../../sim/devices/board/virtual-board.ts';
 import { emulatedPort } from './mcu/port.ts';
 import type { Firmata } from './mcu/stage.ts';
@@ -37,23 +37,23 @@ export interface SceneOptions {
 }
 
 /** One happening. */
-export interface Told {
+export interface Reported {
   readonly atMs: number;
   readonly [field: string]: unknown;
 }
 
 export class Scene {
-  readonly roster: Roster;
+  readonly roster: BenchSetup;
   readonly stage: Stage;
-  readonly happenings: (Happening & { readonly atMs: number })[] = [];
+  readonly benchEvents: (BoardBenchEvent & { readonly atMs: number })[] = [];
 
   constructor(options: SceneOptions) {
     const { robots = {}, pads = {}, bodies = { robots: [], pads: [] }, firmware } = options;
     const hexFor = ({ deadMan }: RobotBoard | PadBoard) =>
       firmwareHex(firmware ?? (deadMan.kind === 'firmware' ? 'roost' : 'standard'));
-    const tell = (happening: Happening, atMs: number) =>
-      this.happenings.push({ ...happening, atMs });
-    this.roster = makeRoster({
+    const report = (benchEvent: BoardBenchEvent, atMs: number) =>
+      this.benchEvents.push({ ...benchEvent, atMs });
+    this.roster = makeBenchSetup({
       members: [
         ...Object.entries(robots).map(
           ([id, board]) => ({ id, board, role: 'robot', hex: hexFor(board) }) as const,
@@ -68,8 +68,8 @@ export class Scene {
       driveMs: options.driveMs ?? 3000,
       seed: 1,
       nowMs: 0,
-      onChange: (change, atMs) => tell(physical(change), atMs),
-      onHappening: (happening) => tell(happening, this.roster.world.nowMs),
+      onChange: (change, atMs) => report(eventOfChange(change), atMs),
+      onBenchEvent: (benchEvent) => report(benchEvent, this.roster.world.nowMs),
     });
     this.stage = new Stage(this.roster.world, this.roster.boards);
   }
@@ -91,8 +91,8 @@ export class Scene {
   }
 
   /** What happened of this kind, in order. */
-  of(event: Happening['event']): Told[] {
-    return this.happenings.filter((happening) => happening.event === event) as Told[];
+  of(event: BoardBenchEvent['event']): Reported[] {
+    return this.benchEvents.filter((benchEvent) => benchEvent.event === event) as Reported[];
   }
 
   /** Time passes, and what listens at ports is told. */

@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { HELP, parseCommand } from '../../../../sim/devices/ether/commands.ts';
 import {
-  type Happening,
+  type EtherBenchEvent,
   jsonLine,
   statisticsText,
   textLine,
-} from '../../../../sim/devices/ether/tell.ts';
+} from '../../../../sim/devices/ether/events.ts';
 
 const NAMES = ['r1', 'r2', 'p1'];
 
@@ -72,7 +72,7 @@ const STATISTICS = {
 };
 
 describe('what it tells', () => {
-  const cases: readonly [Happening, json: object][] = [
+  const cases: readonly [EtherBenchEvent, json: object][] = [
     [
       { event: 'ready', ports: [{ id: 'r1', path: '/tmp/r1' }] },
       { event: 'ready', ports: [{ id: 'r1', path: '/tmp/r1' }] },
@@ -122,9 +122,9 @@ describe('what it tells', () => {
     ],
   ];
 
-  test.each(cases)('%j', (happening, json) => {
-    expect(textLine(happening, 1500, NAMES)).toMatchSnapshot();
-    const line = jsonLine(happening, 1500.00042, NAMES);
+  test.each(cases)('%j', (benchEvent, json) => {
+    expect(textLine(benchEvent, 1500, NAMES)).toMatchSnapshot();
+    const line = jsonLine(benchEvent, 1500.00042, NAMES);
     expect(line).not.toContain('\n');
     expect(JSON.parse(line)).toEqual({ schemaVersion: 1, atMs: 1500, ...json });
   });

@@ -224,22 +224,22 @@ describe('receive', () => {
 
 describe('over the ether', () => {
   const profile = RADIO_PROFILES.xbee;
-  const told = (stage: EtherStage, station: number) => framesIn(stage.read(station)).map(hex);
+  const reported = (stage: EtherStage, station: number) => framesIn(stage.read(station)).map(hex);
 
   test('a broadcast comes to all, and its status to the sender', () => {
     const stage = new EtherStage({ family: 'xbee', profile });
     stage.write(0, apiFrame(unhex('01 01 FF FF 00 7E 7D 11 13')));
     stage.run(100);
-    expect(told(stage, 0)).toEqual(['89 01 00']);
-    expect(told(stage, 1)).toEqual(['81 00 00 3C 02 7E 7D 11 13']);
-    expect(told(stage, 2)).toEqual(['81 00 00 3C 02 7E 7D 11 13']);
+    expect(reported(stage, 0)).toEqual(['89 01 00']);
+    expect(reported(stage, 1)).toEqual(['81 00 00 3C 02 7E 7D 11 13']);
+    expect(reported(stage, 2)).toEqual(['81 00 00 3C 02 7E 7D 11 13']);
   });
 
   test('it works on the air of any radio', () => {
     const stage = new EtherStage({ family: 'xbee', profile: RADIO_PROFILES.hc12 });
     stage.write(0, apiFrame(unhex('01 01 FF FF 00 55')));
     stage.run(500);
-    expect(told(stage, 1)).toEqual(['81 00 00 3C 02 55']);
+    expect(reported(stage, 1)).toEqual(['81 00 00 3C 02 55']);
   });
 
   test('a channel without end of noise is a CCA failure', () => {
@@ -248,7 +248,7 @@ describe('over the ether', () => {
     stage.run(10);
     stage.write(0, apiFrame(unhex('01 01 FF FF 00 55')));
     stage.run(100);
-    expect(told(stage, 0)).toEqual(['89 01 02']);
+    expect(reported(stage, 0)).toEqual(['89 01 02']);
   });
 
   test.each([
@@ -260,8 +260,8 @@ describe('over the ether', () => {
     stage.run(100);
     stage.write(0, apiFrame(unhex('01 01 FF FF 00 55')));
     stage.run(100);
-    expect(told(stage, 1)).toEqual([answer]);
-    expect(told(stage, 2)).toHaveLength(1);
+    expect(reported(stage, 1)).toEqual([answer]);
+    expect(reported(stage, 2)).toHaveLength(1);
   });
 });
 

@@ -39,7 +39,7 @@ class Days {
     charging: boolean | null,
   ): void {
     this.nowMs += afterMs;
-    this.planner.look({ ...AWAY, batteryPercent, charging }, activity, this.nowMs);
+    this.planner.observe({ ...AWAY, batteryPercent, charging }, activity, this.nowMs);
   }
 }
 
@@ -47,25 +47,25 @@ describe('asking early', () => {
   it('rests on the turns that it had', () => {
     // Half an hour each: with two ahead, some 40 minutes at one percent each are not enough.
     const days = new Days().work(90, 35).turn(35, 90, 0.5);
-    expect(days.planner.asks(50, 2)).toBe(true);
-    expect(days.planner.asks(50, 0)).toBe(false);
-    expect(days.planner.asks(null, 2)).toBe(false);
+    expect(days.planner.shouldRequest(50, 2)).toBe(true);
+    expect(days.planner.shouldRequest(50, 0)).toBe(false);
+    expect(days.planner.shouldRequest(null, 2)).toBe(false);
     // And short turns on short ones.
     const short = new Days().work(90, 35).turn(35, 90, 0.05);
-    expect(short.planner.asks(50, 2)).toBe(false);
+    expect(short.planner.shouldRequest(50, 2)).toBe(false);
   });
 
   it('does not take a turn without docking for a short visit', () => {
     const days = new Days().work(90, 35).turn(35, 90, 0.5);
     for (let turn = 0; turn < 20; turn += 1) days.turn(50, 50, 0, false);
     days.turn(35, 90, 0.5);
-    expect(days.planner.asks(50, 2)).toBe(true);
+    expect(days.planner.shouldRequest(50, 2)).toBe(true);
   });
 
   it('waits until some of what it got is used up', () => {
     const days = new Days().work(90, 35).turn(35, 90, 0.5).turn(35, 60, 0.5);
-    expect(days.planner.asks(58, 4)).toBe(false);
-    expect(days.planner.asks(55, 4)).toBe(true);
+    expect(days.planner.shouldRequest(58, 4)).toBe(false);
+    expect(days.planner.shouldRequest(55, 4)).toBe(true);
   });
 });
 
@@ -85,22 +85,25 @@ describe('a pad that gave nothing', () => {
 
   it('is kept off, longer each time, until it gives charge again', () => {
     const days = new Days();
-    days.planner.gaveNothing(0, 'no-charge', days.nowMs);
-    expect([days.planner.keepsOff(0, 1), days.planner.keepsOff(1, 1)]).toEqual([true, false]);
-    days.planner.gaveNothing(0, 'no-charge', days.nowMs);
+    days.planner.noteStall(0, 'no-charge', days.nowMs);
+    expect([days.planner.isBackingOff(0, 1), days.planner.isBackingOff(1, 1)]).toEqual([
+      true,
+      false,
+    ]);
+    days.planner.noteStall(0, 'no-charge', days.nowMs);
     expect(offMs(days)).toBe(2 * MINUTE_MS);
     days.planner.docked({ ...AWAY, place: 'docked', batteryPercent: 30 }, 0, days.nowMs);
     expect(days.planner.noteProof(0)).toBe(false);
     days.look(32, 'charging', 0, true);
     expect(days.planner.noteProof(0)).toBe(true);
     expect(days.planner.nextTryMs(days.nowMs)).toBeNull();
-    days.planner.gaveNothing(0, 'no-charge', days.nowMs);
+    days.planner.noteStall(0, 'no-charge', days.nowMs);
     expect(offMs(days)).toBe(MINUTE_MS);
   });
 
   it('by the gauge alone is kept off for as long as that took to notice', () => {
     const days = new Days();
-    days.planner.gaveNothing(0, 'no-gain', days.nowMs);
+    days.planner.noteStall(0, 'no-gain', days.nowMs);
     expect(offMs(days)).toBe(10 * MINUTE_MS);
   });
 });

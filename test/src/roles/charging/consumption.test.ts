@@ -5,7 +5,7 @@ import {
   type Consumption,
   gainPerMs,
   learnConsumption,
-  NOTHING_LEARNED,
+  UNKNOWN_CONSUMPTION,
   untilCriticalMs,
 } from '../../../../src/roles/charging/consumption.ts';
 
@@ -31,13 +31,13 @@ const down = (from: number, to: number): number[] =>
   Array.from({ length: from - to + 1 }, (_, index) => from - index);
 
 /** Draws one percent a minute at work, and one in ten minutes at rest. */
-const worker = spend(NOTHING_LEARNED, 'working', down(90, 80), MINUTE_MS);
+const worker = spend(UNKNOWN_CONSUMPTION, 'working', down(90, 80), MINUTE_MS);
 const both = spend(worker, 'resting', down(30, 20), 10 * MINUTE_MS, 20 * MINUTE_MS);
 
 describe('until it is critical', () => {
   it('nothing is said before the robot was seen at work', () => {
-    expect(untilCriticalMs(NOTHING_LEARNED, 80, LEVELS)).toBeNull();
-    const rested = spend(NOTHING_LEARNED, 'resting', down(30, 20), MINUTE_MS);
+    expect(untilCriticalMs(UNKNOWN_CONSUMPTION, 80, LEVELS)).toBeNull();
+    const rested = spend(UNKNOWN_CONSUMPTION, 'resting', down(30, 20), MINUTE_MS);
     expect(untilCriticalMs(rested, 80, LEVELS)).toBeNull();
   });
 
@@ -70,7 +70,7 @@ describe('what is learned', () => {
 
   it('is measured only while one thing goes on', () => {
     // One percent between any two looks; but in between it drove.
-    let known = NOTHING_LEARNED;
+    let known = UNKNOWN_CONSUMPTION;
     for (let minute = 0; minute < 20; minute += 1)
       known = learnConsumption(
         known,
@@ -88,7 +88,7 @@ describe('what is learned', () => {
   });
 
   it('stays the same object while there is nothing new', () => {
-    expect(learnConsumption(NOTHING_LEARNED, 5, null, 'working')).toBe(NOTHING_LEARNED);
-    expect(learnConsumption(NOTHING_LEARNED, 5, 50, null)).toBe(NOTHING_LEARNED);
+    expect(learnConsumption(UNKNOWN_CONSUMPTION, 5, null, 'working')).toBe(UNKNOWN_CONSUMPTION);
+    expect(learnConsumption(UNKNOWN_CONSUMPTION, 5, 50, null)).toBe(UNKNOWN_CONSUMPTION);
   });
 });

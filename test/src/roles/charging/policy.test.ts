@@ -1,8 +1,8 @@
 /** Whose turn is next, as each policy sees it. */
 import { describe, expect, it, test } from 'vitest';
 import {
-  addTime,
-  fade,
+  addIdleSample,
+  decayIdleness,
   idleShareOf,
   NEVER_IDLE,
   type Need,
@@ -65,13 +65,13 @@ test('every policy has a name that a swarm file may say', () => {
 describe('the share of its time that a robot stood idle', () => {
   it('is 0 at first, and then what it is', () => {
     expect(idleShareOf(NEVER_IDLE)).toBe(0);
-    const known = addTime(addTime(NEVER_IDLE, 30, true), 90, false);
+    const known = addIdleSample(addIdleSample(NEVER_IDLE, 30, true), 90, false);
     expect(idleShareOf(known)).toBe(0.25);
   });
 
   it('forgets older visits', () => {
-    const waited = fade(addTime(NEVER_IDLE, 100, true));
-    expect(idleShareOf(addTime(waited, 50, false))).toBe(0.5);
-    expect(idleShareOf(addTime(fade(waited), 75, false))).toBe(0.25);
+    const waited = decayIdleness(addIdleSample(NEVER_IDLE, 100, true));
+    expect(idleShareOf(addIdleSample(waited, 50, false))).toBe(0.5);
+    expect(idleShareOf(addIdleSample(decayIdleness(waited), 75, false))).toBe(0.25);
   });
 });

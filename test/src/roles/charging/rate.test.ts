@@ -1,9 +1,9 @@
 /** A rate is learned from whole percents, and neither jumps nor noise nor a single look move it by much. */
 import { describe, expect, it } from 'vitest';
 import {
-  atMostPerMsOf,
-  lookAtGauge,
-  lookAway,
+  addReading,
+  endSample,
+  maxPerMsOf,
   perMsOf,
   type Rate,
   UNKNOWN_RATE,
@@ -32,7 +32,7 @@ function watch(
 ): Rate {
   let known = rate;
   for (let atMs = 0; atMs <= forMs; atMs += 1000)
-    known = lookAtGauge(known, fromMs + atMs, shown(fromPercent - perMs * atMs, atMs), -1);
+    known = addReading(known, fromMs + atMs, shown(fromPercent - perMs * atMs, atMs), -1);
   return known;
 }
 
@@ -55,7 +55,7 @@ describe('a rate', () => {
   it('of a battery that fills is learned as well', () => {
     let known = UNKNOWN_RATE;
     for (let percent = 30; percent < 45; percent += 1)
-      known = lookAtGauge(known, percent * MINUTE_MS, percent, 1);
+      known = addReading(known, percent * MINUTE_MS, percent, 1);
     expect(perMsOf(known)).toBeCloseTo(SLOW, 9);
   });
 
@@ -80,18 +80,18 @@ describe('what is no sample', () => {
     ['another battery was put in', 100],
     ['the gauge tells nonsense', 20],
   ])('%s', (_, percent) => {
-    let known = lookAtGauge(learned, 20 * MINUTE_MS + 500, percent, -1);
+    let known = addReading(learned, 20 * MINUTE_MS + 500, percent, -1);
     expect(perMsOf(known)).toBe(perMsOf(learned));
     // Nor is what follows measured from there, until the gauge has changed.
-    known = lookAtGauge(known, 20 * MINUTE_MS + 1000, percent - 1, -1);
-    known = lookAtGauge(known, 20 * MINUTE_MS + 1500, percent - 2, -1);
+    known = addReading(known, 20 * MINUTE_MS + 1000, percent - 1, -1);
+    known = addReading(known, 20 * MINUTE_MS + 1500, percent - 2, -1);
     expect(perMsOf(known)).toBe(perMsOf(learned));
   });
 
   it('a gauge that goes the wrong way', () => {
     let known = learned;
     for (let step = 1; step < 30; step += 1)
-      known = lookAtGauge(known, 20 * MINUTE_MS + step * 100, 70 + step, -1);
+      known = addReading(known, 20 * MINUTE_MS + step * 100, 70 + step, -1);
     expect(perMsOf(known)).toBe(perMsOf(learned));
     // From its top on it is measured again.
     const fall = { fromPercent: 99, perMs: SLOW, forMs: 32 * MINUTE_MS, fromMs: 21 * MINUTE_MS };
@@ -99,18 +99,18 @@ describe('what is no sample', () => {
   });
 
   it('time in which the battery was used for something else', () => {
-    const away = lookAway(learned, 21 * MINUTE_MS);
-    let known = lookAtGauge(away, 100 * MINUTE_MS, 70, -1);
-    known = lookAtGauge(known, 100.5 * MINUTE_MS, 69, -1);
-    known = lookAtGauge(known, 102.5 * MINUTE_MS, 67, -1);
+    const away = endSample(learned, 21 * MINUTE_MS);
+    let known = addReading(away, 100 * MINUTE_MS, 70, -1);
+    known = addReading(known, 100.5 * MINUTE_MS, 69, -1);
+    known = addReading(known, 102.5 * MINUTE_MS, 67, -1);
     expect(perMsOf(known)).toBeCloseTo(SLOW, 6);
-    expect(lookAway(UNKNOWN_RATE, 5)).toBe(UNKNOWN_RATE);
+    expect(endSample(UNKNOWN_RATE, 5)).toBe(UNKNOWN_RATE);
   });
 
   it('many reports at one moment, as a process finds them that has slept', () => {
     let known = learned;
     for (let percent = 68; percent > 60; percent -= 1)
-      known = lookAtGauge(known, 25 * MINUTE_MS, percent, -1);
+      known = addReading(known, 25 * MINUTE_MS, percent, -1);
     expect(perMsOf(known)! / SLOW).toBeGreaterThan(0.6);
     expect(perMsOf(known)! / SLOW).toBeLessThan(1.5);
   });
@@ -120,33 +120,33 @@ it('a single sample moves what is known by half of it at most, however wrong it 
   const learned = watch(UNKNOWN_RATE, { fromPercent: 90, perMs: SLOW, forMs: 20 * MINUTE_MS });
   const before = perMsOf(learned)!;
   const { percent } = learned.from!;
-  const hurried = lookAtGauge(learned, learned.from!.atMs + 10, percent - 3, -1);
+  const hurried = addReading(learned, learned.from!.atMs + 10, percent - 3, -1);
   expect(perMsOf(hurried)! / before).toBeCloseTo(1.5, 6);
-  const dawdled = lookAtGauge(learned, learned.from!.atMs + 1e9, percent - 2, -1);
+  const dawdled = addReading(learned, learned.from!.atMs + 1e9, percent - 2, -1);
   expect(perMsOf(dawdled)! / before).toBeCloseTo(5 / 6, 6);
 });
 
 describe('at most', () => {
   it('nothing is known before it was looked at', () => {
-    expect(atMostPerMsOf(UNKNOWN_RATE)).toBe(Number.POSITIVE_INFINITY);
-    const begun = lookAtGauge(UNKNOWN_RATE, 0, 30, -1);
-    expect(atMostPerMsOf(lookAway(begun, 0))).toBe(Number.POSITIVE_INFINITY);
+    expect(maxPerMsOf(UNKNOWN_RATE)).toBe(Number.POSITIVE_INFINITY);
+    const begun = addReading(UNKNOWN_RATE, 0, 30, -1);
+    expect(maxPerMsOf(endSample(begun, 0))).toBe(Number.POSITIVE_INFINITY);
   });
 
   it('is a percent more than it has moved, in the time that it took', () => {
-    const still = lookAtGauge(UNKNOWN_RATE, 0, 30, -1);
-    expect(atMostPerMsOf(lookAway(still, 20 * MINUTE_MS))).toBeCloseTo(1 / (20 * MINUTE_MS), 12);
-    const moved = lookAtGauge(still, 10 * MINUTE_MS, 29, -1);
+    const still = addReading(UNKNOWN_RATE, 0, 30, -1);
+    expect(maxPerMsOf(endSample(still, 20 * MINUTE_MS))).toBeCloseTo(1 / (20 * MINUTE_MS), 12);
+    const moved = addReading(still, 10 * MINUTE_MS, 29, -1);
     // Measured from the change on.
-    expect(atMostPerMsOf(lookAway(moved, 20 * MINUTE_MS))).toBeCloseTo(1 / (10 * MINUTE_MS), 12);
+    expect(maxPerMsOf(endSample(moved, 20 * MINUTE_MS))).toBeCloseTo(1 / (10 * MINUTE_MS), 12);
   });
 
   it('is what the longest rest has shown, and what was learned once that is known', () => {
-    let known = lookAway(lookAtGauge(UNKNOWN_RATE, 0, 30, -1), 20 * MINUTE_MS);
-    known = lookAway(lookAtGauge(known, 40 * MINUTE_MS, 30, -1), 41 * MINUTE_MS);
-    expect(atMostPerMsOf(known)).toBeCloseTo(1 / (20 * MINUTE_MS), 12);
+    let known = endSample(addReading(UNKNOWN_RATE, 0, 30, -1), 20 * MINUTE_MS);
+    known = endSample(addReading(known, 40 * MINUTE_MS, 30, -1), 41 * MINUTE_MS);
+    expect(maxPerMsOf(known)).toBeCloseTo(1 / (20 * MINUTE_MS), 12);
     const learned = watch(known, { fromPercent: 90, perMs: SLOW, forMs: 20 * MINUTE_MS });
-    expect(atMostPerMsOf(learned)).toBeCloseTo(SLOW, 6);
+    expect(maxPerMsOf(learned)).toBeCloseTo(SLOW, 6);
   });
 });
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { MOST_SETTINGS_BYTES } from '../../../../firmware/config/text/read-file.ts';
+import { MAX_SETTINGS_BYTES } from '../../../../firmware/config/text/read-file.ts';
 import { run } from '../../../bin/run-roost.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
@@ -10,7 +10,7 @@ const folder = scratchFolder();
 test('a swarm file of the largest size loads with the heap that Node.js has in 512 MB', async () => {
   let text = 'swarm: big\nkey: { env: KEY }\nradio: { mqtt: "mqtt://hub" }\nzones:\n';
   let zones = 0;
-  for (; text.length < MOST_SETTINGS_BYTES - 4000; zones += 1) {
+  for (; text.length < MAX_SETTINGS_BYTES - 4000; zones += 1) {
     text += `  z${zones}:\n    pads: [{ id: p${zones}, board: virtual }]\n    robots:\n`;
     for (let robot = 0; robot < 64; robot += 1)
       text += `      - { id: r${zones}-${robot}, board: virtual }\n`;

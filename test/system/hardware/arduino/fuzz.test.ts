@@ -78,20 +78,20 @@ describe.each([
   it('closes no relay, and hangs nothing', () => {
     let tried = 0;
     for (let seed = 1; seed <= SEEDS; seed += 1) {
-      const chance = { word: seed };
-      const next = () => nextUint32(chance);
+      const random = { word: seed };
+      const next = () => nextUint32(random);
       const bytes = make(next);
       if (grantsTime(bytes)) continue;
       tried += 1;
       const bench = new Bench();
       const problem = (what: string) => `seed ${seed}: ${what}`;
-      bench.tell(say.arm(8, LOW, 2000));
+      bench.send(say.arm(8, LOW, 2000));
       bench.arduino.feed(Uint8Array.from(bytes));
       bench.pass(bytes.length * 0.175 + 20);
       const levels = bench.changes.filter(({ pin }) => pin === 'D8').map(({ level }) => level);
       expect(levels, problem('the relay')).toEqual(['low']);
       // Whatever the line was left in, the next command is understood; buffers run empty first.
-      bench.tell(say.reset());
+      bench.send(say.reset());
       bench.pass(300);
       const state = bench.state();
       expect(state, problem('the state')).toMatchObject({
@@ -100,7 +100,7 @@ describe.each([
         resetCause: 1,
         trips: 0,
       });
-      bench.tell(say.arm(8, LOW, 2000), say.grant(1, 50), say.level(8, HIGH));
+      bench.send(say.arm(8, LOW, 2000), say.grant(1, 50), say.level(8, HIGH));
       expect(bench.arduino.level('D8'), problem('after a grant')).toBe('high');
       bench.pass(60);
       expect(bench.arduino.level('D8'), problem('after its end')).toBe('low');
@@ -112,11 +112,11 @@ describe.each([
 it('finds its way back after a flood of every length', () => {
   for (let length = 0; length < 260; length += 7) {
     const bench = new Bench();
-    bench.tell(say.arm(8, LOW, 2000));
+    bench.send(say.arm(8, LOW, 2000));
     bench.arduino.feed(Uint8Array.of(0xf0, 0x0b, 2, ...new Array<number>(length).fill(1)));
     bench.pass((length + 3) * 0.175 + 5);
     // Its end would make a grant of it, if the start were still kept.
-    bench.tell([0x7f, 0xf7], say.level(8, HIGH));
+    bench.send([0x7f, 0xf7], say.level(8, HIGH));
     expect(bench.arduino.level('D8')).toBe('low');
     expect(bench.state()).toMatchObject({ granted: false, resetCause: 1 });
   }
@@ -125,16 +125,16 @@ it('finds its way back after a flood of every length', () => {
 it('makes no message of the tail of one that is too long', () => {
   for (let length = 60; length < 90; length += 1) {
     const bench = new Bench();
-    bench.tell(say.arm(8, LOW, 2000));
+    bench.send(say.arm(8, LOW, 2000));
     const [, ...grant] = say.grant(1, 1000);
-    bench.tell([0xf0, ...new Array<number>(length).fill(1), ...grant], say.level(8, HIGH));
+    bench.send([0xf0, ...new Array<number>(length).fill(1), ...grant], say.level(8, HIGH));
     expect(bench.arduino.level('D8'), `${length} bytes before it`).toBe('low');
   }
 });
 
 it('makes no message of two halves with a hole between', () => {
   const bench = new Bench();
-  bench.tell(say.arm(8, LOW, 2000), [0xf0, 0x78, 0x7f, 0x7f, 0xf7]);
+  bench.send(say.arm(8, LOW, 2000), [0xf0, 0x78, 0x7f, 0x7f, 0xf7]);
   // Readings from a bus that is stuck, with the longest delay: 40 ms in which nothing is taken from the buffer.
   bench.arduino.drive('A4', 'low');
   const reading = [0xf0, 0x76, 0x40, 0x08, 2, 0, 2, 0, 0xf7];
@@ -144,7 +144,7 @@ it('makes no message of two halves with a hole between', () => {
   const lost = new Array<number>(60).fill(0);
   bench.arduino.feed(Uint8Array.from([...reading, ...reading, ...inBuffer, ...lost]));
   bench.pass(100);
-  bench.tell(second, say.level(8, HIGH));
+  bench.send(second, say.level(8, HIGH));
   expect(bench.arduino.level('D8')).toBe('low');
   expect(bench.state()).toMatchObject({ granted: false, resetCause: 1 });
 });

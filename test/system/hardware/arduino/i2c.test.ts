@@ -26,7 +26,7 @@ function said(bench: Bench): string[] {
 
 function withBus(): Bench {
   const bench = new Bench();
-  bench.tell(CONFIG);
+  bench.send(CONFIG);
   bench.heard.length = 0;
   return bench;
 }
@@ -34,13 +34,13 @@ function withBus(): Bench {
 describe('a device that is absent', () => {
   it('gives an empty reply and a string', () => {
     const bench = withBus();
-    bench.tell(read(0x41, 2));
+    bench.send(read(0x41, 2));
     bench.pass(20);
     expect(said(bench)).toEqual(['I2C: Too few bytes received', 'reply 65 2']);
-    bench.tell([0xf0, 0x76, 0x41, 0, 5, 0, 1, 0, 0xf7]);
+    bench.send([0xf0, 0x76, 0x41, 0, 5, 0, 1, 0, 0xf7]);
     bench.pass(20);
     expect(said(bench)).toEqual(['I2C: no device answers']);
-    bench.tell([0xf0, 0x76, 0x41, 8, 1, 0, 0xf7]);
+    bench.send([0xf0, 0x76, 0x41, 8, 1, 0, 0xf7]);
     bench.pass(20);
     expect(said(bench)).toEqual(['I2C: Too few bytes received', 'reply 65 0']);
   });
@@ -48,10 +48,10 @@ describe('a device that is absent', () => {
   it('is told from one that comes back', () => {
     const bench = withBus();
     bench.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(1, 255) });
-    bench.tell(read(0x40, 2));
+    bench.send(read(0x40, 2));
     bench.pass(20);
     bench.arduino.detach(0x40);
-    bench.tell(read(0x40, 2));
+    bench.send(read(0x40, 2));
     bench.pass(20);
     expect(said(bench)).toEqual(['reply 64 2 1 255', 'I2C: Too few bytes received', 'reply 64 2']);
   });
@@ -62,11 +62,11 @@ describe('a bus with a wire at ground', () => {
     const bench = withBus();
     bench.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(7, 8) });
     bench.arduino.drive('A4', 'low');
-    bench.tell(read(0x40, 2));
+    bench.send(read(0x40, 2));
     bench.pass(30);
     expect(said(bench)).toEqual(['I2C: the bus is stuck', 'reply 64 2']);
     bench.arduino.drive('A4', null);
-    bench.tell(read(0x40, 2));
+    bench.send(read(0x40, 2));
     bench.pass(30);
     expect(said(bench)).toEqual(['reply 64 2 7 8']);
   });
@@ -75,17 +75,17 @@ describe('a bus with a wire at ground', () => {
     const bench = withBus();
     bench.arduino.drive('A5', 'low');
     // Eight readings, each with the longest delay, at the shortest interval.
-    bench.tell([0xf0, 0x78, 0x7f, 0x7f, 0xf7], [0xf0, 0x7a, 1, 0, 0xf7]);
-    for (let address = 8; address < 16; address += 1) bench.tell(read(address, 32, true));
-    bench.tell(say.arm(8, LOW, 2000), say.grant(1, 2000), say.level(8, 1));
+    bench.send([0xf0, 0x78, 0x7f, 0x7f, 0xf7], [0xf0, 0x7a, 1, 0, 0xf7]);
+    for (let address = 8; address < 16; address += 1) bench.send(read(address, 32, true));
+    bench.send(say.arm(8, LOW, 2000), say.grant(1, 2000), say.level(8, 1));
     bench.pass(500);
     expect(bench.arduino.level('D8')).toBe('high');
-    bench.tell(say.grant(2, 300));
+    bench.send(say.grant(2, 300));
     // A grant is heard between two readings.
     bench.pass(350);
     expect(bench.arduino.level('D8')).toBe('low');
     bench.pass(3000);
-    bench.tell(say.reset());
+    bench.send(say.reset());
     bench.pass(300);
     expect(bench.state()).toMatchObject({ armed: true, resetCause: 1, trips: 1 });
   });
@@ -100,22 +100,22 @@ describe('requests', () => {
       read: (count) => Uint8Array.from({ length: count }, (_, i) => i),
     });
     // Write; read without a register; without a stop between; the most at once.
-    bench.tell([0xf0, 0x76, 0x40, 0, 5, 0, 0x7f, 1, 0xf7]);
-    bench.tell([0xf0, 0x76, 0x40, 8, 3, 0, 0xf7]);
-    bench.tell([0xf0, 0x76, 0x40, 0x48, 9, 0, 1, 0, 0xf7]);
+    bench.send([0xf0, 0x76, 0x40, 0, 5, 0, 0x7f, 1, 0xf7]);
+    bench.send([0xf0, 0x76, 0x40, 8, 3, 0, 0xf7]);
+    bench.send([0xf0, 0x76, 0x40, 0x48, 9, 0, 1, 0, 0xf7]);
     bench.pass(20);
     expect(written).toEqual(['05ff', '09']);
     expect(said(bench)).toEqual(['reply 64 0 0 1 2', 'reply 64 9 0']);
-    bench.tell(read(0x40, 32));
+    bench.send(read(0x40, 32));
     bench.pass(30);
     expect(said(bench)[0]!.split(' ')).toHaveLength(3 + 32);
   });
 
   it('beyond what fits are refused', () => {
     const bench = withBus();
-    bench.tell(read(0x40, 33), read(0x40, 0), [0xf0, 0x76, 0, 0x28, 2, 0, 1, 0, 0xf7]);
-    for (let address = 1; address < 10; address += 1) bench.tell(read(address, 1, true));
-    bench.tell([0xff]);
+    bench.send(read(0x40, 33), read(0x40, 0), [0xf0, 0x76, 0, 0x28, 2, 0, 1, 0, 0xf7]);
+    for (let address = 1; address < 10; address += 1) bench.send(read(address, 1, true));
+    bench.send([0xff]);
     bench.pass(50);
     const strings = said(bench).filter((text) => !/^reply|Too few/.test(text));
     expect(strings).toEqual([
@@ -129,10 +129,10 @@ describe('requests', () => {
   it('are nothing without a bus, and a guarded pin does not become one', () => {
     const bench = new Bench();
     bench.heard.length = 0;
-    bench.tell(read(0x40, 2));
+    bench.send(read(0x40, 2));
     bench.pass(20);
     expect(said(bench)).toEqual([]);
-    bench.tell(say.arm(18, LOW, 2000), CONFIG);
+    bench.send(say.arm(18, LOW, 2000), CONFIG);
     bench.pass(20);
     expect(said(bench)).toEqual(['I2C: A4 or A5 is guarded']);
     expect(bench.arduino.level('A4')).toBe('low');
@@ -140,9 +140,9 @@ describe('requests', () => {
 
   it('end when one of its pins is made something else', () => {
     const bench = withBus();
-    bench.tell(say.mode(19, 1), say.level(19, 1));
+    bench.send(say.mode(19, 1), say.level(19, 1));
     expect(bench.arduino.level('A5')).toBe('high');
-    bench.tell(read(0x40, 2));
+    bench.send(read(0x40, 2));
     bench.pass(20);
     expect(said(bench)).toEqual([]);
   });

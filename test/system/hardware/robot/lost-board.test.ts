@@ -46,7 +46,7 @@ describe('a board that is not there', () => {
       shippedBoard('robot-uno'),
       {
         clock: time,
-        makeAlarm: time.makeAlarm,
+        makeTimer: time.makeTimer,
         onReport: (report) => reports.push(report),
         onNotice: () => {},
         openPort: arduino.openPort,
@@ -70,7 +70,7 @@ describe('a board that is not there', () => {
     const arduino = new FakeArduino(time, STANDARD);
     const opening = openRobotBody({ kind: 'firmata', port: '/dev/ttyACM0' }, GUARDED, {
       clock: time,
-      makeAlarm: time.makeAlarm,
+      makeTimer: time.makeTimer,
       onReport: () => {},
       onNotice: () => {},
       openPort: arduino.openPort,
@@ -184,7 +184,7 @@ describe('a board that hangs', () => {
       );
       expect(stage.report.place).toBe('docked');
       stage.openBodyOrFail.command({ do: 'stop' });
-      stage.virtualBoard.goOn();
+      stage.virtualBoard.resume();
       await well(stage);
       stage.openBodyOrFail.command({ do: 'leave' });
       await stage.at('away', 1000);

@@ -1,7 +1,7 @@
 /** A pad on the bench: manually switched power always ends, even if the operator forgets it. */
 
 import { expect, test } from 'vitest';
-import type { Silence } from '../../../../tools/bench/boards/pad-bench.ts';
+import type { DeadManResult } from '../../../../tools/bench/boards/pad-bench.ts';
 import { PAD_PI, PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { gpioPadOnBench, padOnBench } from './stage.ts';
 
@@ -79,14 +79,16 @@ test('a relay that is welded is not closed', async () => {
   await bench.close();
 });
 
-async function silence(hasFeedback: boolean): Promise<{ found: Silence; closedAfter: boolean }> {
+async function silence(
+  hasFeedback: boolean,
+): Promise<{ found: DeadManResult; closedAfter: boolean }> {
   const feedback = hasFeedback ? PAD_UNO.relay.feedback : null;
   const stage = await padOnBench({ ...PAD_UNO, relay: { ...PAD_UNO.relay, feedback } });
   const { bench, time, world } = stage;
   bench.closeRelay(10_000);
   await time.pass(300);
-  let found: Silence | null = null;
-  void bench.fallSilent().then((result) => {
+  let found: DeadManResult | null = null;
+  void bench.testDeadMan().then((result) => {
     found = result;
   });
   await time.pass(1900);
@@ -102,15 +104,18 @@ test('silence: when the feedback has seen the relay open, and when the firmware 
   const { found, closedAfter } = await silence(true);
   expect(found).toEqual({
     openedMs: expect.closeTo(2030, -2),
-    toldMs: expect.closeTo(2000, -2),
-  } satisfies Silence);
+    reportedMs: expect.closeTo(2000, -2),
+  } satisfies DeadManResult);
   expect(closedAfter).toBe(false);
 });
 
 test('silence without a feedback: the firmware alone tells', async () => {
   const { found } = await silence(false);
   // Nobody has seen anything.
-  expect(found).toEqual({ openedMs: null, toldMs: expect.closeTo(2000, -2) } satisfies Silence);
+  expect(found).toEqual({
+    openedMs: null,
+    reportedMs: expect.closeTo(2000, -2),
+  } satisfies DeadManResult);
 });
 
 test('a relay that does not open in spite of the dead-man is found', async () => {
@@ -118,14 +123,17 @@ test('a relay that does not open in spite of the dead-man is found', async () =>
   bench.closeRelay(10_000);
   await time.pass(300);
   world.isWelded = true;
-  let found: Silence | null = null;
-  void bench.fallSilent().then((result) => {
+  let found: DeadManResult | null = null;
+  void bench.testDeadMan().then((result) => {
     found = result;
   });
   await time.pass(5500);
   expect(found).toBeNull();
   await time.pass(1000);
-  expect(found).toEqual({ openedMs: null, toldMs: expect.closeTo(2000, -2) } satisfies Silence);
+  expect(found).toEqual({
+    openedMs: null,
+    reportedMs: expect.closeTo(2000, -2),
+  } satisfies DeadManResult);
   await bench.close();
 });
 
@@ -133,14 +141,14 @@ test('silence that is broken off ends', async () => {
   const { bench, time } = await padOnBench();
   bench.closeRelay(10_000);
   await time.pass(300);
-  let found: Silence | null = null;
-  void bench.fallSilent().then((result) => {
+  let found: DeadManResult | null = null;
+  void bench.testDeadMan().then((result) => {
     found = result;
   });
   await time.pass(100);
   bench.openRelay();
   await time.pass(1);
-  expect(found).toEqual({ openedMs: null, toldMs: null } satisfies Silence);
+  expect(found).toEqual({ openedMs: null, reportedMs: null } satisfies DeadManResult);
   await bench.close();
 });
 
@@ -153,8 +161,8 @@ test('a Raspberry Pi: pulses as long as the relay is closed by hand, and none in
   await time.pass(1000);
   expect(world.contactsClosed()).toBe(true);
   expect(pulses()).toBeGreaterThan(8);
-  let found: Silence | null = null;
-  void bench.fallSilent().then((result) => {
+  let found: DeadManResult | null = null;
+  void bench.testDeadMan().then((result) => {
     found = result;
   });
   await time.pass(700);
@@ -164,7 +172,7 @@ test('a Raspberry Pi: pulses as long as the relay is closed by hand, and none in
   // Nobody opens it here: there is no timer in the test.
   expect(found).toBeNull();
   await time.pass(2000);
-  expect(found).toEqual({ openedMs: null, toldMs: null } satisfies Silence);
+  expect(found).toEqual({ openedMs: null, reportedMs: null } satisfies DeadManResult);
   expect(world.contactsClosed()).toBe(false);
   await bench.close();
 });
@@ -176,7 +184,7 @@ test('a Raspberry Pi without a feedback: the relay is left alone for as long as 
   });
   bench.closeRelay(5000);
   await time.pass(300);
-  void bench.fallSilent();
+  void bench.testDeadMan();
   world.setContact(true);
   await time.pass(2500);
   expect(world.contactsClosed()).toBe(true);

@@ -189,7 +189,7 @@ test('a board with another firmware is not taken, in plain words', async () => {
   const arduino = new FakeArduino(time, STANDARD);
   const opening = RobotBench.open({ kind: 'firmata', port: '/dev/ttyACM0' }, ROBOT, {
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
     onNotice: () => {},
     openPort: arduino.openPort,
   });

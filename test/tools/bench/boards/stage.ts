@@ -82,7 +82,7 @@ export async function gpioPadOnBench(board: PadBoard = PAD_PI): Promise<GpioBenc
   world.settle();
   const opening = PadBench.open({ kind: 'gpio' }, board, {
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
     onNotice: () => {},
     openGpio: async () => io,
   });
@@ -95,7 +95,7 @@ function portsOn(time: HandTime, arduino: FakeArduino) {
   const notices: string[] = [];
   const ports: LinkPorts = {
     clock: time,
-    makeAlarm: time.makeAlarm,
+    makeTimer: time.makeTimer,
     onNotice: (text) => notices.push(text),
     openPort: arduino.openPort,
   };

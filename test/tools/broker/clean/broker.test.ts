@@ -37,17 +37,17 @@ test('finds all that is kept, though a member goes on to publish, and forgets wh
   onTestFinished(() => clearInterval(chatter));
 
   const filters = ['roost/orchard/robots/#', 'roost/orchard/+/r1/state'];
-  const found = await broker.kept(filters);
+  const found = await broker.readRetained(filters);
   expect(found.map(({ topic }) => topic).sort()).toEqual([...topics].sort());
 
   await broker.clear('roost/orchard/robots/r7/state');
-  const left = await broker.kept(filters);
+  const left = await broker.readRetained(filters);
   expect(left).toHaveLength(MEMBERS - 1);
   expect(left.map(({ topic }) => topic)).not.toContain('roost/orchard/robots/r7/state');
 });
 
 test('says so when the broker goes away meanwhile', async () => {
-  const looking = broker.kept(['roost/#']);
+  const looking = broker.readRetained(['roost/#']);
   await aedes.kill();
   // The connection ends with a reset or a clean close, and each has its own message.
   await expect(looking).rejects.toThrow(aedes.url);

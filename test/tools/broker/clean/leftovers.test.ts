@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import type { TelemetryConfig } from '../../../../firmware/config/swarm-config.ts';
 import {
-  type Kept,
   leftoverFilters,
   leftoversOf,
+  type RetainedMessage,
   usualTopics,
 } from '../../../../tools/broker/clean/leftovers.ts';
 import { announcementOf, kept, memberLeaves } from './stage.ts';
@@ -32,7 +32,7 @@ function config(telemetry: Partial<TelemetryConfig> = {}, swarm = 'orchard') {
 }
 
 function topics(
-  all: readonly Kept[],
+  all: readonly RetainedMessage[],
   how: { all?: boolean; telemetry?: object; swarm?: string } = {},
 ) {
   const { topics } = leftoversOf(config(how.telemetry, how.swarm), all, how.all ?? false);
@@ -133,7 +133,7 @@ test('members that say that they are online', () => {
 describe('what is not certain to be ours stays, even with --all', () => {
   const entity = (state_topic: unknown) => ({ components: { battery: { state_topic } } });
   const announcement = 'homeassistant/device/orchard_r9/config';
-  test.each<[string, Kept]>([
+  test.each<[string, RetainedMessage]>([
     ['another swarm', kept('roost/mill/robots/r9/state')],
     ['a swarm whose name begins as ours', kept('roost/orchard2/robots/r9/state')],
     ['the radio', kept('roost/orchard/radio/east')],

@@ -2,16 +2,16 @@
 
 import { discoveryOf } from '../../../../firmware/telemetry/home-assistant/discovery.ts';
 import { vdaRetainedTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
-import type { Kept } from '../../../../tools/broker/clean/leftovers.ts';
+import type { RetainedMessage } from '../../../../tools/broker/clean/leftovers.ts';
 
 export type Kind = 'robots' | 'pads';
 
-export function kept(topic: string, payload: string | object = 'x'): Kept {
+export function kept(topic: string, payload: string | object = 'x'): RetainedMessage {
   const text = typeof payload === 'string' ? payload : JSON.stringify(payload);
   return { topic, payload: Buffer.from(text) };
 }
 
-export function announcementOf(swarm: string, kind: Kind, id: string): Kept {
+export function announcementOf(swarm: string, kind: Kind, id: string): RetainedMessage {
   const { topic, payload } = discoveryOf({
     member: { swarm, kind, id },
     via: null,
@@ -26,7 +26,7 @@ export function memberLeaves(
   kind: Kind,
   id: string,
   availability = 'offline',
-): Kept[] {
+): RetainedMessage[] {
   const base = `roost/${swarm}/${kind}/${id}`;
   return [
     kept(`${base}/availability`, availability),

@@ -50,8 +50,8 @@ describe('the Wi-Fi', () => {
 
   test('a country is one of ISO 3166', () => {
     expect(countryOf('gb')).toBe('GB');
-    for (const wrong of ['UK', 'XX', 'ZZ', 'DEU', 'Germany', '', '49', "D'"])
-      expect(() => countryOf(wrong), wrong).toThrowErrorMatchingSnapshot();
+    for (const invalid of ['UK', 'XX', 'ZZ', 'DEU', 'Germany', '', '49', "D'"])
+      expect(() => countryOf(invalid), invalid).toThrowErrorMatchingSnapshot();
   });
 });
 
@@ -59,10 +59,10 @@ describe('host and user', () => {
   test('are what Linux takes', () => {
     expect(checkHost('r3')).toBe('r3');
     expect(checkUser('pi')).toBe('pi');
-    for (const wrong of ['-a', 'a-', 'a b', 'a.b', '', 'x'.repeat(64), '$(reboot)'])
-      expect(() => checkHost(wrong), wrong).toThrowErrorMatchingSnapshot();
-    for (const wrong of ['Pi', '3pi', 'a b', '', 'x'.repeat(33), "a'b"])
-      expect(() => checkUser(wrong), wrong).toThrowErrorMatchingSnapshot();
+    for (const invalid of ['-a', 'a-', 'a b', 'a.b', '', 'x'.repeat(64), '$(reboot)'])
+      expect(() => checkHost(invalid), invalid).toThrowErrorMatchingSnapshot();
+    for (const invalid of ['Pi', '3pi', 'a b', '', 'x'.repeat(33), "a'b"])
+      expect(() => checkUser(invalid), invalid).toThrowErrorMatchingSnapshot();
     for (const taken of ['root', 'roost'])
       expect(() => checkUser(taken)).toThrowErrorMatchingSnapshot();
   });

@@ -7,7 +7,7 @@ import type { CardRequest } from '../../../../tools/flash/sd/card-request.ts';
 import { planCard } from '../../../../tools/flash/sd/plan.ts';
 import { reportOf } from '../../../../tools/flash/sd/report.ts';
 import { wipeFile } from '../../../../tools/flash/sd/wipe.ts';
-import { checkRoom, writeCard } from '../../../../tools/flash/sd/write-card.ts';
+import { checkFreeSpace, writeCard } from '../../../../tools/flash/sd/write-card.ts';
 import { normalize, rejectionOf, thrownBy } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { type CardKind, fakeCard, fakeRequest } from './fake-card.ts';
@@ -137,9 +137,9 @@ describe('writing a card', () => {
   test('too small a card is told before', () => {
     const card = readCard(newCard('six'), 'auto');
     const plan = planCard(card, fakeRequest(), false);
-    expect(() => checkRoom({ ...card, freeBytes: 45 * 1024 * 1024 }, plan)).not.toThrow();
+    expect(() => checkFreeSpace({ ...card, freeBytes: 45 * 1024 * 1024 }, plan)).not.toThrow();
     expect(
-      normalize(thrownBy(() => checkRoom({ ...card, freeBytes: 39 * 1024 * 1024 }, plan))),
+      normalize(thrownBy(() => checkFreeSpace({ ...card, freeBytes: 39 * 1024 * 1024 }, plan))),
     ).toMatchInlineSnapshot(
       `"ConfigError: <scratch>/six: the boot partition has 39 MiB free, and 40 are needed; remove what does not belong there, or write the card anew with Raspberry Pi Imager"`,
     );

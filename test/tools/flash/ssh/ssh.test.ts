@@ -1,10 +1,10 @@
 // Addresses, what ssh says when it does not come through, and how a user becomes root.
 
 import { describe, expect, test } from 'vitest';
-import type { Ran } from '../../../../tools/flash/board-shell.ts';
+import type { CommandResult } from '../../../../tools/flash/board-shell.ts';
 import { boardAddress, namesMembers } from '../../../../tools/flash/ssh/address.ts';
-import { rootAccess, type SudoPrefix, sudoWords } from '../../../../tools/flash/ssh/sudo.ts';
-import { sshTrouble } from '../../../../tools/flash/ssh/trouble.ts';
+import { sshError } from '../../../../tools/flash/ssh/ssh-error.ts';
+import { rootAccess, type SudoPrefix, sudoPrefix } from '../../../../tools/flash/ssh/sudo.ts';
 
 describe('an address', () => {
   test.each([
@@ -52,13 +52,13 @@ test.each([
   ['an unknown error', 'something new'],
   ['no output', ''],
 ])('ssh fails with %s', (_what, stderr) => {
-  const { trouble, message } = sshTrouble('pi@r3.local', stderr);
-  expect(trouble).toBe('unreachable');
+  const { kind, message } = sshError('pi@r3.local', stderr);
+  expect(kind).toBe('unreachable');
   expect(message).toMatchSnapshot();
 });
 
 test('a host with a port is forgotten with its port', () => {
-  const { message } = sshTrouble('ssh://pi@r3:2222', 'REMOTE HOST IDENTIFICATION HAS CHANGED');
+  const { message } = sshError('ssh://pi@r3:2222', 'REMOTE HOST IDENTIFICATION HAS CHANGED');
   expect(message).toContain("ssh-keygen -R '[r3]:2222'");
 });
 
@@ -66,26 +66,29 @@ describe('root', () => {
   const asked: string[] = [];
   const become = (
     seen: string,
-    { isInteractive = true, ran = {} }: { isInteractive?: boolean; ran?: Partial<Ran> } = {},
+    {
+      isInteractive = true,
+      ran = {},
+    }: { isInteractive?: boolean; ran?: Partial<CommandResult> } = {},
   ) =>
     rootAccess(
       seen,
       { address: 'pi@r3', isInteractive, askSecret: async () => 'word' },
-      async (words, first) => {
-        asked.push(`${words.join(' ')} < ${first.trim()}`);
+      async (argv, first) => {
+        asked.push(`${argv.join(' ')} < ${first.trim()}`);
         return { code: 0, stdout: '', stderr: '', isCut: false, ...ran };
       },
     );
 
   test('is there, or is what sudo makes of a user, with a password where it needs one', async () => {
-    expect(sudoWords(await become('0\nnone\n')).words).toEqual([]);
-    expect(sudoWords(await become('a greeting\n1000\nfree\n'))).toEqual({
-      words: ['sudo', '-n'],
+    expect(sudoPrefix(await become('0\nnone\n')).argv).toEqual([]);
+    expect(sudoPrefix(await become('a greeting\n1000\nfree\n'))).toEqual({
+      argv: ['sudo', '-n'],
       first: '',
     } satisfies SudoPrefix);
     const access = await become('1000\nasks\n');
-    expect(sudoWords(access)).toEqual({
-      words: ['sudo', '-k', '-S', '-p', ''],
+    expect(sudoPrefix(access)).toEqual({
+      argv: ['sudo', '-k', '-S', '-p', ''],
       first: 'word\n',
     } satisfies SudoPrefix);
     expect(asked).toEqual(['sudo -k -S -p  true < word']);

@@ -3,13 +3,13 @@ import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../../firmware/platform/crypto.ts';
 import { Gateway } from '../../../../../firmware/telemetry/gateway/gateway.ts';
-import { Obeying } from '../../../../../firmware/telemetry/reports/obey.ts';
+import { CommandReceiver } from '../../../../../firmware/telemetry/reports/command-receiver.ts';
 import { ReportSource } from '../../../../../firmware/telemetry/reports/report-source.ts';
 import type { ReportTimes } from '../../../../../firmware/telemetry/reports/times.ts';
 import { Schedule } from '../../../../../sim/world/schedule.ts';
 import type { MemberIndex } from '../../../../../src/protocol/index.ts';
-import type { Aside } from '../../../../../src/wire/aside.ts';
 import { FrameCodec } from '../../../../../src/wire/frame.ts';
+import type { ServiceFrame } from '../../../../../src/wire/service-frames.ts';
 import {
   COUNTS,
   P1,
@@ -56,23 +56,23 @@ let radio: Bus;
 /** A radio that everybody hears, as frames. */
 class Bus {
   /** Frames of asides of this kind are lost while this is above 0, one by one. */
-  readonly losses: Partial<Record<Aside['kind'], number>> = {};
-  readonly hearers: ((from: MemberIndex, aside: Aside, boot: number) => void)[] = [];
+  readonly losses: Partial<Record<ServiceFrame['kind'], number>> = {};
+  readonly hearers: ((from: MemberIndex, serviceFrame: ServiceFrame, boot: number) => void)[] = [];
   private sequence = 0;
 
-  seal(source: MemberIndex, aside: Aside): Uint8Array {
+  seal(source: MemberIndex, serviceFrame: ServiceFrame): Uint8Array {
     this.sequence += 1;
-    return codec.seal({ source, boot: 4, sequence: this.sequence }, aside)!;
+    return codec.seal({ source, boot: 4, sequence: this.sequence }, serviceFrame)!;
   }
 
   send(bytes: Uint8Array): void {
     const frame = codec.open(bytes);
     if (typeof frame === 'string') throw new Error(frame);
-    const aside = frame.message as Aside;
-    const loss = this.losses[aside.kind] ?? 0;
-    this.losses[aside.kind] = Math.max(0, loss - 1);
+    const serviceFrame = frame.message as ServiceFrame;
+    const loss = this.losses[serviceFrame.kind] ?? 0;
+    this.losses[serviceFrame.kind] = Math.max(0, loss - 1);
     if (loss > 0) return;
-    for (const hear of this.hearers) hear(frame.source, aside, frame.boot);
+    for (const hear of this.hearers) hear(frame.source, serviceFrame, frame.boot);
   }
 }
 
@@ -98,7 +98,7 @@ class Member {
         for (let frame = this.next(); frame; frame = this.next()) radio.send(frame);
       },
     });
-    const obeying = new Obeying({
+    const obeying = new CommandReceiver({
       self,
       gateway: P1,
       say: (reply) => radio.send(radio.seal(self, reply)),
@@ -107,8 +107,8 @@ class Member {
         done(this.error);
       },
     });
-    radio.hearers.push((from, aside, boot) => {
-      if (this.on && aside.kind === 'command') obeying.hear(from, boot, aside);
+    radio.hearers.push((from, serviceFrame, boot) => {
+      if (this.on && serviceFrame.kind === 'command') obeying.hear(from, boot, serviceFrame);
     });
     this.source.setLink(true);
   }
@@ -153,7 +153,9 @@ beforeEach(async () => {
     log: { info() {}, warn: (message) => void warnings.push(message) },
     linkTiming: { firstRetryMs: 20, longestRetryMs: 50 },
   });
-  radio.hearers.push((from, aside, boot) => gateway.onAside(from, aside, boot));
+  radio.hearers.push((from, serviceFrame, boot) =>
+    gateway.onServiceFrame(from, serviceFrame, boot),
+  );
 });
 
 afterEach(async () => {

@@ -3,12 +3,12 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { nodeCrypto } from '../../../../../firmware/platform/crypto.ts';
 import { candidates } from '../../../../../sim/compare/baselines/election/candidates.ts';
 import { contenders } from '../../../../../sim/compare/baselines/exclusion/contenders.ts';
+import { describeDiagram } from '../../../../../sim/compare/report/describe-diagram.ts';
 import { recordHandOver } from '../../../../../sim/compare/report/hand-over.ts';
 import { algorithmPictures } from '../../../../../sim/compare/report/pictures.ts';
 import { drawSpaceTime } from '../../../../../sim/compare/report/space-time.ts';
 import type { SpaceTime } from '../../../../../sim/compare/report/story.ts';
 import { recordElection } from '../../../../../sim/compare/report/succession.ts';
-import { toldOf } from '../../../../../sim/compare/report/told.ts';
 import { axeFindings, chromiumForFile } from '../../../../support/browser.ts';
 
 const browser = chromiumForFile();
@@ -21,8 +21,8 @@ describe.each(contenders(nodeCrypto))('$name', (contender) => {
       .filter(({ look }) => look === 'thick')
       .toSorted((one, other) => one.fromMs - other.fromMs);
     expect(stays.map(({ station }) => station).toSorted()).toEqual([0, 1, 2, 3, 4]);
-    for (const [place, stay] of stays.entries()) {
-      expect(stay.fromMs).toBeGreaterThanOrEqual(stays[place - 1]?.toMs ?? span.fromMs);
+    for (const [index, stay] of stays.entries()) {
+      expect(stay.fromMs).toBeGreaterThanOrEqual(stays[index - 1]?.toMs ?? span.fromMs);
       const wait = bars.find(({ look, station }) => look === 'thin' && station === stay.station);
       expect(wait?.toMs).toBe(stay.fromMs);
     }
@@ -63,11 +63,11 @@ const story: SpaceTime = {
   bars: [{ station: 0, look: 'thick', fromMs: 13, toMs: 15 }],
   span: { fromMs: 10, toMs: 15 },
   hopMs: 1,
-  words: { thick: 'leads', thin: 'waits', asks: 'asks', allows: 'agrees', tells: 'tells' },
+  labels: { thick: 'leads', thin: 'waits', asks: 'asks', allows: 'agrees', tells: 'tells' },
 };
 
 test('it is told in words, too, in order of time', () => {
-  expect(toldOf(story)).toMatchInlineSnapshot(
+  expect(describeDiagram(story)).toMatchInlineSnapshot(
     `"r<1 says request to r2 and r3. r2 says a<b to r<1. r<1: leads."`,
   );
 });
@@ -79,15 +79,15 @@ test('in a browser: words stay words, none covers another, and a dark page has a
     await page.setContent(
       `<!doctype html><html lang="en"><title>Pictures</title><main><h1>Picture</h1>${svg}</main>`,
     );
-    const words = await page.locator('svg text').evaluateAll((texts) =>
+    const text = await page.locator('svg text').evaluateAll((texts) =>
       texts.map((text) => {
         const { x, y, width, height } = text.getBoundingClientRect();
         return { text: text.textContent, x, y, width, height };
       }),
     );
-    const covered = words.flatMap((one, place) =>
-      words
-        .slice(place + 1)
+    const covered = text.flatMap((one, index) =>
+      text
+        .slice(index + 1)
         // Slanted words have boxes that are higher than they are.
         .filter(
           (other) =>

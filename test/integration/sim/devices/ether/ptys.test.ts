@@ -18,12 +18,12 @@ import { realTimeline } from '../../../../../firmware/platform/timeline.ts';
 import { endReadsOnHangUp } from '../../../../../hardware/serial/hang-up.ts';
 import { type BenchOptions, EtherBench } from '../../../../../sim/devices/ether/bench.ts';
 import { Ether } from '../../../../../sim/devices/ether/ether.ts';
+import type { EtherBenchEvent } from '../../../../../sim/devices/ether/events.ts';
 import {
   plainCommander,
   TransparentModule,
 } from '../../../../../sim/devices/ether/modules/transparent.ts';
 import { EtherPort } from '../../../../../sim/devices/ether/port.ts';
-import type { Happening } from '../../../../../sim/devices/ether/tell.ts';
 import { PortError } from '../../../../../sim/devices/pty/port-path.ts';
 import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
@@ -81,13 +81,13 @@ class Host {
 
 class Stage {
   readonly paths: string[];
-  readonly happenings: Happening[] = [];
+  readonly benchEvents: EtherBenchEvent[] = [];
   readonly bench: EtherBench;
 
-  private constructor(bench: EtherBench, paths: string[], happenings: Happening[]) {
+  private constructor(bench: EtherBench, paths: string[], benchEvents: EtherBenchEvent[]) {
     this.bench = bench;
     this.paths = paths;
-    this.happenings = happenings;
+    this.benchEvents = benchEvents;
   }
 
   static async open(change: Partial<BenchOptions> = {}, ids = ['r1', 'r2', 'r3']): Promise<Stage> {
@@ -96,7 +96,7 @@ class Stage {
     mkdirSync(folder);
     const paths = ids.map((id) => join(folder, id));
     const timeline = realTimeline();
-    const happenings: Happening[] = [];
+    const benchEvents: EtherBenchEvent[] = [];
     cleanUps.push(() => timeline.close());
     const bench = await EtherBench.open({
       ports: ids.map((id, at) => ({ id, path: paths[at]! })),
@@ -107,11 +107,11 @@ class Stage {
       seed: 1,
       loss: 0,
       timeline,
-      onHappening: (happening) => happenings.push(happening),
+      onBenchEvent: (benchEvent) => benchEvents.push(benchEvent),
       ...change,
     });
     cleanUps.push(() => bench.destroy());
-    return new Stage(bench, paths, happenings);
+    return new Stage(bench, paths, benchEvents);
   }
 
   /**
@@ -133,16 +133,16 @@ class Stage {
     await until('something comes back', () => from.hears([0xdd, 0xdd]));
   }
 
-  async command(line: string): Promise<Happening & { event: 'answer' }> {
+  async command(line: string): Promise<EtherBenchEvent & { event: 'answer' }> {
     await this.bench.command(line);
-    return this.happenings.findLast((one) => one.event === 'answer') as Happening & {
+    return this.benchEvents.findLast((one) => one.event === 'answer') as EtherBenchEvent & {
       event: 'answer';
     };
   }
 
   private opened(station: number): number {
     const path = this.paths[station]!;
-    return this.happenings.filter((one) => one.event === 'open' && path.endsWith(one.port)).length;
+    return this.benchEvents.filter((one) => one.event === 'open' && path.endsWith(one.port)).length;
   }
 }
 
@@ -151,7 +151,7 @@ const FRAME = [0, 3, 1, 2, 0x11, 0x13, 0x7e, 0x7d, 0x0d, 0x0a, 0xff, 3, 0x1a, 4,
 describe('a channel of ptys', () => {
   test('all bytes pass, to everybody else', async () => {
     const stage = await Stage.open();
-    expect(stage.happenings[0]).toMatchObject({ event: 'ready' });
+    expect(stage.benchEvents[0]).toMatchObject({ event: 'ready' });
     const [a, b, c] = [await stage.host(0), await stage.host(1), await stage.host(2)];
     const all = Array.from({ length: 200 }, (_, at) => (at * 3) % 256);
     for (const frame of [FRAME, all]) {
@@ -205,7 +205,7 @@ describe('a channel of ptys', () => {
       const before = stage.bench.statistics().heard;
       await until('it was sent', () => stage.bench.statistics().heard > before);
       await b.close();
-      await until('the ether notices', () => stage.happenings.at(-1)?.event === 'closed');
+      await until('the ether notices', () => stage.benchEvents.at(-1)?.event === 'closed');
     }
     await until('the last one is read', () => endsWith(a.heard, FRAME));
     expect(a.heard.slice(0, FRAME.length)).toEqual(FRAME);
@@ -242,7 +242,7 @@ describe('a channel of ptys', () => {
       // It is closed before the answer comes.
       speedOf: () => new Promise(() => {}),
       onOpen: (isOpen) => turns.push(isOpen),
-      onTrouble: (reason) => expect.fail(reason),
+      onFailure: (reason) => expect.fail(reason),
     });
     cleanUps.push(() => port.destroy());
     await port.plug();
@@ -262,8 +262,8 @@ test('a port whose path cannot be there again is told', async () => {
   const host = await stage.host(0);
   rmSync(dirname(stage.paths[0]!), { recursive: true });
   await host.close();
-  await until('the ether tells', () => stage.happenings.some(({ event }) => event === 'trouble'));
-  expect(stage.happenings.at(-1)).toMatchObject({
+  await until('the ether tells', () => stage.benchEvents.some(({ event }) => event === 'trouble'));
+  expect(stage.benchEvents.at(-1)).toMatchObject({
     event: 'trouble',
     port: 'r1',
     reason: expect.stringContaining('ENOENT'),
@@ -362,7 +362,7 @@ describe('unplug', () => {
   });
 });
 
-const isLoss = (one: Happening): boolean => one.event === 'air' && one.what.event === 'lost';
+const isLoss = (one: EtherBenchEvent): boolean => one.event === 'air' && one.what.event === 'lost';
 
 describe('commands', () => {
   test('jam: nobody hears anything, and receivers get noise', async () => {
@@ -379,7 +379,7 @@ describe('commands', () => {
     `);
     a.write(FRAME);
     await until('noise is read', () => b.heard.length > 0);
-    await until('both have lost it', () => stage.happenings.filter(isLoss).length === 2);
+    await until('both have lost it', () => stage.benchEvents.filter(isLoss).length === 2);
     expect(b.hears(FRAME)).toBe(false);
   });
 
@@ -388,7 +388,7 @@ describe('commands', () => {
     const [a, b] = [await stage.host(0), await stage.host(1)];
     await stage.command('jam 100ms');
     await until('the noise ends', () =>
-      stage.happenings.some(
+      stage.benchEvents.some(
         (one) => one.event === 'air' && one.what.event === 'jam' && !one.what.on,
       ),
     );

@@ -117,8 +117,8 @@ describe('who may do what', () => {
       'robot',
     ]);
     expect(readdirSync(path('broker/passwords'))).toContain('robot.password');
-    for (const place of ['robot-1', 'robot-3'])
-      expect(section('robot')).toContain(`topic write roost/orchard/robots/${place}/state`);
+    for (const slot of ['robot-1', 'robot-3'])
+      expect(section('robot')).toContain(`topic write roost/orchard/robots/${slot}/state`);
     expect(section('robot')).toContain('topic readwrite roost/orchard/doctor/robot/+');
   });
 

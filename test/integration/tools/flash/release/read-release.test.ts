@@ -61,17 +61,18 @@ test.each(PACKAGE_KINDS)(
   'a %s gives the release that went in, and leaves nothing behind',
   async (kind) => {
     const file = await packed(kind);
-    let place: string;
+    let unpacked: string;
     {
       await using release = await readRelease(file);
-      place = release.folder;
+      unpacked = release.folder;
       expect(release).toMatchObject({ id: tree.id, manifest: tree.manifest, files: tree.files });
       for (const { path } of tree.files)
-        expect(readFileSync(join(place, path)).equals(readFileSync(join(folder, path))), path).toBe(
-          true,
-        );
+        expect(
+          readFileSync(join(unpacked, path)).equals(readFileSync(join(folder, path))),
+          path,
+        ).toBe(true);
     }
-    expect(existsSync(place)).toBe(false);
+    expect(existsSync(unpacked)).toBe(false);
   },
 );
 
@@ -170,16 +171,16 @@ describe('of a folder', () => {
 });
 
 test('a tarball with entries that no release has is refused, and nothing of them is written', async () => {
-  const wrong = join(scratch, 'wrong');
-  mkdirSync(join(wrong, 'r'), { recursive: true });
-  symlinkSync('/etc', join(wrong, 'r/etc'));
+  const malformed = join(scratch, 'wrong');
+  mkdirSync(join(malformed, 'r'), { recursive: true });
+  symlinkSync('/etc', join(malformed, 'r/etc'));
   const file = join(scratch, 'wrong.tar.gz');
-  await create({ cwd: wrong, file, gzip: true }, ['r']);
+  await create({ cwd: malformed, file, gzip: true }, ['r']);
   expect(normalize(await refusal(file))).toMatchInlineSnapshot(
     `"ConfigError: <scratch>/wrong.tar.gz: it holds "r/etc", which no release does; bring it here once more, or make it with: roost build"`,
   );
-  writeFileSync(join(wrong, 'escaped'), 'x');
-  await create({ cwd: join(wrong, 'r'), file, gzip: true, preservePaths: true, prefix: 'r' }, [
+  writeFileSync(join(malformed, 'escaped'), 'x');
+  await create({ cwd: join(malformed, 'r'), file, gzip: true, preservePaths: true, prefix: 'r' }, [
     '../escaped',
   ]);
   expect(await refusal(file)).toMatch(/ConfigError/);

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { bully } from '../../../../../sim/compare/baselines/election/bully.ts';
 import { textbook } from '../../../../../sim/compare/baselines/election/candidates.ts';
 import { Ring } from '../../../../../sim/compare/baselines/election/ring.ts';
-import { worstOrder } from '../../../../../sim/compare/election/electorate.ts';
+import { worstOrder } from '../../../../../sim/compare/election/election-run.ts';
 import { successions } from '../../../../../sim/compare/election/succession.ts';
 import { LAN_TIMING } from '../../../../../src/radio/timing.ts';
-import { electionContract, placeWith } from '../../../../contracts/election.ts';
+import { electionContract, setupWith } from '../../../../contracts/election.ts';
 import { exactIn } from './exact.ts';
 
 const candidate = textbook(bully);
@@ -23,8 +23,8 @@ function begunBy(first: number, robots: number) {
 test.each([3, 5, 9, 16])(
   '%i robots: begun by the weakest, it costs as much as by all',
   (robots) => {
-    const place = placeWith({ robots, medium: 'unicast' });
-    for (const found of successions(candidate, place, begunBy(0, robots)))
+    const setup = setupWith({ robots, medium: 'unicast' });
+    for (const found of successions(candidate, setup, begunBy(0, robots)))
       expect(found!.frames).toBe(robots ** 2 - robots - 1);
   },
 );
@@ -34,7 +34,7 @@ test.each([3, 5, 9, 16])(
   (robots) => {
     const order = begunBy(robots - 2, robots);
     const framesIn = (medium: 'broadcast' | 'unicast') =>
-      successions(candidate, placeWith({ robots, medium }), order).map((found) => found!.frames);
+      successions(candidate, setupWith({ robots, medium }), order).map((found) => found!.frames);
     expect(new Set(framesIn('unicast'))).toEqual(new Set([robots - 1]));
     expect(new Set(framesIn('broadcast'))).toEqual(new Set([2]));
   },
@@ -42,7 +42,7 @@ test.each([3, 5, 9, 16])(
 
 test('whoever hears that a weaker one leads, asks for the lead itself', () => {
   const sent: unknown[] = [];
-  const network = { self: 1, robots: 3, others: [0, 2], isFirstLife: true, random: () => 0 };
+  const network = { self: 1, robots: 3, others: [0, 2], isFirstIncarnation: true, random: () => 0 };
   const ring = new Ring(1, [0, 1, 2], () => true);
   const follow = (leader: number) => sent.push({ follow: leader });
   const election = bully.start(

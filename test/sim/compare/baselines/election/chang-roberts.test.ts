@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { textbook } from '../../../../../sim/compare/baselines/election/candidates.ts';
 import { changRoberts } from '../../../../../sim/compare/baselines/election/chang-roberts.ts';
 import { successions } from '../../../../../sim/compare/election/succession.ts';
-import { electionContract, placeWith } from '../../../../contracts/election.ts';
+import { electionContract, setupWith } from '../../../../contracts/election.ts';
 import { exactIn } from './exact.ts';
 
 const candidate = textbook(changRoberts);
@@ -17,7 +17,7 @@ test.each([3, 5, 9, 16])(
     const ring = Array.from({ length: robots }, (_, robot) => robot);
     const order = { ring, looks: ring.map(() => 0) };
     const members = robots - 1;
-    for (const found of successions(candidate, placeWith({ robots }), order))
+    for (const found of successions(candidate, setupWith({ robots }), order))
       expect(found!.frames).toBe(members - 1 + 2 * members);
   },
 );

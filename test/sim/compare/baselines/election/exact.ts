@@ -1,10 +1,10 @@
 /** Messages are counted exactly: a run without faults costs what the formula of the paper says. */
 import { expect, test } from 'vitest';
 import type { Candidate } from '../../../../../sim/compare/baselines/election/candidates.ts';
-import { worstOrder } from '../../../../../sim/compare/election/electorate.ts';
+import { worstOrder } from '../../../../../sim/compare/election/election-run.ts';
 import { successions } from '../../../../../sim/compare/election/succession.ts';
 import { electionTheory } from '../../../../../sim/compare/election/theory.ts';
-import { placeWith } from '../../../../contracts/election.ts';
+import { setupWith } from '../../../../contracts/election.ts';
 
 export function exactIn(candidate: Candidate, sizes: readonly number[]): void {
   test.each(
@@ -15,7 +15,7 @@ export function exactIn(candidate: Candidate, sizes: readonly number[]): void {
   )(
     `${candidate.name}: $robots robots, $medium, cost what the paper says`,
     ({ robots, medium }) => {
-      const found = successions(candidate, placeWith({ robots, medium }), worstOrder(robots));
+      const found = successions(candidate, setupWith({ robots, medium }), worstOrder(robots));
       const { frames } = electionTheory(candidate.name, robots, medium);
       expect(found.map((one) => one?.frames)).toEqual(found.map(() => frames));
     },

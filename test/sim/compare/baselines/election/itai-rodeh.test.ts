@@ -5,9 +5,9 @@ import {
 } from '../../../../../sim/compare/baselines/election/candidates.ts';
 import { changRoberts } from '../../../../../sim/compare/baselines/election/chang-roberts.ts';
 import { itaiRodeh } from '../../../../../sim/compare/baselines/election/itai-rodeh.ts';
-import { electorateOf, worstOrder } from '../../../../../sim/compare/election/electorate.ts';
+import { startElectionRun, worstOrder } from '../../../../../sim/compare/election/election-run.ts';
 import { successions } from '../../../../../sim/compare/election/succession.ts';
-import { electionContract, placeWith } from '../../../../contracts/election.ts';
+import { electionContract, setupWith } from '../../../../contracts/election.ts';
 
 const candidate = textbook(itaiRodeh);
 
@@ -16,7 +16,7 @@ electionContract(candidate);
 test.each([5, 16, 40])('%i robots: two rounds at least, and about N log N messages', (robots) => {
   const members = robots - 1;
   const frames = Array.from({ length: 20 }, (_, seed) =>
-    successions(candidate, placeWith({ robots, seed }), worstOrder(robots)),
+    successions(candidate, setupWith({ robots, seed }), worstOrder(robots)),
   )
     .flat()
     .map((found) => found!.frames);
@@ -28,8 +28,8 @@ test.each([5, 16, 40])('%i robots: two rounds at least, and about N log N messag
 /** Whom they elect at first, in a ring in which place k belongs to the robot `numbers[k]`. */
 function leaderOf(one: Candidate, numbers: readonly number[]): number {
   const looks = numbers.map((_, robot) => numbers.indexOf(robot) / numbers.length);
-  const place = placeWith({ robots: numbers.length, seed: 4 });
-  const { leader } = electorateOf(one, place, { ring: numbers, looks }).reign;
+  const setup = setupWith({ robots: numbers.length, seed: 4 });
+  const { leader } = startElectionRun(one, setup, { ring: numbers, looks }).reign;
   return numbers.indexOf(leader!);
 }
 

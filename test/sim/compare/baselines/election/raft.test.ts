@@ -7,7 +7,7 @@ import type { Disk } from '../../../../../sim/compare/baselines/election/electio
 import { raft } from '../../../../../sim/compare/baselines/election/raft.ts';
 import { electionOutcomes } from '../../../../../sim/compare/election/strike.ts';
 import { successions } from '../../../../../sim/compare/election/succession.ts';
-import { electionContract, placeWith } from '../../../../contracts/election.ts';
+import { electionContract, setupWith } from '../../../../contracts/election.ts';
 
 const candidate = textbook(raft);
 
@@ -19,7 +19,7 @@ test.each([
   { robots: 16, broadcast: 16, unicast: 44 },
 ])('$robots robots: one request, the votes, and the first beat', ({ robots, ...frames }) => {
   for (const medium of ['broadcast', 'unicast'] as const) {
-    const found = successions(candidate, placeWith({ robots, medium }));
+    const found = successions(candidate, setupWith({ robots, medium }));
     expect(Math.min(...found.map((one) => one!.frames))).toBe(frames[medium]);
   }
 });
@@ -27,16 +27,16 @@ test.each([
 /** Its votes and terms are forgotten when it crashes. */
 const forgetful = textbook({
   ...raft,
-  start: (network, ground) => {
+  start: (network, context) => {
     const disk: Disk = { epoch: 0, votedFor: null };
-    return raft.start(network, { ...ground, disk });
+    return raft.start(network, { ...context, disk });
   },
 });
 
 /** Whoever asks gets its vote, though it has given it away. */
 const generous = textbook({
   ...raft,
-  start: (network, { disk, ...ground }) => {
+  start: (network, { disk, ...context }) => {
     const votesAgain: Disk = {
       get epoch() {
         return disk.epoch;
@@ -49,13 +49,13 @@ const generous = textbook({
       },
       set votedFor(_) {},
     };
-    return raft.start(network, { ...ground, disk: votesAgain });
+    return raft.start(network, { ...context, disk: votesAgain });
   },
 });
 
 test('what makes it safe: votes that are kept, and on a disk', () => {
   const unsafeUnder = (one: Candidate) =>
-    electionOutcomes(one, placeWith({ robots: 7 }))
+    electionOutcomes(one, setupWith({ robots: 7 }))
       .filter(({ safe }) => !safe)
       .map(({ strike }) => strike);
   expect(unsafeUnder(candidate)).toEqual([]);

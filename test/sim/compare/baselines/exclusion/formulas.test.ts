@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../../firmware/platform/crypto.ts';
-import { since } from '../../../../../sim/air/traffic.ts';
+import { trafficSince } from '../../../../../sim/air/traffic.ts';
 import { contenders } from '../../../../../sim/compare/baselines/exclusion/contenders.ts';
 import { quorumOf } from '../../../../../sim/compare/baselines/exclusion/quorums.ts';
 import { parentOf } from '../../../../../sim/compare/baselines/exclusion/raymond.ts';
@@ -10,11 +10,11 @@ import { MEDIA } from '../../../../../sim/compare/baselines/medium.ts';
 import { measureAlone, measureBusy } from '../../../../../sim/compare/exclusion/measure.ts';
 import { theoryOf } from '../../../../../sim/compare/exclusion/theory.ts';
 import { PROFILES } from '../../../../../sim/compare/profiles.ts';
-import { type Place, stageOf } from '../../../../../sim/compare/world.ts';
+import { type RunSetup, stageOf } from '../../../../../sim/compare/world.ts';
 
 const [LAN] = PROFILES.lan;
 const SIZES = [3, 7, 13, 30];
-const PLACES: Place[] = MEDIA.flatMap((medium) =>
+const SETUPS: RunSetup[] = MEDIA.flatMap((medium) =>
   SIZES.map((robots) => ({ profile: LAN!, medium, robots, seed: 1 })),
 );
 
@@ -29,28 +29,28 @@ describe('where everybody wants the pad, exactly what the paper says', () => {
     'Suzuki-Kasami',
     'Roost',
   ])('%s', (name) => {
-    test.each(PLACES)('$robots robots, $medium', (place) => {
-      const { frames } = theoryOf(name, place.robots, place.medium);
+    test.each(SETUPS)('$robots robots, $medium', (setup) => {
+      const { frames } = theoryOf(name, setup.robots, setup.medium);
       // One frame answers all who had to wait; then only whoever has just left answers by itself.
-      const isAnsweredAtOnce = name === 'Ricart-Agrawala' && place.medium === 'broadcast';
+      const isAnsweredAtOnce = name === 'Ricart-Agrawala' && setup.medium === 'broadcast';
       const expected = isAnsweredAtOnce ? 3 : frames;
-      expect(measureBusy(named(name), place).framesPerEntry).toBe(expected);
+      expect(measureBusy(named(name), setup).framesPerEntry).toBe(expected);
     });
   });
 });
 
 describe('where one at a time wants it, exactly what the paper says', () => {
   describe.each(['centralised', 'Lamport', 'Ricart-Agrawala', 'Maekawa'])('%s', (name) => {
-    test.each(PLACES)('$robots robots, $medium', (place) => {
-      const { frames } = theoryOf(name, place.robots, place.medium);
-      expect(measureAlone(named(name), place).aloneFramesPerEntry).toBe(frames);
+    test.each(SETUPS)('$robots robots, $medium', (setup) => {
+      const { frames } = theoryOf(name, setup.robots, setup.medium);
+      expect(measureAlone(named(name), setup).aloneFramesPerEntry).toBe(frames);
     });
   });
 });
 
 /** What each single entry costs, one robot at a time; with who entered, and who did before. */
-function singly(name: string, place: Place) {
-  const { contest, until } = stageOf(named(name), place, { wants: 'one', stayMs: 0, pauseMs: 50 });
+function singly(name: string, setup: RunSetup) {
+  const { contest, until } = stageOf(named(name), setup, { wants: 'one', stayMs: 0, pauseMs: 50 });
   const costs: { readonly from: number; readonly to: number; readonly frames: number }[] = [];
   until(1, 1e6);
   for (let entry = 1; entry <= 60; entry += 1) {
@@ -58,35 +58,35 @@ function singly(name: string, place: Place) {
     const from = contest.entries.at(-1)!.robot;
     until(entry + 1, 1e6);
     const to = contest.entries.at(-1)!.robot;
-    costs.push({ from, to, frames: since(contest.group.traffic, before).frames });
+    costs.push({ from, to, frames: trafficSince(contest.group.traffic, before).frames });
   }
   return costs;
 }
 
-test.each(PLACES)(
+test.each(SETUPS)(
   'Suzuki-Kasami, $robots robots, $medium: nothing for whoever has the token',
-  (place) => {
-    const { frames } = theoryOf('Suzuki-Kasami', place.robots, place.medium);
-    const costs = singly('Suzuki-Kasami', place);
+  (setup) => {
+    const { frames } = theoryOf('Suzuki-Kasami', setup.robots, setup.medium);
+    const costs = singly('Suzuki-Kasami', setup);
     for (const cost of costs) expect(cost.frames).toBe(cost.from === cost.to ? 0 : frames);
   },
 );
 
-test.each(PLACES)('Raymond, $robots robots, $medium: twice the way to the token', (place) => {
+test.each(SETUPS)('Raymond, $robots robots, $medium: twice the way to the token', (setup) => {
   const depths = (robot: number): number[] =>
     robot === 0 ? [0] : [robot, ...depths(parentOf(robot))];
-  for (const { from, to, frames } of singly('Raymond', place)) {
+  for (const { from, to, frames } of singly('Raymond', setup)) {
     const shared = depths(from).filter((robot) => depths(to).includes(robot)).length;
     expect(frames).toBe(2 * (depths(from).length + depths(to).length - 2 * shared));
   }
 });
 
-test.each(PLACES)(
+test.each(SETUPS)(
   'Maekawa, $robots robots, $medium: never more than the five rounds of the paper',
-  (place) => {
-    const { framesPerEntry } = measureBusy(named('Maekawa'), place);
-    const { frames } = theoryOf('Maekawa', place.robots, place.medium);
+  (setup) => {
+    const { framesPerEntry } = measureBusy(named('Maekawa'), setup);
+    const { frames } = theoryOf('Maekawa', setup.robots, setup.medium);
     expect(framesPerEntry).toBeGreaterThanOrEqual(frames!);
-    expect(framesPerEntry).toBeLessThanOrEqual(5 * (quorumOf(0, place.robots).length - 1));
+    expect(framesPerEntry).toBeLessThanOrEqual(5 * (quorumOf(0, setup.robots).length - 1));
   },
 );

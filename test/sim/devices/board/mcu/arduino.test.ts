@@ -53,8 +53,8 @@ describe('the serial line', () => {
 describe('a reset', () => {
   it('lets go of all pins, and starts the firmware anew; time goes on', () => {
     const arduino = started();
-    const told: string[] = [];
-    arduino.onPin = (pin, level) => told.push(`${pin} ${level}`);
+    const reported: string[] = [];
+    arduino.onPin = (pin, level) => reported.push(`${pin} ${level}`);
     arduino.feed(Uint8Array.of(0xf4, 13, 1, 0xf5, 13, 1, 0xf4, 5, 3, 0xe5, 100, 0));
     arduino.advance(60);
     expect(arduino.duty('D5')).toBeCloseTo(100 / 256, 1);
@@ -62,7 +62,7 @@ describe('a reset', () => {
     expect(arduino.nowMs).toBeGreaterThanOrEqual(60);
     expect(arduino.level('D13')).toBeNull();
     expect(arduino.duty('D5')).toBe(0);
-    expect(told).toEqual(['D13 low', 'D13 high', 'D5 low', 'D5 null', 'D13 null']);
+    expect(reported).toEqual(['D13 low', 'D13 high', 'D5 low', 'D5 null', 'D13 null']);
     const heard: number[] = [];
     arduino.onBytes = (bytes) => heard.push(...bytes);
     arduino.advance(100);
@@ -129,7 +129,7 @@ describe('its pins', () => {
 });
 
 describe('its port', () => {
-  const told = () => new Promise((resolve) => setImmediate(resolve));
+  const reported = () => new Promise((resolve) => setImmediate(resolve));
 
   it('opens, passes bytes both ways, and closes', async () => {
     const arduino = started();
@@ -138,19 +138,19 @@ describe('its port', () => {
     port.on('open', () => seen.push('open'));
     port.on('data', (bytes: Buffer) => seen.push(bytes.toString('hex')));
     port.on('close', (why: Error | null) => seen.push(`close ${why?.message ?? 'by the host'}`));
-    await told();
+    await reported();
     port.write(Buffer.of(0xf9));
     arduino.advance(40);
-    await told();
+    await reported();
     expect(port.isOpen).toBe(true);
     expect(port.path).toBe('/dev/ttyACM7');
     expect(seen.join(' ')).toBe('open f9 02 06');
     port.close();
     expect(port.isOpen).toBe(false);
-    await told();
+    await reported();
     port.write(Buffer.of(0xf9));
     arduino.advance(60);
-    await told();
+    await reported();
     expect(seen.at(-1)).toBe('close by the host');
   });
 
@@ -164,7 +164,7 @@ describe('its port', () => {
     port.write(Buffer.of(0xf4, 13, 1, 0xf5, 13, 1));
     arduino.advance(40);
     port.unplug();
-    await told();
+    await reported();
     expect(why).toMatchObject({
       disconnected: true,
       message: expect.stringContaining('/dev/ttyACM7'),

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
-  type Course,
+  type CountSequence,
   countAt,
   nextMatch,
   nextOverflow,
@@ -13,7 +13,7 @@ const MAX = 15;
 const TICKS = 200;
 
 /** The data sheet, tick by tick: counts, and the ticks at which it overflows. */
-function byTicks({ from, top, bothWays }: Course, atTop: boolean) {
+function byTicks({ from, top, bothWays }: CountSequence, atTop: boolean) {
   const counts = [from];
   const overflows: number[] = [];
   let count = from;

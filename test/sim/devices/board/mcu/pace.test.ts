@@ -1,7 +1,7 @@
 /** Boards in real time, by a clock that is turned by hand. */
 
 import { expect, it } from 'vitest';
-import { Pace } from '../../../../../sim/devices/board/mcu/pace.ts';
+import { Pacer } from '../../../../../sim/devices/board/mcu/pace.ts';
 
 /** A timeline whose time passes when it is told to. */
 class HandTimeline {
@@ -52,7 +52,7 @@ class Board {
 
 it('brings boards up to the present every few milliseconds, without drifting', () => {
   const timeline = new HandTimeline();
-  const pace = new Pace({ timeline });
+  const pace = new Pacer({ timeline });
   const board = new Board(500);
   pace.add(board);
   timeline.goTo(10_000);
@@ -62,7 +62,7 @@ it('brings boards up to the present every few milliseconds, without drifting', (
 
 it('brings them up to the present at once when asked', () => {
   const timeline = new HandTimeline();
-  const pace = new Pace({ timeline, everyMs: 50 });
+  const pace = new Pacer({ timeline, everyMs: 50 });
   const board = new Board();
   pace.add(board);
   timeline.goTo(20);
@@ -72,7 +72,7 @@ it('brings them up to the present at once when asked', () => {
 
 it('does not make up for a time in which the process was held up', () => {
   const timeline = new HandTimeline();
-  const pace = new Pace({ timeline });
+  const pace = new Pacer({ timeline });
   const board = new Board();
   pace.add(board);
   timeline.goTo(1000);
@@ -85,7 +85,7 @@ it('does not make up for a time in which the process was held up', () => {
 
 it('lets boards come and go', () => {
   const timeline = new HandTimeline();
-  const pace = new Pace({ timeline });
+  const pace = new Pacer({ timeline });
   const [first, second] = [new Board(), new Board()];
   pace.add(first);
   timeline.goTo(100);

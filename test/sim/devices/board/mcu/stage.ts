@@ -73,7 +73,7 @@ export class Stage {
     const toMs = this.arduino.nowMs + ms;
     while (this.arduino.nowMs < toMs) {
       this.arduino.advance(Math.min(toMs, this.arduino.nowMs + 1));
-      await told();
+      await reported();
     }
   }
 
@@ -95,6 +95,6 @@ export class Stage {
 }
 
 /** Streams hand bytes on in ticks of the process. */
-function told(): Promise<void> {
+function reported(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -7,14 +7,14 @@ const BATTERY = { emptyVolts: 6.4, fullVolts: 8.3, capacityAh: 2.2 };
 const POWER = 0.6;
 const DRIVE_MS = 3000;
 
-interface Told {
+interface Reported {
   readonly atMs: number;
   readonly change: Change;
 }
 
 function worldOf(
   { robots = ['r1'], pads = ['p1'], speed = 1, charge = 0.5 } = {},
-  told: Told[] = [],
+  reported: Reported[] = [],
 ) {
   const world = new World({
     robots: robots.map((id) => ({
@@ -27,7 +27,7 @@ function worldOf(
     })),
     pads: pads.map((id) => ({ id, limitAmps: 2.5 })),
     nowMs: 0,
-    onChange: (change, atMs) => told.push({ atMs, change }),
+    onChange: (change, atMs) => reported.push({ atMs, change }),
   });
   const robot = (id: string) => world.robots.find((one) => one.id === id)!;
   const pad = (id: string) => world.pads.find((one) => one.id === id)!;
@@ -39,24 +39,24 @@ function worldOf(
     pad(id).relay.energise(on, world.nowMs);
     world.settle();
   };
-  return { world, told, robot, pad, drive, relay, r1: robot('r1'), p1: pad('p1') };
+  return { world, told: reported, robot, pad, drive, relay, r1: robot('r1'), p1: pad('p1') };
 }
 
-const of = <What extends Change['what']>(told: readonly Told[], what: What) =>
-  told.filter(({ change }) => change.what === what) as {
+const of = <What extends Change['what']>(reported: readonly Reported[], what: What) =>
+  reported.filter(({ change }) => change.what === what) as {
     atMs: number;
     change: Extract<Change, { what: What }>;
   }[];
 
 describe('docking', () => {
   test('driving forward for the given time brings a robot onto the pad', () => {
-    const { world, told, r1, drive } = worldOf();
+    const { world, told: reported, r1, drive } = worldOf();
     drive(r1, POWER);
     world.advance(10_000);
-    expect(r1.way.touches).toBe('p1');
-    const [stand] = of(told, 'stand');
+    expect(r1.track.touches).toBe('p1');
+    const [stand] = of(reported, 'stand');
     expect(stand!.change.stand).toEqual({ at: 'pad', pad: 'p1' });
-    const contacts = of(told, 'contact');
+    const contacts = of(reported, 'contact');
     expect(contacts.map(({ change }) => [change.id, change.closed])).toEqual([
       ['p1', true],
       ['r1', true],
@@ -71,44 +71,44 @@ describe('docking', () => {
     r1.drive(POWER, 0, 0);
     world.settle();
     world.advance(DRIVE_MS);
-    const farMm = r1.way.lengthMm;
-    expect(r1.way.distanceMm).toBeCloseTo(farMm / 2);
+    const farMm = r1.track.lengthMm;
+    expect(r1.track.distanceMm).toBeCloseTo(farMm / 2);
     r1.drive(POWER, -POWER, world.nowMs);
     world.advance(DRIVE_MS * 2);
-    expect(r1.way.distanceMm).toBeCloseTo(farMm / 2);
+    expect(r1.track.distanceMm).toBeCloseTo(farMm / 2);
   });
 
   test('one that misses stands beside the contacts, and may try again', () => {
-    const { world, told, r1, p1, drive } = worldOf();
+    const { world, told: reported, r1, p1, drive } = worldOf();
     r1.misses = 1;
     drive(r1, POWER);
     world.advance(5000);
-    expect(of(told, 'stand')[0]!.change.stand).toEqual({ at: 'beside', pad: 'p1' });
+    expect(of(reported, 'stand')[0]!.change.stand).toEqual({ at: 'beside', pad: 'p1' });
     expect(p1.contact.settled(world.nowMs)).toBe(false);
-    expect(of(told, 'contact')).toEqual([]);
+    expect(of(reported, 'contact')).toEqual([]);
     drive(r1, -POWER);
     world.advance(5500);
     drive(r1, POWER);
     world.advance(10_000);
-    expect(r1.way.touches).toBe('p1');
+    expect(r1.track.touches).toBe('p1');
   });
 
   test('a second robot bumps into the first, and gets in when that has left', () => {
-    const { world, told, robot, drive } = worldOf({ robots: ['r1', 'r2'] });
+    const { world, told: reported, robot, drive } = worldOf({ robots: ['r1', 'r2'] });
     drive(robot('r1'), POWER);
     world.advance(4000);
     drive(robot('r1'), 0);
     drive(robot('r2'), POWER);
     world.advance(10_000);
-    expect(of(told, 'bump').map(({ change }) => change)).toEqual([
+    expect(of(reported, 'bump').map(({ change }) => change)).toEqual([
       { what: 'bump', robot: 'r2', pad: 'p1', into: 'r1' },
     ]);
     expect(world.bumps).toBe(1);
-    expect(robot('r2').way.touches).toBe(null);
+    expect(robot('r2').track.touches).toBe(null);
     drive(robot('r1'), -POWER);
     world.advance(11_000);
-    expect(robot('r2').way.touches).toBe('p1');
-    expect(robot('r1').way.stand.at).toBe('outside');
+    expect(robot('r2').track.touches).toBe('p1');
+    expect(robot('r1').track.stand.at).toBe('outside');
   });
 
   test('with two pads each robot finds a free one, unless it is told which', () => {
@@ -118,36 +118,36 @@ describe('docking', () => {
       drive(robot(id), POWER);
       world.advance(world.nowMs + 4000);
     }
-    expect(robot('r1').way.touches).toBe('p2');
-    expect(robot('r2').way.touches).toBe('p1');
-    expect(robot('r3').way.bumps).toBe(true);
+    expect(robot('r1').track.touches).toBe('p2');
+    expect(robot('r2').track.touches).toBe('p1');
+    expect(robot('r3').track.bumps).toBe(true);
   });
 
   test('after it has left, its work takes it away after a moment, and it is as far as before', () => {
     const { world, r1, drive } = worldOf();
-    r1.way.put('p1');
+    r1.track.put('p1');
     world.settle();
     drive(r1, -POWER);
     world.advance(400);
     drive(r1, 0);
-    const clearMm = r1.way.distanceMm;
+    const clearMm = r1.track.distanceMm;
     expect(r1.isWorking(world.nowMs)).toBe(false);
     world.advance(1300);
-    expect(r1.way.distanceMm).toBe(clearMm);
+    expect(r1.track.distanceMm).toBe(clearMm);
     world.advance(20_000);
     expect(r1.isWorking(world.nowMs)).toBe(true);
-    expect(r1.way.distanceMm).toBe(r1.way.lengthMm);
+    expect(r1.track.distanceMm).toBe(r1.track.lengthMm);
   });
 });
 
 describe('power', () => {
   test('reaches a robot only when it is docked and the relay is closed', () => {
-    const { world, told, r1, p1, relay } = worldOf();
+    const { world, told: reported, r1, p1, relay } = worldOf();
     const flows = () => world.padAmps(p1) > 0;
     relay('p1', true);
     world.advance(100);
     expect([p1.relay.isClosed, flows()]).toEqual([true, false]);
-    r1.way.put('p1');
+    r1.track.put('p1');
     world.settle();
     expect(flows()).toBe(true);
     relay('p1', false);
@@ -155,16 +155,16 @@ describe('power', () => {
     expect(flows()).toBe(false);
     relay('p1', true);
     world.advance(300);
-    r1.way.put(null);
+    r1.track.put(null);
     world.settle();
     expect(flows()).toBe(false);
-    expect(of(told, 'charging').map(({ atMs, change }) => [atMs, change.on])).toEqual([
+    expect(of(reported, 'charging').map(({ atMs, change }) => [atMs, change.on])).toEqual([
       [100, true],
       [105, false],
       [208, true],
       [300, false],
     ]);
-    expect(of(told, 'relay').map(({ atMs, change }) => [atMs, change.closed])).toEqual([
+    expect(of(reported, 'relay').map(({ atMs, change }) => [atMs, change.closed])).toEqual([
       [8, true],
       [105, false],
       [208, true],
@@ -227,7 +227,7 @@ describe('power', () => {
     expect(r1.battery.charge).toBeLessThan(0.45);
     const before = r1.battery.charge;
     relay('p1', true);
-    r1.way.put('p1');
+    r1.track.put('p1');
     world.settle();
     world.advance(world.nowMs + 30 * 60_000);
     expect(r1.battery.charge - before).toBeGreaterThan(0.4);
@@ -246,32 +246,32 @@ describe('power', () => {
   });
 
   test('a full battery takes no more, and that is told', () => {
-    const { world, told, r1, relay } = worldOf({ charge: 0.95, speed: 600 });
+    const { world, told: reported, r1, relay } = worldOf({ charge: 0.95, speed: 600 });
     relay('p1', true);
-    r1.way.put('p1');
+    r1.track.put('p1');
     world.settle();
     world.advance(60_000);
-    const charging = of(told, 'charging');
+    const charging = of(reported, 'charging');
     expect(charging.map(({ change }) => change.on)).toEqual([true, false]);
     expect(charging[1]!.change.percent).toBeGreaterThan(99);
     expect(charging[1]!.atMs).toBeLessThan(60_000);
   });
 
   test('an empty robot stays where it is', () => {
-    const { world, told, r1, drive } = worldOf({ charge: 0.0001, speed: 600 });
+    const { world, told: reported, r1, drive } = worldOf({ charge: 0.0001, speed: 600 });
     world.advance(2000);
-    expect(of(told, 'empty')).toHaveLength(1);
+    expect(of(reported, 'empty')).toHaveLength(1);
     drive(r1, POWER);
-    const before = r1.way.distanceMm;
+    const before = r1.track.distanceMm;
     world.advance(20_000);
-    expect(r1.way.distanceMm).toBe(before);
+    expect(r1.track.distanceMm).toBe(before);
   });
 });
 
 describe('what is broken', () => {
   test('a welded relay gives power although its coil is off', () => {
     const { world, r1, p1 } = worldOf();
-    r1.way.put('p1');
+    r1.track.put('p1');
     p1.relay.break('welded');
     world.settle();
     expect(world.padAmps(p1)).toBe(2.5);
@@ -280,7 +280,7 @@ describe('what is broken', () => {
 
   test('a leak draws more than the battery takes, bad contacts let less through', () => {
     const { world, r1, p1, relay } = worldOf();
-    r1.way.put('p1');
+    r1.track.put('p1');
     relay('p1', true);
     world.advance(100);
     const normal = r1.flow(world.nowMs).batteryAmps;
@@ -297,12 +297,12 @@ describe('what is broken', () => {
   });
 
   test('a stuck contact of the pad tells of nobody, and current flows all the same', () => {
-    const { world, told, r1, p1, relay } = worldOf();
+    const { world, told: reported, r1, p1, relay } = worldOf();
     p1.contact.break('closed', 0);
     world.settle();
-    expect(of(told, 'contact').map(({ change }) => change.id)).toEqual(['p1']);
+    expect(of(reported, 'contact').map(({ change }) => change.id)).toEqual(['p1']);
     p1.contact.break('open', 0);
-    r1.way.put('p1');
+    r1.track.put('p1');
     relay('p1', true);
     world.advance(100);
     expect(p1.contact.isClosed(100)).toBe(false);

@@ -53,10 +53,10 @@ test.each([
   [1, 8000],
   [2, 16_000],
   [3, 20_000],
-])('gain %i ends at its full scale', (gain, most) => {
+])('gain %i ends at its full scale', (gain, max) => {
   const { read, write } = chip({ amps: 2 });
   write(CONFIG, (0x399f & ~0x1800) | (gain << 11));
-  expect(read(SHUNT)).toBe(most);
+  expect(read(SHUNT)).toBe(max);
 });
 
 test('the range of 16 V ends there', () => {

@@ -1,7 +1,7 @@
 /** Boards in the world: what real firmware does at the pins moves robots and switches power, and is felt at the pins. */
 import { describe, expect, test } from 'vitest';
 import type { MotorBoard } from '../../../../../hardware/board/board.ts';
-import { strike } from '../../../../../sim/devices/board/faults.ts';
+import { applyWorldCommand } from '../../../../../sim/devices/board/faults.ts';
 import { firmwareHex } from '../../../../../sim/devices/board/mcu/firmware.ts';
 import { contactLevel, motorPower } from '../../../../../sim/devices/board/wiring/pins.ts';
 import type { Firmata } from '../../../../sim/devices/board/mcu/stage.ts';
@@ -68,7 +68,7 @@ describe('a robot with StandardFirmata', () => {
     motors(firmata, 0.6);
     await s.until('it drives', () => s.of('motors').at(-1)?.right === 60, 100);
     await s.until('it docks', () => dock.closed(), 3500);
-    expect(s.robot('r1').way.touches).toBe('p1');
+    expect(s.robot('r1').track.touches).toBe('p1');
     await s.pass(30);
     motors(firmata, 0);
     await s.until('it stops', () => s.of('motors').at(-1)?.left === 0, 100);
@@ -122,9 +122,9 @@ describe('a robot with StandardFirmata', () => {
     s.board('r1').powerOff();
     expect(s.of('motors').at(-1)).toMatchObject({ left: 0, right: 0 });
     expect(s.of('led').at(-1)).toMatchObject({ lit: false });
-    const before = s.robot('r1').way.distanceMm;
+    const before = s.robot('r1').track.distanceMm;
     await s.pass(500);
-    expect(s.robot('r1').way.distanceMm).toBe(before);
+    expect(s.robot('r1').track.distanceMm).toBe(before);
     s.board('r1').powerOn();
     await s.pass(3000);
     expect(s.of('led').some(({ lit, atMs }) => lit && atMs > s.nowMs - 3000)).toBe(true);
@@ -160,12 +160,12 @@ describe('a robot with an INA219', () => {
     expect((((high! << 8) | low!) >> 3) * 0.004).toBeCloseTo(truth, 1);
     expect(batteryAmps).toBeLessThan(0);
     expect(await shuntAmps()).toBeCloseTo(batteryAmps, 1);
-    s.robot('r1').way.put('p1');
+    s.robot('r1').track.put('p1');
     s.roster.world.settle();
     expect(await shuntAmps()).toBeGreaterThan(1.5);
-    strike({ do: 'ina219', id: 'r1', isThere: false }, s.roster);
+    applyWorldCommand({ do: 'ina219', id: 'r1', isThere: false }, s.roster);
     expect(await read(2)).toEqual([]);
-    strike({ do: 'ina219', id: 'r1', isThere: true }, s.roster);
+    applyWorldCommand({ do: 'ina219', id: 'r1', isThere: true }, s.roster);
     expect(await read(2)).toHaveLength(2);
   }, 60_000);
 
@@ -181,7 +181,7 @@ describe('a robot with an INA219', () => {
     await s.until('the start is seen', () => amps() > 1.5, 100);
     await s.until('it runs freely', () => amps() < 0.4, 500);
     await s.until('the stop holds it', () => amps() > 2, 5000);
-    expect(s.robot('r1').way.touches).toBe('p1');
+    expect(s.robot('r1').track.touches).toBe('p1');
   }, 60_000);
 });
 
@@ -203,7 +203,7 @@ describe('a pad with RoostFirmata', () => {
     const contact = watch(firmata, 2);
     const feedback = watch(firmata, 9);
     const current = volts(firmata, 0);
-    s.robot('r1').way.put('p1');
+    s.robot('r1').track.put('p1');
     s.roster.world.settle();
     await s.until('the robot is seen', () => contact.closed(), 50);
     expect(feedback.closed()).toBe(false);
@@ -244,7 +244,7 @@ describe('a pad with RoostFirmata', () => {
     s.board('p1').hang();
     await s.pass(5000);
     expect(s.pad('p1').relay.isClosed).toBe(true);
-    s.board('p1').goOn();
+    s.board('p1').resume();
     // Its own clock stood still: the grant ends as if no time had passed.
     await s.pass(1500);
     expect(s.pad('p1').relay.isClosed).toBe(true);

@@ -12,7 +12,7 @@ import type { RobotBounds, TokenLayerBounds } from '../../../../sim/explore/toke
 const run = promisify(execFile);
 
 /** Far deeper than any search goes here; SPIN keeps its stack of this many steps in memory. */
-const MOST_DEPTH = 10_000;
+const MAX_DEPTH = 10_000;
 
 export interface SpinCount {
   /** Different states, the first one included. */
@@ -33,7 +33,7 @@ export async function countWithSpin(bounds: TokenLayerBounds): Promise<SpinCount
     // SAFETY: no search for cycles. NOREDUCE: no partial-order reduction, which leaves out states.
     const options = ['-O0', '-w', '-DSAFETY', '-DNOREDUCE', '-o', 'pan', 'pan.c'];
     await run('gcc', options, { cwd: folder });
-    const { stdout } = await run(join(folder, 'pan'), [`-m${MOST_DEPTH}`], { cwd: folder });
+    const { stdout } = await run(join(folder, 'pan'), [`-m${MAX_DEPTH}`], { cwd: folder });
     return parseReport(stdout);
   } finally {
     await rm(folder, { recursive: true, force: true });
@@ -43,11 +43,11 @@ export async function countWithSpin(bounds: TokenLayerBounds): Promise<SpinCount
 /** Bits: what URGENT and ROUTINE are in token.pml. */
 const URGENCY_BITS = { routine: 1, urgent: 2, either: 3 } as const;
 
-const MOST_ROBOTS = 4;
+const MAX_ROBOTS = 4;
 
 function defines({ robots, maxOvertakes }: TokenLayerBounds): string[] {
   const absent: RobotBounds = { asks: 0, urgency: 'routine' };
-  const each = Array.from({ length: MOST_ROBOTS }, (_, robot) => robots[robot] ?? absent);
+  const each = Array.from({ length: MAX_ROBOTS }, (_, robot) => robots[robot] ?? absent);
   return [
     `-DN=${robots.length}`,
     `-DK=${Math.max(...robots.map(({ asks }) => asks))}`,

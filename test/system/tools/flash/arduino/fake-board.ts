@@ -68,7 +68,7 @@ export class FakeBoard {
       // The firmware is asked at 57600 baud, and by its first byte.
       if (held[0] === 0xf9) {
         held = [];
-        this.tell();
+        this.sendIdentity();
       } else if (baud !== own) held = [];
       else held = this.obey(held);
     });
@@ -81,7 +81,7 @@ export class FakeBoard {
     return this.port?.isOpen ?? false;
   }
 
-  private tell(): void {
+  private sendIdentity(): void {
     const name = this.options.says?.(this.flash) ?? null;
     if (name === null) return;
     const letters = [...name].flatMap((letter) => [letter.charCodeAt(0), 0]);

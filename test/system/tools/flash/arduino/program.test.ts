@@ -5,9 +5,9 @@ import { FLASH_BYTES } from '../../../../../hardware/board/intel-hex.ts';
 import { firmwareHex } from '../../../../../sim/devices/board/mcu/firmware.ts';
 import { imageOf, PAGE_BYTES } from '../../../../../tools/flash/arduino/image.ts';
 import {
-  type Found,
-  type Programmed,
+  type ExistingFirmware,
   type ProgramOptions,
+  type ProgramResult,
   program,
   type Step,
 } from '../../../../../tools/flash/arduino/program.ts';
@@ -32,14 +32,14 @@ const saysAfter = (before: string | null) => (flash: Uint8Array) =>
 interface Run {
   readonly board: FakeBoard;
   readonly steps: Step[];
-  readonly found: Found[];
-  readonly done: Promise<Programmed>;
+  readonly found: ExistingFirmware[];
+  readonly done: Promise<ProgramResult>;
 }
 
 function run(fake: FakeBoardOptions, options: Partial<ProgramOptions> = {}): Run {
   const board = new FakeBoard({ says: saysAfter(null), ...fake });
   const steps: Step[] = [];
-  const found: Found[] = [];
+  const found: ExistingFirmware[] = [];
   const done = program({
     path: '/dev/ttyACM0',
     image: IMAGE,
@@ -48,7 +48,7 @@ function run(fake: FakeBoardOptions, options: Partial<ProgramOptions> = {}): Run
     force: false,
     confirm: async () => false,
     openPort: board.open,
-    patience: { lookMs: 1000, callMs: 20, answerMs: 1000 },
+    timeouts: { lookMs: 1000, callMs: 20, answerMs: 1000 },
     onProgress: (step) => {
       if (steps.at(-1) !== step) steps.push(step);
     },
@@ -126,7 +126,7 @@ describe.concurrent('a board that speaks no Firmata', () => {
   it('keeps what it has when nobody says that it may go', async ({ expect }) => {
     const { board, done } = run({ flash: filled(7) });
     await expect(done).rejects.toMatchObject({
-      trouble: 'refused',
+      kind: 'refused',
     } satisfies Partial<ProgrammerError>);
     await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
       `[ProgrammerError: what is on the board at /dev/ttyACM0 speaks no Firmata, so it may be somebody's own program; nothing was written. If it may go, add --force]`,
@@ -179,13 +179,13 @@ it.concurrent('answers that come late are not taken for others', async () => {
 describe.concurrent('what goes wrong', () => {
   const failing = async (
     fake: FakeBoardOptions,
-    trouble: 'refused' | 'unreachable',
+    kind: 'refused' | 'unreachable',
     options: Partial<ProgramOptions> = {},
   ): Promise<{ board: FakeBoard; message: string }> => {
     const { board, done } = run(fake, options);
     await expect(done).rejects.toMatchObject({
       name: 'ProgrammerError',
-      trouble,
+      kind,
     } satisfies Partial<ProgrammerError>);
     expect(board.isOpen).toBe(false);
     return { board, message: await done.then(String, (error: Error) => error.message) };

@@ -130,8 +130,8 @@ read -r dots <"$ROOST_ROOT/count" || true
     return existsSync(join(this.root, 'etc/systemd/system/roost-first-boot.service'));
   }
 
-  #sh(script: string, words: string[], cutAt: number): number | null {
-    const { status, signal } = spawnSync('setsid', ['-w', 'sh', script, ...words], {
+  #sh(script: string, args: string[], cutAt: number): number | null {
+    const { status, signal } = spawnSync('setsid', ['-w', 'sh', script, ...args], {
       env: { ...this.#env, CUT_AT: `${cutAt}` },
     });
     return signal !== null || status === 137 ? null : status;

@@ -1,0 +1,85 @@
+/** Manual test of a robot's own program: sends it typed commands and shows its reports. */
+
+import { createInterface } from 'node:readline';
+import type { RobotOrder } from '../../../hardware/program/messages.ts';
+import {
+  type HarnessOptions,
+  ProgramHarness,
+  START_MS,
+} from '../../../tools/bench/trial/harness.ts';
+import { EXIT, type ExitCode } from '../../errors.ts';
+
+export interface ManualTestOptions
+  extends Omit<HarnessOptions, 'onNotice' | 'onStderr' | 'onLine' | 'onLost'> {
+  /** Pad ids. The first is the default. */
+  readonly pads: readonly string[];
+  readonly input: NodeJS.ReadableStream;
+  say(text: string): void;
+}
+
+const HELP = [
+  'approach     the pad is its own: drive there and dock; approach p2 for another',
+  'leave        off the pad, or back from the way to it',
+  'stop         motors off, stay',
+  'wait         it will be called later: spare the battery',
+  'work         nobody wants it on a pad',
+  'report       say everything anew',
+  'quit         the end; Ctrl-C',
+];
+
+/** Runs until `quit` or the end of input. Rejects if the program can never be reached. */
+export async function runManualTest(
+  { pads, input, say, ...options }: ManualTestOptions,
+  onOpen: (close: () => Promise<unknown>) => void,
+): Promise<ExitCode> {
+  const trial = new ProgramHarness({
+    ...options,
+    onNotice: (text) => say(`! ${text}`),
+    onStderr: (text) => say(`  ${text}`),
+    onLine: (line) => say(`< ${line}`),
+    onLost: (reason) => say(`! ${reason}`),
+  });
+  onOpen(() => trial.close());
+  await trial.open();
+  // Commands sent before the first report would be lost. A failed start is already shown.
+  await trial.until(() => trial.dockState !== null, START_MS).catch(() => {});
+  say('approach, leave, stop, wait, work and report are told to the program; help, quit');
+  let code: ExitCode = EXIT.done;
+  for await (const line of createInterface({ input, terminal: false })) {
+    const args = line.trim().split(/\s+/);
+    if (args[0] === '') continue;
+    if (args[0] === 'quit' || args[0] === 'exit') break;
+    const order = orderOf(args, pads);
+    if (args[0] === 'help') for (const row of HELP) say(row);
+    else if (typeof order === 'string') {
+      say(`! ${order}`);
+      code = EXIT.usage;
+    } else {
+      say(`> ${JSON.stringify(order)}`);
+      trial.sendAndEcho(order);
+    }
+  }
+  return code;
+}
+
+/** Returns the command for the program, or an error message. */
+function orderOf([verb, pad, ...rest]: readonly string[], pads: readonly string[]) {
+  const [first] = pads;
+  switch (verb) {
+    case 'approach':
+    case 'wait': {
+      const to = pad ?? first!;
+      if (!pads.includes(to) || rest.length > 0) return `write ${verb} ${pads.join(' or ')}`;
+      const order: RobotOrder =
+        verb === 'wait' ? { do: verb, pad: to, ahead: 1 } : { do: verb, pad: to };
+      return order;
+    }
+    case 'leave':
+    case 'stop':
+    case 'work':
+    case 'report':
+      return pad === undefined ? { do: verb } : `write ${verb} and nothing else`;
+    default:
+      return `there is no command '${verb}'; help lists them`;
+  }
+}

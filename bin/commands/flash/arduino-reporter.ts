@@ -1,0 +1,62 @@
+/** Progress of flashing an Arduino, on stderr: a line per step, and a byte count on a terminal. */
+
+import type { Step } from '../../../tools/flash/arduino/program.ts';
+
+export interface ArduinoReporter {
+  log(line: string): void;
+  progress(step: Step, doneBytes: number, ofBytes: number, title: string): void;
+  /** Clears the byte count. */
+  end(): void;
+}
+
+/** Minimum time between redraws of the byte count. */
+const REDRAW_MS = 50;
+
+export function createArduinoReporter(
+  stream: NodeJS.WriteStream = process.stderr,
+): ArduinoReporter {
+  let step: Step | null = null;
+  let isDrawn = false;
+  let drawnAtMs = 0;
+  const end = (): void => {
+    if (isDrawn) stream.write('\r\x1b[K');
+    isDrawn = false;
+  };
+  const log = (line: string): void => {
+    end();
+    stream.write(`roost: ${line}\n`);
+  };
+  return {
+    log,
+    end,
+    progress(next, doneBytes, ofBytes, title) {
+      if (step !== next) {
+        step = next;
+        drawnAtMs = 0;
+        log(textOf(next, title));
+      }
+      if (!stream.isTTY || ofBytes === 0) return;
+      if (doneBytes < ofBytes && performance.now() - drawnAtMs < REDRAW_MS) return;
+      drawnAtMs = performance.now();
+      stream.write(`\r\x1b[K  ${doneBytes} of ${ofBytes} bytes`);
+      isDrawn = true;
+    },
+  };
+}
+
+function textOf(step: Step, title: string): string {
+  switch (step) {
+    case 'look':
+      return 'asking the board what it runs';
+    case 'reach':
+      return 'resetting it, and looking for its boot loader';
+    case 'compare':
+      return `comparing its flash with ${title}`;
+    case 'write':
+      return `writing ${title}`;
+    case 'verify':
+      return 'reading it back';
+    case 'ask':
+      return 'asking the new firmware who it is';
+  }
+}

@@ -1,0 +1,50 @@
+/** Prints the result of `roost flash` as JSON or text, and maps its errors to exit codes. */
+
+import { errorMessage } from '../../../src/runtime/format.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { withInvokedCommand } from '../../terminal/shell.ts';
+import type { FlashCommand } from './command.ts';
+import type { Interruption } from './interruption.ts';
+
+const CODES: Readonly<Record<FlashError['kind'], ExitCode>> = {
+  refused: EXIT.config,
+  unreachable: EXIT.unreachable,
+  'time-out': EXIT.timeout,
+  'rolled-back': EXIT.timeout,
+  interrupted: EXIT.fault,
+};
+
+/** The document that `--json` prints. It always has a `schemaVersion`. */
+export type FlashResult = Readonly<Record<string, unknown>>;
+
+/** Runs `act`, prints its result, and converts a FlashError into an ExitError. */
+export async function runAndReport(
+  { json, id }: Pick<FlashCommand, 'json' | 'id'>,
+  interruption: Interruption,
+  act: () => Promise<FlashResult>,
+): Promise<void> {
+  try {
+    const { text, ...document } = await act();
+    if (json) print(document);
+    else if (typeof text === 'string') process.stdout.write(`${withInvokedCommand(text)}\n`);
+  } catch (error) {
+    if (json) print(failure(id, error));
+    if (!(error instanceof FlashError)) throw error;
+    if (error.kind === 'interrupted') {
+      process.stderr.write(`\nroost: ${withInvokedCommand(error.message)}\n`);
+      interruption.reraise();
+    }
+    throw new ExitError(error.message, CODES[error.kind], { cause: error });
+  }
+}
+
+function failure(id: string | undefined, error: unknown): FlashResult {
+  const verdict = error instanceof FlashError ? error.kind : 'refused';
+  const details = error instanceof FlashError ? error.details : {};
+  return { schemaVersion: 1, id: id ?? null, verdict, error: errorMessage(error), ...details };
+}
+
+function print(document: FlashResult): void {
+  process.stdout.write(`${JSON.stringify(document)}\n`);
+}

@@ -1,0 +1,174 @@
+/** Generates the commented swarm.yaml that `roost init` writes. */
+
+import { DEFAULT_PROFILE, scaledTimingText } from '../../../firmware/config/defaults.ts';
+import { inline } from '../../../firmware/config/path.ts';
+import {
+  defaultTimingOf,
+  isTransparent,
+  MODULE_NAMES,
+  type ModuleName,
+  selectorOf,
+} from '../../../firmware/radio/serial/modules.ts';
+import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
+
+export interface NewSwarm {
+  readonly swarm: string;
+  readonly robots: number;
+  readonly pads: number;
+  readonly guard: 'controller' | 'robots';
+  /** URL of the broker. */
+  readonly broker: string;
+  /** The `broker:` line with the members' credentials, or null. */
+  readonly access: string | null;
+  /** MQTT, or the kind of serial radio module. */
+  readonly radio: NewRadio;
+  /** What robots and pads run on. */
+  readonly board: NewBoard;
+  /** The speed of virtual robots. Defaults to real time. */
+  readonly speed?: number | undefined;
+}
+
+export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program'] as const;
+export type NewBoard = (typeof NEW_BOARDS)[number];
+
+export type NewRadio = 'mqtt' | ModuleName;
+/** In the order of the help text: `plain` is the last resort among the transparent modules. */
+export const NEW_RADIOS: readonly NewRadio[] = [
+  'mqtt',
+  ...MODULE_NAMES.filter((name) => isTransparent(name) && name !== 'plain'),
+  'plain',
+  ...MODULE_NAMES.filter((name) => !isTransparent(name)),
+];
+
+export function swarmFileText(plan: NewSwarm): string {
+  const { swarm, robots, pads, guard, broker, access, radio, board, speed } = plan;
+  const gateway = guard === 'robots' ? 'r1' : 'p1';
+  const url = JSON.stringify(broker);
+  const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
+  const robotBoard = (number: number): string => {
+    if (board === 'program') return number === 1 ? PROGRAM_BOARD : computed(speed ?? DEMO_SPEED);
+    return speed === undefined ? boardText(board) : computed(speed);
+  };
+  // Bare contacts have no board, and `program` applies only to a robot.
+  const padBoard = boardText(guard === 'robots' || board === 'program' ? 'virtual' : board);
+  const list = (count: number, line: (number: number) => string) =>
+    Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
+  return `# yaml-language-server: $schema=./swarm.schema.json
+#
+# The swarm: every robot and every pad is given this same file and the same key.
+# What is wrong with it is told by: roost check
+
+swarm: ${inline(swarm)}
+zone: main
+
+# 32 bytes that make a member one, in a file of mode 0600; or { env: ROOST_KEY }.
+# Whoever has it can speak as any member.
+key: { file: ./swarm.key }
+
+${radio === 'mqtt' ? overBroker(url) : overModules(radio, url, access === null ? null : gateway)}${accessText(access)}
+
+# One of ${TIMING_PROFILES.join(', ')};
+# or numbers in place of some of a profile's: { profile: lan, leaseMs: 3000 }.
+${timingLines(plan)}
+
+# The highest rank leads.
+${boardsNote(board, speed)}
+robots:
+${list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard(number)}`)}
+
+# Who admits robots to a pad: its controller, or the robots among themselves (bare contacts).
+pads:
+${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}`)}
+
+# In percent of the battery.
+charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 }
+
+# How often a waiting robot may be overtaken by more urgent ones.
+queue: { maxOvertakes: 4 }
+
+# Folder for what members must remember when they restart; one file per member.
+state: ./state
+`;
+}
+
+/** The speed of the robots in `roost demo`. */
+const DEMO_SPEED = 600;
+/**
+ * The time in which the example's robot clears a pad. The file must state it, because leases depend
+ * on it.
+ */
+const PROGRAM_LEAVE_MS = 900;
+const PROGRAM_BOARD = `{ program: [python3, ./drive.py], leaveMs: ${PROGRAM_LEAVE_MS} }`;
+
+function timingLines({ radio, board, speed, robots, guard }: NewSwarm): string {
+  if (board === 'program' && speed !== undefined) {
+    const sharers = { robots, passive: guard === 'robots', relayed: false };
+    const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS };
+    return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
+  }
+  if (radio === 'mqtt' && board !== 'virtual') return `${WIFI}\ntiming: wifi`;
+  return `timing: ${profileOf(radio)}`;
+}
+
+const SCALED =
+  '# The docked lease is scaled to the simulated robots. Remove dockedLeaseMs for real ones.';
+const WIFI =
+  '# wifi has a lease of 30 s, so a stall of the network does not turn a robot back on its way to the pad.';
+
+function boardsNote(board: NewBoard, speed: number | undefined): string {
+  if (board === 'program') return PROGRAM;
+  if (board !== 'virtual') return REAL;
+  return speed === undefined ? VIRTUAL : FAST;
+}
+
+const PROGRAM = `# r1 is driven by drive.py, a program of your own. leaveMs is how long its robot takes at most to be clear of a pad.
+# The others are only computed, and live so many times faster than real ones.`;
+
+const VIRTUAL = `# A virtual body is only computed, in real time; for one that lives faster write
+# board: { virtual: { speed: 600 } }, for an Arduino board: { johnny-five: firmata, port: /dev/ttyACM0 }.`;
+
+const FAST = `# A virtual body is only computed, and lives so many times faster than a real one; in real time write
+# board: virtual, for an Arduino board: { johnny-five: firmata, port: /dev/ttyACM0 }.`;
+
+const REAL = `# What leads to which pin stands in the board files; %id is the id of the member.
+# For a body that is only computed write board: virtual.`;
+
+function boardText(board: Exclude<NewBoard, 'program'>): string {
+  if (board === 'virtual') return 'virtual';
+  const link = board === 'pi' ? 'gpio' : 'firmata, port: /dev/ttyACM0';
+  return `{ johnny-five: ${link}, file: ./boards/%id.yaml }`;
+}
+
+function overBroker(url: string): string {
+  return `# How the members hear each other.
+radio: { mqtt: ${url} }
+
+# Where states and events are published; nowhere without this line. With homeAssistant: true the members announce
+# themselves to Home Assistant, with vda5050: "3.0" robots keep a fleet tool informed.
+telemetry: { mqtt: ${url} }`;
+}
+
+/** `gateway` is the member with a network. If it is null, the telemetry line is commented out. */
+function overModules(radio: ModuleName, url: string, gateway: string | null): string {
+  const { driver, module } = selectorOf(radio);
+  const kind = module === undefined ? '' : `, module: ${module}`;
+  return `# How the members hear each other: a radio module at this port, the same kind for all. %id in the path stands
+# for the member's id. Without modules write /tmp/roost/%id, and start: roost ether
+radio: { serial: { driver: ${driver}${kind}, path: /dev/ttyUSB0 } }
+
+# Where states and events are published, by the one member that has a network.
+${gateway === null ? '# ' : ''}telemetry: { mqtt: ${url}, gateway: ${gateway ?? 'p1'} }`;
+}
+
+function accessText(access: string | null): string {
+  if (access === null) return '';
+  return `
+
+# Who the members are to the broker: %id stands for the member's own id.
+${access}`;
+}
+
+function profileOf(radio: NewRadio): TimingProfile {
+  if (radio === 'mqtt') return DEFAULT_PROFILE;
+  return defaultTimingOf(selectorOf(radio))!;
+}

@@ -1,0 +1,118 @@
+/** Formats the failures and the summary of simulated runs as text. */
+
+import { describeCauses, formatShare, outcomeWarning } from '../../../sim/campaign/outcomes.ts';
+import { missedStates, type SeedFailure, type Summary } from '../../../sim/campaign/summary.ts';
+import type { UncheckedGuarantee } from '../../../sim/campaign/unchecked.ts';
+import { verdictOf } from '../../../sim/checks/checks.ts';
+import { SOMETIMES } from '../../../sim/checks/sometimes.ts';
+import { formatExactDuration } from '../../../sim/scenario/duration.ts';
+import { formatCount, formatSeconds } from '../../../src/runtime/format.ts';
+import { fleetLines } from './fleet-text.ts';
+
+/** From this many runs on, a campaign is expected to have visited the rare states. */
+const CAMPAIGN_RUNS = 100;
+
+const LABEL_WIDTH = 20;
+const VALUE_WIDTH = 7;
+
+const VERDICT_LABELS = {
+  crash: 'the code itself failed',
+  safety: 'a promise of safety was broken',
+  liveness: 'a promise of progress was broken',
+} as const;
+
+export function failureText(failure: SeedFailure, commit: string | null): string {
+  const { seed, promise, at, what, command } = failure;
+  const on = commit === null ? '' : ` (commit ${commit})`;
+  return [
+    `seed ${seed}: ${promise} at ${formatExactDuration(Math.round(at))}: ${VERDICT_LABELS[verdictOf(promise)]}`,
+    ...what.split('\n').map((line) => `  ${line}`),
+    `  repeat: ${command}${on}`,
+    '',
+  ].join('\n');
+}
+
+export interface SummaryOptions {
+  /** All faults were enabled, so every rare state was reachable. */
+  readonly allFaults: boolean;
+  /** Speed-up of the simulated bodies. Missing if each run chose its own. */
+  readonly speed?: number | undefined;
+}
+
+export function summaryText(summary: Summary, { allFaults, speed = 1 }: SummaryOptions): string {
+  const { seeds, entries, framesPerEntry, deliveries } = summary;
+  const { cpuSeconds, simulatedSeconds, traceHash, worstResumptionMs } = summary;
+  const lines = [
+    ...outcomeLines(summary),
+    '',
+    `${countOf(seeds, 'run')} of ${formatExactDuration(Math.round((1000 * simulatedSeconds) / seeds))}` +
+      `${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
+    `${countOf(entries, 'entry', 'entries')}, ${framesPerEntry?.toFixed(2) ?? 'no'} frames for each; ` +
+      `${formatCount(deliveries)} frames heard; ${cpuSeconds.toFixed(1)} s of CPU time`,
+  ];
+  if (worstResumptionMs > 0)
+    lines.push(
+      `after faults stopped, the next robot was admitted within ${formatSeconds(worstResumptionMs, 3)}`,
+    );
+  if (traceHash !== null) lines.push(`trace hash ${traceHash}`);
+  if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed));
+  lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
+  if (allFaults && seeds >= CAMPAIGN_RUNS) lines.push(...rareStates(summary));
+  return `${lines.join('\n')}\n`;
+}
+
+function outcomeLines(summary: Summary): string[] {
+  const { outcomes, seeds, runsWithOutcomes, workShare } = summary;
+  const atWork = workShare === null ? [] : [row('time at work', formatShare(workShare))];
+  if (runsWithOutcomes === 0) return ['no outcomes: an older release made these runs', ...atWork];
+  return [
+    row('dockings', outcomes.dockings),
+    row('charges completed', outcomes.chargesCompleted),
+    row('charges interrupted', outcomes.chargesInterrupted),
+    ...describeCauses(summary).map(([cause, count]) => `${row('', count)}  ${cause}`),
+    row('robots ran empty', outcomes.ranEmpty),
+    ...atWork,
+    ...(runsWithOutcomes < seeds
+      ? [`the counts cover ${runsWithOutcomes} of ${seeds} runs: an older release made the others`]
+      : []),
+  ];
+}
+
+function row(label: string, value: number | string): string {
+  return `${label.padEnd(LABEL_WIDTH)}${value.toLocaleString('en').padStart(VALUE_WIDTH)}`;
+}
+
+function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {
+  return ({ promise, why, runs }) =>
+    `not checked${seeds === 1 ? '' : ` in ${runs} of ${seeds} runs`}: ${promise}, ${why}`;
+}
+
+function verdicts(summary: Summary): string {
+  const { failures } = summary;
+  const warning = outcomeWarning(summary);
+  if (failures.length === 0)
+    return warning === null ? 'every promise was kept' : `${warning}, though no promise was broken`;
+  const counts = (['crash', 'safety', 'liveness'] as const)
+    .map((verdict) => ({
+      verdict,
+      count: failures.filter(({ promise }) => verdictOf(promise) === verdict).length,
+    }))
+    .filter(({ count }) => count > 0)
+    .map(({ verdict, count }) => `${count} of ${verdict}`);
+  return `${failures.length} failed (${counts.join(', ')})`;
+}
+
+function rareStates(summary: Summary): string[] {
+  const missed = missedStates(summary);
+  const all = Object.keys(SOMETIMES).length;
+  if (missed.length === 0) return [`all ${all} rare states were visited`];
+  return [
+    `${missed.length} of ${all} rare states were never visited, so this proves less than it seems:`,
+    ...missed.map((name) => `  ${name}: ${SOMETIMES[name]}`),
+  ];
+}
+
+/** Like `plural`, with thousands separators. */
+function countOf(count: number, one: string, many: string = `${one}s`): string {
+  return `${formatCount(count)} ${count === 1 ? one : many}`;
+}

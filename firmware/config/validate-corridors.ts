@@ -1,0 +1,100 @@
+/**
+ * Validates corridors. Robots acquire resources in the order of their names, and a robot holds its
+ * pad both when it arrives and when it leaves. A corridor whose name sorts before that of a pad
+ * behind it could therefore cause a deadlock.
+ */
+
+import { MAX_PADS } from '../../src/protocol/index.ts';
+import type { Finding } from './finding.ts';
+import { suggestion } from './nearest.ts';
+import { isMapping, type Path, valueAt } from './path.ts';
+
+interface Named {
+  readonly id: string;
+  readonly path: Path;
+}
+
+/** One entry of a pad's `through`. */
+interface Passage {
+  readonly pad: Named;
+  readonly corridor: Named;
+}
+
+export function validateCorridors(value: unknown): Finding[] {
+  const corridors = namedIn(value, 'corridors');
+  const pads = namedIn(value, 'pads');
+  const passages = pads.flatMap((pad) => passagesOf(value, pad));
+  if (corridors.length === 0 && passages.length === 0) return [];
+  return [
+    ...passages.flatMap((passage) => unknownCorridor(passage, corridors)),
+    ...corridors.flatMap((corridor) => idleCorridor(corridor, passages)),
+    ...corridors.flatMap((corridor) => deadlock(corridor, passages)),
+    ...(corridors.length === 0 ? [] : pads.flatMap((pad) => barePad(value, pad))),
+    ...tooManyResources(pads.length, corridors.length),
+  ];
+}
+
+function namedIn(value: unknown, kind: 'pads' | 'corridors'): Named[] {
+  const list = valueAt(value, [kind]);
+  if (!Array.isArray(list)) return [];
+  return list.flatMap((entry, index) =>
+    isMapping(entry) && typeof entry.id === 'string' ? [{ id: entry.id, path: [kind, index] }] : [],
+  );
+}
+
+function passagesOf(value: unknown, pad: Named): Passage[] {
+  const path = [...pad.path, 'through'];
+  const through = valueAt(value, path);
+  if (!Array.isArray(through)) return [];
+  return through.flatMap((id, index) =>
+    typeof id === 'string' ? [{ pad, corridor: { id, path: [...path, index] } }] : [],
+  );
+}
+
+function unknownCorridor({ corridor }: Passage, corridors: readonly Named[]): Finding[] {
+  const { id, path } = corridor;
+  if (corridors.some((one) => one.id === id)) return [];
+  const names = corridors.map((one) => one.id);
+  const hint =
+    names.length === 0
+      ? `add corridors: [{ id: ${id} }], or leave through out`
+      : suggestion(id, names);
+  return [{ path, also: [['corridors']], what: `there is no corridor '${id}'`, mend: hint }];
+}
+
+/** No robot would ever request this corridor. Most likely a pad lacks its `through`. */
+function idleCorridor({ id, path }: Named, passages: readonly Passage[]): Finding[] {
+  if (passages.some(({ corridor }) => corridor.id === id)) return [];
+  const hint = `write through: [${id}] at each pad behind it, or leave it out`;
+  return [{ path: [...path, 'id'], what: `corridor ${id} leads to no pad`, mend: hint }];
+}
+
+function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] {
+  const behind = passages.filter(({ corridor }) => corridor.id === id).map(({ pad }) => pad);
+  const last = behind.sort((one, other) => (one.id < other.id ? 1 : -1))[0];
+  if (last === undefined || last.id < id) return [];
+  const what =
+    `'${id}' comes before '${last.id}', and robots take what they need in the order of names: one with the corridor and one on ` +
+    'the pad could wait for each other for ever (deadlock)';
+  const hint = `give the corridor a name that comes after ${last.id}, for instance ${last.id}-way`;
+  return [{ path: [...path, 'id'], also: [[...last.path, 'id']], what, mend: hint }];
+}
+
+/**
+ * A robot that is denied a corridor cannot leave in time, so a controller must detect that it is
+ * still on the pad. A restarted robot does not know which pad it is on, so this applies to all pads
+ * of the zone.
+ */
+function barePad(value: unknown, { id, path }: Named): Finding[] {
+  const guard = [...path, 'guard'];
+  if (valueAt(value, guard) !== 'robots') return [];
+  const what = `pad ${id} has no controller, and there are corridors: a robot that has to wait for one could not leave before others are admitted`;
+  return [{ path: guard, also: [['corridors']], what, mend: 'write guard: controller' }];
+}
+
+function tooManyResources(pads: number, corridors: number): Finding[] {
+  if (pads > MAX_PADS || pads + corridors <= MAX_PADS) return [];
+  const what = `there are pads and corridors, ${pads + corridors} of them`;
+  const hint = `a zone has ${MAX_PADS} at most; make two zones of it`;
+  return [{ path: ['corridors'], also: [['pads']], what, mend: hint }];
+}

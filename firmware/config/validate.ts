@@ -1,0 +1,260 @@
+/**
+ * Validates a swarm file beyond its schema: contradictory numbers, and duplicate ids or ranks.
+ *
+ * The input may be invalid: values of the wrong type are skipped, so that these problems are
+ * reported together with those of the schema.
+ */
+
+import { MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
+import { type Sharers, TIMING_PROFILES } from '../../src/radio/timing.ts';
+import { BODIES } from '../body/bodies.ts';
+import type { SwarmBoards } from './boards.ts';
+import { validateBroker } from './broker-entry.ts';
+import { chargingOf, DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
+import type { Finding } from './finding.ts';
+import { isMapping, type Path, valueAt } from './path.ts';
+import { defaultProfileIn, validateTransport } from './radio-entry.ts';
+import { validateUpdate } from './update-entry.ts';
+import { idleBoards, sharedPorts, slowestUndock, type Undock } from './validate-boards.ts';
+import { validateCorridors } from './validate-corridors.ts';
+import { validateRadio } from './validate-radio.ts';
+
+export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
+  return [
+    ...sameIds(value),
+    ...sameRanks(value),
+    ...tooManyPads(value),
+    ...validateCorridors(value),
+    ...laterRobots(value),
+    ...visitors(value),
+    ...validateCharging(value),
+    ...validateTiming(value, boards),
+    ...validateRadio(value),
+    ...validateTransport(value),
+    ...validateBroker(value),
+    ...validateUpdate(value),
+    ...sharedPorts(value, boards),
+    ...idleBoards(value, boards),
+    ...BODIES.flatMap((body) => body.validate?.(value) ?? []),
+  ];
+}
+
+interface Member {
+  readonly path: Path;
+  readonly member: Record<string, unknown>;
+}
+
+function membersOf(value: unknown, kind: 'robots' | 'pads' | 'corridors'): Member[] {
+  const list = valueAt(value, [kind]);
+  if (!Array.isArray(list)) return [];
+  return list.flatMap((member, index) =>
+    isMapping(member) ? [{ path: [kind, index], member }] : [],
+  );
+}
+
+function sameIds(value: unknown): Finding[] {
+  return repeated(
+    [...membersOf(value, 'robots'), ...membersOf(value, 'pads'), ...membersOf(value, 'corridors')],
+    'id',
+    (id, first) => `${first} has the id '${id}' too`,
+    'give each robot and each pad an id of its own',
+  );
+}
+
+function sameRanks(value: unknown): Finding[] {
+  return repeated(
+    membersOf(value, 'robots'),
+    'rank',
+    (rank, first) => `${first} has rank ${rank} too`,
+    'give each robot a rank of its own',
+  );
+}
+
+function repeated(
+  members: readonly Member[],
+  key: string,
+  what: (value: unknown, first: string) => string,
+  hint: string,
+): Finding[] {
+  const first = new Map<unknown, Member>();
+  const findings: Finding[] = [];
+  for (const entry of members) {
+    const own = entry.member[key];
+    if (typeof own !== 'string' && typeof own !== 'number') continue;
+    const earlier = first.get(own);
+    if (earlier === undefined) first.set(own, entry);
+    else {
+      const also = [[...earlier.path, key]];
+      const path = [...entry.path, key];
+      findings.push({ path, also, what: what(own, earlier.path.join('.')), mend: hint });
+    }
+  }
+  return findings;
+}
+
+function tooManyPads(value: unknown): Finding[] {
+  const pads = membersOf(value, 'pads').length;
+  if (pads <= MAX_PADS) return [];
+  const hint = `a zone has ${MAX_PADS} pads at most; make two zones of it`;
+  return [{ path: ['pads'], what: `there are ${pads} pads`, mend: hint }];
+}
+
+/** A zone needs at least one founding robot, and roster indices are never reused. */
+function laterRobots(value: unknown): Finding[] {
+  const robots = membersOf(value, 'robots');
+  const later = robots.filter(({ member }) => member.added === true || member.visitor === true);
+  if (later.length === 0) return [];
+  if (later.length === robots.length) {
+    const hint = 'leave out added, or visitor, of those that the zone begins with';
+    return [{ path: ['robots'], what: 'all robots came later, or are visitors', mend: hint }];
+  }
+  const memberCount = robots.length + membersOf(value, 'pads').length;
+  if (memberCount <= MAX_ROBOTS) return [];
+  const hint = `robots and pads have ${MAX_ROBOTS} places once robots are added; make two zones of it`;
+  return [{ path: ['robots'], what: `there are ${memberCount} robots and pads`, mend: hint }];
+}
+
+/** Rejects settings on a visitor that only a full member can have. */
+function visitors(value: unknown): Finding[] {
+  const reasons = { added: 'a visitor is never added to the zone', rank: 'a visitor never leads' };
+  return membersOf(value, 'robots').flatMap(({ path, member }) => {
+    if (member.visitor !== true) return [];
+    const key = member.added === true ? 'added' : 'rank';
+    if (member[key] === undefined) return [];
+    return [{ path: [...path, key], atKey: true, what: reasons[key], mend: `leave out ${key}` }];
+  });
+}
+
+/** Contradictions within `charging`. */
+export function validateCharging(value: unknown): Finding[] {
+  const charging = chargingOf(numbersAt(value, ['charging']));
+  const { requestBelow, chargeTo, criticalBelow } = charging;
+  const findings: Finding[] = [];
+  const paths = (...keys: string[]) => keys.map((key): Path => ['charging', key]);
+  if (chargeTo <= requestBelow) {
+    const [path, ...also] = paths('chargeTo', 'requestBelow');
+    findings.push({
+      path: path!,
+      also,
+      what: `chargeTo (${chargeTo}) is not above requestBelow (${requestBelow})`,
+      mend: 'a robot that has charged would ask again at once: raise chargeTo',
+    });
+  }
+  if (criticalBelow >= requestBelow) {
+    const [path, ...also] = paths('criticalBelow', 'requestBelow');
+    findings.push({
+      path: path!,
+      also,
+      what: `criticalBelow (${criticalBelow}) is not below requestBelow (${requestBelow})`,
+      mend: 'every request would be urgent: lower criticalBelow',
+    });
+  }
+  // A fraction written for a percentage is the likely cause.
+  const fractions = findings.length > 0 ? chargingFractions(value) : [];
+  return fractions.length > 0 ? fractions : findings;
+}
+
+/** Finds charging levels between 0 and 1, which were probably meant as fractions. */
+export function chargingFractions(value: unknown): Finding[] {
+  return Object.entries(numbersAt(value, ['charging']))
+    .filter(([key, share]) => !key.endsWith('Ms') && share > 0 && share < 1)
+    .map(([key, share]) => {
+      const percent = Number((share * 100).toPrecision(6));
+      const what = `${key} is ${share} percent, and batteries are read in whole percent`;
+      return {
+        path: ['charging', key],
+        what,
+        mend: `for ${percent} percent write ${key}: ${percent}`,
+      };
+    });
+}
+
+function validateTiming(value: unknown, boards: SwarmBoards): Finding[] {
+  const given = valueAt(value, ['timing']);
+  const absent = defaultProfileIn(value);
+  const name = isMapping(given) ? (given.profile ?? absent) : (given ?? absent);
+  if (!(TIMING_PROFILES as readonly unknown[]).includes(name)) return [];
+  const numbers = { profile: name as string, ...numbersAt(value, ['timing']) };
+  // An assumed time to leave also determines the lease, but only a stated one can contradict it.
+  const { undockMs } = slowestUndock(value, boards, DEFAULT_LEAVE_MS);
+  const { timing } = timingWith(numbers, sharersIn(value), undockMs);
+  return validateTimes(timing, slowestUndock(value, boards));
+}
+
+function sharersIn(value: unknown): Sharers {
+  const passive =
+    membersOf(value, 'pads').some(({ member }) => member.guard === 'robots') ||
+    membersOf(value, 'corridors').some(({ member }) => member.guard !== 'controller');
+  const relayed = membersOf(value, 'pads').some(({ member }) => member.relay === true);
+  return { robots: membersOf(value, 'robots').length, passive, relayed };
+}
+
+/** Contradictions within `timing`. */
+export function validateTimes(
+  timing: Timing,
+  { undockMs, path, leaveMs, corridors }: Undock,
+): Finding[] {
+  const { slotMs, retryMs, beatMs, leaseMs, dockedLeaseMs = leaseMs } = timing;
+  const findings: Finding[] = [];
+  const check = (
+    isViolated: boolean,
+    keys: readonly [keyof Timing, ...(keyof Timing)[]],
+    what: string,
+    hint: string,
+    more: readonly Path[] = [],
+  ) => {
+    if (!isViolated) return;
+    const [first, ...also] = keys.map((key): Path => ['timing', key]);
+    findings.push({ path: first!, also: [...also, ...more], what, mend: hint });
+  };
+  check(
+    leaseMs < 4 * slotMs,
+    ['leaseMs', 'slotMs'],
+    `a lease of ${leaseMs} ms is shorter than four slots of ${slotMs} ms`,
+    `it would end before it could be renewed: make leaseMs at least ${4 * slotMs}`,
+  );
+  check(
+    isTooShort(leaseMs, undockMs),
+    ['leaseMs'],
+    `a lease of ${leaseMs} ms is too short for a robot that takes ${undockMs} ms to leave the pad` +
+      (corridors ? ' and the corridors that lead there' : '') +
+      (leaveMs === undefined ? '' : ` (${leaveMs})`),
+    `make leaseMs more than ${2 * undockMs}`,
+    path === null ? [] : [path],
+  );
+  check(
+    leaseMs <= beatMs,
+    ['leaseMs', 'beatMs'],
+    `a lease of ${leaseMs} ms is not longer than a beat of ${beatMs} ms`,
+    `make leaseMs several times beatMs`,
+  );
+  check(
+    dockedLeaseMs < leaseMs,
+    ['dockedLeaseMs', 'leaseMs'],
+    `a docked lease of ${dockedLeaseMs} ms is shorter than the ordinary lease of ${leaseMs} ms`,
+    `make dockedLeaseMs at least ${Math.ceil(leaseMs)}, or remove it to get the default`,
+  );
+  check(
+    retryMs < slotMs,
+    ['retryMs', 'slotMs'],
+    `a retry after ${retryMs} ms comes before a slot of ${slotMs} ms is over`,
+    'every frame would be sent twice: make retryMs at least two slots',
+  );
+  check(
+    beatMs <= slotMs,
+    ['beatMs', 'slotMs'],
+    `a beat of ${beatMs} ms is not longer than a slot of ${slotMs} ms`,
+    'nobody could answer in between: make beatMs at least ten slots',
+  );
+  return findings;
+}
+
+/** The entries of the mapping at `path` that are finite numbers. */
+export function numbersAt(value: unknown, path: Path): Record<string, number> {
+  const mapping = valueAt(value, path);
+  if (!isMapping(mapping)) return {};
+  const pairs = Object.entries(mapping);
+  return Object.fromEntries(
+    pairs.filter((pair): pair is [string, number] => Number.isFinite(pair[1])),
+  );
+}

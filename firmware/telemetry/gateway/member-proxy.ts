@@ -1,0 +1,90 @@
+/**
+ * The gateway's proxy for one member. Each proxy has its own broker connection, so that the last
+ * will marks every member `offline` if the gateway dies.
+ *
+ * The connection stays open while the member is heard. After a silence the proxy publishes
+ * `offline` and disconnects.
+ */
+import type { Timeline } from '../../../src/radio/timeline.ts';
+import type { Telemetry } from '../telemetry.ts';
+
+export interface MemberProxyOptions {
+  readonly timeline: Timeline;
+  /** A member that is silent for this long counts as offline. */
+  readonly silenceMs: number;
+  readonly open: () => Telemetry;
+  readonly onSilence: () => void;
+  readonly onReturn: () => void;
+}
+
+export class MemberProxy {
+  private readonly options: MemberProxyOptions;
+  private link: Telemetry | null;
+  /** The state to publish once the previous connection has closed. */
+  private newest: object | null = null;
+  private heardAtMs: number;
+  private leaving: Promise<void> | null = null;
+  private closed = false;
+
+  constructor(options: MemberProxyOptions) {
+    this.options = options;
+    this.heardAtMs = options.timeline.nowMs;
+    this.link = options.open();
+    this.watch();
+  }
+
+  /** An authenticated frame from the member was received. */
+  heard(): void {
+    this.heardAtMs = this.options.timeline.nowMs;
+    if (this.link || this.closed) return;
+    const { leaving } = this;
+    // Wait for the old connection to close, so that its `offline` precedes the new `online`.
+    if (leaving === null) this.openAgain();
+  }
+
+  state(state: object): void {
+    this.newest = state;
+    this.link?.state(state);
+  }
+
+  event(event: object): void {
+    this.link?.event(event);
+  }
+
+  async close(): Promise<void> {
+    if (this.closed) return;
+    this.closed = true;
+    const { link } = this;
+    this.link = null;
+    await Promise.all([this.leaving, link?.close()]);
+  }
+
+  private watch(): void {
+    const { silenceMs, timeline } = this.options;
+    const goneMs = this.heardAtMs + silenceMs;
+    timeline.at(goneMs, () => {
+      if (this.closed || this.link === null) return;
+      if (timeline.nowMs < this.heardAtMs + silenceMs) this.watch();
+      else this.leave(this.link);
+    });
+  }
+
+  private leave(link: Telemetry): void {
+    this.link = null;
+    this.newest = null;
+    this.options.onSilence();
+    const leftAtMs = this.heardAtMs;
+    const left = () => {
+      this.leaving = null;
+      if (!this.closed && this.heardAtMs > leftAtMs) this.openAgain();
+    };
+    this.leaving = link.close().then(left, left);
+  }
+
+  private openAgain(): void {
+    this.link = this.options.open();
+    if (this.newest !== null) this.link.state(this.newest);
+    this.options.onReturn();
+    this.watch();
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * Handles a message of instant actions. Two action types become commands to the member, three
+ * concern only this feed, and all others are refused in the state, as the standard requires.
+ */
+
+import { errorMessage } from '../../../src/runtime/format.ts';
+import type { CommandOutcome } from '../command.ts';
+import type { Dialect } from './dialect.ts';
+import type { InstantActionTracker } from './instant-action-tracker.ts';
+import { type InstantAction, parseInstantActions } from './instant-actions.ts';
+import type { MessageErrors } from './message-errors.ts';
+import type { RobotFacts } from './robot-facts.ts';
+
+export interface InstantActionsOptions {
+  readonly dialect: Dialect;
+  readonly serialNumber: string;
+  readonly tracker: InstantActionTracker;
+  readonly errors: MessageErrors;
+  readonly facts: () => RobotFacts | null;
+  readonly onCommand: (verb: 'charge' | 'release') => CommandOutcome | Promise<CommandOutcome>;
+  /** The state message has changed. */
+  readonly onChange: () => void;
+  /** A state message was requested, even if unchanged. */
+  readonly onStateRequest: () => void;
+}
+
+const NO_ORDER = 'there is no order to cancel: this robot takes none';
+const TOO_MANY = 'too many actions at once';
+const RETAINED = 'a retained message is not obeyed; send it without retain';
+
+/**
+ * The returned handler gives null, or the reason why it refused the whole message. Never throws.
+ */
+export function instantActionsHandler(
+  options: InstantActionsOptions,
+): (payload: Uint8Array, retained: boolean) => string | null {
+  const { dialect, serialNumber, tracker, errors } = options;
+
+  const command = async (action: InstantAction, verb: 'charge' | 'release') => {
+    if (!tracker.begin(action, verb)) {
+      refuse(action, TOO_MANY);
+      return;
+    }
+    let outcome: CommandOutcome;
+    try {
+      outcome = await options.onCommand(verb);
+    } catch (error) {
+      outcome = { status: 'error', error: errorMessage(error) };
+    }
+    tracker.answered(action.actionId, outcome, options.facts());
+    options.onChange();
+  };
+  const refuse = (action: InstantAction, reason: string) => {
+    const { actionId, actionType } = action;
+    tracker.note(action, 'FAILED', reason);
+    errors.add('unsupportedAction', reason, { topic: 'instantActions', actionId, actionType });
+  };
+  const take = (action: InstantAction) => {
+    const { actionId, actionType } = action;
+    switch (actionType) {
+      case 'startCharging':
+        void command(action, 'charge');
+        break;
+      case 'stopCharging':
+        void command(action, 'release');
+        break;
+      case 'stateRequest':
+        tracker.note(action, 'FINISHED', null);
+        options.onStateRequest();
+        break;
+      case 'clearInstantActions':
+        tracker.clear();
+        tracker.note(action, 'FINISHED', null);
+        break;
+      case 'cancelOrder':
+        tracker.note(action, 'FAILED', NO_ORDER);
+        errors.add('noOrderToCancel', NO_ORDER, { topic: 'instantActions', actionId });
+        break;
+      default:
+        refuse(action, `${JSON.stringify(actionType)} is not supported; send ${SUPPORTED}`);
+    }
+  };
+
+  return (payload, retained) => {
+    // A retained message would run again after every reconnect.
+    if (retained) return RETAINED;
+    const parsed = parseInstantActions(payload, dialect, serialNumber);
+    if ('error' in parsed) {
+      const { headerId } = parsed;
+      const references = headerId === null ? {} : { headerId: String(headerId) };
+      errors.add('malformed', parsed.error, { topic: 'instantActions', ...references });
+      return parsed.error;
+    }
+    const { actions } = parsed;
+    const isNew = ({ actionId }: InstantAction) => !tracker.knows(actionId);
+    if (actions.some((action) => isNew(action) && isSupported(action.actionType))) errors.clear();
+    for (const action of actions) {
+      // A duplicate action runs only once, but repeating a state is harmless.
+      if (isNew(action)) take(action);
+      else if (action.actionType === 'stateRequest') options.onStateRequest();
+    }
+    return null;
+  };
+}
+
+const SUPPORTED_TYPES = ['startCharging', 'stopCharging', 'stateRequest', 'clearInstantActions'];
+const SUPPORTED = SUPPORTED_TYPES.join(', ');
+
+function isSupported(actionType: string): boolean {
+  return SUPPORTED_TYPES.includes(actionType);
+}

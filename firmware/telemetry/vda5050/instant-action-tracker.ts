@@ -1,0 +1,168 @@
+/**
+ * Tracks the status of instant actions. A command is complete once the robot accepts it, but an
+ * action only once it has taken effect: `startCharging` finishes when charge flows, possibly after
+ * a long wait in a queue. So the tracker follows the robot's state.
+ *
+ * Ended actions are kept until `clearInstantActions`, as the standard requires, or until there are
+ * too many.
+ */
+
+import type { CommandOutcome } from '../command.ts';
+import type { InstantAction } from './instant-actions.ts';
+import type { RobotFacts } from './robot-facts.ts';
+
+/** These actions have no INITIALIZING state (VDA 5050, table of predefined actions). */
+export type ActionStatus = 'RUNNING' | 'FINISHED' | 'FAILED';
+
+export interface ActionState {
+  readonly actionId: string;
+  readonly actionType: string;
+  readonly status: ActionStatus;
+  /** A description of the result. */
+  readonly result: string | null;
+}
+
+interface Entry {
+  readonly action: InstantAction;
+  readonly verb: 'charge' | 'release' | null;
+  status: ActionStatus;
+  result: string | null;
+  /** The robot has accepted the command. */
+  taken: boolean;
+  /** The robot was seen heading for a pad, so turning away means that it has given up. */
+  sought: boolean;
+}
+
+/** Beyond this number the oldest ended action is dropped. */
+export const MAX_ENTRIES = 32;
+/** As for commands over MQTT (telemetry.ts). */
+export const MAX_UNDER_WAY = 16;
+const MAX_RESULT_CHARACTERS = 500;
+
+const SEEKING: readonly (string | null)[] = ['requesting', 'waiting', 'approaching', 'charging'];
+const GIVEN_UP: readonly (string | null)[] = ['working', 'parked', 'leaving'];
+
+export class InstantActionTracker {
+  private entries: Entry[] = [];
+  private readonly onFailure: (action: InstantAction, reason: string) => void;
+  /** An ended action was dropped before it was cleared. */
+  private overflowed = false;
+  private wasHeld = false;
+
+  /** `onFailure` is called when a running action fails. */
+  constructor(onFailure: (action: InstantAction, reason: string) => void) {
+    this.onFailure = onFailure;
+  }
+
+  get isFull(): boolean {
+    return this.overflowed;
+  }
+
+  get states(): readonly ActionState[] {
+    return this.entries.map(({ action, status, result }) => ({ ...action, status, result }));
+  }
+
+  knows(actionId: string): boolean {
+    return this.entries.some(({ action }) => action.actionId === actionId);
+  }
+
+  /** Records an action that ends immediately. */
+  note(action: InstantAction, status: 'FINISHED' | 'FAILED', result: string | null): void {
+    this.push({ action, verb: null, status, result, taken: true, sought: false });
+  }
+
+  /** Records an action that becomes a command. Returns false if too many are running. */
+  begin(action: InstantAction, verb: 'charge' | 'release'): boolean {
+    const underWay = this.entries.filter(({ status }) => status === 'RUNNING');
+    if (underWay.length >= MAX_UNDER_WAY) return false;
+    this.push({
+      action,
+      verb,
+      status: 'RUNNING',
+      result: null,
+      taken: false,
+      sought: false,
+    });
+    return true;
+  }
+
+  /** Records the robot's answer to the command. `facts` is its state at that time. */
+  answered(actionId: string, outcome: CommandOutcome, facts: RobotFacts | null): void {
+    const entry = this.entries.find(({ action }) => action.actionId === actionId);
+    if (entry?.status !== 'RUNNING') return;
+    if (outcome.status === 'ok') {
+      entry.taken = true;
+      if (entry.verb === 'release') this.supersede('stopCharging came after it');
+      if (facts !== null) this.follow(facts);
+    } else if (entry.verb === 'release' && facts !== null && isAwayAtWork(facts)) {
+      // stopCharging is idempotent, and the robot is already not charging.
+      this.end(entry, 'FINISHED', outcome.error);
+    } else {
+      this.end(entry, 'FAILED', outcome.error);
+    }
+  }
+
+  /** Updates the running actions from a new robot state. */
+  follow(facts: RobotFacts): void {
+    const isHeldNow = facts.held && !this.wasHeld;
+    this.wasHeld = facts.held;
+    for (const entry of this.entries) {
+      if (entry.status !== 'RUNNING' || !entry.taken) continue;
+      if (entry.verb === 'charge') this.followCharge(entry, facts, isHeldNow);
+      else this.followRelease(entry, facts);
+    }
+  }
+
+  /** Drops all ended actions. */
+  clear(): void {
+    this.entries = this.entries.filter(({ status }) => status === 'RUNNING');
+    this.overflowed = false;
+  }
+
+  private followCharge(entry: Entry, facts: RobotFacts, isHeldNow: boolean): void {
+    const { phase, charging, fault, pad } = facts;
+    if (phase === 'charging' && charging) {
+      this.end(entry, 'FINISHED', pad === null ? 'it charges' : `it charges on ${pad}`);
+    } else if (phase === 'fault') {
+      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'it says no more'}`);
+    } else if (entry.sought && GIVEN_UP.includes(phase)) {
+      this.end(entry, 'FAILED', 'the robot gave up its way to a pad');
+    } else if (isHeldNow && GIVEN_UP.includes(phase)) {
+      this.end(entry, 'FAILED', 'somebody told the robot to hold');
+    }
+    if (SEEKING.includes(phase)) entry.sought = true;
+  }
+
+  private followRelease(entry: Entry, { phase, charging, fault }: RobotFacts): void {
+    if (phase === 'fault') {
+      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'it says no more'}`);
+    } else if (!charging && phase !== 'charging' && phase !== 'approaching') {
+      this.end(entry, 'FINISHED', null);
+    }
+  }
+
+  private supersede(reason: string): void {
+    for (const entry of this.entries) {
+      const waits = entry.verb === 'charge' && entry.status === 'RUNNING' && entry.taken;
+      if (waits) this.end(entry, 'FAILED', reason);
+    }
+  }
+
+  private end(entry: Entry, status: 'FINISHED' | 'FAILED', result: string | null): void {
+    entry.status = status;
+    entry.result = result?.slice(0, MAX_RESULT_CHARACTERS).toWellFormed() ?? null;
+    if (status === 'FAILED') this.onFailure(entry.action, entry.result ?? '');
+  }
+
+  private push(entry: Entry): void {
+    this.entries.push(entry);
+    if (this.entries.length <= MAX_ENTRIES) return;
+    const oldest = this.entries.findIndex(({ status }) => status !== 'RUNNING');
+    this.entries.splice(oldest, 1);
+    this.overflowed = true;
+  }
+}
+
+function isAwayAtWork({ phase, charging }: RobotFacts): boolean {
+  return !charging && (phase === 'working' || phase === 'parked');
+}

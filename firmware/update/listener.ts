@@ -1,0 +1,85 @@
+/**
+ * Listens for updates on a member's telemetry connection. The receiver is loaded lazily, because
+ * most member processes never get an update.
+ */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { TelemetryExtension } from '../telemetry/telemetry.ts';
+import type { TopicOwner } from '../telemetry/topics.ts';
+import { archOf } from './arch.ts';
+import type { UpdateBoard } from './board-info.ts';
+import type { UpdateReceiver } from './receiver.ts';
+import { MEMBER_SUBSCRIBES, updateTopic } from './topics.ts';
+
+export interface UpdateListenerOptions extends TopicOwner {
+  /** The running version of Roost. */
+  readonly version: string;
+  /** The folder for durable state. */
+  readonly state: string;
+  /** The trusted release key, as written in the swarm file. */
+  readonly publicKey: string;
+  readonly log: { info(message: string): void; warn(message: string): void };
+  readonly wallMs: () => number;
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+export function updateListener(options: UpdateListenerOptions): TelemetryExtension {
+  const { log } = options;
+  const path = join(options.state, 'update');
+  const topics = new Map(MEMBER_SUBSCRIBES.map((topic) => [updateTopic(options, topic), topic]));
+  let publish: Parameters<TelemetryExtension['onUp']>[0] = () => false;
+  let updates: Promise<UpdateReceiver> | null = null;
+
+  const load = (): Promise<UpdateReceiver> => {
+    updates ??= open(options, path, (topic, payload, retain) =>
+      publish(updateTopic(options, topic), payload, retain),
+    );
+    return updates;
+  };
+  const logError = (error: Error) => log.warn(`update: ${error.message}`);
+
+  return {
+    topics: [...topics.keys()],
+    onUp(now) {
+      publish = now;
+      publish(updateTopic(options, 'board'), boardText(options));
+      // A stored order means that a restart interrupted an update.
+      if (updates === null && !existsSync(join(path, 'order'))) return;
+      load().then((loaded) => loaded.onUp(), logError);
+    },
+    onMessage(topic, payload, retained) {
+      const name = topics.get(topic);
+      if (name === undefined) return;
+      // A retained message would be delivered again at every reconnect.
+      if (retained) return log.warn(`update: a retained ${name} is not heeded`);
+      if (updates === null && name !== 'order') return;
+      load().then((loaded) => loaded.onMessage(name, payload), logError);
+    },
+    close() {
+      updates?.then((loaded) => loaded.close()).catch(() => {});
+    },
+  };
+}
+
+function boardText({ version, publicKey, env = process.env }: UpdateListenerOptions): string {
+  return JSON.stringify({
+    ...{ v: 1, arch: archOf(), version, release: env.ROOST_RELEASE || null, publicKey },
+  } satisfies UpdateBoard);
+}
+
+async function open(
+  options: UpdateListenerOptions,
+  path: string,
+  publish: (topic: 'want' | 'progress', payload: string, retain: boolean) => boolean,
+): Promise<UpdateReceiver> {
+  const [{ UpdateReceiver: Loaded }, { UpdateFolder }, { BoardInstallation }] = await Promise.all([
+    import('./receiver.ts'),
+    import('./update-folder.ts'),
+    import('./installation.ts'),
+  ]);
+  const board = new BoardInstallation(options.env);
+  const updates = new Loaded({ ...options, folder: new UpdateFolder(path), board, publish });
+  await updates.start();
+  return updates;
+}

@@ -1,0 +1,197 @@
+/**
+ * Validates the pins in a board file. It finds unknown pins, pins that lack a needed capability,
+ * pins assigned twice, and pins that would switch something on while the board boots.
+ */
+
+import type { BoardModel, Level, Pin } from './board.ts';
+import { isModel, MODELS, type PinUse, pinsFor } from './pins.ts';
+import { at, type BoardIssue, type BoardPath, isPresent, textAt } from './validation-issue.ts';
+
+/** Returns the name that was probably meant, or null. */
+export type Nearest = (name: string, names: readonly string[]) => string | null;
+
+export function validatePins(value: unknown, nearest: Nearest): BoardIssue[] {
+  const model = at(value, ['model']);
+  const claims = claimsIn(value, isModel(model) ? model : null);
+  const twice = validateUniquePins(claims);
+  if (!isModel(model)) return twice;
+  const used = new Set(claims.map(({ pin }) => pin));
+  const context: PinContext = { model, nearest, used };
+  const unfit = pinSettings(value).flatMap((setting) => {
+    const pin = textAt(value, setting.path);
+    return pin === null || pin === '' ? [] : (validatePin(pin, setting, context) ?? []);
+  });
+  const reported = new Set(unfit.map(({ path }) => path.join()));
+  const later = [...twice, ...validateBootLevels(value, context)];
+  return [...unfit, ...later.filter(({ path }) => !reported.has(path.join()))];
+}
+
+interface PinContext {
+  readonly model: BoardModel;
+  readonly nearest: Nearest;
+  readonly used: ReadonlySet<Pin>;
+}
+
+interface Claim {
+  readonly pin: Pin;
+  readonly path: BoardPath;
+  readonly isBus: boolean;
+}
+
+function claimsIn(value: unknown, model: BoardModel | null): Claim[] {
+  const pins = pinSettings(value).flatMap(({ path }) => {
+    const pin = textAt(value, path);
+    return pin === null ? [] : [{ pin, path, isBus: false }];
+  });
+  if (model === null) return pins;
+  const bus = busSettings(value).flatMap((path) =>
+    MODELS[model].i2c.map((pin) => ({ pin, path, isBus: true })),
+  );
+  return [...bus, ...pins];
+}
+
+/** I2C devices share the bus pins. Every other use is exclusive. */
+function validateUniquePins(claims: readonly Claim[]): BoardIssue[] {
+  const first = new Map<Pin, Claim>();
+  const issues: BoardIssue[] = [];
+  for (const claim of claims) {
+    const earlier = first.get(claim.pin);
+    if (earlier === undefined) first.set(claim.pin, claim);
+    else if (!(earlier.isBus && claim.isBus)) {
+      const other = earlier.path.join('.');
+      const is = `${claim.path.join('.')} is ${claim.pin}`;
+      issues.push({
+        path: claim.path,
+        also: [earlier.path],
+        what: earlier.isBus ? `${is}, and so is the bus of ${other}` : `${is}, and so is ${other}`,
+        mend: 'give each a pin of its own',
+      });
+    }
+  }
+  return issues;
+}
+
+function validatePin(pin: Pin, setting: PinSetting, context: PinContext): BoardIssue | null {
+  const { path, use } = setting;
+  const { name, pins, range, taken } = MODELS[context.model];
+  if (pinsFor(context.model, use).length === 0) return unsupportedUse(path, use);
+  const is = `${path.join('.')} is ${pin}`;
+  const duty = Object.hasOwn(taken, pin) ? taken[pin] : undefined;
+  if (duty !== undefined) return { path, what: `${is}, ${duty}`, mend: freePins(use, context) };
+  const kind = pins.get(pin);
+  if (kind === undefined) {
+    const near = context.nearest(pin, pinsFor(context.model, use));
+    const fix = near === null ? `its pins are ${range}` : `did you mean '${near}'?`;
+    return { path, what: `${is}, and ${name} has no such pin`, mend: fix };
+  }
+  if (kind.uses.includes(use)) return null;
+  return { path, what: `${is}, which ${CANNOT[use]}`, mend: freePins(use, context) };
+}
+
+const CANNOT: Readonly<Record<PinUse, string>> = {
+  input: 'measures volts, and does nothing else',
+  'pull-up': 'measures volts, and does nothing else',
+  output: 'measures volts, and does nothing else',
+  pwm: 'has no pulse width (pwm)',
+  analog: 'measures no volts',
+};
+
+function freePins(use: PinUse, { model, used }: PinContext): string {
+  const free = pinsFor(model, use).filter((pin) => !used.has(pin));
+  return free.length === 0 ? 'free a pin that can do this' : `take one of ${free.join(', ')}`;
+}
+
+/** A capability that no pin of the board has: a Raspberry Pi has only digital I/O. */
+function unsupportedUse(path: BoardPath, use: PinUse): BoardIssue {
+  if (use === 'pwm') {
+    const what = 'the pins of a Raspberry Pi have no pulse width (pwm)';
+    return { path, atKey: true, what, mend: 'leave pwm out, and name a pin for brake' };
+  }
+  const sensor = path.slice(0, -1);
+  const fix =
+    path[0] === 'drive'
+      ? 'leave drive.current out'
+      : `write { hwmon: {} } for ${sensor.slice(0, -1).join('.')}`;
+  return { path: sensor, atKey: true, what: 'a Raspberry Pi measures no volts', mend: fix };
+}
+
+/** No output may be active between power-on and the start of the program. */
+function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
+  const { name, pins } = MODELS[context.model];
+  const pulled = (path: BoardPath) => pins.get(textAt(value, path) ?? '')?.atStart;
+  const issues: BoardIssue[] = [];
+  const refuse = (path: BoardPath, what: string, isRight: (pin: Pin) => boolean) => {
+    const right = pinsFor(context.model, 'output').filter((pin) => isRight(pin));
+    const free = right.filter((pin) => !context.used.has(pin));
+    issues.push({ path, what, mend: `take one of ${free.join(', ')}` });
+  };
+
+  const relay = ['relay', 'pin'];
+  const closing = closingLevel(value);
+  const closes = [`pulled-${closing}`, 'driven'];
+  if (closes.includes(pulled(relay) ?? '')) {
+    const is = `relay.pin is ${textAt(value, relay)}`;
+    const how = pulled(relay) === 'driven' ? 'flickers' : `is pulled ${closing}`;
+    const what = `${is}, which ${how} while ${name} starts, and closes the relay`;
+    refuse(relay, what, (pin) => !closes.includes(pins.get(pin)!.atStart));
+  }
+  for (const side of ['left', 'right']) {
+    const direction = ['drive', side, 'direction'];
+    const brake = ['drive', side, 'brake'];
+    const levels = [pulled(direction), pulled(brake)];
+    // A motor with PWM stays off until it receives pulses.
+    const isSwitched = textAt(value, ['drive', side, 'pwm']) === null;
+    if (!isSwitched || levels.includes(undefined) || levels[0] === levels[1]) continue;
+    const names = `${textAt(value, direction)} and ${textAt(value, brake)}`;
+    const what = `${names} have different levels while ${name} starts, and the ${side} motor turns`;
+    refuse(brake, what, (pin) => pins.get(pin)!.atStart === levels[0]);
+  }
+  return issues;
+}
+
+interface PinSetting {
+  readonly path: BoardPath;
+  readonly use: PinUse;
+}
+
+/** Every setting that can name a pin, for a robot or a pad. A given file has only some of them. */
+function pinSettings(value: unknown): PinSetting[] {
+  const contact = (...path: string[]): PinSetting => {
+    const closed = at(value, [...path, 'closed']) ?? 'low';
+    const isPulledUp = at(value, [...path, 'pullUp']) ?? closed === 'low';
+    return { path: [...path, 'pin'], use: isPulledUp === true ? 'pull-up' : 'input' };
+  };
+  const analog = (...path: string[]): PinSetting => ({ path: [...path, 'pin'], use: 'analog' });
+  const output = (...path: string[]): PinSetting => ({ path, use: 'output' });
+  const motor = (side: string): PinSetting[] => [
+    { path: ['drive', side, 'pwm'], use: 'pwm' },
+    output('drive', side, 'direction'),
+    output('drive', side, 'brake'),
+  ];
+  return [
+    analog('battery', 'volts', 'divider'),
+    analog('battery', 'current', 'analog'),
+    contact('dock'),
+    ...motor('left'),
+    ...motor('right'),
+    analog('drive', 'current', 'analog'),
+    output('relay', 'pin'),
+    contact('relay', 'feedback'),
+    contact('contact'),
+    analog('current', 'analog'),
+    output('led', 'pin'),
+    output('deadMan', 'pulse', 'pin'),
+  ];
+}
+
+/** The settings in this file that name a device on the I2C bus. */
+function busSettings(value: unknown): BoardPath[] {
+  const holders = [['battery', 'volts'], ['battery', 'current'], ['current']];
+  const paths = holders.flatMap((path) => ['ina219', 'hwmon'].map((key) => [...path, key]));
+  return paths.filter((path) => isPresent(value, path));
+}
+
+/** The level that closes the relay. */
+function closingLevel(value: unknown): Level {
+  return at(value, ['relay', 'closed']) === 'low' ? 'low' : 'high';
+}

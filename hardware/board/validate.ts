@@ -1,0 +1,280 @@
+/**
+ * Validates a board file beyond its schema: pins, and values or sensors that contradict each other
+ * or the board model.
+ *
+ * The checks read the raw value and skip settings of the wrong type, so that their issues can be
+ * reported together with the schema's.
+ */
+
+import { DEFAULTS } from './complete.ts';
+import { isArduino, isModel, MODELS } from './pins.ts';
+import { type Nearest, validatePins } from './validate-pins.ts';
+import {
+  at,
+  type BoardIssue,
+  type BoardPath,
+  isPresent,
+  numberAt,
+  textAt,
+} from './validation-issue.ts';
+
+export type { BoardIssue, Nearest };
+
+/** Validates a robot's or a pad's board. `nearest` suggests a correction for a misspelled name. */
+export function validateBoard(value: unknown, nearest: Nearest): BoardIssue[] {
+  return [
+    ...validatePins(value, nearest),
+    ...validateSensors(value),
+    ...validateDeadMan(value),
+    ...validateBattery(value),
+    ...validateDrive(value),
+    ...validatePad(value),
+  ];
+}
+
+const SENSORS: readonly BoardPath[] = [['battery', 'volts'], ['battery', 'current'], ['current']];
+
+/** An Arduino has no hwmon files, and a Raspberry Pi leaves its I2C bus to the kernel. */
+function validateSensors(value: unknown): BoardIssue[] {
+  const model = at(value, ['model']);
+  if (!isModel(model)) return [];
+  const [unsupported, supported] = isArduino(model) ? ['hwmon', 'ina219'] : ['ina219', 'hwmon'];
+  const why = isArduino(model)
+    ? 'hwmon is read by the kernel of a Raspberry Pi, and not by an Arduino'
+    : 'a Raspberry Pi reads an INA219 through its kernel';
+  return SENSORS.flatMap((holder) => {
+    const path = [...holder, unsupported!];
+    if (!isPresent(value, path)) return [];
+    return [
+      { path, atKey: true, what: why, mend: `write { ${supported}: {} } for ${holder.join('.')}` },
+    ];
+  });
+}
+
+function validateDeadMan(value: unknown): BoardIssue[] {
+  const model = at(value, ['model']);
+  if (!isModel(model) || isArduino(model)) return [];
+  const isWord = at(value, ['deadMan']) === 'firmware';
+  const path = isWord ? ['deadMan'] : ['deadMan', 'firmware'];
+  if (!isPresent(value, path)) return [];
+  const what = `${MODELS[model].name} has no firmware of Roost`;
+  const fix = 'write { pulse: { pin: GPIO23 } }, and let the pin feed a timer';
+  return [{ path, what, mend: fix }];
+}
+
+/** The maximum bus voltage of an INA219 (SBOS448, section 1). */
+const BUS_VOLTS = 26;
+
+function validateBattery(value: unknown): BoardIssue[] {
+  return [...validateShunts(value), ...validateVoltageOrder(value)];
+}
+
+/** Voltage and current sensors at the same address are one device, with one shunt. */
+function validateShunts(value: unknown): BoardIssue[] {
+  const [volts, current] = [
+    ['battery', 'volts', 'ina219'],
+    ['battery', 'current', 'ina219'],
+  ] as const;
+  if (!isPresent(value, volts) || !isPresent(value, current)) return [];
+  const of = (path: BoardPath, key: string, absent: number) =>
+    numberAt(value, [...path, key], absent);
+  const address = of(current, 'address', DEFAULTS.ina219Address);
+  if (of(volts, 'address', DEFAULTS.ina219Address) !== address) return [];
+  const ohms = of(current, 'shuntOhms', DEFAULTS.shuntOhms);
+  const otherOhms = of(volts, 'shuntOhms', DEFAULTS.shuntOhms);
+  if (ohms === null || otherOhms === null || ohms === otherOhms) return [];
+  return [
+    {
+      path: [...current, 'shuntOhms'],
+      also: [[...volts, 'shuntOhms']],
+      what: `the shunt of one INA219 is ${ohms} ohms here, and ${otherOhms} ohms in battery.volts`,
+      mend: 'write the same for both, or give each device an address of its own',
+    },
+  ];
+}
+
+function validateVoltageOrder(value: unknown): BoardIssue[] {
+  const number = (key: string) => numberAt(value, ['battery', key], null);
+  const [empty, full] = [number('emptyVolts'), number('fullVolts')];
+  const [lowest, highest] = [number('lowestVolts'), number('highestVolts')];
+  const issues: BoardIssue[] = [];
+  const refuse = (key: string, other: string, what: string, fix: string) =>
+    issues.push({ path: ['battery', key], also: [['battery', other]], what, mend: fix });
+  if (empty !== null && full !== null && empty >= full) {
+    const what = `emptyVolts (${empty}) is not below fullVolts (${full})`;
+    refuse('emptyVolts', 'fullVolts', what, 'swap them, or look at the data of the battery');
+  }
+  if (lowest !== null && empty !== null && lowest >= empty) {
+    const what = `lowestVolts (${lowest}) is not below emptyVolts (${empty})`;
+    refuse(
+      'lowestVolts',
+      'emptyVolts',
+      what,
+      'an empty battery would be a fault: lower lowestVolts',
+    );
+  }
+  if (highest !== null && full !== null && highest <= full) {
+    const what = `highestVolts (${highest}) is not above fullVolts (${full})`;
+    refuse(
+      'highestVolts',
+      'fullVolts',
+      what,
+      'a full battery would be a fault: raise highestVolts',
+    );
+  }
+  return full === null ? issues : [...issues, ...validateSensorVoltage(value, full)];
+}
+
+/** A voltage above the sensor's rating would destroy it. */
+function validateSensorVoltage(value: unknown, fullVolts: number): BoardIssue[] {
+  const also = [['battery', 'fullVolts']];
+  const ina219 = ['battery', 'volts', 'ina219'];
+  if (isPresent(value, ina219) && fullVolts > BUS_VOLTS) {
+    const what = `an INA219 takes ${BUS_VOLTS} volts, and the full battery has ${fullVolts}`;
+    return [{ path: ina219, also, what, mend: 'measure such a battery with a divider' }];
+  }
+  const divider = ['battery', 'volts', 'divider'];
+  const ratio = numberAt(value, [...divider, 'ratio'], null);
+  const reference = numberAt(value, [...divider, 'referenceVolts'], DEFAULTS.referenceVolts);
+  if (ratio === null || ratio < 1 || reference === null) return [];
+  if (fullVolts <= ratio * reference) return [];
+  const atPin = rounded(fullVolts / ratio);
+  return [
+    {
+      path: [...divider, 'ratio'],
+      also,
+      what: `the full battery would put ${atPin} volts on the pin, which takes ${reference}`,
+      mend: `take resistors with a ratio of at least ${rounded(fullVolts / reference)}`,
+    },
+  ];
+}
+
+/** Rounds up to two decimals. */
+function rounded(number: number): number {
+  return Math.ceil(number * 100) / 100;
+}
+
+function validateDrive(value: unknown): BoardIssue[] {
+  return [...validateMotors(value), ...validateDriveLimits(value)];
+}
+
+function validateMotors(value: unknown): BoardIssue[] {
+  const pwm = (side: string) => textAt(value, ['drive', side, 'pwm']);
+  const hasMotor = (side: string) => textAt(value, ['drive', side, 'direction']) !== null;
+  const issues: BoardIssue[] = [];
+  for (const side of ['left', 'right']) {
+    const path = ['drive', side];
+    if (!hasMotor(side) || pwm(side) !== null) continue;
+    if (isPresent(value, [...path, 'pwm']) || isPresent(value, [...path, 'brake'])) continue;
+    const what = `the ${side} motor has neither pwm nor brake, and could not be stopped`;
+    issues.push({ path, what, mend: 'name the second pin of its bridge as brake' });
+  }
+  if (!hasMotor('left') || !hasMotor('right')) return issues;
+  const without = ['left', 'right'].filter((side) => !isPresent(value, ['drive', side, 'pwm']));
+  if (without.length === 1) {
+    const what = `the ${without[0]} motor has no pwm and the other has: the robot would drive a curve`;
+    issues.push({ path: ['drive', without[0]!], what, mend: 'give both a pwm, or neither' });
+  }
+  const speed = numberAt(value, ['drive', 'speedPercent'], null);
+  if (without.length === 2 && speed !== null && speed < 100) {
+    const what = `motors without pwm cannot drive at ${speed} percent`;
+    issues.push({ path: ['drive', 'speedPercent'], what, mend: 'leave it out' });
+  }
+  return issues;
+}
+
+function validateDriveLimits(value: unknown): BoardIssue[] {
+  const leaveMs = numberAt(value, ['drive', 'leaveMs'], DEFAULTS.leaveMs);
+  const clearMs = numberAt(value, ['drive', 'clearMs'], DEFAULTS.clearMs);
+  const issues: BoardIssue[] = [];
+  if (leaveMs !== null && clearMs !== null && clearMs >= leaveMs) {
+    issues.push({
+      path: ['drive', 'clearMs'],
+      also: [['drive', 'leaveMs']],
+      what: `clearMs (${clearMs}) is not below leaveMs (${leaveMs})`,
+      mend: 'it is a part of the time for leaving: lower clearMs, or raise leaveMs',
+    });
+  }
+  return [
+    ...issues,
+    ...validateHasSensor(value, ['drive', 'limitAmps'], ['drive', 'current']),
+    ...validateSensorRange(value, ['drive', 'limitAmps'], DEFAULTS.limitAmps, ['drive', 'current']),
+  ];
+}
+
+function validatePad(value: unknown): BoardIssue[] {
+  const issues: BoardIssue[] = [];
+  const minAmps = numberAt(value, ['minAmps'], DEFAULTS.minAmps);
+  const maxAmps = numberAt(value, ['maxAmps'], DEFAULTS.maxAmps);
+  if (minAmps !== null && maxAmps !== null && minAmps >= maxAmps) {
+    const what = `minAmps (${minAmps}) is not below maxAmps (${maxAmps})`;
+    const fix = 'every current would be wrong: lower minAmps, or raise maxAmps';
+    issues.push({ path: ['minAmps'], also: [['maxAmps']], what, mend: fix });
+  }
+  const feedback = ['relay', 'feedback'];
+  const settleMs = numberAt(value, ['relay', 'settleMs'], DEFAULTS.settleMs);
+  const debounceMs = numberAt(value, [...feedback, 'debounceMs'], DEFAULTS.debounceMs);
+  const isLate = settleMs !== null && debounceMs !== null && debounceMs >= settleMs;
+  if (isPresent(value, feedback) && isLate) {
+    issues.push({
+      path: ['relay', 'settleMs'],
+      also: [[...feedback, 'debounceMs']],
+      what: `settleMs (${settleMs}) is not above the debounceMs of the feedback (${debounceMs})`,
+      mend: 'the feedback would always come too late: raise settleMs',
+    });
+  }
+  return [
+    ...issues,
+    ...validateHasSensor(value, ['minAmps'], ['current']),
+    ...validateHasSensor(value, ['maxAmps'], ['current']),
+    ...validateSensorRange(value, ['maxAmps'], DEFAULTS.maxAmps, ['current']),
+  ];
+}
+
+/** Full scale across the shunt of an INA219 (SBOS448 table 4, PGA /8). */
+const SHUNT_VOLTS = 0.32;
+
+/** A limit without a sensor would only suggest a protection that does not exist. */
+function validateHasSensor(value: unknown, limit: BoardPath, sensor: BoardPath): BoardIssue[] {
+  if (!isPresent(value, limit) || isPresent(value, sensor)) return [];
+  const what = `nothing measures the current that ${limit.join('.')} is about`;
+  return [{ path: limit, atKey: true, what, mend: `leave it out, or add ${sensor.join('.')}` }];
+}
+
+/** A sensor that saturates below the limit could never trigger it. */
+function validateSensorRange(
+  value: unknown,
+  limit: BoardPath,
+  absent: number,
+  sensor: BoardPath,
+): BoardIssue[] {
+  const amps = numberAt(value, limit, absent);
+  const max = maxSensorAmps(value, sensor);
+  if (amps === null || max === null || amps < max) return [];
+  const name = limit.at(-1);
+  return [
+    {
+      path: limit,
+      also: [sensor],
+      what: `${name} (${amps}) is more than the sensor can tell (${Math.floor(max * 100) / 100})`,
+      mend: `make ${name} less, or take another sensor`,
+    },
+  ];
+}
+
+function maxSensorAmps(value: unknown, sensor: BoardPath): number | null {
+  const ina219 = [...sensor, 'ina219'];
+  if (isPresent(value, ina219)) {
+    const ohms = numberAt(value, [...ina219, 'shuntOhms'], DEFAULTS.shuntOhms);
+    return ohms === null || ohms <= 0 ? null : SHUNT_VOLTS / ohms;
+  }
+  const analog = [...sensor, 'analog'];
+  if (!isPresent(value, analog)) return null;
+  const zero = numberAt(value, [...analog, 'zeroVolts'], DEFAULTS.zeroVolts);
+  const reference = numberAt(value, [...analog, 'referenceVolts'], DEFAULTS.referenceVolts);
+  const perAmp = numberAt(value, [...analog, 'voltsPerAmp'], null);
+  if (zero === null || reference === null || perAmp === null || perAmp === 0) return null;
+  // The headroom in the direction in which a positive current moves the output.
+  const room = perAmp > 0 ? reference - zero : zero;
+  return Math.max(0, room) / Math.abs(perAmp);
+}

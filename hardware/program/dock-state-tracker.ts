@@ -1,0 +1,93 @@
+/**
+ * Tracks a robot's dock state from its program's reports and the commands sent to it. Pure.
+ *
+ * Reports are trusted, with two exceptions. A report that crossed a command in transit is stale.
+ * And a program that restarted while the robot was on a pad may not know that, so the robot is
+ * `away` only if the program reports it after a `leave`.
+ */
+
+import type { DockState } from '../../src/roles/body.ts';
+
+/** Longer than a line's transit time plus the program's time to handle the previous one. */
+export const CROSSING_MS = 300;
+
+export class DockStateTracker {
+  /** Initially `docked`, because the robot may be on a pad. */
+  place: DockState = 'docked';
+  /** The robot may be on a pad, whatever its program reports. */
+  private inDoubt: boolean;
+  private commanded: 'approaching' | 'leaving' | null = null;
+  private crossingUntilMs: number | null = null;
+  /** The last state that was ignored because it may have crossed a command. */
+  ignored: DockState | null = null;
+
+  private readonly crossingMs: number;
+
+  /** `wasAtPad` means that the previous incarnation left the robot on or near a pad. */
+  constructor(wasAtPad: boolean, crossingMs: number) {
+    this.inDoubt = wasAtPad;
+    this.crossingMs = crossingMs;
+  }
+
+  /** When to poll the program again, because its last report may have crossed a command. */
+  get askAtMs(): number | null {
+    return this.ignored !== null ? this.crossingUntilMs : null;
+  }
+
+  approach(nowMs: number): void {
+    this.order('approaching', nowMs);
+  }
+
+  /** A repeated command changes nothing: a robot that refused the first is still docked. */
+  leave(nowMs: number): void {
+    if (this.commanded !== 'leaving') this.order('leaving', nowMs);
+  }
+
+  /** The approach was cancelled before it was sent to the program. */
+  cancelApproach(stateBefore: DockState): void {
+    if (this.place === 'approaching') this.place = stateBefore;
+    this.commanded = null;
+    this.crossingUntilMs = null;
+  }
+
+  /** Ends the crossing window once it has expired. Later reports reflect the command. */
+  tick(nowMs: number): void {
+    if (this.crossingUntilMs !== null && nowMs >= this.crossingUntilMs) this.crossingUntilMs = null;
+  }
+
+  /** The program has exited, and its successor will start without its state. */
+  lost(): void {
+    this.ignored = null;
+    this.crossingUntilMs = null;
+    this.commanded = null;
+    if (this.place !== 'away') this.inDoubt = true;
+  }
+
+  hear(reported: DockState): void {
+    if (this.crossingUntilMs !== null) {
+      this.ignored = reported;
+      if (!follows(reported, this.commanded)) return;
+      this.crossingUntilMs = null;
+    }
+    this.ignored = null;
+    if (reported !== 'away') this.place = reported;
+    else if (this.inDoubt && this.commanded !== 'leaving') this.place = 'leaving';
+    else {
+      this.place = 'away';
+      this.inDoubt = false;
+      this.commanded = null;
+    }
+  }
+
+  private order(commanded: 'approaching' | 'leaving', nowMs: number): void {
+    this.place = commanded;
+    this.commanded = commanded;
+    this.crossingUntilMs = this.crossingMs > 0 ? nowMs + this.crossingMs : null;
+    this.ignored = null;
+  }
+}
+
+/** Whether only a program that has received the command would report this. */
+function follows(reported: DockState, commanded: 'approaching' | 'leaving' | null): boolean {
+  return reported === commanded || (commanded === 'approaching' && reported === 'docked');
+}

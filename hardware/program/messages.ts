@@ -1,0 +1,97 @@
+/**
+ * The messages between Roost and a user's program: one JSON object per line, in both directions
+ * (docs/start/own-robot.md).
+ */
+
+import type { DockState } from '../../src/roles/body.ts';
+import { plainLine } from '../../src/runtime/plain-text.ts';
+
+/** A command to a robot. */
+export type RobotOrder =
+  | { readonly do: 'work' }
+  /** The robot will be called to `pad` after `ahead` other robots. */
+  | { readonly do: 'wait'; readonly pad: string; readonly ahead: number }
+  | { readonly do: 'approach'; readonly pad: string }
+  | { readonly do: 'leave' }
+  /** `resume`: an operator has checked the robot, so the program may clear a latched fault. */
+  | { readonly do: 'stop'; readonly resume?: true }
+  /** Requests a full report. */
+  | { readonly do: 'report' };
+
+/** A command to a pad. */
+export type PadOrder =
+  | { readonly do: 'power'; readonly on: true; readonly forMs: number }
+  | { readonly do: 'power'; readonly on: false }
+  | { readonly do: 'report' };
+
+/** A full or partial report from a robot. Omitted fields keep their values. */
+export interface RobotFields {
+  readonly place?: DockState;
+  /** The id of the pad under the robot. Cleared once the robot is away. */
+  readonly pad?: string | null;
+  /** In percent; null if not measured. */
+  readonly battery?: number | null;
+  readonly charging?: boolean | null;
+  /** The battery temporarily accepts no charge, for example while cooling down. */
+  readonly paused?: boolean | null;
+  /** Why the robot cannot drive. */
+  readonly fault?: string | null;
+  /** A problem that needs an operator. */
+  readonly alarm?: string | null;
+  /** The maximum time from `leave` until clear of the pad. */
+  readonly leaveMs?: number | null;
+  /** The travel time to each pad, by pad id. */
+  readonly reachMs?: Readonly<Record<string, number>> | null;
+  /** The robot's coordinates, used only for the monitor's map. */
+  readonly at?: Spot | null;
+}
+
+/** Meters to the right and up, on the map of the pads. */
+export type Spot = readonly [x: number, y: number];
+
+/** A full or partial report from a pad. */
+export interface PadFields {
+  /** Whether the pad is occupied; null without a sensor. */
+  readonly contact?: boolean | null;
+  readonly fault?: string | null;
+  readonly alarm?: string | null;
+}
+
+/** A user-facing description of an invalid line, and how to fix it. */
+export interface ReportIssue {
+  readonly what: string;
+  readonly fix: string;
+}
+
+/** A field whose value is invalid or stale. */
+export interface BadField extends ReportIssue {
+  readonly key: string;
+  /** A sensor can produce this value, so it is not a programming error. */
+  readonly isMeasured: boolean;
+}
+
+export interface Report<Values> {
+  readonly values: Values;
+  readonly bad: readonly BadField[];
+  readonly unknown: readonly string[];
+  readonly issue?: undefined;
+}
+
+/** A parsed line: a report, or the reason why the line is not one. */
+export type Reading<Values> = Report<Values> | { readonly issue: ReportIssue };
+
+/** The monitor keeps this much of an alarm or a fault. */
+const MAX_TEXT_CHARACTERS = 300;
+
+export function truncateText(text: string): string {
+  if (text.length <= MAX_TEXT_CHARACTERS) return text;
+  return `${text.slice(0, MAX_TEXT_CHARACTERS - 1).replace(/[\ud800-\udbff]$/, '')}…`;
+}
+
+const MAX_LOG_CHARACTERS = 100;
+
+/** Escapes and truncates untrusted text for the log. */
+export function forLog(text: string): string {
+  const clean = plainLine(text);
+  return clean.length > MAX_LOG_CHARACTERS ? `${clean.slice(0, MAX_LOG_CHARACTERS)}...` : clean;
+}

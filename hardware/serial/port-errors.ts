@@ -1,0 +1,95 @@
+/** Error messages for unusable serial ports, each with a suggested fix. */
+
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { holderOf, type PortHolder } from './port-holder.ts';
+
+/** The system queries behind the messages. Tests replace them. */
+export interface PortEnvironment {
+  /** The paths of the available serial ports. */
+  ports(): Promise<string[]>;
+  /** The name of the port's group; null if unknown. */
+  groupOf(path: string): Promise<string | null>;
+  /** The process that has the port open; null if unknown. */
+  holderOf(path: string): Promise<PortHolder | null>;
+}
+
+/** Whether an error from opening a port means that another process has locked it. */
+export function isLocked(error: string): boolean {
+  return /cannot lock|EBUSY|device or resource busy/i.test(error);
+}
+
+/** The maximum number of ports listed in a message. */
+const SHOWN_PORTS = 6;
+
+/** `error` is the message from opening, reading or writing the port. */
+export async function describePortError(
+  path: string,
+  error: string,
+  environment: PortEnvironment = machine,
+): Promise<string> {
+  if (/no such file|ENOENT/i.test(error)) return noPort(path, await environment.ports());
+  if (/permission denied|EACCES|not permitted|EPERM/i.test(error)) {
+    const group = await environment.groupOf(path);
+    const own = `this user may not use the port ${path}`;
+    if (group === null || group === 'root') return `${own}; give it read and write access`;
+    return `${own}; run sudo usermod -aG ${group} $USER, and log in again`;
+  }
+  if (isLocked(error)) {
+    const holder = await environment.holderOf(path);
+    const who = holder === null ? '' : ` (${holder.command}, process ${holder.pid})`;
+    return `another process has the port ${path} open${who}; end it, or use another port`;
+  }
+  if (/inappropriate ioctl|ENOTTY|is a directory|EISDIR/i.test(error))
+    return `${path} is not a serial port; mend the path`;
+  if (
+    /no such device|ENODEV|ENXIO|input\/output error|EIO|bad file descriptor|hung up/i.test(error)
+  )
+    return unplugged(path);
+  if (/baud/i.test(error)) return `the port ${path} can't do this speed; choose another baud`;
+  return `the port ${path} failed: ${error}`;
+}
+
+export function unplugged(path: string): string {
+  return `the port ${path} is gone: was it unplugged?`;
+}
+
+function noPort(path: string, ports: readonly string[]): string {
+  const none = `there is no port ${path}; `;
+  if (ports.length === 0) return `${none}no serial port is plugged in that this machine sees`;
+  const more = ports.length > SHOWN_PORTS ? ', ...' : '';
+  return `${none}is it plugged in? There are: ${ports.slice(0, SHOWN_PORTS).join(', ')}${more}`;
+}
+
+/** Serial ports that may have a device attached: USB adapters, and the UARTs of small boards. */
+const PORT_NAME = /^(tty(USB|ACM|AMA|THS|mxc)\d+|serial\d+)$/;
+
+const BY_ID = '/dev/serial/by-id';
+
+const machine: PortEnvironment = {
+  holderOf,
+  async ports() {
+    // Names in by-id do not depend on the order in which devices were plugged in.
+    const byId = await listed(BY_ID);
+    if (byId.length > 0) return byId;
+    return (await listed('/dev')).filter((path) => PORT_NAME.test(path.slice('/dev/'.length)));
+  },
+  async groupOf(path) {
+    try {
+      const { gid } = await stat(path);
+      const groups = await readFile('/etc/group', 'utf8');
+      const line = groups.split('\n').find((entry) => entry.split(':')[2] === String(gid));
+      return line?.split(':')[0] ?? null;
+    } catch {
+      return null;
+    }
+  },
+};
+
+async function listed(folder: string): Promise<string[]> {
+  try {
+    return (await readdir(folder)).sort().map((name) => join(folder, name));
+  } catch {
+    return []; // most machines without a port have no such folder
+  }
+}

@@ -1,0 +1,57 @@
+/**
+ * Fetches from the hub's history, and keeps the last response until the next one arrives.
+ *
+ * Dragging and zooming change the query many times a second, so requests are debounced. Responses
+ * to superseded requests are dropped.
+ */
+
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { errorMessage } from '../../view/format.ts';
+import type { Store } from '../store.ts';
+
+export interface HistoryQuery<T> {
+  readonly answer: T | null;
+  /** A user-facing error. The last response may still be shown with it. */
+  readonly problem: string | null;
+  readonly loading: boolean;
+  /** Repeats the request. */
+  again(): void;
+}
+
+const DEBOUNCE_MS = 120;
+
+/** @param path null fetches nothing */
+export function useHistoryQuery<T>(store: Store, path: string | null): HistoryQuery<T> {
+  const [state, setState] = useState<Omit<HistoryQuery<T>, 'again'>>({
+    answer: null,
+    problem: null,
+    loading: path !== null,
+  });
+  const [round, setRound] = useState(0);
+  const first = useRef(true);
+  // Incrementing `round` repeats the request.
+  useEffect(() => {
+    if (path === null) return;
+    let dropped = false;
+    setState((before) => ({ ...before, loading: true }));
+    const ask = () => {
+      store.get<T>(path).then(
+        (answer) => {
+          if (!dropped) setState({ answer, problem: null, loading: false });
+        },
+        (error: unknown) => {
+          const problem = errorMessage(error);
+          if (!dropped) setState((before) => ({ ...before, problem, loading: false }));
+        },
+      );
+    };
+    // The first request is not debounced.
+    const timer = window.setTimeout(ask, first.current ? 0 : DEBOUNCE_MS);
+    first.current = false;
+    return () => {
+      dropped = true;
+      window.clearTimeout(timer);
+    };
+  }, [store, path, round]);
+  return { ...state, again: () => setRound((before) => before + 1) };
+}

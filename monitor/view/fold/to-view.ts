@@ -1,0 +1,84 @@
+/** Converts the fold's internal records to the public views of view.ts. */
+import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
+import {
+  isAcknowledged,
+  type MemberFacts,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
+
+function toMemberView(member: MemberFacts): MemberView {
+  const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
+  const { at, leader, epoch, fault, alarm, via, health, clock } = member;
+  return {
+    id,
+    zone,
+    online,
+    onlineSinceMs,
+    heardAtMs,
+    stale,
+    looked: online === false && isAcknowledged(member),
+    at,
+    boot,
+    standing,
+    leader,
+    epoch,
+    fault,
+    alarm,
+    via,
+    health,
+    clock: clock.view,
+  };
+}
+
+export function toRobotView(robot: RobotFacts): RobotView {
+  const { phase, phaseSinceMs, battery, place, charging, held, member } = robot;
+  const { stay, wait, waiting, entries } = robot;
+  return {
+    ...toMemberView(robot),
+    phase,
+    phaseSinceMs,
+    battery,
+    place,
+    charging,
+    held,
+    member,
+    pad: stay?.pad ?? null,
+    wait,
+    waiting,
+    entries,
+  };
+}
+
+export function toPadView(pad: PadFacts): PadView {
+  const { guard, corridor, phase, power, contact, waking, service } = pad;
+  const { token, occupant, lost, queue, entries } = pad;
+  return {
+    ...toMemberView(pad),
+    guard,
+    corridor,
+    phase,
+    power,
+    contact,
+    waking,
+    service,
+    fence: token?.fence ?? null,
+    holder: token?.holder ?? null,
+    occupant,
+    lost,
+    queue,
+    entries,
+  };
+}
+
+export function toZoneView({
+  id,
+  leader,
+  epoch,
+  leaderSinceMs,
+  online,
+  members,
+}: ZoneFacts): ZoneView {
+  return { id, leader, epoch, leaderSinceMs, online, members: members.size };
+}

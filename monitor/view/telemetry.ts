@@ -1,0 +1,110 @@
+/** Validated telemetry from members: the output of monitor/ingest and the input of the fold. */
+import type { WaitReport } from '../../src/runtime/reason-text.ts';
+import type { TraceRecord } from '../../src/runtime/trace.ts';
+
+export type MemberKind = 'robots' | 'pads';
+
+export type Telemetry =
+  | {
+      readonly what: 'availability';
+      readonly kind: MemberKind;
+      readonly id: string;
+      readonly online: boolean;
+      /** A retained message, which may be old. */
+      readonly retained: boolean;
+    }
+  | {
+      readonly what: 'state';
+      readonly kind: MemberKind;
+      readonly id: string;
+      /** Known fields are validated, and unknown ones removed. */
+      readonly state: MemberState;
+      readonly retained: boolean;
+    }
+  | {
+      readonly what: 'event';
+      readonly kind: MemberKind;
+      readonly id: string;
+      readonly event: TraceRecord;
+    }
+  | {
+      /** An empty message, which clears the retained topic of a removed member. */
+      readonly what: 'cleared';
+      readonly kind: MemberKind;
+      readonly id: string;
+    }
+  | {
+      /** An operator has acknowledged an offline member. */
+      readonly what: 'looked';
+      readonly id: string;
+      /** Since 1970, on the clock of the hub that took the acknowledgement. */
+      readonly atMs: number;
+    };
+
+/** The state topic (docs/reference/mqtt.md). Other versions may omit fields. */
+export interface MemberState {
+  readonly zone?: string;
+  /** The member's wall and monotonic clocks at the time of sending. */
+  readonly t?: number;
+  readonly mono?: number;
+  readonly phase?: string;
+  readonly battery?: number | null;
+  readonly place?: string;
+  /** In metres, in the coordinates of the robot's own map. */
+  readonly at?: Position;
+  readonly charging?: boolean | null;
+  readonly power?: boolean;
+  readonly contact?: boolean | null;
+  readonly fault?: string | null;
+  readonly alarm?: string | null;
+  readonly held?: boolean;
+  readonly waiting?: WaitReport | null;
+  readonly waking?: boolean;
+  readonly boot?: number;
+  readonly standing?: string;
+  readonly leader?: string | null;
+  readonly epoch?: number;
+  readonly via?: string;
+  /** False if the robot was removed from the swarm or has not been added yet. */
+  readonly member?: boolean;
+  /** Ranks by robot id. Present once the roster has been changed. */
+  readonly roster?: { readonly robots?: Readonly<Record<string, number>> };
+  readonly pads?: readonly PadReport[];
+  readonly frames?: FrameCounts;
+  readonly health?: MemberHealth;
+}
+
+/** A position in metres. */
+export type Position = readonly [x: number, y: number];
+
+export interface PadReport {
+  readonly pad: string;
+  readonly fence?: readonly [number, number];
+  readonly holder?: string | null;
+  readonly queue?: readonly string[];
+  readonly occupied?: boolean;
+  readonly lease?: string | null;
+  /** `open`, `draining` or `held`. Absent if the pad has always been open. */
+  readonly service?: string;
+}
+
+/** Counters since the member's start: `sent` and `heard` by kind, `dropped` by reason. */
+export interface FrameCounts {
+  readonly sent?: Readonly<Record<string, number>>;
+  readonly heard?: Readonly<Record<string, number>>;
+  readonly dropped?: Readonly<Record<string, number>>;
+}
+
+/** The `health` field of the state topic. */
+export interface MemberHealth {
+  /** Retransmitted frames since the start. */
+  readonly retries?: number;
+  /** From ENTER to ADMIT, median of the last sixteen; null before the first. */
+  readonly roundTripMs?: number | null;
+  /** By pad: the time since this member last saw the fence increase. */
+  readonly tokenAgeMs?: Readonly<Record<string, number>>;
+  /** By pad: the number of waiting robots. */
+  readonly queueLengths?: Readonly<Record<string, number>>;
+  /** Frames queued for the radio; 0 if the radio sends immediately. */
+  readonly unsent?: number;
+}

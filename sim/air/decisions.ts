@@ -1,0 +1,25 @@
+/**
+ * The source of the air's random decisions. Every decision is requested by name, so that the
+ * implementation can draw it from a seed, log it, and follow the log in a later run.
+ */
+import type { Transmission } from './transmission.ts';
+
+/** A fault that may hit one copy of a frame at one receiver. */
+export type FrameFault = 'lose' | 'double' | 'delay' | 'flip' | 'cut' | 'merge';
+
+export interface DecisionSource {
+  /** Whether the fault hits this copy. Called at most once, and only if `probability` > 0. */
+  occurs(
+    frameFault: FrameFault,
+    transmission: Transmission,
+    to: number,
+    probability: number,
+  ): boolean;
+  /**
+   * A fraction in [0, 1) for this copy and purpose, independent of all other draws. The purposes
+   * are `delay` and `double` (how late), `flip` (which bit), `cut` (where), `burst` (the link's
+   * state transition) and, with the sender as `to`, `back-off 0`, `back-off 1` ... and `jitter`.
+   * `stall start` and `stall length` belong to no frame (stalls.ts).
+   */
+  fraction(purpose: string, transmission: Transmission, to: number): number;
+}

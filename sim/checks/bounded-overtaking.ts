@@ -1,0 +1,123 @@
+/**
+ * L2, bounded overtaking: no request is overtaken more than `maxOvertakes` times, whatever the
+ * urgencies. The count travels in the token's queue, so the bound applies per token: a newly minted
+ * token knows only what its voters had heard.
+ */
+
+import {
+  compareFences,
+  type Fence,
+  incarnationOf,
+  type Message,
+  NO_FENCE,
+  type TokenPass,
+} from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { Frame } from '../../src/wire/frame.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+
+interface Waiting {
+  readonly sinceMs: number;
+  overtaken: number;
+  /** The token was passed to this robot. */
+  served: boolean;
+}
+
+export class BoundedOvertaking implements Check {
+  readonly promise = 'L2';
+  /** The highest count seen so far. */
+  worst = 0;
+  private readonly swarm: Swarm;
+  private readonly waiting: Map<number, Waiting>[];
+  private readonly epochs: number[];
+  /** By pad: the newest fence under which a token was passed. */
+  private readonly passed: Fence[];
+  /**
+   * By pad: the robot whose turn an outage or intruder interrupted, until the next pass or entry.
+   */
+  private readonly interrupted: (Host | null)[] = [];
+  /** By member: the boot number of its last frame. */
+  private readonly boots: number[] = [];
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+    this.waiting = swarm.roster.pads.map(() => new Map());
+    this.epochs = swarm.roster.pads.map(() => 0);
+    this.passed = swarm.roster.pads.map(() => NO_FENCE);
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'exit' && ['not-renewed', 'pad-occupied'].includes(event.reason))
+      this.interrupted[event.pad] = host;
+    if (event.event !== 'token' && event.event !== 'enter') return;
+    const { pad, fence } = event;
+    // A robot that has kept the token continues the same turn.
+    const resumes = event.event === 'enter' && this.interrupted[pad] === host;
+    this.interrupted[pad] = null;
+    if (fence.epoch < this.epochs[pad]!) return;
+    const waiting = this.waiting[pad]!;
+    if (fence.epoch > this.epochs[pad]!) waiting.clear();
+    this.epochs[pad] = fence.epoch;
+    if (event.event === 'token') this.pass(event.to, event.queue, waiting);
+    else if (!resumes) this.enter(host, waiting);
+  }
+
+  /**
+   * A request ends with the incarnation that made it. A new incarnation begins when the process
+   * starts, and when it skips past a boot number that peers already know (src/protocol/join.ts).
+   */
+  onStart(host: Host): void {
+    for (const waiting of this.waiting) waiting.delete(host.index);
+  }
+
+  onSay(host: Host, message: Message, { boot }: Frame): void {
+    if (this.boots[host.index] !== boot) {
+      this.boots[host.index] = boot;
+      this.onStart(host);
+    }
+    if (message.kind === 'token') this.dropStaleRequests(message);
+  }
+
+  /** Drops requests of earlier incarnations, which the token's sender may still have queued. */
+  private dropStaleRequests({ pad, queue, fence }: TokenPass): void {
+    // A forwarded copy says nothing about incarnations that began after the original.
+    if (compareFences(fence, this.passed[pad]!) <= 0) return;
+    this.passed[pad] = fence;
+    for (const { robot, life: incarnation } of queue) {
+      const boot = this.boots[robot];
+      if (boot !== undefined && incarnationOf(boot) !== incarnation)
+        this.waiting[pad]!.delete(robot);
+    }
+  }
+
+  private pass(to: number, queue: readonly number[], waiting: Map<number, Waiting>): void {
+    for (const robot of [to, ...queue])
+      if (!waiting.has(robot))
+        waiting.set(robot, {
+          sinceMs: this.swarm.schedule.nowMs,
+          overtaken: 0,
+          served: false,
+        });
+    waiting.get(to)!.served = true;
+    // A robot that left the queue has given up, or was served by a token that got lost.
+    for (const robot of waiting.keys())
+      if (robot !== to && !queue.includes(robot)) waiting.delete(robot);
+  }
+
+  private enter(host: Host, waiting: Map<number, Waiting>): void {
+    const mine = waiting.get(host.index);
+    waiting.delete(host.index);
+    for (const [robot, other] of waiting) {
+      if (other.served || (mine && other.sinceMs >= mine.sinceMs)) continue;
+      other.overtaken += 1;
+      this.worst = Math.max(this.worst, other.overtaken);
+      if (other.overtaken > this.swarm.options.maxOvertakes)
+        this.swarm.fail(
+          'L2',
+          `${this.swarm.memberAt(robot)?.name} was overtaken ${other.overtaken} times, at last by ${host.name}`,
+        );
+    }
+  }
+}

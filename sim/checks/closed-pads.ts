@@ -1,0 +1,59 @@
+/**
+ * S6, second part: a pad on hold admits no robot until it is resumed, even across a power failure.
+ */
+import { type Message, serviceOn } from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+
+export class ClosedPads implements Check {
+  readonly promise = 'S6';
+  private readonly swarm: Swarm;
+  /** Acceptors whose current incarnation has a pad on hold, as `p1/r2`. */
+  private readonly holding = new Set<string>();
+  /** Acceptors that have announced the hold, which must therefore be on disk. */
+  private readonly announced = new Set<string>();
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'service') {
+      const name = this.nameOf(host, event.pad);
+      this.announced.delete(name);
+      if (event.service === 'held') this.holding.add(name);
+      else this.holding.delete(name);
+    }
+    if (event.event === 'admit' && this.holding.has(this.nameOf(host, event.pad)))
+      this.swarm.fail('S6', `${host.name} admits a robot to a pad that is on hold`);
+  }
+
+  onSay(host: Host, message: Message): void {
+    if (message.kind !== 'refuse' || message.reason !== 'held') return;
+    // A refusal may have waited for the disk while the pad was reopened.
+    const name = this.nameOf(host, message.pad);
+    if (this.holding.has(name)) this.announced.add(name);
+  }
+
+  onDown(host: Host): void {
+    this.swarm.roster.pads.forEach((_, pad) => {
+      this.holding.delete(this.nameOf(host, pad));
+    });
+  }
+
+  onStart(host: Host): void {
+    const { disk, name } = host;
+    const durable = disk.stored(this.swarm.crypto);
+    if (durable === null || disk.lost) return;
+    this.swarm.roster.pads.forEach(({ id }, pad) => {
+      if (this.announced.has(this.nameOf(host, pad)) && serviceOn(durable, pad) !== 'held')
+        this.swarm.fail('S6', `${name} starts again and has forgotten that ${id} is on hold`);
+    });
+  }
+
+  private nameOf(host: Host, pad: number): string {
+    return `${this.swarm.roster.pads[pad]!.id}/${host.name}`;
+  }
+}

@@ -1,0 +1,86 @@
+/**
+ * S5, durable votes: a restarted member remembers its votes and admissions. It votes once per epoch
+ * and never reuses a boot number. A member that has lost its disk neither votes nor admits.
+ *
+ * A disk that is lost before its member has joined held no votes. Joining takes seconds on a slow
+ * radio, and a member that loses its disk meanwhile is a new member afterwards (docs/protocol.md,
+ * "Starting again").
+ */
+import type { Message, MessageKind } from '../../src/protocol/index.ts';
+import type { Frame } from '../../src/wire/frame.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+import { RecentMap } from './recent.ts';
+
+/** Messages that commit a robot to what is on its disk. */
+const BINDING_KINDS: ReadonlySet<MessageKind> = new Set(['admit', 'vote', 'claim']);
+
+/** How many disks of one member the check distinguishes. */
+const MAX_DISKS = 64;
+
+export class DurableVotes implements Check {
+  readonly promise = 'S5';
+  private readonly swarm: Swarm;
+  /** Members that have voted or admitted with their original disk. */
+  private readonly bound = new Set<number>();
+  /** By member: `lostDisks` when it last raised its boot number, and so learned of a restore. */
+  private readonly knownDiskLosses = new Map<Host, number>();
+  private readonly ballots = new RecentMap<number>();
+  /** By member: the ids of the disks that it has voted with. */
+  private readonly disks: number[][] = [];
+  /** By member: the boot number and incarnation of its last frame. */
+  private readonly boots: { readonly boot: number; readonly incarnation: number }[] = [];
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  onSay(host: Host, message: Message, { boot }: Frame): void {
+    this.noteBoot(host, boot);
+    if (!BINDING_KINDS.has(message.kind) || !host.isRobot) return;
+    if (this.swarm.members.visitors.includes(host))
+      this.swarm.fail('S5', `${host.name} sent ${message.kind}, and only visits this zone`);
+    if (host.disk.restored && this.knownDiskLosses.get(host) !== host.lostDisks) return;
+    if (!host.disk.lost) this.bound.add(host.index);
+    else if (this.bound.has(host.index) && !this.isTakenIn(host))
+      this.swarm.fail('S5', `${host.name} sent ${message.kind} although it has lost its disk`);
+    if (message.kind !== 'vote' && message.kind !== 'claim') return;
+    const choice = message.kind === 'vote' ? message.candidate : host.index;
+    const key =
+      (message.epoch * this.swarm.hosts.length + host.index) * MAX_DISKS + this.diskOf(host);
+    const before = this.ballots.get(key);
+    if (before !== undefined && before !== choice) {
+      const [one, other] = [before, choice].map((index) => this.swarm.memberAt(index)?.name);
+      this.swarm.fail('S5', `${host.name} voted for ${one} and ${other} in epoch ${message.epoch}`);
+    }
+    this.ballots.set(key, choice);
+  }
+
+  /** Whether the host has agreed to a roster change that accepts its current disk. */
+  private isTakenIn(host: Host): boolean {
+    const durable = host.disk.stored(this.swarm.crypto);
+    const change = durable?.agreed?.change;
+    return change?.place === host.index && 'disk' in change && change.disk === durable!.disk;
+  }
+
+  /**
+   * Index of the host's current disk. A new disk has no votes and counts separately (`isQuorum`).
+   */
+  private diskOf(host: Host): number {
+    const disk = host.disk.stored(this.swarm.crypto)?.disk ?? 0;
+    const known = this.disks[host.index] ?? [];
+    if (!known.includes(disk)) this.disks[host.index] = [...known, disk];
+    return this.disks[host.index]!.indexOf(disk) % MAX_DISKS;
+  }
+
+  private noteBoot(host: Host, boot: number): void {
+    const { index, incarnation, disk } = host;
+    const before = this.boots[index];
+    if (before && before.boot === boot && before.incarnation === incarnation) return;
+    if (before?.incarnation === incarnation) this.knownDiskLosses.set(host, host.lostDisks);
+    if (before && before.incarnation !== incarnation && boot <= before.boot && !disk.lost)
+      this.swarm.fail('S5', `${host.name} speaks in a new life under the old boot number ${boot}`);
+    this.boots[index] = { boot, incarnation };
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * S2, epoch uniqueness: an epoch has at most one leader. Per pad, it has at most one token from
+ * that leader and one from each disk of the pad's controller. Every pass and entry takes a new
+ * fence, so a duplicated token shows as two robots using the same fence.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { type Fence, isControllerFence, isSame, type Message } from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import { type Check, formatFence } from './check.ts';
+import { RecentMap } from './recent.ts';
+
+/** More counters than an epoch ever has. */
+const COUNTERS = 2 ** 32;
+
+export class EpochUniqueness implements Check {
+  readonly promise = 'S2';
+  private readonly swarm: Swarm;
+  private readonly leaders = new RecentMap<Host>();
+  private readonly mints = new RecentMap<Host>();
+  /** By controller: the last token that it sent, and how many disks it had lost by then. */
+  private readonly issued = new Map<Host, { readonly fence: Fence; readonly lostDisks: number }>();
+  /** By fence: the member that first used it, and in which message. */
+  private readonly users = new RecentMap<{ readonly host: Host; readonly message: Message }>();
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'leader' && event.leader === host.index) {
+      const before = this.leaders.get(event.epoch);
+      if (before && before !== host)
+        this.swarm.fail('S2', `${before.name} and ${host.name} both lead epoch ${event.epoch}`);
+      this.leaders.set(event.epoch, host);
+    }
+    if (event.event !== 'mint') return;
+    if (host.isRobot === isControllerFence(event.fence))
+      this.swarm.fail(
+        'S2',
+        `${host.name} minted ${formatFence(event.fence)}, outside its own counters`,
+      );
+    if (!host.isRobot) return;
+    const key = event.fence.epoch * this.swarm.roster.pads.length + event.pad;
+    const before = this.mints.get(key);
+    if (before)
+      this.swarm.fail(
+        'S2',
+        `${before.name} and then ${host.name} minted a token in epoch ${event.fence.epoch}`,
+      );
+    this.mints.set(key, host);
+  }
+
+  /** A controller's token counts only once it is sent, because a crash may prevent its save. */
+  private noteIssued(host: Host, fence: Fence): void {
+    const { lostDisks } = host;
+    const before = this.issued.get(host);
+    this.issued.set(host, { fence, lostDisks });
+    if (before?.lostDisks !== lostDisks || isSame(before.fence, fence)) return;
+    if (fence.epoch <= before.fence.epoch)
+      this.swarm.fail(
+        'S2',
+        `${host.name} issued ${formatFence(fence)} after ${formatFence(before.fence)}`,
+      );
+  }
+
+  onSay(host: Host, message: Message): void {
+    if (message.kind !== 'enter' && message.kind !== 'token') return;
+    const { pad, fence } = message;
+    if (!host.isRobot) this.noteIssued(host, fence);
+    const key = (fence.epoch * COUNTERS + fence.counter) * this.swarm.roster.pads.length + pad;
+    const before = this.users.get(key);
+    // Forwarding an unchanged TOKEN does not use its fence.
+    if (before?.host === host || (before && isDeepStrictEqual(before.message, message))) return;
+    if (before)
+      this.swarm.fail(
+        'S2',
+        `${before.host.name} and ${host.name} both use fence ${formatFence(fence)}`,
+      );
+    this.users.set(key, { host, message });
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * L1, eventual admission: once faults stop, a robot that can reach a pad's controller or a majority
+ * of the robots that guard it is admitted. After each heal, every servable robot must be admitted
+ * within a bound.
+ */
+import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { Host } from '../world/host.ts';
+import { MIN_SPEED_FACTOR } from '../world/pace.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+import { controllerDelayMs } from './resumption.ts';
+import { afterPauses } from './role-pauses.ts';
+
+export class EventualAdmission implements Check {
+  readonly promise = 'L1';
+  /** Every servable robot has been served since the last heal. */
+  done = true;
+  private readonly swarm: Swarm;
+  private unserved = new Set<Host>();
+  private heals = 0;
+  private entries = 0;
+  private handOverMs = 0;
+  /** Watched robots with a pending request, and since when. */
+  private readonly waiting = new Map<Host, number>();
+  /** Whether every request of this robot must be served within the bound. */
+  private watched: (host: Host) => boolean;
+
+  /** `undisturbed`: the run has no faults, so all robots are watched. */
+  constructor(swarm: Swarm, undisturbed: boolean) {
+    this.swarm = swarm;
+    this.watched = () => undisturbed;
+  }
+
+  /** These robots must be served once, and then at every request. */
+  onSettle(servable: readonly Host[]): void {
+    this.onHeal(servable);
+    this.watched = (host) => servable.includes(host);
+  }
+
+  onHeal(servable: readonly Host[]): void {
+    this.unserved = new Set(servable);
+    this.done = servable.length === 0;
+    this.heals += 1;
+    const { heals, swarm } = this;
+    this.handOverMs = controllerDelayMs(swarm, servable);
+    const boundMs = servedWithinMs(swarm, this.handOverMs);
+    afterPauses(swarm, boundMs, () => {
+      if (this.done || heals !== this.heals) return;
+      const names = [...this.unserved].map((host) => host.name).join(', ');
+      swarm.fail('L1', `not admitted ${boundMs.toFixed(0)} ms after the faults stopped: ${names}`);
+    });
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (
+      event.event === 'request' &&
+      this.watched(host) &&
+      !isCorridor(this.swarm.roster, event.pad)
+    )
+      this.wait(host);
+    if (event.event === 'roster') this.forget(event.who);
+    if (!this.isServed(event)) return;
+    this.waiting.delete(host);
+    this.entries += 1;
+    if (this.done) return;
+    this.unserved.delete(host);
+    this.done = this.unserved.size === 0;
+  }
+
+  /** With corridors, an admitted robot may still be waiting for them. */
+  private isServed(event: TraceEvent): boolean {
+    if (!this.swarm.options.corridors) return event.event === 'enter';
+    return event.event === 'body' && event.phase === 'charging';
+  }
+
+  /** A robot that was removed from the roster need not be served. */
+  private forget(name: string): void {
+    for (const host of this.unserved)
+      if (host.name === name && !this.swarm.members.robots.includes(host))
+        this.unserved.delete(host);
+    this.done = this.unserved.size === 0;
+  }
+
+  /** A request ends with its process, for example when the battery is empty. */
+  onDown(host: Host): void {
+    this.waiting.delete(host);
+  }
+
+  private wait(host: Host): void {
+    if (this.waiting.has(host)) return;
+    const { schedule } = this.swarm;
+    const { entries } = this;
+    const sinceMs = schedule.nowMs;
+    this.waiting.set(host, sinceMs);
+    const boundMs = servedWithinMs(this.swarm, this.handOverMs);
+    const within = `${boundMs.toFixed(0)} ms`;
+    schedule.after(boundMs, () => {
+      if (this.waiting.get(host) === sinceMs)
+        this.swarm.fail('L1', `${host.name} asked, and was not admitted within ${within}`);
+      // The robot's battery may have run empty, but some robot must have been admitted.
+      else if (entries === this.entries)
+        this.swarm.fail('L1', `${host.name} asked, and nobody was admitted within ${within}`);
+    });
+  }
+
+  /** Cancels all deadlines, because new faults begin. */
+  interrupt(): void {
+    this.done = true;
+    this.unserved.clear();
+    this.waiting.clear();
+    this.watched = () => false;
+  }
+}
+
+const MINUTE_MS = 60_000;
+/** Body time for driving to a pad, charging and driving off. */
+const VISIT_MS = 35 * MINUTE_MS;
+/** A nearly empty battery takes at most this many times longer than one at `requestBelow`. */
+const FROM_EMPTY = 2;
+/** Allowance in leases for failed elections, grown timeouts and quarantines. */
+const REPAIR_LEASES = 20;
+
+/**
+ * The bound for serving all robots: recovery, then one visit per robot and per allowed overtake
+ * (L2). `handOverMs` is the extra time per visit without a leader.
+ */
+export function servedWithinMs({ options }: Swarm, handOverMs = 0): number {
+  const { speed, timing, robots, maxOvertakes, bodies } = options;
+  const bodyMs = bodies ? FROM_EMPTY * (bodies.chargeMs + bodies.driveMs) : VISIT_MS;
+  const visitMs = bodyMs / (MIN_SPEED_FACTOR * speed) + timing.leaseMs + handOverMs;
+  const visits = robots + maxOvertakes;
+  return (REPAIR_LEASES - 1) * timing.leaseMs + dockedLeaseOf(timing) + visits * visitMs;
+}

@@ -1,0 +1,140 @@
+/**
+ * S1, mutual exclusion: at no instant do two robots believe that they may occupy the same pad.
+ *
+ * In addition, no robot is admitted while another body is on the pad, provided that the other
+ * robot's process is in control or the pad's sensor detects it. A restart does not free a pad that
+ * its robot is still on.
+ */
+import { type Fence, isSame } from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { robotBodyOf } from '../world/body.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import { type Check, formatFence } from './check.ts';
+
+interface Belief {
+  readonly host: Host;
+  readonly incarnation: number;
+  readonly fence: Fence;
+  /** On the robot's local clock, whose rate may still change. */
+  readonly untilLocalMs: number;
+}
+
+/** Reaction time after a start or resume, in addition to undocking. */
+const REACTION_MS = 100;
+
+export class MutualExclusion implements Check {
+  readonly promise = 'S1';
+  private readonly swarm: Swarm;
+  private readonly beliefs: Map<number, Belief>[];
+  /** By robot: the fence of its last entry. */
+  private readonly entered = new Map<number, Fence>();
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+    this.beliefs = swarm.roster.pads.map(() => new Map());
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'exit') this.beliefs[event.pad]?.delete(host.index);
+    if (event.event === 'admit') this.checkContacts(host, event.pad, event.robot);
+    if (event.event === 'release' && event.reason === 'restarted')
+      this.checkRestarted(host, event.pad, event.robot, event.fence);
+    if (event.event !== 'enter' && event.event !== 'renew') return;
+    const beliefs = this.beliefs[event.pad]!;
+    for (const other of beliefs.values())
+      if (other.host !== host && isHeld(other))
+        this.swarm.fail(
+          'S1',
+          `${host.name} believes that it may be on the pad with ${formatFence(event.fence)}, beside ` +
+            `${other.host.name} with ${formatFence(other.fence)}`,
+        );
+    if (event.event === 'enter') this.checkBodies(host, event.pad);
+    const { fence, untilMs } = event;
+    this.entered.set(host.index, fence);
+    beliefs.set(host.index, { host, incarnation: host.incarnation, fence, untilLocalMs: untilMs });
+  }
+
+  onDown(host: Host): void {
+    for (const beliefs of this.beliefs) beliefs.delete(host.index);
+  }
+
+  onThaw(host: Host): void {
+    const pad = host.body?.onPad;
+    // Behind a corridor the robot waits on the pad until it has the corridor. No robot can join it.
+    if (pad == null || this.swarm.options.corridors) return;
+    const { incarnation, awakeSinceMs } = host;
+    this.swarm.schedule.after(graceMs(host), () => {
+      if (
+        host.incarnation !== incarnation ||
+        host.awakeSinceMs !== awakeSinceMs ||
+        !isResponsive(host)
+      )
+        return;
+      const other = this.occupants(pad).find((occupant) => occupant !== host);
+      if (other && host.body?.onPad === pad && !isOutOfControl(host))
+        this.swarm.fail(
+          'S1',
+          `${host.name} still stands on the pad after it thawed, beside ${other.name}`,
+        );
+    });
+  }
+
+  /** The robots that currently believe that they may be on the pad. */
+  occupants(pad: number): Host[] {
+    return [...this.beliefs[pad]!.values()].filter(isHeld).map((belief) => belief.host);
+  }
+
+  private checkBodies(host: Host, pad: number): void {
+    for (const other of this.swarm.robots) {
+      if (other === host || other.body?.onPad !== pad || !isResponsive(other)) continue;
+      if (isOutOfControl(other)) continue;
+      if (this.swarm.schedule.nowMs - other.awakeSinceMs > graceMs(other))
+        this.swarm.fail('S1', `${host.name} may enter while ${other.name} still stands on the pad`);
+    }
+  }
+
+  /** A responsive controller knows whether its contacts are occupied. */
+  private checkContacts(acceptor: Host, pad: number, robot: number): void {
+    if (acceptor.isRobot || !isResponsive(acceptor) || this.swarm.sensorless.has(acceptor.index))
+      return;
+    if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
+    const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
+    // A robot that has docked without a turn may be admitted where it is.
+    if (other && !(other.index === robot && isOutOfControl(other)))
+      this.swarm.fail(
+        'S1',
+        `${acceptor.name} admits ${this.swarm.memberAt(robot)?.name} while ${other.name} stands on the contacts`,
+      );
+  }
+
+  /** The lease of an earlier incarnation may end early only if its body is off the pad. */
+  private checkRestarted(acceptor: Host, pad: number, robot: number, fence: Fence): void {
+    const host = this.swarm.memberAt(robot);
+    const last = this.entered.get(robot);
+    if (host?.body?.onPad !== pad || !last || !isSame(last, fence) || isOutOfControl(host)) return;
+    this.swarm.fail(
+      'S1',
+      `${acceptor.name} frees the pad of the former life of ${host.name}, which still stands on it`,
+    );
+  }
+}
+
+/** The process is awake and has no backlog. */
+export function isResponsive(host: Host): boolean {
+  return host.awake && !host.isBacklogged;
+}
+
+/** The body is on or near a pad against its process's commands. S8 applies instead. */
+export function isOutOfControl(host: Host): boolean {
+  return robotBodyOf(host)?.isOutOfControl ?? false;
+}
+
+/** How long a body may stay on the pad after its process has started or thawed. */
+function graceMs({ body, clock }: Host): number {
+  return ((body?.undockMs ?? 0) + REACTION_MS) / clock.rate;
+}
+
+function isHeld({ host, incarnation, untilLocalMs }: Belief): boolean {
+  return host.alive && host.incarnation === incarnation && untilLocalMs > host.localMs();
+}

@@ -1,0 +1,84 @@
+/**
+ * L3 under lasting faults: no pad stays free for long while a robot that it can serve wants it.
+ * This part has a separate bound (docs/protocol.md, "Faults that last").
+ */
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { serves } from '../faults/servable.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+import type { MutualExclusion } from './mutual-exclusion.ts';
+import { controllerDelayMs, resumesWithinMs } from './resumption.ts';
+
+export class PadUtilization implements Check {
+  readonly promise = 'L3';
+  /** The longest time that a wanted pad has been free. */
+  worstMs = 0;
+  private readonly swarm: Swarm;
+  private readonly exclusion: MutualExclusion;
+  private servable: readonly Host[] = [];
+  private extraMs = 0;
+  /** By robot: the pad that it requested last. */
+  private readonly asked = new Map<Host, number>();
+  /** By pad: since when it has been free and wanted. */
+  private readonly sinceMs: number[] = [];
+
+  constructor(swarm: Swarm, exclusion: MutualExclusion) {
+    this.swarm = swarm;
+    this.exclusion = exclusion;
+  }
+
+  onSettle(servable: readonly Host[]): void {
+    const isOn = this.servable.length > 0;
+    this.servable = servable;
+    this.extraMs = controllerDelayMs(this.swarm, servable);
+    if (!isOn && servable.length > 0) this.poll();
+  }
+
+  onHeal(): void {
+    this.servable = [];
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'request') this.asked.set(host, event.pad);
+    if (event.event === 'enter') this.sinceMs[event.pad] = this.swarm.schedule.nowMs;
+  }
+
+  private poll(): void {
+    const { swarm, servable } = this;
+    if (servable.length === 0) return;
+    const { nowMs } = swarm.schedule;
+    const boundMs = freeWithinMs(swarm) + this.extraMs;
+    for (const pad of swarm.roster.pads.keys()) {
+      if (!this.isWanted(pad) || this.isTaken(pad)) this.sinceMs[pad] = nowMs;
+      const forMs = nowMs - (this.sinceMs[pad] ?? nowMs);
+      this.worstMs = Math.max(this.worstMs, forMs);
+      if (forMs > boundMs)
+        swarm.fail('L3', `p${pad + 1} was wanted, and stood free for ${boundMs.toFixed(0)} ms`);
+    }
+    swarm.schedule.after(swarm.options.timing.beatMs, () => this.poll());
+  }
+
+  private isWanted(pad: number): boolean {
+    return this.servable.some(
+      (host) => this.asked.get(host) === pad && isWaiting(host) && serves(this.swarm, pad, host),
+    );
+  }
+
+  private isTaken(pad: number): boolean {
+    const isOn = this.swarm.robots.some(({ body }) => body?.onPad === pad);
+    return isOn || this.exclusion.occupants(pad).length > 0;
+  }
+}
+
+export function isWaiting({ role }: Host): boolean {
+  const phase = role?.describe().phase;
+  return phase === 'requesting' || phase === 'waiting';
+}
+
+/** A futile turn ends after this many leases. Each unreachable robot may have one first. */
+const VAIN_LEASES = 2;
+
+export function freeWithinMs({ options: { timing, robots } }: Swarm): number {
+  return resumesWithinMs(timing, robots) + robots * VAIN_LEASES * timing.leaseMs;
+}

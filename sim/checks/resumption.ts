@@ -1,0 +1,97 @@
+/**
+ * L3, resumption: after the leader, the holder or both crash, admissions resume within a bound
+ * derived from the timing profile. After a heal, the bound is the sum of all possible waits. While
+ * a docked robot renews its lease, the time counts from the last renewal.
+ */
+import {
+  dockedLeaseOf,
+  lastResortMs,
+  memberCount,
+  quarantineMs,
+  RECONNECT_BEATS,
+  type Timing,
+} from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { needsControllers } from '../faults/servable.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+import { repeatGapMs } from './role-pauses.ts';
+
+export class Resumption implements Check {
+  readonly promise = 'L3';
+  /** The longest time from a heal to the next admission. */
+  worstMs = 0;
+  private readonly swarm: Swarm;
+  private sinceMs: number | null = null;
+  private extraMs = 0;
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  onHeal(servable: readonly Host[]): void {
+    this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
+    if (servable.length > 0) this.await();
+  }
+
+  /** Lasting faults have a longer bound (sim/checks/pad-utilization.ts). */
+  onSettle(): void {
+    this.interrupt();
+  }
+
+  onEvent(_host: Host, event: TraceEvent): void {
+    if (this.sinceMs === null) return;
+    if (event.event === 'renew') this.await();
+    if (event.event !== 'enter') return;
+    this.worstMs = Math.max(this.worstMs, this.swarm.schedule.nowMs - this.sinceMs);
+    this.sinceMs = null;
+  }
+
+  /** Starts the deadline for the next admission. */
+  private await(): void {
+    const { schedule, options } = this.swarm;
+    const sinceMs = schedule.nowMs;
+    this.sinceMs = sinceMs;
+    const boundMs = resumesWithinMs(options.timing, options.robots) + this.extraMs;
+    schedule.after(boundMs, () => {
+      if (this.sinceMs === sinceMs)
+        this.swarm.fail('L3', `nobody was admitted within ${boundMs.toFixed(0)} ms of the heal`);
+    });
+  }
+
+  interrupt(): void {
+    this.sinceMs = null;
+  }
+}
+
+/** Extra intervals that false suspicions can add to a timeout (src/protocol/detector.ts). */
+const MAX_EXTRA_INTERVALS = 6;
+/** Maximum back-off after failed elections, in beats (src/protocol/election.ts). */
+const BACK_OFF_BEATS = 16;
+
+/**
+ * docs/protocol.md, "Recovery (L3)", with every term at its maximum: the rest of a lease and the
+ * quarantine for a docked lease; detection of a silent leader and then a silent holder, both with
+ * the longest timeout; a back-off and two elections; the wait for reconnecting members; and three
+ * exchanges of frames.
+ */
+export function resumesWithinMs(timing: Timing, robots: number): number {
+  const { beatMs, idleFactor, slotMs, leaseMs, drift } = timing;
+  const detectionMs = (2 + MAX_EXTRA_INTERVALS + 1) * beatMs * idleFactor + slotMs;
+  const electionMs = (2 * robots + 2) * slotMs + 6 * slotMs;
+  const leasesMs = leaseMs + quarantineMs(dockedLeaseOf(timing), drift);
+  return (
+    leasesMs +
+    2 * (detectionMs + electionMs) +
+    (BACK_OFF_BEATS + RECONNECT_BEATS) * beatMs +
+    9 * slotMs
+  );
+}
+
+/** Extra time per hand-over if some robots can get a token only from a controller. */
+export function controllerDelayMs(swarm: Swarm, servable: readonly Host[]): number {
+  const { timing } = swarm.options;
+  const answersMs = memberCount(swarm.roster) * timing.staggerMs;
+  return needsControllers(swarm, servable) ? lastResortMs({ timing, answersMs }) : 0;
+}

@@ -1,0 +1,111 @@
+/**
+ * S4: a frame of an older epoch changes nothing that a newer epoch has settled. Two consequences
+ * are checked. Each entry to a pad has a higher fence than the previous one. A member that has
+ * mentioned a newer token never holds, passes, uses or admits an older one, except to renew a
+ * docked lease.
+ */
+import {
+  compareFences,
+  DOCKED_ATTEMPTS,
+  type Fence,
+  type Message,
+} from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import { type Check, formatFence } from './check.ts';
+import { FenceOrder } from './fence-order.ts';
+
+/** The newest token epochs that an incarnation has mentioned, as a robot and as an acceptor. */
+interface Spoken {
+  token: number;
+  admission: number;
+}
+
+export class SettledEpochs implements Check {
+  readonly promise = 'S4';
+  private readonly swarm: Swarm;
+  private readonly entered: (Fence | null)[];
+  /** By member and pad. */
+  private readonly spoken = new Map<number, Spoken>();
+  private readonly order = new FenceOrder();
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+    this.entered = swarm.roster.pads.map(() => null);
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (this.order.restartsOrder(host, event) && 'pad' in event) this.entered[event.pad] = null;
+    if (event.event !== 'enter') return;
+    const last = this.entered[event.pad];
+    if (last && compareFences(event.fence, last) <= 0)
+      this.swarm.fail(
+        'S4',
+        `${host.name} enters with ${formatFence(event.fence)} after ${formatFence(last)}`,
+      );
+    this.entered[event.pad] = event.fence;
+  }
+
+  onSay(host: Host, message: Message): void {
+    if (this.isDockedRenewal(message)) return;
+    switch (message.kind) {
+      case 'request':
+        this.note(host, message.pad, 'token', message.epoch);
+        break;
+      case 'token':
+      case 'hold':
+      case 'enter':
+        this.speak(host, message, 'token');
+        break;
+      case 'refuse':
+        this.note(host, message.pad, 'admission', message.highest.epoch);
+        break;
+      case 'admit':
+        this.speak(host, message, 'admission');
+        break;
+      default:
+    }
+  }
+
+  onDown(host: Host): void {
+    this.swarm.roster.pads.forEach((_, pad) => {
+      this.spoken.delete(this.keyOf(host, pad));
+    });
+  }
+
+  private isDockedRenewal(message: Message): boolean {
+    return (
+      (message.kind === 'enter' || message.kind === 'admit') && message.attempt >= DOCKED_ATTEMPTS
+    );
+  }
+
+  /**
+   * The roles are tracked separately, because later frames can overtake an answer that is being
+   * saved.
+   */
+  private speak(
+    host: Host,
+    { kind, pad, fence }: Extract<Message, { kind: 'token' | 'hold' | 'enter' | 'admit' }>,
+    as: keyof Spoken,
+  ): void {
+    const newest = this.note(host, pad, as, fence.epoch);
+    if (fence.epoch < newest)
+      this.swarm.fail(
+        'S4',
+        `${host.name} sent ${kind} of ${formatFence(fence)} although it had spoken of epoch ${newest}`,
+      );
+  }
+
+  private note(host: Host, pad: number, as: keyof Spoken, epoch: number): number {
+    const key = this.keyOf(host, pad);
+    const spoken = this.spoken.get(key) ?? { token: 0, admission: 0 };
+    spoken[as] = Math.max(spoken[as], epoch);
+    this.spoken.set(key, spoken);
+    return spoken[as];
+  }
+
+  private keyOf(host: Host, pad: number): number {
+    return host.index * this.swarm.roster.pads.length + pad;
+  }
+}

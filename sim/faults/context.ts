@@ -1,0 +1,59 @@
+/** The context in which a storm triggers a fault, with helpers that draw its parameters. */
+import type { Chance } from '../world/chance.ts';
+import type { Host } from '../world/host.ts';
+import type { FaultEffects } from './effects.ts';
+
+/** `Injected` is the union of the script events that the fault may inject. */
+export interface FaultContext<Injected = never> {
+  readonly effects: FaultEffects;
+  readonly random: Chance;
+  readonly beatMs: number;
+  readonly inject: (event: Injected) => void;
+}
+
+type Untimed<Injected> = Injected extends unknown ? Omit<Injected, 'atMs'> : never;
+
+/** Injects an event at the current time. */
+export function inject<Injected>(
+  context: FaultContext<Injected>,
+  event: NoInfer<Untimed<Injected>>,
+): void {
+  context.inject({ ...event, atMs: context.effects.swarm.schedule.nowMs } as Injected);
+}
+
+/** Injects an event after a delay, unless a heal comes first. */
+export function injectLater<Injected>(
+  context: FaultContext<Injected>,
+  afterMs: number,
+  event: NoInfer<Untimed<Injected>>,
+): void {
+  const { effects } = context;
+  const { heals } = effects;
+  effects.swarm.schedule.after(afterMs, () => {
+    if (heals === effects.heals) inject(context, event);
+  });
+}
+
+export function randomHost({ effects, random }: FaultContext): Host {
+  return random.pick(effects.swarm.processes);
+}
+
+export function randomBeats({ random, beatMs }: FaultContext, low: number, high: number): number {
+  return random.between(low, high) * beatMs;
+}
+
+/** A random duration, given in minutes of body time. */
+export function randomBodyMinutes(
+  { random, effects }: FaultContext,
+  low: number,
+  high: number,
+): number {
+  return (random.between(low, high) * 60_000) / effects.swarm.options.speed;
+}
+
+export function shuffled({ random }: FaultContext, hosts: readonly Host[]): Host[] {
+  return hosts
+    .map((host) => ({ host, key: random.uint32() }))
+    .sort((a, b) => a.key - b.key)
+    .map(({ host }) => host);
+}

@@ -1,0 +1,127 @@
+/**
+ * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
+ * Commands can be lost, so the operator repeats essential ones until they take effect.
+ */
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+
+/** Interval between two checks of a condition. */
+const POLL_BEATS = 1;
+/** A shutdown continues after this time even if robots are still on their pads. */
+const TIMEOUT_BEATS = 40;
+
+export class Operator {
+  private readonly swarm: Swarm;
+  /** Incremented by each shutdown and restart, which cancels the previous one. */
+  private generation = 0;
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
+  order(pad: string, verb: 'release' | 'hold' | 'drain' | 'resume'): void {
+    const controller = this.swarm.hostOf(pad);
+    if (controller) controller.command(verb);
+    else for (const robot of this.swarm.robots) robot.command(verb, Number(pad.slice(1)) - 1);
+  }
+
+  /** Repeats `resume` until every running acceptor has opened the pad. */
+  resume(pad: string): void {
+    const index = Number(pad.slice(1)) - 1;
+    const isOpen = () => {
+      const controller = this.swarm.hostOf(pad);
+      const acceptors = controller ? [controller] : this.swarm.robots.filter(isUp);
+      const isOpenTo = ({ role }: Host) => {
+        const known = role?.describe().pads[index];
+        return known !== undefined && (known.service ?? 'open') === 'open';
+      };
+      // If all acceptors are down, none has received the command.
+      return acceptors.length > 0 && acceptors.every(isOpenTo);
+    };
+    this.repeatUntil(isOpen, () => this.order(pad, 'resume'));
+  }
+
+  lead(robot: string): void {
+    this.swarm.hostOf(robot)?.command('lead');
+  }
+
+  /** Sends the robot to another zone. Returns the function that brings it back. */
+  send(robot: Host): () => void {
+    const { incarnation } = robot;
+    robot.stop('travels to another zone');
+    const isBack = () => robot.dead || robot.incarnation !== incarnation;
+    return () => this.repeatUntil(isBack, () => robot.start());
+  }
+
+  /** Like `roost shutdown`: holds and releases, then stops the robots, the leader and the pads. */
+  shutDown(): void {
+    const { robots, processes } = this.swarm;
+    const generation = this.next();
+    for (const robot of robots) {
+      robot.command('hold');
+      robot.command('release');
+    }
+    const leader = leaderOf(robots);
+    const groups = [
+      robots.filter((robot) => robot !== leader),
+      leader ? [leader] : [],
+      processes.filter(({ isRobot }) => !isRobot),
+    ];
+    const isOff = () => robots.every(({ alive, body }) => !alive || body?.onPad == null);
+    this.waitFor(generation, isOff, () => this.stop(generation, groups));
+  }
+
+  /** Restarts all stopped members, including those that stop late, and resumes the others. */
+  startAgain(): void {
+    this.next();
+    const { hosts, robots } = this.swarm;
+    for (const robot of robots) robot.command('resume');
+    const stopped = hosts.filter(({ isShutDown }) => isShutDown);
+    const areBack = () => stopped.every(({ dead, isShutDown }) => dead || !isShutDown);
+    this.repeatUntil(areBack, () => {
+      for (const host of stopped) if (host.isShutDown) host.start();
+    });
+  }
+
+  private stop(generation: number, [group, ...others]: readonly (readonly Host[])[]): void {
+    if (!group) return;
+    for (const host of group) host.shutDown();
+    const areDown = () => group.every(({ alive }) => !alive);
+    this.waitFor(generation, areDown, () => this.stop(generation, others));
+  }
+
+  private next(): number {
+    this.generation += 1;
+    return this.generation;
+  }
+
+  /** Continues once the condition holds or the timeout expires, unless `generation` was cancelled. */
+  private waitFor(generation: number, isDone: () => boolean, proceed: () => void): void {
+    const untilMs = this.swarm.schedule.nowMs + TIMEOUT_BEATS * this.swarm.options.timing.beatMs;
+    const poll = (): void => {
+      if (generation !== this.generation) return;
+      if (isDone() || this.swarm.schedule.nowMs >= untilMs) proceed();
+      else this.later(poll);
+    };
+    this.later(poll);
+  }
+
+  private repeatUntil(isDone: () => boolean, act: () => void): void {
+    if (isDone()) return;
+    act();
+    this.later(() => this.repeatUntil(isDone, act));
+  }
+
+  private later(act: () => void): void {
+    this.swarm.schedule.after(POLL_BEATS * this.swarm.options.timing.beatMs, act);
+  }
+}
+
+function isUp({ alive, disk }: Host): boolean {
+  return alive && !disk.lost;
+}
+
+function leaderOf(robots: readonly Host[]): Host | null {
+  return robots.find(({ role, name }) => role?.describe().leader === name) ?? null;
+}

@@ -1,0 +1,112 @@
+/** Computes from global state which robots must be served, after a heal or despite faults. */
+import {
+  admissionQuorum,
+  controllerOf,
+  isCorridor,
+  majority,
+  type PadIndex,
+  padOf,
+} from '../../src/protocol/index.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+
+/** Whether every pad and corridor has a controller, so that robots need no majority. */
+function hasControllers({ roster }: Swarm): boolean {
+  return roster.pads.every(({ guard }) => guard === 'controller');
+}
+
+/** Whether some of these robots can get a token only from a controller, which takes longer. */
+export function needsControllers(swarm: Swarm, servable: readonly Host[]): boolean {
+  const led = ledRobots(swarm);
+  return servable.some((robot) => !led.includes(robot));
+}
+
+/** The running robots, which must all be served; none if the swarm cannot make progress. */
+export function servableAfterHeal(swarm: Swarm): Host[] {
+  const { members, processes } = swarm;
+  const running = members.robots.filter((host) => host.alive);
+  const visitors = members.visitors.filter((host) => host.alive);
+  const guards = processes.filter((host) => !host.isRobot);
+  const isWay = ({ index }: Host) => isCorridor(swarm.roster, padOf(swarm.roster, index)!);
+  const pads = guards.filter((host) => !isWay(host));
+  // One working pad is enough, but all corridors must work.
+  const padsRun =
+    guards.filter(isWay).every(({ alive }) => alive) &&
+    (pads.length === 0 || pads.some(({ alive }) => alive));
+  return (members.canElect || hasControllers(swarm)) && padsRun ? [...running, ...visitors] : [];
+}
+
+/**
+ * The robots connected to a possible leader, directly or through other robots. A possible leader
+ * has two-way links to a majority.
+ */
+function ledRobots(swarm: Swarm): Host[] {
+  const { members } = swarm;
+  const voters = members.robots.filter((robot) => isAnswered(swarm, robot));
+  const leaders = voters.filter((robot) => {
+    const heard = voters.filter((other) => hearEachOther(swarm, robot, other));
+    return heard.length >= majority(members.robots.length);
+  });
+  if (!members.canElect || leaders.length === 0) return [];
+  const robots = [...members.robots, ...members.visitors].filter(({ alive }) => alive);
+  const servable = new Set(leaders);
+  for (const host of servable)
+    for (const other of robots) if (hearEachOther(swarm, host, other)) servable.add(other);
+  return [...servable];
+}
+
+/**
+ * The robots that some pad can serve, with its controller's token or a leader's. `mayElect`: the
+ * robots stay in range of each other.
+ */
+export function servableDespiteFaults(swarm: Swarm, mayElect = true): Host[] {
+  const { members, roster } = swarm;
+  const running = [...members.robots, ...members.visitors].filter(({ alive }) => alive);
+  const led = mayElect ? ledRobots(swarm) : [];
+  const indices = roster.pads.map((_, index) => index);
+  const ways = indices.filter((index) => isCorridor(roster, index));
+  const pads = indices.filter((index) => !ways.includes(index));
+  return (hasControllers(swarm) ? running : led).filter(
+    (robot) =>
+      pads.some((pad) => serves(swarm, pad, robot)) &&
+      ways.every((way) => serves(swarm, way, robot)),
+  );
+}
+
+/** Whether the pad works, is not blocked, and the robot has two-way links to its acceptors. */
+export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
+  const { roster, members, robots } = swarm;
+  // A dead robot blocks the pad until a person carries it away.
+  if (robots.some(({ alive, body }) => !alive && body?.onPad === pad)) return false;
+  if (roster.pads[pad]!.guard === 'robots') {
+    const heard = members.robots.filter(
+      (other) => hearEachOther(swarm, robot, other) && isAnswered(swarm, other),
+    );
+    return heard.length >= admissionQuorum(roster, pad);
+  }
+  const guard = swarm.memberAt(controllerOf(roster, pad))!;
+  return isFit(swarm, guard) && hearEachOther(swarm, robot, guard);
+}
+
+/**
+ * A robot with a new disk neither votes nor admits until a majority of the others has answered it
+ * (protocol.md, "Starting again").
+ */
+function isAnswered(swarm: Swarm, robot: Host): boolean {
+  if (robot.role?.describe().standing !== 'joining') return true;
+  const others = swarm.processes.filter((other) => other !== robot);
+  const heard = others.filter((other) => hearEachOther(swarm, robot, other));
+  return heard.length >= majority(others.length);
+}
+
+/** Whether a pad's controller is running and would admit robots. */
+export function isFit(swarm: Swarm, { alive, index, role }: Host): boolean {
+  const service = role?.describe().pads[padOf(swarm.roster, index)!]?.service ?? 'open';
+  return alive && service === 'open' && swarm.padReport(index).fault === null;
+}
+
+function hearEachOther({ air }: Swarm, one: Host, other: Host): boolean {
+  if (!one.alive || !other.alive) return false;
+  const [a, b] = [one.station, other.station];
+  return a === b || (air.reaches(a, b) && air.reaches(b, a));
+}

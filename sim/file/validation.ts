@@ -1,0 +1,155 @@
+/**
+ * Semantic validation of a scenario file. It reads the raw value and skips settings that fail the
+ * schema, so that its problems can be reported together with the schema's.
+ */
+
+import type * as z from 'zod';
+import { timingWith } from '../../firmware/config/defaults.ts';
+import type { Finding } from '../../firmware/config/finding.ts';
+import { valueAt } from '../../firmware/config/path.ts';
+import { validateCharging, validateTimes } from '../../firmware/config/validate.ts';
+import { MAX_PADS, type Timing } from '../../src/protocol/index.ts';
+import { parseTime } from '../../src/runtime/duration.ts';
+import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
+import { scenarioWith } from '../scenario/defaults.ts';
+import type { MemberCounts } from '../scenario/scenario.ts';
+import {
+  type ValidationIssue,
+  validateLinks,
+  validateScriptMembers,
+  validateScriptOrder,
+} from '../scenario/validation.ts';
+import { undockMsOf } from '../world/pace.ts';
+import { type ScenarioFile, scenarioShape } from './schema.ts';
+import { validateStalls } from './stalls.ts';
+
+type Key = keyof typeof scenarioShape.shape;
+type Part<K extends Key> = z.output<(typeof scenarioShape.shape)[K]>;
+
+const DEFAULTS = scenarioWith();
+
+/** Null in `script` stands for an event that could not be read. */
+export function validateScenario(
+  value: unknown,
+  script: readonly (ScenarioEvent | null)[],
+): Finding[] {
+  const members = membersIn(value);
+  const found = [
+    ...validateScriptOrder(script, members, forMsIn(value)),
+    ...validateScriptZones(value, script.length),
+    ...validateLateRobots(value),
+    ...validateAnonymous(value),
+  ];
+  if (members !== null) {
+    const gains = given(value, 'gains', []) ?? [];
+    const hidden = given(value, 'hidden', []) ?? [];
+    found.push(...validatePadCount(members));
+    found.push(...validateScriptMembers(script, members));
+    found.push(...validateLinks({ gains, hidden }, members));
+  }
+  return [
+    ...found.map(findingOf),
+    ...stallFindings(value),
+    ...validateTiming(value),
+    ...validateCharging(value),
+  ];
+}
+
+/** Resolves `timing` to numbers. Missing ones come from the radio's profile. */
+export function timingIn(
+  timing: ScenarioFile['timing'],
+  { radio = DEFAULTS.radio, robots = DEFAULTS.robots, guard = DEFAULTS.guard }: TimingContext,
+): Timing {
+  const numbers = typeof timing === 'string' ? { profile: timing } : (timing ?? {});
+  const sharers = { robots, passive: guard === 'robots', relayed: false };
+  return timingWith({ ...numbers, profile: numbers.profile ?? radio }, sharers).timing;
+}
+
+type TimingContext = Pick<ScenarioFile, 'radio' | 'robots' | 'guard'>;
+
+/** The value at `key`: `absent` if it is missing, and null if it is invalid. */
+function given<K extends Key>(
+  value: unknown,
+  key: K,
+  absent: NonNullable<Part<K>>,
+): NonNullable<Part<K>> | null {
+  const result = scenarioShape.shape[key].safeParse(valueAt(value, [key]));
+  return result.success ? ((result.data ?? absent) as NonNullable<Part<K>>) : null;
+}
+
+function membersIn(value: unknown): MemberCounts | null {
+  const robots = given(value, 'robots', DEFAULTS.robots);
+  const pads = given(value, 'pads', DEFAULTS.pads);
+  const corridors = given(value, 'corridors', DEFAULTS.corridors);
+  const guard = given(value, 'guard', DEFAULTS.guard);
+  if (robots === null || pads === null || corridors === null || guard === null) return null;
+  return { robots, pads, corridors, guard };
+}
+
+function forMsIn(value: unknown): number | null {
+  const text = given(value, 'for', `${DEFAULTS.forMs}ms`);
+  return text === null ? null : parseTime(text);
+}
+
+function validatePadCount({ pads, corridors = 0 }: MemberCounts): ValidationIssue[] {
+  if (pads + corridors <= MAX_PADS) return [];
+  const what = `${pads} pads and ${corridors} corridors are more than a zone can have`;
+  const fix = `make them ${MAX_PADS} together at most`;
+  return [{ path: ['corridors'], also: ['pads'], what, fix }];
+}
+
+function validateScriptZones(value: unknown, events: number): ValidationIssue[] {
+  const zones = given(value, 'zones', DEFAULTS.zones);
+  if (zones === null || zones === 1 || events === 0) return [];
+  const what = `a script names the members of one zone, and there are ${zones} zones`;
+  const fix = 'write zones: 1, or leave out the script';
+  return [{ path: ['zones'], also: ['script'], what, fix }];
+}
+
+function validateLateRobots(value: unknown): ValidationIssue[] {
+  const robots = given(value, 'robots', DEFAULTS.robots);
+  const late = given(value, 'late', 0);
+  const visitors = given(value, 'visitors', 0);
+  if (robots === null || late === null || visitors === null || late + visitors < robots) return [];
+  if (visitors > 0) {
+    const what = `${late} of ${robots} robots come late, and ${visitors} only pass through, so nobody can lead`;
+    const fix = `make them ${robots - 1} together at most`;
+    return [{ path: ['visitors'], also: ['late', 'robots'], what, fix }];
+  }
+  const what = `${late} of ${robots} robots come late, so nobody is there at the start`;
+  return [{ path: ['late'], also: ['robots'], what, fix: `write late: ${robots - 1} or less` }];
+}
+
+/** Identical robots have no names, so they cannot be added later or visit from another zone. */
+function validateAnonymous(value: unknown): ValidationIssue[] {
+  if (!given(value, 'anonymous', false)) return [];
+  const faults = [given(value, 'faults', []) ?? []].flat();
+  const named = [
+    ...(['late', 'visitors'] as const).filter((key) => given(value, key, 0)),
+    ...FAULT_NAMES.filter((fault) => FAULTS[fault].needs && faults.includes(fault)),
+  ];
+  if (named.length === 0) return [];
+  const what = `robots that draw their places have no names for ${named.join(' and ')}`;
+  const fix = `leave out either anonymous or ${named.join(' and ')}`;
+  return [{ path: ['anonymous'], also: ['late', 'visitors', 'faults'], what, fix }];
+}
+
+function stallFindings(value: unknown): Finding[] {
+  const radio = given(value, 'radio', DEFAULTS.radio);
+  const stalls = given(value, 'stalls', 'none');
+  return radio === null || stalls === null ? [] : validateStalls(stalls, radio);
+}
+
+function validateTiming(value: unknown): Finding[] {
+  const radio = given(value, 'radio', DEFAULTS.radio);
+  const speed = given(value, 'speed', DEFAULTS.speed);
+  const timing = given(value, 'timing', radio ?? DEFAULTS.radio);
+  const members = membersIn(value);
+  if (radio === null || speed === null || timing === null || members === null) return [];
+  const undock = { undockMs: undockMsOf(speed, members.corridors ?? 0), path: ['speed'] };
+  return validateTimes(timingIn(timing, { radio, ...members }), undock);
+}
+
+function findingOf({ path, also, what, fix }: ValidationIssue): Finding {
+  return { path, also: also.map((key) => [key]), what, mend: fix };
+}

@@ -1,0 +1,44 @@
+/** Compares the records of a trace with those of a replay, ignoring their stamps. */
+import type { TraceRecord } from '../../src/runtime/trace.ts';
+
+/** A record without its stamp, but with its boot number. */
+export type UnstampedRecord = Readonly<Record<string, unknown>>;
+
+/**
+ * `until` is in host time; the preceding `lease` record has it on the member's clock. `lamport` is
+ * added by the recorder of a simulated swarm.
+ */
+const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'seq', 'until', 'lamport']);
+
+export function withoutStamp(record: TraceRecord): UnstampedRecord {
+  return Object.fromEntries(Object.entries(record).filter(([field]) => !STAMP.has(field)));
+}
+
+/** Round-trips a record through JSON, as the recorded one was. */
+export function jsonRoundTrip(record: UnstampedRecord): UnstampedRecord {
+  return JSON.parse(JSON.stringify(record)) as UnstampedRecord;
+}
+
+/** Deep equality of JSON values; the order of fields does not count. */
+export function isSame(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  const left = Object.entries(a);
+  const right = new Map(Object.entries(b));
+  if (left.length !== right.size) return false;
+  return left.every(([key, value]) => right.has(key) && isSame(value, right.get(key)));
+}
+
+/** Where two records differ: `message.n: 3 -> 4`. */
+export function changesOf(expected: unknown, got: unknown, path: readonly string[] = []): string[] {
+  if (isSame(expected, got)) return [];
+  if (!isObject(expected) || !isObject(got))
+    return [`${path.join('.')}: ${JSON.stringify(expected)} -> ${JSON.stringify(got)}`];
+  const fields = new Set([...Object.keys(expected), ...Object.keys(got)]);
+  return [...fields].flatMap((field) => changesOf(expected[field], got[field], [...path, field]));
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,136 @@
+/** Describes the content of a protocol message in a phrase that follows its kind. */
+import {
+  type Change,
+  DOCKED_ATTEMPTS,
+  type Fence,
+  isControllerFence,
+  isSame,
+  type LeaseReport,
+  type Message,
+  NO_FENCE,
+} from '../../src/protocol/index.ts';
+import { formatUrgency } from '../../viewer/describe-event.ts';
+import type { Participants } from './participants.ts';
+
+export function describeMessage(message: Message, participants: Participants): string {
+  const pad = 'pad' in message ? (participants.pads[message.pad] ?? `pad ${message.pad}`) : '';
+  const fence = 'fence' in message ? show(message.fence) : '';
+  switch (message.kind) {
+    case 'hello':
+      return message.offPad ? 'has started, and is not on a pad' : 'has started';
+    case 'welcome':
+      return `to ${names(
+        message.answers.map(({ to }) => to),
+        participants,
+      )}${describeLeaseReport(message.leases, participants)}`;
+    case 'request':
+      return `for ${pad}, number ${message.n}, ${formatUrgency(message.urgency)}, knows epoch ${message.epoch}`;
+    case 'token':
+      return `of ${pad} to ${participants.nameOf(message.to)}, fence ${fence}${describeIssuer(message.fence)}${released(message.released)}${describeQueue(
+        message.queue.map(({ robot }) => robot),
+        participants,
+      )}`;
+    case 'hold':
+      return `the token of ${pad}, fence ${fence}${
+        message.asking.length > 0 ? `, heard ${names(message.asking, participants)} asking` : ''
+      }`;
+    case 'passed':
+      return `on the token of ${pad}, newest fence ${fence}`;
+    case 'stuck':
+      return message.disk === 0
+        ? `token of ${pad}, fence ${fence}: the next robot does not take it`
+        : `${pad} has lost its disk and needs a newer epoch`;
+    case 'enter':
+      return `${pad}? Fence ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
+    case 'admit':
+      return `${participants.nameOf(message.robot)} to ${pad}, fence ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}`;
+    case 'refuse':
+      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}; fence ${fence}, highest ${show(message.highest)}, again in ${formatDuration(message.waitMs)}`;
+    case 'exit':
+      return `from ${pad}, fence ${fence}`;
+    case 'election':
+      return `after epoch ${message.epoch}`;
+    case 'answer':
+      return `a higher rank is here, epoch ${message.epoch}`;
+    case 'claim':
+      return `asks for votes in epoch ${message.epoch}`;
+    case 'vote':
+      return `for ${participants.nameOf(message.candidate)} in epoch ${message.epoch}${message.pads
+        .map((known, index) =>
+          known.holds ? `, holds the token of ${participants.pads[index]}` : '',
+        )
+        .join('')}`;
+    case 'coordinator':
+      return `leads epoch ${message.epoch}`;
+    case 'beat':
+      return `of epoch ${message.epoch}${message.pads
+        .map(({ fence: newest, holder }, index) =>
+          // A pad that the BEAT leaves out, as while its holder is docked, has no fence.
+          isSame(newest, NO_FENCE)
+            ? ''
+            : `, ${participants.pads[index]}: ${show(newest)} with ${holder === null ? 'nobody' : participants.nameOf(holder)}`,
+        )
+        .join('')}`;
+    case 'change':
+      return `${message.made ? 'made' : 'proposed'} under epoch ${message.epoch}: version ${message.version} of the roster, ${describeChange(message, participants)}`;
+    case 'have':
+      return `version ${message.version} of the roster${message.agreed === 0 ? '' : ', and agrees to the next'}`;
+    case 'present':
+      return message.pads.length === 0
+        ? 'is off the pads'
+        : `stands on ${message.pads.map((pad) => participants.pads[pad]).join(' or ')} without a lease`;
+    case 'closed': {
+      const pads = (some: readonly number[]) =>
+        some.map((pad) => participants.pads[pad]).join(', ');
+      const held = message.held.length === 0 ? '' : `, on hold: ${pads(message.held)}`;
+      const draining = message.draining.length === 0 ? '' : `, drained: ${pads(message.draining)}`;
+      return `pads, as said at ${show(message.at)}${held}${draining}`;
+    }
+  }
+}
+
+function describeChange({ change }: Change, participants: Participants): string {
+  return change.do === 'add'
+    ? `add ${change.id}`
+    : `${change.do} ${participants.nameOf(change.place)}`;
+}
+
+function describeLeaseReport(leases: LeaseReport | undefined, participants: Participants): string {
+  if (leases === undefined) return '';
+  if (leases.pads.length === 0) return '; holds no lease';
+  return `; may hold a lease for ${leases.pads.map((pad) => participants.pads[pad]).join(', ')}`;
+}
+
+function describeIssuer(fence: Fence): string {
+  return isControllerFence(fence) ? ', issued by its controller' : '';
+}
+
+function describeAttempt(attempt: number): string {
+  if (attempt < DOCKED_ATTEMPTS) return `attempt ${attempt}`;
+  return `attempt ${attempt - DOCKED_ATTEMPTS} (docked)`;
+}
+
+/** From here on a duration is easier to read in seconds. */
+const LONG_MS = 10_000;
+
+function formatDuration(ms: number): string {
+  return ms < LONG_MS ? `${Math.round(ms)} ms` : `${Number((ms / 1000).toFixed(1))} s`;
+}
+
+function show(fence: Fence): string {
+  return `(${fence.epoch},${fence.counter})`;
+}
+
+function released(fence: Fence | null): string {
+  return fence === null ? '' : `, released ${show(fence)}`;
+}
+
+function names(members: readonly number[], participants: Participants): string {
+  return members.length === 0
+    ? 'nobody'
+    : members.map((member) => participants.nameOf(member)).join(', ');
+}
+
+function describeQueue(queue: readonly number[], participants: Participants): string {
+  return queue.length === 0 ? '' : `, then ${names(queue, participants)}`;
+}

@@ -1,0 +1,38 @@
+/** The members of a report, by name and by roster index (src/protocol/roster.ts). */
+import type { TraceRecord } from '../../src/runtime/trace.ts';
+import { textOf, WORLD } from '../../viewer/fields.ts';
+
+export interface Participants {
+  readonly robots: readonly string[];
+  readonly pads: readonly string[];
+  /** The rows of the diagram: robots, pad controllers and any other senders. */
+  readonly members: readonly string[];
+  /** The name behind the roster index of a message. */
+  nameOf(index: number): string;
+  /** The index in `members`; -1 for the world and for unknown names. */
+  indexOf(name: string | null): number;
+}
+
+export function participantsOf(
+  robots: readonly string[],
+  pads: readonly string[],
+  records: readonly TraceRecord[],
+): Participants {
+  const seen = new Set<string>();
+  for (const record of records) {
+    if (record.from !== WORLD) seen.add(record.from);
+    else if (record.event === 'start') seen.add(textOf(record, 'member') ?? WORLD);
+  }
+  seen.delete(WORLD);
+  // Pads without records are passive.
+  const members = [...robots, ...pads.filter((pad) => seen.has(pad))];
+  members.push(...[...seen].filter((name) => !members.includes(name)));
+  const indices = new Map(members.map((name, index) => [name, index]));
+  return {
+    robots,
+    pads,
+    members,
+    nameOf: (index) => robots[index] ?? pads[index - robots.length] ?? `#${index}`,
+    indexOf: (name) => (name === null ? -1 : (indices.get(name) ?? -1)),
+  };
+}

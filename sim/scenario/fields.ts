@@ -1,0 +1,334 @@
+/**
+ * The field types of script events. A field defines the syntax of one key in a scenario file, its
+ * error hint and its conversion. Events (../faults/kind.ts) are composed of fields, which drive
+ * parsing, formatting and validation.
+ */
+import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';
+import type { Weather } from '../air/weather.ts';
+import { formatExactDuration } from './duration.ts';
+
+/** The largest rate error of a clock, as a fraction. */
+export const MAX_DRIFT = 0.5;
+/** The most frames that one `replay` event sends. */
+export const MAX_REPLAYS = 1000;
+
+export interface ScriptField<Property extends string | null = string | null, Value = unknown> {
+  /** The event property that holds the value; null for a field that carries no information. */
+  readonly property: Property;
+  readonly shape: Shape;
+  /** A description for editors and messages. */
+  readonly help: string;
+  readonly example: unknown;
+  /** The default value. A field without one is required. */
+  readonly absent?: Value;
+  /** Converts a value that has been validated against `shape`. */
+  // biome-ignore lint/suspicious/noExplicitAny: the value has been validated.
+  read(given: any): Value;
+  write(value: Value): FieldText;
+  /** The members that the value names. */
+  names?(value: Value): readonly string[];
+  /** The value may also name a passive pad. */
+  readonly anyPad?: boolean;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: each field has its own value type.
+export type AnyField = ScriptField<string | null, any>;
+export type ScriptFields = Readonly<Record<string, AnyField>>;
+export type FieldText = string | number | boolean;
+
+export type Shape =
+  | {
+      readonly is: 'text';
+      readonly pattern: RegExp;
+      readonly fix: string | ((given: string) => string);
+    }
+  | {
+      readonly is: 'number';
+      readonly whole: boolean;
+      readonly min: number;
+      readonly max: number;
+    }
+  | { readonly is: 'flag' }
+  | { readonly is: 'choice'; readonly of: readonly string[] }
+  | { readonly is: 'list'; readonly of: AnyField }
+  | {
+      readonly is: 'mapping';
+      readonly fields: ScriptFields;
+      /** Validates the fields together. Returns an error message, or null. */
+      readonly lacks?: (given: Readonly<Record<string, unknown>>) => string | null;
+    };
+
+/** The values of a set of fields, by property name. */
+export type FieldValues<Given extends ScriptFields> = {
+  readonly [Key in keyof Given as Given[Key]['property'] extends string
+    ? Given[Key]['property']
+    : never]: ReturnType<Given[Key]['read']>;
+};
+
+export function readFields(fields: ScriptFields, given: Readonly<Record<string, unknown>>): object {
+  const said = Object.entries(fields).flatMap(([key, field]) => {
+    const value = given[key] === undefined ? field.absent : field.read(given[key]);
+    return field.property === null ? [] : [[field.property, value]];
+  });
+  return Object.fromEntries(said);
+}
+
+/** The key-value pairs for a file, without default values. */
+export function writeFields(
+  fields: ScriptFields,
+  said: object,
+): (readonly [key: string, text: FieldText])[] {
+  return Object.entries(fields).flatMap(([key, field]) => {
+    const value = field.property === null ? null : said[field.property as never];
+    const isLeftOut = 'absent' in field && (value ?? null) === (field.absent ?? null);
+    return isLeftOut ? [] : [[key, field.write(value)] as const];
+  });
+}
+
+export function mappingText(pairs: readonly (readonly [key: string, value: FieldText])[]): string {
+  return `{ ${pairs.map(([key, value]) => `${key}: ${value}`).join(', ')} }`;
+}
+
+export function listText(names: readonly string[]): string {
+  return `[${names.join(', ')}]`;
+}
+
+/** Makes a field optional, with `absent` as its default. */
+export function optional<Property extends string | null, Value, Absent>(
+  field: ScriptField<Property, Value>,
+  absent: Absent,
+): ScriptField<Property, Value | Absent> {
+  return { ...(field as ScriptField<Property, Value | Absent>), absent };
+}
+
+const same = <Value>(value: Value): Value => value;
+
+function text<Property extends string>(
+  property: Property,
+  pattern: RegExp,
+  fix: string | ((given: string) => string),
+  usual: string,
+  names: (value: string) => readonly string[],
+) {
+  return (help: string, example = usual): ScriptField<Property, string> => ({
+    ...{ property, help, example, shape: { is: 'text', pattern, fix } },
+    ...{ read: same<string>, write: same<string>, names },
+  });
+}
+
+const itself = (id: string): readonly string[] => [id];
+
+const MEMBER = /^[rpw][1-9]\d?$/;
+const MEMBERS = 'the robots are called r1, r2 ..., the pads p1, p2 ..., the corridors w1, w2 ...';
+const PAD = /^p[1-9]\d?$/;
+const PADS = 'name a pad: p1, p2 ...';
+
+export const member = text('member', MEMBER, MEMBERS, 'r2', itself);
+export const robot = text('robot', /^r[1-9]\d?$/, 'name a robot: r1, r2 ...', 'r2', itself);
+/** A pad that has a controller. */
+export const controller = text('member', PAD, PADS, 'p1', itself);
+
+/** Any pad, with or without a controller. */
+export function pad(help: string): ScriptField<'pad', string> {
+  return { ...text('pad', PAD, PADS, 'p1', itself)(help), anyPad: true };
+}
+
+/** The second member of an event. */
+export const otherMember = text('to', MEMBER, MEMBERS, 'r3', itself);
+export const receiver = text(
+  'to',
+  /^([rpw][1-9]\d?|all)$/,
+  'name a member, as r1 or p1, or write all',
+  'r3',
+  (id) => (id === 'all' ? [] : [id]),
+);
+
+const FRAME = 'sender/boot/sequence, for instance r2/3/17';
+
+/** The sender in a frame name. A member id is returned unchanged. */
+export function senderOf(name: string): string {
+  return name.split('/')[0]!;
+}
+
+const sender = (name: string): readonly string[] => [senderOf(name)];
+
+export const frame = text(
+  'frame',
+  /^[rpw][1-9]\d?\/[1-9]\d{0,15}\/\d{1,16}$/,
+  `name a frame as a trace does: ${FRAME}`,
+  'r2/3/17',
+  sender,
+);
+
+/** One frame, or the latest ones of a member. */
+export const recorded = text(
+  'recorded',
+  /^[rpw][1-9]\d?(\/[1-9]\d{0,15}\/\d{1,16})?$/,
+  `name a member, as r2, or a frame: ${FRAME}`,
+  'r2',
+  sender,
+);
+
+export function members(help: string, of: string): ScriptField<'side', readonly string[]> {
+  return {
+    ...{ property: 'side', help, example: ['r1', 'r2'], shape: { is: 'list', of: member(of) } },
+    ...{ read: same<readonly string[]>, write: listText, names: same<readonly string[]> },
+  };
+}
+
+export function everybody(help: string): ScriptField<null, null> {
+  const shape = { is: 'choice', of: ['all'] } as const;
+  return { property: null, help, example: 'all', shape, read: () => null, write: () => 'all' };
+}
+
+const UNITS = 'write 500ms, 12.5s, 10m or 2h';
+
+function timeHint(given: string): string {
+  const ambiguity = durationAmbiguity(given);
+  if (ambiguity !== null) return ambiguity;
+  if (/^-/.test(given)) return 'no time is before the start: leave out the -';
+  return /^\d+(\.\d+)?$/.test(given) ? `it lacks its unit: ${UNITS}` : UNITS;
+}
+
+function spanHint(given: string): string {
+  return parseTime(given) === 0 && !given.startsWith('-') ? 'it must be above 0' : timeHint(given);
+}
+
+function shiftHint(given: string): string {
+  return durationAmbiguity(given) ?? `${UNITS}, with a - for back`;
+}
+
+function time<Property extends string>(
+  property: Property,
+  pattern: RegExp,
+  fix: string | ((given: string) => string),
+  usual: string,
+) {
+  return (help: string, example = usual): ScriptField<Property, number> => ({
+    ...{ property, help, example, shape: { is: 'text', pattern, fix } },
+    ...{ read: (given: string) => parseTime(given) ?? 0, write: formatExactDuration },
+  });
+}
+
+const { nonNegative: MOMENT, positive: SPAN, signed: SHIFT } = DURATION_PATTERNS;
+
+export const moment = time('atMs', MOMENT, timeHint, '12.5s');
+export const span = time('forMs', SPAN, spanHint, '3s');
+export const late = time('byMs', SPAN, spanHint, '200ms');
+/** A signed duration. */
+export const shift = time('byMs', SHIFT, shiftHint, '3s');
+
+/** The optional duration of a fault. */
+export const lasting = optional(span('How long; without it until a heal, or to the end'), null);
+export const down = optional(span('How long; without it for good'), null);
+
+function number<Property extends string>(
+  property: Property,
+  help: string,
+  example: number,
+  [min, max]: readonly [number, number],
+  whole = false,
+): ScriptField<Property, number> {
+  const shape: Shape = { is: 'number', whole, min, max };
+  return { property, help, example, shape, read: same<number>, write: same<number> };
+}
+
+/** Default: 1. */
+export function count<Property extends string>(property: Property, help: string, max: number) {
+  return optional(number(property, help, 2, [1, max], true), 1);
+}
+
+export function rank(help: string): ScriptField<'rank', number | null> {
+  return optional(number('rank', help, 9, [0, 1000], true), null);
+}
+
+export function rate(help: string, max: number): ScriptField<'rate', number> {
+  return number('rate', help, 0.001, [-max, max]);
+}
+
+/** Percentage points, up or down. */
+export function points(help: string, example: number): ScriptField<'points', number> {
+  return number('points', help, example, [-100, 100], true);
+}
+
+export function flag<Property extends string>(property: Property, help: string) {
+  const field: ScriptField<Property, boolean> = {
+    ...{ property, help, example: true, shape: { is: 'flag' } },
+    ...{ read: same<boolean>, write: same<boolean> },
+  };
+  return optional(field, false);
+}
+
+export function choice<Property extends string, Name extends string>(
+  property: Property,
+  of: readonly Name[],
+  help: string,
+  example: Name,
+): ScriptField<Property, Name> {
+  const shape = { is: 'choice', of } as const;
+  return { property, help, example, shape, read: same<Name>, write: same<Name> };
+}
+
+/** From 0 to 1. */
+export function probability<Property extends string>(
+  property: Property,
+  help: string,
+  example: number,
+) {
+  return number(property, help, example, [0, 1]);
+}
+
+function share<Property extends string>(property: Property, help: string, example: number) {
+  return optional(probability(property, help, example), 0);
+}
+
+function mapping<Property extends string, Value extends object>(
+  property: Property,
+  help: string,
+  example: object,
+  shape: Omit<Shape & { readonly is: 'mapping' }, 'is'>,
+): ScriptField<Property, Value> {
+  return {
+    ...{ property, help, example, shape: { is: 'mapping', ...shape } },
+    read: (given) => readFields(shape.fields, given) as Value,
+    write(value) {
+      const pairs = writeFields(shape.fields, value);
+      return pairs.length === 0 ? '{}' : mappingText(pairs);
+    },
+  };
+}
+
+const burst = mapping<'burst', NonNullable<Weather['burst']>>(
+  'burst',
+  'Losses in bursts, by their probabilities',
+  { begin: 0.02, end: 0.3, loss: 0.9 },
+  {
+    fields: {
+      begin: probability('begin', 'That a burst begins, for each frame', 0.02),
+      end: probability('end', 'That it ends, for each frame', 0.3),
+      loss: probability('loss', 'That a frame is lost in it', 0.9),
+    },
+  },
+);
+
+export const weather = mapping<'weather', Readonly<Weather>>(
+  'weather',
+  'How bad the air is from now on, in place of the weather before',
+  { loss: 0.2 },
+  {
+    fields: {
+      loss: share('loss', 'Share of the copies of frames that is lost', 0.2),
+      duplication: share('duplication', 'Share that a repeater sends again', 0.1),
+      late: share('late', 'Share that comes late, so that frames overtake each other', 0.1),
+      flips: share('flips', 'Share in which a bit flips', 0.01),
+      cuts: share('cuts', 'Share that is cut short', 0.01),
+      merges: share('merges', 'Share that runs into the next frame', 0.01),
+      lateBy: optional(time('lateMs', SPAN, spanHint, '300ms')('How late at most'), 0),
+      burst: optional(burst, null),
+    },
+    lacks: ({ late = 0, lateBy }) =>
+      late === 0 || lateBy !== undefined
+        ? null
+        : 'say how late frames are, for instance lateBy: 300ms',
+  },
+);

@@ -1,0 +1,190 @@
+/**
+ * Dispatches received messages to the layers of a member. A layer returns what other layers need to
+ * know, and this file passes it on. Messages about one pad are dispatched further in pad.ts.
+ */
+import type { Context } from './context.ts';
+import type { Election } from './election.ts';
+import type { Join } from './join.ts';
+import type { Leader } from './leader.ts';
+import type { Membership } from './membership.ts';
+import {
+  isPadMessage,
+  type MessageKind,
+  type PadMessage,
+  type Welcome,
+  type ZoneMessage,
+} from './message.ts';
+import type { Pad } from './pad.ts';
+import { recordPeer } from './peers.ts';
+import type { Presence } from './presence.ts';
+import { isAcceptor, isMember, isRobot, type MemberIndex } from './roster.ts';
+import type { Services } from './service.ts';
+import type { Heard } from './step.ts';
+import { voteSummary } from './token-summary.ts';
+
+/** All in-memory state of a member. */
+export interface Layers {
+  readonly context: Context;
+  readonly join: Join;
+  readonly services: Services;
+  readonly presence: Presence;
+  readonly pads: readonly Pad[];
+  readonly election: Election;
+  readonly leader: Leader;
+  readonly membership: Membership;
+}
+
+/** Zone messages that are accepted from pad controllers as well as from robots. */
+const CONTROLLER_KINDS: ReadonlySet<MessageKind> = new Set([
+  'hello',
+  'welcome',
+  'vote',
+  'change',
+  'have',
+]);
+
+const ELECTION_KINDS: ReadonlySet<MessageKind> = new Set(['election', 'answer', 'claim', 'vote']);
+
+export function dispatchMessage(layers: Layers, heard: Heard): void {
+  const { context, join, pads, membership } = layers;
+  const { from, boot, message } = heard;
+  const isOwn = from === context.self;
+  if (!isOwn) context.notePeerHeard(from);
+  if (!isMember(context.roster, from) && !membership.acceptsFromNonMember(from, message)) return;
+  const isNewIncarnation = !isOwn && boot > (context.boots[from] ?? 0);
+  if (message.kind === 'hello') {
+    if (join.handleHello(from, boot, message)) forgetAnswersOf(layers, from);
+    if (!heard.proven) join.handleUnproven(from);
+  }
+  if (isNewIncarnation) handleNewIncarnation(layers, from, boot);
+  if (isPadMessage(message)) {
+    const pad = pads[message.pad];
+    if (pad?.maySend(from, message)) dispatchPadMessage(layers, pad, heard, message);
+  } else if (isRobot(context.roster, from) || CONTROLLER_KINDS.has(message.kind))
+    dispatchZoneMessage(layers, heard, message);
+}
+
+/**
+ * An acceptor has restarted, and our WELCOME will report no lease. A late ADMIT from its previous
+ * incarnation must not start one afterwards (S1).
+ */
+function forgetAnswersOf({ context, pads }: Layers, acceptor: MemberIndex): void {
+  for (const { turn, index } of pads)
+    if (turn.entry?.untilMs === null && isAcceptor(context.roster, acceptor, index))
+      turn.entry.forgetAnswers();
+}
+
+/** A peer has restarted, so its previous incarnation's requests and tokens are gone. */
+function handleNewIncarnation(
+  { context, pads, leader }: Layers,
+  from: MemberIndex,
+  boot: number,
+): void {
+  recordPeer(context, from, boot, null);
+  for (const pad of pads) {
+    pad.forgetOldIncarnation(from, boot);
+    if (pad.view.holder === from) leader.replaceToken(pad, 'holder-restarted');
+  }
+}
+
+function dispatchPadMessage(
+  layers: Layers,
+  pad: Pad,
+  { from, boot }: Heard,
+  message: PadMessage,
+): void {
+  const { context, join, leader, election } = layers;
+  const isOwn = from === context.self;
+  if (!isOwn) layers.presence.overhear(message);
+  if (message.kind === 'request') speedUpBeat(layers);
+  if (message.kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
+  const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
+  if (loss === 'pad-lost-disk' && message.kind === 'stuck')
+    leader.handleEpochRequest(pad, message.disk);
+  else if (loss) leader.replaceToken(pad, loss);
+  if (message.kind === 'refuse') pad.handleRefuse(from, message);
+  const isRequest =
+    message.kind === 'request' || (message.kind === 'enter' && !pad.acceptor?.mayAdmit);
+  if (isRequest) pad.serveAsLastResort(from, boot, election.hearsLeader);
+  if (!isOwn && election.isLeading) leader.noteSign(pad, from, message.kind);
+}
+
+/** A robot wants a pad: the leader leaves its idle pace, and followers expect it to. */
+export function speedUpBeat({ leader, election }: Layers): void {
+  leader.speedUp();
+  election.follower.expectFastBeat();
+}
+
+function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage): void {
+  const { context, services, presence, pads, election, leader, membership } = layers;
+  const { from, boot } = heard;
+  if (ELECTION_KINDS.has(message.kind)) election.noteVoter(from);
+  switch (message.kind) {
+    case 'hello':
+      leader.beatNow();
+      if (!message.offPad) break;
+      presence.forgetOldIncarnation(from, boot);
+      for (const { acceptor } of pads) acceptor?.releaseOldIncarnation(from, boot);
+      break;
+    case 'welcome':
+      handleWelcome(layers, heard, message);
+      break;
+    case 'change':
+      membership.handleChange(from, message);
+      break;
+    case 'have':
+      membership.handleHave(from, message);
+      break;
+    case 'election':
+      election.handleElection(from, message.epoch);
+      leader.beatNow();
+      break;
+    case 'answer':
+      election.handleAnswer(from, message.epoch);
+      break;
+    case 'claim':
+      if (from !== context.self && !membership.isUpToDate(message.roster)) {
+        context.noteEpoch(message.epoch);
+        break;
+      }
+      election.handleClaim(from, message, voteSummary(context, pads));
+      // In a swarm of one robot, its own vote is the majority.
+      if (election.hasMajority) takeLead(layers);
+      if (from !== context.self) leader.beatNow();
+      break;
+    case 'vote':
+      if (election.handleVote(from, message)) takeLead(layers);
+      break;
+    case 'coordinator':
+      if (leader.handleCoordinator(from, message)) services.scheduleClosed();
+      break;
+    case 'beat':
+      membership.handleLeader(message.epoch, message.roster);
+      leader.handleBeat(from, message);
+      break;
+    case 'closed':
+      services.handleClosed(message, election.isLeading);
+      break;
+    case 'present':
+      for (const pad of presence.handlePresent(heard, message.pads)) pads[pad]?.view.noteCleared();
+      break;
+  }
+}
+
+function handleWelcome(layers: Layers, heard: Heard, welcome: Welcome): void {
+  const { context, join, pads, election } = layers;
+  const { from } = heard;
+  const answer = from === context.self ? undefined : join.answerIn(welcome);
+  if (answer && join.discardsBackup(answer)) {
+    election.stepDown();
+    for (const { acceptor } of pads) acceptor?.distrustDisk();
+  }
+  if (answer && isRobot(context.roster, from))
+    for (const { acceptor } of pads) acceptor?.noteReport(from, welcome.leases);
+  if (join.handleWelcome(heard, welcome)) election.awaitLeader();
+}
+
+function takeLead({ leader, membership }: Layers): void {
+  leader.begin();
+  membership.advanceChange();
+}

@@ -1,0 +1,45 @@
+/**
+ * The complete initial state of one incarnation of a member. Everything later is an input, so this
+ * state and the inputs reproduce the same outputs on any machine. Traces record it as `incarnation`.
+ */
+import type { Durable, MemberConfig } from '../protocol/index.ts';
+import type { BodyReport, PadReport } from '../roles/body.ts';
+import { PadController } from '../roles/pad.ts';
+import { type ChargingSettings, Robot } from '../roles/robot.ts';
+import type { Role } from '../roles/role.ts';
+
+interface Start {
+  /** The version of Roost that runs the member. */
+  readonly roost: string;
+  readonly config: MemberConfig;
+  /** The stored state at the start. */
+  readonly durable: Durable;
+  /** 32 random bits. */
+  readonly seed: number;
+}
+
+export interface RobotIncarnation extends Start {
+  readonly role: 'robot';
+  readonly charging: ChargingSettings;
+  /** The body's report when the role was created. */
+  readonly report: BodyReport;
+}
+
+export interface PadIncarnation extends Start {
+  readonly role: 'pad';
+  readonly report: PadReport;
+}
+
+/** Contains no keys, so that a trace can be shared. */
+export type Incarnation = RobotIncarnation | PadIncarnation;
+
+/** Creates the role in its initial state. */
+export function createRole(incarnation: Incarnation): Role {
+  const { config, durable, seed } = incarnation;
+  switch (incarnation.role) {
+    case 'robot':
+      return new Robot(config, durable, seed, incarnation.charging, incarnation.report);
+    case 'pad':
+      return new PadController(config, durable, seed, incarnation.report);
+  }
+}

@@ -1,0 +1,35 @@
+/** Encodes and validates the slot ledger as a checked file (checked-file.ts). */
+import type { SlotLedger } from '../protocol/index.ts';
+import type { Crypto } from '../wire/crypto.ts';
+import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
+import { byIndex, FLAG, fields, orNull, WHOLE } from './shape.ts';
+
+const FORMAT: Format = {
+  name: 'roost-places',
+  writes: 1,
+  steps: [],
+  shape: fields({
+    disk: WHOLE,
+    turn: WHOLE,
+    place: orNull(WHOLE),
+    settled: FLAG,
+    given: byIndex(fields({ disk: WHOLE, turn: WHOLE, place: WHOLE, settled: FLAG })),
+  }),
+};
+
+export type LoadedSlotLedger =
+  | { readonly state: 'intact'; readonly book: SlotLedger }
+  /** The file is torn or corrupt, so the member's grants are lost. */
+  | { readonly state: 'damaged'; readonly reason: string }
+  | Newer;
+
+export function encodeSlotLedger(crypto: Crypto, ledger: SlotLedger): Uint8Array {
+  return encodeChecked(crypto, FORMAT, ledger);
+}
+
+export function decodeSlotLedger(crypto: Crypto, bytes: Uint8Array): LoadedSlotLedger {
+  const checked = decodeChecked(crypto, FORMAT, bytes);
+  return checked.state === 'intact'
+    ? { state: 'intact', book: checked.value as SlotLedger }
+    : checked;
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { parseMemberArgs } from '../../bin/member-args.ts';
+
+const args = (line: string) => parseMemberArgs(line.split(' '));
+
+test('what the units type is understood without the whole program', () => {
+  expect(args('robot r1 -c /etc/roost/swarm.yaml')).toEqual({
+    role: 'robot',
+    id: 'r1',
+    config: '/etc/roost/swarm.yaml',
+    set: [],
+    logLevel: 'info',
+  });
+  expect(args('pad p1 --log debug --set timing=mars --set state=/x --config s.yaml')).toEqual({
+    role: 'pad',
+    id: 'p1',
+    config: 's.yaml',
+    set: ['timing=mars', 'state=/x'],
+    logLevel: 'debug',
+  });
+  expect(args('robot r1')).toMatchObject({ config: 'swarm.yaml', logLevel: 'info' });
+});
+
+test('robots that are all alike are started without an id', () => {
+  expect(args('robot')).toMatchObject({ role: 'robot', id: undefined, config: 'swarm.yaml' });
+  expect(args('robot -c s.yaml')).toMatchObject({ id: undefined, config: 's.yaml' });
+  // As a unit has it whose board was given none.
+  expect(args('robot  -c s.yaml')).toMatchObject({ id: '', config: 's.yaml' });
+});
+
+test.each([
+  'monitor -c swarm.yaml',
+  'pad',
+  'pad -c swarm.yaml',
+  'robot --help',
+  'robot r1 --help',
+  'robot r1 -c',
+  'robot r1 -c --log',
+  'robot r1 -cswarm.yaml',
+  'robot r1 --config=swarm.yaml',
+  'robot r1 --log loud',
+  'robot r1 --trace t.ndjson',
+  'robot r1 --metrics 9464',
+  'robot r1 r2 r3',
+  'pad  -c x',
+])('the whole program answers: roost %s', (line) => {
+  expect(args(line)).toBeNull();
+});

@@ -1,0 +1,67 @@
+/** `robots: 12` in place of a list. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { complaints, withLines } from './complaint.ts';
+
+const { complaint, folder } = complaints();
+
+function load(robots: string, set: string[] = []) {
+  const file = join(folder, 'swarm.yaml');
+  writeFileSync(file, withLines({ robots }));
+  return loadSwarm(file, { set, env: {} });
+}
+
+describe('a count of robots', () => {
+  test('becomes a list of places, all with the same board', () => {
+    const { anonymous, roster, boards } = load('robots: 12');
+    expect(anonymous).toBe(true);
+    expect(roster.robots.map(({ id }) => id)).toEqual(
+      Array.from({ length: 12 }, (_, slot) => `robot-${slot + 1}`),
+    );
+    expect(new Set(roster.robots.map(({ rank }) => rank)).size).toBe(12);
+    expect(boards.get('robot-12')).toEqual(boards.get('robot-1'));
+  });
+
+  test('goes with any board; they share its port and its file', () => {
+    const robots = 'robots: { count: 3, board: { johnny-five: firmata, port: /dev/%id } }';
+    const { boards } = load(robots);
+    expect(boards.get('robot-3')).toMatchObject({ kind: 'firmata', port: '/dev/robot' });
+  });
+
+  test('can be set on the command line', () => {
+    expect(load('robots: 3', ['robots=4']).roster.robots).toHaveLength(4);
+  });
+});
+
+test('what is wrong with it is told once, where it stands', () => {
+  expect(complaint(withLines({ robots: 'robots: 0' }))).toMatchInlineSnapshot(`
+    "
+    swarm.yaml:5:9: robots is the number 0; it must be at least 1
+    "
+  `);
+  expect(complaint(withLines({ robots: 'robots: 65' }))).toMatchInlineSnapshot(`
+    "
+    swarm.yaml:5:9: robots is the number 65; it must be at most 64
+    "
+  `);
+  expect(complaint(withLines({ robots: 'robots: 2.5' }))).toMatchInlineSnapshot(`
+    "
+    swarm.yaml:5:9: robots is the number 2.5, not a list or a number or a mapping; write for instance robots: [{ id: r1, rank: 1, board: virtual }]
+    "
+  `);
+  expect(complaint(withLines({ robots: 'robots: { count: 3 }' }))).toMatchInlineSnapshot(`
+    "
+    swarm.yaml:5:9: robots.board is missing (the hardware: virtual is a body that is only computed, johnny-five drives an Arduino (firmata) or the pins of a Raspberry Pi (gpio), program and socket lead to a program of your own, and own is one that joins the swarm by itself); add for instance board: virtual
+    "
+  `);
+  const board = '{ johnny-five: gpio, file: ./none.yaml }';
+  expect(
+    complaint(withLines({ robots: `robots: { count: 3, board: ${board} }` })),
+  ).toMatchInlineSnapshot(`
+    "
+    swarm.yaml:5:55: none.yaml: there is no such file; mend the path, or leave file out for the usual board
+    "
+  `);
+});

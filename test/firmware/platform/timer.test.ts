@@ -1,0 +1,170 @@
+import { describe, expect, test } from 'vitest';
+import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer, type Timers } from '../../../firmware/platform/timer.ts';
+
+/** Timers whose time is moved by hand, and which may fire early. */
+function manualTimers(earlyMs = 0) {
+  let nowMs = 1000;
+  let pending: { callback: () => void; atMs: number; delayMs: number } | null = null;
+  let armed = 0;
+  const timers: Timers = {
+    setTimeout(callback, delayMs) {
+      if (pending !== null) throw new Error('two timers at once');
+      armed += 1;
+      // As those of Node.js, which never fire within the same millisecond.
+      pending = { callback, delayMs, atMs: nowMs + Math.max(delayMs, 1) - earlyMs };
+      return pending;
+    },
+    clearTimeout(timer) {
+      if (pending === timer) pending = null;
+    },
+  };
+  const advanceTo = (atMs: number) => {
+    for (let turns = 0; pending !== null && pending.atMs <= atMs; turns++) {
+      if (turns > 10_000) throw new Error('the timer spins');
+      const due: { callback: () => void; atMs: number } = pending;
+      nowMs = Math.max(nowMs, due.atMs);
+      pending = null;
+      due.callback();
+    }
+    nowMs = atMs;
+  };
+  return {
+    clock: { nowMs: () => nowMs },
+    timers,
+    advanceTo,
+    /** The clock goes on and the timers don't, as while the machine sleeps. */
+    sleepMs(ms: number) {
+      nowMs += ms;
+      if (pending !== null) pending.atMs += ms;
+    },
+    pending: () => pending,
+    armed: () => armed,
+  };
+}
+
+describe('with timers by hand', () => {
+  test('rings once, when the time has come', () => {
+    const { clock, timers, advanceTo, pending } = manualTimers();
+    const rings: number[] = [];
+    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    timer.set(1500.5);
+    advanceTo(1500);
+    expect(rings).toEqual([]);
+    advanceTo(1501);
+    expect(rings).toEqual([1501]);
+    advanceTo(9000);
+    expect(rings).toHaveLength(1);
+    expect(pending()).toBeNull();
+  });
+
+  test('a timer that fires early is set again', () => {
+    const { clock, timers, advanceTo } = manualTimers(0.9);
+    const rings: number[] = [];
+    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    timer.set(1100);
+    advanceTo(2000);
+    expect(rings).toHaveLength(1);
+    expect(rings[0]).toBeGreaterThanOrEqual(1100);
+    expect(rings[0]).toBeLessThan(1102);
+  });
+
+  test('setting replaces, null takes back', () => {
+    const { clock, timers, advanceTo } = manualTimers();
+    const rings: number[] = [];
+    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    timer.set(1100);
+    timer.set(1200);
+    advanceTo(1150);
+    expect(rings).toEqual([]);
+    timer.set(null);
+    advanceTo(2000);
+    expect(rings).toEqual([]);
+    timer.set(2100);
+    timer.close();
+    advanceTo(3000);
+    expect(rings).toEqual([]);
+  });
+
+  test('a time that has passed rings soon, but not from within set', () => {
+    const { clock, timers, advanceTo } = manualTimers();
+    let rang = 0;
+    const timer = clockTimer(clock, () => rang++, timers);
+    timer.set(0);
+    expect(rang).toBe(0);
+    advanceTo(1001);
+    expect(rang).toBe(1);
+  });
+
+  test('set to now again and again, it rings all the same', () => {
+    const { clock, timers, advanceTo } = manualTimers();
+    const rings: number[] = [];
+    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    for (let atMs = 1000; atMs < 1010; atMs += 0.25) {
+      advanceTo(atMs);
+      timer.set(atMs);
+    }
+    expect(rings.length).toBeGreaterThanOrEqual(8);
+    advanceTo(1012);
+    const before = rings.length;
+    timer.set(1012);
+    timer.set(1500);
+    advanceTo(1499);
+    expect(rings).toHaveLength(before);
+    advanceTo(1500);
+    expect(rings.at(-1)).toBe(1500);
+  });
+
+  test('ring may set the next time', () => {
+    const { clock, timers, advanceTo } = manualTimers();
+    const rings: number[] = [];
+    const timer = clockTimer(
+      clock,
+      () => {
+        rings.push(clock.nowMs());
+        if (rings.length < 3) timer.set(clock.nowMs() + 10);
+      },
+      timers,
+    );
+    timer.set(1010);
+    advanceTo(2000);
+    expect(rings).toEqual([1010, 1020, 1030]);
+  });
+
+  test('a time of years ahead does not overflow, and is waited for in short pieces', () => {
+    const { clock, timers, advanceTo, pending, armed } = manualTimers();
+    let rang = 0;
+    const timer = clockTimer(clock, () => rang++, timers);
+    timer.set(1e15);
+    expect(pending()!.delayMs).toBeLessThanOrEqual(1000);
+    advanceTo(61_000);
+    expect(rang).toBe(0);
+    expect(armed()).toBeLessThan(70);
+    timer.set(Number.POSITIVE_INFINITY);
+    advanceTo(70_000);
+    expect(rang).toBe(0);
+  });
+
+  test('rings within a second after the machine slept beyond the time', () => {
+    const { clock, timers, advanceTo, sleepMs } = manualTimers();
+    const rings: number[] = [];
+    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    timer.set(60_000);
+    sleepMs(100_000);
+    advanceTo(102_001);
+    expect(rings).toHaveLength(1);
+    expect(rings[0]).toBeLessThanOrEqual(102_000);
+  });
+});
+
+test('never early with the timers of this machine', async () => {
+  const clock = monotonicClock();
+  let rang = Promise.withResolvers<number>();
+  const timer = clockTimer(clock, () => rang.resolve(clock.nowMs()));
+  for (let i = 0; i < 40; i++) {
+    rang = Promise.withResolvers();
+    const dueMs = clock.nowMs() + i * 0.37;
+    timer.set(dueMs);
+    expect(await rang.promise).toBeGreaterThanOrEqual(dueMs);
+  }
+});

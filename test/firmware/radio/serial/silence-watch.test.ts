@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { SilenceWatch } from '../../../../firmware/radio/serial/silence-watch.ts';
+import type { PortHolder } from '../../../../hardware/serial/port-holder.ts';
+import { VirtualTime } from './virtual-time.ts';
+
+function watch(holder: PortHolder | null = null) {
+  const timeline = new VirtualTime();
+  const reported: string[] = [];
+  const options = { timeline, afterMs: 60_000, path: '/dev/ttyUSB0', whoElse: async () => holder };
+  return {
+    timeline,
+    told: reported,
+    watch: new SilenceWatch({ ...options, notify: (text) => reported.push(text) }),
+  };
+}
+
+test('a radio that hears nobody says so, once until somebody is heard', async () => {
+  const stage = watch();
+  stage.watch.begin();
+  await stage.timeline.pass(59_000);
+  stage.watch.heard();
+  await stage.timeline.pass(59_000);
+  expect(stage.told).toEqual([]);
+  await stage.timeline.pass(600_000);
+  expect(stage.told).toMatchInlineSnapshot(`
+    [
+      "nobody was heard for 60 s: are others switched on, with the same channel, speed and address?",
+    ]
+  `);
+  stage.watch.heard();
+  await stage.timeline.pass(60_000);
+  expect(stage.told).toHaveLength(2);
+});
+
+test('and names the program that takes its bytes away', async () => {
+  const stage = watch({ pid: 7, command: 'gpsd /dev/ttyUSB0' });
+  stage.watch.begin();
+  await stage.timeline.pass(60_000);
+  expect(stage.told[0]).toMatchInlineSnapshot(
+    `"nobody was heard for 60 s: gpsd /dev/ttyUSB0 (process 7) has /dev/ttyUSB0 open as well, and takes away what the radio hears: end it"`,
+  );
+});
+
+test('one that is not ready says nothing', async () => {
+  const stage = watch();
+  stage.watch.begin();
+  stage.watch.end();
+  await stage.timeline.pass(600_000);
+  expect(stage.told).toEqual([]);
+});

@@ -1,0 +1,16 @@
+/** Where a robot is, as others are told: only when it has moved. */
+import { expect, test } from 'vitest';
+import { PositionFilter } from '../../../firmware/telemetry/position-filter.ts';
+
+test('steps of less than half a metre are not worth a state', () => {
+  let moves = 0;
+  const shown = new PositionFilter(() => {
+    moves += 1;
+  });
+  expect(shown.at).toBeNull();
+  for (let step = 0; step <= 20; step += 1) shown.hear([1 + step * 0.1, 2]);
+  expect(moves).toBe(5);
+  expect(shown.at).toEqual([3, 2]);
+  shown.hear([3.123456, 4]);
+  expect(shown.at).toEqual([3.12, 4]);
+});

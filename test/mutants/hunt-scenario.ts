@@ -1,0 +1,27 @@
+/**
+ * The default scenario for hunting mutants: five robots that compete for one pad, all faults, and
+ * enough time for a storm and the recovery after it.
+ */
+
+import { ALL_FAULTS } from '../../sim/faults/faults.ts';
+import { scenarioWith } from '../../sim/scenario/defaults.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { LAN_TIMING } from '../../src/radio/timing.ts';
+import type { Hunt } from './mutant.ts';
+
+const DEFAULT_SCENARIO: Partial<Scenario> = {
+  robots: 5,
+  speed: 1200,
+  forMs: 60_000,
+  faults: ALL_FAULTS,
+};
+
+const BAD_DRIFT = 0.15;
+
+/** The scenario in which a mutant is hunted with this seed. */
+export function huntScenario({ parts, badClocks = false }: Hunt, seed: number): Scenario {
+  const clocks: Partial<Scenario> = badClocks
+    ? { timing: { ...LAN_TIMING, drift: BAD_DRIFT }, drift: BAD_DRIFT }
+    : {};
+  return scenarioWith({ ...DEFAULT_SCENARIO, ...clocks, ...parts, seed });
+}

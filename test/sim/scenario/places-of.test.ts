@@ -1,9 +1,0 @@
-import { expect, test } from 'vitest';
-import { placesOf } from '../../../sim/scenario/scenario.ts';
-
-const members = { robots: 3, pads: 1, guard: 'controller' as const, corridors: 1 };
-
-test('machines are numbered as the roster has them: pads, corridors, and then robots that come late', () => {
-  expect(placesOf({ ...members, late: 0, visitors: 0 })).toEqual(['r1', 'r2', 'r3', 'p1', 'w1']);
-  expect(placesOf({ ...members, late: 1, visitors: 0 })).toEqual(['r1', 'r2', 'p1', 'w1', 'r3']);
-});

@@ -1,0 +1,188 @@
+/** When a robot asks for the corridors on its way, when its body may go, and what it gives back. */
+import { describe, expect, it } from 'vitest';
+import type { MemberInput, PadIndex, Roster } from '../../../src/protocol/index.ts';
+import type { BodyCommand, DockState } from '../../../src/roles/body.ts';
+import { CorridorRoute } from '../../../src/roles/corridor-route.ts';
+
+const ROSTER: Roster = {
+  robots: [{ id: 'r1', rank: 1 }],
+  pads: [
+    { id: 'p1', guard: 'controller', through: ['w2', 'w1'] },
+    { id: 'p2', guard: 'controller', through: ['w2'] },
+    { id: 'p3', guard: 'controller' },
+    // Not in the order of their names.
+    { id: 'w2', guard: 'robots', corridor: true },
+    { id: 'w1', guard: 'robots', corridor: true },
+  ],
+};
+const [W2, W1] = [3, 4];
+
+class Walk {
+  dockState: DockState = 'away';
+  private said: string[] = [];
+  private readonly way = new CorridorRoute({
+    roster: ROSTER,
+    dockState: () => this.dockState,
+    submit: (input) => this.hear(input),
+    drive: (command) => this.said.push(`drive ${command.do}`),
+    turnRound: () => this.said.push('turn round'),
+  });
+
+  /** As the protocol does: who leaves has left. */
+  private hear(input: MemberInput): void {
+    const pad = (input as { pad: PadIndex }).pad;
+    this.said.push(`${input.type} ${ROSTER.pads[pad]!.id}`);
+    if (input.type === 'leave') this.way.handleOutput({ do: 'exited', pad, reason: 'done' });
+  }
+
+  /** What it did since it was asked last. */
+  private step(act: () => void): string[] {
+    act();
+    this.way.settle();
+    const { said } = this;
+    this.said = [];
+    return said;
+  }
+
+  command = (command: BodyCommand) => this.step(() => this.way.command(command));
+  approach = (pad: PadIndex) => this.command({ do: 'approach', pad });
+  leave = () => this.command({ do: 'leave' });
+  enter = (pad: PadIndex) =>
+    this.step(() => this.way.handleOutput({ do: 'entered', pad, untilMs: 9000 }));
+  mustLeave = (pad: PadIndex) =>
+    this.step(() => this.way.handleOutput({ do: 'must-leave', pad, byMs: 9000 }));
+  exit = (pad: PadIndex) =>
+    this.step(() => this.way.handleOutput({ do: 'exited', pad, reason: 'lease-over' }));
+  be = (dockState: DockState) =>
+    this.step(() => {
+      this.dockState = dockState;
+    });
+  end = () => this.step(() => this.way.end());
+
+  /** On p1, with nothing but the pad. */
+  static docked(): Walk {
+    const walk = new Walk();
+    walk.approach(0);
+    walk.enter(W1);
+    walk.enter(W2);
+    walk.be('approaching');
+    walk.be('docked');
+    return walk;
+  }
+}
+
+describe('the way to a pad', () => {
+  it('is free where no corridor leads there', () => {
+    expect(new Walk().approach(2)).toEqual(['drive approach']);
+  });
+
+  it('takes its corridors one after the other, in the order of their names', () => {
+    const walk = new Walk();
+    expect(walk.approach(0)).toEqual(['want w1']);
+    expect(walk.enter(W1)).toEqual(['want w2']);
+    expect(walk.enter(W2)).toEqual(['drive approach']);
+    expect(walk.be('approaching')).toEqual([]);
+    expect(walk.be('docked')).toEqual(['leave w1', 'leave w2']);
+  });
+
+  it('needs them again to leave', () => {
+    const walk = Walk.docked();
+    expect(walk.leave()).toEqual(['want w1']);
+    walk.enter(W1);
+    expect(walk.enter(W2)).toEqual(['drive leave']);
+    expect(walk.be('leaving')).toEqual([]);
+    expect(walk.be('away')).toEqual(['leave w1', 'leave w2']);
+  });
+
+  it('is kept for another try after a miss, and given back when there is none', () => {
+    const walk = new Walk();
+    walk.approach(1);
+    walk.enter(W2);
+    walk.be('approaching');
+    walk.dockState = 'away';
+    expect(walk.approach(1)).toEqual(['drive approach']);
+    walk.be('approaching');
+    expect(walk.be('away')).toEqual(['leave w2']);
+  });
+
+  it('is asked for no more when the robot gives up', () => {
+    const walk = new Walk();
+    walk.approach(0);
+    walk.enter(W1);
+    expect(walk.command({ do: 'work' })).toEqual(['drive work', 'leave w1', 'cancel w2']);
+  });
+});
+
+describe('a lease that is not renewed', () => {
+  it('makes a robot turn round that is on its way', () => {
+    const walk = new Walk();
+    walk.approach(1);
+    walk.enter(W2);
+    expect(walk.mustLeave(W2)).toEqual(['turn round']);
+    walk.be('approaching');
+    expect(walk.leave()).toEqual(['drive leave']);
+  });
+
+  it('does not make one turn round that was frozen until it was over: it may be on the pad by now', () => {
+    const walk = new Walk();
+    walk.approach(1);
+    walk.enter(W2);
+    walk.be('approaching');
+    walk.exit(W2);
+    expect(walk.leave()).toEqual([]);
+    expect(walk.be('docked')).toEqual([]);
+    expect(walk.enter(W2)).toEqual(['drive leave']);
+  });
+
+  it('is given back by one that still waits, with all that comes later, and asked for anew', () => {
+    const walk = new Walk();
+    walk.approach(0);
+    walk.enter(W1);
+    expect(walk.mustLeave(W1)).toEqual(['leave w1', 'cancel w2', 'want w1']);
+  });
+
+  it('is asked for again when it is over before the robot is out', () => {
+    const walk = Walk.docked();
+    walk.leave();
+    walk.enter(W1);
+    walk.enter(W2);
+    walk.be('leaving');
+    // It waits for nobody, so it may keep the other one.
+    expect(walk.exit(W1)).toEqual(['want w1']);
+    expect(walk.be('away')).toEqual(['leave w2', 'cancel w1']);
+  });
+});
+
+describe('a robot that has restarted', () => {
+  it('does not know on which pad it stands, and takes all corridors', () => {
+    const walk = new Walk();
+    walk.dockState = 'docked';
+    expect(walk.leave()).toEqual(['want w1']);
+    expect(walk.enter(W1)).toEqual(['want w2']);
+    expect(walk.enter(W2)).toEqual(['drive leave']);
+  });
+
+  it('drives out at once when it stands in a corridor', () => {
+    const walk = new Walk();
+    walk.dockState = 'approaching';
+    expect(walk.leave()).toEqual(['drive leave', 'want w1']);
+  });
+});
+
+describe('a robot that ends', () => {
+  it('leaves nothing behind, and asks for nothing', () => {
+    const walk = Walk.docked();
+    walk.leave();
+    walk.enter(W1);
+    expect(walk.end()).toEqual(['leave w1', 'cancel w2']);
+    expect(walk.leave()).toEqual([]);
+  });
+
+  it('keeps the corridor that its body is in', () => {
+    const walk = new Walk();
+    walk.approach(1);
+    walk.enter(W2);
+    walk.be('approaching');
+    expect(walk.end()).toEqual([]);
+  });
+});

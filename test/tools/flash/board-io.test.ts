@@ -1,0 +1,128 @@
+// Parsing of a board's text output, and the tar archives sent to a board.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { expect, test } from 'vitest';
+import { type BoardShell, errorSummary, shellCommand } from '../../../tools/flash/board-shell.ts';
+import { warnOfDevices } from '../../../tools/flash/devices.ts';
+import { parseVerdict } from '../../../tools/flash/guard.ts';
+import { parseFailedLog } from '../../../tools/flash/journal.ts';
+import { etcTar, releaseTar } from '../../../tools/flash/tar-stream.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const scratch = scratchFolder();
+
+test.each([
+  ['trial\n', { end: 'trial' }],
+  ['good 4\n', { end: 'good', deployment: 4 }],
+  [
+    'rolled-back 5 it ended with 7\n',
+    { end: 'rolled-back', deployment: 5, reason: 'it ended with 7' },
+  ],
+  ['', { end: 'none' }],
+  ['something new', { end: 'none' }],
+])('the verdict %j', (text, verdict) => {
+  expect(parseVerdict(text)).toEqual(verdict);
+});
+
+test('the last words are those of the lives that failed, in plain text', () => {
+  const entry = (invocation: string, MESSAGE: unknown) =>
+    JSON.stringify({ _SYSTEMD_INVOCATION_ID: invocation, MESSAGE });
+  const text = [
+    entry('a', '{"level":"error","msg":"no such pin"}'),
+    JSON.stringify({ MESSAGE: 'systemd itself' }),
+    entry('b', 'a plain line'),
+    entry('b', [1, 2]),
+    'no JSON',
+    entry('c', 'the old release runs again'),
+  ].join('\n');
+  expect(parseFailedLog(text)).toMatchInlineSnapshot(`
+    [
+      "error: no such pin",
+      "a plain line",
+      "(bytes that are no text)",
+    ]
+  `);
+  expect(parseFailedLog(entry('a', 'nothing ran before it'))).toEqual(['nothing ran before it']);
+  expect(parseFailedLog('')).toEqual([]);
+});
+
+test('words reach a shell as they are', () => {
+  const argv = ["it's", '$HOME', 'a b', '`x`', '\\', '', '"', '*'];
+  const said = execFileSync('sh', ['-c', `printf '%s\\n' ${shellCommand(argv)}`], {
+    encoding: 'utf8',
+  });
+  expect(said).toBe(`${argv.join('\n')}\n`);
+});
+
+test('a complaint is the end of what was said, in one line', () => {
+  expect(errorSummary({ stdout: 'out', stderr: ' a\n\nb\nc\nd\ne\n' })).toBe('b; c; d; e');
+  expect(errorSummary({ stdout: 'out\n', stderr: '\n' })).toBe('out');
+});
+
+test('a configuration comes out of its tar with its modes', () => {
+  const into = join(scratch, 'etc');
+  mkdirSync(into);
+  const tar = etcTar([
+    { path: 'broker/r1.password', content: Buffer.from('word\n'), isSecret: true },
+    { path: 'swarm.yaml', content: Buffer.alloc(1024, 'x'), isSecret: false },
+    { path: 'empty', content: Buffer.alloc(0), isSecret: false },
+  ]);
+  execFileSync('tar', ['-xpf', '-', '-C', into], { input: tar });
+  expect(readFileSync(join(into, 'broker/r1.password'), 'utf8')).toBe('word\n');
+  expect(statSync(join(into, 'broker/r1.password')).mode & 0o777).toBe(0o600);
+  expect([statSync(join(into, 'swarm.yaml')).size, statSync(join(into, 'empty')).size]).toEqual([
+    1024, 0,
+  ]);
+});
+
+test('of a release the named files go, and their bytes are counted', async () => {
+  const [from, into] = [join(scratch, 'from'), join(scratch, 'into')];
+  for (const folder of [join(from, 'lib'), into]) mkdirSync(folder, { recursive: true });
+  writeFileSync(join(from, 'lib/a'), Buffer.alloc(100_000, 'a'));
+  writeFileSync(join(from, 'lib/b'), 'not this');
+  let counted = 0;
+  const tar = await buffer(
+    releaseTar(from, ['lib/a'], (bytes) => {
+      counted = bytes;
+    }),
+  );
+  expect(counted).toBe(tar.length);
+  execFileSync('tar', ['-xf', '-', '-C', into], { input: tar });
+  expect(execFileSync('find', ['.', '-type', 'f'], { cwd: into, encoding: 'utf8' })).toBe(
+    './lib/a\n',
+  );
+});
+
+test('ports and pins that a board has not, or may not use, are told with the mend', async () => {
+  const said: string[] = [];
+  const shell: BoardShell = {
+    shown: 'pi@r3',
+    manualCommand: (command) => `ssh pi@r3 ${command}`,
+    async run(script, { args = [] } = {}) {
+      const stdout = execFileSync('sh', ['-c', script, 'roost', ...args], { encoding: 'utf8' });
+      return { code: 0, stdout, stderr: '', isCut: false };
+    },
+    close: async () => {},
+  };
+  const warn = (line: string) => said.push(line);
+  await warnOfDevices({ shell, warn }, ['/dev/null', '/dev/ttyNone 7'], ['dialout']);
+  expect(said).toMatchInlineSnapshot(`
+    [
+      "pi@r3 has no /dev/ttyNone 7: plug it in, or mend the port in the swarm file",
+    ]
+  `);
+  said.length = 0;
+  await warnOfDevices({ shell, warn }, ['/dev/gpiochipNone'], []);
+  expect(said[0]).toMatchInlineSnapshot(
+    `"pi@r3 has no group gpio, so the member may not use /dev/gpiochipNone: a system of Raspberry Pi has it; elsewhere: ssh pi@r3 sudo groupadd --system gpio, and a udev rule"`,
+  );
+  expect(said[1]).toMatchInlineSnapshot(
+    `"pi@r3 has no /dev/gpiochipNone: the swarm file gives it the pins of a Raspberry Pi"`,
+  );
+  said.length = 0;
+  await warnOfDevices({ shell, warn }, [], []);
+  expect(said).toEqual([]);
+});

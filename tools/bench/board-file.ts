@@ -1,0 +1,54 @@
+/**
+ * The board file that a calibration writes to. Shipped board files are shared by all robots, so
+ * they are first copied next to the user's swarm file.
+ */
+
+import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { configError } from '../../firmware/config/config-error.ts';
+import { type BoardRole, isShippedBoard } from '../../firmware/config/default-boards.ts';
+import type { Path } from '../../firmware/config/path.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import { writeBoardNumber } from './board-writer.ts';
+
+export interface BoardFileRef {
+  readonly id: string;
+  readonly role: BoardRole;
+  /** Absolute path. Points to the copy once one has been made. */
+  file: string;
+  /** Absolute path. */
+  readonly swarmFile: string;
+}
+
+/**
+ * Writes one number and returns lines for the user. Rejects with ConfigError or StoreError, leaving
+ * the board file unchanged.
+ */
+export async function writeCalibration(
+  board: BoardFileRef,
+  path: Path,
+  value: number,
+): Promise<string[]> {
+  const copied = isShippedBoard(board.file) ? copyOf(board) : null;
+  const file = copied ?? board.file;
+  await writeBoardNumber({ file, role: board.role, path, value });
+  board.file = file;
+  const written = `written to ${shownPath(file)}`;
+  if (copied === null) return [written];
+  return [
+    `${written}, a copy of the usual board. Name it in ${shownPath(board.swarmFile)}, at the board of ${board.id}:`,
+    `  file: ./boards/${board.id}.yaml`,
+  ];
+}
+
+function copyOf({ file, swarmFile, id }: BoardFileRef): string {
+  const copy = join(dirname(swarmFile), 'boards', `${id}.yaml`);
+  if (existsSync(copy)) {
+    const hint = `name it there (file: ./boards/${id}.yaml) and calibrate again, or move it away`;
+    const what = `${shownPath(copy)} is there already, and the board of ${id} does not use it`;
+    throw configError(shownPath(swarmFile), what, hint);
+  }
+  mkdirSync(dirname(copy), { recursive: true });
+  copyFileSync(file, copy);
+  return copy;
+}

@@ -1,0 +1,76 @@
+/**
+ * Changes one number in a board file, for calibration. The file belongs to the user, so its
+ * comments, order and formatting are preserved.
+ */
+
+import { readFile, realpath, stat } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
+import { isScalar, parseDocument } from 'yaml';
+import { parseBoard } from '../../firmware/config/board-file.ts';
+import { configError } from '../../firmware/config/config-error.ts';
+import { type BoardRole, isShippedBoard } from '../../firmware/config/default-boards.ts';
+import { type Path, pathText } from '../../firmware/config/path.ts';
+import { shownPath } from '../../firmware/config/shown-path.ts';
+import { textOf } from '../../firmware/config/text/read-file.ts';
+import { type FileLayer, systemFiles } from '../../firmware/store/files.ts';
+import { replaceFile } from '../../firmware/store/replace-file.ts';
+import { describeFileError, StoreError } from '../../firmware/store/store-error.ts';
+
+/** Preserved, because some editors recognize UTF-8 only by this mark. */
+const UTF8_MARK = Buffer.from('\uFEFF');
+
+export interface BoardChange {
+  /** The absolute path of the board file. */
+  readonly file: string;
+  readonly role: BoardRole;
+  /** Such as battery.volts.divider.ratio. The file must already contain it. */
+  readonly path: Path;
+  readonly value: number;
+}
+
+/**
+ * Rejects with ConfigError if the result would be invalid or the file is part of Roost, and with
+ * StoreError if it cannot be written. The file is unchanged in both cases.
+ */
+export async function writeBoardNumber(
+  { file, role, path, value }: BoardChange,
+  files: FileLayer = systemFiles,
+): Promise<void> {
+  const shown = shownPath(file);
+  if (isShippedBoard(file)) {
+    const hint = `copy it beside swarm.yaml, and name the copy there as file`;
+    throw configError(shown, 'this file is a part of Roost and is not changed', hint);
+  }
+  try {
+    const target = await realpath(file);
+    const bytesBefore = await readFile(target);
+    const text = changed(textOf(bytesBefore, shown), { shown, path, value });
+    parseBoard(text, shown, role);
+    const { mode } = await stat(target);
+    const mark = bytesBefore.subarray(0, UTF8_MARK.length).equals(UTF8_MARK) ? UTF8_MARK : [];
+    const bytes = Uint8Array.from([...mark, ...new TextEncoder().encode(text)]);
+    await replaceFile(dirname(target), basename(target), bytes, files, mode & 0o777);
+  } catch (error) {
+    if (typeof (error as NodeJS.ErrnoException).code !== 'string') throw error;
+    throw new StoreError(describeFileError('change', shown, error));
+  }
+}
+
+interface TextChange {
+  readonly shown: string;
+  readonly path: Path;
+  readonly value: number;
+}
+
+/** Replaces only the characters of the number. Printing the document would reformat it. */
+function changed(text: string, { shown, path, value }: TextChange): string {
+  const document = parseDocument(text);
+  const node = document.getIn(path, true);
+  const range = isScalar(node) && typeof node.value === 'number' ? node.range : undefined;
+  if (!range || document.errors.length > 0) {
+    const hint = `write it by hand: ${path.at(-1)}: ${value}`;
+    throw configError(shown, `there is no number at ${pathText(path)}`, hint);
+  }
+  const [start, end] = range;
+  return text.slice(0, start) + String(value) + text.slice(end);
+}

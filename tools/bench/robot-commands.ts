@@ -1,0 +1,113 @@
+/** Bench commands that run a robot's motors. Each asks for confirmation and is time-limited. */
+
+import { formatSeconds } from '../../src/runtime/format.ts';
+import type { RobotReadings } from './boards/readings.ts';
+import type { MoveResult, RobotBench } from './boards/robot-bench.ts';
+import type { BenchContext } from './context.ts';
+import { confirm, DONE, failed, type Outcome } from './dialog.ts';
+import { robotDocking } from './docking.ts';
+import type { MotorCommand } from './parse.ts';
+import type { StepAction } from './steps.ts';
+import { runSteps, type StepDriver } from './steps.ts';
+
+type RobotContext = BenchContext<RobotBench>;
+
+const MOTORS_WILL_TURN = 'Motors will turn. Robot off the ground?';
+/** The dead-man test fails after twice the dead-man's timeout plus this margin. */
+const DEAD_MAN_MARGIN_MS = 1000;
+/** Allowance for the serial line, the firmware's report and a busy computer. */
+const LATE_MS = 300;
+
+export async function runMotors(context: RobotContext, command: MotorCommand): Promise<Outcome> {
+  const refusal = await confirm(context, MOTORS_WILL_TURN);
+  if (refusal !== null) return refusal;
+  const { wheels, drive, speedPercent, forMs } = command;
+  const { pwm } = context.bench.board.drive[wheels === 'both' ? 'left' : wheels];
+  if (pwm === null && speedPercent < 100)
+    context.dialog.print('these motors are only switched: full speed');
+  const end = await context.bench.move({ wheels, drive, speedPercent, forMs });
+  if (end.how !== 'time') return moveFailure(end, context);
+  context.dialog.print(`motors off after ${formatSeconds(end.afterMs, 2)}`);
+  return DONE;
+}
+
+export async function dockRobot(context: RobotContext): Promise<Outcome> {
+  const { bench } = context;
+  const driver: StepDriver<RobotReadings> = {
+    readings: () => bench.readings(),
+    act: (act) => runRobotAction(context, act),
+  };
+  return await runSteps(robotDocking(bench.board, bench.readings()), driver, context);
+}
+
+async function runRobotAction(context: RobotContext, act: StepAction): Promise<Outcome | null> {
+  const { bench, dialog } = context;
+  const { approachMs, leaveMs, clearMs, speedPercent } = bench.board.drive;
+  if (act.do === 'led') bench.led(act.pattern);
+  if (act.do !== 'approach' && act.do !== 'leave') return null;
+  const isApproach = act.do === 'approach';
+  const end = await bench.move({
+    wheels: 'both',
+    drive: isApproach ? 'forward' : 'backward',
+    speedPercent,
+    forMs: isApproach ? approachMs : leaveMs,
+    until: isApproach ? 'contact' : { openForMs: clearMs },
+  });
+  if (end.how !== 'arrived' && end.how !== 'time') return moveFailure(end, context);
+  // The step's `expect` checks the contact afterwards.
+  dialog.print(`    motors off after ${formatSeconds(end.afterMs, 2)}`);
+  return null;
+}
+
+export async function testRobotDeadMan(context: RobotContext): Promise<Outcome> {
+  const { bench, dialog } = context;
+  const { deadMan, drive } = bench.board;
+  if (deadMan.kind !== 'firmware') {
+    return failed(
+      deadMan.kind === 'none'
+        ? "this board has no dead-man: its motors run on when this computer dies (deadMan: firmware, and Roost's firmware)"
+        : 'a timer outside of the board tells nothing: let the motors turn, pull the pulse pin off, and look',
+      'usage',
+    );
+  }
+  const refusal = await confirm(context, MOTORS_WILL_TURN);
+  if (refusal !== null) return refusal;
+  const { timeoutMs } = deadMan;
+  const end = await bench.move({
+    wheels: 'both',
+    drive: 'forward',
+    speedPercent: drive.speedPercent,
+    forMs: 2 * timeoutMs + DEAD_MAN_MARGIN_MS,
+    isSilent: true,
+  });
+  const ms = Math.round(end.afterMs);
+  if (end.how === 'time')
+    return failed(
+      `the motors still turned ${ms} ms after the last word: do not let it drive alone`,
+      'timeout',
+    );
+  if (end.how !== 'trip') return moveFailure(end, context);
+  const isInTime = ms <= timeoutMs + LATE_MS;
+  const text = `the board told that it stopped the motors, ${ms} ms after the last word (set: ${timeoutMs} ms)`;
+  if (!isInTime) return failed(`${text}: too late`, 'timeout');
+  dialog.print(text);
+  return DONE;
+}
+
+function moveFailure({ how, afterMs }: MoveResult, { bench }: RobotContext): Outcome {
+  switch (how) {
+    case 'current':
+      return failed(
+        `motors off after ${formatSeconds(afterMs, 2)}: they drew more than ${bench.board.drive.limitAmps} A; blocked?`,
+        'timeout',
+      );
+    case 'trip':
+      return failed('motors off: the board stopped them, this computer was too slow', 'timeout');
+    case 'lost':
+      return failed(bench.readings().board.reason ?? 'the board was lost', 'unreachable');
+    case 'time':
+    case 'arrived':
+    case 'stopped':
+      return failed(`stopped after ${formatSeconds(afterMs, 2)}`, 'timeout');
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * A test harness for a user's robot program: sends it the commands that a member would send, and
+ * records its reports.
+ */
+
+import type { ProgramConnection, ProgramLinkPorts } from '../../../hardware/program/link.ts';
+import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
+import { Program } from '../../../hardware/program/program.ts';
+import { readRobotLine } from '../../../hardware/program/read-report.ts';
+import { Reported } from '../../../hardware/program/reported.ts';
+import type { DockState } from '../../../src/roles/body.ts';
+
+export interface HarnessOptions {
+  readonly connection: ProgramConnection;
+  readonly ports: Pick<ProgramLinkPorts, 'clock' | 'makeTimer'>;
+  /** Time allowed for leaving a pad, unless the program reports its own. */
+  readonly leaveMs: number;
+  /** A notice for the user, from Roost or from the program's log output. */
+  onNotice(text: string): void;
+  onStderr(text: string): void;
+  /** Called for each line that differs from the previous one. */
+  onLine?(line: string): void;
+  /** Called when the program exits or hangs. It is then restarted. */
+  onLost?(reason: string): void;
+}
+
+/** Start-up allowance for the program, plus 2 s for an Arduino behind it. */
+export const START_MS = 15_000;
+
+/** The program exited or hung. */
+export class ProgramLost extends Error {}
+
+export class ProgramHarness {
+  /** Lines received since the last command. */
+  lines: string[] = [];
+  /** Dock states reported since the last command. */
+  dockStates: DockState[] = [];
+  private readonly options: HarnessOptions;
+  private reported = new Reported<RobotFields>();
+  private program: Program<RobotOrder, RobotFields> | null = null;
+  private lostBy: string | null = null;
+  private lastStderr = '';
+  private lastLine = '';
+  private changed = Promise.withResolvers<void>();
+
+  constructor(options: HarnessOptions) {
+    this.options = options;
+  }
+
+  /** All reports of the running program, merged. */
+  get state(): RobotFields {
+    return this.reported.values;
+  }
+
+  get dockState(): DockState | null {
+    return this.state.place ?? null;
+  }
+
+  get leaveMs(): number {
+    return this.state.leaveMs ?? this.options.leaveMs;
+  }
+
+  /** Rejects with a user-readable error if the program can never be reached. */
+  async open(): Promise<void> {
+    const { connection, ports, onNotice } = this.options;
+    const onStderr = (line: string): void => {
+      if (line.trim() !== '') this.lastStderr = line.trim();
+      this.options.onStderr(line);
+    };
+    this.program = await Program.open<RobotOrder, RobotFields>(
+      connection,
+      readRobotLine,
+      { ...ports, onNotice, onStderr },
+      {
+        onUp: () => {
+          this.reported = new Reported();
+        },
+        onReport: (update, line, bad) => this.onReport(update, line, bad),
+        onLost: (reason) => {
+          const last = this.lastStderr === '' ? '' : `; its last words: ${this.lastStderr}`;
+          this.lostBy ??= `${reason}${last}`;
+          this.options.onLost?.(reason);
+          this.change();
+        },
+      },
+    );
+  }
+
+  send(order: RobotOrder): void {
+    this.lines = [];
+    this.dockStates = [];
+    this.program!.send(order);
+  }
+
+  /** Sends a typed command. The answer is shown even if it repeats the previous line. */
+  sendAndEcho(order: RobotOrder): void {
+    this.lastLine = '';
+    this.send(order);
+  }
+
+  /** Requests a full report. */
+  requestReport(): void {
+    this.program!.send({ do: 'report' });
+  }
+
+  /**
+   * Resolves to whether the condition holds within `withinMs`. Rejects with ProgramLost if the
+   * program is lost meanwhile; the next call then waits for the restarted program.
+   */
+  async until(isSo: () => boolean, withinMs: number): Promise<boolean> {
+    const { clock } = this.options.ports;
+    const endMs = clock.nowMs() + withinMs;
+    const over = Promise.withResolvers<void>();
+    const timer = this.options.ports.makeTimer(() => over.resolve());
+    timer.set(endMs);
+    try {
+      for (;;) {
+        const { lostBy } = this;
+        this.lostBy = null;
+        if (lostBy !== null) throw new ProgramLost(lostBy);
+        if (isSo()) return true;
+        if (clock.nowMs() >= endMs) return false;
+        await Promise.race([this.changed.promise, over.promise]);
+      }
+    } finally {
+      timer.set(null);
+    }
+  }
+
+  /** Closes the program, as when Roost exits. Returns how long the program took to exit. */
+  async close(): Promise<number> {
+    const { clock } = this.options.ports;
+    const fromMs = clock.nowMs();
+    await this.program?.close();
+    this.program = null;
+    this.lostBy = null;
+    this.reported = new Reported();
+    return clock.nowMs() - fromMs;
+  }
+
+  private onReport(update: RobotFields, line: string, bad: readonly BadField[]): void {
+    // As in a swarm, an invalid `place` leaves the previous value in effect.
+    this.reported.update(
+      update,
+      bad.filter(({ key }) => key !== 'place'),
+    );
+    this.lines.push(line);
+    if (update.place !== undefined) this.dockStates.push(update.place);
+    if (line !== this.lastLine) this.options.onLine?.(line);
+    this.lastLine = line;
+    this.change();
+  }
+
+  private change(): void {
+    this.changed.resolve();
+    this.changed = Promise.withResolvers();
+  }
+}

@@ -1,0 +1,74 @@
+/** Warnings about boards that are valid but risky, for `roost check`. */
+
+import { bodyOf } from '../../firmware/body/bodies.ts';
+import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
+
+export function boardWarnings({ boards }: SwarmConfig): string[] {
+  const real = [...boards].flatMap(([id, config]) =>
+    isWired(config) ? [{ id, config, board: config.board }] : [],
+  );
+  const ports = Map.groupBy(
+    real.flatMap(({ id, config }) => (config.kind === 'firmata' ? [{ id, ...config }] : [])),
+    ({ port }) => port,
+  );
+  return [
+    ...[...ports].flatMap(([port, members]) =>
+      members.length > 1 ? [samePort(port, namesOf(members))] : [],
+    ),
+    ...new Set([...boards.values()].flatMap((board) => bodyOf(board).localWarnings?.(board) ?? [])),
+    ...about(real, hasNoStop, runsOn),
+    ...about(real, hasBlindRelay, weldedUnseen),
+  ];
+}
+
+interface Member {
+  readonly id: string;
+  readonly board: RobotBoard | PadBoard;
+}
+
+function about(
+  members: readonly Member[],
+  is: (board: RobotBoard | PadBoard) => boolean,
+  format: (names: string) => string,
+): string[] {
+  const found = members.filter(({ board }) => is(board));
+  return found.length === 0 ? [] : [format(namesOf(found))];
+}
+
+/** Not an error: all members read the same file, and most run on separate computers. */
+function samePort(port: string, names: string): string {
+  return (
+    `${names} have the same port ${port}: right when each runs on a computer of its own; on one computer ` +
+    'give each its own port, with %id in the path or by its name below /dev/serial/by-id'
+  );
+}
+
+function hasNoStop(board: RobotBoard | PadBoard): boolean {
+  return 'drive' in board && board.deadMan.kind === 'none';
+}
+
+function runsOn(names: string): string {
+  return (
+    `nothing stops the motors of ${names} when the process dies or freezes; put Roost's own firmware on the ` +
+    'Arduino, and write deadMan: firmware into the board file'
+  );
+}
+
+function hasBlindRelay(board: RobotBoard | PadBoard): boolean {
+  return 'relay' in board && board.relay.feedback === null && board.current === null;
+}
+
+function weldedUnseen(names: string): string {
+  return (
+    `nothing tells whether the relay of ${names} opens: a welded one would not be noticed; wire its second ` +
+    'contact as relay.feedback, or measure the current'
+  );
+}
+
+function namesOf(members: readonly { readonly id: string }[]): string {
+  const ids = members.map(({ id }) => id);
+  return [ids.slice(0, -1).join(', '), ...ids.slice(-1)]
+    .filter((part) => part !== '')
+    .join(' and ');
+}

@@ -1,0 +1,118 @@
+/**
+ * The administrator's broker connection during an update: tracks the member's messages and
+ * publishes to its update topics.
+ */
+
+import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
+import { type LinkTiming, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
+import { availabilityTopic, type TopicOwner } from '../../../firmware/telemetry/topics.ts';
+import { readUpdateBoard, type UpdateBoard } from '../../../firmware/update/board-info.ts';
+import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
+import { updateTopic } from '../../../firmware/update/topics.ts';
+import { WINDOW_BYTES } from '../../../firmware/update/want.ts';
+
+export interface UpdateConnection extends AsyncDisposable {
+  readonly isUp: boolean;
+  /** Why the connection is down. */
+  readonly downReason: string | null;
+  /** The member's availability; null until the broker has delivered it. */
+  readonly availability: string | null;
+  /** The member's `board` message; null if it does not accept updates. */
+  readonly board: UpdateBoard | null;
+  /** The latest progress message, which may be an old retained one. */
+  readonly progress: Progress | null;
+  /** When the member was last heard, on the `performance.now()` clock. */
+  readonly heardMs: number;
+  onProgress: (progress: Progress) => void;
+  onWant: (payload: Uint8Array) => void;
+  /** Returns false if the link is down or its backlog is full. */
+  publish(topic: 'order' | 'chunk' | 'abort', payload: Uint8Array): boolean;
+  close(): Promise<void>;
+}
+
+export interface UpdateConnectionOptions {
+  readonly url: string;
+  readonly credentials: BrokerCredentials;
+  readonly owner: TopicOwner;
+  readonly timing?: LinkTiming | undefined;
+}
+
+const utf8 = new TextEncoder();
+
+/** Never throws. Reconnects automatically. */
+export function openUpdateConnection({
+  url,
+  credentials,
+  owner,
+  timing,
+}: UpdateConnectionOptions): UpdateConnection {
+  const topics = {
+    availability: availabilityTopic(owner),
+    board: updateTopic(owner, 'board'),
+    progress: updateTopic(owner, 'progress'),
+    want: updateTopic(owner, 'want'),
+  };
+  let isUp = false;
+  let downReason: string | null = null;
+  let availability: string | null = null;
+  let board: UpdateBoard | null = null;
+  let progress: Progress | null = null;
+  let heardMs = performance.now();
+  const link = openBrokerLink({
+    url,
+    credentials,
+    clientName: 'roost-flash',
+    topics: Object.values(topics),
+    backlogBytes: WINDOW_BYTES,
+    ...(timing === undefined ? {} : { timing }),
+    onUp() {
+      isUp = true;
+      downReason = null;
+    },
+    onDown(reason) {
+      isUp = false;
+      downReason = reason;
+    },
+    onMessage(topic, payload) {
+      if (topic === topics.availability) availability = Buffer.from(payload).toString();
+      else if (topic === topics.board) board = readUpdateBoard(payload);
+      else if (topic === topics.want) {
+        heardMs = performance.now();
+        connection.onWant(payload);
+      } else {
+        const heard = readProgress(payload);
+        if (heard === null) return;
+        heardMs = performance.now();
+        progress = heard;
+        connection.onProgress(heard);
+      }
+    },
+  });
+  const connection: UpdateConnection = {
+    get isUp() {
+      return isUp;
+    },
+    get downReason() {
+      return downReason;
+    },
+    get availability() {
+      return availability;
+    },
+    get board() {
+      return board;
+    },
+    get progress() {
+      return progress;
+    },
+    get heardMs() {
+      return heardMs;
+    },
+    onProgress: (_progress: Progress) => {},
+    onWant: (_payload: Uint8Array) => {},
+    publish: (topic: 'order' | 'chunk' | 'abort', payload: Uint8Array) =>
+      link.publish(utf8.encode(updateTopic(owner, topic)), payload, false),
+    close: () => link.close(),
+    [Symbol.asyncDispose]: () => link.close(),
+  };
+  return connection;
+}

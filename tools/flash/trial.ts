@@ -1,0 +1,103 @@
+/**
+ * Switches a board to a new deployment and waits for the verdict of its trial. The board decides
+ * autonomously; this code only watches, reconnects if needed, and reports the outcome.
+ */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { commandFor } from '../../firmware/platform/command-line.ts';
+import { type BoardShell, logIndented } from './board-shell.ts';
+import type { Etc } from './etc-files.ts';
+import type { Facts } from './facts.ts';
+import { FlashError } from './flash-error.ts';
+import type { Guard, Verdict } from './guard.ts';
+import { lastLogLines } from './journal.ts';
+
+/** How long to keep polling for the verdict after the trial's time is up. */
+const VERDICT_GRACE_MS = 60_000;
+const ASK_EVERY_MS = 1000;
+
+export interface TrialRequest {
+  readonly shell: BoardShell;
+  readonly id: string;
+  readonly waitMs: number;
+  readonly log: (line: string) => void;
+}
+
+export interface Switch {
+  /** The release id. */
+  readonly release: string;
+  readonly deployment: number;
+  /** The previous release; null on a bare board. */
+  readonly before: string | null;
+  readonly role: Etc['role'];
+  /** The required health (guard.ts). Null means no worse than before. */
+  readonly need: string | null;
+}
+
+/** Switches and waits for the verdict. Returns the member's health. */
+export async function runTrial(
+  request: TrialRequest,
+  guard: Guard,
+  { release, deployment, before, role, need }: Switch,
+): Promise<Facts['health']> {
+  const { shell, id, waitMs, log } = request;
+  log(`deployment ${deployment}: switching, and waiting for ${id} to get well`);
+  const beganAt = Math.floor(Date.now() / 1000);
+  const verdict = await watch(request, guard, deployment, need);
+  if (verdict.end === 'good') {
+    const { health } = await guard.facts();
+    const { radio = 'unknown', store = 'unknown', body = 'unknown' } = health;
+    log(`${id} runs ${release}: radio ${radio}, store ${store}, body ${body}`);
+    return health;
+  }
+  if (verdict.end === 'rolled-back') {
+    const lines = await lastLogLines(shell, role, beganAt);
+    const logTail = lines.length === 0 ? '' : `\nThe last it said:\n  ${lines.join('\n  ')}`;
+    throw new FlashError(
+      'rolled-back',
+      `${shell.shown}: ${release} did not get well and was taken back (${verdict.reason}); ${
+        before === null ? 'nothing runs on the board, as before' : `the board runs ${before} again`
+      }${logTail}`,
+    );
+  }
+  throw new FlashError(
+    'time-out',
+    `${shell.shown}: no verdict on deployment ${deployment} after ${Math.round((waitMs + VERDICT_GRACE_MS) / 1000)} s; the board ` +
+      `decides by itself: ${commandFor('flash', id, '--status')}`,
+  );
+}
+
+/** The board continues the trial on its own, so a broken connection is simply retried. */
+async function watch(
+  request: TrialRequest,
+  guard: Guard,
+  deployment: number,
+  need: string | null,
+): Promise<Verdict> {
+  const { shell, id, waitMs, log } = request;
+  const untilMs = performance.now() + waitMs + VERDICT_GRACE_MS;
+  const state =
+    `the switch to deployment ${deployment} has begun, and the board brings it to its end by itself, one way or the other: ` +
+    commandFor('flash', id, '--status');
+  let answer: Verdict = { end: 'trial' };
+  try {
+    const ran = await guard.try(deployment, {
+      waitMs,
+      need,
+      onLine: (line) => logIndented(log, line),
+    });
+    if (ran.isCut) log(`the connection to ${shell.shown} broke; the board goes on by itself`);
+    for (;;) {
+      answer = await guard.result().catch((error: unknown) => {
+        const isAway = error instanceof FlashError && error.kind === 'unreachable';
+        if (isAway) return { end: 'trial' } as const;
+        throw error;
+      });
+      if (answer.end !== 'trial' || performance.now() > untilMs) return answer;
+      await sleep(ASK_EVERY_MS);
+    }
+  } catch (error) {
+    if (!(error instanceof FlashError)) throw error;
+    throw new FlashError(error.kind, `${error.message}; ${state}`, { cause: error });
+  }
+}

@@ -1,0 +1,55 @@
+/** Finds the newest changed roster in the state files of the members on this machine. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import {
+  type CommittedChange,
+  memberIds,
+  type RobotEntry,
+  robotAt,
+  robotMembers,
+  rosterAfter,
+} from '../../src/protocol/index.ts';
+import { decodeDurable } from '../../src/runtime/durable-file.ts';
+
+export interface StoredRoster {
+  /** The member whose state file holds this roster. */
+  readonly by: string;
+  readonly version: number;
+  readonly robots: readonly RobotEntry[];
+  /** Differences from the swarm file, as messages. */
+  readonly differences: readonly string[];
+}
+
+/** Null if no state file records a roster change. */
+export function storedRoster({ state, roster }: SwarmConfig): StoredRoster | null {
+  let newest: { readonly by: string; readonly changes: readonly CommittedChange[] } | null = null;
+  for (const id of memberIds(roster)) {
+    const changes = changesOf(join(state, `${id}.state`));
+    if (changes.length > (newest?.changes.length ?? 0)) newest = { by: id, changes };
+  }
+  if (newest === null) return null;
+  const after = rosterAfter(roster, newest.changes);
+  const robots = robotMembers(after).map((robot) => robotAt(after, robot)!);
+  const before = new Map(roster.robots.map(({ id, rank }) => [id, rank]));
+  const now = new Map(robots.map(({ id, rank }) => [id, rank]));
+  const differences = [
+    ...[...now].filter(([id]) => !before.has(id)).map(([id]) => `${id} was added`),
+    ...[...before].filter(([id]) => !now.has(id)).map(([id]) => `${id} was removed`),
+    ...[...now]
+      .filter(([id, rank]) => before.has(id) && before.get(id) !== rank)
+      .map(([id, rank]) => `${id} has rank ${rank}`),
+  ];
+  return { by: newest.by, version: newest.changes.length, robots, differences };
+}
+
+/** Empty if the state file is missing or unreadable. The member reports that when it starts. */
+function changesOf(path: string): readonly CommittedChange[] {
+  try {
+    const stored = decodeDurable(nodeCrypto, readFileSync(path));
+    return stored.state === 'intact' ? (stored.durable.changes ?? []) : [];
+  } catch {
+    return [];
+  }
+}

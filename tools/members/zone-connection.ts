@@ -1,0 +1,77 @@
+/** Watches and commands the robots of a zone through their telemetry broker. */
+import { randomUUID } from 'node:crypto';
+import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
+import { openBrokerLink } from '../../firmware/mqtt/broker-link.ts';
+import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
+import type { ShownState, ZoneClient } from './ask-leader.ts';
+
+export interface ZoneConnection extends ZoneClient {
+  /** Why the connection is down, once that is known. */
+  readonly downReason: string | null;
+  close(): Promise<void>;
+}
+
+const BACKLOG_BYTES = 64 * 1024;
+const ANSWER_MS = 5000;
+
+export function openZoneConnection(config: SwarmConfig): ZoneConnection {
+  const base = `roost/${config.swarm}/robots`;
+  const states = new Map<string, ShownState>();
+  const waiting = new Map<string, (error: string | null) => void>();
+  let downReason: string | null = null;
+  const link = openBrokerLink({
+    url: telemetryUrl([config]),
+    credentials: brokerCredentials(config, MONITOR_USER),
+    clientName: `roost-${config.swarm}-member`,
+    topics: [`${base}/+/state`, `${base}/+/cmd/member/reply`],
+    backlogBytes: BACKLOG_BYTES,
+    onUp: () => {
+      downReason = null;
+    },
+    onDown: (reason) => {
+      downReason = reason;
+    },
+    onMessage: (topic, payload) => {
+      const said = parsed(payload);
+      const id = topic.slice(base.length + 1).split('/')[0]!;
+      if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(errorOf(said));
+      else if (said.zone === config.zone) states.set(id, said as unknown as ShownState);
+      else states.delete(id);
+    },
+  });
+  return {
+    states,
+    get downReason() {
+      return downReason;
+    },
+    async ask(id, change) {
+      const transaction = randomUUID();
+      const answer = Promise.withResolvers<{ readonly error: string | null } | null>();
+      waiting.set(transaction, (error) => answer.resolve({ error }));
+      const timeout = setTimeout(() => answer.resolve(null), ANSWER_MS);
+      const encode = (text: string) => new TextEncoder().encode(text);
+      const payload = JSON.stringify({ transaction, change, by: 'roost member' });
+      link.publish(encode(`${base}/${id}/cmd/member`), encode(payload), false);
+      const answered = await answer.promise;
+      clearTimeout(timeout);
+      waiting.delete(transaction);
+      return answered;
+    },
+    close: () => link.close(),
+  };
+}
+
+/** Any client can publish here, so a payload that is not a JSON object is treated as empty. */
+function parsed(payload: Uint8Array): Readonly<Record<string, unknown>> {
+  try {
+    const value: unknown = JSON.parse(new TextDecoder().decode(payload));
+    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+  } catch {
+    return {};
+  }
+}
+
+function errorOf({ status, error }: Readonly<Record<string, unknown>>): string | null {
+  return status === 'ok' ? null : String(error ?? 'it refuses, and does not say why');
+}

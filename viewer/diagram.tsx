@@ -1,0 +1,187 @@
+/**
+ * The interactive diagram: a canvas, with the names of lanes and members beside it. The names are
+ * DOM elements, so that they can be clicked and read by screen readers.
+ */
+import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { type Action, KEYS } from './actions.ts';
+import { Canvas } from './canvas.tsx';
+import { drawDiagram } from './draw.ts';
+import { MANY_FRAMES } from './draw-frames.ts';
+import type { FilteredModel } from './filtered-model.ts';
+import { listenToGestures } from './gestures.ts';
+import { heightOf, layoutOf, memberLines, type Strip } from './layout.ts';
+import type { ModelIndex } from './model-index.ts';
+import { lineText } from './sentences.ts';
+import { panSpan, type Span, zoomSpan } from './span.ts';
+import type { Surface } from './surface.ts';
+import type { Theme } from './theme.ts';
+import { timeText } from './times.ts';
+
+interface Props {
+  readonly data: ModelIndex;
+  readonly shown: FilteredModel;
+  readonly theme: Theme;
+  readonly view: Span;
+  /** The selected line, or -1. */
+  readonly line: number;
+  readonly widthPx: number;
+  onAct(action: Action): void;
+  onShow(view: Span): void;
+  onChoose(line: number): void;
+}
+
+/** What is under the pointer. */
+interface Pointed {
+  readonly x: number;
+  readonly y: number;
+  readonly time: string;
+  readonly tooltip: string | null;
+}
+
+export function Diagram(props: Props) {
+  const { data, shown, theme, view, line, widthPx } = props;
+  const [folded, setFolded] = useState<ReadonlySet<string>>(new Set<string>());
+  const [pointed, setPointed] = useState<Pointed | null>(null);
+  const surface = useRef<Surface | null>(null);
+  const stage = useRef<HTMLDivElement>(null);
+  const strips = useMemo(() => layoutOf(data, folded, shown.members), [data, folded, shown]);
+  const lines = useMemo(() => memberLines(strips, shown.members), [strips, shown]);
+  const frames = useMemo(() => shown.framesWithin(view), [shown, view]);
+  const draw = useCallback(
+    (next: Surface) => {
+      surface.current = next;
+      drawDiagram({ surface: next, theme, data, shown, view, lines }, strips, frames, line);
+    },
+    [theme, data, shown, view, lines, strips, frames, line],
+  );
+
+  const pointAt = (event: MouseEvent): Pointed | null => {
+    const box = stage.current!.getBoundingClientRect();
+    const [x, y] = [event.clientX - box.left, event.clientY - box.top];
+    if (surface.current === null) return null;
+    const hit = surface.current.find(x, y);
+    const tooltip = hit && (hit.tooltip === '' ? lineText(data, hit.line) : hit.tooltip);
+    const stepMs = Math.min(100, (view.toMs - view.fromMs) / 1000);
+    return {
+      x,
+      y,
+      time: timeText(surface.current.timeAt(x), data.model.offsetMs, stepMs),
+      tooltip,
+    };
+  };
+  const press = (event: PointerEvent) => {
+    const box = stage.current!.getBoundingClientRect();
+    const [x, y] = [event.clientX - box.left, event.clientY - box.top];
+    const hit = surface.current?.find(x, y);
+    if (hit && hit.line >= 0) props.onChoose(hit.line);
+    else if (surface.current) props.onChoose(data.lineAt(surface.current.timeAt(x)));
+    // Touch screens have no hover.
+    if (event.pointerType === 'touch') setPointed(pointAt(event));
+  };
+  // A ref gives the gesture listeners the latest props without rebinding them on each render.
+  const newest = useRef({ press, pointAt, props });
+  newest.current = { press, pointAt, props };
+  useLayoutEffect(
+    () =>
+      listenToGestures(stage.current!, {
+        onHover: (event) => setPointed(event && newest.current.pointAt(event)),
+        onDrag: (byPx) => {
+          const { widthPx: width, view: now, onShow } = newest.current.props;
+          setPointed(null);
+          onShow(panSpan(now, -byPx / Math.max(1, width)));
+        },
+        onZoom: (factor, x) => {
+          const { view: now, onShow } = newest.current.props;
+          onShow(zoomSpan(now, factor, surface.current?.timeAt(x) ?? now.fromMs));
+        },
+        onPress: (event) => newest.current.press(event),
+      }),
+    [],
+  );
+
+  const fold = (id: string) => {
+    const next = new Set(folded);
+    if (!next.delete(id)) next.add(id);
+    setFolded(next);
+  };
+  return (
+    <div class="v-wide">
+      <Gutter data={data} strips={strips} lines={lines} onFold={fold} />
+      <div
+        class="v-stretch v-stage"
+        ref={stage}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: keys move it through time
+        tabIndex={0}
+        role="application"
+        aria-label="Picture: lanes and frames over time"
+        aria-describedby="v-keys"
+        onDblClick={() => props.onAct('closer')}
+        onKeyDown={(event) => {
+          const action = KEYS[event.key];
+          if (action === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+          event.preventDefault();
+          props.onAct(action);
+        }}
+      >
+        <Canvas view={view} widthPx={widthPx} heightPx={heightOf(strips)} draw={draw} />
+        {frames.length > MANY_FRAMES && (
+          <p class="v-many">
+            Too many frames for arrows: blue bars show how many were sent, red ones how many were
+            lost. Zoom in to see each.
+          </p>
+        )}
+        {pointed !== null && <Pointer {...pointed} widthPx={widthPx} />}
+      </div>
+    </div>
+  );
+}
+
+function Pointer({ x, y, time, tooltip, widthPx }: Pointed & { readonly widthPx: number }) {
+  const side = x > widthPx / 2 ? { right: `${widthPx - x + 10}px` } : { left: `${x + 14}px` };
+  return (
+    <>
+      <div class="v-hover" style={{ left: `${x}px` }}>
+        <span style={{ top: `${Math.max(0, y - 26)}px` }}>{time}</span>
+      </div>
+      {tooltip !== null && (
+        <div class="v-tip" role="tooltip" style={{ ...side, top: `${y + 18}px` }}>
+          {tooltip}
+        </div>
+      )}
+    </>
+  );
+}
+
+interface GutterProps {
+  readonly data: ModelIndex;
+  readonly strips: readonly Strip[];
+  readonly lines: readonly (number | null)[];
+  onFold(id: string): void;
+}
+
+function Gutter({ data, strips, lines, onFold }: GutterProps) {
+  return (
+    <div class="v-gutter">
+      {strips.map(({ id, title, help, topPx, heightPx, folded, sort }) => (
+        <button
+          key={id}
+          type="button"
+          class={sort === 'members' ? 'v-lane v-lines' : 'v-lane'}
+          title={help}
+          style={{ top: `${topPx}px`, height: sort === 'members' ? 'auto' : `${heightPx}px` }}
+          aria-expanded={!folded}
+          onClick={() => onFold(id)}
+        >
+          {title}
+        </button>
+      ))}
+      {data.model.members.map(({ id }, member) =>
+        lines[member] == null ? null : (
+          <span key={id} class="v-member" style={{ top: `${lines[member]}px` }}>
+            {id}
+          </span>
+        ),
+      )}
+    </div>
+  );
+}
