@@ -3,9 +3,8 @@
  */
 
 import { InvalidArgumentError } from 'commander';
-import { MAX_BODY_SPEED } from '../firmware/config/defaults.ts';
-import { parseBrokerUrl } from '../firmware/mqtt/broker-url.ts';
-import type { Shard } from '../sim/campaign/shard.ts';
+import { MAX_BODY_SPEED, parseBrokerUrl } from '../firmware/config/choices.ts';
+import type { Shard } from '../sim/campaign/index.ts';
 import { durationAmbiguity, parseDuration, parseTime } from '../src/runtime/duration.ts';
 import { EXIT, ExitError } from './errors.ts';
 

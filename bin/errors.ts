@@ -1,11 +1,14 @@
 /** Maps each kind of error to its exit code and message, for all commands. */
 
 import { getSystemErrorMessage } from 'node:util';
-import { ConfigError } from '../firmware/config/config-error.ts';
-import { BoardError } from '../firmware/platform/board-error.ts';
-import { journalText, writesToJournal } from '../firmware/platform/journal.ts';
-import { UserError } from '../firmware/platform/user-error.ts';
-import { StoreError } from '../firmware/store/store-error.ts';
+import {
+  BoardError,
+  ConfigError,
+  journalText,
+  StoreError,
+  UserError,
+  writesToJournal,
+} from '../firmware/index.ts';
 import { plainLines } from '../src/runtime/plain-text.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
 

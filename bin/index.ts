@@ -5,25 +5,34 @@
  */
 
 import { join } from 'node:path';
-import type { JoinRobotOptions } from '../firmware/library/join-swarm.ts';
-import type { SwarmPad } from '../firmware/library/join-swarm-as-pad.ts';
-import type { JoinOptions } from '../firmware/library/member.ts';
-import type { SwarmRobot } from '../firmware/library/robot.ts';
+import type {
+  JoinOptions,
+  JoinRobotOptions,
+  SwarmPad,
+  SwarmRobot,
+} from '../firmware/library/index.ts';
 import { pinnedRuntime, tooOld } from './runtime.js';
 
-export type { JoinRobotOptions } from '../firmware/library/join-swarm.ts';
-export type { Power, SwarmPad } from '../firmware/library/join-swarm-as-pad.ts';
-export type { JoinEnd, JoinOptions } from '../firmware/library/member.ts';
-export type { RobotStop, RobotTask, SwarmRobot, Turn } from '../firmware/library/robot.ts';
-export { version } from '../firmware/platform/manifest.ts';
+export { version } from '../firmware/index.ts';
+export type {
+  JoinEnd,
+  JoinOptions,
+  JoinRobotOptions,
+  Power,
+  RobotStop,
+  RobotTask,
+  SwarmPad,
+  SwarmRobot,
+  Turn,
+} from '../firmware/library/index.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
-export type { CommandReply } from '../firmware/telemetry/command.ts';
+export type { CommandReply } from '../firmware/telemetry/index.ts';
 /** Published at `roost/SWARM/robots/ID/state`, and likewise for pads. Fields may be missing. */
 export type { MemberState } from '../monitor/view/telemetry.ts';
 /** Printed by `roost top --json`, and returned by a monitor for `GET /api/state`. */
 export type { SwarmView } from '../monitor/view/view.ts';
 /** Printed by `roost sim --json`. */
-export type { Summary as SimulationSummary } from '../sim/campaign/summary.ts';
+export type { Summary as SimulationSummary } from '../sim/campaign/index.ts';
 /** The VERB of a command. */
 export type { OrderName as CommandVerb } from '../src/roles/orders.ts';
 /** Published at `roost/SWARM/robots/ID/event`, and likewise for pads. Also a line of a trace. */
@@ -32,13 +41,13 @@ export type { TraceRecord as MemberEvent } from '../src/runtime/trace.ts';
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
   requireSupportedNode();
-  return (await import('../firmware/library/join-swarm.ts')).joinSwarm(options);
+  return (await import('../firmware/library/index.ts')).joinSwarm(options);
 }
 
 /** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
 export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
   requireSupportedNode();
-  return (await import('../firmware/library/join-swarm-as-pad.ts')).joinSwarmAsPad(options);
+  return (await import('../firmware/library/index.ts')).joinSwarmAsPad(options);
 }
 
 /**

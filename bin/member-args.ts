@@ -3,7 +3,7 @@
  * commander. Anything unusual or invalid is left to the full parser (bin/program.ts).
  */
 
-import { LOG_LEVELS, type LogLevel } from '../firmware/platform/log.ts';
+import { LOG_LEVELS, type LogLevel } from '../firmware/index.ts';
 import type { MemberCommand } from './commands/robot/action.ts';
 
 /** Returns null if the arguments need the full parser. */

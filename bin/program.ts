@@ -5,7 +5,7 @@
  */
 
 import { Command, Option } from 'commander';
-import { version } from '../firmware/platform/manifest.ts';
+import { version } from '../firmware/index.ts';
 import { withDashHint } from './arguments.ts';
 import { addBenchCommand } from './commands/bench/options.ts';
 import { addBoardCommand } from './commands/board/options.ts';

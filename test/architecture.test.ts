@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ROOMS, violationsOf } from './support/architecture.ts';
+import { LAYERS, violationsOf } from './support/architecture.ts';
 import { blankNonCode, importsOf } from './support/source-text.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -21,12 +21,12 @@ function sourcesOf(folder: string): string[] {
         .sort()
     );
   } catch {
-    return []; // a room that is still to be built
+    return []; // a layer that is still to be built
   }
 }
 
-describe('the arrows between the rooms', () => {
-  const folders = [...new Set(Object.keys(ROOMS).map((name) => name.split('/')[0]!))];
+describe('the import rules', () => {
+  const folders = [...new Set(Object.keys(LAYERS).map((name) => name.split('/')[0]!))];
   test.each(folders)('%s', (folder) => {
     const found = sourcesOf(folder).flatMap((path) =>
       violationsOf(path, readFileSync(join(root, path), 'utf8')),
@@ -34,7 +34,7 @@ describe('the arrows between the rooms', () => {
     expect(found.join('\n')).toBe('');
   });
 
-  test('the rooms that must exist have sources', () => {
+  test('the layers that must exist have sources', () => {
     for (const folder of ['src/protocol', 'src/wire', 'src/runtime', 'firmware', 'test']) {
       expect(sourcesOf(folder), folder).not.toEqual([]);
     }
@@ -44,7 +44,7 @@ describe('the arrows between the rooms', () => {
 describe('the checker finds', () => {
   const cases: readonly [what: string, path: string, text: string, violation: RegExp][] = [
     [
-      'an arrow against the direction',
+      'an import against the direction',
       'src/protocol/token.ts',
       "import type { Frame } from '../wire/frame.ts';",
       /^src\/protocol\/token\.ts:1: src\/protocol may not import src\/wire/,
@@ -56,14 +56,14 @@ describe('the checker finds', () => {
       /src\/roles\/robot\.ts:3: src\/roles may not import src\/runtime/,
     ],
     [
-      'a way round the front door',
+      'a bypassed entry point',
       'src/wire/a.ts',
       "import { x } from '../protocol/a.ts'",
-      /behind a door: import src\/protocol\/index\.ts/,
+      /internal to src\/protocol/,
     ],
     ['wire -> roles', 'src/wire/a.ts', "export * from '../roles/body.ts'", /src\/roles/],
     ['src -> firmware', 'src/runtime/a.ts', "await import('../../firmware/a.ts')", /firmware/],
-    ['src -> a folder of no room', 'src/runtime/a.ts', "import '../helpers.ts'", /in no room/],
+    ['src -> a folder of no layer', 'src/runtime/a.ts', "import '../helpers.ts'", /in no layer/],
     ['hardware -> firmware', 'hardware/a.ts', "import x from '../firmware/a.ts'", /firmware/],
     ['hardware -> sim', 'hardware/a.ts', 'import x from "../sim/a.ts"', /sim/],
     ['sim -> firmware', 'sim/a.ts', "import x from '../firmware/a.ts'", /firmware/],
@@ -71,6 +71,15 @@ describe('the checker finds', () => {
     ['a board -> drivers', 'hardware/board/a.ts', "import x from '../virtual.ts'", /may not/],
     ['a board -> src', 'hardware/board/a.ts', "import x from '../../src/wire/a.ts'", /src/],
     ['a board with a clock', 'hardware/board/a.ts', 'Date.now()', /'Date'/],
+    ['firmware -> tools', 'firmware/a.ts', "import '../tools/a.ts'", /may not import tools/],
+    ['monitor -> tools', 'monitor/host/a.ts', "import '../../tools/a.ts'", /may not import tools/],
+    [
+      'an internal of firmware',
+      'tools/a.ts',
+      "import '../firmware/mqtt/a.ts'",
+      /internal to firmware/,
+    ],
+    ['an internal of sim', 'bin/a.ts', "await import('../sim/file/a.ts')", /internal to sim/],
     ['firmware -> bin', 'firmware/a.ts', "import x from '../bin/a.ts'", /bin/],
     ['firmware -> test', 'firmware/a.ts', "import x from '../test/support/a.ts'", /test/],
     ['scripts -> firmware', 'scripts/a.ts', "import x from '../firmware/a.ts'", /firmware/],
@@ -97,7 +106,7 @@ describe('the checker finds', () => {
     ['code in a template', 'src/wire/a.ts', 'const s = `at $' + '{Date.now()}`;', /'Date'/],
     ['a silenced checker', 'src/wire/a.ts', '// @ts-expect-error', /ts-expect-error/],
     ['a global made up', 'src/wire/a.ts', 'declare const foo: any;', /declare/],
-    ['a file of no room', 'helpers/a.ts', '', /belongs to no room/],
+    ['a file of no layer', 'helpers/a.ts', '', /belongs to no layer/],
     ['the viewer -> sim', 'viewer/a.tsx', "import x from '../sim/a.ts'", /viewer may not/],
     ['page -> hub', 'monitor/page/a.tsx', "import x from '../hub/a.ts'", /may not import monitor /],
     ['page -> src', 'monitor/page/a.tsx', "import x from '../../src/wire/a.ts'", /src\/wire/],
@@ -113,19 +122,15 @@ describe('the checker finds', () => {
   });
 
   test.each<[what: string, path: string, text: string]>([
-    ['the arrows as drawn', 'src/wire/a.ts', "import '../protocol/index.ts';\nimport 'cbor-x';"],
-    [
-      'a test of what is behind a door',
-      'test/src/protocol/a.ts',
-      "import '../../src/protocol/a.ts'",
-    ],
+    ['permitted imports', 'src/wire/a.ts', "import '../protocol/index.ts';\nimport 'cbor-x';"],
+    ['a test of an internal file', 'test/src/protocol/a.ts', "import '../../src/protocol/a.ts'"],
     ['runtime -> all of src', 'src/runtime/a.ts', "import '../wire/a.ts'; import '../roles/a.ts'"],
     ['firmware -> hardware', 'firmware/a/b.ts', "import '../../hardware/a.ts'; import 'mqtt'"],
     ['drivers -> boards', 'hardware/a/b.ts', "import '../board/a.ts'; import 'johnny-five'"],
     ['firmware -> boards', 'firmware/a/b.ts', "import '../../hardware/board/a.ts'"],
     ['sim -> boards', 'sim/a/b.ts', "import '../../hardware/board/a.ts'"],
     ['boards -> zod', 'hardware/board/a.ts', "import * as z from 'zod';"],
-    ['bin -> firmware, lazily', 'bin/a.ts', "await import('../firmware/a.ts')"],
+    ['bin -> firmware, lazily', 'bin/a.ts', "await import('../firmware/mqtt/index.ts')"],
     ['a page of views', 'monitor/page/a.tsx', "import '../view/a.ts'; import 'preact'; './a.css'"],
     ['a style', 'monitor/page/a.css', '/* no url() here */\na { color: var(--ink) }'],
     ['the build of the page', 'monitor/page/build.ts', "import 'node:fs'; await import('vite')"],

@@ -1,6 +1,6 @@
 /** Formats commands that the user can paste into a shell. */
 
-import { onFile, quoted } from '../../firmware/platform/shell-word.ts';
+import { onFile, quoted } from '../../firmware/index.ts';
 
 export { onFile, quoted };
 

@@ -3,9 +3,9 @@
  * pad.
  */
 
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { loadKeyFile } from '../../firmware/member/start-keys.ts';
-import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { nodeCrypto } from '../../firmware/index.ts';
+import { loadKeyFile } from '../../firmware/member/index.ts';
 import { memberCount, memberId, type Roster } from '../../src/protocol/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';

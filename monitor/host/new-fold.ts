@@ -3,13 +3,11 @@
  * members and the alarm thresholds.
  */
 
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { monotonicClock } from '../../firmware/platform/clock.ts';
-import { version } from '../../firmware/platform/manifest.ts';
-import { sharedProfile } from '../../firmware/radio/radio-fit.ts';
-import { transportOf } from '../../firmware/radio/transports.ts';
-import { reportTimes } from '../../firmware/telemetry/reports/times.ts';
-import { resumesWithinMs } from '../../sim/checks/resumption.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { monotonicClock, version } from '../../firmware/index.ts';
+import { sharedProfile, transportOf } from '../../firmware/radio/index.ts';
+import { reportTimes } from '../../firmware/telemetry/index.ts';
+import { resumesWithinMs } from '../../sim/checks/index.ts';
 import { allRobots, memberCount } from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';

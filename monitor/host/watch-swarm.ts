@@ -1,11 +1,15 @@
 /** Builds the view of a swarm from its topics, for commands that run without a hub. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
-import { type BrokerLink, openBrokerLink } from '../../firmware/mqtt/broker-link.ts';
-import { UserError } from '../../firmware/platform/user-error.ts';
-import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { UserError } from '../../firmware/index.ts';
+import {
+  type BrokerLink,
+  brokerCredentials,
+  MONITOR_USER,
+  openBrokerLink,
+} from '../../firmware/mqtt/index.ts';
+import { telemetryUrl } from '../../firmware/telemetry/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';

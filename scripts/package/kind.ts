@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { pageScript } from '../../sim/report/script.ts';
+import { pageScript } from '../../sim/report/index.ts';
 import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
 import { ASSETS, BUILDER, type BundleKind } from '../../tools/flash/build/kinds.ts';
 

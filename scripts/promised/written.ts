@@ -5,15 +5,11 @@ import { join } from 'node:path';
 import type { Argument, Command, Option } from 'commander';
 import { EXIT } from '../../bin/errors.ts';
 import { buildProgram } from '../../bin/program.ts';
-import { boardSchemaJson } from '../../firmware/config/board-schema.ts';
-import { schemaJson } from '../../firmware/config/file-schema.ts';
-import { VDA_VERSIONS } from '../../firmware/config/swarm-config.ts';
-import { discoveryOf } from '../../firmware/telemetry/home-assistant/discovery.ts';
-import { commandTopic } from '../../firmware/telemetry/topics.ts';
-import { vdaTopics } from '../../firmware/telemetry/vda5050/topics.ts';
-import { UPDATE_TOPICS, updateTopic } from '../../firmware/update/topics.ts';
+import { boardSchemaJson, schemaJson, VDA_VERSIONS } from '../../firmware/config/index.ts';
+import { commandTopic, discoveryOf, vdaTopics } from '../../firmware/telemetry/index.ts';
+import { UPDATE_TOPICS, updateTopic } from '../../firmware/update/index.ts';
 import { acknowledgementTopic } from '../../monitor/ingest/topic.ts';
-import { scenarioSchemaJson } from '../../sim/file/schema.ts';
+import { scenarioSchemaJson } from '../../sim/file/index.ts';
 import { ORDER_NAMES } from '../../src/roles/orders.ts';
 
 export function writtenPromises(): string[] {

@@ -3,19 +3,22 @@
  * error that lists every problem.
  */
 
-import { ConfigError, problemText } from '../../firmware/config/config-error.ts';
-import { chargingOf } from '../../firmware/config/defaults.ts';
-import { locate, withCause, withoutReported } from '../../firmware/config/finding.ts';
-import { isMapping } from '../../firmware/config/path.ts';
-import type { Setting } from '../../firmware/config/settings.ts';
-import { checkAgainst } from '../../firmware/config/shape.ts';
+import type { Setting } from '../../firmware/config/index.ts';
 import {
+  chargingFractions,
+  chargingOf,
+  checkAgainst,
   type FileHints,
+  isMapping,
+  locate,
   parseSource,
+  problemText,
   readSource,
   type Source,
-} from '../../firmware/config/source.ts';
-import { chargingFractions } from '../../firmware/config/validate.ts';
+  withCause,
+  withoutReported,
+} from '../../firmware/config/index.ts';
+import { ConfigError } from '../../firmware/index.ts';
 import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { type FaultName, faultsOf, type ScenarioEvent } from '../faults/faults.ts';

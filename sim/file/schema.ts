@@ -4,8 +4,7 @@
  */
 
 import * as z from 'zod';
-import { swarmSchema } from '../../firmware/config/schema.ts';
-import { jsonSchemaText } from '../../firmware/config/schema-json.ts';
+import { jsonSchemaText, swarmSchema } from '../../firmware/config/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import * as fields from '../scenario/fields.ts';

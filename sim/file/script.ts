@@ -3,10 +3,16 @@
  * that error messages fit what the author meant.
  */
 
-import type { Finding } from '../../firmware/config/finding.ts';
-import { suggestion } from '../../firmware/config/nearest.ts';
-import { describe, isMapping, type Path, pathText, valueAt } from '../../firmware/config/path.ts';
-import { checkAgainst } from '../../firmware/config/shape.ts';
+import { suggestion } from '../../firmware/config/choices.ts';
+import type { Finding } from '../../firmware/config/index.ts';
+import {
+  checkAgainst,
+  describe,
+  isMapping,
+  type Path,
+  pathText,
+  valueAt,
+} from '../../firmware/config/index.ts';
 import {
   isFrameFaultName,
   EVENT_NAMES as NAMES,

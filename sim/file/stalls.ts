@@ -1,7 +1,7 @@
 /** The `stalls` setting of a scenario file: schema, conversion and validation. */
 
 import * as z from 'zod';
-import type { Finding } from '../../firmware/config/finding.ts';
+import type { Finding } from '../../firmware/config/index.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { WIFI_STALLS } from '../../src/radio/profiles.ts';
 import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';

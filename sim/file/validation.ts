@@ -4,10 +4,13 @@
  */
 
 import type * as z from 'zod';
-import { timingWith } from '../../firmware/config/defaults.ts';
-import type { Finding } from '../../firmware/config/finding.ts';
-import { valueAt } from '../../firmware/config/path.ts';
-import { validateCharging, validateTimes } from '../../firmware/config/validate.ts';
+import type { Finding } from '../../firmware/config/index.ts';
+import {
+  timingWith,
+  validateCharging,
+  validateTimes,
+  valueAt,
+} from '../../firmware/config/index.ts';
 import { MAX_PADS, type Timing } from '../../src/protocol/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';

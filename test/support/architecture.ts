@@ -1,24 +1,24 @@
 /**
- * The arrows between the rooms (docs: architecture), as a table, and what checks a file
- * against them.
+ * The import rules between Roost's layers (docs/inside/code.md), and the checker that applies them.
  *
- * Arrows that nobody checks are drawn anew by every hurried change. What the type checker
- * sees anyway (a global that src has no types for) is checked here too, because a stray
- * declaration or an `any` would hide it from the type checker.
+ * Banned globals are checked here as well as by the compiler, because a stray declaration or an
+ * `any` would hide them from the compiler. Biome checks for import cycles.
  */
 
 import { posix } from 'node:path';
 import { blankNonCode, importsOf, lineOf } from './source-text.ts';
 
-interface Room {
-  /** Rooms that its files may import, besides itself. */
+interface Layer {
+  /** The other layers that this layer may import. */
   readonly imports: readonly string[];
-  /** Packages and node: modules that its files may import. */
+  /** The packages and node: modules that this layer may import. */
   readonly packages: 'any' | readonly string[];
-  /** Platform-free: no clock, chance or outside world. */
+  /** The layer uses no clock, random source or I/O. */
   readonly pure: boolean;
-  /** The one file of it that others may import, its own tests apart; left out where they may import any. */
-  readonly door?: string;
+  /** The only files that other layers may import. Without it, they may import any file. */
+  readonly entryPoint?: RegExp;
+  /** The layers that may bypass the entry points. */
+  readonly openTo?: readonly string[];
 }
 
 const SRC = ['src/protocol', 'src/radio', 'src/roles', 'src/wire', 'src/runtime'];
@@ -33,45 +33,58 @@ const PARTS = [...SRC, 'hardware', 'firmware', 'viewer', 'sim', 'monitor'];
 
 const pure = { pure: true, packages: [] } as const;
 const part = { pure: false, packages: 'any' } as const;
-const tool = { pure: false, packages: 'any' } as const;
+/** Tests and benchmarks exercise single parts, so they may import internal files. */
+const withEntryPoints = {
+  entryPoint: /\/index\.ts$|^firmware\/config\/choices\.ts$/,
+  openTo: ['test', 'bench'],
+} as const;
 
-/** Who may import whom. The longest room that a path starts with counts. */
-export const ROOMS: Readonly<Record<string, Room>> = {
-  'src/protocol': { ...pure, imports: [], door: 'src/protocol/index.ts' },
+/** A file belongs to the layer with the longest matching path. */
+export const LAYERS: Readonly<Record<string, Layer>> = {
+  'src/protocol': {
+    ...pure,
+    imports: [],
+    entryPoint: /^src\/protocol\/index\.ts$/,
+    openTo: ['test/src/protocol'],
+  },
   'src/radio': { ...pure, imports: ['src/protocol'] },
   'src/roles': { ...pure, imports: ['src/protocol'] },
   'src/wire': { ...pure, imports: ['src/protocol'], packages: ['cbor-x'] },
   'src/runtime': { ...pure, imports: SRC },
-  // Boards as data: what drives real ones, computes virtual ones and draws wires goes by it.
+  // Board descriptions, shared by the drivers, the emulator and the wiring pictures.
   'hardware/board': { ...pure, packages: ['zod'], imports: [] },
   hardware: { ...part, imports: [...SRC, 'hardware/board'] },
-  firmware: { ...part, imports: [...SRC, 'hardware'] },
+  firmware: { ...part, ...withEntryPoints, imports: [...SRC, 'hardware'] },
   // Runs on the administrator's computer. Only the command line uses it.
   tools: { ...part, imports: [...SRC, 'hardware', 'firmware'] },
-  // Traces in a browser, for reports of the simulator and the monitor's page: neither may need the other for it.
+  // The trace viewer, shared by simulator reports and the monitor page.
   viewer: { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
-  sim: { ...part, imports: [...SRC, 'hardware/board', 'viewer'] },
-  // Scenarios as files: by the words of the simulator, and read as swarm.yaml is.
-  'sim/file': { ...part, imports: [...SRC, 'hardware/board', 'firmware', 'sim'] },
-  // What is known of a swarm: computed in the hub and in the terminal, read in the browser.
+  sim: { ...part, ...withEntryPoints, imports: [...SRC, 'hardware/board', 'viewer'] },
+  // Scenario files use the same YAML reader as swarm.yaml.
+  'sim/file': {
+    ...part,
+    ...withEntryPoints,
+    imports: [...SRC, 'hardware/board', 'firmware', 'sim'],
+  },
+  // The state of a swarm: computed in the hub and the terminal, displayed in the browser.
   'monitor/view': { ...pure, imports: SRC },
-  // Runs in a browser: it gets what the hub tells, and nothing else.
+  // Runs in a browser, and gets all its data from the hub.
   'monitor/page': { ...part, packages: PAGE_PACKAGES, imports: ['monitor/view', 'viewer'] },
-  // Runs in Node, and makes files of the page. The page itself may not import it.
+  // Builds the page in Node.js. The page may not import it.
   'monitor/page/build.ts': { ...part, imports: [] },
-  // A monitor on this machine: its broker, its files, its keys.
+  // Connects the monitor to a broker, files and keys.
   'monitor/host': { ...part, imports: PARTS },
   monitor: { ...part, imports: [...SRC, 'monitor/view'] },
   bin: { ...part, imports: [...PARTS, 'tools'] },
-  bench: { ...tool, imports: [...PARTS, 'tools', 'bin', 'test'] },
-  test: { ...tool, imports: [...PARTS, 'tools', 'bin', 'bench', 'scripts'] },
-  scripts: { ...tool, imports: ['bin', 'scripts/package', 'scripts/promised'] },
-  // What npm gets.
-  'scripts/package': { ...tool, imports: [...PARTS, 'tools'] },
-  // Looks at all that outsiders see.
-  'scripts/promised': { ...tool, imports: [...PARTS, 'tools', 'bin'] },
-  // As users write them: nothing but the package.
-  examples: { ...tool, imports: [] },
+  bench: { ...part, imports: [...PARTS, 'tools', 'bin', 'test'] },
+  test: { ...part, imports: [...PARTS, 'tools', 'bin', 'bench', 'scripts'] },
+  scripts: { ...part, imports: ['bin', 'scripts/package', 'scripts/promised'] },
+  // Builds the npm package.
+  'scripts/package': { ...part, imports: [...PARTS, 'tools'] },
+  // Collects the public names.
+  'scripts/promised': { ...part, imports: [...PARTS, 'tools', 'bin'] },
+  // Like a user's program, an example imports only the package.
+  examples: { ...part, imports: [] },
 };
 
 const BANNED: readonly { readonly pattern: RegExp; readonly use: string }[] = [
@@ -79,7 +92,7 @@ const BANNED: readonly { readonly pattern: RegExp; readonly use: string }[] = [
   { pattern: /\bMath\s*(?:\.\s*random\b|\[)/g, use: 'the Random port' },
   { pattern: /=\s*Math\b(?!\s*\.)/g, use: 'Math by its full name' },
   { pattern: /(?<![.\w$])performance\b/g, use: 'the Clock port' },
-  { pattern: /(?<![.\w$])(?:set|clear)(?:Timeout|Interval|Immediate)\b/g, use: 'the Alarm port' },
+  { pattern: /(?<![.\w$])(?:set|clear)(?:Timeout|Interval|Immediate)\b/g, use: 'the Timer port' },
   { pattern: /(?<![.\w$])queueMicrotask\b/g, use: 'an output of the step' },
   { pattern: /(?<![.\w$])process\b/g, use: 'an argument' },
   { pattern: /(?<![.\w$])console\b/g, use: 'an output of the step' },
@@ -94,60 +107,64 @@ const BANNED: readonly { readonly pattern: RegExp; readonly use: string }[] = [
   { pattern: /\bdeclare\s+(?:global|const|let|var|function)\b/g, use: 'an import' },
 ];
 
-/** The room of a path from the root of the repository, or null. A file may be a room by itself. */
-export function roomOf(path: string): string | null {
-  const names = Object.keys(ROOMS).filter((name) => path === name || path.startsWith(`${name}/`));
+/** The layer of a path relative to the repository, or null. A layer may be a single file. */
+export function layerOf(path: string): string | null {
+  const names = Object.keys(LAYERS).filter((name) => path === name || path.startsWith(`${name}/`));
   return names.sort((a, b) => b.length - a.length)[0] ?? null;
 }
 
-/** What is wrong with a file, each as `path:line: what, and what instead`. */
+/** The violations in a file, each as `path:line: problem; fix`. */
 export function violationsOf(path: string, text: string): string[] {
-  const name = roomOf(path);
-  const room = name === null ? undefined : ROOMS[name];
-  if (name === null || room === undefined) {
-    return [`${path}:1: belongs to no room; put it into one of ${Object.keys(ROOMS).join(', ')}`];
+  const name = layerOf(path);
+  const layer = name === null ? undefined : LAYERS[name];
+  if (name === null || layer === undefined) {
+    return [`${path}:1: belongs to no layer; put it into one of ${Object.keys(LAYERS).join(', ')}`];
   }
   const found: string[] = path.endsWith('.css') ? foreignIn(path, text) : [];
   for (const { specifier, line } of path.endsWith('.css') ? [] : importsOf(text)) {
-    const problem = importProblem(path, name, room, specifier);
+    const problem = importProblem(path, name, layer, specifier);
     if (problem !== null) found.push(`${path}:${line}: ${problem}`);
   }
-  if (room.pure) found.push(...impurities(path, text));
+  if (layer.pure) found.push(...impurities(path, text));
   return found;
 }
 
-/** A style may draw on nothing that the hub does not serve, and not pull in others past the bundler. */
+/** A style sheet may not load external resources or bypass the bundler. */
 function foreignIn(path: string, text: string): string[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, (comment) => comment.replace(/[^\n]/g, ' '));
   return [...code.matchAll(/@import\b|\burl\(|https?:/g)].map(
-    (match) => `${path}:${lineOf(code, match.index)}: '${match[0]}': a style stands by itself`,
+    (match) =>
+      `${path}:${lineOf(code, match.index)}: '${match[0]}': a style sheet may not load other files`,
   );
 }
 
 function importProblem(
   path: string,
   name: string,
-  room: Room,
+  layer: Layer,
   specifier: string | null,
 ): string | null {
   if (specifier === null) {
-    return room.pure ? 'imports a computed name; name the module' : null;
+    return layer.pure ? 'imports a computed name; name the module' : null;
   }
   if (!specifier.startsWith('.') && !specifier.startsWith('/')) {
-    if (room.packages === 'any' || room.packages.includes(specifier)) return null;
+    if (layer.packages === 'any' || layer.packages.includes(specifier)) return null;
     return `${name} may not import the package '${specifier}'`;
   }
   const target = posix.join(posix.dirname(path), specifier);
-  const targetRoom = roomOf(target);
-  if (targetRoom === name) return null;
-  if (targetRoom === null) {
-    return room.pure ? `${name} may not import ${target}, which is in no room` : null;
+  const targetLayer = layerOf(target);
+  if (targetLayer === name) return null;
+  if (targetLayer === null) {
+    return layer.pure ? `${name} may not import ${target}, which is in no layer` : null;
   }
-  const allowed = room.imports.some((other) => target.startsWith(`${other}/`));
-  if (!allowed) return `${name} may not import ${targetRoom} ('${specifier}')`;
-  const door = ROOMS[targetRoom]?.door ?? target;
-  const isOwnTest = path.startsWith(`test/${targetRoom}/`);
-  return target === door || isOwnTest ? null : `'${specifier}' is behind a door: import ${door}`;
+  const allowed = layer.imports.some((other) => target.startsWith(`${other}/`));
+  if (!allowed) return `${name} may not import ${targetLayer} ('${specifier}')`;
+  const { entryPoint, openTo = [] } = LAYERS[targetLayer]!;
+  // sim/file is a layer of its own only for its imports; it is still part of the simulator.
+  const isInside = path.startsWith('sim/') && target.startsWith('sim/');
+  if (isInside || openTo.some((folder) => path.startsWith(`${folder}/`))) return null;
+  if (entryPoint === undefined || entryPoint.test(target)) return null;
+  return `'${specifier}' is internal to ${targetLayer}: import it through an index.ts`;
 }
 
 function impurities(path: string, text: string): string[] {

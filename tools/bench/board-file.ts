@@ -5,10 +5,13 @@
 
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { configError } from '../../firmware/config/config-error.ts';
-import { type BoardRole, isShippedBoard } from '../../firmware/config/default-boards.ts';
-import type { Path } from '../../firmware/config/path.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
+import type { Path } from '../../firmware/config/index.ts';
+import {
+  type BoardRole,
+  configError,
+  isShippedBoard,
+  shownPath,
+} from '../../firmware/config/index.ts';
 import { writeBoardNumber } from './board-writer.ts';
 
 export interface BoardFileRef {

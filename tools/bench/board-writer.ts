@@ -6,15 +6,23 @@
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { isScalar, parseDocument } from 'yaml';
-import { parseBoard } from '../../firmware/config/board-file.ts';
-import { configError } from '../../firmware/config/config-error.ts';
-import { type BoardRole, isShippedBoard } from '../../firmware/config/default-boards.ts';
-import { type Path, pathText } from '../../firmware/config/path.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import { textOf } from '../../firmware/config/text/read-file.ts';
-import { type FileLayer, systemFiles } from '../../firmware/store/files.ts';
-import { replaceFile } from '../../firmware/store/replace-file.ts';
-import { describeFileError, StoreError } from '../../firmware/store/store-error.ts';
+import {
+  type BoardRole,
+  configError,
+  isShippedBoard,
+  type Path,
+  parseBoard,
+  pathText,
+  shownPath,
+  textOf,
+} from '../../firmware/config/index.ts';
+import { StoreError } from '../../firmware/index.ts';
+import {
+  describeFileError,
+  type FileLayer,
+  replaceFile,
+  systemFiles,
+} from '../../firmware/store/index.ts';
 
 /** Preserved, because some editors recognize UTF-8 only by this mark. */
 const UTF8_MARK = Buffer.from('\uFEFF');

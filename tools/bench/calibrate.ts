@@ -3,7 +3,7 @@
  * reference: a voltmeter reading, or zero current.
  */
 
-import type { Path } from '../../firmware/config/path.ts';
+import type { Path } from '../../firmware/config/index.ts';
 import type { AnalogCurrentBoard, CurrentBoard } from '../../hardware/board/board.ts';
 import { calibratedRatio } from '../../hardware/drivers/battery-calibration.ts';
 import { writeCalibration } from './board-file.ts';

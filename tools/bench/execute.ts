@@ -1,7 +1,6 @@
 /** Executes one bench command. Expected failures are returned as an `Outcome`, not thrown. */
 
-import { ConfigError } from '../../firmware/config/config-error.ts';
-import { StoreError } from '../../firmware/store/store-error.ts';
+import { ConfigError, StoreError } from '../../firmware/index.ts';
 import { BoardAway } from './boards/board-session.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';

@@ -1,7 +1,7 @@
 /** Warnings about boards that are valid but risky, for `roost check`. */
 
-import { bodyOf } from '../../firmware/body/bodies.ts';
-import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import { bodyOf } from '../../firmware/body/index.ts';
+import { isWired, type SwarmConfig } from '../../firmware/config/index.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 
 export function boardWarnings({ boards }: SwarmConfig): string[] {

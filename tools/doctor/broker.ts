@@ -1,12 +1,17 @@
 /** The doctor's test of a broker: whether it delivers this swarm's messages, and how fast. */
 
 import { randomBytes } from 'node:crypto';
-import { readAuthority } from '../../firmware/mqtt/authority.ts';
-import type { BrokerCredentials } from '../../firmware/mqtt/broker-access.ts';
-import { describeBrokerError } from '../../firmware/mqtt/broker-errors.ts';
-import { type BrokerAddress, isSecure, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
-import { type ClientConnection, clientOpener } from '../../firmware/mqtt/open-client.ts';
-import { publishPacket } from '../../firmware/mqtt/publish-packet.ts';
+import { parseBrokerUrl } from '../../firmware/config/choices.ts';
+import type { BrokerCredentials } from '../../firmware/mqtt/index.ts';
+import {
+  type BrokerAddress,
+  type ClientConnection,
+  clientOpener,
+  describeBrokerError,
+  isSecure,
+  publishPacket,
+  readAuthority,
+} from '../../firmware/mqtt/index.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
 const TIMEOUT_MS = 3000;

@@ -1,11 +1,13 @@
 /** Loads a swarm file, checks the keys on this machine, and collects all warnings. */
 
-import { ADMINISTRATOR_ID } from '../../firmware/config/key.ts';
-import { loadZones } from '../../firmware/config/load.ts';
-import { secretWarnings } from '../../firmware/config/secret-warnings.ts';
-import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { radioWarnings } from '../../firmware/radio/radio-fit.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import {
+  ADMINISTRATOR_ID,
+  IDENTICAL_ID,
+  loadZones,
+  secretWarnings,
+} from '../../firmware/config/index.ts';
+import { radioWarnings } from '../../firmware/radio/index.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { checkKeys } from '../keys/check-keys.ts';
 import { boardWarnings } from './board-warnings.ts';

@@ -1,7 +1,7 @@
 /** Checks the Node.js version, the architecture and the monotonic clock. */
 
 import { uptime } from 'node:os';
-import { pinnedNode } from '../../firmware/platform/manifest.ts';
+import { pinnedNode } from '../../firmware/index.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
 export interface Machine {

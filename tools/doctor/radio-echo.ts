@@ -4,13 +4,11 @@
  * is running elsewhere.
  */
 
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { loadStartKeys } from '../../firmware/member/start-keys.ts';
-import { NO_CREDENTIALS } from '../../firmware/mqtt/broker-access.ts';
-import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { realTimeline } from '../../firmware/platform/timeline.ts';
-import { longestSilenceMs, openRadio } from '../../firmware/radio/open-radio.ts';
-import { portConflictOf } from '../../firmware/radio/serial/silence-watch.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { nodeCrypto, realTimeline } from '../../firmware/index.ts';
+import { loadStartKeys } from '../../firmware/member/index.ts';
+import { NO_CREDENTIALS } from '../../firmware/mqtt/index.ts';
+import { longestSilenceMs, openRadio, portConflictOf } from '../../firmware/radio/index.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
 import { formatSeconds } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';

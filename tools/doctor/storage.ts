@@ -13,8 +13,8 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import { flushFolder } from '../../firmware/store/files.ts';
+import { shownPath } from '../../firmware/config/index.ts';
+import { flushFolder } from '../../firmware/store/index.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
 /** statfs(2) magic numbers of tmpfs and ramfs. */

@@ -8,9 +8,8 @@
 
 import { basename, isAbsolute, posix, relative, resolve, sep } from 'node:path';
 import { Document, isAlias, isMap, isNode, isSeq, type Node, parseDocument } from 'yaml';
-import type { Path } from '../../firmware/config/path.ts';
-import { applySettings } from '../../firmware/config/settings.ts';
-import { readSettings, readSource } from '../../firmware/config/source.ts';
+import type { Path } from '../../firmware/config/index.ts';
+import { applySettings, readSettings, readSource } from '../../firmware/config/index.ts';
 
 export interface BoardPath {
   /** As written in the swarm file. May contain `%id`. */

@@ -7,7 +7,7 @@
  */
 
 import type { Readable } from 'node:stream';
-import { shellWord } from '../../firmware/platform/shell-word.ts';
+import { shellWord } from '../../firmware/index.ts';
 
 export interface RunOptions {
   readonly args?: readonly string[];

@@ -7,17 +7,19 @@
  */
 
 import { createHash } from 'node:crypto';
-import { bodyOf } from '../../firmware/body/bodies.ts';
-import { configError } from '../../firmware/config/config-error.ts';
-import { findMember } from '../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../firmware/config/load.ts';
-import { applySettings } from '../../firmware/config/settings.ts';
-import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { BoardConfig, SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { readZones } from '../../firmware/config/zones.ts';
-import { parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
-import { radioBrokerUrl, radioDevice } from '../../firmware/radio/transports.ts';
+import { bodyOf } from '../../firmware/body/index.ts';
+import { parseBrokerUrl } from '../../firmware/config/choices.ts';
+import type { BoardConfig, SwarmConfig } from '../../firmware/config/index.ts';
+import {
+  applySettings,
+  configError,
+  findMember,
+  IDENTICAL_ID,
+  loadSwarm,
+  readZones,
+  shownPath,
+} from '../../firmware/config/index.ts';
+import { radioBrokerUrl, radioDevice } from '../../firmware/radio/index.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';

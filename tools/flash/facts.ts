@@ -1,7 +1,7 @@
 /** Facts gathered from a board before flashing, and the preflight checks on them. */
 
-import { commandFor } from '../../firmware/platform/command-line.ts';
-import type { Manifest } from '../../firmware/update/release.ts';
+import { commandFor } from '../../firmware/index.ts';
+import type { Manifest } from '../../firmware/update/index.ts';
 import { formatBytes } from '../../src/runtime/format.ts';
 import type { BoardShell } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';

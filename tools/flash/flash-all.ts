@@ -8,7 +8,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commandFor } from '../../firmware/platform/command-line.ts';
+import { commandFor } from '../../firmware/index.ts';
 import { allRobots, type Roster } from '../../src/protocol/index.ts';
 import { type BoardLock, lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';

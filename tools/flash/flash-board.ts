@@ -8,7 +8,7 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/update/release.ts';
+import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/update/index.ts';
 import { formatBytes, formatSeconds } from '../../src/runtime/format.ts';
 import { lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';

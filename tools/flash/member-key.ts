@@ -4,15 +4,18 @@
  */
 
 import { existsSync } from 'node:fs';
-import { configError } from '../../firmware/config/config-error.ts';
-import { findMember } from '../../firmware/config/find-member.ts';
-import { ADMINISTRATOR_ID, keyPath } from '../../firmware/config/key.ts';
-import { formatKeyFile } from '../../firmware/config/key-text.ts';
-import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { loadKeyFile, memberMismatch } from '../../firmware/member/start-keys.ts';
-import { commandFor } from '../../firmware/platform/command-line.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import {
+  ADMINISTRATOR_ID,
+  configError,
+  findMember,
+  formatKeyFile,
+  IDENTICAL_ID,
+  keyPath,
+  shownPath,
+} from '../../firmware/config/index.ts';
+import { commandFor } from '../../firmware/index.ts';
+import { loadKeyFile, memberMismatch } from '../../firmware/member/index.ts';
 import { memberFile, openAdministrator, stillRevoked } from '../keys/administrator.ts';
 import { masterPathBeside } from '../keys/master.ts';
 

@@ -4,17 +4,17 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { configError } from '../../firmware/config/config-error.ts';
-import { type Path, valueAt } from '../../firmware/config/path.ts';
-import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { Source } from '../../firmware/config/source.ts';
-import { isWired, type SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import type { Source } from '../../firmware/config/index.ts';
 import {
-  brokerCredentials,
-  MONITOR_USER,
-  memberCredentials,
-} from '../../firmware/mqtt/broker-access.ts';
+  configError,
+  IDENTICAL_ID,
+  isWired,
+  type Path,
+  type SwarmConfig,
+  shownPath,
+  valueAt,
+} from '../../firmware/config/index.ts';
+import { brokerCredentials, MONITOR_USER, memberCredentials } from '../../firmware/mqtt/index.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */

@@ -3,7 +3,7 @@
  * architecture.
  */
 
-import type { Manifest } from '../../firmware/update/release.ts';
+import type { Manifest } from '../../firmware/update/index.ts';
 import type { LocalRelease } from './flash-board.ts';
 import { readRelease } from './release/read-release.ts';
 

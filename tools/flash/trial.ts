@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commandFor } from '../../firmware/platform/command-line.ts';
+import { commandFor } from '../../firmware/index.ts';
 import { type BoardShell, logIndented } from './board-shell.ts';
 import type { Etc } from './etc-files.ts';
 import type { Facts } from './facts.ts';

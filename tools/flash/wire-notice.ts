@@ -3,7 +3,7 @@
  * "Versions").
  */
 
-import type { Manifest } from '../../firmware/update/release.ts';
+import type { Manifest } from '../../firmware/update/index.ts';
 import { WIRE_VERSION } from '../../src/wire/frame.ts';
 
 /**

@@ -7,13 +7,18 @@
 import { randomBytes } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { configError } from '../../firmware/config/config-error.ts';
-import { ADMINISTRATOR_ID, keyPath } from '../../firmware/config/key.ts';
-import { formatKeyFile, type KeyFile, parseKeyFile } from '../../firmware/config/key-text.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import { type KeyScope, loadKeyFile } from '../../firmware/member/start-keys.ts';
-import { replaceFile } from '../../firmware/store/replace-file.ts';
-import { describeFileError, StoreError } from '../../firmware/store/store-error.ts';
+import {
+  ADMINISTRATOR_ID,
+  configError,
+  formatKeyFile,
+  type KeyFile,
+  keyPath,
+  parseKeyFile,
+  shownPath,
+} from '../../firmware/config/index.ts';
+import { StoreError } from '../../firmware/index.ts';
+import { type KeyScope, loadKeyFile } from '../../firmware/member/index.ts';
+import { describeFileError, replaceFile } from '../../firmware/store/index.ts';
 import { type MemberIndex, memberId, type Roster } from '../../src/protocol/index.ts';
 import {
   KEY_BYTES,

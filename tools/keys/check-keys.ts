@@ -4,10 +4,8 @@
  */
 
 import { existsSync } from 'node:fs';
-import { configError } from '../../firmware/config/config-error.ts';
-import { ADMINISTRATOR_ID, keyPath } from '../../firmware/config/key.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import { type KeyScope, loadKeyFile, memberMismatch } from '../../firmware/member/start-keys.ts';
+import { ADMINISTRATOR_ID, configError, keyPath, shownPath } from '../../firmware/config/index.ts';
+import { type KeyScope, loadKeyFile, memberMismatch } from '../../firmware/member/index.ts';
 import { memberIds, type Roster } from '../../src/protocol/index.ts';
 
 /**

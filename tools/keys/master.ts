@@ -7,12 +7,14 @@
 
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import { configError } from '../../firmware/config/config-error.ts';
-import { readSecret, secretText } from '../../firmware/config/key.ts';
-import { withSum } from '../../firmware/config/key-text.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { quoted } from '../../firmware/platform/shell-word.ts';
+import {
+  configError,
+  readSecret,
+  secretText,
+  shownPath,
+  withSum,
+} from '../../firmware/config/index.ts';
+import { nodeCrypto, quoted } from '../../firmware/index.ts';
 import { utf8 } from '../../src/wire/bytes.ts';
 import { KEY_BYTES } from '../../src/wire/keyring.ts';
 

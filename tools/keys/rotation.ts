@@ -4,7 +4,7 @@
  */
 
 import { randomInt } from 'node:crypto';
-import { nodeCrypto, nodeKeyWrap } from '../../firmware/platform/crypto.ts';
+import { nodeCrypto, nodeKeyWrap } from '../../firmware/index.ts';
 import {
   isRobot,
   type MemberIndex,

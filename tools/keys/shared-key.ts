@@ -3,9 +3,8 @@
  * one of them.
  */
 
-import { configError } from '../../firmware/config/config-error.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { configError, shownPath } from '../../firmware/config/index.ts';
 import { isRobot, type MemberIndex } from '../../src/protocol/index.ts';
 
 /** Throws ConfigError if the key of these members cannot be changed. */

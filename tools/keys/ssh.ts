@@ -7,7 +7,7 @@
 
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { shellWord } from '../../firmware/platform/shell-word.ts';
+import { shellWord } from '../../firmware/index.ts';
 
 export interface SshTarget {
   /** `user@host`, `host`, or a name of ~/.ssh/config. */

@@ -3,10 +3,10 @@
  * through their broker, or through a matching module on this machine.
  */
 
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { ADMINISTRATOR_USER, brokerCredentials } from '../../firmware/mqtt/broker-access.ts';
-import { realTimeline } from '../../firmware/platform/timeline.ts';
-import { openRadio } from '../../firmware/radio/open-radio.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { realTimeline } from '../../firmware/index.ts';
+import { ADMINISTRATOR_USER, brokerCredentials } from '../../firmware/mqtt/index.ts';
+import { openRadio } from '../../firmware/radio/index.ts';
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
 
 /** Replaces `%id` in the path of the administrator's port. */

@@ -3,7 +3,7 @@
  * change. If the leader changes meanwhile, the new leader is asked.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { memberOrderText } from '../../firmware/telemetry/member-order.ts';
+import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { MemberOrder } from '../../src/roles/orders.ts';
 
 export interface ZoneClient {

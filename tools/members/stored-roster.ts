@@ -1,8 +1,8 @@
 /** Finds the newest changed roster in the state files of the members on this machine. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { nodeCrypto } from '../../firmware/index.ts';
 import {
   type CommittedChange,
   memberIds,

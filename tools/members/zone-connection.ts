@@ -1,9 +1,8 @@
 /** Watches and commands the robots of a zone through their telemetry broker. */
 import { randomUUID } from 'node:crypto';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
-import { openBrokerLink } from '../../firmware/mqtt/broker-link.ts';
-import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { brokerCredentials, MONITOR_USER, openBrokerLink } from '../../firmware/mqtt/index.ts';
+import { telemetryUrl } from '../../firmware/telemetry/index.ts';
 import type { ShownState, ZoneClient } from './ask-leader.ts';
 
 export interface ZoneConnection extends ZoneClient {

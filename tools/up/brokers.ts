@@ -3,11 +3,12 @@
  */
 
 import { connect } from 'node:net';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/broker-access.ts';
-import { type BrokerAddress, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
-import { UserError } from '../../firmware/platform/user-error.ts';
-import { radioBrokerUrl } from '../../firmware/radio/transports.ts';
+import { parseBrokerUrl } from '../../firmware/config/choices.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { UserError } from '../../firmware/index.ts';
+import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
+import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/index.ts';
+import { radioBrokerUrl } from '../../firmware/radio/index.ts';
 import { brokerRow } from '../doctor/broker.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
 

@@ -2,19 +2,19 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { bodyOf } from '../../firmware/body/bodies.ts';
-import { GPIO_DEVICE } from '../../firmware/body/johnny-five.ts';
-import { configError } from '../../firmware/config/config-error.ts';
-import { findMember } from '../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../firmware/config/load.ts';
-import { pathText } from '../../firmware/config/path.ts';
-import { IDENTICAL_ID } from '../../firmware/config/shared-id.ts';
-import { shownPath } from '../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
-import { commandFor, idWithOptions, pathArgument } from '../../firmware/platform/command-line.ts';
-import { onFile } from '../../firmware/platform/shell-word.ts';
-import { radioDevice } from '../../firmware/radio/transports.ts';
-import { acquireIdentity, IdentityTaken } from '../../firmware/store/identity-lock.ts';
+import { bodyOf, GPIO_DEVICE } from '../../firmware/body/index.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import {
+  configError,
+  findMember,
+  IDENTICAL_ID,
+  loadSwarm,
+  pathText,
+  shownPath,
+} from '../../firmware/config/index.ts';
+import { commandFor, idWithOptions, onFile, pathArgument } from '../../firmware/index.ts';
+import { radioDevice } from '../../firmware/radio/index.ts';
+import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
 import type { Launched } from './launch.ts';

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shownPath } from '../../firmware/config/shown-path.ts';
+import { shownPath } from '../../firmware/config/index.ts';
 import type { Member, MemberProcess, ProcessExit } from './supervisor.ts';
 
 export interface Launched extends Member {

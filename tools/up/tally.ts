@@ -3,7 +3,7 @@
  * at most one robot on a pad.
  */
 
-import type { SwarmConfig } from '../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { Stays } from './stays.ts';

@@ -7,19 +7,17 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connectionOf } from '../../../firmware/body/open-body.ts';
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { connectionOf } from '../../../firmware/body/index.ts';
 import {
+  findMember,
   isWired,
+  loadSwarm,
   type SwarmConfig,
+  shownPath,
   type WiredBoardConfig,
-} from '../../../firmware/config/swarm-config.ts';
-import { monotonicClock } from '../../../firmware/platform/clock.ts';
-import { commandFor } from '../../../firmware/platform/command-line.ts';
-import { clockTimer } from '../../../firmware/platform/timer.ts';
-import { acquireIdentity, IdentityTaken } from '../../../firmware/store/identity-lock.ts';
+} from '../../../firmware/config/index.ts';
+import { clockTimer, commandFor, monotonicClock } from '../../../firmware/index.ts';
+import { acquireIdentity, IdentityTaken } from '../../../firmware/store/index.ts';
 import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import type { LinkPorts } from '../../../hardware/link/connection.ts';
 import { isRobot } from '../../../src/protocol/index.ts';

@@ -1,13 +1,12 @@
 /** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
-import { withKeysHidden } from '../../../firmware/body/key-variables.ts';
+import { withKeysHidden } from '../../../firmware/body/index.ts';
 import type {
   ProgramBoardConfig,
   SocketBoardConfig,
   SwarmConfig,
-} from '../../../firmware/config/swarm-config.ts';
-import { monotonicClock } from '../../../firmware/platform/clock.ts';
-import { clockTimer } from '../../../firmware/platform/timer.ts';
+} from '../../../firmware/config/index.ts';
+import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { SocketPathError } from '../../../hardware/program/socket-path.ts';
 import { isCorridor } from '../../../src/protocol/index.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';

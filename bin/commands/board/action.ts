@@ -3,16 +3,18 @@
  * pads. Members drive them exactly as they drive real boards.
  */
 
-import { readBoardFile } from '../../../firmware/config/board-file.ts';
-import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { realTimeline } from '../../../firmware/platform/timeline.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadSwarm, readBoardFile, shippedBoardFile } from '../../../firmware/config/index.ts';
+import { realTimeline } from '../../../firmware/index.ts';
 import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
-import { type BenchMember, BoardBench } from '../../../sim/devices/board/bench.ts';
-import { jsonLine, textLine } from '../../../sim/devices/board/events.ts';
-import { Flash } from '../../../sim/devices/board/mcu/flash.ts';
-import { PortError } from '../../../sim/devices/pty/port-path.ts';
+import {
+  type BenchMember,
+  BoardBench,
+  Flash,
+  jsonLine,
+  textLine,
+} from '../../../sim/devices/board/index.ts';
+import { PortError } from '../../../sim/devices/pty/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';

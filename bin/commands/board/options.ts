@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost board`. */
 
 import type { Command } from 'commander';
-import { MAX_BUDGET } from '../../../sim/explore/bounds.ts';
+import { MAX_BUDGET } from '../../../sim/index.ts';
 import { duration, positiveNumber, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 

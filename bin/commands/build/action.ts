@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { shownPath } from '../../../firmware/config/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import { buildRelease, packageFile } from '../../../tools/flash/build/build-release.ts';
 import {

@@ -1,13 +1,11 @@
 /** `roost check`: validates a swarm file and its key, and prints the resolved settings. */
 
-import { bodyOf } from '../../../firmware/body/bodies.ts';
-import { compileSwarm } from '../../../firmware/config/compile.ts';
-import { ConfigError, type Problem } from '../../../firmware/config/config-error.ts';
-import { slowestSpeed } from '../../../firmware/config/defaults.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { shownUrl } from '../../../firmware/mqtt/broker-url.ts';
-import { transportOf } from '../../../firmware/radio/transports.ts';
+import { bodyOf } from '../../../firmware/body/index.ts';
+import type { Problem, SwarmConfig } from '../../../firmware/config/index.ts';
+import { compileSwarm, shownPath, slowestSpeed } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
+import { shownUrl } from '../../../firmware/mqtt/index.ts';
+import { transportOf } from '../../../firmware/radio/index.ts';
 import {
   admissionQuorum,
   dockedLeaseOf,

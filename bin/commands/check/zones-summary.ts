@@ -3,9 +3,9 @@
  * warnings.
  */
 
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { RadioConfig, SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { transportOf } from '../../../firmware/radio/transports.ts';
+import type { RadioConfig, SwarmConfig } from '../../../firmware/config/index.ts';
+import { shownPath } from '../../../firmware/config/index.ts';
+import { transportOf } from '../../../firmware/radio/index.ts';
 import { allRobots, type Roster } from '../../../src/protocol/index.ts';
 import { alignColumns, formatCount } from '../../../src/runtime/format.ts';
 

@@ -1,10 +1,9 @@
 /** `roost clean`: clears the retained messages that former members left on the broker. */
 
-import { loadZones } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import { telemetryUrl } from '../../../firmware/telemetry/telemetry-url.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadZones, shownPath } from '../../../firmware/config/index.ts';
+import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
+import { telemetryUrl } from '../../../firmware/telemetry/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { type CleanBroker, openCleanBroker } from '../../../tools/broker/clean/broker.ts';

@@ -4,24 +4,27 @@
  */
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { writeAtomically } from '../../../firmware/store/write-atomically.ts';
-import { candidates } from '../../../sim/compare/baselines/election/candidates.ts';
-import { contenders } from '../../../sim/compare/baselines/exclusion/contenders.ts';
-import type { Medium } from '../../../sim/compare/baselines/medium.ts';
-import { electionRows } from '../../../sim/compare/election/compare.ts';
-import { electionText } from '../../../sim/compare/election/text.ts';
-import { adviceFor } from '../../../sim/compare/exclusion/advice.ts';
+import { nodeCrypto } from '../../../firmware/index.ts';
+import { writeAtomically } from '../../../firmware/store/index.ts';
+import type { Medium, ProfileName, Topic } from '../../../sim/compare/index.ts';
 import {
+  adviceFor,
   type Comparison,
+  candidates,
+  contenders,
+  type ElectionRow,
+  EXPERIMENTS,
+  type ExclusionRow,
+  electionRows,
+  electionText,
   exclusionRows,
+  exclusionText,
+  PROFILES,
+  type Profile,
+  strikesWhere,
+  usualOf,
   usualSizes,
-} from '../../../sim/compare/exclusion/compare.ts';
-import { exclusionText, usualOf } from '../../../sim/compare/exclusion/text.ts';
-import { EXPERIMENTS } from '../../../sim/compare/experiments/experiments.ts';
-import type { ProfileName, Topic } from '../../../sim/compare/names.ts';
-import { PROFILES, type Profile } from '../../../sim/compare/profiles.ts';
-import { type ElectionRow, type ExclusionRow, strikesWhere } from '../../../sim/compare/rows.ts';
+} from '../../../sim/compare/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 export interface CompareCommand {
@@ -76,7 +79,7 @@ export async function run(command: CompareCommand): Promise<void> {
   }
   if (json) printJson([...exclusion, ...elections]);
   if (report === undefined) return;
-  const { renderComparison } = await import('../../../sim/compare/report/comparison.ts');
+  const { renderComparison } = await import('../../../sim/compare/report/index.ts');
   const page = renderComparison({
     title: topic === 'elections' ? `Elections, ${name}` : `Ways to share a pad, ${name}`,
     command: commandText(command),
@@ -90,7 +93,7 @@ export async function run(command: CompareCommand): Promise<void> {
 }
 
 async function drawPictures(folder: string): Promise<void> {
-  const { algorithmPictures } = await import('../../../sim/compare/report/pictures.ts');
+  const { algorithmPictures } = await import('../../../sim/compare/report/index.ts');
   mkdirSync(folder, { recursive: true });
   for (const [name, svg] of algorithmPictures(nodeCrypto)) {
     const path = join(folder, name);

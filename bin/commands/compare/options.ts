@@ -1,9 +1,7 @@
 /** Arguments, options and help of `roost compare`. */
 
 import { Argument, type Command, Option } from 'commander';
-import { MEDIA } from '../../../sim/compare/baselines/medium.ts';
-import { MAX_COMPARED, PROFILE_NAMES, TOPICS } from '../../../sim/compare/names.ts';
-import { MAX_BUDGET } from '../../../sim/explore/bounds.ts';
+import { MAX_BUDGET, MAX_COMPARED, MEDIA, PROFILE_NAMES, TOPICS } from '../../../sim/index.ts';
 import { wholeNumber } from '../../arguments.ts';
 
 const HELP = `

@@ -1,7 +1,6 @@
 /** `roost compare policies`: the same week of a busy fleet under each policy of `charging`. */
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { type PolicyRow, policyRow, policyTable } from '../../../sim/plan/compare.ts';
-import { weekOf } from '../../../sim/plan/week.ts';
+import { nodeCrypto } from '../../../firmware/index.ts';
+import { type PolicyRow, policyRow, policyTable, weekOf } from '../../../sim/plan/index.ts';
 import { MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
 import { EXIT, ExitError } from '../../errors.ts';

@@ -1,6 +1,6 @@
 /** Generates the completion scripts for bash, zsh and fish from one description. */
 
-import { shellWord } from '../../../firmware/platform/shell-word.ts';
+import { shellWord } from '../../../firmware/index.ts';
 import type { CommandSpec, OptionSpec } from './spec.ts';
 
 export type Shell = 'bash' | 'zsh' | 'fish';

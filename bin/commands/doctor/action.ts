@@ -5,17 +5,15 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { ConfigError, configError } from '../../../firmware/config/config-error.ts';
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { configError, findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
 import {
   ADMINISTRATOR_USER,
   brokerCredentials,
   MONITOR_USER,
-} from '../../../firmware/mqtt/broker-access.ts';
-import { radioBrokerUrl } from '../../../firmware/radio/transports.ts';
+} from '../../../firmware/mqtt/index.ts';
+import { radioBrokerUrl } from '../../../firmware/radio/index.ts';
 import { memberIds } from '../../../src/protocol/index.ts';
 import { installedMember, runningRow } from '../../../tools/doctor/board/installed.ts';
 import { boardRows, queryProgram } from '../../../tools/doctor/board/rows.ts';

@@ -3,19 +3,20 @@
  * own virtual serial port, and frames behave as on the radio of the swarm's timing profile.
  */
 
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { realTimeline } from '../../../firmware/platform/timeline.ts';
-import type { SerialConfig } from '../../../firmware/radio/serial/config.ts';
-import { EtherBench } from '../../../sim/devices/ether/bench.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadSwarm } from '../../../firmware/config/index.ts';
+import { realTimeline } from '../../../firmware/index.ts';
+import type { SerialConfig } from '../../../firmware/radio/index.ts';
 import {
+  type Commands,
+  EtherBench,
   type EtherBenchEvent,
   jsonLine,
   type Port,
+  ptyCommandsOf,
   textLine,
-} from '../../../sim/devices/ether/events.ts';
-import { type Commands, ptyCommandsOf } from '../../../sim/devices/ether/modules/make.ts';
-import { PortError } from '../../../sim/devices/pty/port-path.ts';
+} from '../../../sim/devices/ether/index.ts';
+import { PortError } from '../../../sim/devices/pty/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';

@@ -3,10 +3,15 @@
  * shortest path to each violated invariant.
  */
 
-import { type Bounds, DEFAULT_BOUNDS } from '../../../sim/explore/bounds.ts';
-import { type RoundResult, searchRound } from '../../../sim/explore/explore.ts';
-import { ROUNDS, type Round } from '../../../sim/explore/rounds.ts';
-import type { Progress } from '../../../sim/explore/search.ts';
+import type { Progress } from '../../../sim/explore/index.ts';
+import {
+  type Bounds,
+  DEFAULT_BOUNDS,
+  ROUNDS,
+  type Round,
+  type RoundResult,
+  searchRound,
+} from '../../../sim/explore/index.ts';
 import { formatCount } from '../../../src/runtime/format.ts';
 import { EXIT } from '../../errors.ts';
 

@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost explore`. */
 
 import { type Command, Option } from 'commander';
-import { MAX_BUDGET, MAX_MODEL_ROBOTS } from '../../../sim/explore/bounds.ts';
+import { MAX_BUDGET, MAX_MODEL_ROBOTS } from '../../../sim/index.ts';
 import { wholeNumber } from '../../arguments.ts';
 import { GUARDS } from '../../shared-options.ts';
 

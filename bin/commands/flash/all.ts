@@ -1,7 +1,6 @@
 /** `roost flash --all --ssh user@%id.local`: flashes the whole swarm, one board at a time. */
 
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
+import { findMember, loadSwarm } from '../../../firmware/config/index.ts';
 import { flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { type FlashReport, flashBoard } from '../../../tools/flash/flash-board.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';

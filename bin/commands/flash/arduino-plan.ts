@@ -5,11 +5,9 @@
  */
 
 import { realpathSync } from 'node:fs';
-import { bodyOf } from '../../../firmware/body/bodies.ts';
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { radioDevice } from '../../../firmware/radio/transports.ts';
+import { bodyOf } from '../../../firmware/body/index.ts';
+import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import { radioDevice } from '../../../firmware/radio/index.ts';
 import { OWN_FIRMWARE } from '../../../hardware/link/identity.ts';
 import { type Image, imageOf } from '../../../tools/flash/arduino/image.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';

@@ -5,16 +5,10 @@
 
 import type { KeyObject } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import {
-  publicKeyText,
-  RELEASE_KEY_FILE,
-  readReleaseKey,
-} from '../../../firmware/update/signature.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
+import { publicKeyText, RELEASE_KEY_FILE, readReleaseKey } from '../../../firmware/update/index.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';

@@ -7,13 +7,13 @@
 
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
 import {
   MAX_SECRET_BYTES,
   readableText,
   readBytes,
-} from '../../../firmware/config/text/read-file.ts';
-import { commandFor } from '../../../firmware/platform/command-line.ts';
+  shownPath,
+} from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';

@@ -2,11 +2,15 @@
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { boardSchemaJson } from '../../../firmware/config/board-schema.ts';
-import { type BoardRole, shippedBoardFile } from '../../../firmware/config/default-boards.ts';
-import { schemaJson } from '../../../firmware/config/file-schema.ts';
-import { writeNewKey } from '../../../firmware/config/key.ts';
-import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
+import {
+  type BoardRole,
+  boardSchemaJson,
+  loadSwarm,
+  loadZones,
+  schemaJson,
+  shippedBoardFile,
+  writeNewKey,
+} from '../../../firmware/config/index.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';

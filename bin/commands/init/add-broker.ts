@@ -1,11 +1,11 @@
 /** `roost init --mosquitto`: writes a broker's folder for a swarm, and prints the next steps. */
 
 import { join, resolve } from 'node:path';
-import { configError } from '../../../firmware/config/config-error.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { type BrokerAddress, isSecure, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
-import { radioBrokerUrl } from '../../../firmware/radio/transports.ts';
+import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { configError, shownPath } from '../../../firmware/config/index.ts';
+import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
+import { radioBrokerUrl } from '../../../firmware/radio/index.ts';
 import { LOOPBACK_HOSTS } from '../../../tools/broker/mosquitto/configuration.ts';
 import { swarmFileLines } from '../../../tools/broker/mosquitto/readme.ts';
 import { setUpMosquitto } from '../../../tools/broker/mosquitto/set-up.ts';

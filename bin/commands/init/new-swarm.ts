@@ -1,14 +1,15 @@
 /** Generates the commented swarm.yaml that `roost init` writes. */
 
-import { DEFAULT_PROFILE, scaledTimingText } from '../../../firmware/config/defaults.ts';
-import { inline } from '../../../firmware/config/path.ts';
 import {
+  DEFAULT_PROFILE,
   defaultTimingOf,
+  inline,
   isTransparent,
   MODULE_NAMES,
   type ModuleName,
+  scaledTimingText,
   selectorOf,
-} from '../../../firmware/radio/serial/modules.ts';
+} from '../../../firmware/config/choices.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 
 export interface NewSwarm {

@@ -5,22 +5,24 @@
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { findMember } from '../../../firmware/config/find-member.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_ID,
+  findMember,
+  formatKeyFile,
   keyPath,
+  loadSwarm,
+  MAX_SECRET_BYTES,
+  parseKeyFile,
+  readBytes,
   requireKeyFile,
   secretText,
+  shownPath,
   writeNewSecret,
-} from '../../../firmware/config/key.ts';
-import { formatKeyFile, parseKeyFile } from '../../../firmware/config/key-text.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { MAX_SECRET_BYTES, readBytes } from '../../../firmware/config/text/read-file.ts';
-import { checkScope } from '../../../firmware/member/start-keys.ts';
-import { commandFor } from '../../../firmware/platform/command-line.ts';
-import { replaceFile } from '../../../firmware/store/replace-file.ts';
+} from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
+import { checkScope } from '../../../firmware/member/index.ts';
+import { replaceFile } from '../../../firmware/store/index.ts';
 import {
   type Administrator,
   memberFile,

@@ -1,6 +1,6 @@
 /** `roost keygen`: creates a swarm key, a master key or a release key. It never overwrites one. */
 
-import { newKeyText } from '../../../firmware/config/key.ts';
+import { newKeyText } from '../../../firmware/config/index.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { writeNew } from './write-new.ts';

@@ -1,13 +1,13 @@
 /** `roost keygen --release`: the key that signs what `roost flash --ota` sends. */
 
 import { createPrivateKey } from 'node:crypto';
-import { pathArgument } from '../../../firmware/platform/command-line.ts';
+import { pathArgument } from '../../../firmware/index.ts';
 import {
   newReleaseKeyText,
   publicKeyText,
   RELEASE_KEY_FILE,
   readReleaseKey,
-} from '../../../firmware/update/signature.ts';
+} from '../../../firmware/update/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { writeNew } from './write-new.ts';

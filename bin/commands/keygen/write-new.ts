@@ -1,6 +1,6 @@
 /** Writes a secret to a new file, and refuses to overwrite an existing one. */
 
-import { writeNewSecret } from '../../../firmware/config/key.ts';
+import { writeNewSecret } from '../../../firmware/config/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 /** `hint` tells the user what else to do if the file exists. */

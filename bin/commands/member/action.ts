@@ -1,9 +1,8 @@
 /** `roost member`: adds and removes robots, accepts new disks and changes ranks at run time. */
 
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { commandFor } from '../../../firmware/platform/command-line.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { findMember, loadSwarm } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { robotAt } from '../../../src/protocol/index.ts';
 import type { MemberOrder } from '../../../src/roles/orders.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';

@@ -1,12 +1,15 @@
 /** `roost monitor`: runs the hub and serves its page until the process is stopped. */
 
 import { setFlagsFromString } from 'node:v8';
-import { readSecret } from '../../../firmware/config/key.ts';
-import { loadZones } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { MAX_SETTINGS_BYTES, parsePastedText } from '../../../firmware/config/text/read-file.ts';
-import { createLog, type LogLevel } from '../../../firmware/platform/log.ts';
-import { startMonitorService } from '../../../firmware/service/monitor-service.ts';
+import {
+  loadZones,
+  MAX_SETTINGS_BYTES,
+  parsePastedText,
+  readSecret,
+  shownPath,
+} from '../../../firmware/config/index.ts';
+import { createLog, type LogLevel } from '../../../firmware/index.ts';
+import { startMonitorService } from '../../../firmware/service/index.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
 import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
 import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';

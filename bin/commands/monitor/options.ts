@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost monitor`. */
 
 import { type Command, Option } from 'commander';
-import type { LogLevel } from '../../../firmware/platform/log.ts';
+import type { LogLevel } from '../../../firmware/index.ts';
 import { collect, duration, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 

@@ -1,17 +1,25 @@
 /** `roost plan`: estimates whether there are enough pads. `roost sim` gives a full simulation. */
 
 import { existsSync } from 'node:fs';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
-import { chargingOf } from '../../../firmware/config/defaults.ts';
-import { locate } from '../../../firmware/config/finding.ts';
-import { loadZones } from '../../../firmware/config/load.ts';
-import { swarmSchema } from '../../../firmware/config/schema.ts';
-import { applySettings } from '../../../firmware/config/settings.ts';
-import { checkAgainst } from '../../../firmware/config/shape.ts';
-import { parseSource } from '../../../firmware/config/source.ts';
-import { validateCharging } from '../../../firmware/config/validate.ts';
-import { assumptionsText, outOfReachText, planText } from '../../../sim/plan/format.ts';
-import { type DutyProfile, type Plan, planOf } from '../../../sim/plan/plan.ts';
+import {
+  applySettings,
+  chargingOf,
+  checkAgainst,
+  loadZones,
+  locate,
+  parseSource,
+  swarmSchema,
+  validateCharging,
+} from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
+import {
+  assumptionsText,
+  type DutyProfile,
+  outOfReachText,
+  type Plan,
+  planOf,
+  planText,
+} from '../../../sim/plan/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';

@@ -1,12 +1,15 @@
 /** `roost replay TRACE`: checks that the current code reproduces a recorded trace. */
 
 import { statSync } from 'node:fs';
-import { version } from '../../../firmware/platform/manifest.ts';
-import { changesOf } from '../../../sim/replay/compare.ts';
-import type { Difference } from '../../../sim/replay/incarnation-replay.ts';
-import { linesOf } from '../../../sim/replay/lines.ts';
-import { TraceError } from '../../../sim/replay/trace-error.ts';
-import { type ReplayResult, TraceReplay } from '../../../sim/replay/trace-replay.ts';
+import { version } from '../../../firmware/index.ts';
+import type { Difference } from '../../../sim/replay/index.ts';
+import {
+  changesOf,
+  linesOf,
+  type ReplayResult,
+  TraceError,
+  TraceReplay,
+} from '../../../sim/replay/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 

@@ -1,22 +1,25 @@
 /** `roost robot ID` and `roost pad ID`: runs one member until the process is stopped. */
 
-import { configError } from '../../../firmware/config/config-error.ts';
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadMemberSwarm } from '../../../firmware/config/load-member.ts';
-import { memberWarnings } from '../../../firmware/config/secret-warnings.ts';
-import { IDENTICAL_ID } from '../../../firmware/config/shared-id.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { zoneIn } from '../../../firmware/config/zone-setting.ts';
-import { type MemberEnd, startMember } from '../../../firmware/member/member.ts';
-import type { SlotSearch } from '../../../firmware/member/slots/acquire-slot.ts';
-import { Travel, type ZoneMembership } from '../../../firmware/member/travel.ts';
-import { commandFor } from '../../../firmware/platform/command-line.ts';
-import { createLog, type LogLevel } from '../../../firmware/platform/log.ts';
-import { version } from '../../../firmware/platform/manifest.ts';
-import { openNotifier } from '../../../firmware/service/notify.ts';
-import { acquireIdentity, IdentityTaken } from '../../../firmware/store/identity-lock.ts';
-import type { ListenAddress } from '../../../firmware/telemetry/metrics.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { commandFor, createLog, type LogLevel, version } from '../../../firmware/index.ts';
+import {
+  acquireIdentity,
+  configError,
+  findMember,
+  IDENTICAL_ID,
+  IdentityTaken,
+  loadMemberSwarm,
+  type MemberEnd,
+  memberWarnings,
+  openNotifier,
+  shownPath,
+  startMember,
+  Travel,
+  type ZoneMembership,
+  zoneIn,
+} from '../../../firmware/member/index.ts';
+import type { SlotSearch } from '../../../firmware/member/slots/index.ts';
+import type { ListenAddress } from '../../../firmware/telemetry/index.ts';
 import { type MemberIndex, memberId, padOf } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { validateTraceOptions } from './trace-options.ts';
@@ -98,7 +101,7 @@ export async function run(command: MemberCommand): Promise<void> {
     const end = await stopped.promise;
     if (end.how === 'twin' && self === null) {
       log.error(`another robot is ${id} as well (${end.reason}): this one draws another place`);
-      const { giveUpSlot } = await import('../../../firmware/member/slots/acquire-slot.ts');
+      const { giveUpSlot } = await import('../../../firmware/member/slots/index.ts');
       await giveUpSlot(config, log);
       continue;
     }
@@ -135,7 +138,7 @@ async function startSlotSearch(
   config: SwarmConfig,
   { logLevel }: MemberCommand,
 ): Promise<SlotSearch> {
-  const { acquireSlot } = await import('../../../firmware/member/slots/acquire-slot.ts');
+  const { acquireSlot } = await import('../../../firmware/member/slots/index.ts');
   return acquireSlot({
     config,
     log: createLog({ member: IDENTICAL_ID, level: logLevel }),

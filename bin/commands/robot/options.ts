@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost robot` and `roost pad`, which share one action. */
 
 import { Argument, type Command, Option } from 'commander';
-import { LOG_LEVELS } from '../../../firmware/platform/log.ts';
+import { LOG_LEVELS } from '../../../firmware/index.ts';
 import { listenAddress } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 

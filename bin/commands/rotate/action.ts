@@ -1,9 +1,7 @@
 /** `roost rotate`: distributes a new key to a running swarm over its radio. */
 
-import { findMember } from '../../../firmware/config/find-member.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
 import { type MemberIndex, majority, memberId, type Roster } from '../../../src/protocol/index.ts';
 import { newestKey } from '../../../src/wire/keyring.ts';
 import {

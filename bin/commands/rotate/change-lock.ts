@@ -1,7 +1,7 @@
 /** Serializes changes to the administrator's key file, so each builds on the previous one. */
 
 import { dirname } from 'node:path';
-import { acquireIdentity, IdentityTaken } from '../../../firmware/store/identity-lock.ts';
+import { acquireIdentity, IdentityTaken } from '../../../firmware/store/index.ts';
 import type { Administrator } from '../../../tools/keys/administrator.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 

@@ -1,8 +1,7 @@
 /** `roost schema`: prints the JSON Schema of a swarm, scenario or board file, for editors. */
 
-import { boardSchemaJson } from '../../../firmware/config/board-schema.ts';
-import { schemaJson } from '../../../firmware/config/file-schema.ts';
-import { scenarioSchemaJson } from '../../../sim/file/schema.ts';
+import { boardSchemaJson, schemaJson } from '../../../firmware/config/index.ts';
+import { scenarioSchemaJson } from '../../../sim/file/index.ts';
 
 const SCHEMAS = {
   swarm: schemaJson,

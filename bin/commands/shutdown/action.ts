@@ -3,9 +3,9 @@
 import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { loadZones } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { transportOf } from '../../../firmware/radio/transports.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadZones } from '../../../firmware/config/index.ts';
+import { transportOf } from '../../../firmware/radio/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { Commander } from '../../../monitor/hub/commander.ts';
 import { Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';

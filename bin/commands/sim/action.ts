@@ -1,9 +1,8 @@
 /** `roost sim`: runs the real protocol code over simulated radios and checks its invariants. */
 import { availableParallelism } from 'node:os';
-import type { MixedPart } from '../../../sim/campaign/mix.ts';
-import { type Shard, seedsOf } from '../../../sim/campaign/shard.ts';
-import type { Summary } from '../../../sim/campaign/summary.ts';
-import { ALL_FAULTS } from '../../../sim/faults/faults.ts';
+import type { MixedPart, Summary } from '../../../sim/campaign/index.ts';
+import { type Shard, seedsOf } from '../../../sim/campaign/index.ts';
+import { ALL_FAULTS } from '../../../sim/faults/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { runCampaign } from './campaign.ts';
 import { commitOf } from './commit.ts';

@@ -3,7 +3,7 @@
  * single run.
  */
 import { Worker } from 'node:worker_threads';
-import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaign/summary.ts';
+import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaign/index.ts';
 import { type PartResult, runSeed, type SeedTask, scenarioOf, summarizeParts } from './run-seed.ts';
 import type { Job } from './worker.ts';
 

@@ -1,8 +1,7 @@
 /** Formats the results per robot and pad: all of a small swarm, and the worst of a large one. */
-import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/fleet.ts';
-import { columns } from '../../../sim/compare/columns.ts';
-import { quantile } from '../../../sim/compare/statistics.ts';
-import { formatRoughDuration } from '../../../sim/scenario/duration.ts';
+import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/index.ts';
+import { columns, quantile } from '../../../sim/compare/index.ts';
+import { formatRoughDuration } from '../../../sim/scenario/index.ts';
 
 /** With more robots or pads than this, only the worst are listed. */
 const SHOWN = 12;

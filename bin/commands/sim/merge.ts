@@ -1,9 +1,12 @@
 /** `roost sim --merge`: reads the summaries of a campaign's shards and adds them up. */
-import { isMapping } from '../../../firmware/config/path.ts';
-import { PLAIN, readBytes, textOf } from '../../../firmware/config/text/read-file.ts';
-import { fleetWorkShare } from '../../../sim/campaign/fleet.ts';
-import { NO_OUTCOMES } from '../../../sim/campaign/outcomes.ts';
-import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaign/summary.ts';
+import { isMapping, PLAIN, readBytes, textOf } from '../../../firmware/config/index.ts';
+import {
+  emptySummary,
+  fleetWorkShare,
+  mergeSummaries,
+  NO_OUTCOMES,
+  type Summary,
+} from '../../../sim/campaign/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 /** Throws an ExitError (3) for a file that is not a summary, or is from another commit. */

@@ -1,19 +1,24 @@
 /** Repeats one run to write its trace, its report or a shrunk scenario. */
 
 import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
-import { pathArgument } from '../../../firmware/platform/command-line.ts';
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { version } from '../../../firmware/platform/manifest.ts';
-import { fleetFigures, fleetWorkShare } from '../../../sim/campaign/fleet.ts';
-import { FleetLedger } from '../../../sim/campaign/ledger.ts';
-import { outcomeFigures, outcomeWarning } from '../../../sim/campaign/outcomes.ts';
-import { shrink } from '../../../sim/campaign/shrink.ts';
-import { KeptRecords } from '../../../sim/report/kept.ts';
-import { renderReport } from '../../../sim/report/report.ts';
-import { Recording } from '../../../sim/run/recording.ts';
-import { Run } from '../../../sim/run/run.ts';
-import { memberIds, padAndCorridorIds, type Scenario } from '../../../sim/scenario/scenario.ts';
-import { failureComment, scenarioText } from '../../../sim/scenario/write.ts';
+import { nodeCrypto, pathArgument, version } from '../../../firmware/index.ts';
+import {
+  FleetLedger,
+  fleetFigures,
+  fleetWorkShare,
+  outcomeFigures,
+  outcomeWarning,
+  shrink,
+} from '../../../sim/campaign/index.ts';
+import type { Scenario } from '../../../sim/index.ts';
+import { KeptRecords, renderReport } from '../../../sim/report/index.ts';
+import { Recording, Run } from '../../../sim/run/index.ts';
+import {
+  failureComment,
+  memberIds,
+  padAndCorridorIds,
+  scenarioText,
+} from '../../../sim/scenario/index.ts';
 import { formatSeconds } from '../../../src/runtime/format.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { quoted } from '../../terminal/shell.ts';

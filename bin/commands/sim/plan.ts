@@ -3,12 +3,11 @@
  * together, which catches a script that names a robot removed by `--robots`.
  */
 
-import { ConfigError } from '../../../firmware/config/config-error.ts';
-import { pathArgument } from '../../../firmware/platform/command-line.ts';
-import { faultNames } from '../../../sim/faults/faults.ts';
-import { type OptionSetting, parseScenario, readScenario } from '../../../sim/file/read.ts';
-import { formatExactDuration } from '../../../sim/scenario/duration.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { ConfigError, pathArgument } from '../../../firmware/index.ts';
+import { faultNames } from '../../../sim/faults/index.ts';
+import { type OptionSetting, parseScenario, readScenario } from '../../../sim/file/index.ts';
+import type { Scenario } from '../../../sim/index.ts';
+import { formatExactDuration } from '../../../sim/scenario/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';

@@ -1,17 +1,20 @@
 /** Runs one seed of a campaign and summarizes the result. */
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { type FleetFigures, fleetFigures } from '../../../sim/campaign/fleet.ts';
-import { FleetLedger } from '../../../sim/campaign/ledger.ts';
-import { type MixedPart, mixScenario } from '../../../sim/campaign/mix.ts';
-import { type Summary, summaryOf } from '../../../sim/campaign/summary.ts';
+import { nodeCrypto } from '../../../firmware/index.ts';
 import {
+  type FleetFigures,
+  FleetLedger,
+  fleetFigures,
+  type MixedPart,
+  mixScenario,
   RecoveryCounter,
+  type Summary,
+  summaryOf,
   type UncheckedGuarantee,
   uncheckedIn,
-} from '../../../sim/campaign/unchecked.ts';
-import { combineResults, Run, type RunResult } from '../../../sim/run/run.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { Swarm } from '../../../sim/world/swarm.ts';
+} from '../../../sim/campaign/index.ts';
+import type { Scenario } from '../../../sim/index.ts';
+import { combineResults, Run, type RunResult } from '../../../sim/run/index.ts';
+import type { Swarm } from '../../../sim/world/index.ts';
 
 /** What all runs of a campaign share. It must be plain data, because it is sent to workers. */
 export interface SeedTask {

@@ -4,9 +4,15 @@
  */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { suggestion } from '../../../firmware/config/nearest.ts';
-import { FAULT_NAMES, type FaultName, faultsOf } from '../../../sim/faults/faults.ts';
-import { LIMITS, type RadioName, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { suggestion } from '../../../firmware/config/choices.ts';
+import {
+  FAULT_NAMES,
+  type FaultName,
+  faultsOf,
+  LIMITS,
+  type RadioName,
+  type Scenario,
+} from '../../../sim/index.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 import { durationAmbiguity, parseDuration } from '../../../src/runtime/duration.ts';
 import { duration, positiveNumber, wholeNumber } from '../../arguments.ts';

@@ -1,11 +1,16 @@
 /** Formats the failures and the summary of simulated runs as text. */
 
-import { describeCauses, formatShare, outcomeWarning } from '../../../sim/campaign/outcomes.ts';
-import { missedStates, type SeedFailure, type Summary } from '../../../sim/campaign/summary.ts';
-import type { UncheckedGuarantee } from '../../../sim/campaign/unchecked.ts';
-import { verdictOf } from '../../../sim/checks/checks.ts';
-import { SOMETIMES } from '../../../sim/checks/sometimes.ts';
-import { formatExactDuration } from '../../../sim/scenario/duration.ts';
+import type { UncheckedGuarantee } from '../../../sim/campaign/index.ts';
+import {
+  describeCauses,
+  formatShare,
+  missedStates,
+  outcomeWarning,
+  type SeedFailure,
+  type Summary,
+} from '../../../sim/campaign/index.ts';
+import { SOMETIMES, verdictOf } from '../../../sim/checks/index.ts';
+import { formatExactDuration } from '../../../sim/scenario/index.ts';
 import { formatCount, formatSeconds } from '../../../src/runtime/format.ts';
 import { fleetLines } from './fleet-text.ts';
 

@@ -1,7 +1,7 @@
 /** `roost top`: shows the swarm on a terminal, directly from the broker and without a hub. */
 
-import { loadZones } from '../../../firmware/config/load.ts';
-import { telemetryUrl } from '../../../firmware/telemetry/telemetry-url.ts';
+import { loadZones } from '../../../firmware/config/index.ts';
+import { telemetryUrl } from '../../../firmware/telemetry/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';

@@ -2,12 +2,11 @@
 
 import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
-import { bodyOf } from '../../../firmware/body/bodies.ts';
-import { loadZones } from '../../../firmware/config/load.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { transportOf } from '../../../firmware/radio/transports.ts';
-import { telemetryUrl } from '../../../firmware/telemetry/telemetry-url.ts';
+import { bodyOf } from '../../../firmware/body/index.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadZones, shownPath } from '../../../firmware/config/index.ts';
+import { transportOf } from '../../../firmware/radio/index.ts';
+import { telemetryUrl } from '../../../firmware/telemetry/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';

@@ -4,9 +4,8 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { monotonicClock } from '../../../firmware/platform/clock.ts';
-import { clockTimer } from '../../../firmware/platform/timer.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { type Launched, launcher } from '../../../tools/up/launch.ts';

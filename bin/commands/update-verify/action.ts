@@ -8,12 +8,15 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { version } from '../../../firmware/platform/manifest.ts';
-import { archOf } from '../../../firmware/update/arch.ts';
-import { BoardInstallation } from '../../../firmware/update/installation.ts';
-import { publicKeyOf } from '../../../firmware/update/signature.ts';
-import { takeUpdate, UpdateRefused } from '../../../firmware/update/take.ts';
+import { loadSwarm } from '../../../firmware/config/index.ts';
+import { version } from '../../../firmware/index.ts';
+import {
+  archOf,
+  BoardInstallation,
+  publicKeyOf,
+  takeUpdate,
+  UpdateRefused,
+} from '../../../firmware/update/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 export interface UpdateVerifyOptions {

@@ -2,12 +2,15 @@
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readAuthority } from '../../../firmware/mqtt/authority.ts';
-import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
-import { isSecure, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
-import { clientOpener } from '../../../firmware/mqtt/open-client.ts';
-import { UserError } from '../../../firmware/platform/user-error.ts';
+import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
+import { UserError } from '../../../firmware/index.ts';
+import type { BrokerCredentials } from '../../../firmware/mqtt/index.ts';
+import {
+  clientOpener,
+  describeBrokerError,
+  isSecure,
+  readAuthority,
+} from '../../../firmware/mqtt/index.ts';
 import type { RetainedMessage } from './leftovers.ts';
 
 export interface CleanBroker {

@@ -6,16 +6,17 @@
  * swarms may share the broker, so a topic that is not certainly this swarm's is left alone.
  */
 
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { discoveryTopic } from '../../../firmware/telemetry/home-assistant/discovery.ts';
-import { availabilityTopic, stateTopic } from '../../../firmware/telemetry/topics.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
+  availabilityTopic,
+  discoveryTopic,
   serialNumber,
+  stateTopic,
   vdaOwnerOf,
   vdaRetainedTopics,
   vdaTopics,
-} from '../../../firmware/telemetry/vda5050/topics.ts';
-import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/topics.ts';
+} from '../../../firmware/telemetry/index.ts';
+import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 
 /** A retained message. */

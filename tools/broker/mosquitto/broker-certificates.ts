@@ -4,9 +4,8 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import { writeNewSecret } from '../../../firmware/config/key.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { UserError } from '../../../firmware/platform/user-error.ts';
+import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
+import { UserError } from '../../../firmware/index.ts';
 import { type KeyPair, newAuthority, newServer } from './certificates.ts';
 import type { SetUpOptions } from './set-up-options.ts';
 

@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { UserError } from '../../../firmware/platform/user-error.ts';
+import { UserError } from '../../../firmware/index.ts';
 
 export interface KeyPair {
   /** Both are PEM texts. */

@@ -1,8 +1,8 @@
 /** Generates the README of a broker's folder, and the matching lines for the swarm file. */
 
 import { dirname, relative } from 'node:path';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
-import { quoted } from '../../../firmware/platform/shell-word.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { quoted } from '../../../firmware/index.ts';
 
 interface ReadmeOptions {
   readonly config: SwarmConfig;

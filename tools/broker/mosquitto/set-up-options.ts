@@ -1,6 +1,6 @@
 /** The options for setting up a Mosquitto broker. */
 
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
 
 export interface SetUpOptions {
   /** All zones that use this broker. */

@@ -6,9 +6,8 @@
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeNewSecret } from '../../../firmware/config/key.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { writeAtomically } from '../../../firmware/store/write-atomically.ts';
+import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
+import { writeAtomically } from '../../../firmware/store/index.ts';
 import { withSections } from './acl.ts';
 import { ensureCertificates } from './broker-certificates.ts';
 import { configurationText, excludesRemoteMembers } from './configuration.ts';

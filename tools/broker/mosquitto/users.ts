@@ -4,22 +4,21 @@
  * swarm.
  */
 
-import { configError } from '../../../firmware/config/config-error.ts';
-import { IDENTICAL_ID } from '../../../firmware/config/shared-id.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
 import {
+  configError,
+  IDENTICAL_ID,
   type PlugBoardConfig,
   type SwarmConfig,
+  shownPath,
   VDA_VERSIONS,
-} from '../../../firmware/config/swarm-config.ts';
-import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/broker-access.ts';
-import { discoveryTopic } from '../../../firmware/telemetry/home-assistant/discovery.ts';
-import { vdaTopics } from '../../../firmware/telemetry/vda5050/topics.ts';
+} from '../../../firmware/config/index.ts';
+import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { discoveryTopic, vdaTopics } from '../../../firmware/telemetry/index.ts';
 import {
   MEMBER_PUBLISHES,
   MEMBER_SUBSCRIBES,
   updateTopic,
-} from '../../../firmware/update/topics.ts';
+} from '../../../firmware/update/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 
 export interface BrokerUser {

@@ -2,7 +2,7 @@
  * Stubs that replace checkout-only modules in a bundle, which has neither sources nor build tools.
  */
 
-import { configError } from '../../../firmware/config/config-error.ts';
+import { configError } from '../../../firmware/config/index.ts';
 
 const CHECKOUT = 'it needs the sources of Roost: use a checkout of them (git clone, npm ci)';
 

@@ -25,8 +25,8 @@ import {
   type Manifest,
   type ReleaseFile,
   SUMS_FILE,
-} from '../../../firmware/update/release.ts';
-import { sha256OfFile } from '../../../firmware/update/sha256.ts';
+  sha256OfFile,
+} from '../../../firmware/update/index.ts';
 import { WIRE_VERSION } from '../../../src/wire/frame.ts';
 import { sumsText } from '../release/sums.ts';
 import { type ReleaseTree, readTree } from '../release/tree.ts';

@@ -2,7 +2,7 @@
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { SUMS_FILE } from '../../../firmware/update/release.ts';
+import { SUMS_FILE } from '../../../firmware/update/index.ts';
 import type { ReleaseTree } from '../release/tree.ts';
 
 export interface ContentGroup {

@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import type { Manifest } from '../../../firmware/update/release.ts';
+import type { Manifest } from '../../../firmware/update/index.ts';
 import { npmPackage } from './npm-package.ts';
 
 type Arch = Manifest['arch'];

@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { configError } from '../../../firmware/config/config-error.ts';
+import { configError } from '../../../firmware/config/index.ts';
 import { FlashError } from '../flash-error.ts';
 import { CHECKOUT, cacheFolder, type LockedPackage, lockedPackage } from './checkout.ts';
 

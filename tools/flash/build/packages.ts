@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { SUMS_FILE } from '../../../firmware/update/release.ts';
+import { SUMS_FILE } from '../../../firmware/update/index.ts';
 import { writeAr } from '../release/ar.ts';
 import type { ReleaseTree } from '../release/tree.ts';
 import { type ArchiveEntry, tarGz, tarZst, withFolders } from './archive.ts';

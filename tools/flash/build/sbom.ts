@@ -3,7 +3,7 @@
  * third-party component. It is reproducible, with no timestamp or random serial number.
  */
 
-import type { Manifest } from '../../../firmware/update/release.ts';
+import type { Manifest } from '../../../firmware/update/index.ts';
 import { checkoutVersion } from './checkout.ts';
 import type { Part } from './parts.ts';
 

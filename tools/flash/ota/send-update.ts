@@ -5,14 +5,16 @@
 
 import type { KeyObject } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import type { LinkTiming } from '../../../firmware/mqtt/broker-link.ts';
-import type { TopicOwner } from '../../../firmware/telemetry/topics.ts';
-import type { UpdateBoard } from '../../../firmware/update/board-info.ts';
-import { signAbort } from '../../../firmware/update/order.ts';
-import { FINAL_PHASES, type Phase, type Progress } from '../../../firmware/update/progress.ts';
-import type { Manifest } from '../../../firmware/update/release.ts';
-import { publicKeyText } from '../../../firmware/update/signature.ts';
+import type { BrokerCredentials, LinkTiming } from '../../../firmware/mqtt/index.ts';
+import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
+import type { Manifest, UpdateBoard } from '../../../firmware/update/index.ts';
+import {
+  FINAL_PHASES,
+  type Phase,
+  type Progress,
+  publicKeyText,
+  signAbort,
+} from '../../../firmware/update/index.ts';
 import type { LocalRelease } from '../flash-board.ts';
 import { FlashError } from '../flash-error.ts';
 import { orderOf, Sender } from './sender.ts';

@@ -7,10 +7,16 @@ import { createHash, type KeyObject } from 'node:crypto';
 import { type FileHandle, open, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CHUNK_BYTES, sealChunk } from '../../../firmware/update/chunk.ts';
-import { type Order, type SignedText, signOrder } from '../../../firmware/update/order.ts';
-import { SUMS_FILE } from '../../../firmware/update/release.ts';
-import { type Range, readWant } from '../../../firmware/update/want.ts';
+import {
+  CHUNK_BYTES,
+  type Order,
+  type Range,
+  readWant,
+  type SignedText,
+  SUMS_FILE,
+  sealChunk,
+  signOrder,
+} from '../../../firmware/update/index.ts';
 import type { LocalRelease } from '../flash-board.ts';
 
 /** One day: long enough for the slowest link, and short enough to limit a leaked order. */

@@ -3,13 +3,17 @@
  * publishes to its update topics.
  */
 
-import type { BrokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import { type LinkTiming, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
-import { availabilityTopic, type TopicOwner } from '../../../firmware/telemetry/topics.ts';
-import { readUpdateBoard, type UpdateBoard } from '../../../firmware/update/board-info.ts';
-import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
-import { updateTopic } from '../../../firmware/update/topics.ts';
-import { WINDOW_BYTES } from '../../../firmware/update/want.ts';
+import type { BrokerCredentials } from '../../../firmware/mqtt/index.ts';
+import { type LinkTiming, openBrokerLink } from '../../../firmware/mqtt/index.ts';
+import { availabilityTopic, type TopicOwner } from '../../../firmware/telemetry/index.ts';
+import {
+  type Progress,
+  readProgress,
+  readUpdateBoard,
+  type UpdateBoard,
+  updateTopic,
+  WINDOW_BYTES,
+} from '../../../firmware/update/index.ts';
 
 export interface UpdateConnection extends AsyncDisposable {
   readonly isUp: boolean;

@@ -3,8 +3,8 @@
  * id derived from that list.
  */
 
-import type { ReleaseFile } from '../../../firmware/update/release.ts';
-import { sha256 } from '../../../firmware/update/sha256.ts';
+import type { ReleaseFile } from '../../../firmware/update/index.ts';
+import { sha256 } from '../../../firmware/update/index.ts';
 
 const LINE = /^([0-9a-f]{64}) {2}(.+)$/;
 /** The same rule as in the guard: no character that is special to a shell, tar or a terminal. */

@@ -2,15 +2,14 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { configError } from '../../../firmware/config/config-error.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
+import { configError, shownPath } from '../../../firmware/config/index.ts';
 import {
   MANIFEST_FILE,
   type Manifest,
   type ReleaseFile,
   SUMS_FILE,
-} from '../../../firmware/update/release.ts';
-import { sha256OfFile } from '../../../firmware/update/sha256.ts';
+  sha256OfFile,
+} from '../../../firmware/update/index.ts';
 import { byPath, parseSums, releaseId } from './sums.ts';
 
 /** A release whose files all exist and match their checksums. */

@@ -1,9 +1,8 @@
 /** The Debian package for an SD card: the given .deb, or one made from a given or built release. */
 
 import { readFileSync } from 'node:fs';
-import { configError } from '../../../firmware/config/config-error.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { sha256 } from '../../../firmware/update/sha256.ts';
+import { configError, shownPath } from '../../../firmware/config/index.ts';
+import { sha256 } from '../../../firmware/update/index.ts';
 import { openReleaseSource, type PackageChoice } from '../release-source.ts';
 import type { CardPackage } from './card-request.ts';
 

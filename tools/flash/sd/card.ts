@@ -9,7 +9,8 @@
 
 import { accessSync, constants, readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ConfigError, configError } from '../../../firmware/config/config-error.ts';
+import { configError } from '../../../firmware/config/index.ts';
+import type { ConfigError } from '../../../firmware/index.ts';
 
 /** A supported release of Raspberry Pi OS. */
 export type CardOs = 'trixie' | 'bookworm';

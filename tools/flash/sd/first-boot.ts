@@ -10,8 +10,8 @@
  * The package is self-contained, so no network is needed.
  */
 
-import { shellWord } from '../../../firmware/platform/shell-word.ts';
-import { sha256 } from '../../../firmware/update/sha256.ts';
+import { shellWord } from '../../../firmware/index.ts';
+import { sha256 } from '../../../firmware/update/index.ts';
 import type { CardRequest } from './card-request.ts';
 import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';
 import { WIPE } from './wipe.ts';

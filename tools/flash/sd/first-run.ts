@@ -10,7 +10,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellWord } from '../../../firmware/platform/shell-word.ts';
+import { shellWord } from '../../../firmware/index.ts';
 import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
 import { withoutTokens, withRegion } from './cmdline.ts';
 import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';

@@ -3,7 +3,7 @@
  * write-card.ts executes it.
  */
 
-import { configError } from '../../../firmware/config/config-error.ts';
+import { configError } from '../../../firmware/config/index.ts';
 import type { Card, CardOs } from './card.ts';
 import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
 import { cloudInit } from './cloud-init.ts';

@@ -3,15 +3,15 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { configError } from '../../../firmware/config/config-error.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
 import {
+  configError,
   MAX_SETTINGS_BYTES,
   PLAIN,
   parseBytes,
   readBytes,
-} from '../../../firmware/config/text/read-file.ts';
-import { quoted } from '../../../firmware/platform/shell-word.ts';
+  shownPath,
+} from '../../../firmware/config/index.ts';
+import { quoted } from '../../../firmware/index.ts';
 import type { Wifi } from './wifi.ts';
 
 export interface CardSettings {

@@ -7,8 +7,11 @@
  */
 
 import { pbkdf2Sync } from 'node:crypto';
-import { configError } from '../../../firmware/config/config-error.ts';
-import { describeOddCharacter, oddCharacters } from '../../../firmware/config/text/clean-text.ts';
+import {
+  configError,
+  describeOddCharacter,
+  oddCharacters,
+} from '../../../firmware/config/index.ts';
 
 export interface Wifi {
   /** Name of the network. */

@@ -16,10 +16,9 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { configError } from '../../../firmware/config/config-error.ts';
-import { shownPath } from '../../../firmware/config/shown-path.ts';
-import { flushFolder } from '../../../firmware/store/files.ts';
-import { sha256, sha256OfFile } from '../../../firmware/update/sha256.ts';
+import { configError, shownPath } from '../../../firmware/config/index.ts';
+import { flushFolder } from '../../../firmware/store/index.ts';
+import { sha256, sha256OfFile } from '../../../firmware/update/index.ts';
 import { FlashError } from '../flash-error.ts';
 import type { Card } from './card.ts';
 import type { PlannedFile } from './card-request.ts';

@@ -1,0 +1,16 @@
+/**
+ * Entry point for the names and defaults that the command line needs to parse its options. Every
+ * command loads this file, so it must not export anything that pulls in the YAML parser or zod.
+ */
+
+export { parseBrokerUrl } from '../mqtt/broker-url.ts';
+export {
+  defaultTimingOf,
+  isTransparent,
+  MODULE_NAMES,
+  type ModuleName,
+  selectorOf,
+} from '../radio/serial/modules.ts';
+export { DEFAULT_PROFILE, MAX_BODY_SPEED, scaledTimingText } from './defaults.ts';
+export { suggestion } from './nearest.ts';
+export { inline } from './path.ts';

@@ -1,0 +1,64 @@
+/**
+ * Entry point for reading and validating swarm, board and key files. It loads the YAML parser and
+ * zod, so a member imports firmware/member/index.ts instead.
+ */
+
+export { parseBoard, readBoardFile } from './board-file.ts';
+export { boardSchemaJson } from './board-schema.ts';
+export { compileSwarm } from './compile.ts';
+export { configError, type Problem, problemText } from './config-error.ts';
+export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
+export { chargingOf, slowestSpeed, timingWith } from './defaults.ts';
+export { schemaJson } from './file-schema.ts';
+export { findMember } from './find-member.ts';
+export { type Finding, locate, withCause, withoutReported } from './finding.ts';
+export {
+  ADMINISTRATOR_ID,
+  keyPath,
+  newKeyText,
+  readSecret,
+  requireKeyFile,
+  secretText,
+  writeNewKey,
+  writeNewSecret,
+} from './key.ts';
+export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
+export { loadSwarm, loadZones } from './load.ts';
+export { describe, isMapping, type Path, pathText, valueAt } from './path.ts';
+export { swarmSchema } from './schema.ts';
+export { jsonSchemaText } from './schema-json.ts';
+export { secretWarnings } from './secret-warnings.ts';
+export { applySettings, type Setting } from './settings.ts';
+export { checkAgainst } from './shape.ts';
+export { IDENTICAL_ID } from './shared-id.ts';
+export { shownPath } from './shown-path.ts';
+export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
+export {
+  type BoardConfig,
+  isWired,
+  type PlugBoardConfig,
+  type ProgramBoardConfig,
+  type RadioConfig,
+  type SocketBoardConfig,
+  type SwarmConfig,
+  VDA_VERSIONS,
+  type WiredBoardConfig,
+} from './swarm-config.ts';
+export {
+  cleanText,
+  describeOddCharacter,
+  oddCharacters,
+  type TextFault,
+} from './text/clean-text.ts';
+export {
+  MAX_SECRET_BYTES,
+  MAX_SETTINGS_BYTES,
+  PLAIN,
+  parseBytes,
+  parsePastedText,
+  readableText,
+  readBytes,
+  textOf,
+} from './text/read-file.ts';
+export { chargingFractions, validateCharging, validateTimes } from './validate.ts';
+export { readZones } from './zones.ts';

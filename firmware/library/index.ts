@@ -1,0 +1,6 @@
+/** Entry point for programs that join a swarm themselves. bin/index.ts loads it on first use. */
+
+export { type JoinRobotOptions, joinSwarm } from './join-swarm.ts';
+export { joinSwarmAsPad, type Power, type SwarmPad } from './join-swarm-as-pad.ts';
+export type { JoinEnd, JoinOptions } from './member.ts';
+export type { RobotStop, RobotTask, SwarmRobot, Turn } from './robot.ts';

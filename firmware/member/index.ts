@@ -1,0 +1,20 @@
+/** Entry point for starting a member. A member loads everything exported here. */
+
+export { configError } from '../config/config-error.ts';
+export { findMember } from '../config/find-member.ts';
+export { loadMemberSwarm } from '../config/load-member.ts';
+export { memberWarnings } from '../config/secret-warnings.ts';
+export { IDENTICAL_ID } from '../config/shared-id.ts';
+export { shownPath } from '../config/shown-path.ts';
+export { zoneIn } from '../config/zone-setting.ts';
+export { openNotifier } from '../service/notify.ts';
+export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
+export { type MemberEnd, type RunningMember, startMember } from './member.ts';
+export {
+  checkScope,
+  type KeyScope,
+  loadKeyFile,
+  loadStartKeys,
+  memberMismatch,
+} from './start-keys.ts';
+export { Travel, type ZoneMembership } from './travel.ts';

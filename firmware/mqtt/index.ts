@@ -1,0 +1,16 @@
+/** Entry point for connecting to an MQTT broker. */
+
+export { readAuthority } from './authority.ts';
+export {
+  ADMINISTRATOR_USER,
+  type BrokerCredentials,
+  brokerCredentials,
+  MONITOR_USER,
+  memberCredentials,
+  NO_CREDENTIALS,
+} from './broker-access.ts';
+export { describeBrokerError } from './broker-errors.ts';
+export { type BrokerLink, type LinkTiming, openBrokerLink } from './broker-link.ts';
+export { type BrokerAddress, isSecure, shownUrl } from './broker-url.ts';
+export { type ClientConnection, clientOpener } from './open-client.ts';
+export { publishPacket } from './publish-packet.ts';

@@ -1,0 +1,3 @@
+/** Entry point for running under systemd. */
+
+export { startMonitorService } from './monitor-service.ts';

@@ -1,0 +1,26 @@
+/** Entry point for the release and update formats that boards and `roost flash` share. */
+
+export { archOf } from './arch.ts';
+export { readUpdateBoard, type UpdateBoard } from './board-info.ts';
+export { CHUNK_BYTES, sealChunk } from './chunk.ts';
+export { BoardInstallation } from './installation.ts';
+export { type Order, type SignedText, signAbort, signOrder } from './order.ts';
+export { FINAL_PHASES, type Phase, type Progress, readProgress } from './progress.ts';
+export { MANIFEST_FILE, type Manifest, type ReleaseFile, SUMS_FILE } from './release.ts';
+export { sha256, sha256OfFile } from './sha256.ts';
+export {
+  newReleaseKeyText,
+  publicKeyOf,
+  publicKeyText,
+  RELEASE_KEY_FILE,
+  readReleaseKey,
+} from './signature.ts';
+export { takeUpdate, UpdateRefused } from './take.ts';
+export {
+  MEMBER_PUBLISHES,
+  MEMBER_SUBSCRIBES,
+  RETAINED_UPDATE_TOPICS,
+  UPDATE_TOPICS,
+  updateTopic,
+} from './topics.ts';
+export { type Range, readWant, WINDOW_BYTES } from './want.ts';

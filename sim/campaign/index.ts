@@ -1,0 +1,29 @@
+/** Entry point for running many seeds, summarizing them and shrinking a failure. */
+
+export {
+  type FleetFigures,
+  fleetFigures,
+  fleetWorkShare,
+  type PadFigures,
+  type RobotFigures,
+} from './fleet.ts';
+export { FleetLedger } from './ledger.ts';
+export { type MixedPart, mixScenario } from './mix.ts';
+export {
+  describeCauses,
+  formatShare,
+  NO_OUTCOMES,
+  outcomeFigures,
+  outcomeWarning,
+} from './outcomes.ts';
+export { type Shard, seedsOf } from './shard.ts';
+export { shrink } from './shrink.ts';
+export {
+  emptySummary,
+  mergeSummaries,
+  missedStates,
+  type SeedFailure,
+  type Summary,
+  summaryOf,
+} from './summary.ts';
+export { RecoveryCounter, type UncheckedGuarantee, uncheckedIn } from './unchecked.ts';

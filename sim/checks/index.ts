@@ -1,0 +1,5 @@
+/** Entry point for the safety and liveness checks. */
+
+export { verdictOf } from './checks.ts';
+export { resumesWithinMs } from './resumption.ts';
+export { SOMETIMES } from './sometimes.ts';

@@ -1,0 +1,3 @@
+/** Entry point for the pseudo-terminals of emulated devices. */
+
+export { PortError } from './port-path.ts';

@@ -1,0 +1,10 @@
+/**
+ * The names and limits that the command line needs to parse the options of the simulator. Every
+ * command loads this file; the simulator itself has an index.ts in each folder.
+ */
+
+export { MEDIA } from './compare/baselines/medium.ts';
+export { MAX_COMPARED, PROFILE_NAMES, TOPICS } from './compare/names.ts';
+export { MAX_BUDGET, MAX_MODEL_ROBOTS } from './explore/bounds.ts';
+export { FAULT_NAMES, type FaultName, faultsOf } from './faults/faults.ts';
+export { LIMITS, type RadioName, type Scenario } from './scenario/scenario.ts';

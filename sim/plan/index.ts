@@ -1,0 +1,6 @@
+/** Entry point for capacity planning and for comparing charging policies. */
+
+export { type PolicyRow, policyRow, policyTable } from './compare.ts';
+export { assumptionsText, outOfReachText, planText } from './format.ts';
+export { type DutyProfile, type Plan, planOf } from './plan.ts';
+export { weekOf } from './week.ts';

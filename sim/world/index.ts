@@ -1,0 +1,3 @@
+/** Entry point for the simulated swarm. */
+
+export type { Swarm } from './swarm.ts';
