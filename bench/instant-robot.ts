@@ -9,7 +9,7 @@ import type { Body } from '../src/runtime/ports.ts';
 const FULL = 100;
 const EMPTY = 20;
 
-export interface RobotOptions {
+interface RobotOptions {
   readonly id: string;
   /** The swarm file. */
   readonly file: string;
@@ -23,7 +23,7 @@ export interface RobotOptions {
   readonly onExit?: () => void;
 }
 
-export interface RobotWithoutTime extends RunningMember {
+interface RobotWithoutTime extends RunningMember {
   want(): void;
   leave(): void;
 }

@@ -46,7 +46,7 @@ function measure(where: string, nearMs: number): Figure {
 }
 
 /** From 0 to 1. */
-export function shareInUse(seed: number, nearMs: number, forMs = FOR_MS): number {
+function shareInUse(seed: number, nearMs: number, forMs = FOR_MS): number {
   const scenario = scenarioWith({
     ...{ seed, robots: ROBOTS, speed: 1, forMs, charging: LEVELS, timing: TIMING },
     bodies: { ...BODIES, nearMs },

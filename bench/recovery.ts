@@ -68,7 +68,7 @@ export async function recovery(): Promise<Figure[]> {
 }
 
 /** Three beats plus one election of so many robots, in the profile that is measured. */
-export function boundMs(robots: number): number {
+function boundMs(robots: number): number {
   const { beatMs, slotMs } = LAN_TIMING;
   // Each higher rank has a slot to be first, two more for the answer, two for the votes.
   const electionMs = (robots - 1) * slotMs + (robots - 1 + 2) * slotMs + 2 * slotMs;

@@ -2,7 +2,7 @@
 
 const BLOCK = /^```console\n\$ roost (.+)\n([\s\S]*?)^```$/gm;
 
-export interface ShownCommand {
+interface ShownCommand {
   /** What stands behind `roost`. */
   readonly line: string;
   /** Ends with a newline. */

@@ -100,7 +100,7 @@ export const GROUPS: readonly Group[] = [
   },
 ];
 
-export interface Selection {
+interface Selection {
   readonly groups: readonly Group[];
   /** The arguments name files, so not every file of the groups runs. */
   readonly isFiltered: boolean;

@@ -18,7 +18,7 @@ export interface ViewState {
   readonly chosen: Moment | null;
 }
 
-export interface ActionContext {
+interface ActionContext {
   readonly data: ModelIndex;
   readonly shown: FilteredModel;
   /** The full time range that can be viewed. */

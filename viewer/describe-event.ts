@@ -84,7 +84,7 @@ export function formatUrgency(urgency: number): string {
 }
 
 /** Formats a request number, given in trace form (a pair) or in the members' packed form. */
-export function formatRequestNumber(number: unknown): string {
+function formatRequestNumber(number: unknown): string {
   if (Array.isArray(number)) return `${number[1]}`;
   return typeof number === 'number' ? `${nOf(number)}` : '?';
 }

@@ -6,7 +6,7 @@
  * always scrolls, so that the diagram does not trap users on a phone.
  */
 
-export interface GestureListener {
+interface GestureListener {
   /** Null when the pointer leaves. */
   onHover(event: PointerEvent | null): void;
   /** In CSS pixels. Positive is to the right, which reveals earlier times. */

@@ -5,7 +5,7 @@
  * centred on (0, 0).
  */
 
-export interface Marker {
+interface Marker {
   readonly outline: string;
   /** Whether the shape is filled or only outlined. */
   readonly filled: boolean;

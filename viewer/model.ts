@@ -71,7 +71,7 @@ export interface Lane {
   readonly bars: readonly Bar[];
 }
 
-export type Paint =
+type Paint =
   | 'robot'
   | 'epoch'
   | 'fault'

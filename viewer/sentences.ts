@@ -87,7 +87,7 @@ function formatOutcomes(data: ModelIndex, frame: number): string {
   return ` → ${parts.join('; ')}`;
 }
 
-export interface Delivery {
+interface Delivery {
   readonly to: string;
   readonly after: string;
   readonly outcome: string;

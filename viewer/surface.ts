@@ -4,7 +4,7 @@
  */
 import { lengthOf, type Span } from './span.ts';
 
-export interface Hit {
+interface Hit {
   /** The line of the transcript, or -1. */
   readonly line: number;
   /** The tooltip text; empty to use the line's text. */

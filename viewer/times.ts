@@ -8,7 +8,7 @@
 import { formatSeconds } from '../src/runtime/format.ts';
 import { lengthOf, type Span } from './span.ts';
 
-export type Precision = 'day' | 'minute' | 'second' | 'millisecond';
+type Precision = 'day' | 'minute' | 'second' | 'millisecond';
 
 const SECOND_MS = 1000;
 const MINUTE_MS = 60 * SECOND_MS;
@@ -73,7 +73,7 @@ function pair(amount: number, of: number, large: string, small: string): string 
   return rest === 0 ? whole : `${whole} ${rest} ${small}`;
 }
 
-export interface Tick {
+interface Tick {
   readonly atMs: number;
   readonly label: string;
 }

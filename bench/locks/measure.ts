@@ -29,7 +29,7 @@ export interface Measured {
   readonly recoveriesMs: readonly number[];
 }
 
-export interface Contended extends Run {
+interface Contended extends Run {
   readonly bytesPerEntry: number;
   /** From asking to being in. */
   readonly waitP99Ms: number;

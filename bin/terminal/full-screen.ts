@@ -14,7 +14,7 @@ export interface Key {
   readonly meta?: boolean | undefined;
 }
 
-export interface FullScreenOptions {
+interface FullScreenOptions {
   readonly stdin: ReadStream;
   readonly stdout: WriteStream;
   onKey(text: string | undefined, key: Key): void;
@@ -26,7 +26,7 @@ export interface FullScreenOptions {
   exitText(): string;
 }
 
-export interface Cursor {
+interface Cursor {
   /** Line and column start at 1. */
   readonly line: number;
   readonly column: number;

@@ -104,13 +104,13 @@ export interface Wiring {
   readonly board: RobotBoard | PadBoard | null;
 }
 
-export interface BodyDevice {
+interface BodyDevice {
   readonly path: string;
   /** The roost command that simulates the device. */
   readonly standIn?: string;
 }
 
-export interface StartProblem {
+interface StartProblem {
   readonly message: string;
   /** Whether the swarm file has to change. Decides the exit code. */
   readonly isConfigError: boolean;

@@ -17,7 +17,7 @@ export { connectionOf } from './johnny-five.ts';
 /** Creates a body that replaces the configured one. */
 export type MakeBody = (context: BodyContext, feed: (input: RoleInput) => void) => Body | PadBody;
 
-export interface MemberBodyContext extends BodyContext {
+interface MemberBodyContext extends BodyContext {
   readonly clock: MonotonicClock;
   readonly makeBody?: MakeBody | undefined;
 }

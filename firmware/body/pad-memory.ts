@@ -8,7 +8,7 @@ import type { Log } from '../platform/log.ts';
 import { type FileStore, openFileStore } from '../store/file-store.ts';
 import { loadPadFile } from '../store/pad-file.ts';
 
-export interface PadMemoryFile {
+interface PadMemoryFile {
   readonly remembered: Uint8Array | null;
   readonly store: FileStore;
 }

@@ -16,7 +16,7 @@ import type { Finding } from './finding.ts';
 import type { Locations } from './locations.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
-export interface MemberBoard extends Wiring {
+interface MemberBoard extends Wiring {
   /** The member's id, or `%id` if it has none. */
   readonly id: string;
   /** The path of the member's `board` in the swarm file. */

@@ -6,7 +6,7 @@ import { isShippedBoard } from './default-boards.ts';
 import { loadSwarm } from './load.ts';
 import { isWired } from './swarm-config.ts';
 
-export interface CompileRequest {
+interface CompileRequest {
   /** The current path of the swarm file. */
   readonly path: string;
   /** Its path when a member starts with it. The files that it names move with it. */

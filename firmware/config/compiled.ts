@@ -25,7 +25,7 @@ export interface HashedFile {
 }
 
 /** What must match, besides the input files, for a compiled configuration to be used. */
-export interface CompiledScope {
+interface CompiledScope {
   /** ID of the release that will use it. */
   readonly release: string;
   /** The values of --set. */

@@ -11,7 +11,7 @@ const MAX_IDS = 1000;
 
 const HINT = 'write the first id and the last number, as r1..50';
 
-export interface ExpandedIds {
+interface ExpandedIds {
   readonly list: readonly unknown[];
   /** For each entry of `list`, the index of the written entry that it came from. */
   readonly written: readonly number[];

@@ -33,7 +33,7 @@ export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
   });
 }
 
-export interface ExpandedRobots {
+interface ExpandedRobots {
   /** The swarm file, with a list of robots. */
   readonly value: Record<string, unknown>;
   /** The robots draw their slots. */

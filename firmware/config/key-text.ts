@@ -30,7 +30,7 @@ const SUM_BYTES = 8;
 const MAX_OVERLAP_MS = 0xffffffff;
 const MAX_MEMBERS = 255;
 
-export interface Readmission {
+interface Readmission {
   /** The number of readmissions so far. Each gives the member a new key-encryption key. */
   readonly times: number;
   /** The newest key id at the last readmission. The member is accepted under later keys. */

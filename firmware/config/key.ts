@@ -28,7 +28,7 @@ const OTHERS = 0o077;
 /** Replaces `%id` in the key's path for a process that is not a member. */
 export const ADMINISTRATOR_ID = 'swarm';
 
-export type KeyMaterial =
+type KeyMaterial =
   /** Only the swarm's first key: 32 bytes. */
   | { readonly form: 'plain'; readonly key: Uint8Array }
   | { readonly form: 'file'; readonly file: KeyFile };

@@ -7,7 +7,7 @@ import { compiledPath, readCompiled } from './compiled.ts';
 import { shownPath } from './shown-path.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 
-export interface LoadMemberOptions {
+interface LoadMemberOptions {
   /** The member's id. Absent for a robot that draws its slot. */
   readonly member?: string | undefined;
   /** One zone of a file with several. Defaults to the zone in which the member starts. */

@@ -34,7 +34,7 @@ import { slowestUndock } from './validate-boards.ts';
 import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { readZone, readZones } from './zones.ts';
 
-export interface LoadOptions {
+interface LoadOptions {
   /** The values of --set: `path=value`. */
   readonly set?: readonly string[] | undefined;
   /** Supplies ROOST_STATE and ROOST_KEY. Defaults to the environment of the process. */

@@ -30,7 +30,7 @@ export interface Locations {
   readonly warnings: readonly string[];
 }
 
-export interface LocationOptions {
+interface LocationOptions {
   /** The member whose state selects the folder. Without it, any member's state does. */
   readonly member?: string | undefined;
   readonly env: NodeJS.ProcessEnv;

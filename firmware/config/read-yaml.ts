@@ -4,7 +4,7 @@ import { type Document, parseDocument } from 'yaml';
 import { parseLarge } from './large-yaml.ts';
 import { type Cause, knownSyntaxCause, lookalike, normalizeKeys, tooDeep } from './yaml-causes.ts';
 
-export interface Yaml {
+interface Yaml {
   readonly document: Document;
   /** The caller may modify it. No object in it appears twice. */
   readonly value: unknown;

@@ -22,7 +22,7 @@ import {
 } from './text/read-file.ts';
 import type { Cause } from './yaml-causes.ts';
 
-export interface Position {
+interface Position {
   /** Both are 1-based. */
   readonly line: number;
   readonly column: number;

@@ -41,7 +41,7 @@ export interface VirtualBoardConfig {
 }
 
 /** An Arduino at a serial port. */
-export interface FirmataBoardConfig {
+interface FirmataBoardConfig {
   readonly kind: 'firmata';
   /** Path of the serial port, with the member's id in place of %id. */
   readonly port: string;
@@ -51,7 +51,7 @@ export interface FirmataBoardConfig {
 }
 
 /** The pins of the Raspberry Pi that the member runs on. */
-export interface GpioBoardConfig {
+interface GpioBoardConfig {
   readonly kind: 'gpio';
   /** The absolute path of the board file. */
   readonly file: string;
@@ -147,7 +147,7 @@ export interface TelemetryConfig {
 }
 
 /** The members' broker credentials. `%id` stands for the member's id (mqtt/broker-access.ts). */
-export interface BrokerConfig {
+interface BrokerConfig {
   /** Null means the user in the URL, the member's id if there is a password file, or none. */
   readonly user: string | null;
   /** An absolute path, or null. */
@@ -157,7 +157,7 @@ export interface BrokerConfig {
 }
 
 /** The key that must have signed an update over MQTT. */
-export interface UpdateConfig {
+interface UpdateConfig {
   /** `ed25519:` and 32 bytes in base64 (public-key.ts). */
   readonly publicKey: string;
 }

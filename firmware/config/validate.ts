@@ -250,7 +250,7 @@ export function validateTimes(
 }
 
 /** The entries of the mapping at `path` that are finite numbers. */
-export function numbersAt(value: unknown, path: Path): Record<string, number> {
+function numbersAt(value: unknown, path: Path): Record<string, number> {
   const mapping = valueAt(value, path);
   if (!isMapping(mapping)) return {};
   const pairs = Object.entries(mapping);

@@ -15,7 +15,7 @@ import { describe, isMapping, type Path, valueAt } from './path.ts';
 import { readSource, type Source } from './source.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 
-export interface ZoneChoice {
+interface ZoneChoice {
   /** The values of --set. `zone=east` among them selects a zone. */
   readonly set?: readonly string[] | undefined;
   /** Selects this member's zones, beginning with the one in which it starts. */
@@ -26,7 +26,7 @@ export interface ZoneChoice {
   readonly isWhole?: boolean | undefined;
 }
 
-export interface ChosenZones {
+interface ChosenZones {
   readonly zones: readonly Source[];
   /** The values of --set, without the one that selected the zone. */
   readonly set: readonly string[];

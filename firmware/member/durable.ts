@@ -15,7 +15,7 @@ import type { FileStore } from '../store/file-store.ts';
 import { StoreError } from '../store/store-error.ts';
 import { laterVersionError } from '../store/unreadable.ts';
 
-export interface StartState {
+interface StartState {
   readonly durable: Durable;
   /** A warning for the operator, or null. */
   readonly warning: string | null;

@@ -18,7 +18,7 @@ import { replaceFile } from '../store/replace-file.ts';
 import { describeFileError } from '../store/store-error.ts';
 import { keptKeysName } from './start-keys.ts';
 
-export interface MemberKeysOptions {
+interface MemberKeysOptions {
   readonly self: MemberIndex;
   readonly id: string;
   readonly swarm: string;

@@ -20,7 +20,7 @@ import { openTelemetry } from '../telemetry/open-telemetry.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry/telemetry.ts';
 import { updateListener } from '../update/listener.ts';
 
-export interface MemberTelemetryOptions {
+interface MemberTelemetryOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   /** The version of Roost. */

@@ -40,7 +40,7 @@ import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
 import { loadStartKeys } from './start-keys.ts';
 import { WireVersions } from './wire-versions.ts';
 
-export interface MemberOptions extends ResourceOptions {
+interface MemberOptions extends ResourceOptions {
   /** Record frames in the trace, so that it can be replayed. */
   readonly traceFrames: boolean;
   /** The address of the Prometheus endpoint. Without it, there is none. */

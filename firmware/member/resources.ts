@@ -47,7 +47,7 @@ export interface ResourceListener {
   describe(): Readonly<Record<string, unknown>>;
 }
 
-export type BodyInput =
+type BodyInput =
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport };
 

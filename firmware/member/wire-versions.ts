@@ -9,7 +9,7 @@
  */
 import { HEADER_BYTES, TAG_BYTES, WIRE_VERSION } from '../../src/wire/frame.ts';
 
-export interface WireVersionsOptions {
+interface WireVersionsOptions {
   /** The two bytes after version and key id in every frame of this swarm and zone. */
   readonly namespace: Uint8Array;
   readonly clock: { nowMs(): number };

@@ -21,7 +21,7 @@ export interface ClientConnection {
 }
 
 /** The client's credentials, and the CA that it trusts. */
-export interface ClientAccess extends Pick<BrokerCredentials, 'user' | 'password'> {
+interface ClientAccess extends Pick<BrokerCredentials, 'user' | 'password'> {
   /** The only CA to trust (authority.ts). Null means the system's CAs. */
   readonly ca: Buffer | null;
 }

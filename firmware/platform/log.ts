@@ -21,7 +21,7 @@ export interface Log {
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'silent'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-export interface LogOptions {
+interface LogOptions {
   /** The member id to include in every line. */
   readonly member?: string;
   /** The minimum level to write. Defaults to `info`. */

@@ -10,7 +10,7 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import { clockTimer, type Timers } from './timer.ts';
 
-export interface RealTimeline extends Timeline {
+interface RealTimeline extends Timeline {
   /** Cancels all pending and future callbacks. */
   close(): void;
 }

@@ -36,7 +36,7 @@ export function startInterval(timers: Timers, callback: () => void, everyMs: num
   return () => timers.clearTimeout(timer);
 }
 
-export interface ClockTimer extends Timer {
+interface ClockTimer extends Timer {
   /** Cancels the timer. */
   close(): void;
 }

@@ -142,7 +142,7 @@ function dutyCycleWarning(serial: SerialConfig, dutyShare: number | null): strin
 }
 
 /** The time for all members to prove their liveness to each other when all start at once. */
-export function introductionTimeMs(profile: SharedProfile, members: number): number {
+function introductionTimeMs(profile: SharedProfile, members: number): number {
   const frames = members * (1 + Math.ceil(members / ANSWERS));
   const share = profile.listenBeforeTalk === null ? USABLE.deaf : USABLE.listening;
   return (frames * endToEndMs(profile, INTRODUCTION_BYTES)) / share;
@@ -151,7 +151,7 @@ export function introductionTimeMs(profile: SharedProfile, members: number): num
 /**
  * The longest possible frame: a TOKEN with large counters, and all robots but its receiver queued.
  */
-export function largestTokenBytes(roster: Roster): number {
+function largestTokenBytes(roster: Roster): number {
   const robots = roster.robots.length;
   const fence = { epoch: 0xffff, counter: 0xffff_ffff };
   const codec = new FrameCodec({

@@ -47,7 +47,7 @@ export interface Transport<Config = RadioConfigs[keyof RadioConfigs]> {
   load(radio: Config): Promise<RadioOpener>;
 }
 
-export interface TransportKit extends SchemaKit {
+interface TransportKit extends SchemaKit {
   /** Passed in because the schema of the radio modules imports zod (serial-settings.ts). */
   readonly serialSettings: TransportSettings<RadioConfigs['serial']>;
 }

@@ -65,7 +65,7 @@ function remove(path: string): void {
   }
 }
 
-export function healthText(health: ServiceHealth): string {
+function healthText(health: ServiceHealth): string {
   const { pid, release, role, id, since, radio, store, body } = health;
   return Object.entries({ pid, release, role, id, since, radio, store, body })
     .map(([key, value]) => `${key}=${value}\n`)

@@ -14,7 +14,7 @@ import { type Environment, type Notifier, openNotifier } from './notify.ts';
 import { statusLine } from './status.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
-export interface MemberServiceOptions {
+interface MemberServiceOptions {
   readonly role: 'robot' | 'pad';
   readonly id: string;
   /** The version of Roost. */

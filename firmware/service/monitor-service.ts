@@ -6,7 +6,7 @@
 import { type Environment, openNotifier } from './notify.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
-export interface MonitorServiceOptions {
+interface MonitorServiceOptions {
   /** Returns the current line for `systemctl status`. */
   readonly status: () => string;
   /** Milliseconds since the hub's last tick. */
@@ -15,7 +15,7 @@ export interface MonitorServiceOptions {
   readonly env?: Environment;
 }
 
-export interface MonitorService {
+interface MonitorService {
   /** Reports that shutdown has begun. */
   stopping(): void;
 }

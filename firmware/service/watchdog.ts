@@ -8,7 +8,7 @@
 
 import type { Environment } from './notify.ts';
 
-export interface WatchdogOptions {
+interface WatchdogOptions {
   /** The watchdog timeout from `watchdogMs`. */
   readonly timeoutMs: number;
   /** Returns why the watchdog must not be fed, or null. */

@@ -36,9 +36,7 @@ export interface CommandReply {
   readonly transaction: string | null;
 }
 
-export type ParsedCommand =
-  | Command
-  | { readonly error: string; readonly transaction: string | null };
+type ParsedCommand = Command | { readonly error: string; readonly transaction: string | null };
 
 export const MAX_COMMAND_BYTES = 4096;
 /** The allowed keys of a payload, with the maximum length of each string. */

@@ -31,7 +31,7 @@ export type CommandedEnd =
   | { readonly how: 'for-good' }
   | { readonly how: 'travel'; readonly zone: string };
 
-export interface CommandPorts {
+interface CommandPorts {
   /** Gives the role an input. */
   feed(input: RoleInput): void;
   /** Stops the member gracefully. */

@@ -14,7 +14,7 @@ export interface MemberHealth {
   readonly unsent: number;
 }
 
-export interface HealthSources {
+interface HealthSources {
   readonly health: Health;
   readonly clock: { nowMs(): number };
   /** What the member has overheard of each pad (Role.describe). */

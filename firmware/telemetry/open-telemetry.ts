@@ -15,7 +15,7 @@ import {
 } from './telemetry.ts';
 import { createVdaFeed } from './vda5050/feed.ts';
 
-export interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
+interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
   /** The version of Roost, if known. */
   readonly version?: string;
   /** Listens for firmware updates (firmware/update). */

@@ -18,7 +18,7 @@ export const CHUNK_BYTES = 32 * 1024;
 const HEAD_BYTES = 8 + 32 + 4;
 const DATA_AT = HEAD_BYTES + SIGNATURE_BYTES;
 
-export interface Chunk {
+interface Chunk {
   /** Order id, in hexadecimal. */
   readonly order: string;
   readonly sha256: string;

@@ -9,7 +9,7 @@
 import { CHUNK_BYTES } from './chunk.ts';
 import { type Range, WINDOW_BYTES } from './want.ts';
 
-export interface DownloadFile {
+interface DownloadFile {
   readonly sha256: string;
   readonly bytes: number;
   /** Bytes already on disk. */
@@ -28,7 +28,7 @@ export interface DownloadOptions {
   readonly bytesPerSecond: number;
 }
 
-export const DEFAULT_DOWNLOAD_OPTIONS: DownloadOptions = { bytesPerSecond: 512 * 1024 };
+const DEFAULT_DOWNLOAD_OPTIONS: DownloadOptions = { bytesPerSecond: 512 * 1024 };
 
 const MAX_RANGES = 64;
 /** Time without a chunk before all outstanding ranges are requested again. Doubles each time. */

@@ -11,10 +11,10 @@ import { SUMS_FILE } from './release.ts';
 import { sha256OfFile } from './sha256.ts';
 import { readSums } from './sums.ts';
 
-export const RESULT_FILE = 'update-result';
+const RESULT_FILE = 'update-result';
 
 /** The guard's report on the last update that it processed. */
-export interface UpdateResult {
+interface UpdateResult {
   readonly order: string;
   readonly phase: Phase;
   readonly reason: string | null;

@@ -12,7 +12,7 @@ import type { UpdateBoard } from './board-info.ts';
 import type { UpdateReceiver } from './receiver.ts';
 import { MEMBER_SUBSCRIBES, updateTopic } from './topics.ts';
 
-export interface UpdateListenerOptions extends TopicOwner {
+interface UpdateListenerOptions extends TopicOwner {
   /** The running version of Roost. */
   readonly version: string;
   /** The folder for durable state. */

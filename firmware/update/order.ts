@@ -34,7 +34,7 @@ export interface Order {
 }
 
 /** Cancels an order while its files are still being transferred. */
-export interface Abort {
+interface Abort {
   readonly schemaVersion: 1;
   readonly swarm: string;
   readonly member: string;
@@ -53,7 +53,7 @@ export interface SignedText<T> {
 
 export const MAX_ORDER_BYTES = 64 * 1024;
 export const MAX_FILES = 4000;
-export const MAX_RELEASE_BYTES = 512 * 1024 * 1024;
+const MAX_RELEASE_BYTES = 512 * 1024 * 1024;
 const MAX_SUMS_BYTES = 1024 * 1024;
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;

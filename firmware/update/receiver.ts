@@ -19,7 +19,7 @@ import { readSums, sizesByHash } from './sums.ts';
 import type { UpdateFolder } from './update-folder.ts';
 import { wantText } from './want.ts';
 
-export interface UpdateReceiverOptions {
+interface UpdateReceiverOptions {
   readonly swarm: string;
   readonly id: string;
   /** The running version of Roost. */

@@ -16,7 +16,7 @@ import { SUMS_FILE } from './release.ts';
 import { sha256, sha256OfFile } from './sha256.ts';
 import { readSums, sizesByHash } from './sums.ts';
 
-export interface TakenUpdate {
+interface TakenUpdate {
   readonly order: SignedText<Order>;
   /** Number of files received. */
   readonly files: number;

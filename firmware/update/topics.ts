@@ -4,7 +4,7 @@ import { memberTopic, type TopicOwner } from '../telemetry/topics.ts';
 
 /** The member subscribes to the first three and publishes the others. */
 export const UPDATE_TOPICS = ['order', 'chunk', 'abort', 'want', 'progress', 'board'] as const;
-export type UpdateTopic = (typeof UPDATE_TOPICS)[number];
+type UpdateTopic = (typeof UPDATE_TOPICS)[number];
 
 export const MEMBER_SUBSCRIBES = ['order', 'chunk', 'abort'] as const;
 export const MEMBER_PUBLISHES = ['want', 'progress', 'board'] as const;

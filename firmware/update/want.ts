@@ -8,7 +8,7 @@ export interface Range {
   readonly bytes: number;
 }
 
-export interface Want {
+interface Want {
   /** Order id. */
   readonly order: string;
   /** Cancels all earlier requests. */

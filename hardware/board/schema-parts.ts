@@ -170,8 +170,6 @@ export function currentSensor(description: string) {
     .meta({ description, examples: [{ ina219: { address: 0x40 } }], ...ONE });
 }
 
-export type CurrentFile = z.output<ReturnType<typeof currentSensor>>;
-
 const VOLTS_HINT =
   'write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }';
 

@@ -6,7 +6,7 @@
  * the same time and the voltage is high enough to be accurate.
  */
 
-export interface DividerCalibration {
+interface DividerCalibration {
   /** The current ratio in the board file. */
   readonly ratio: number;
   /** The robot's reading with that ratio. */
@@ -15,7 +15,7 @@ export interface DividerCalibration {
   readonly measuredVolts: number;
 }
 
-export type CalibrationResult =
+type CalibrationResult =
   | { readonly ok: true; readonly ratio: number }
   | { readonly ok: false; readonly problem: string };
 

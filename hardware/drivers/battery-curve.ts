@@ -9,7 +9,7 @@
  */
 
 /** The resting voltages to which the curve is scaled. */
-export interface CurveEnds {
+interface CurveEnds {
   readonly emptyVolts: number;
   readonly fullVolts: number;
 }

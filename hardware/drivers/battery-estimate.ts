@@ -14,7 +14,7 @@ import { percentOfVolts } from './battery-curve.ts';
 import { BatteryResistance } from './battery-resistance.ts';
 import { CoulombCounter, MAX_GAP_MS } from './coulomb.ts';
 
-export interface BatterySample {
+interface BatterySample {
   readonly volts: number;
   /** Positive into the battery; null without a sensor. */
   readonly amps: number | null;

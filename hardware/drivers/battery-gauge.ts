@@ -10,7 +10,7 @@ import { BatteryEstimate } from './battery-estimate.ts';
 import type { BatteryReading } from './battery-sensor.ts';
 import { BatteryWatch } from './battery-watch.ts';
 
-export interface BatteryState {
+interface BatteryState {
   /** Whole percent; null while the sensor has no valid reading. */
   readonly percent: number | null;
   /** Whether current flows into the battery; null without a current reading. */

@@ -6,7 +6,7 @@
  * resistance.
  */
 
-export interface LoadPoint {
+interface LoadPoint {
   readonly volts: number;
   /** Positive into the battery. */
   readonly amps: number;

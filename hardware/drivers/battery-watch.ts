@@ -12,7 +12,7 @@
 
 import type { BatteryBoard } from '../board/board.ts';
 
-export interface WatchedReading {
+interface WatchedReading {
   readonly volts: number;
   /** The raw ADC value. */
   readonly raw: number;

@@ -9,7 +9,7 @@
 export const MAX_GAP_MS = 2000;
 const HOUR_MS = 3_600_000;
 
-export interface Flow {
+interface Flow {
   /** Percent of the capacity, positive into the battery. */
   readonly percent: number;
   /** The integration interval. */

@@ -48,7 +48,7 @@ export function openDivider(
 }
 
 /** Converts an ADC sample, 0 to 1023, to the battery voltage. */
-export function voltsOf(
+function voltsOf(
   sample: number,
   { ratio, referenceVolts }: Pick<DividerBoard, 'ratio' | 'referenceVolts'>,
 ): number {

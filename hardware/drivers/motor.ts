@@ -11,7 +11,7 @@ import type { MotorBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { componentPin, devicePin } from '../link/pins.ts';
 
-export interface Motor {
+interface Motor {
   /** Defaults to the configured speed. A motor without PWM always runs at full speed. */
   forward(speedPercent?: number): void;
   backward(speedPercent?: number): void;

@@ -15,7 +15,7 @@ import type { GpioBinding } from './binding.ts';
 export type Pull = 'none' | 'up' | 'down';
 export type Value = 0 | 1;
 
-export type LineState =
+type LineState =
   | { readonly is: 'free' }
   /** Configured as an input, but not read yet. */
   | { readonly is: 'future input'; readonly pull: Pull }

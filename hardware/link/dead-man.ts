@@ -38,7 +38,7 @@ export class FirmwareDeadMan implements DeadMan {
   }
 }
 
-export interface PulsePorts {
+interface PulsePorts {
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
 }

@@ -20,7 +20,7 @@ import type { Line } from './line.ts';
 import { devicePin, levelValue } from './pins.ts';
 import { SafeFirmata } from './safe-firmata.ts';
 
-export interface SessionOptions {
+interface SessionOptions {
   readonly port: string;
   readonly line: Line;
   readonly plan: LinkPlan;

@@ -16,7 +16,7 @@ const REFRESH_BEATS = 3;
 const GARBAGE_BYTES = 24;
 const PINS_PER_PORT = 8;
 
-export type Verdict = 'well' | 'silent' | 'disturbed';
+type Verdict = 'well' | 'silent' | 'disturbed';
 
 export class Heartbeat {
   private readonly firmata: SafeFirmata;

@@ -8,7 +8,7 @@
 
 import type { EventEmitter } from 'node:events';
 
-export interface IoModes {
+interface IoModes {
   readonly INPUT: number;
   readonly OUTPUT: number;
   readonly ANALOG: number;

@@ -4,7 +4,7 @@ import type { Clock, Timer } from '../../src/runtime/ports.ts';
 
 const FIRST_MS = 250;
 
-export interface RetryPolicy {
+interface RetryPolicy {
   readonly maxDelayMs: number;
   /** A connection that lasted this long resets the backoff. */
   readonly settledMs: number;

@@ -5,7 +5,7 @@
  * sensor is noisy near zero.
  */
 
-export type CurrentVerdict = 'over' | 'under' | 'leak';
+type CurrentVerdict = 'over' | 'under' | 'leak';
 
 const OVER_MS = 100;
 /** A charger takes several seconds to detect its battery. */

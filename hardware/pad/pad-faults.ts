@@ -8,7 +8,7 @@
  */
 
 /** In order of priority: the first active fault is reported. */
-export const PAD_FAULTS = [
+const PAD_FAULTS = [
   'no-dead-man',
   'lost',
   'unread',
@@ -21,7 +21,7 @@ export const PAD_FAULTS = [
   'flapping',
 ] as const;
 
-export type PadFault = (typeof PAD_FAULTS)[number];
+type PadFault = (typeof PAD_FAULTS)[number];
 
 const FIRST_WAIT_MS = 60_000;
 const LONGEST_WAIT_MS = 3_600_000;

@@ -16,7 +16,7 @@ import type { Dialect, Message, PlugUpdate } from './dialect.ts';
 import { shelly } from './shelly.ts';
 import { tasmota } from './tasmota.ts';
 
-export interface PlugBroker {
+interface PlugBroker {
   /** Sends immediately or drops the message. Nothing is queued. */
   send(message: Message): void;
   close(): Promise<void>;

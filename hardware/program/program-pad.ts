@@ -8,7 +8,7 @@ import { Program } from './program.ts';
 import { readPadLine } from './read-report.ts';
 import { StartupWait } from './startup-wait.ts';
 
-export interface ProgramPadPorts extends OwnPadPorts, ProgramLinkPorts {
+interface ProgramPadPorts extends OwnPadPorts, ProgramLinkPorts {
   /** Whether the program responds. */
   onBoard?(answers: boolean): void;
 }

@@ -8,7 +8,7 @@ import { Program } from './program.ts';
 import { readRobotLine } from './read-report.ts';
 import { StartupWait } from './startup-wait.ts';
 
-export interface ProgramRobotPorts extends OwnRobotPorts, ProgramLinkPorts {
+interface ProgramRobotPorts extends OwnRobotPorts, ProgramLinkPorts {
   /** Whether the program responds. */
   onBoard?(answers: boolean): void;
 }

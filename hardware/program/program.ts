@@ -12,7 +12,7 @@ import { formatIssue, Session } from './session.ts';
 import { SocketLink } from './socket-link.ts';
 import { StaleField } from './stale-field.ts';
 
-export interface ProgramListener<Values> {
+interface ProgramListener<Values> {
   /** A new run has started, and was asked for a full report. */
   onUp?(): void;
   /** `bad` are the fields that are invalid or stale. */

@@ -23,14 +23,14 @@ export const MAX_START_MS = 600_000;
  */
 const CHECK_INTERVAL_MS = 1000;
 
-export interface SessionPorts {
+interface SessionPorts {
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
   /** Sends text to the program. */
   write(text: string): void;
 }
 
-export interface SessionListener<Values> {
+interface SessionListener<Values> {
   /** The program is about to be asked for a report. */
   onPoll?(): void;
   /** A report: its valid fields, and its invalid ones. */

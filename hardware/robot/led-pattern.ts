@@ -5,7 +5,7 @@
 import type { BodyCommand, DockState } from '../../src/roles/body.ts';
 import { LED_OF_PHASE, type LedPattern } from '../drivers/led-patterns.ts';
 
-export interface LedInput {
+interface LedInput {
   readonly fault: string | null;
   readonly place: DockState;
   /** The last command. */

@@ -13,7 +13,7 @@ import type { DriveBoard } from '../board/board.ts';
 
 export type Drive = 'off' | 'forward' | 'backward';
 
-export type MotionLimits = Pick<DriveBoard, 'approachMs' | 'leaveMs' | 'clearMs' | 'limitAmps'>;
+type MotionLimits = Pick<DriveBoard, 'approachMs' | 'leaveMs' | 'clearMs' | 'limitAmps'>;
 
 type Move =
   /** `push` is a short move to regain a contact that was lost while docked. */

@@ -40,7 +40,7 @@ export type Request =
   | { readonly do: 'remember'; readonly zone: Exclude<Zone, 'unknown'> };
 
 /** The state of the rosbridge connection. */
-export interface LinkState {
+interface LinkState {
   /** A new goal can be sent: no cancellation that could hit it is in flight. */
   readonly isReady: boolean;
   /** Nav2 has confirmed that it is not running the cancelled goal. */

@@ -24,7 +24,7 @@ export interface Point {
 }
 
 export const DOCK_ACTION = 'dock_robot';
-export const MAP_FRAME = 'map';
+const MAP_FRAME = 'map';
 /** Nav2's default. The role's approach deadline normally ends a docking much earlier. */
 export const MAX_STAGING_MS = 1_000_000;
 /** Nav2's default. An undocking that is aborted at `leaveMs` would leave the robot in the dock. */

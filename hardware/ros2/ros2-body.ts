@@ -27,7 +27,7 @@ import {
 import { type OpenSocket, Rosbridge } from './rosbridge.ts';
 import { openWebSocket } from './web-socket.ts';
 
-export interface Ros2Ports {
+interface Ros2Ports {
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
   /** Called on each change of the report, never synchronously from a method of the body. */

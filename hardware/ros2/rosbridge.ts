@@ -36,7 +36,7 @@ export type GoalEnd =
   | { readonly status: number; readonly values: unknown }
   | { readonly failure: string };
 
-export interface RosbridgeOptions {
+interface RosbridgeOptions {
   readonly url: string;
   readonly openSocket: OpenSocket;
   readonly clock: Clock;

@@ -6,7 +6,7 @@
  */
 
 /** An open port. `drain` is absent if a completed write has already been transmitted. */
-export interface WritablePort {
+interface WritablePort {
   write(bytes: Uint8Array, done: (error?: Error | null) => void): unknown;
   drain?(done: (error?: Error | null) => void): unknown;
 }

@@ -5,7 +5,7 @@
 
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 
-export type Value = string | number | null;
+type Value = string | number | null;
 
 interface QueuedRow {
   readonly sql: string;

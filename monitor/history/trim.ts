@@ -13,7 +13,7 @@ const PAGES_A_STEP = 100;
 /** These tables fill the file. The others are small and are trimmed by age only. */
 const BULKY: readonly Table[] = ['events', 'frames', 'samples', 'stays', 'figures'];
 
-export interface TrimBounds {
+interface TrimBounds {
   /** Rows older than this are deleted. */
   readonly beforeMs: number;
   readonly maxBytes: number;

@@ -25,7 +25,7 @@ import type { Tokens } from '../web/tokens.ts';
 import { frameDecoder } from './frame-decoder.ts';
 import { newFold } from './new-fold.ts';
 
-export interface OpenHubOptions {
+interface OpenHubOptions {
   /** All zones of the swarm. */
   readonly zones: readonly SwarmConfig[];
   readonly host: string;
@@ -42,7 +42,7 @@ export interface OpenHubOptions {
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
-export interface OpenedHub {
+interface OpenedHub {
   readonly hub: Hub;
   readonly web: Web;
   /** `http://127.0.0.1:8080/` */

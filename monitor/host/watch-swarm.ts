@@ -15,7 +15,7 @@ import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
 
 /** Additional subscriptions of the command. */
-export interface WatchOptions {
+interface WatchOptions {
   readonly topics?: readonly string[];
   /** Returns whether the command consumed the message. */
   take?(topic: string, payload: Uint8Array): boolean;

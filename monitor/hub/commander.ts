@@ -16,7 +16,7 @@ export interface CommandResult {
   readonly outcome: 'ok' | 'refused' | 'no-answer' | 'unknown';
 }
 
-export interface CommanderOptions {
+interface CommanderOptions {
   readonly swarm: string;
   readonly ports: Pick<HubPorts, 'after' | 'newTransaction'>;
   readonly replyWithinMs: number;

@@ -2,7 +2,7 @@
 
 import type { HistoryStatus } from '../history/history.ts';
 
-export interface Usage {
+interface Usage {
   /** The share of one core used since the previous sample. */
   readonly cpuShare: number | null;
   readonly memoryBytes: number;
@@ -36,7 +36,7 @@ export class UsageMeter {
   }
 }
 
-export interface Health {
+interface Health {
   readonly name: string;
   readonly version: string;
   readonly messages: number;

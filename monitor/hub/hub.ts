@@ -40,7 +40,7 @@ export interface HubOptions {
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
-export interface HubWatcher {
+interface HubWatcher {
   onTelemetry(telemetry: NonNullable<ReturnType<IngestPort['take']>>, atMs: number): void;
   onFrame(kind: string): void;
 }

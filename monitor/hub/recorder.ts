@@ -10,7 +10,7 @@ interface Member {
   fault: string | null;
 }
 
-export interface RecorderOptions {
+interface RecorderOptions {
   /** Null disables the history. */
   readonly history: History | null;
   /** By id, from the swarm file. */

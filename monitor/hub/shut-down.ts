@@ -10,7 +10,7 @@ import type { RobotView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { CommandResult } from './commander.ts';
 
-export interface ShutdownPorts {
+interface ShutdownPorts {
   /** The current view of the swarm. */
   view(): SwarmView;
   /** Never rejects. */

@@ -12,7 +12,7 @@ import { type JsonBounds, type JsonFields, readJson } from './json.ts';
 import { readState } from './state.ts';
 import { acknowledgedMember, type MemberTopic, readTopic, topicsOf } from './topic.ts';
 
-export interface IngestOptions {
+interface IngestOptions {
   readonly swarm: string;
   /** Ids from the swarm file. They are always accepted, however many ids an attacker invents. */
   readonly expected?: readonly string[];

@@ -11,7 +11,7 @@ export interface JsonBounds {
 }
 
 export type JsonFields = Readonly<Record<string, unknown>>;
-export type JsonDrop =
+type JsonDrop =
   | 'oversized'
   | 'not-utf8'
   | 'too-deep'
@@ -47,7 +47,7 @@ export function readJson(payload: Uint8Array, bounds: JsonBounds): JsonFields | 
   return isFields(value) ? value : 'malformed';
 }
 
-export function isFields(value: unknown): value is JsonFields {
+function isFields(value: unknown): value is JsonFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

@@ -3,7 +3,7 @@ import { NAME_PATTERN } from '../../src/protocol/index.ts';
 import type { MemberKind } from '../view/telemetry.ts';
 
 const LEAVES = ['availability', 'state', 'event'] as const;
-export type Leaf = (typeof LEAVES)[number];
+type Leaf = (typeof LEAVES)[number];
 
 export interface MemberTopic {
   readonly kind: MemberKind;

@@ -2,7 +2,7 @@
 
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
-export interface Measurement {
+interface Measurement {
   readonly pad: string;
   /** Whether a robot has just entered the pad. */
   readonly entered: boolean;

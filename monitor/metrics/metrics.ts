@@ -9,7 +9,7 @@ import type { Telemetry } from '../view/telemetry.ts';
 import { ALARM_KINDS, type PadView, type RobotView, type SwarmView } from '../view/view.ts';
 import { Durations } from './durations.ts';
 
-export interface MetricsSource {
+interface MetricsSource {
   view(): SwarmView;
   /** Open pages. */
   pages(): number;

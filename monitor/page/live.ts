@@ -12,14 +12,14 @@ import type { SwarmView } from '../view/view.ts';
 import type { HistoryEvent, HubMessage } from '../view/wire.ts';
 
 /** After this long without a message, the view is not live. */
-export const SILENT_AFTER_MS = 3000;
+const SILENT_AFTER_MS = 3000;
 /** The initial reason for not being live, which is not an error. */
 export const CONNECTING = 'connecting to the monitor';
 const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 10_000;
 const CHECK_EVERY_MS = 500;
 
-export interface LivePorts {
+interface LivePorts {
   /** Opens the socket. Never calls the listener synchronously. */
   open(listener: SocketListener): { close(): void };
   /** Monotonic. */
@@ -36,7 +36,7 @@ export interface SocketListener {
   onClose(why: string): void;
 }
 
-export interface LiveListener {
+interface LiveListener {
   onView(view: SwarmView): void;
   onCommands(taken: boolean): void;
   onLive(live: LiveStatus): void;

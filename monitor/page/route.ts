@@ -4,7 +4,7 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 
-export const ROUTES = ['swarm', 'timeline', 'charts', 'history', 'protocol'] as const;
+const ROUTES = ['swarm', 'timeline', 'charts', 'history', 'protocol'] as const;
 export type RouteName = (typeof ROUTES)[number];
 
 export interface Route {
@@ -14,7 +14,7 @@ export interface Route {
   readonly query: string;
 }
 
-export function routeOf(hash: string): Route {
+function routeOf(hash: string): Route {
   const text = hash.replace(/^#/, '');
   const [path = '', ...query] = text.split('?');
   const [first = '', ...rest] = path.split('/');

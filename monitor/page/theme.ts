@@ -3,8 +3,8 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 
-export type Theme = 'light' | 'dark';
-export type ThemeChoice = Theme | 'system';
+type Theme = 'light' | 'dark';
+type ThemeChoice = Theme | 'system';
 
 const KEY = 'roost-theme';
 const CHOICES: readonly ThemeChoice[] = ['system', 'light', 'dark'];

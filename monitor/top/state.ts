@@ -3,7 +3,7 @@
  * without a terminal.
  */
 
-export const SORTS = ['queue', 'name', 'battery', 'phase'] as const;
+const SORTS = ['queue', 'name', 'battery', 'phase'] as const;
 export type Sort = (typeof SORTS)[number];
 
 export interface TopState {
@@ -36,7 +36,7 @@ export interface KeyContext {
   readonly page: number;
 }
 
-export interface KeyPress {
+interface KeyPress {
   readonly name?: string | undefined;
   readonly ctrl?: boolean | undefined;
   readonly text?: string | undefined;

@@ -175,7 +175,7 @@ export const ALARM_KINDS = [
   'hostile-input',
   'broker-down',
 ] as const;
-export type AlarmKind = (typeof ALARM_KINDS)[number];
+type AlarmKind = (typeof ALARM_KINDS)[number];
 
 export interface AlarmView {
   /** Stable for the alarm's duration, such as `member-silent:r3`. */

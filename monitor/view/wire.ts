@@ -40,13 +40,13 @@ export interface Delta {
   readonly hub?: HubView;
 }
 
-export interface Tick {
+interface Tick {
   readonly type: 'tick';
   readonly atMs: number;
 }
 
 /** Members' events as they arrive, for the timeline. Some are omitted in a flood. */
-export interface LiveEvents {
+interface LiveEvents {
   readonly type: 'events';
   readonly events: readonly HistoryEvent[];
 }

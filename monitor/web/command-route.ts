@@ -13,7 +13,7 @@ import { headerMistake, type Tokens } from './tokens.ts';
 
 const MAX_BODY_BYTES = 4096;
 const MAX_MEMBER_CHARACTERS = 64;
-export const REASON_CHARACTERS = { min: 3, max: 200 } as const;
+const REASON_CHARACTERS = { min: 3, max: 200 } as const;
 /** `stop` is excluded, because the page could not start the member again. */
 const VERBS = ['charge', 'release', 'hold', 'resume', 'drain', 'lead', 'looked'] as const;
 const OF_PADS: ReadonlySet<string> = new Set([...PAD_ORDERS, 'looked']);

@@ -2,7 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 
-export interface Finished {
+interface Finished {
   /** null when a signal ended it. */
   readonly exitCode: number | null;
   /** Both streams, as they came. */

@@ -12,7 +12,7 @@ const STEP_MS = 120_000;
 /** A member on a slow radio waits some seconds for its turn, and more while it is emulated. */
 const FIRST_FRAME_MS = 90_000;
 
-export interface Program {
+interface Program {
   readonly name: string;
   readonly step: (arm: ArmMachine) => Promise<string | null>;
 }

@@ -13,7 +13,7 @@ import { NPM } from './kind.ts';
 /** Where node-gyp-build, which is in the bundle, looks for the one that fits. */
 const PREBUILDS = 'node_modules/@serialport/bindings-cpp/prebuilds';
 
-export interface WrittenProgram {
+interface WrittenProgram {
   /** Which source files and packages are in the program. */
   readonly metafile: Metafile;
   /** Folders of the packages in the page. */

@@ -14,7 +14,7 @@ const FILE = join(import.meta.dirname, 'list.txt');
  */
 const IN_EVERY_RUN = /^(topic|metric) /;
 
-export interface Differences {
+interface Differences {
   /** Listed, but no longer in the code. */
   readonly removed: readonly string[];
   /** In the code, but not listed. */

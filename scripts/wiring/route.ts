@@ -15,7 +15,7 @@ export interface Stub {
   readonly y: number;
 }
 
-export interface ChannelNet {
+interface ChannelNet {
   readonly stubs: readonly Stub[];
 }
 

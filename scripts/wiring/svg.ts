@@ -4,7 +4,7 @@ import type { Drawing } from './draw.ts';
 import type { Data, Shape } from './shapes.ts';
 
 /** For those who don't see the picture. */
-export interface TextShape {
+interface TextShape {
   readonly title: string;
   readonly description: string;
 }

@@ -11,7 +11,7 @@ import { type HeaderBoard, type HeaderPin, PITCH, type Point } from './geometry.
 const MIL = 0.0254;
 const D0_FROM_USB = 2500 * MIL;
 /** Between D7 and D8, in place of one pitch. */
-export const D7_TO_D8 = 160 * MIL;
+const D7_TO_D8 = 160 * MIL;
 const DIGITAL_ROW = 2000 * MIL;
 const ANALOG_ROW = 100 * MIL;
 const FIRST_POWER_PIN = 1100 * MIL;

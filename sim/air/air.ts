@@ -17,7 +17,7 @@ import { CALM, type Weather } from './weather.ts';
 
 export type { AirListener, LossReason, Transmission, UnsentReason } from './transmission.ts';
 
-export interface AirOptions {
+interface AirOptions {
   readonly profile: RadioProfile;
   /** Number of stations, which are numbered from 0. */
   readonly stations: number;

@@ -14,7 +14,7 @@ import { type Flight, MARK, MARK_REASONS, Reception } from './reception.ts';
 import type { AirListener, Sending, Transmission, UnsentReason } from './transmission.ts';
 import { type ChannelPort, Transmitter } from './transmitter.ts';
 
-export interface ChannelOptions {
+interface ChannelOptions {
   readonly profile: SharedProfile;
   readonly stations: number;
   readonly timeline: Timeline;

@@ -6,7 +6,7 @@ import type { DecisionSource, FrameFault } from './decisions.ts';
 import type { AirListener, Transmission } from './transmission.ts';
 import { isCalm, type Weather } from './weather.ts';
 
-export interface CopyDeliveryOptions {
+interface CopyDeliveryOptions {
   readonly stations: number;
   readonly timeline: Timeline;
   readonly decisions: DecisionSource;

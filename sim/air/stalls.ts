@@ -11,13 +11,13 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import type { DecisionSource } from './decisions.ts';
 
 /** A frame that waits for the end of a stall. */
-export interface HeldFrame {
+interface HeldFrame {
   release(): void;
   /** Its station lost power first. */
   drop(): void;
 }
 
-export interface StallsOptions {
+interface StallsOptions {
   readonly pattern: StallPattern;
   readonly stations: number;
   readonly timeline: Timeline;

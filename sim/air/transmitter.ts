@@ -23,7 +23,7 @@ export interface ChannelPort {
   unsent(sending: Sending, reason: UnsentReason): void;
 }
 
-export interface TransmitterOptions {
+interface TransmitterOptions {
   readonly station: number;
   readonly profile: SharedProfile;
   readonly timeline: Timeline;

@@ -10,7 +10,7 @@ import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 
 /** Times in virtual milliseconds. */
-export interface RobotLedger {
+interface RobotLedger {
   /** From the request until the robot's turn or the end of the run. */
   longestWaitMs: number;
   /** In percent; null until the robot has reported a level. */

@@ -14,7 +14,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { Failure } from '../world/failure.ts';
 import { ddmin } from './ddmin.ts';
 
-export interface ShrinkResult {
+interface ShrinkResult {
   /** Has no random faults: its script is complete. */
   readonly scenario: Scenario;
   readonly failure: Failure;

@@ -28,7 +28,7 @@ export interface Checks {
   readonly charged: RealCharges;
 }
 
-export interface CheckOptions {
+interface CheckOptions {
   /** S1 assumes the drift bound. All other guarantees must hold without it. */
   readonly clocksWithinBound: boolean;
   /** The run has no faults. */

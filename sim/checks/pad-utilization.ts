@@ -79,6 +79,6 @@ export function isWaiting({ role }: Host): boolean {
 /** A futile turn ends after this many leases. Each unreachable robot may have one first. */
 const VAIN_LEASES = 2;
 
-export function freeWithinMs({ options: { timing, robots } }: Swarm): number {
+function freeWithinMs({ options: { timing, robots } }: Swarm): number {
   return resumesWithinMs(timing, robots) + robots * VAIN_LEASES * timing.leaseMs;
 }

@@ -11,7 +11,7 @@ import { CALM, type Weather } from '../air/weather.ts';
 import { Chance } from '../world/chance.ts';
 import type { Schedule } from '../world/schedule.ts';
 
-export interface CrossTrafficOptions {
+interface CrossTrafficOptions {
   readonly schedule: Schedule;
   readonly seed: number;
   /** The transmission time of one large frame. */

@@ -78,7 +78,7 @@ export function messageText(message: Message, roster: Roster): string {
   return parts.join(' ');
 }
 
-export function addresseeOf(message: Message): number | null {
+function addresseeOf(message: Message): number | null {
   switch (message.kind) {
     case 'token':
       return message.to;
@@ -92,6 +92,6 @@ export function addresseeOf(message: Message): number | null {
   }
 }
 
-export function fenceText(fence: Fence): string {
+function fenceText(fence: Fence): string {
   return `(${fence.epoch},${fence.counter})`;
 }

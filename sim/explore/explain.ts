@@ -58,7 +58,7 @@ export function explain(model: SwarmModel, path: readonly number[]): string[] {
 }
 
 /** Describes an action, such as `deliver TOKEN (1,3) for r2 from r1 to r2, r3`. */
-export function describe(model: SwarmModel, state: Int32Array, action: number): string {
+function describe(model: SwarmModel, state: Int32Array, action: number): string {
   const kind = kindOf(action);
   if (kind === ACTION.pass) return describePass(model, state, partOf(action));
   if (kind < ACTION.pass) {

@@ -4,7 +4,7 @@ import type { Round } from './rounds.ts';
 import { type Progress, search } from './search.ts';
 import { warmedUpModel } from './warm-up.ts';
 
-export interface Counterexample {
+interface Counterexample {
   readonly promise: string;
   /** The shortest path to the violation, one line per step. */
   readonly path: readonly string[];
@@ -22,7 +22,7 @@ export interface RoundResult {
   readonly violations: readonly Counterexample[];
 }
 
-export interface ExploreOptions {
+interface ExploreOptions {
   /** Per round. A round that reaches this limit is abandoned as incomplete. */
   readonly maxStates: number;
   readonly onProgress?: (round: Round, progress: Progress) => void;

@@ -36,7 +36,7 @@ interface Local {
 }
 
 /** The side effects of a step, as interned numbers. */
-export interface Effects {
+interface Effects {
   /** The messages that go out on the air, in order. */
   readonly sends: readonly number[];
   /** The interned facts for the invariants; 0 for none. */

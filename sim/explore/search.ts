@@ -30,7 +30,7 @@ export interface Progress {
   depth: number;
 }
 
-export interface SearchLimits {
+interface SearchLimits {
   /** States at this depth are checked but not expanded. */
   maxDepth?: number;
   /** The search gives up with this many different states. */
@@ -41,7 +41,7 @@ export interface SearchLimits {
   onProgress?: (progress: Progress) => void;
 }
 
-export interface SearchResult {
+interface SearchResult {
   /** Distinct states, including the initial one. */
   states: number;
   /** Transitions, including those to visited states. */
@@ -54,7 +54,7 @@ export interface SearchResult {
   complete: boolean;
 }
 
-export interface Violation {
+interface Violation {
   promise: string;
   /** The actions from the start to the violation; no path is shorter. */
   path: number[];

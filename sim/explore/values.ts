@@ -12,7 +12,7 @@ import { IntegerTable } from './integer-table.ts';
  * Objects that are referenced by identity instead of being copied into a value. Maps each object to
  * the symbol that is stored for it, and each symbol back to its object.
  */
-export type LayerSymbols = ReadonlyMap<unknown, unknown>;
+type LayerSymbols = ReadonlyMap<unknown, unknown>;
 
 const NO_LAYERS: LayerSymbols = new Map();
 

@@ -11,7 +11,7 @@ import type { FaultContext } from './context.ts';
 import { type EffectsOptions, FaultEffects } from './effects.ts';
 import { kindOf, noteOf, type TimedEvent } from './faults.ts';
 
-export interface InjectorOptions extends EffectsOptions {
+interface InjectorOptions extends EffectsOptions {
   /** Receives each event as it is injected. */
   readonly log: ((event: TimedEvent) => void) | null;
 }

@@ -10,7 +10,7 @@ import type { FaultContext } from './context.ts';
 import type { FaultEffects } from './effects.ts';
 
 /** The field values of an event. Times are virtual milliseconds since the start of the run. */
-export type EventValues<Target extends AnyField, Fields extends ScriptFields> = {
+type EventValues<Target extends AnyField, Fields extends ScriptFields> = {
   readonly atMs: number;
 } & FieldValues<{ readonly target: Target } & Fields>;
 

@@ -13,7 +13,7 @@ import type { Transmission } from '../air/transmission.ts';
 import { finalizeHash, hashOfText, mixHash } from '../world/chance.ts';
 import type { FrameFaultEvent } from './frames.ts';
 
-export interface DecisionLedgerOptions {
+interface DecisionLedgerOptions {
   readonly seed: number;
   /** Ids by roster index. */
   readonly names: readonly string[];

@@ -9,7 +9,7 @@ import { type FaultContext, randomBodyMinutes } from './context.ts';
 import { FAULTS, type FaultName, type TimedEvent } from './faults.ts';
 import type { FaultInjector } from './injector.ts';
 
-export interface StormOptions {
+interface StormOptions {
   readonly faults: readonly FaultName[];
   readonly forMs: number;
   /** Maximum time from a heal until all robots are served (`servedWithinMs`). */

@@ -21,7 +21,7 @@ import {
 } from '../faults/faults.ts';
 import { EVENT_SCHEMAS, FIELD_KEYS } from './event-schemas.ts';
 
-export interface ReadScript {
+interface ReadScript {
   /** Null for each entry that is invalid. */
   readonly events: readonly (ScenarioEvent | null)[];
   readonly findings: readonly Finding[];

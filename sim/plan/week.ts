@@ -42,7 +42,7 @@ const TIMING: Timing = {
 
 const LOSS = 0.1;
 
-export interface WeekOptions {
+interface WeekOptions {
   readonly seed: number;
   readonly robots: number;
   readonly pads: number;

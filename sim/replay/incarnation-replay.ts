@@ -30,7 +30,7 @@ export interface Difference {
 }
 
 /** An external input, followed by the records that it caused. */
-export type Batch = readonly [Line, ...Line[]];
+type Batch = readonly [Line, ...Line[]];
 
 export class IncarnationReplay {
   readonly member: string;

@@ -14,7 +14,7 @@ import { isOwnServiceFrame, readServiceFrame, withBytes } from './service-frames
 import { validateInput } from './shapes.ts';
 import { TraceError } from './trace-error.ts';
 
-export type ReplayInput =
+type ReplayInput =
   | { readonly type: 'frame'; readonly frame: Frame; readonly bytes: number }
   | { readonly type: 'input'; readonly input: RoleInput }
   | { readonly type: 'saved'; readonly save: number };

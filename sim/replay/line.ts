@@ -65,7 +65,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
 const SHOWN_CHARACTERS = 60;
 
 /** The start of a text, without terminal control characters. */
-export function shown(text: string): string {
+function shown(text: string): string {
   if (text === '') return 'an empty line';
   const printable = text.replaceAll(/[^\x20-\x7e]/g, '?');
   return printable.length > SHOWN_CHARACTERS

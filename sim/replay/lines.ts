@@ -10,7 +10,7 @@ export interface TextLine {
 }
 
 /** Far longer than any record. */
-export const MAX_LINE_BYTES = 16 * 1024 * 1024;
+const MAX_LINE_BYTES = 16 * 1024 * 1024;
 const LINE_END = 0x0a;
 const FROM_TRACE = 'give a file that was written by --trace';
 

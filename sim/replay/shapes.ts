@@ -129,7 +129,7 @@ const input = z.discriminatedUnion('type', [
 ]) satisfies z.ZodType<RoleInput>;
 
 /** The value, or an error such as `config.timing.leaseMs: expected number, received string`. */
-export type Checked<T> = { readonly value: T } | { readonly problem: string };
+type Checked<T> = { readonly value: T } | { readonly problem: string };
 
 export function validateIncarnation(record: unknown): Checked<Incarnation> {
   return check(incarnation, record);

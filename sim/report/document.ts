@@ -11,7 +11,7 @@ import { escapeHtml } from './html.ts';
 /** The monitor has a dark-mode button; a report follows the system setting instead. */
 const DARK = /:root\[data-theme="dark"\] (\{[^}]*\})/g;
 
-export interface Page {
+interface Page {
   readonly title: string;
   /** CSS in addition to the shared colours and basics. */
   readonly style: string;

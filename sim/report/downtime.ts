@@ -6,7 +6,7 @@ import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { isOfWorld, textOf, textsOf, WORLD } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
 
-export interface DowntimeSpan extends Span {
+interface DowntimeSpan extends Span {
   readonly member: string;
   readonly state: 'down' | 'frozen';
   /** The reason, if the trace has one. */

@@ -7,7 +7,7 @@ import type { Span } from '../../viewer/span.ts';
 import type { Failure } from '../world/failure.ts';
 import type { Clash } from './occupancy.ts';
 
-export interface Evidence {
+interface Evidence {
   readonly whole: Span;
   readonly failure: Failure | null;
   /** When frames were sent, in order of time, milliseconds. */

@@ -8,7 +8,7 @@ import { isOfWorld, numberOf, textOf } from '../../viewer/fields.ts';
 import type { OutcomeGroup } from '../../viewer/model.ts';
 import { isSame } from '../replay/compare.ts';
 
-export interface SentFrame {
+interface SentFrame {
   /** `r2/3/17`; empty for an unreadable frame. */
   readonly name: string;
   readonly sender: string;

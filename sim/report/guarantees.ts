@@ -1,6 +1,6 @@
 /** Explains each guarantee of protocol.md section 2 to a first-time reader of a report. */
 
-export interface GuaranteeText {
+interface GuaranteeText {
   readonly name: string;
   readonly meaning: string;
   /** Where the diagram shows the violation. */

@@ -10,7 +10,7 @@ import { lastBefore, type StoryLine } from './story.ts';
 
 const STORY_LINES = 9;
 
-export function secondsOf(ms: number): string {
+function secondsOf(ms: number): string {
   return formatSeconds(ms, 3);
 }
 

@@ -26,7 +26,7 @@ export interface RunSpans {
   readonly memberBars: readonly Bar[];
 }
 
-export type LineOf = (record: number) => number;
+type LineOf = (record: number) => number;
 
 export function spansOf(
   records: readonly TraceRecord[],

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { fenceOf, isOfWorld, textOf, WORLD } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
 
-export interface Lease extends Span {
+interface Lease extends Span {
   readonly pad: string;
   readonly acceptor: string;
   readonly robot: string;
@@ -49,7 +49,7 @@ export function leasesOf(records: readonly TraceRecord[], endMs: number): readon
 }
 
 /** A span in which the same acceptors have granted the pad to a robot. */
-export interface Grant extends Span {
+interface Grant extends Span {
   readonly pad: string;
   readonly robot: string;
   readonly fence: string;

@@ -9,7 +9,7 @@ import { fenceOf, isOfWorld, numberOf, textOf, textsOf, WORLD } from '../../view
 import type { Span } from '../../viewer/span.ts';
 import type { Participants } from './participants.ts';
 
-export interface TokenStep extends Span {
+interface TokenStep extends Span {
   readonly pad: string;
   readonly holder: string;
   readonly fence: string;
@@ -19,7 +19,7 @@ export interface TokenStep extends Span {
 }
 
 /** A robot's position in the queue of one pad. The holder has position 0. */
-export interface QueuePosition extends Span {
+interface QueuePosition extends Span {
   readonly pad: string;
   readonly robot: string;
   readonly position: number;

@@ -12,7 +12,7 @@ export const MAX_DRIFT = 0.5;
 /** The most frames that one `replay` event sends. */
 export const MAX_REPLAYS = 1000;
 
-export interface ScriptField<Property extends string | null = string | null, Value = unknown> {
+interface ScriptField<Property extends string | null = string | null, Value = unknown> {
   /** The event property that holds the value; null for a field that carries no information. */
   readonly property: Property;
   readonly shape: Shape;
@@ -34,7 +34,7 @@ export interface ScriptField<Property extends string | null = string | null, Val
 // biome-ignore lint/suspicious/noExplicitAny: each field has its own value type.
 export type AnyField = ScriptField<string | null, any>;
 export type ScriptFields = Readonly<Record<string, AnyField>>;
-export type FieldText = string | number | boolean;
+type FieldText = string | number | boolean;
 
 export type Shape =
   | {

@@ -14,7 +14,7 @@ import { listText, mappingText } from './fields.ts';
 import type { Gain, Scenario } from './scenario.ts';
 
 /** The failure that a shrunk scenario reproduces. */
-export interface SeedFailure extends Failure {
+interface SeedFailure extends Failure {
   readonly seed: number;
   /** Null when it isn't known. */
   readonly commit: string | null;

@@ -45,7 +45,7 @@ export interface BodyListener {
   onReport(report: BodyReport): void;
 }
 
-export interface RobotBodyOptions extends VirtualBodyOptions {
+interface RobotBodyOptions extends VirtualBodyOptions {
   /** The body may get defects. It then misses an occupied pad, as bodies behind a corridor do. */
   readonly imperfect?: boolean;
 }

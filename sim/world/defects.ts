@@ -4,7 +4,7 @@ import type { BodyReport, DockState } from '../../src/roles/body.ts';
 /** How a paused charge is reported: with `paused`, with an alarm only, or not at all. */
 export const PAUSE_SIGNALS = ['paused', 'alarm', 'silent'] as const;
 
-export interface SensorDefects {
+interface SensorDefects {
   /** The gauge reads null, with an alarm. */
   readonly gaugeLost: boolean;
   /** The gauge reads null, without an alarm. */
@@ -19,7 +19,7 @@ export interface SensorDefects {
   readonly chargingInverted: boolean;
 }
 
-export interface DriveDefects {
+interface DriveDefects {
   /** The robot gets no closer to a pad (`in`), or can neither approach nor leave one (`both`). */
   readonly stuck: 'in' | 'both' | null;
   readonly leavesToIgnore: number;

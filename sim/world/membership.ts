@@ -15,7 +15,7 @@ import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
 
 /** A committed roster version, with the epoch in which it was first announced. */
-export interface RosterVersion {
+interface RosterVersion {
   readonly roster: Roster;
   readonly change: RosterChange | null;
   readonly epoch: number;

@@ -32,7 +32,7 @@ export interface SlotHost {
 }
 
 /** The parts of the swarm that slot allocation uses. */
-export interface SlotEnvironment {
+interface SlotEnvironment {
   readonly seed: number;
   readonly schedule: Schedule;
   readonly crypto: Crypto;

@@ -38,7 +38,7 @@ import { dockedLeaseOf, quarantineMs, renewAfterMs } from './timing.ts';
 import { passTimeoutMs } from './token.ts';
 import type { View } from './view.ts';
 
-export interface Lease extends Occupant {
+interface Lease extends Occupant {
   /** The boot number of the robot that holds the lease. */
   readonly boot: number;
   readonly untilMs: number;

@@ -149,7 +149,7 @@ export interface Refuse {
   readonly waitMs: number;
 }
 
-export interface Exit {
+interface Exit {
   readonly kind: 'exit';
   readonly pad: PadIndex;
   readonly fence: Fence;
@@ -160,7 +160,7 @@ export interface Election {
   readonly epoch: number;
 }
 
-export interface Answer {
+interface Answer {
   readonly kind: 'answer';
   readonly epoch: number;
 }
@@ -244,7 +244,7 @@ export interface ClosedPads {
 /**
  * The sender's body is on one of these pads without a lease. Empty once it has left (presence.ts).
  */
-export interface Present {
+interface Present {
   readonly kind: 'present';
   readonly pads: readonly PadIndex[];
 }

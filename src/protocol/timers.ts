@@ -68,7 +68,7 @@ export function timerKey(name: Name, pad: PadIndex | undefined): TimerKey {
 }
 
 /** A parsed timer key: a zone timer, or a timer of one pad. */
-export type ParsedTimerKey =
+type ParsedTimerKey =
   | { readonly timer: ZoneTimer; readonly pad: null }
   | { readonly timer: PadTimer; readonly pad: PadIndex };
 

@@ -18,7 +18,7 @@ export interface LoraAirtime {
 }
 
 /** Radios with a fixed bit rate: FSK modules and IEEE 802.15.4. */
-export interface BitAirtime {
+interface BitAirtime {
   readonly kind: 'bits';
   readonly bitsPerSecond: number;
   /** Bytes that the radio adds on air: preamble, sync word, length and checksum. */

@@ -29,7 +29,7 @@ const REPORT_SHARE = 0.5;
 /** Added to a computed ready time, so that rounding cannot leave the bucket slightly short. */
 const ROUNDING_MS = 1;
 
-export interface DutyBudgetOptions {
+interface DutyBudgetOptions {
   readonly rule: DutyCycleRule;
   /**
    * The longest delay from `spend` until the frame has left the air. A window can contain frames

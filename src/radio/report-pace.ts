@@ -30,7 +30,7 @@ export function reportShareOf(members: number): number {
   return ALL_REPORTS_SHARE / Math.max(1, members);
 }
 
-export interface ReportPaceOptions {
+interface ReportPaceOptions {
   readonly profile: SharedProfile;
   /** Null if the band has no duty cycle. */
   readonly budget: DutyBudget | null;

@@ -11,7 +11,7 @@ import {
 } from '../protocol/index.ts';
 
 /** What a member has overheard of one pad. */
-export interface PadStatus {
+interface PadStatus {
   readonly pad: string;
   readonly fence: readonly [epoch: number, counter: number];
   readonly holder: string | null;

@@ -98,7 +98,7 @@ export class StandingOrders {
   }
 }
 
-export interface OrderedPad {
+interface OrderedPad {
   readonly member: Member;
   /** Passes an input to the protocol. */
   readonly submit: (input: MemberInput) => void;

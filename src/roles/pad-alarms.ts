@@ -6,7 +6,7 @@ import type { MemberIndex } from '../protocol/index.ts';
 import type { PadReport } from './body.ts';
 
 /** Without contact this long after admission, either the robot is lost or the sensor has failed. */
-export const NO_CONTACT_MS = 120_000;
+const NO_CONTACT_MS = 120_000;
 
 const UNLEASED_CONTACT = 'something stands on the pad without a lease';
 const MISSED = 'a robot has the pad and does not come onto its contacts';

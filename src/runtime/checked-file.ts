@@ -26,7 +26,7 @@ export interface Step {
   down(value: never): object;
 }
 
-export type Checked =
+type Checked =
   | { readonly state: 'intact'; readonly value: unknown }
   /** The file is torn or corrupt, so the promises in it are lost. */
   | { readonly state: 'damaged'; readonly reason: string }

@@ -33,7 +33,7 @@ export interface DriverPorts {
 }
 
 /** Callbacks from the driver to its owner. */
-export interface DriverListener {
+interface DriverListener {
   onEvent(event: TraceEvent): void;
   /** The result of a command. `error` is null on success. */
   onReply(ticket: number, error: string | null): void;
@@ -47,7 +47,7 @@ export interface DriverListener {
   onDuplicateIdentity(reason: string): void;
 }
 
-export interface DriverOptions {
+interface DriverOptions {
   readonly self: MemberIndex;
   readonly roster: Roster;
   /**

@@ -63,7 +63,7 @@ export const DURABLE: Shape = fields({
 
 const FORMAT: Format = { name: 'roost-state', writes: 1, steps: [], shape: DURABLE };
 
-export type LoadedDurable =
+type LoadedDurable =
   | { readonly state: 'intact'; readonly durable: Durable }
   /** The file is torn or corrupt, so the member's promises are lost. */
   | { readonly state: 'damaged'; readonly reason: string }

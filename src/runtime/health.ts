@@ -19,7 +19,7 @@ import {
 } from '../protocol/index.ts';
 import { median } from './median.ts';
 
-export interface HealthReport {
+interface HealthReport {
   /** Frames that were sent again because no answer came. */
   readonly retries: number;
   /** The median time from a recent ENTER to its first ADMIT; null before the first. */
@@ -28,7 +28,7 @@ export interface HealthReport {
   readonly tokenAgeMs: Readonly<Record<string, number>>;
 }
 
-export interface HealthOptions {
+interface HealthOptions {
   readonly self: MemberIndex;
   readonly roster: Roster;
   /** Called with each measured round trip. */

@@ -18,14 +18,14 @@ interface Start {
   readonly seed: number;
 }
 
-export interface RobotIncarnation extends Start {
+interface RobotIncarnation extends Start {
   readonly role: 'robot';
   readonly charging: ChargingSettings;
   /** The body's report when the role was created. */
   readonly report: BodyReport;
 }
 
-export interface PadIncarnation extends Start {
+interface PadIncarnation extends Start {
   readonly role: 'pad';
   readonly report: PadReport;
 }

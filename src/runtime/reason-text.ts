@@ -16,7 +16,7 @@ export interface WaitReport {
   readonly secondsLeft?: number | null;
 }
 
-export interface WaitText {
+interface WaitText {
   /** Fits a table cell: `p1 unreachable`. */
   readonly label: string;
   /** Whole sentences: the cause, and the fix if there is one. Null for an ordinary queue. */

@@ -17,7 +17,7 @@ import type { Incarnation } from './incarnation.ts';
 export const RECORD_FORMAT = 1;
 
 /** `frame` is the frame's name: sender, boot and sequence number. */
-export type FrameEvent =
+type FrameEvent =
   | {
       readonly event: 'tx';
       readonly kind: string;

@@ -4,7 +4,7 @@
  */
 
 /** The path of an invalid value, and what is wrong with it. */
-export interface ValidationIssue {
+interface ValidationIssue {
   readonly path: readonly string[];
   readonly what: string;
 }

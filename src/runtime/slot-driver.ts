@@ -15,7 +15,7 @@ import { NEWCOMER, type ServiceFrame } from '../wire/service-frames.ts';
 import type { Clock, Random, Store, Timer } from './ports.ts';
 import { encodeSlotLedger } from './slots-file.ts';
 
-export interface SlotDriverPorts {
+interface SlotDriverPorts {
   readonly clock: Clock;
   readonly makeTimer: (fire: () => void) => Timer;
   readonly random: Random;
@@ -26,7 +26,7 @@ export interface SlotDriverPorts {
   readonly send: (frame: Uint8Array) => void;
 }
 
-export interface SlotListener {
+interface SlotListener {
   /** The slot belongs to this robot permanently. */
   onSettled?(slot: MemberIndex): void;
   /** The search is taking long: all slots are taken, or too few members have answered. */

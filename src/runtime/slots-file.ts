@@ -17,7 +17,7 @@ const FORMAT: Format = {
   }),
 };
 
-export type LoadedSlotLedger =
+type LoadedSlotLedger =
   | { readonly state: 'intact'; readonly book: SlotLedger }
   /** The file is torn or corrupt, so the member's grants are lost. */
   | { readonly state: 'damaged'; readonly reason: string }

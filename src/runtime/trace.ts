@@ -7,7 +7,7 @@ import type { RecordEvent } from './recorder.ts';
  * A frame with another wire version was heard. The driver never sees such frames, so its owner
  * emits this event and a replay omits it.
  */
-export interface WireAlarm {
+interface WireAlarm {
   readonly event: 'alarm';
   readonly reason: string;
   /** The version that was heard. */
@@ -43,7 +43,7 @@ export function isRecord(event: string): boolean {
 }
 
 /** When an event happened, and its position among the member's events. */
-export interface Stamp {
+interface Stamp {
   /** Wall clock, milliseconds since 1970. */
   readonly t: number;
   /** The host's monotonic clock, milliseconds. */

@@ -68,7 +68,7 @@ function decode(stuffed: Uint8Array): Uint8Array | null {
 }
 
 /** Why bytes were discarded. The byte count reported with it excludes the zeros. */
-export type CobsDrop = 'malformed' | 'oversized';
+type CobsDrop = 'malformed' | 'oversized';
 
 /** Extracts frames from a stream, with constant memory and linear time for any input. */
 export class CobsReader {

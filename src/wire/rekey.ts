@@ -47,7 +47,7 @@ export type KeyNews =
   /** An offer was rejected: its id is old or has another key, or the key revokes this member. */
   | { readonly what: 'refused'; readonly keyId: number; readonly reason: RefusedOffer };
 
-export type RefusedOffer = 'older' | 'other-key' | 'self-revoked';
+type RefusedOffer = 'older' | 'other-key' | 'self-revoked';
 
 export type RekeyOutput =
   /** Store this ring, and input `saved` with the result. */

@@ -10,7 +10,7 @@ import type { MemberIndex } from '../protocol/index.ts';
 import { hex } from './bytes.ts';
 import { type Frame, type FrameCodec, type FrameHeader, HEADER_BYTES, TAG_BYTES } from './frame.ts';
 
-export interface RepeaterOptions {
+interface RepeaterOptions {
   readonly codec: FrameCodec;
   readonly self: MemberIndex;
   readonly clock: { nowMs(): number };

@@ -44,7 +44,7 @@ export interface Reply {
  * Delivers the next swarm key to one member. It is sealed under that member's key-encryption key,
  * which only the member and the administrator have.
  */
-export interface KeyMessage {
+interface KeyMessage {
   readonly kind: 'key';
   readonly to: MemberIndex;
   /** The administrator's id for the offer, which the answer repeats. */
@@ -71,7 +71,7 @@ export interface Keyed {
 }
 
 /** Tells members to start sending with a key, because all have it. Sealed under that key. */
-export interface Roll {
+interface Roll {
   readonly kind: 'roll';
   readonly keyId: number;
 }

@@ -24,7 +24,7 @@ export interface BodyUnderTest {
 const REPORT_WITHIN_MS = 20;
 const MISREAD_PERCENT = 12;
 
-export interface BodyContractOptions {
+interface BodyContractOptions {
   /** How far the battery level must rise and fall. Coulomb counting cannot be sped up. */
   readonly gainPercent?: number;
   readonly lossPercent?: number;

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Store } from '../../src/runtime/ports.ts';
 
-export interface StoreUnderTest {
+interface StoreUnderTest {
   readonly store: Store;
   /** What a restart would find at this moment. */
   durable(): Uint8Array | null;

@@ -3,7 +3,7 @@
  * node_modules, so that it holds also for packages that this machine does not install.
  */
 
-export interface LockEntry {
+interface LockEntry {
   readonly version?: string;
   /** The true name of a package that stands in for another. */
   readonly name?: string;

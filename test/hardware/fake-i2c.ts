@@ -7,7 +7,7 @@ import { FakeIo } from './fake-io.ts';
 import type { HandTime } from './hand-time.ts';
 
 /** How firmware shows that nobody answers: an empty answer, a text and stale bytes, nothing. */
-export type Absence = 'empty' | 'stale' | 'silent';
+type Absence = 'empty' | 'stale' | 'silent';
 
 export class FakeI2cIo extends FakeIo {
   readonly registers = new Map<number, number>();

@@ -108,7 +108,7 @@ const BANNED: readonly { readonly pattern: RegExp; readonly use: string }[] = [
 ];
 
 /** The layer of a path relative to the repository, or null. A layer may be a single file. */
-export function layerOf(path: string): string | null {
+function layerOf(path: string): string | null {
   const names = Object.keys(LAYERS).filter((name) => path === name || path.startsWith(`${name}/`));
   return names.sort((a, b) => b.length - a.length)[0] ?? null;
 }

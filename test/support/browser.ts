@@ -14,7 +14,7 @@ import {
 } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
 
-export const CHROMIUM = '/usr/bin/chromium';
+const CHROMIUM = '/usr/bin/chromium';
 /** Without a network but the loopback, and without what a browser does for a person at first. */
 const FLAGS = [
   '--no-sandbox',

@@ -11,7 +11,7 @@ import type {
   TimelineAnswer,
 } from '../../monitor/view/wire.ts';
 
-export interface FakeHistory {
+interface FakeHistory {
   timeline(url: URL): TimelineAnswer | undefined;
   around(url: URL): AroundAnswer | undefined;
 }

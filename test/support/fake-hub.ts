@@ -21,7 +21,7 @@ import type {
   HubMessage,
 } from '../../monitor/view/wire.ts';
 
-export const CONTENT_SECURITY_POLICY = [
+const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self'",
@@ -39,7 +39,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-export interface FakeHubOptions {
+interface FakeHubOptions {
   readonly view: SwarmView;
   readonly port?: number;
   /** The token that may command; none: the hub is read-only. */
@@ -51,7 +51,7 @@ export interface FakeHubOptions {
   readonly ticks?: boolean;
 }
 
-export type Change = Omit<Delta, 'type' | 'seq' | 'atMs'>;
+type Change = Omit<Delta, 'type' | 'seq' | 'atMs'>;
 
 export interface FakeHub {
   readonly url: string;

@@ -8,7 +8,7 @@ import type {
   ZoneView,
 } from '../../monitor/view/view.ts';
 
-export interface FakeSwarmOptions {
+interface FakeSwarmOptions {
   readonly robots: number;
   readonly pads?: number;
   readonly zones?: number;

@@ -28,7 +28,7 @@ const NO_SYNC = fileURLToPath(new URL('./no-sync', import.meta.url));
  * `refuses`: its check says no to every configuration. `silent`: it runs and says nothing of its health. `compiles`: it is
  * well, and knows compiled configurations.
  */
-export type Behaviour = 'well' | 'alone' | 'exits' | 'offline' | 'silent' | 'refuses' | 'compiles';
+type Behaviour = 'well' | 'alone' | 'exits' | 'offline' | 'silent' | 'refuses' | 'compiles';
 
 const PROGRAM = `#!/bin/sh
 folder=$(dirname "$(readlink -f "$0")")/..
@@ -115,7 +115,7 @@ export function tarOf(folder: string, paths: readonly string[] = ['.']): Buffer 
   return execFileSync('tar', ['-c', '-f', '-', '-C', folder, ...paths], { maxBuffer: 1 << 28 });
 }
 
-export interface Ran {
+interface Ran {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;

@@ -24,7 +24,7 @@ export interface Mosquitto {
   dispose(): Promise<void>;
 }
 
-export interface MosquittoOptions {
+interface MosquittoOptions {
   /** Passwords by user name; without it everybody may connect. */
   readonly users?: Readonly<Record<string, string>>;
   readonly webSocket?: boolean;

@@ -89,7 +89,7 @@ export function lineOf(text: string, position: number): number {
   return text.slice(0, position).split('\n').length;
 }
 
-export interface ImportStatement {
+interface ImportStatement {
   /** What stands in the quotes, or null when the name is computed. */
   readonly specifier: string | null;
   readonly line: number;

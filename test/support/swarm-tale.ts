@@ -16,7 +16,7 @@ export interface TaleOptions {
   readonly chargeMs?: number;
 }
 
-export interface Message {
+interface Message {
   readonly topic: string;
   readonly payload: string;
   readonly retain: boolean;

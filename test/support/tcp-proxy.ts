@@ -10,7 +10,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { Chance } from '../../sim/world/chance.ts';
 import { SEED } from './seed.ts';
 
-export interface ProxiedConnection {
+interface ProxiedConnection {
   /** Ends it, as a router that lost its table. */
   cut(): void;
   /** Nothing passes any more, in either direction, and nobody is told. */

@@ -3,13 +3,13 @@
 import { connectAsync } from 'mqtt';
 import { SwarmTale, type TaleOptions } from './swarm-tale.ts';
 
-export interface TelemetrySource {
+interface TelemetrySource {
   /** Messages so far. */
   published(): number;
   stop(): Promise<void>;
 }
 
-export interface TelemetrySourceOptions extends TaleOptions {
+interface TelemetrySourceOptions extends TaleOptions {
   /** Of the broker. */
   readonly url: string;
 }

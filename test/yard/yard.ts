@@ -29,7 +29,7 @@ export interface YardOptions
   readonly sensorless?: boolean;
 }
 
-export interface Logged {
+interface Logged {
   readonly name: string;
   readonly atMs: number;
   readonly event: TraceEvent & Readonly<Record<string, unknown>>;

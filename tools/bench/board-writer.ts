@@ -27,7 +27,7 @@ import {
 /** Preserved, because some editors recognize UTF-8 only by this mark. */
 const UTF8_MARK = Buffer.from('\uFEFF');
 
-export interface BoardChange {
+interface BoardChange {
   /** The absolute path of the board file. */
   readonly file: string;
   readonly role: BoardRole;

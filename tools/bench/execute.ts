@@ -12,7 +12,7 @@ import { type BenchCommand, helpLines } from './parse.ts';
 import { dockRobot, runMotors, testRobotDeadMan } from './robot-commands.ts';
 
 /** The session handles `quit` and `stop` itself. */
-export type ExecutableCommand = Exclude<BenchCommand, { readonly do: 'stop' | 'quit' }>;
+type ExecutableCommand = Exclude<BenchCommand, { readonly do: 'stop' | 'quit' }>;
 
 export async function executeCommand(
   command: ExecutableCommand,

@@ -25,7 +25,7 @@ export type BenchCommand =
   | { readonly do: 'quit' };
 
 /** An invalid line. The message explains the error and the correct form. */
-export interface InvalidCommand {
+interface InvalidCommand {
   readonly do: 'none';
   readonly wrong: string;
 }

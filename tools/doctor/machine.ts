@@ -4,7 +4,7 @@ import { uptime } from 'node:os';
 import { pinnedNode } from '../../firmware/index.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
-export interface Machine {
+interface Machine {
   readonly nodeVersion: string;
   /** The Node.js version tested on this architecture; null if there is none. */
   readonly pinnedNode: string | null;
@@ -35,7 +35,7 @@ export function architectureRow({ platform, architecture }: Machine): Row {
 }
 
 /** Input of `clockRow`. Tests supply their own. */
-export interface ClockReadings {
+interface ClockReadings {
   /** Smallest step seen between two readings of the monotonic clock, in microseconds. */
   readonly stepMicroseconds: number;
   /** Time since boot, with and without the time spent suspended. */

@@ -11,7 +11,7 @@ import { Document, isAlias, isMap, isNode, isSeq, type Node, parseDocument } fro
 import type { Path } from '../../firmware/config/index.ts';
 import { applySettings, readSettings, readSource } from '../../firmware/config/index.ts';
 
-export interface BoardPath {
+interface BoardPath {
   /** As written in the swarm file. May contain `%id`. */
   readonly written: string;
   /** Relative to `etc/` on the board. May contain `%id`. */

@@ -30,7 +30,7 @@ import {
   namedFiles,
 } from './named-files.ts';
 
-export const MEMBER_ENV = 'member.env';
+const MEMBER_ENV = 'member.env';
 const SWARM_FILE = 'swarm.yaml';
 
 export interface Etc {
@@ -50,7 +50,7 @@ export interface Etc {
   readonly devices: readonly string[];
 }
 
-export interface EtcRequest extends NamedFilesRequest {
+interface EtcRequest extends NamedFilesRequest {
   /** Additional variables for member.env, which an operator set on that board by hand. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
 }

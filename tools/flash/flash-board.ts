@@ -31,7 +31,7 @@ export interface LocalRelease {
   readonly files: readonly ReleaseFile[];
 }
 
-export interface FlashRequest {
+interface FlashRequest {
   readonly shell: BoardShell;
   readonly id: string;
   /**

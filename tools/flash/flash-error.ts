@@ -7,7 +7,7 @@
  * - `rolled-back`: the member failed its health checks, and the previous release runs again.
  * - `interrupted`: the user pressed Ctrl-C.
  */
-export type FlashErrorKind = 'refused' | 'unreachable' | 'time-out' | 'rolled-back' | 'interrupted';
+type FlashErrorKind = 'refused' | 'unreachable' | 'time-out' | 'rolled-back' | 'interrupted';
 
 /** The message is ready to show: the problem, its location, the fix, and the board's state. */
 export class FlashError extends Error {

@@ -17,7 +17,7 @@ export async function readBoardStatus(
   return { facts, verdict: guard.isInstalled ? await guard.result() : { end: 'none' } };
 }
 
-export interface RollBackRequest {
+interface RollBackRequest {
   readonly shell: BoardShell;
   readonly guard: GuardFiles;
   readonly id: string;
@@ -26,7 +26,7 @@ export interface RollBackRequest {
   readonly log: (line: string) => void;
 }
 
-export interface RolledBack {
+interface RolledBack {
   readonly id: string;
   readonly board: string;
   /** The release that runs now. `before` is the one that ran until the rollback. */

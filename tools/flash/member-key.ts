@@ -19,7 +19,7 @@ import { loadKeyFile, memberMismatch } from '../../firmware/member/index.ts';
 import { memberFile, openAdministrator, stillRevoked } from '../keys/administrator.ts';
 import { masterPathBeside } from '../keys/master.ts';
 
-export interface BoardKey {
+interface BoardKey {
   /** The content of the board's key file, with a trailing newline. */
   readonly text: string;
   /** A warning for the user, or null. */

@@ -48,7 +48,7 @@ export interface NamedFiles {
   readonly value: Record<string, unknown>;
 }
 
-export interface ZoneTarget {
+interface ZoneTarget {
   readonly zone: Source;
   readonly config: SwarmConfig;
   readonly keyText: string;

@@ -8,7 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import type { RunOptions } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 
-export interface ProgramEnd {
+interface ProgramEnd {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;

@@ -16,14 +16,14 @@ import { lastLogLines } from './journal.ts';
 const VERDICT_GRACE_MS = 60_000;
 const ASK_EVERY_MS = 1000;
 
-export interface TrialRequest {
+interface TrialRequest {
   readonly shell: BoardShell;
   readonly id: string;
   readonly waitMs: number;
   readonly log: (line: string) => void;
 }
 
-export interface Switch {
+interface Switch {
   /** The release id. */
   readonly release: string;
   readonly deployment: number;

@@ -8,7 +8,7 @@ const BORDER = 2;
 const COLOURS = '\x1b[40;97m';
 const PLAIN = '\x1b[0m';
 
-export interface Picture {
+interface Picture {
   readonly text: string;
   readonly columns: number;
   readonly rows: number;

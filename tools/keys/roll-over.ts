@@ -11,7 +11,7 @@ import type { MemberIndex } from '../../src/protocol/index.ts';
 import type { FrameCodec } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR, type Keyed, type KeyServiceFrame } from '../../src/wire/service-frames.ts';
 
-export interface RollOverOptions {
+interface RollOverOptions {
   /** Must have the new key in its ring, and every member's key-encryption key. */
   readonly codec: FrameCodec;
   readonly keyId: number;
@@ -23,7 +23,7 @@ export interface RollOverOptions {
   readonly ticket: number;
 }
 
-export type RollOverPhase =
+type RollOverPhase =
   /** The key is being distributed. No member has switched yet. */
   | 'handing-out'
   /** The switch is being announced. */

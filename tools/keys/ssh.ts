@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { shellWord } from '../../firmware/index.ts';
 
-export interface SshTarget {
+interface SshTarget {
   /** `user@host`, `host`, or a name of ~/.ssh/config. */
   readonly host: string;
   /** Relative to the remote home folder, unless it begins with a slash. */
@@ -17,7 +17,7 @@ export interface SshTarget {
 }
 
 /** The default remote path of a key. */
-export const DEFAULT_PATH = 'swarm.key';
+const DEFAULT_PATH = 'swarm.key';
 
 export type SshEnd =
   | { readonly end: 'written' }

@@ -24,7 +24,7 @@ export interface ShownState {
   };
 }
 
-export type Outcome =
+type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
   | { readonly done: false; readonly why: string };
 

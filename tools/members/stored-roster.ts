@@ -13,7 +13,7 @@ import {
 } from '../../src/protocol/index.ts';
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
 
-export interface StoredRoster {
+interface StoredRoster {
   /** The member whose state file holds this roster. */
   readonly by: string;
   readonly version: number;

@@ -5,7 +5,7 @@ import { brokerCredentials, MONITOR_USER, openBrokerLink } from '../../firmware/
 import { telemetryUrl } from '../../firmware/telemetry/index.ts';
 import type { ShownState, ZoneClient } from './ask-leader.ts';
 
-export interface ZoneConnection extends ZoneClient {
+interface ZoneConnection extends ZoneClient {
   /** Why the connection is down, once that is known. */
   readonly downReason: string | null;
   close(): Promise<void>;

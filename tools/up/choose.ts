@@ -25,7 +25,7 @@ export interface Choice {
   readonly leftOut: ReadonlyMap<string, string>;
 }
 
-export interface StartRequest {
+interface StartRequest {
   /** All zones of the file. */
   readonly zones: readonly SwarmConfig[];
   /** As typed on the command line. */

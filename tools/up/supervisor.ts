@@ -22,7 +22,7 @@ export interface MemberProcess {
   kill(signal: 'SIGTERM' | 'SIGKILL'): void;
 }
 
-export interface SupervisorOptions<Kind extends Member> {
+interface SupervisorOptions<Kind extends Member> {
   readonly members: readonly Kind[];
   launch(member: Kind): MemberProcess;
   /** Receives messages for the operator. */

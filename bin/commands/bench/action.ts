@@ -31,7 +31,7 @@ import { onFile } from '../../terminal/shell.ts';
 import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
 
-export interface BenchOptions {
+interface BenchOptions {
   readonly id: string;
   /** A single command. Empty for the panel. */
   readonly args: readonly string[];

@@ -2,7 +2,7 @@
 
 import type { Key } from '../../terminal/full-screen.ts';
 
-export type EditResult =
+type EditResult =
   | { readonly did: 'edit' }
   | { readonly did: 'line'; readonly line: string }
   /** Ctrl-C, or Ctrl-D in an empty line. */

@@ -9,7 +9,7 @@ import {
 } from '../../../tools/bench/trial/harness.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
 
-export interface ManualTestOptions
+interface ManualTestOptions
   extends Omit<HarnessOptions, 'onNotice' | 'onStderr' | 'onLine' | 'onLost'> {
   /** Pad ids. The first is the default. */
   readonly pads: readonly string[];

@@ -13,7 +13,7 @@ const MAX_LOG_LINES = 500;
 const EXIT_LOG_LINES = 40;
 const PROMPT = '> ';
 
-export interface TerminalOptions {
+interface TerminalOptions {
   readonly stdin: ReadStream;
   readonly stdout: WriteStream;
   readonly title: string;

@@ -21,7 +21,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { readCommands } from '../../terminal/typed-commands.ts';
 import { firmwareText, hexFile } from '../flash/firmware-text.ts';
 
-export interface BoardCommand {
+interface BoardCommand {
   readonly config: string;
   readonly set: readonly string[];
   /** Port path for a single board. By default all boards of the swarm are simulated. */

@@ -18,7 +18,7 @@ import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { ARCHITECTURES, type Architecture } from '../flash/command.ts';
 
-export interface BuildCommand {
+interface BuildCommand {
   /** Defaults to all architectures. */
   readonly arch?: Architecture | undefined;
   /** The output folder, created if missing. */

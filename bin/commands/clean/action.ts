@@ -17,7 +17,7 @@ import {
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 
-export interface CleanOptions {
+interface CleanOptions {
   readonly config: string;
   readonly set: readonly string[];
   /** Only lists what would be cleared. */

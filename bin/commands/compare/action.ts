@@ -27,7 +27,7 @@ import {
 } from '../../../sim/compare/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-export interface CompareCommand {
+interface CompareCommand {
   readonly topic?: Topic;
   readonly profile?: ProfileName;
   readonly medium?: Medium;

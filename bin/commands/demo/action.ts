@@ -20,7 +20,7 @@ import { openPageFiles } from '../monitor/page-files.ts';
 import { validateTraceOptions } from '../robot/trace-options.ts';
 import { endWith, runSwarm } from '../up/run-swarm.ts';
 
-export interface DemoCommand {
+interface DemoCommand {
   readonly robots: number;
   /** Exit after this time. By default the demo runs until Ctrl-C. */
   readonly forMs?: number | undefined;

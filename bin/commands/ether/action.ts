@@ -24,7 +24,7 @@ import { ADMINISTRATOR_PORT } from '../../../tools/keys/zone-radio.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { readCommands } from '../../terminal/typed-commands.ts';
 
-export interface EtherCommand {
+interface EtherCommand {
   readonly config: string;
   readonly set: readonly string[];
   /** One of SHARED_RADIOS. Defaults to the radio of the swarm's timing profile. */

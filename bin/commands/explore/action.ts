@@ -15,7 +15,7 @@ import {
 import { formatCount } from '../../../src/runtime/format.ts';
 import { EXIT } from '../../errors.ts';
 
-export interface ExploreCommand extends Partial<Bounds> {
+interface ExploreCommand extends Partial<Bounds> {
   readonly depth?: number | undefined;
   readonly maxStates: number;
   readonly json?: boolean | undefined;

@@ -2,7 +2,7 @@
 
 import type { Step } from '../../../tools/flash/arduino/program.ts';
 
-export interface ArduinoReporter {
+interface ArduinoReporter {
   log(line: string): void;
   progress(step: Step, doneBytes: number, ofBytes: number, title: string): void;
   /** Clears the byte count. */

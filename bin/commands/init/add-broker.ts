@@ -13,7 +13,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
 
-export interface AddBroker {
+interface AddBroker {
   /** All zones of one swarm file. */
   readonly zones: readonly SwarmConfig[];
   /** As typed on the command line. */

@@ -30,9 +30,9 @@ export interface NewSwarm {
 }
 
 export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program'] as const;
-export type NewBoard = (typeof NEW_BOARDS)[number];
+type NewBoard = (typeof NEW_BOARDS)[number];
 
-export type NewRadio = 'mqtt' | ModuleName;
+type NewRadio = 'mqtt' | ModuleName;
 /** In the order of the help text: `plain` is the last resort among the transparent modules. */
 export const NEW_RADIOS: readonly NewRadio[] = [
   'mqtt',

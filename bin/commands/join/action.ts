@@ -38,7 +38,7 @@ import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { withKeyFileLock } from '../rotate/change-lock.ts';
 
-export interface JoinOptions {
+interface JoinOptions {
   readonly id?: string | undefined;
   readonly config: string;
   readonly set: readonly string[];

@@ -10,7 +10,7 @@ import { changeMembers } from '../../../tools/members/ask-leader.ts';
 import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-export interface ChangeMemberCommand {
+interface ChangeMemberCommand {
   readonly config: string;
   readonly set: readonly string[];
   readonly how: MemberOrder['how'];

@@ -16,7 +16,7 @@ import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { openPageFiles } from './page-files.ts';
 
-export interface MonitorCommand {
+interface MonitorCommand {
   readonly config: string;
   readonly set: readonly string[];
   readonly http: number;

@@ -25,7 +25,7 @@ import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 
-export interface PlanCommand {
+interface PlanCommand {
   readonly robots?: number;
   readonly pads?: number;
   /** Milliseconds. */

@@ -2,7 +2,7 @@
 
 import { changeKey, type RotateOptions } from '../rotate/action.ts';
 
-export interface RevokeOptions extends RotateOptions {
+interface RevokeOptions extends RotateOptions {
   readonly ids: readonly string[];
 }
 

@@ -15,7 +15,7 @@ import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 
-export interface ShutdownCommand {
+interface ShutdownCommand {
   readonly config: string;
   readonly set: readonly string[];
   /** Appears in each member's log. */

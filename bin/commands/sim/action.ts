@@ -14,7 +14,7 @@ import { type SeedTask, scenarioOf } from './run-seed.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
 import { failureText, type SummaryOptions, summaryText } from './summary-text.ts';
 
-export interface SimCommand extends ScenarioFlags, Outputs {
+interface SimCommand extends ScenarioFlags, Outputs {
   /** Path of a scenario file. */
   readonly scenario?: string;
   readonly shard?: Shard;

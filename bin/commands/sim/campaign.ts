@@ -7,7 +7,7 @@ import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaig
 import { type PartResult, runSeed, type SeedTask, scenarioOf, summarizeParts } from './run-seed.ts';
 import type { Job } from './worker.ts';
 
-export interface CampaignOptions {
+interface CampaignOptions {
   readonly task: SeedTask;
   readonly seeds: readonly number[];
   /** With 1, everything runs in the calling thread. */

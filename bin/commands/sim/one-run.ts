@@ -29,7 +29,7 @@ export interface Outputs {
   readonly shrink?: string;
 }
 
-export interface RunOrigin {
+interface RunOrigin {
   readonly commit: string | null;
   /** The command that repeats the run. */
   readonly command: string;

@@ -2,7 +2,7 @@
 const WIDTH = 24;
 const MINUTE_MS = 60_000;
 
-export interface Progress {
+interface Progress {
   show(done: number, total: number, failures: number): void;
   /** Clears the line. */
   end(): void;

@@ -7,7 +7,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { TopScreen } from './screen.ts';
 
-export interface TopCommand {
+interface TopCommand {
   readonly config: string;
   readonly set: readonly string[];
   readonly json?: boolean | undefined;

@@ -7,7 +7,7 @@ import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { Key } from '../../terminal/full-screen.ts';
 import { FullScreen, painter } from '../../terminal/full-screen.ts';
 
-export interface TopScreenOptions {
+interface TopScreenOptions {
   readonly stdin: ReadStream;
   readonly stdout: WriteStream;
   /** Returns the current view. */

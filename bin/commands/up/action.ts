@@ -16,7 +16,7 @@ import { say } from '../../terminal/say.ts';
 import { onFile } from '../../terminal/shell.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
 
-export interface UpCommand {
+interface UpCommand {
   readonly config: string;
   readonly set: readonly string[];
   /** The members to start. Empty means all. */

@@ -17,7 +17,7 @@ import { say } from '../../terminal/say.ts';
 import { TopScreen } from '../top/screen.ts';
 import { plainLine, WaitLines } from './plain-lines.ts';
 
-export interface SwarmRun {
+interface SwarmRun {
   /** All zones of the swarm. They must have telemetry. */
   readonly zones: readonly SwarmConfig[];
   readonly members: readonly Launched[];
@@ -31,7 +31,7 @@ export interface SwarmRun {
   readonly note?: string | undefined;
 }
 
-export interface SwarmEnd extends Summary {
+interface SwarmEnd extends Summary {
   /** How often each member was restarted. */
   readonly restarts: Readonly<Record<string, number>>;
 }

@@ -19,7 +19,7 @@ import {
 } from '../../../firmware/update/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
-export interface UpdateVerifyOptions {
+interface UpdateVerifyOptions {
   readonly config: string;
   /** File with the serial of the last accepted order. It may be missing. */
   readonly last: string;

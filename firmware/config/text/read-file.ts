@@ -29,7 +29,7 @@ export interface FileHints {
 /** The `what` of a file that is not a secret. */
 export const PLAIN = 'the file';
 
-export interface FileContent {
+interface FileContent {
   readonly bytes: Uint8Array;
   /** The file's mode, as for chmod. */
   readonly mode: number;

@@ -23,7 +23,7 @@ import { MemberService } from '../../service/member-service.ts';
 import { loadStartKeys } from '../start-keys.ts';
 import { openLedgerFile } from './ledger-file.ts';
 
-export interface SlotSearchOptions {
+interface SlotSearchOptions {
   readonly config: SwarmConfig;
   readonly log: Log;
   /** The version of Roost. */

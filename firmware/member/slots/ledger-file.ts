@@ -11,7 +11,7 @@ import type { Log } from '../../platform/log.ts';
 import { type FileStore, type FileStoreOptions, openFileStore } from '../../store/file-store.ts';
 import { laterVersionError } from '../../store/unreadable.ts';
 
-export interface LedgerFile {
+interface LedgerFile {
   readonly ledger: SlotLedger;
   readonly store: FileStore;
 }

@@ -14,7 +14,7 @@ import { nodeCrypto } from '../../platform/crypto.ts';
 import type { Log } from '../../platform/log.ts';
 import { type LedgerFileOptions, openLedgerFile } from './ledger-file.ts';
 
-export interface MemberSlotsOptions extends Pick<LedgerFileOptions, 'files' | 'timers'> {
+interface MemberSlotsOptions extends Pick<LedgerFileOptions, 'files' | 'timers'> {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   readonly log: Log;

@@ -26,7 +26,7 @@ const BETWEEN = { fromMhz: 863, toMhz: 870, share: 0.001 };
 
 const DEFAULT_BANDWIDTH_KHZ = 125;
 
-export interface BandLimit {
+interface BandLimit {
   readonly mhz: number;
   /** The duty cycle allowed in Europe, 0 to 1. */
   readonly share: number;

@@ -83,7 +83,7 @@ export type Limit =
   | { readonly from: number; readonly to: number }
   | { readonly oneOf: readonly number[] };
 
-export type SettingValues<Own extends Settings> = {
+type SettingValues<Own extends Settings> = {
   readonly [Key in keyof Own]?: Own[Key]['example'] | undefined;
 };
 

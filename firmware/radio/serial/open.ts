@@ -31,7 +31,7 @@ export interface SerialRadio extends Radio {
   readonly unsent: number;
 }
 
-export interface SerialRadioOptions {
+interface SerialRadioOptions {
   readonly config: SerialConfig;
   /** The radio profile without the driver's framing overhead. */
   readonly profile: SharedProfile;

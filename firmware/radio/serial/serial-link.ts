@@ -10,7 +10,7 @@ import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { ModuleDriver, Session } from './driver.ts';
 import type { OpenPort, Port } from './port.ts';
 
-export interface SerialLinkOptions {
+interface SerialLinkOptions {
   readonly path: string;
   readonly baud: number;
   readonly driver: ModuleDriver;

@@ -6,7 +6,7 @@
 import { holderOf, type PortHolder } from '../../../hardware/serial/port-holder.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
-export interface SilenceWatchOptions {
+interface SilenceWatchOptions {
   readonly timeline: Timeline;
   readonly afterMs: number;
   /** The path of the serial port. */

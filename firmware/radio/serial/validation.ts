@@ -7,9 +7,9 @@ import type { Limit, ModuleKind, PortConfig, PortFile, SettingWarning } from './
 import { type ModuleSelector, moduleOfFile } from './modules.ts';
 
 /** The keys that validation reads by name. All other keys are module settings. */
-export type SettingsFile = ModuleSelector & PortFile;
+type SettingsFile = ModuleSelector & PortFile;
 
-export interface SettingIssue {
+interface SettingIssue {
   readonly key: string;
   /** The problem and its fix, separated by `; `, or only the fix. */
   readonly message: string;

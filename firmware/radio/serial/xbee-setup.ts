@@ -29,7 +29,7 @@ export type XbeeAsk = (
   value: readonly number[],
 ) => Promise<{ readonly status: number; readonly value: Uint8Array } | null>;
 
-export interface XbeeSetupContext {
+interface XbeeSetupContext {
   readonly port: Port;
   /** Receives the replies in text command mode. */
   readonly inbox: Inbox;

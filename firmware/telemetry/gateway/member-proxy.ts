@@ -8,7 +8,7 @@
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { Telemetry } from '../telemetry.ts';
 
-export interface MemberProxyOptions {
+interface MemberProxyOptions {
   readonly timeline: Timeline;
   /** A member that is silent for this long counts as offline. */
   readonly silenceMs: number;

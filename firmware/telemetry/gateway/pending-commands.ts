@@ -11,7 +11,7 @@ import type { Command, Reply } from '../../../src/wire/service-frames.ts';
 import type { CommandOutcome } from '../command.ts';
 import { type Order, orderText } from '../commands.ts';
 
-export interface PendingCommandsOptions {
+interface PendingCommandsOptions {
   readonly self: MemberIndex;
   readonly timeline: Timeline;
   /** Broadcasts a service frame once. It may be lost. */

@@ -15,7 +15,7 @@ import { ReportSource } from '../reports/report-source.ts';
 import { reportTimes } from '../reports/times.ts';
 import { Gateway, type GatewayDrop, type GatewayOptions } from './gateway.ts';
 
-export interface RadioTelemetryOptions
+interface RadioTelemetryOptions
   extends Pick<GatewayOptions, 'url' | 'swarm' | 'clock' | 'log' | 'open'> {
   readonly zone: string;
   readonly roster: Roster;

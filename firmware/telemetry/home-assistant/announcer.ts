@@ -9,7 +9,7 @@ import { systemTimers, type Timers } from '../../platform/timer.ts';
 import type { TelemetryExtension } from '../telemetry.ts';
 import type { Discovery } from './discovery.ts';
 
-export interface AnnouncerOptions {
+interface AnnouncerOptions {
   readonly discovery: Discovery;
   /** Returns a number in [0, 1). */
   readonly random: () => number;

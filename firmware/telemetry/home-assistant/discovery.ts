@@ -6,7 +6,7 @@
 import { padEntities, robotEntities } from './entities.ts';
 import { type AnnouncedMember, type Component, componentOf, uniqueId } from './entity.ts';
 
-export interface DiscoveryOptions {
+interface DiscoveryOptions {
   readonly member: AnnouncedMember;
   /** Id of the member's gateway, or null. */
   readonly via: string | null;
@@ -19,7 +19,7 @@ export interface Discovery {
   readonly payload: DiscoveryPayload;
 }
 
-export interface DiscoveryPayload {
+interface DiscoveryPayload {
   readonly device: Readonly<Record<string, unknown>>;
   readonly origin: Readonly<Record<string, unknown>>;
   readonly components: Readonly<Record<string, Component>>;

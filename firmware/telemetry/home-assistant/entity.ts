@@ -22,7 +22,7 @@ interface EntityBase {
   readonly isDiagnostic?: boolean;
 }
 
-export interface SensorEntity extends EntityBase {
+interface SensorEntity extends EntityBase {
   readonly platform: 'sensor';
   readonly template: string;
   readonly deviceClass?: 'battery' | 'enum';
@@ -33,13 +33,13 @@ export interface SensorEntity extends EntityBase {
   readonly isMeasured?: boolean;
 }
 
-export interface BinarySensorEntity extends EntityBase {
+interface BinarySensorEntity extends EntityBase {
   readonly platform: 'binary_sensor';
   readonly template: string;
   readonly deviceClass?: 'battery_charging' | 'occupancy' | 'power' | 'problem';
 }
 
-export interface ButtonEntity extends EntityBase {
+interface ButtonEntity extends EntityBase {
   readonly platform: 'button';
   readonly verb: OrderName;
   /** Listed under the device's configuration instead of its controls. */

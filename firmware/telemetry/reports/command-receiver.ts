@@ -11,7 +11,7 @@ import { utf8 } from '../../../src/wire/bytes.ts';
 import type { Command, Reply } from '../../../src/wire/service-frames.ts';
 import { type Order, orderOf } from '../commands.ts';
 
-export interface CommandReceiverOptions {
+interface CommandReceiverOptions {
   readonly self: MemberIndex;
   readonly gateway: MemberIndex;
   /** Broadcasts a service frame once. It may be lost. */

@@ -6,7 +6,7 @@
  */
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 
-export interface WaitingEvent {
+interface WaitingEvent {
   readonly record: TraceRecord;
   /** When the event was queued, on the report source's timeline. */
   readonly sinceMs: number;

@@ -24,7 +24,7 @@ import { MAX_PARTS, type Report } from '../../../src/wire/service-frames.ts';
 import { EventQueue } from './event-queue.ts';
 import type { ReportTimes } from './times.ts';
 
-export interface ReportSourceOptions {
+interface ReportSourceOptions {
   readonly roster: Roster;
   readonly self: MemberIndex;
   readonly gateway: MemberIndex;

@@ -38,7 +38,7 @@ export interface VdaFeedOptions extends Pick<BrokerLinkOptions, 'url' | 'credent
   readonly timing?: BrokerLinkOptions['timing'] & VdaTiming;
 }
 
-export interface VdaTiming {
+interface VdaTiming {
   readonly stateEveryMs?: number;
   readonly stateGapMs?: number;
 }

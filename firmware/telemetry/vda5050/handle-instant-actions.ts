@@ -11,7 +11,7 @@ import { type InstantAction, parseInstantActions } from './instant-actions.ts';
 import type { MessageErrors } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
 
-export interface InstantActionsOptions {
+interface InstantActionsOptions {
   readonly dialect: Dialect;
   readonly serialNumber: string;
   readonly tracker: InstantActionTracker;

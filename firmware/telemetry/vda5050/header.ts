@@ -4,7 +4,7 @@
 
 import { MANUFACTURER } from './topics.ts';
 
-export interface Header {
+interface Header {
   readonly headerId: number;
   /** UTC, with milliseconds. */
   readonly timestamp: string;
@@ -16,7 +16,7 @@ export interface Header {
 /** The standard's uint32. */
 const HEADER_IDS = 2 ** 32;
 
-export interface HeaderOptions {
+interface HeaderOptions {
   readonly version: string;
   readonly serialNumber: string;
   readonly wallMs: () => number;

@@ -12,7 +12,7 @@ import type { InstantAction } from './instant-actions.ts';
 import type { RobotFacts } from './robot-facts.ts';
 
 /** These actions have no INITIALIZING state (VDA 5050, table of predefined actions). */
-export type ActionStatus = 'RUNNING' | 'FINISHED' | 'FAILED';
+type ActionStatus = 'RUNNING' | 'FINISHED' | 'FAILED';
 
 export interface ActionState {
   readonly actionId: string;
@@ -34,9 +34,9 @@ interface Entry {
 }
 
 /** Beyond this number the oldest ended action is dropped. */
-export const MAX_ENTRIES = 32;
+const MAX_ENTRIES = 32;
 /** As for commands over MQTT (telemetry.ts). */
-export const MAX_UNDER_WAY = 16;
+const MAX_UNDER_WAY = 16;
 const MAX_RESULT_CHARACTERS = 500;
 
 const SEEKING: readonly (string | null)[] = ['requesting', 'waiting', 'approaching', 'charging'];

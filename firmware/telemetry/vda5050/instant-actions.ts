@@ -14,7 +14,7 @@ export interface InstantAction {
   readonly actionType: string;
 }
 
-export type ParsedInstantActions =
+type ParsedInstantActions =
   | { readonly actions: readonly InstantAction[] }
   | { readonly error: string; readonly headerId: number | null };
 

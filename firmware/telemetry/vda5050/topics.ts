@@ -16,7 +16,7 @@ export function serialNumber(swarm: string, id: string): string {
   return `${swarm}.${id}`;
 }
 
-export interface VdaTopics {
+interface VdaTopics {
   /** Published and retained. Also the topic of the last will. */
   readonly connection: string;
   /** Published. */

@@ -11,7 +11,7 @@ export const MAX_LINES = 8;
 /** The hub's limit on members per request. */
 const MAX_IN_SPREAD = 100;
 
-export interface BatteryChoice {
+interface BatteryChoice {
   /** The members to request. */
   readonly members: readonly string[];
   readonly spread: boolean;

@@ -10,7 +10,7 @@ import type { SeriesAnswer, SeriesName } from '../../view/wire.ts';
 import type { Store } from '../store.ts';
 import { appendColumns, type Columns, fillForward, NOTHING } from './columns.ts';
 
-export interface Series {
+interface Series {
   /** Null before the first response. */
   readonly columns: Columns | null;
   readonly problem: string | null;

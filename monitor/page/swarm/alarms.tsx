@@ -28,7 +28,7 @@ const SIGNS: Readonly<Record<Severity, string>> = {
 };
 
 /** Omits `broker-down`, which the live banner already shows. */
-export function alarmsOf(view: SwarmView | null, severity: Severity): readonly AlarmView[] {
+function alarmsOf(view: SwarmView | null, severity: Severity): readonly AlarmView[] {
   const found = view?.alarms.filter(
     (alarm) => alarm.severity === severity && alarm.kind !== 'broker-down',
   );
@@ -121,7 +121,7 @@ export function Summary({ store }: { readonly store: Store }) {
 }
 
 /** Omits the alarms while the page is not live, since they are unknown then. */
-export function summaryOf(view: SwarmView, isLive: boolean): string {
+function summaryOf(view: SwarmView, isLive: boolean): string {
   const robots = Object.values(view.robots).filter(({ member }) => member).length;
   const pads = Object.values(view.pads).filter(({ corridor }) => !corridor).length;
   const alarms = alarmsOf(view, 'critical').length;

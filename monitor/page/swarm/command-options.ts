@@ -11,7 +11,7 @@ export interface CommandText {
   readonly needsReason?: boolean;
 }
 
-export type CommandOption = readonly [Verb, CommandText];
+type CommandOption = readonly [Verb, CommandText];
 
 export const SHORTEST_REASON = 3;
 export const LONGEST_REASON = 200;

@@ -20,7 +20,7 @@ export interface MapItem {
   readonly text: string;
 }
 
-export interface MapRoute {
+interface MapRoute {
   readonly robot: string;
   readonly from: Position;
   readonly to: Position;

@@ -8,15 +8,7 @@
 import { compareIds } from '../../view/order.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
 
-export const ROBOT_COLUMNS = [
-  'id',
-  'zone',
-  'phase',
-  'battery',
-  'place',
-  'wait',
-  'expected',
-] as const;
+const ROBOT_COLUMNS = ['id', 'zone', 'phase', 'battery', 'place', 'wait', 'expected'] as const;
 export type RobotColumn = (typeof ROBOT_COLUMNS)[number];
 
 export interface Sorting {
@@ -103,7 +95,7 @@ export function countPhases(
   return [...counts].sort(([a], [b]) => rank(a) - rank(b) || compareIds(a, b));
 }
 
-export const PHASES = [
+const PHASES = [
   'working',
   'requesting',
   'waiting',

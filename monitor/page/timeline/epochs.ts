@@ -9,7 +9,7 @@
 import type { ZoneView } from '../../view/view.ts';
 import type { HistoryMark, HistoryStay } from '../../view/wire.ts';
 
-export interface EpochSpan {
+interface EpochSpan {
   readonly epoch: number;
   readonly leader: string | null;
   readonly fromMs: number;
@@ -17,7 +17,7 @@ export interface EpochSpan {
   readonly untilMs: number | null;
 }
 
-export interface EpochEvidence {
+interface EpochEvidence {
   /** Of this zone only, in any order. */
   readonly marks: readonly HistoryMark[];
   readonly stays: readonly HistoryStay[];

@@ -76,7 +76,7 @@ export function withAlarms(
 }
 
 /** Null for events that have no timeline mark. */
-export function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | null {
+function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | null {
   const epoch = typeof what.epoch === 'number' ? what.epoch : null;
   const base = { atMs, from, pad, epoch };
   if (event === 'election')

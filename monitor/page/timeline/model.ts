@@ -26,7 +26,7 @@ import type {
 import { epochsOf } from './epochs.ts';
 import type { LaneSelection } from './lane-selection.ts';
 
-export interface TimelineInput {
+interface TimelineInput {
   /** With live events merged in. */
   readonly answer: TimelineAnswer;
   /** Null if the range is too long to show frames. */

@@ -22,7 +22,7 @@ const MAX_SPANS = 60;
 const MIN_WATCH_MS = 120_000;
 const MIN_SPANS = 6;
 /** A shift this large in all messages of three spans is a step: the host slept or restarted. */
-export const JUMP_MS = 1000;
+const JUMP_MS = 1000;
 const JUMP_SPANS = 3;
 /** A shift this large is neither delay nor drift, but a new clock after a host restart. */
 const OTHER_CLOCK_MS = 60_000;
@@ -111,7 +111,7 @@ export class ClockEstimator {
   }
 }
 
-export interface Drift {
+interface Drift {
   /** Positive: the member's clock runs faster than the hub's. */
   readonly ppm: number;
   /** The margin of error. Persistent delays are indistinguishable from drift. */
@@ -119,7 +119,7 @@ export interface Drift {
 }
 
 /** Null until the points cover enough time. */
-export function driftOf(points: readonly Point[]): Drift | null {
+function driftOf(points: readonly Point[]): Drift | null {
   const known = points.filter(({ behindMs }) => behindMs < Number.POSITIVE_INFINITY);
   const [first] = known;
   const last = known.at(-1);

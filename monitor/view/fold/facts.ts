@@ -133,7 +133,7 @@ export interface PadFacts extends MemberFacts {
 }
 
 /** The newest report of a pad's token from any member. */
-export interface TokenReport {
+interface TokenReport {
   readonly fence: FencePair;
   readonly holder: string | null;
   readonly queue: readonly string[];

@@ -20,7 +20,7 @@ import { mayPrecede } from './timestamp.ts';
 /** A renewal may be late on its way to the hub. */
 const SLACK_MS = 1500;
 /** An overlap that lasts this long is real, and not just two messages that crossed. */
-export const OVERLAP_MS = 1000;
+const OVERLAP_MS = 1000;
 /** A lease longer than this, such as a docked one, outlasts a lost `exit` by far. */
 const LONG_LEASE_MS = 10_000;
 const MAX_STAYS = 16;
@@ -117,7 +117,7 @@ export function padByState({ id, phase, pads }: RobotFacts) {
 }
 
 /** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */
-export function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
+function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
   if (pad.guard !== 'robots') return isLive(pad) ? pad.grants.get(pad.id) : undefined;
   const counts = new Map<string, number>();
   let voters = 0;

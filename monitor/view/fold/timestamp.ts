@@ -11,7 +11,7 @@ const WRITTEN_BEFORE_MS = 300;
 const UNSTAMPED_MS = 1000;
 
 /** A time on the hub's clock, and on the member's clock if known. */
-export interface Timestamp {
+interface Timestamp {
   readonly atMs: number;
   readonly mono: number | null;
 }

@@ -40,7 +40,7 @@ export interface World {
   readonly observer?: MessageObserver;
 }
 
-export interface ProcessesOptions<Message extends AnyMessage, Made extends Process<Message>>
+interface ProcessesOptions<Message extends AnyMessage, Made extends Process<Message>>
   extends World {
   readonly kinds: readonly Message[0][];
   /** Message kinds that several robots answer at once. */

@@ -19,7 +19,7 @@ interface ScriptedBody extends SimulatedBody {
   setBattery(batteryPercent: number): void;
 }
 
-export interface RoostSwarm {
+interface RoostSwarm {
   /** No member has started yet. */
   readonly swarm: Swarm;
   /** Sets a robot's battery level, which is initially full. */

@@ -4,7 +4,7 @@ import type { Order } from '../baselines/election/watch.ts';
 import type { RunSetup } from '../world.ts';
 import { type ElectionRun, startElectionRun, TIMEOUT_BEATS } from './election-run.ts';
 
-export interface Succession {
+interface Succession {
   readonly frames: number;
   readonly ms: number;
 }

@@ -35,7 +35,7 @@ function framesText(frames: number): string {
 const FAIR = 0.9;
 
 /** Whether the algorithm was safe and live under every fault. */
-export function withstandsAll({ outcomes, churn }: ExclusionRow): boolean {
+function withstandsAll({ outcomes, churn }: ExclusionRow): boolean {
   const standsChurn = churn === null || (churn.safe && churn.lastedMs === null);
   return standsChurn && outcomes.every(({ safe, live }) => safe && live);
 }

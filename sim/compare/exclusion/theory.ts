@@ -53,7 +53,7 @@ export function theoryOf(algorithm: string, robots: number, medium: Medium): The
 /**
  * The mean tree distance over all pairs, including a robot with itself: the token may be anywhere.
  */
-export function meanDistance(robots: number): number {
+function meanDistance(robots: number): number {
   let sum = 0;
   for (let one = 0; one < robots; one += 1)
     for (let other = 0; other < robots; other += 1) sum += distance(one, other);

@@ -13,7 +13,7 @@ import { quantile } from '../statistics.ts';
 import { timeText } from '../tables.ts';
 import { type Experiment, SEED } from './experiment.ts';
 
-export type Resource = 'corridor' | 'pad';
+type Resource = 'corridor' | 'pad';
 
 /** A job's sequence of requests, each for one or more resources. */
 type Plan = readonly (readonly Resource[])[];
@@ -29,7 +29,7 @@ export const RULES = {
 export type Rule = keyof typeof RULES;
 
 /** A job that was begun. */
-export interface Job {
+interface Job {
   readonly needs: readonly Resource[];
   readonly askedMs: number;
   /** The robot held all its resources from this time until `endMs`. */
@@ -37,7 +37,7 @@ export interface Job {
   readonly endMs: number;
 }
 
-export interface Day {
+interface Day {
   /** When all robots were deadlocked; null if that never happened. */
   readonly stuckAtMs: number | null;
   readonly jobs: readonly Job[];

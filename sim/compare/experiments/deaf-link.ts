@@ -15,7 +15,7 @@ import { ExclusionRun } from '../exclusion/exclusion-run.ts';
 import { timeoutDetector } from './suspicions.ts';
 import { worldOf } from './world.ts';
 
-export const ROBOTS = 5;
+const ROBOTS = 5;
 const HIGHEST = ROBOTS - 1;
 /** The robot that cannot hear the highest one. */
 const DEAF = HIGHEST - 1;
@@ -55,7 +55,7 @@ export function bullies(seed: number, forMs: number): readonly number[] {
   );
 }
 
-export interface Voted {
+interface Voted {
   /** The leaders at the end of the run. */
   readonly leaders: readonly number[];
   /** The leaders of each epoch. */

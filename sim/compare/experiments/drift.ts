@@ -10,7 +10,7 @@ import { columns } from '../columns.ts';
 import { type Experiment, SEED } from './experiment.ts';
 import { worldOf } from './world.ts';
 
-export interface Lease {
+interface Lease {
   /** Whole milliseconds: frames carry no fractions. */
   readonly leaseMs: number;
   /** The clocks' actual error, rho. */

@@ -12,7 +12,7 @@ import { type Experiment, SEED } from './experiment.ts';
 const LOSSES = [0, 0.05, 0.1, 0.2, 0.3];
 const MESSAGES = 20_000;
 
-export interface Repeats {
+interface Repeats {
   /** The mean number of transmissions until the message is received. */
   readonly untilHeard: number;
   /** The mean number of transmissions until it is acknowledged. */

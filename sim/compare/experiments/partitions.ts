@@ -20,7 +20,7 @@ import { worldOf } from './world.ts';
 
 export type Half = 'majority' | 'minority';
 
-export interface Outcome {
+interface Outcome {
   /** Visits to the pad during the partition, by the robot's half. */
   readonly visits: Readonly<Record<Half, number>>;
   /** Whether two robots were never on the pad at once. */

@@ -12,7 +12,7 @@ import { columns } from '../columns.ts';
 import { type Experiment, SEED } from './experiment.ts';
 
 /** A quorum system. */
-export interface Quorums {
+interface Quorums {
   /** The number of robots in a quorum. */
   readonly size: number;
   /** Whether some quorum is entirely up. `up` is indexed by robot. */
@@ -20,7 +20,7 @@ export interface Quorums {
 }
 
 /** The simplest system, which one crash blocks. */
-export function everybody(robots: number): Quorums {
+function everybody(robots: number): Quorums {
   return { size: robots, isLeft: (up) => up.every((isUp) => isUp) };
 }
 

@@ -10,7 +10,7 @@ import { noteSign, startWatch, suspectAtMs } from '../../../src/protocol/index.t
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { Chance } from '../../world/chance.ts';
 
-export interface Detector {
+interface Detector {
   /** Records a sign of life. */
   hear(nowMs: number): void;
   /** When the member will be suspected if nothing more arrives. */
@@ -50,7 +50,7 @@ export function timeoutDetector(stepMs: number): Detector {
 
 export type DetectorName = keyof typeof DETECTORS;
 
-export interface Watched {
+interface Watched {
   /** False suspicions in each hour. */
   readonly mistakes: readonly number[];
   /** The time from the member's last heartbeat until its crash is detected. */

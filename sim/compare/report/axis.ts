@@ -1,7 +1,7 @@
 /** Axes shared by all panels of a chart, so that the panels are comparable. */
 import { scaleLinear, scaleLog } from 'd3-scale';
 
-export interface Axis {
+interface Axis {
   /** Maps a value to its position in the range. */
   readonly position: (value: number) => number;
   readonly ticks: readonly number[];

@@ -1,13 +1,13 @@
 /** Positions labels along arrows with the least overlap, preferring positions near the sender. */
 
-export interface Segment {
+interface Segment {
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
 }
 
-export interface Label {
+interface Label {
   readonly text: string;
   /** The centre of the text's baseline. */
   readonly x: number;

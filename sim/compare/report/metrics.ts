@@ -10,7 +10,7 @@ export interface Compared {
   readonly robots: number;
 }
 
-export interface Series<Row> {
+interface Series<Row> {
   /** The line style: thick, thin, or dashed for the paper's formula. */
   readonly look: 'own' | 'beside' | 'paper';
   /** Shown in the legend and in the table. */

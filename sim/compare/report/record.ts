@@ -4,7 +4,7 @@ import type { Schedule } from '../../world/schedule.ts';
 import type { MessageObserver } from '../baselines/message-observer.ts';
 import type { Arrow } from './story.ts';
 
-export interface Recorded {
+interface Recorded {
   readonly observer: MessageObserver;
   /** In order of arrival. Lost messages have no arrow. */
   readonly arrows: readonly Arrow[];

@@ -19,7 +19,7 @@ export type BenchMember = (RobotMember | PadMember) & {
   readonly setting: string;
 };
 
-export interface BenchOptions {
+interface BenchOptions {
   readonly members: readonly BenchMember[];
   /** Robots and pads without a board. */
   readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };

@@ -32,7 +32,7 @@ export type Command =
   | { readonly do: 'help' | 'quit' };
 
 /** A line that failed to parse, with the error and a hint. */
-export interface ParseFailure {
+interface ParseFailure {
   readonly do: 'none';
   readonly wrong: string;
 }

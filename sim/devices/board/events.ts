@@ -33,7 +33,7 @@ export interface Statistics {
   }[];
 }
 
-export interface ReadyBoard {
+interface ReadyBoard {
   readonly id: string;
   readonly role: 'robot' | 'pad';
   readonly path: string;

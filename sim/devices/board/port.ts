@@ -7,7 +7,7 @@ import { Pty } from '../pty/pty.ts';
 import type { BoardStatistics } from './events.ts';
 import type { VirtualBoard } from './virtual-board.ts';
 
-export interface BoardPortOptions {
+interface BoardPortOptions {
   readonly board: VirtualBoard;
   readonly path: string;
   /** The setting that specifies the path, for error messages. */

@@ -8,7 +8,7 @@ import { Flash } from './mcu/flash.ts';
 import type { World } from './physics/world.ts';
 import type { Inputs, Wiring } from './wiring/wiring.ts';
 
-export interface VirtualBoardOptions {
+interface VirtualBoardOptions {
   readonly id: string;
   readonly wiring: Wiring;
   readonly world: World;

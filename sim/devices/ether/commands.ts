@@ -11,7 +11,7 @@ export type Command =
   | { readonly do: 'heal' | 'help' | 'quit' };
 
 /** A line that failed to parse, with the error and a hint. */
-export interface ParseFailure {
+interface ParseFailure {
   readonly do: 'none';
   readonly wrong: string;
 }

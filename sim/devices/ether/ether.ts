@@ -42,7 +42,7 @@ export type EtherEvent =
   | { readonly event: 'unsent'; readonly from: number; readonly reason: UnsentReason }
   | { readonly event: 'jam'; readonly on: boolean };
 
-export interface EtherOptions {
+interface EtherOptions {
   readonly profile: SharedProfile;
   readonly family: Family;
   readonly stations: number;

@@ -13,7 +13,7 @@ const JAM_GAIN_DB = 60;
 /** A jam's noise is held in memory, and must fit into one window of any duty cycle. */
 export const MAX_JAM_MS = 300_000;
 
-export interface JammerOptions {
+interface JammerOptions {
   readonly air: Air;
   readonly profile: SharedProfile;
   /** The jammer's station number. Real stations have lower numbers. */

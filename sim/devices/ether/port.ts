@@ -16,7 +16,7 @@ const SET_UP_MS = 50;
 /** The limit of bytes waiting for a poll. */
 const MAX_WAITING_BYTES = 65_536;
 
-export interface PortOptions {
+interface PortOptions {
   readonly ether: Ether;
   readonly station: number;
   readonly path: string;

@@ -11,7 +11,7 @@ import { Uart } from './uart.ts';
 /** The size of the computer's serial driver buffers. */
 const HOST_ROOM_BYTES = 16_384;
 
-export interface StationOptions {
+interface StationOptions {
   readonly timeline: Timeline;
   readonly profile: SharedProfile;
   readonly makeModule: (ports: ModulePorts) => RadioModule;

@@ -8,7 +8,7 @@ import type { Timeline } from '../../../src/radio/timeline.ts';
 /** Bytes are delivered in chunks, because a real receiver sees the first bytes early too. */
 const PIECE_BYTES = 32;
 
-export interface UartOptions {
+interface UartOptions {
   readonly timeline: Timeline;
   /** The baud rate. It is read for each chunk, because a module may change it. */
   readonly baud: () => number;

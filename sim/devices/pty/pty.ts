@@ -11,7 +11,7 @@ import { existsSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { PortError, type PortPath } from './port-path.ts';
 
-export interface PtyListener {
+interface PtyListener {
   /** A program has opened the port. */
   onOpen(): void;
   onClose(): void;

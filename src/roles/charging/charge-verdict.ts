@@ -103,7 +103,7 @@ const FLAT_UNLEARNED_MS = 600_000;
 /** A typical visit, for a saturated gauge that shows no progress. */
 const BLIND_UNLEARNED_MS = 30 * 60_000;
 /** A hot battery has cooled down after this time. */
-export const MAX_PAUSE_MS = 30 * 60_000;
+const MAX_PAUSE_MS = 30 * 60_000;
 
 /** A longer timeout could only come from a wrongly learned rate. */
 const MAX_TIMEOUT_MS = 3_600_000;

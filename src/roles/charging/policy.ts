@@ -64,7 +64,7 @@ export type PolicyName = keyof typeof POLICIES;
 export const POLICY_NAMES = Object.keys(POLICIES) as PolicyName[];
 
 /** Idle and busy time, weighted toward recent visits: the input of the `fair` policy. */
-export interface Idleness {
+interface Idleness {
   readonly idleMs: number;
   readonly busyMs: number;
 }

@@ -19,7 +19,7 @@ export interface World {
 }
 
 /** The wall clock at virtual time 0. */
-export const START_WALL_MS = Date.UTC(2030, 0, 1);
+const START_WALL_MS = Date.UTC(2030, 0, 1);
 /** How long a flush takes on an SD card. */
 const MIN_SYNC_MS = 1;
 const MAX_SYNC_MS = 10;

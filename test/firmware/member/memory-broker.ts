@@ -8,7 +8,7 @@ import type { Chance } from '../../../sim/world/chance.ts';
 import type { Schedule } from '../../../sim/world/schedule.ts';
 
 /** `cut` resets connections and refuses new ones. `blackhole` holds packets back, and no side is told. */
-export type RouteState = 'up' | 'cut' | 'blackhole';
+type RouteState = 'up' | 'cut' | 'blackhole';
 
 interface Route {
   state: RouteState;

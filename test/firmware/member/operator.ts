@@ -3,7 +3,7 @@
 import type { BrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import type { VirtualSwarm } from './virtual-swarm.ts';
 
-export interface Reply {
+interface Reply {
   readonly status: 'ok' | 'error';
   readonly error: string | null;
   readonly transaction: string | null;

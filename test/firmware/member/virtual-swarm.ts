@@ -50,7 +50,7 @@ export interface SwarmOptions {
 }
 
 /** The fields that a line must have, or a predicate. */
-export type LinePattern = Partial<TraceLine> | ((line: TraceLine) => boolean);
+type LinePattern = Partial<TraceLine> | ((line: TraceLine) => boolean);
 
 const BROKER_URL = 'mqtt://broker.invalid';
 const KEY = Buffer.from(Array.from({ length: 32 }, (_, at) => 7 * at)).toString('hex');

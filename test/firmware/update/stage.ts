@@ -60,7 +60,7 @@ export function writeGuardResult(root: string, order: string, phase: string, mor
   writeFileSync(join(root, 'opt/roost/update-result'), text);
 }
 
-export interface MemberOf {
+interface MemberOf {
   /** The root folder of the member's board. */
   readonly root: string;
   readonly version?: string;

@@ -22,7 +22,7 @@ export const say = {
 };
 
 /** What the firmware says of its dead-man. */
-export interface GuardState {
+interface GuardState {
   readonly armed: boolean;
   readonly tripped: boolean;
   readonly granted: boolean;

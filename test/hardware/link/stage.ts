@@ -21,7 +21,7 @@ export const GUARDED: LinkPlan = {
 
 export const UNGUARDED: LinkPlan = { model: 'uno', deadMan: { kind: 'none' }, guarded: [] };
 
-export interface Stage {
+interface Stage {
   readonly time: HandTime;
   readonly arduino: FakeArduino;
   readonly link: BoardLink;

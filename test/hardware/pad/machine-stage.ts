@@ -7,7 +7,7 @@ import {
   type PadReadings,
 } from '../../../hardware/pad/pad-machine.ts';
 
-export const OPTIONS: PadMachineOptions = {
+const OPTIONS: PadMachineOptions = {
   minAmps: 0.05,
   maxAmps: 3,
   hasDeadMan: true,

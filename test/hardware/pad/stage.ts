@@ -79,7 +79,7 @@ export class PadWorld implements PadHands {
   }
 }
 
-export interface PadStage extends PadUnderTest {
+interface PadStage extends PadUnderTest {
   readonly hands: PadWorld;
   readonly time: HandTime;
   readonly notices: readonly string[];
@@ -125,7 +125,7 @@ export async function openGpioPad(board: PadBoard = PAD_PI): Promise<PadStage & 
   return { ...stage, io };
 }
 
-export interface EmulatedStage extends PadStage {
+interface EmulatedStage extends PadStage {
   readonly arduino: Arduino;
   readonly port: EmulatedPort;
 }

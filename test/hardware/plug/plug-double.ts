@@ -12,8 +12,8 @@ export interface PlugTime {
   makeTimer(fire: () => void): Timer;
 }
 
-export type Say = (topic: string, text: string) => void;
-export type Hazard = 'overtemp' | 'overpower';
+type Say = (topic: string, text: string) => void;
+type Hazard = 'overtemp' | 'overpower';
 
 const CHECK_EVERY_MS = 1000;
 

@@ -9,7 +9,7 @@ import { RENEW_EVERY_MS, TIMING } from '../controlled-pad.ts';
 import { HandTime } from '../hand-time.ts';
 import { type PlugDouble, type PlugTime, Shelly, Tasmota } from './plug-double.ts';
 
-export const PLUGS = { shelly: Shelly, tasmota: Tasmota } as const;
+const PLUGS = { shelly: Shelly, tasmota: Tasmota } as const;
 
 export interface PlugStage extends PadUnderTest {
   readonly plug: PlugDouble;

@@ -33,7 +33,7 @@ import { HandTime } from '../hand-time.ts';
 await import('../../../hardware/link/gpio-link.ts');
 await import('../../../hardware/link/firmata-link.ts');
 
-export type Wire = 'fake io' | 'GPIO' | 'StandardFirmata' | 'RoostFirmata';
+type Wire = 'fake io' | 'GPIO' | 'StandardFirmata' | 'RoostFirmata';
 
 export interface StageOptions {
   readonly wire?: Wire;

@@ -53,9 +53,9 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
 };
 const ACTIONS = ['dock_robot', 'undock_robot', 'backup', 'drive_on_heading', 'navigate_to_pose'];
 export const TO_DOCK_MS = 2000;
-export const INTO_DOCK_MS = 1000;
+const INTO_DOCK_MS = 1000;
 export const OUT_OF_DOCK_MS = 4500;
-export const NAVIGATION_METERS_PER_SECOND = 0.25;
+const NAVIGATION_METERS_PER_SECOND = 0.25;
 const FEEDBACK_EVERY_MS = 500;
 const WAIT_FOR_CHARGE_MS = 5000;
 const MAX_RETRIES = 3;

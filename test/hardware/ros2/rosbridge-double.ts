@@ -13,7 +13,7 @@ const RELEASES = {
   '2.7.1': { threads: true, sharedGoals: false, reportsMissing: true },
 } as const;
 
-export type RosbridgeVersion = keyof typeof RELEASES;
+type RosbridgeVersion = keyof typeof RELEASES;
 export const ROSBRIDGE_VERSIONS = Object.keys(RELEASES) as RosbridgeVersion[];
 
 export interface RosbridgeSettings {
@@ -34,7 +34,7 @@ interface PoseStamped {
   };
 }
 
-export interface GoalArgs {
+interface GoalArgs {
   readonly use_dock_id?: boolean;
   readonly dock_id?: string;
   readonly dock_pose?: PoseStamped;

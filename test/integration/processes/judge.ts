@@ -32,7 +32,7 @@ export interface TraceLine {
 }
 
 /** While it lasts, a robot believes that it may occupy the pad. */
-export interface Stay {
+interface Stay {
   readonly robot: string;
   readonly pad: string;
   readonly fence: readonly [number, number];
@@ -99,12 +99,12 @@ export function overlaps(lines: readonly TraceLine[]): string[] {
 }
 
 /** S3: what one acceptor admits to one pad strictly increases, across its restarts. */
-export function fencesThatFall(lines: readonly TraceLine[]): string[] {
+function fencesThatFall(lines: readonly TraceLine[]): string[] {
   return falling(lines, 'admit', (line) => `${line.from} at ${line.pad}`, 'S3');
 }
 
 /** S3: a restarted acceptor takes up only a lease that it has granted before. */
-export function unknownReadmits(lines: readonly TraceLine[]): string[] {
+function unknownReadmits(lines: readonly TraceLine[]): string[] {
   const violations: string[] = [];
   const granted = new Set<string>();
   for (const { event, from, pad, robot, fence } of byTime(lines)) {
@@ -117,7 +117,7 @@ export function unknownReadmits(lines: readonly TraceLine[]): string[] {
 }
 
 /** S4: entries to a pad strictly increase, whoever makes them. */
-export function entriesThatFall(lines: readonly TraceLine[]): string[] {
+function entriesThatFall(lines: readonly TraceLine[]): string[] {
   return falling(lines, 'enter', (line) => line.pad!, 'S4');
 }
 
@@ -147,7 +147,7 @@ function falling(
  * S2: in an epoch a pad has at most one token from a leader and one from its controller, each with
  * counters of its own. A controller that dies before its save has sent nothing, and may use the epoch again.
  */
-export function doubleMints(lines: readonly TraceLine[]): string[] {
+function doubleMints(lines: readonly TraceLine[]): string[] {
   const violations: string[] = [];
   const minters = new Map<string, string>();
   for (const line of byTime(lines)) {
@@ -166,7 +166,7 @@ export function doubleMints(lines: readonly TraceLine[]): string[] {
 }
 
 /** S2: all who know the leader of an epoch know the same one. */
-export function doubleLeaders(lines: readonly TraceLine[]): string[] {
+function doubleLeaders(lines: readonly TraceLine[]): string[] {
   const violations: string[] = [];
   const leaders = new Map<number, string>();
   for (const line of byTime(lines)) {
@@ -182,10 +182,7 @@ export function doubleLeaders(lines: readonly TraceLine[]): string[] {
 }
 
 /** S5: boot numbers of a member strictly increase, unless its disk was lost. */
-export function bootsThatFall(
-  lines: readonly TraceLine[],
-  lostDisks: readonly string[] = [],
-): string[] {
+function bootsThatFall(lines: readonly TraceLine[], lostDisks: readonly string[] = []): string[] {
   const violations: string[] = [];
   const boots = new Map<string, number>();
   for (const { event, from, boot } of byTime(lines)) {
@@ -236,10 +233,7 @@ const USUAL_EXITS: Readonly<Record<ExitReason, boolean>> = {
 };
 
 /** Stays that ended for an unknown reason, or for a failure that the run does not provoke. */
-export function oddExits(
-  lines: readonly TraceLine[],
-  expected: readonly ExitReason[] = [],
-): string[] {
+function oddExits(lines: readonly TraceLine[], expected: readonly ExitReason[] = []): string[] {
   const isKnown = (reason: ExitReason) => USUAL_EXITS[reason] || expected.includes(reason);
   return lines
     .filter(({ event, reason }) => event === 'exit' && !isKnown(reason as ExitReason))
@@ -247,7 +241,7 @@ export function oddExits(
 }
 
 /** Robots that never got in. */
-export function neverIn(lines: readonly TraceLine[], robots: readonly string[]): string[] {
+function neverIn(lines: readonly TraceLine[], robots: readonly string[]): string[] {
   const inside = new Set(lines.filter(({ event }) => event === 'enter').map(({ from }) => from));
   return robots.filter((robot) => !inside.has(robot)).map((robot) => `L1: ${robot} never got in`);
 }

@@ -37,7 +37,7 @@ export async function startMonitor(swarm: Swarm): Promise<string> {
 }
 
 /** What a person reads on the page at one moment. */
-export interface Shown {
+interface Shown {
   readonly monoMs: number;
   readonly isLive: boolean;
   readonly occupant: string | null;

@@ -53,7 +53,7 @@ export interface SwarmOptions {
 /** `args` are those of `bin/roost`: role, id and options. */
 export type Launch = (id: string, args: readonly string[]) => RunningProcess;
 
-export interface StartOptions {
+interface StartOptions {
   /** Another broker than the swarm's: a proxy. */
   readonly broker?: string;
   /** Another trace than that of the id. */

@@ -5,7 +5,7 @@ import type { HistoryEvent } from '../../../monitor/view/wire.ts';
 
 export const START_MS = 1_800_000_000_000;
 
-export interface Stage {
+interface Stage {
   readonly history: History;
   readonly warnings: string[];
   nowMs: number;

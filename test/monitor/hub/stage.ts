@@ -16,7 +16,7 @@ interface Timer {
   readonly act: () => void;
 }
 
-export interface Published {
+interface Published {
   readonly topic: string;
   readonly text: string;
   readonly retain: boolean;

@@ -77,7 +77,7 @@ export function pad(id: string, change: Partial<PadView> = {}): PadView {
   };
 }
 
-export interface ViewChange {
+interface ViewChange {
   readonly robots?: readonly RobotView[];
   readonly pads?: readonly PadView[];
   readonly zones?: readonly ZoneView[];

@@ -84,7 +84,7 @@ export function startTestWeb(hub: WebHub, options: Partial<WebOptions> = {}): Pr
   });
 }
 
-export interface Got {
+interface Got {
   readonly status: number;
   readonly headers: Record<string, string | string[] | undefined>;
   readonly body: Buffer;

@@ -11,7 +11,7 @@ import type { Weather } from '../../../sim/air/weather.ts';
 import type { RadioProfile, SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
-export class ListTimeline implements Timeline {
+class ListTimeline implements Timeline {
   nowMs = 0;
   private readonly due: { atMs: number; act: () => void }[] = [];
 
@@ -66,12 +66,12 @@ export class SeededDecisions implements DecisionSource {
   }
 }
 
-export type Note =
+type Note =
   | { heard: number; atMs: number; bytes: Uint8Array; transmission: Transmission }
   | { lost: number; atMs: number; reason: LossReason; transmission: Transmission }
   | { unsent: number; atMs: number; reason: UnsentReason; bytes: Uint8Array };
 
-export interface StageOptions {
+interface StageOptions {
   readonly profile: RadioProfile;
   readonly stations: number;
   readonly weather?: Partial<Weather>;

@@ -18,7 +18,7 @@ export interface Walk {
   readonly steps: WalkStep[];
 }
 
-export interface WalkLimits {
+interface WalkLimits {
   /** Steps of one walk, and how many walks. */
   readonly length: number;
   readonly walks: number;
@@ -60,11 +60,7 @@ function drawn(choices: readonly Choice[], fraction: () => number): Choice | und
  * numbers have changed are matched by label.
  * @returns the steps that led to the violation, or null if it did not occur
  */
-export function replay(
-  model: SwarmModel,
-  steps: readonly WalkStep[],
-  promise: string,
-): WalkStep[] | null {
+function replay(model: SwarmModel, steps: readonly WalkStep[], promise: string): WalkStep[] | null {
   const done: WalkStep[] = [];
   let state: Int32Array = model.initial();
   for (const step of steps) {

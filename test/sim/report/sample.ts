@@ -12,7 +12,7 @@ export const ROBOTS = ['r1', 'r2', 'r3'];
 export const PADS = ['p1'];
 
 /** What becomes of a copy of a frame: heard after so long, or lost, or refused, for a reason. */
-export type Delivery = number | { readonly lost: string } | { readonly refused: string };
+type Delivery = number | { readonly lost: string } | { readonly refused: string };
 
 const LATENCY_MS = 0.25;
 

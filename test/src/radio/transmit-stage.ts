@@ -9,12 +9,12 @@ import {
   type UnsentReason,
 } from '../../../src/radio/transmit.ts';
 
-export interface Put {
+interface Put {
   readonly atMs: number;
   readonly frame: Uint8Array;
 }
 
-export interface Unsent extends Put {
+interface Unsent extends Put {
   readonly reason: UnsentReason;
 }
 

@@ -16,8 +16,8 @@ import type { Content } from '../../../src/wire/codec.ts';
 import type { Bounds } from '../../../src/wire/fields.ts';
 
 export const BOUNDS: Bounds = { robots: 64, served: 64, members: 66, pads: 2 };
-export const MAX_UINT = 0xffffffff;
-export const MAX_BOOT = 0xffff;
+const MAX_UINT = 0xffffffff;
+const MAX_BOOT = 0xffff;
 
 /** Small numbers, the steps of CBOR's lengths, and the largest. */
 export const uint = (max = MAX_UINT): fc.Arbitrary<number> =>

@@ -38,7 +38,7 @@ export interface Weather {
 
 export const CALM: Weather = { lost: 0, crashes: 0, failedSaves: 0, administratorCrashes: 0 };
 
-export class KeyMember {
+class KeyMember {
   readonly index: number;
   readonly news: KeyNews[] = [];
   disk: KeyRing | null = null;

@@ -28,7 +28,7 @@ import { mustBeRoot, PATH } from './must.ts';
 import { type Addresses, addressesOf, giveAddresses } from './network.ts';
 import { BOARD, type Root, unpackRoot } from './root.ts';
 
-export interface MachineOptions {
+interface MachineOptions {
   readonly root?: Root;
   /** Also its host name. Up to nine letters and digits, different for each machine of a test with 'own'. */
   readonly name?: string;

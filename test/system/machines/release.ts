@@ -12,7 +12,7 @@ import { execute } from './execute.ts';
 const LONG_MS = 500_000;
 const out = scratchFolder();
 
-export interface RealRelease {
+interface RealRelease {
   /** In the user's cache: not to be changed. */
   readonly tree: ReleaseTree;
   /** Path of its Debian package. */

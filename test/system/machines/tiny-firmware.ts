@@ -18,7 +18,7 @@ import {
 import type { Machine } from './machine.ts';
 
 /** `crashes`: it runs well until somebody makes the file /var/lib/roost/crash. */
-export type Does = 'runs' | 'exits' | 'offline' | 'refuses' | 'crashes';
+type Does = 'runs' | 'exits' | 'offline' | 'refuses' | 'crashes';
 
 /** The last line comes up in the reason why it was taken back. */
 const PROGRAM = `#!/bin/sh

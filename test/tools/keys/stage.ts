@@ -34,7 +34,7 @@ export function zoneIn(folder: string) {
 }
 
 /** What radios can be opened on. */
-export interface Medium {
+interface Medium {
   open(listener: RadioListener): Radio;
 }
 

@@ -37,7 +37,7 @@ export interface AmpsReading {
   readonly fault: string | null;
 }
 
-export interface BatteryBenchReading {
+interface BatteryBenchReading {
   readonly volts: number | null;
   /** The latest sample of a voltage divider, 0 to 1023; null for other sensors. */
   readonly raw: number | null;

@@ -6,7 +6,7 @@
 import { forLog } from '../../../hardware/program/messages.ts';
 import { type ProgramHarness, START_MS } from './harness.ts';
 
-export interface ConformanceCase {
+interface ConformanceCase {
   readonly title: string;
   /** The case restarts the program, so it needs one that Roost launches. */
   readonly restarts?: boolean;

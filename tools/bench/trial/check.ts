@@ -3,7 +3,7 @@
 import { CASES, CannotContinue } from './cases.ts';
 import { type HarnessOptions, ProgramHarness, ProgramLost } from './harness.ts';
 
-export interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
+interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
   /** The pad that the robot is sent to. */
   readonly pad: string;
   say(text: string): void;

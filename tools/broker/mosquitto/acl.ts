@@ -8,7 +8,7 @@
 
 import type { BrokerUser } from './users.ts';
 
-export interface AclChange {
+interface AclChange {
   /** The whole new text. */
   readonly text: string;
   /** Names of users whose sections were added. */

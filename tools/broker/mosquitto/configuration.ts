@@ -1,6 +1,6 @@
 /** Generates mosquitto.conf for a swarm: TLS only, no anonymous clients, and an access list. */
 
-export interface ConfigurationOptions {
+interface ConfigurationOptions {
   /** The absolute path of the files on the broker's machine. */
   readonly folder: string;
   readonly port: number;

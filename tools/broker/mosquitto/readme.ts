@@ -41,7 +41,7 @@ export function brokerLine(from: string, folder: string, user = '%id'): string {
   return `broker: { ${values.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(', ')} }`;
 }
 
-export function brokerUrl(host: string, port: number): string {
+function brokerUrl(host: string, port: number): string {
   return `mqtts://${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 

@@ -16,7 +16,7 @@ import { readmeText } from './readme.ts';
 import type { SetUpOptions } from './set-up-options.ts';
 import { type BrokerUser, brokerUsers } from './users.ts';
 
-export interface SetUpReport {
+interface SetUpReport {
   /** The paths of new and extended files. */
   readonly written: readonly string[];
   /** Names of the users that were added. */

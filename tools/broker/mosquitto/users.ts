@@ -31,7 +31,7 @@ export interface BrokerUser {
   readonly rights: readonly Right[];
 }
 
-export type Right = readonly [access: 'read' | 'write' | 'readwrite', topic: string];
+type Right = readonly [access: 'read' | 'write' | 'readwrite', topic: string];
 
 interface Member {
   readonly kind: 'robots' | 'pads';

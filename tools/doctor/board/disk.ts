@@ -11,12 +11,12 @@ import { namesIn, numberOf, textOf } from './files.ts';
 const LOW_SPACE_MB = 300;
 const CRITICAL_SPACE_MB = 20;
 
-export interface DiskSpace {
+interface DiskSpace {
   readonly freeMb: number;
   readonly totalMb: number;
 }
 
-export function diskSpaceAt(path: string): DiskSpace {
+function diskSpaceAt(path: string): DiskSpace {
   const { bavail, blocks, bsize } = statfsSync(path);
   return { freeMb: (bavail * bsize) / 1e6, totalMb: (blocks * bsize) / 1e6 };
 }

@@ -11,7 +11,7 @@ import { powerRow } from './power.ts';
 import { temperatureRow } from './temperature.ts';
 import { timeRow } from './time.ts';
 
-export interface BoardCheckContext {
+interface BoardCheckContext {
   /** `/`, or another folder in tests. */
   readonly root: string;
   readonly ask: QueryProgram;

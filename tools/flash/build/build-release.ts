@@ -43,7 +43,7 @@ import { buildPage } from './page.ts';
 import { partsOf } from './parts.ts';
 import { SBOM_FILE, sbomText } from './sbom.ts';
 
-export interface BuildRequest {
+interface BuildRequest {
   readonly arch: Manifest['arch'];
   /** Receives progress lines. */
   readonly log: (line: string) => void;

@@ -11,7 +11,7 @@ import type { BundleKind } from './kinds.ts';
 import { leanPlugin } from './lean.ts';
 import { namedPlugin } from './named.ts';
 
-export interface Bundle {
+interface Bundle {
   /** Contents by path. All paths are under lib/. */
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** Lists the source files and packages in the bundle. */

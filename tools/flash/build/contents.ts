@@ -11,7 +11,7 @@ export interface ContentGroup {
   readonly bytes: number;
 }
 
-export interface ContentFile {
+interface ContentFile {
   readonly path: string;
   readonly bytes: number;
   readonly sha256: string;

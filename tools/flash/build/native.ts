@@ -19,7 +19,7 @@ export interface Copy {
   readonly from: string;
 }
 
-export interface NativeParts {
+interface NativeParts {
   readonly copies: readonly Copy[];
   /** Folders of the packages that are copied unbundled, for the bill of materials. */
   readonly packages: readonly string[];

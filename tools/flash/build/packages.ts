@@ -17,7 +17,7 @@ export type PackageKind = (typeof PACKAGE_KINDS)[number];
 /**
  * Where the Debian package installs the release. The guard links it from there to where it runs.
  */
-export const DEB_FOLDER = 'usr/lib/roost/release';
+const DEB_FOLDER = 'usr/lib/roost/release';
 const DOC_FOLDER = 'usr/share/doc/roost';
 const SCRIPTS = ['postinst', 'postrm', 'prerm'];
 

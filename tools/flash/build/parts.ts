@@ -23,7 +23,7 @@ export interface Part {
   readonly purl: string;
 }
 
-export interface PartSources {
+interface PartSources {
   /** The bundle's metafile. */
   readonly metafile: Metafile;
   /** Folders of the packages bundled in the monitor page. */

@@ -53,7 +53,7 @@ const DEFAULT_TIMING = {
 };
 const POLL_INTERVAL_MS = 50;
 
-export interface UpdateOutcome {
+interface UpdateOutcome {
   readonly phase: Phase;
   readonly release: string;
   /** True if the member already ran this release, or in a dry run. */
@@ -64,7 +64,7 @@ export interface UpdateOutcome {
 }
 
 /** What to send. The release is chosen once the board's architecture is known. */
-export interface UpdateRequest {
+interface UpdateRequest {
   readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
   readonly downgrade: boolean;
   /** Runs the checks but sends nothing. */

@@ -25,7 +25,7 @@ const ORDER_VALIDITY_MS = 24 * 3600 * 1000;
 const MAX_QUEUED_RANGES = 512;
 const FULL_MS = 20;
 
-export interface OrderFor {
+interface OrderFor {
   readonly swarm: string;
   readonly member: string;
   readonly downgrade: boolean;
@@ -55,7 +55,7 @@ export async function orderOf(
   return signOrder(order, key);
 }
 
-export interface SenderOptions {
+interface SenderOptions {
   readonly release: LocalRelease;
   readonly order: SignedText<Order>;
   readonly key: KeyObject;

@@ -34,7 +34,7 @@ export interface UpdateConnection extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-export interface UpdateConnectionOptions {
+interface UpdateConnectionOptions {
   readonly url: string;
   readonly credentials: BrokerCredentials;
   readonly owner: TopicOwner;

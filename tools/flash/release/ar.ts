@@ -6,7 +6,7 @@ const NAME = 16;
 const SIZE_AT = 48;
 const SIZE = 10;
 
-export interface ArFile {
+interface ArFile {
   readonly name: string;
   readonly bytes: Uint8Array;
 }

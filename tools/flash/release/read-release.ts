@@ -12,7 +12,7 @@ import { isReleasePath } from './sums.ts';
 import { type ReleaseTree, readTree } from './tree.ts';
 
 /** Disposal removes the unpacked files. */
-export interface OpenRelease extends ReleaseTree, AsyncDisposable {}
+interface OpenRelease extends ReleaseTree, AsyncDisposable {}
 
 /** The release's folder inside the Debian package. */
 const DEB_FOLDER = 'usr/lib/roost/release/';

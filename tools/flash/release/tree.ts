@@ -107,7 +107,7 @@ async function pathsBelow(folder: string): Promise<Set<string>> {
 }
 
 /** Returns null for a manifest that this version does not understand. */
-export function parseManifest(text: string): Manifest | null {
+function parseManifest(text: string): Manifest | null {
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Card, CardOs } from './card.ts';
 import { PAYLOAD_FOLDER, REPORT_NAME } from './paths.ts';
 
-export interface CardReport {
+interface CardReport {
   readonly folder: string;
   readonly os: CardOs;
   /** True if the board has not finished installing from the card. */

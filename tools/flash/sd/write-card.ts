@@ -46,7 +46,7 @@ function mebibytes(bytes: number): string {
   return (bytes / 1024 / 1024).toFixed(0);
 }
 
-export interface WriteOptions {
+interface WriteOptions {
   /** Reports the bytes written so far. */
   readonly onBytes: (written: number, total: number) => void;
   /** Aborts the write. */

@@ -21,7 +21,7 @@ import { runProgram } from '../run-program.ts';
 import { sshError } from './ssh-error.ts';
 import { type RootAccess, rootAccess, type SudoPrefix, sudoPrefix } from './sudo.ts';
 
-export interface SshOptions {
+interface SshOptions {
   /** A result of `boardAddress`. */
   readonly address: string;
   /** Overrides the ssh program, as ROOST_SSH does. */

@@ -21,7 +21,7 @@ export interface Order {
   readonly looks: readonly number[];
 }
 
-export interface TimeoutDetectorOptions {
+interface TimeoutDetectorOptions {
   readonly network: Network<AnyMessage>;
   readonly order: Order;
   readonly isRing: boolean;

@@ -23,9 +23,9 @@ const EXTERNAL_RESET = 2;
 const WATCHDOG_RESET = 8;
 
 /** The text of an Intel HEX file, or the existing flash of a board that is powered on again. */
-export type Firmware = { readonly hex: string } | { readonly flash: Flash };
+type Firmware = { readonly hex: string } | { readonly flash: Flash };
 
-export type ArduinoOptions = Firmware & {
+type ArduinoOptions = Firmware & {
   /**
    * False executes idle loops instead of skipping them. This affects only the emulation's speed.
    */

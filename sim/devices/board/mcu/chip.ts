@@ -25,7 +25,7 @@ interface ClockEvent {
   readonly act: () => void;
 }
 
-export interface ChipOptions {
+interface ChipOptions {
   readonly program: Uint16Array;
   /** The word address of the first instruction. */
   readonly startWord?: number;

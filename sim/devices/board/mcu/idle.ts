@@ -8,7 +8,7 @@
  */
 
 /** The processor state that is compared between iterations. */
-export interface LoopState {
+interface LoopState {
   readonly pc: number;
   readonly cycles: number;
   readonly data: Uint8Array;

@@ -36,7 +36,7 @@ const I2C_WIRES: readonly PortBit[] = [
   { port: 'C', bit: 5 },
 ];
 
-export interface McuOptions {
+interface McuOptions {
   readonly flash: Flash;
   readonly idle: IdleDetector | null;
   readonly devices: ReadonlyMap<number, I2cDevice>;

@@ -13,7 +13,7 @@ export interface Output {
   readonly duty: number;
 }
 
-export interface OutputListener {
+interface OutputListener {
   onPin(pin: Pin, level: Level | null): void;
   onDuty(pin: Pin, duty: number): void;
 }

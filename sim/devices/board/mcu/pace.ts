@@ -8,12 +8,12 @@
 import type { Timeline } from '../../../../src/radio/timeline.ts';
 
 /** Anything with its own clock that advances on demand: an Arduino, or a whole world. */
-export interface Paced {
+interface Paced {
   readonly nowMs: number;
   advance(toMs: number): void;
 }
 
-export interface PacerOptions {
+interface PacerOptions {
   readonly timeline: Timeline;
   /** The interval between advances, which is also the latency of bytes. */
   readonly everyMs?: number;

@@ -22,7 +22,7 @@ const ENABLE = 0x01;
 /** SPM must follow the write to SPMCSR within this many cycles. */
 const WITHIN_CYCLES = 4;
 const WORK_CYCLES = (4 * CLOCK_HZ) / 1000;
-export const PAGE_BYTES = 128;
+const PAGE_BYTES = 128;
 /** The start of the no-read-while-write section. */
 const NO_READ_BYTE = 0x7000;
 const Z = 30;

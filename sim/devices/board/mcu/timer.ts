@@ -12,7 +12,7 @@ import type { Chip } from './chip.ts';
 import { type CountSequence, countAt, nextMatch, nextOverflow } from './counter.ts';
 import type { PortBit } from './pins.ts';
 
-export interface TimerWiring {
+interface TimerWiring {
   readonly bits: 8 | 16;
   readonly dividers: readonly number[];
   readonly TCCRA: number;

@@ -26,7 +26,7 @@ export interface RobotOptions {
 }
 
 /** At full power. */
-export const TOP_MM_PER_MS = 0.3;
+const TOP_MM_PER_MS = 0.3;
 /** Per ampere hour of capacity: 90 minutes of work use about half of the battery. */
 const WORK_AMPS = 0.33;
 const ELECTRONICS_AMPS = 0.03;

@@ -20,7 +20,7 @@ export type DockState =
 /** The outcome of reaching a pad's mouth. */
 export type Entrance = Exclude<DockState, { at: 'outside' }> | { readonly at: 'blocked' };
 
-export interface TrackOptions {
+interface TrackOptions {
   /** The distance to the work area. */
   readonly lengthMm: number;
   /**

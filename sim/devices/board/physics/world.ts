@@ -33,7 +33,7 @@ export type Change =
   | { readonly what: 'bump'; readonly robot: string; readonly pad: string; readonly into: string }
   | { readonly what: 'empty'; readonly robot: string };
 
-export interface WorldOptions {
+interface WorldOptions {
   readonly robots: readonly Omit<RobotOptions, 'enter'>[];
   readonly pads: readonly PadOptions[];
   readonly nowMs: number;

@@ -5,7 +5,7 @@
  * that the host must write. Without one, those two registers read 0.
  */
 
-export interface Ina219World {
+interface Ina219World {
   /** Through the shunt, positive into the battery. */
   amps(): number;
   volts(): number;

@@ -9,7 +9,7 @@ import { Ina219 } from '../sensors/ina219.ts';
 import { contactLevel, isLit } from './pins.ts';
 import type { Inputs, Outputs, Wiring } from './wiring.ts';
 
-export interface PadWiringOptions {
+interface PadWiringOptions {
   readonly board: PadBoard;
   readonly pad: Pad;
   readonly world: World;

@@ -12,7 +12,7 @@ import { Ina219 } from '../sensors/ina219.ts';
 import { contactLevel, isLit, motorPower } from './pins.ts';
 import type { Inputs, Outputs, Wiring } from './wiring.ts';
 
-export interface RobotWiringOptions {
+interface RobotWiringOptions {
   readonly board: RobotBoard;
   readonly robot: Robot;
   readonly world: World;

@@ -52,7 +52,7 @@ const FAMILIES = {
 
 export type Family = keyof typeof FAMILIES;
 
-export interface ModuleChoice extends ModuleOptions {
+interface ModuleChoice extends ModuleOptions {
   readonly family: Family;
 }
 

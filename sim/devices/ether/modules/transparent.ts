@@ -23,7 +23,7 @@ export interface Commander {
 
 export interface CommanderPorts extends Pick<ModulePorts, 'timeline' | 'toHost' | 'retuned'> {}
 
-export interface TransparentOptions {
+interface TransparentOptions {
   readonly ports: ModulePorts;
   readonly packetBytes: number;
   readonly commander: Commander;

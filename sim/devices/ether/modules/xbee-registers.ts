@@ -35,7 +35,7 @@ const REGISTERS = {
   HV: { width: 2, low: 0, high: 0xffff, factory: 0x2e4b, isReadOnly: true },
 } as const satisfies Record<string, Register>;
 
-export type RegisterName = keyof typeof REGISTERS;
+type RegisterName = keyof typeof REGISTERS;
 export type Registers = Record<RegisterName, number>;
 
 /** The baud rates of BD 0 to 8. A greater value is the rate itself. */

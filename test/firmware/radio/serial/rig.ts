@@ -8,7 +8,7 @@ import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { type FakeModule, FakePlug } from './fake-port.ts';
 import { VirtualTime } from './virtual-time.ts';
 
-export interface Rig {
+interface Rig {
   readonly radio: SerialRadio;
   readonly plug: FakePlug;
   readonly time: VirtualTime;

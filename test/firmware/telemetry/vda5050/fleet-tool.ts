@@ -6,7 +6,7 @@ import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { serialNumber, vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
 import { problemsOf } from './official.ts';
 
-export interface Message {
+interface Message {
   readonly topic: 'connection' | 'state';
   readonly retained: boolean;
   readonly qos: number;

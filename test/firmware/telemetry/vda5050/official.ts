@@ -5,7 +5,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
 import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/config/swarm-config.ts';
 
-export type SchemaName = 'connection' | 'state' | 'instantActions';
+type SchemaName = 'connection' | 'state' | 'instantActions';
 
 const FOLDERS: Readonly<Record<VdaVersion, string>> = { '2.1': '2.1.0', '3.0': '3.0.0' };
 

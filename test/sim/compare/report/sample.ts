@@ -33,7 +33,7 @@ export function exclusionRow(parts: Partial<ExclusionRow> = {}): ExclusionRow {
   };
 }
 
-export function electionRow(parts: Partial<ElectionRow> = {}): ElectionRow {
+function electionRow(parts: Partial<ElectionRow> = {}): ElectionRow {
   const { robots = 5 } = parts;
   return {
     ...{ ...setup, algorithm: 'loud', robots, struckRobots: 5 },

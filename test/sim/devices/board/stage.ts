@@ -23,7 +23,7 @@ export function padBoard(name = 'pad-uno'): PadBoard {
   return readBoardFile(shippedBoardFile(`${name}.yaml`), 'pad').board as PadBoard;
 }
 
-export interface SceneOptions {
+interface SceneOptions {
   /** Id and board of each. */
   readonly robots?: Readonly<Record<string, RobotBoard>>;
   readonly pads?: Readonly<Record<string, PadBoard>>;
@@ -37,7 +37,7 @@ export interface SceneOptions {
 }
 
 /** One happening. */
-export interface Reported {
+interface Reported {
   readonly atMs: number;
   readonly [field: string]: unknown;
 }

@@ -7,7 +7,7 @@ import { Schedule } from '../../../../sim/world/schedule.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 
-export interface StageOptions {
+interface StageOptions {
   readonly stations?: number;
   readonly family?: Family;
   readonly profile?: SharedProfile;
@@ -16,7 +16,7 @@ export interface StageOptions {
   readonly makeModule?: (ports: ModulePorts, station: number) => RadioModule;
 }
 
-export interface Read {
+interface Read {
   readonly station: number;
   readonly atMs: number;
   readonly bytes: Uint8Array;
@@ -115,7 +115,7 @@ export class ModuleBench<M extends RadioModule> {
   }
 }
 
-export function joined(parts: readonly Uint8Array[]): Uint8Array {
+function joined(parts: readonly Uint8Array[]): Uint8Array {
   return Uint8Array.from(parts.flatMap((part) => [...part]));
 }
 

@@ -49,7 +49,7 @@ export async function robotOnBench(
   return { bench, time, arduino, notices, setDraw };
 }
 
-export interface PadBenchStage extends BenchStage<PadBench> {
+interface PadBenchStage extends BenchStage<PadBench> {
   readonly world: PadWorld;
 }
 
@@ -66,7 +66,7 @@ export async function padOnBench(board: PadBoard = PAD_UNO): Promise<PadBenchSta
   return { bench, time, arduino, notices, world };
 }
 
-export interface GpioBenchStage {
+interface GpioBenchStage {
   readonly bench: PadBench;
   readonly time: HandTime;
   readonly io: FakeIo;

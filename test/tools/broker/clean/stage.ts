@@ -4,7 +4,7 @@ import { discoveryOf } from '../../../../firmware/telemetry/home-assistant/disco
 import { vdaRetainedTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
 import type { RetainedMessage } from '../../../../tools/broker/clean/leftovers.ts';
 
-export type Kind = 'robots' | 'pads';
+type Kind = 'robots' | 'pads';
 
 export function kept(topic: string, payload: string | object = 'x'): RetainedMessage {
   const text = typeof payload === 'string' ? payload : JSON.stringify(payload);

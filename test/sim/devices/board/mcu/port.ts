@@ -8,12 +8,12 @@
 import { Duplex } from 'node:stream';
 
 /** An Arduino, or one with a world around it: what its serial port is made of. */
-export interface SerialLine {
+interface SerialLine {
   onBytes: (bytes: Uint8Array) => void;
   feed(bytes: Uint8Array): void;
 }
 
-export type Done = (error?: Error | null) => void;
+type Done = (error?: Error | null) => void;
 
 export class EmulatedPort extends Duplex {
   readonly path: string;

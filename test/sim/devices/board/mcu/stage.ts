@@ -51,7 +51,7 @@ const FirmataIo = createRequire(import.meta.url)('firmata-io') as {
 };
 
 /** A change of an output, as `1203 D13 high`: whole milliseconds. */
-export interface PinEvent {
+interface PinEvent {
   readonly atMs: number;
   readonly pin: Pin;
   readonly level: Level | null;

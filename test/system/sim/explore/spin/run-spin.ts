@@ -14,7 +14,7 @@ const run = promisify(execFile);
 /** Far deeper than any search goes here; SPIN keeps its stack of this many steps in memory. */
 const MAX_DEPTH = 10_000;
 
-export interface SpinCount {
+interface SpinCount {
   /** Different states, the first one included. */
   readonly states: number;
   /** Steps between them. */
