@@ -13,7 +13,7 @@ export type ZoneTimer =
   | 'introduce'
   | 'welcome'
   | 'forgotten'
-  // following.ts, election.ts
+  // follower.ts, election.ts
   | 'leader'
   | 'takeover'
   | 'answers'

@@ -9,7 +9,7 @@
 /* 16 MHz / (16 + 2 * 72) = 100 kHz. */
 #define BIT_RATE 72
 /* A byte takes 0.1 ms; a device may stretch it this far. */
-#define PATIENCE_MS 3
+#define TIMEOUT_MS 3
 
 void bus_start(void) {
   TWBR = BIT_RATE;
@@ -23,7 +23,7 @@ static bool step(uint8_t command) {
   uint16_t start_ms = clock_ms();
   TWCR = _BV(TWINT) | _BV(TWEN) | command;
   while ((TWCR & _BV(TWINT)) == 0) {
-    if ((uint16_t)(clock_ms() - start_ms) > PATIENCE_MS) return false;
+    if ((uint16_t)(clock_ms() - start_ms) > TIMEOUT_MS) return false;
   }
   return true;
 }
@@ -37,7 +37,7 @@ static enum bus_result stop(enum bus_result result) {
   uint16_t start_ms = clock_ms();
   TWCR = _BV(TWINT) | _BV(TWEN) | _BV(TWSTO);
   while ((TWCR & _BV(TWSTO)) != 0) {
-    if ((uint16_t)(clock_ms() - start_ms) > PATIENCE_MS) result = BUS_STUCK;
+    if ((uint16_t)(clock_ms() - start_ms) > TIMEOUT_MS) result = BUS_STUCK;
     if (result == BUS_STUCK) break;
   }
   if (result == BUS_STUCK) {

@@ -12,8 +12,8 @@
 #define SDA_PIN 18
 #define SCL_PIN 19
 
-#define MOST_BYTES 32
-#define MOST_READINGS 8
+#define MAX_BYTES 32
+#define MAX_READINGS 8
 #define NO_REGISTER 0xFFFF
 #define DELAY_STEP_US 10
 
@@ -33,7 +33,7 @@ struct reading {
   bool stop;
 };
 
-static struct reading readings[MOST_READINGS];
+static struct reading readings[MAX_READINGS];
 static uint8_t reading_count;
 /* The reading whose turn is next; beyond the last one until the next interval. */
 static uint8_t turn;
@@ -59,7 +59,7 @@ void i2c_reset(void) {
 }
 
 static void read(const struct reading *wanted) {
-  uint8_t bytes[MOST_BYTES];
+  uint8_t bytes[MAX_BYTES];
   enum bus_result result = BUS_DONE;
   uint16_t first = wanted->first;
   if (first != NO_REGISTER) {
@@ -79,8 +79,8 @@ static void read(const struct reading *wanted) {
 static uint16_t pair(const uint8_t *data) { return data[0] | ((uint16_t)data[1] << 7); }
 
 static void write(uint8_t address, const uint8_t *data, uint8_t count) {
-  uint8_t bytes[MOST_BYTES];
-  if (count / 2 > MOST_BYTES) return;
+  uint8_t bytes[MAX_BYTES];
+  if (count / 2 > MAX_BYTES) return;
   for (uint8_t i = 0; i + 1 < count; i += 2) bytes[i / 2] = (uint8_t)pair(data + i);
   enum bus_result result = bus_write(address, bytes, count / 2, true);
   if (result == BUS_STUCK) tell_string(PSTR("I2C: the bus is stuck"));
@@ -88,7 +88,7 @@ static void write(uint8_t address, const uint8_t *data, uint8_t count) {
 }
 
 static void keep(const struct reading *wanted) {
-  if (reading_count == MOST_READINGS) {
+  if (reading_count == MAX_READINGS) {
     tell_string(PSTR("I2C: too many readings"));
     return;
   }
@@ -129,7 +129,7 @@ void i2c_request(const uint8_t *data, uint8_t count) {
     data += 2;
   }
   uint16_t bytes = pair(data);
-  if (bytes == 0 || bytes > MOST_BYTES) {
+  if (bytes == 0 || bytes > MAX_BYTES) {
     tell_string(PSTR("I2C: 1 to 32 bytes at once"));
     return;
   }

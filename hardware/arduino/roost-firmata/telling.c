@@ -9,7 +9,7 @@
 #include "words.h"
 
 #define LOW_7_BITS 0x7F
-#define MOST_OF_14_BITS 0x3FFF
+#define MAX_OF_14_BITS 0x3FFF
 #define NOT_ANALOG 0x7F
 #define LEVEL_BITS 1
 #define ADC_BITS 10
@@ -29,7 +29,7 @@ static void pair(uint16_t value) {
 }
 
 static void saturating_pair(uint16_t value) {
-  pair(value > MOST_OF_14_BITS ? MOST_OF_14_BITS : value);
+  pair(value > MAX_OF_14_BITS ? MAX_OF_14_BITS : value);
 }
 
 static void text(const char *in_flash) {
