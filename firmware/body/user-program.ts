@@ -9,7 +9,6 @@ import type * as z from 'zod';
 import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
 import { memberId } from '../../src/protocol/index.ts';
 import type { BoardRole } from '../config/default-boards.ts';
-import { homeProblem } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import { shownPath } from '../config/shown-path.ts';
 import type {
@@ -20,9 +19,16 @@ import type {
 import { BoardError } from '../platform/board-error.ts';
 import { UserError } from '../platform/user-error.ts';
 import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
-import type { BodyKind } from './kind.ts';
+import type { BodyKind, ResolveContext } from './kind.ts';
+import {
+  commandSchema,
+  type FilesEntry,
+  filesSchema,
+  rejectHome,
+  resolveFiles,
+} from './program-options.ts';
 
-interface LeaveEntry {
+interface CommonEntry extends FilesEntry {
   readonly leaveMs?: number;
 }
 
@@ -42,13 +48,14 @@ export function leaveMsSchema({ z }: SchemaKit, role: BoardRole): z.ZodRawShape 
   };
 }
 
-/** Rejects a leading `~`, because no shell expands these values. */
-function rejectHome(context: z.core.ParsePayload<string>): void {
-  const message = homeProblem(context.value);
-  if (message !== null) context.issues.push({ code: 'custom', input: '', message, continue: true });
-}
+const COMMON = {
+  options: ['leaveMs', 'files', 'requirements'],
+  label: () => 'a program of your own',
+};
 
-const COMMON = { options: ['leaveMs'], label: () => 'a program of your own' };
+function resolveCommon(entry: CommonEntry, context: ResolveContext) {
+  return { ...resolveFiles(entry, context), leaveMs: entry.leaveMs ?? null };
+}
 
 /** Both kinds of connection speak the same protocol (hardware/program). */
 const OPENERS: Pick<BodyKind<ProgramBoardConfig | SocketBoardConfig>, 'openRobot' | 'openPad'> = {
@@ -64,17 +71,14 @@ const OPENERS: Pick<BodyKind<ProgramBoardConfig | SocketBoardConfig>, 'openRobot
   },
 };
 
-export const programBody: BodyKind<ProgramBoardConfig, LeaveEntry & { program: string[] }> = {
+export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: string[] }> = {
   name: 'program',
   kinds: ['program'],
   ...COMMON,
   schema(kit, role) {
-    const { z } = kit;
     const example = role === 'robot' ? ['python3', './drive.py'] : ['./pad.sh'];
     return {
-      program: z
-        .array(z.string().regex(/\S/, { error: 'write a word, or leave it out' }).check(rejectHome))
-        .min(1)
+      program: commandSchema(kit)
         .optional()
         .meta({
           description:
@@ -83,20 +87,21 @@ export const programBody: BodyKind<ProgramBoardConfig, LeaveEntry & { program: s
           examples: [example],
         }),
       ...leaveMsSchema(kit, role),
+      ...filesSchema(kit),
     };
   },
-  resolve: ({ program, leaveMs = null }, { withId, folder }) => {
-    return { kind: 'program', program: program.map(withId), folder, leaveMs };
-  },
+  resolve: (entry, context) => ({
+    kind: 'program',
+    program: entry.program.map(context.withId),
+    ...resolveCommon(entry, context),
+  }),
   describe: ({ program, folder }) =>
     `the program ${program.join(' ')}, in ${shownPath(folder) || '.'}`,
   localWarnings: missingProgram,
-  flashWarning: ({ program }, id) =>
-    `the program of ${id} (${program.join(' ')}) is not sent: bring it to the board yourself, where it counts from /etc/roost`,
   ...OPENERS,
 };
 
-export const socketBody: BodyKind<SocketBoardConfig, LeaveEntry & { socket: string }> = {
+export const socketBody: BodyKind<SocketBoardConfig, CommonEntry & { socket: string }> = {
   name: 'socket',
   kinds: ['socket'],
   ...COMMON,
@@ -112,10 +117,13 @@ export const socketBody: BodyKind<SocketBoardConfig, LeaveEntry & { socket: stri
         examples: ['./run/%id.sock'],
       }),
     ...leaveMsSchema(kit, role),
+    ...filesSchema(kit),
   }),
-  resolve: ({ socket, leaveMs = null }, { withId, folder }) => {
-    return { kind: 'socket', path: resolve(folder, withId(socket)), leaveMs };
-  },
+  resolve: (entry, context) => ({
+    kind: 'socket',
+    path: resolve(context.folder, context.withId(entry.socket)),
+    ...resolveCommon(entry, context),
+  }),
   describe: ({ path }) => `the program that connects to ${shownPath(path)}`,
   localWarnings: ({ path }) => [socketPathProblem(path) ?? []].flat(),
   startProblem({ path }) {
@@ -125,10 +133,11 @@ export const socketBody: BodyKind<SocketBoardConfig, LeaveEntry & { socket: stri
   ...OPENERS,
 };
 
-export const ownBody: BodyKind<OwnBoardConfig, LeaveEntry> = {
+export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }> = {
   name: 'own',
   kinds: ['own'],
   ...COMMON,
+  options: [...COMMON.options, 'run'],
   shorthand: true,
   schema: (kit, role) => ({
     own: kit.z
@@ -139,16 +148,27 @@ export const ownBody: BodyKind<OwnBoardConfig, LeaveEntry> = {
           'Your own program joins the swarm by itself, with joinSwarm of the package roost',
         examples: [true],
       }),
+    run: commandSchema(kit)
+      .optional()
+      .meta({
+        description:
+          'With own: the command that starts your program, on a board and under roost up. It runs in the folder of ' +
+          "the swarm file. %id stands for the member's own id",
+        examples: [['node', './rover.ts']],
+      }),
     ...leaveMsSchema(kit, role),
+    ...filesSchema(kit),
   }),
-  resolve: ({ leaveMs = null }) => ({ kind: 'own', leaveMs }),
+  resolve: (entry, context) => ({
+    kind: 'own',
+    ...(entry.run && { run: entry.run.map(context.withId) }),
+    ...resolveCommon(entry, context),
+  }),
   describe: () => 'a program that joins by itself',
-  startProblem: () => ({
-    message: 'a program of its own joins the swarm (board: own): start that',
-    isConfigError: false,
-  }),
-  flashWarning: (_board, id) =>
-    `${id} is a program that joins by itself (board: own): the service of the board will not start it`,
+  startProblem({ run }) {
+    const message = 'a program of its own joins the swarm (board: own): start that';
+    return run === undefined ? { message, isConfigError: false } : null;
+  },
   openRobot: refuseToOpen,
   openPad: refuseToOpen,
 };

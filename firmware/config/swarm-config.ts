@@ -63,25 +63,35 @@ interface OwnRobotConfig {
   readonly leaveMs: number | null;
 }
 
+/** Where the user's program is, and what is deployed with it. */
+export interface ProgramFilesConfig {
+  /** The program's working folder: the absolute path of the swarm file's folder. */
+  readonly folder: string;
+  /** Files and folders as written, with the member's id in place of %id. */
+  readonly files?: readonly string[];
+  /** A pip requirements file as written, with the member's id in place of %id. */
+  readonly requirements?: string;
+}
+
 /** The user's program, which Roost starts. */
-export interface ProgramBoardConfig extends OwnRobotConfig {
+export interface ProgramBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'program';
   /** The program and its arguments, with the member's id in place of %id. */
   readonly program: readonly string[];
-  /** The program's working folder: the absolute path of the swarm file's folder. */
-  readonly folder: string;
 }
 
 /** The user's program, which connects to a Unix socket. */
-export interface SocketBoardConfig extends OwnRobotConfig {
+export interface SocketBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'socket';
   /** Absolute, with the member's id in place of %id. */
   readonly path: string;
 }
 
 /** The user's program, which starts its member through the library. */
-export interface OwnBoardConfig extends OwnRobotConfig {
+export interface OwnBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'own';
+  /** The command that starts the program, with the member's id in place of %id. */
+  readonly run?: readonly string[];
 }
 
 /** A robot that Nav2 drives. */

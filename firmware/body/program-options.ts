@@ -1,0 +1,55 @@
+/** The options of `program`, `socket` and `own` that say what a board needs to run the program. */
+
+import type * as z from 'zod';
+import { homeProblem } from '../config/path.ts';
+import type { SchemaKit } from '../config/schema-kit.ts';
+import type { ProgramFilesConfig } from '../config/swarm-config.ts';
+import type { ResolveContext } from './kind.ts';
+
+export interface FilesEntry {
+  readonly files?: readonly string[];
+  readonly requirements?: string;
+}
+
+/** Rejects a leading `~`, because no shell expands these values. */
+export function rejectHome(context: z.core.ParsePayload<string>): void {
+  const message = homeProblem(context.value);
+  if (message !== null) context.issues.push({ code: 'custom', input: '', message, continue: true });
+}
+
+/** A program and its arguments. */
+export function commandSchema({ z }: SchemaKit) {
+  return z
+    .array(z.string().regex(/\S/, { error: 'write a word, or leave it out' }).check(rejectHome))
+    .min(1);
+}
+
+export function filesSchema({ z }: SchemaKit): z.ZodRawShape {
+  const path = z.string().regex(/\S/, { error: 'write a path, or leave it out' }).check(rejectHome);
+  return {
+    files: z
+      .array(path)
+      .optional()
+      .meta({
+        description:
+          'Further files and folders of your program that roost flash sends to the board, relative to the ' +
+          "swarm file. %id stands for the member's own id",
+        examples: [['./lib', './maps/%id.json']],
+      }),
+    requirements: path.optional().meta({
+      description: 'A pip requirements file with the Python packages that your program needs',
+      examples: ['./requirements.txt'],
+    }),
+  };
+}
+
+export function resolveFiles(
+  { files, requirements }: FilesEntry,
+  { withId, folder }: ResolveContext,
+): ProgramFilesConfig {
+  return {
+    folder,
+    ...(files && { files: files.map(withId) }),
+    ...(requirements && { requirements: withId(requirements) }),
+  };
+}
