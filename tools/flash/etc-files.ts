@@ -21,6 +21,7 @@ import {
 } from '../../firmware/config/index.ts';
 import { radioBrokerUrl, radioDevice } from '../../firmware/radio/index.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { accessFiles, accessVariables, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
 import {
@@ -29,6 +30,7 @@ import {
   type NamedFilesRequest,
   namedFiles,
 } from './named-files.ts';
+import { type Program, programOf } from './program-files.ts';
 
 const MEMBER_ENV = 'member.env';
 const SWARM_FILE = 'swarm.yaml';
@@ -38,6 +40,8 @@ export interface Etc {
   readonly role: 'robot' | 'pad';
   /** Sorted by path, followed by `member.env`. */
   readonly files: readonly EtcFile[];
+  /** The member's program, which has its own version and is not part of `files` or `digest`. */
+  readonly program: Program;
   readonly warnings: readonly string[];
   /** One message for each setting that differs in the board's copy of the swarm file. */
   readonly moved: readonly string[];
@@ -53,7 +57,11 @@ export interface Etc {
 interface EtcRequest extends NamedFilesRequest {
   /** Additional variables for member.env, which an operator set on that board by hand. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
+  /** Nothing will be deployed, so a broken program must not prevent a status report or rollback. */
+  readonly isInspection?: boolean | undefined;
 }
+
+const NO_PROGRAM: Program = { files: [], command: [], warnings: [] };
 
 /** Throws a ConfigError that lists all problems. */
 export function etcFilesOf(request: EtcRequest): Etc {
@@ -62,6 +70,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const member = memberToFlash(config, id);
   const role = isRobot(config.roster, member) ? 'robot' : 'pad';
   if (role === 'pad') needController(config, id);
+  if (!request.isInspection) assertDeployable(config, id);
   const stays = memberZones(request, config);
   const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
   const configs = stays.map((stay) => stay.config);
@@ -70,19 +79,25 @@ export function etcFilesOf(request: EtcRequest): Etc {
     .map((url) => parseBrokerUrl(url ?? ''))
     .some((url) => typeof url !== 'string' && url.password !== null);
   const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret: hasPassword }];
-  for (const file of files) if (!all.some(({ path }) => path === file.path)) all.push(file);
+  for (const file of [...files, ...accessFiles(config, id)])
+    if (!all.some(({ path }) => path === file.path)) all.push(file);
   all.sort((a, b) => (a.path < b.path ? -1 : 1));
-  const digest = digestOf(all, request);
-  all.push({ path: MEMBER_ENV, content: memberEnv(request, role, digest), isSecret: false });
+  const variables = accessVariables(config, id);
+  const digest = digestOf(all, request, variables);
+  const content = memberEnv(request, role, { ...variables, ROOST_CONFIGURATION: digest });
+  all.push({ path: MEMBER_ENV, content, isSecret: false });
+  const program = request.isInspection ? NO_PROGRAM : programOf(config, id, env);
+  assertSeparate(config, all, program);
   return {
     id,
     role,
     files: all,
+    program,
     warnings: [
       ...new Set([
         ...stays.flatMap(({ warning }) => warning ?? []),
         ...configs.flatMap(localBrokers),
-        ...configs.flatMap((one) => bodyWarnings(one, id)),
+        ...program.warnings,
       ]),
     ],
     moved: changes.map(movedText),
@@ -99,6 +114,20 @@ function memberToFlash(config: SwarmConfig, id: string): MemberIndex {
   if (!anonymous || !isRobot(roster, member)) return member;
   const what = `its robots are all alike and draw their places, so no board can be made ${id}`;
   throw configError(shownPath(file), what, `flash each of them as ${IDENTICAL_ID}`);
+}
+
+/** Files from outside the swarm file's folder move into `etc/`, where a program file may be. */
+function assertSeparate({ file }: SwarmConfig, etc: readonly EtcFile[], { files }: Program): void {
+  const contains = (a: string, b: string): boolean => `${b}/`.startsWith(`${a}/`);
+  const clash = files.find(({ path }) =>
+    etc.some((other) => contains(other.path, path) || contains(path, other.path)),
+  );
+  if (clash === undefined) return;
+  throw configError(
+    shownPath(file),
+    `the board needs the path of the program's file ${clash.path} for its configuration`,
+    'rename the file',
+  );
 }
 
 function needController({ roster, file }: SwarmConfig, id: string): void {
@@ -162,14 +191,14 @@ function movedText({ path, to }: Change): string {
 function memberEnv(
   { id, monitor, settings = {} }: EtcRequest,
   role: string,
-  digest: string,
+  variables: Readonly<Record<string, string>>,
 ): Buffer {
   const lines = {
     ROOST_ROLE: role,
     ROOST_ID: id,
     ROOST_MONITOR: monitor ? 'yes' : 'no',
     ...settings,
-    ROOST_CONFIGURATION: digest,
+    ...variables,
   };
   return Buffer.from(
     Object.entries(lines)
@@ -178,9 +207,13 @@ function memberEnv(
   );
 }
 
-function digestOf(files: readonly EtcFile[], request: EtcRequest): string {
-  const { id, monitor = false, settings = {} } = request;
-  const hash = createHash('sha256').update(`${JSON.stringify([id, monitor, settings])}\n`);
+/** Omits the settings made on the board, so that the digest can be computed without a shell. */
+function digestOf(
+  files: readonly EtcFile[],
+  { id, monitor = false }: EtcRequest,
+  variables: Readonly<Record<string, string>>,
+): string {
+  const hash = createHash('sha256').update(`${JSON.stringify([id, monitor, variables])}\n`);
   for (const { path, content } of files) {
     hash.update(`${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
   }
@@ -189,12 +222,6 @@ function digestOf(files: readonly EtcFile[], request: EtcRequest): string {
 
 function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
   return config.boards.get(memberId(config.roster, memberToFlash(config, id)))!;
-}
-
-/** What the member's body needs beyond the release and these files. */
-function bodyWarnings(config: SwarmConfig, id: string): string[] {
-  const board = boardToFlash(config, id);
-  return [bodyOf(board).flashWarning?.(board, id) ?? []].flat();
 }
 
 /** Warns about a broker at localhost, which on the board means the board itself. */

@@ -33,6 +33,10 @@ export interface Facts {
   readonly id: string | null;
   /** Digest of the installed configuration (etc-files.ts). */
   readonly digest: string | null;
+  /** The installed program's version (program-files.ts), and its number of files. */
+  readonly program: { readonly version: string; readonly files: number } | null;
+  /** False for a guard from before programs were deployed. */
+  readonly knowsPrograms: boolean;
   /** Board-local settings, which flashing preserves. */
   readonly kept: PreservedSettings;
   /** The running member's health: `radio`, `store`, `body`, `pid`, ... Empty if none is running. */
@@ -59,6 +63,7 @@ export function parseFacts(text: string): Facts {
   const release = word('current_release');
   const before = number('previous');
   const clock = number('clock');
+  const program = word('program');
   const health = Object.entries(raw).filter(([key]) => key.startsWith(HEALTH));
   return {
     arch: raw.arch ?? '',
@@ -73,6 +78,8 @@ export function parseFacts(text: string): Facts {
     role: word('role'),
     id: word('id'),
     digest: word('configuration'),
+    program: program === null ? null : { version: program, files: number('program_files') ?? 0 },
+    knowsPrograms: 'program' in raw,
     kept: {
       monitor: raw.monitor === 'yes',
       settings: {

@@ -17,7 +17,8 @@ import type { Etc } from './etc-files.ts';
 import { checkFacts, checkFit, type Facts, type PreservedSettings } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
-import { releaseTar } from './tar-stream.ts';
+import { describeProgram, planProgram } from './program/transfer.ts';
+import { etcTar, releaseTar } from './tar-stream.ts';
 import { runTrial } from './trial.ts';
 import { wireNotice } from './wire-notice.ts';
 
@@ -59,7 +60,7 @@ interface FlashRequest {
 export interface FlashReport {
   readonly id: string;
   readonly board: string;
-  /** `unchanged`: the board already had this release and configuration. `planned`: a dry run. */
+  /** `unchanged`: the board already had all of it. `planned`: a dry run. */
   readonly verdict: 'good' | 'unchanged' | 'planned';
   readonly release: string;
   /** Null if nothing was switched. */
@@ -68,6 +69,9 @@ export interface FlashReport {
   readonly before: string | null;
   /** The wire version changed, so this member cannot hear members on the previous release. */
   readonly isOtherWire: boolean;
+  /** The program's version; null if no program is deployed. */
+  readonly program: string | null;
+  /** Of the release and the program. */
   readonly filesSent: number;
   readonly bytesSent: number;
   /** The member's health afterwards. */
@@ -110,9 +114,17 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   const before = facts.current?.release ?? null;
   const running = await guard.wire();
   const isOtherWire = running !== null && running !== release.manifest.wire;
-  const base = { id, board: shell.shown, release: release.id, before, isOtherWire };
-  if (isUpToDate(facts, release, etc)) {
-    log(`${id} runs ${release.id} with this configuration already: nothing to do`);
+  const program = planProgram(etc.program, facts.program ? await guard.programHashes() : null);
+  const base = {
+    ...{ id, board: shell.shown, release: release.id, before, isOtherWire },
+    program: program.version,
+  };
+  const isSameBase = before === release.id && facts.digest === etc.digest && facts.id === etc.id;
+  const isSameProgram =
+    program.version === (facts.program?.version ?? null) && program.changed.length === 0;
+  if (isSameBase && isSameProgram && isHealthy(facts)) {
+    const what = program.version === null ? 'configuration' : 'configuration and program';
+    log(`${id} runs ${release.id} with this ${what} already: nothing to do`);
     return {
       ...base,
       verdict: 'unchanged',
@@ -125,9 +137,13 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   const load = planTransfer(release, await guard.fileHashes());
   const notice = isOtherWire ? wireNotice(release.manifest, running) : null;
   if (notice !== null) request.warn(notice);
-  checkFit(facts, shell, release.manifest, load.bytes + MARGIN_BYTES);
+  checkFit(facts, shell, release.manifest, load.bytes + program.totalBytes + MARGIN_BYTES);
   log(describeTransfer(request, release, load));
-  const sent = { filesSent: load.paths.length, bytesSent: load.bytes };
+  if (program.version !== null || !isSameProgram) log(describeProgram(program, dryRun));
+  const sent = {
+    filesSent: load.paths.length + program.files.length,
+    bytesSent: load.bytes + program.bytes,
+  };
   if (dryRun) {
     log(
       `would deploy ${release.id} with ${etc.files.map(({ path }) => path).join(', ')}, and try it`,
@@ -135,7 +151,14 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     return { ...base, ...sent, verdict: 'planned', deployment: null, health: facts.health };
   }
   await send(request, guard, release, load, before);
-  const deployment = await beforeSwitch(request, before, guard.deploy(release.id, etc.files));
+  if (program.hasNewRequirements)
+    log('installing the requirements on the board; this may take minutes');
+  const deploy = (): Promise<number> =>
+    isSameBase && !isSameProgram
+      ? guard.deploy(release.id, '--program', etcTar(program.files))
+      : guard.deploy(release.id, '--etc', etcTar([...etc.files, ...program.files]));
+  const deploying = facts.knowsPrograms ? deploy() : guard.withOwnGuard(deploy);
+  const deployment = await beforeSwitch(request, before, deploying);
   const health = await runTrial(request, guard, {
     release: release.id,
     deployment,
@@ -155,15 +178,10 @@ function factsLine({ arch, freeKib, current, id, health }: Facts): string {
   return `${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
 }
 
-/** Whether the board is healthy and already has this release and configuration. */
-function isUpToDate(
-  { current, digest, id, health }: Facts,
-  release: LocalRelease,
-  etc: Etc,
-): boolean {
-  const isHealthy =
-    health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '');
-  return current?.release === release.id && digest === etc.digest && id === etc.id && isHealthy;
+function isHealthy({ health }: Facts): boolean {
+  return (
+    health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '')
+  );
 }
 
 interface Transfer {

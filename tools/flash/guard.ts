@@ -16,7 +16,6 @@ import {
 } from './board-shell.ts';
 import { type Facts, parseFacts } from './facts.ts';
 import { FlashError } from './flash-error.ts';
-import type { EtcFile } from './named-files.ts';
 import { etcTar } from './tar-stream.ts';
 
 /** The guard's files by name. `slots` is the program. */
@@ -79,6 +78,12 @@ export class Guard {
     );
   }
 
+  /** The hashes of the current program's files, by path. */
+  async programHashes(): Promise<Map<string, string>> {
+    const lines = (await this.query('has-program')).matchAll(/^([0-9a-f]{64}) {2}([^\n]+)/gm);
+    return new Map([...lines].map(([, hash, path]) => [path!, hash!]));
+  }
+
   /** Creates the user and the folders. On a bare board, uploads the guard first. */
   async bootstrap(): Promise<void> {
     if (!this.isInstalled) await this.upload();
@@ -90,13 +95,9 @@ export class Guard {
     await this.call(['receive', id], { input });
   }
 
-  /** Returns the new deployment's number. If `etc` is null, the configuration is kept. */
-  async deploy(id: string, etc: readonly EtcFile[] | null): Promise<number> {
-    const input = etc === null ? {} : { input: etcTar(etc) };
-    const { stdout } = await this.call(
-      ['deploy', id, etc === null ? '--keep-etc' : '--etc'],
-      input,
-    );
+  /** Returns the new deployment's number. `tar` holds the configuration, or only the program. */
+  async deploy(id: string, mode: '--etc' | '--program', tar: Buffer): Promise<number> {
+    const { stdout } = await this.call(['deploy', id, mode], { input: tar });
     const deployment = Number(stdout.trim().split('\n').at(-1));
     if (Number.isInteger(deployment) && deployment > 0) return deployment;
     throw new FlashError(
@@ -138,7 +139,21 @@ export class Guard {
     await this.call(['rollback', 'by hand'], { onLine });
   }
 
-  /** Removes the guard that was uploaded to a bare board. */
+  /**
+   * Runs `act` with an uploaded guard in place of the board's older one, which would drop a
+   * program's executable bits and ignore its requirements. `act` must not switch: the trial and the
+   * rollback belong to the installed guard until the new release has proved itself.
+   */
+  async withOwnGuard<T>(act: () => Promise<T>): Promise<T> {
+    await this.upload();
+    try {
+      return await act();
+    } finally {
+      await this.cleanUp();
+    }
+  }
+
+  /** Removes the uploaded guard. */
   async cleanUp(): Promise<void> {
     if (this.folder === null) return;
     await this.shell

@@ -26,6 +26,7 @@ export interface EtcFile {
   readonly content: Buffer;
   /** Readable only by the member's user. */
   readonly isSecret: boolean;
+  readonly isExecutable?: boolean;
 }
 
 export interface NamedFilesRequest {

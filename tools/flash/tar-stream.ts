@@ -3,7 +3,7 @@
  */
 
 import { Readable } from 'node:stream';
-import { create, Header } from 'tar';
+import { create, Header, Pax } from 'tar';
 import type { EtcFile } from './named-files.ts';
 
 const BLOCK = 512;
@@ -30,18 +30,19 @@ export function releaseTar(
 /** Built in memory, so that secrets are never written to the local disk. */
 export function etcTar(files: readonly EtcFile[]): Buffer {
   const parts: Buffer[] = [];
-  for (const { path, content, isSecret } of files) {
+  for (const { path, content, isSecret, isExecutable } of files) {
     const header = Buffer.alloc(BLOCK);
-    const needsMore = new Header({
+    const needsPax = new Header({
       path,
-      mode: isSecret ? 0o600 : 0o644,
+      mode: isSecret ? 0o600 : isExecutable ? 0o755 : 0o644,
       uid: 0,
       gid: 0,
       size: content.length,
       mtime: new Date(0),
       type: 'File',
     }).encode(header, 0);
-    if (needsMore) throw new Error(`${path} is too long a name for the board`);
+    // A long or non-ASCII path needs an extended header.
+    if (needsPax) parts.push(new Pax({ path, mtime: new Date(0) }).encode());
     parts.push(header, content, Buffer.alloc((BLOCK - (content.length % BLOCK)) % BLOCK));
   }
   return Buffer.concat([...parts, Buffer.alloc(2 * BLOCK)]);

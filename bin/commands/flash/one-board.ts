@@ -1,13 +1,15 @@
 /** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
+import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
-import type { PreservedSettings } from '../../../tools/flash/facts.ts';
+import type { Facts, PreservedSettings } from '../../../tools/flash/facts.ts';
 import { flashBoard } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus, rollBack } from '../../../tools/flash/installed-board.ts';
+import { programVersion } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
@@ -46,7 +48,7 @@ async function carryOut(
 ): Promise<FlashResult> {
   const guard = shippedGuard();
   if (command.status)
-    return { schemaVersion: 1, verdict: 'status', ...(await status(shell, etc.id)) };
+    return { schemaVersion: 1, verdict: 'status', ...(await status(shell, command, etc.id)) };
   if (command.rollback) {
     const now = await rollBack({ shell, guard, id: etc.id, waitMs: command.waitMs, ...reporter });
     return { schemaVersion: 1, verdict: 'rolled-back', ...now };
@@ -71,8 +73,9 @@ async function carryOut(
 
 /** Builds the board's configuration from local files only. Throws a ConfigError. */
 export function etcOf(command: FlashCommand, id: string, kept?: PreservedSettings): Etc {
-  const { config, set, monitor = kept?.monitor } = command;
-  return etcFilesOf({ config, set, id, monitor, settings: kept?.settings });
+  const { config, set, monitor = kept?.monitor, status, rollback } = command;
+  const isInspection = status === true || rollback === true;
+  return etcFilesOf({ config, set, id, monitor, settings: kept?.settings, isInspection });
 }
 
 /** Checks the options for a single board, and returns the member's id. */
@@ -88,15 +91,16 @@ export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): strin
   throw new ExitError('say which member: roost flash ID', EXIT.usage);
 }
 
-async function status(shell: BoardShell, id: string): Promise<FlashResult> {
+async function status(shell: BoardShell, command: FlashCommand, id: string): Promise<FlashResult> {
   const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
-  const { current, previous, trial, arch, freeKib, health } = facts;
+  const { current, previous, trial, arch, freeKib, health, program } = facts;
   const rows: [string, string][] = [
     ['member', facts.id === null ? 'none yet' : `${facts.role} ${facts.id}`],
     [
       'runs',
       current === null ? 'no firmware yet' : `${current.release}, deployment ${current.deployment}`,
     ],
+    ...programRows(facts, command, id),
     [
       'before',
       previous === null
@@ -125,6 +129,7 @@ async function status(shell: BoardShell, id: string): Promise<FlashResult> {
     id,
     board: shell.shown,
     current,
+    program,
     previous,
     trial,
     lastTrial: verdict,
@@ -133,4 +138,23 @@ async function status(shell: BoardShell, id: string): Promise<FlashResult> {
     arch,
     text: rows.map(([name, text]) => `${name.padEnd(10)}  ${text}`).join('\n'),
   };
+}
+
+/** The board's program, compared with the one on this machine. No row if neither has one. */
+function programRows({ program }: Facts, command: FlashCommand, id: string): [string, string][] {
+  const onBoard =
+    program === null
+      ? 'none deployed'
+      : `${program.version}, ${program.files} file${program.files === 1 ? '' : 's'}`;
+  try {
+    const local = programVersion(etcOf({ ...command, status: false }, id).program.files);
+    if (local === (program?.version ?? null))
+      return local === null ? [] : [['program', `${onBoard}, same as on this machine`]];
+    return [['program', `${onBoard}; this machine has ${local ?? 'none'}`]];
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return [
+      ['program', `${onBoard}; the one on this machine cannot be deployed: ${error.message}`],
+    ];
+  }
 }

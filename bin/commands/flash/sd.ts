@@ -15,6 +15,7 @@ import {
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
+import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
 import type { CardRequest } from '../../../tools/flash/sd/card-request.ts';
@@ -53,13 +54,14 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   const id = idOf(command);
   const card = readCard(folder, command.os);
   const etc = etcOf(command, id);
+  const program = planProgram(etc.program, null);
   const settings = await settingsOf(command, id);
   const reporter = createFlashReporter();
   const request: CardRequest = {
     id,
     settings,
     package: await cardPackage(command, reporter),
-    etcTar: etcTar(etc.files),
+    etcTar: etcTar([...etc.files, ...program.files]),
     job: `roost-${id}-${randomBytes(4).toString('hex')}`,
     waitMs: Math.max(command.waitMs, FIRST_WAIT_MS),
   };
@@ -68,13 +70,14 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   for (const warning of etc.warnings) reporter.warn(warning);
   for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
+  if (program.version !== null) reporter.log(describeProgram(program, isDry));
   if (!isDry) {
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
     const size = formatBytes(bytesOf(plan));
     reporter.log(`wrote ${plan.files.length} files, ${size}, and read them back`);
   }
   const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings);
-  return { ...documentOf(card, plan, request, isDry), text };
+  return { ...documentOf(card, plan, request, isDry), program: program.version, text };
 }
 
 function usage(message: string): ExitError {

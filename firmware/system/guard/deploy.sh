@@ -8,8 +8,8 @@ run_deploy() {
   id=${1:-}
   is_release_id "$id" || misused "'$(plain "$id")' is no release"
   case ${2:---keep-etc} in
-    --etc | --keep-etc) how=${2:---keep-etc} ;;
-    *) misused "'$(plain "$2")' is neither --etc nor --keep-etc" ;;
+    --etc | --keep-etc | --program) how=${2:---keep-etc} ;;
+    *) misused "'$(plain "$2")' is not --etc, --keep-etc or --program" ;;
   esac
   lock
   no_trial
@@ -19,8 +19,13 @@ run_deploy() {
   mkdir "$UNFINISHED"
   ln -s "../../releases/$id" "$UNFINISHED/release"
   if [ "$how" = --etc ]; then take_etc; else keep_etc; fi
+  [ "$how" != --program ] || take_program
+  [ "$how" = --keep-etc ] || complete_program
   check_member_env "$UNFINISHED/etc/member.env"
   set_etc_modes "$UNFINISHED/etc"
+  set_program_modes "$UNFINISHED/etc"
+  install_requirements
+  prepare_access "$UNFINISHED"
   number=$(next_number)
   settle
   mv -T "$UNFINISHED" "$DEPLOYMENTS/$number"
@@ -30,12 +35,16 @@ run_deploy() {
   echo "$number"
 }
 
+# Unpacks the tar on standard input into a new folder. The second argument names its content in messages.
+unpack() {
+  mkdir "$1"
+  (umask 077 && tar -x -p -f - -C "$1" --no-same-owner >&2) || refuse_deployment "$2 came only half; flash again"
+  strange=$(find "$1" ! -type f ! -type d -printf '%P ' | head -c 300)
+  [ -z "$strange" ] || refuse_deployment "$2 has links or devices in it: $(plain "$strange")"
+}
+
 take_etc() {
-  mkdir "$UNFINISHED/etc"
-  (umask 077 && tar -x -p -f - -C "$UNFINISHED/etc" --no-same-owner >&2) ||
-    refuse_deployment 'the configuration came only half; flash again'
-  strange=$(find "$UNFINISHED/etc" ! -type f ! -type d -printf '%P ' | head -c 300)
-  [ -z "$strange" ] || refuse_deployment "the configuration has links or devices in it: $(plain "$strange")"
+  unpack "$UNFINISHED/etc" 'the configuration'
   for file in swarm.yaml member.env; do
     [ -f "$UNFINISHED/etc/$file" ] || refuse_deployment "the configuration has no $file"
   done
@@ -150,6 +159,7 @@ clear_deployments() {
   for folder in "$DEPLOYMENTS"/*; do
     case $keep in *" ${folder##*/} "*) ;; *) rm -rf "$folder" ;; esac
   done
+  clear_venvs
 }
 
 # Called after a trial: before a deployment the release that is to be used has no deployment yet.
