@@ -62,8 +62,6 @@ export interface BodyKind<Config extends BoardConfig = BoardConfig, Entry = unkn
   localWarnings?(board: Config): string[];
   /** Why `roost up` cannot start the member, or null. */
   startProblem?(board: Config): StartProblem | null;
-  /** What `roost flash` cannot install or start for the member `id`. */
-  flashWarning?(board: Config, id: string): string;
 
   /** Absent if the body cannot drive a robot. `onReport` receives each change. */
   openRobot?(

@@ -10,15 +10,19 @@ import { SocketPathError, socketPathProblem } from '../../hardware/program/socke
 import { memberId } from '../../src/protocol/index.ts';
 import type { BoardRole } from '../config/default-boards.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
+import { sharedId } from '../config/shared-id.ts';
 import { shownPath } from '../config/shown-path.ts';
 import type {
+  AllowConfig,
   OwnBoardConfig,
   ProgramBoardConfig,
   SocketBoardConfig,
 } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
 import { UserError } from '../platform/user-error.ts';
+import { allowSchema, groupSchema, resolveAllow } from './allow.ts';
 import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
+import { dataFolder } from './data-folder.ts';
 import type { BodyKind, ResolveContext } from './kind.ts';
 import {
   commandSchema,
@@ -30,6 +34,7 @@ import {
 
 interface CommonEntry extends FilesEntry {
   readonly leaveMs?: number;
+  readonly allow?: Partial<AllowConfig>;
 }
 
 /** The option `leaveMs`, which only a robot has. */
@@ -54,7 +59,11 @@ const COMMON = {
 };
 
 function resolveCommon(entry: CommonEntry, context: ResolveContext) {
-  return { ...resolveFiles(entry, context), leaveMs: entry.leaveMs ?? null };
+  return {
+    ...resolveFiles(entry, context),
+    ...resolveAllow(entry.allow, context),
+    leaveMs: entry.leaveMs ?? null,
+  };
 }
 
 /** Both kinds of connection speak the same protocol (hardware/program). */
@@ -75,6 +84,7 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
   name: 'program',
   kinds: ['program'],
   ...COMMON,
+  options: [...COMMON.options, 'allow'],
   schema(kit, role) {
     const example = role === 'robot' ? ['python3', './drive.py'] : ['./pad.sh'];
     return {
@@ -88,6 +98,7 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
         }),
       ...leaveMsSchema(kit, role),
       ...filesSchema(kit),
+      ...allowSchema(kit),
     };
   },
   resolve: (entry, context) => ({
@@ -101,10 +112,14 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
   ...OPENERS,
 };
 
-export const socketBody: BodyKind<SocketBoardConfig, CommonEntry & { socket: string }> = {
+export const socketBody: BodyKind<
+  SocketBoardConfig,
+  CommonEntry & { socket: string; group?: string }
+> = {
   name: 'socket',
   kinds: ['socket'],
   ...COMMON,
+  options: [...COMMON.options, 'group'],
   schema: (kit, role) => ({
     socket: kit.z
       .string()
@@ -116,12 +131,21 @@ export const socketBody: BodyKind<SocketBoardConfig, CommonEntry & { socket: str
           "A Unix socket to which your own program connects; %id in it stands for the member's own id",
         examples: ['./run/%id.sock'],
       }),
+    group: groupSchema(kit)
+      .optional()
+      .meta({
+        description:
+          'With socket: the group whose members may connect, for a program that runs as another user',
+        examples: ['rover'],
+      }),
     ...leaveMsSchema(kit, role),
     ...filesSchema(kit),
   }),
   resolve: (entry, context) => ({
     kind: 'socket',
     path: resolve(context.folder, context.withId(entry.socket)),
+    written: context.withId(entry.socket),
+    ...(entry.group && { group: entry.group }),
     ...resolveCommon(entry, context),
   }),
   describe: ({ path }) => `the program that connects to ${shownPath(path)}`,
@@ -137,7 +161,7 @@ export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }>
   name: 'own',
   kinds: ['own'],
   ...COMMON,
-  options: [...COMMON.options, 'run'],
+  options: [...COMMON.options, 'run', 'allow'],
   shorthand: true,
   schema: (kit, role) => ({
     own: kit.z
@@ -158,6 +182,7 @@ export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }>
       }),
     ...leaveMsSchema(kit, role),
     ...filesSchema(kit),
+    ...allowSchema(kit),
   }),
   resolve: (entry, context) => ({
     kind: 'own',
@@ -183,10 +208,14 @@ async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyContex
 
 async function programConnection(
   board: ProgramBoardConfig | SocketBoardConfig,
-  { config }: BodyContext,
+  { config, self }: BodyContext,
 ) {
+  if (board.kind === 'socket') return board;
   const { withKeysHidden } = await import('./key-variables.ts');
-  return withKeysHidden(board, config);
+  return withKeysHidden(
+    { ...board, dataFolder: dataFolder(config, sharedId(config, self)) },
+    config,
+  );
 }
 
 /** Marks a failure to open as permanent: restarting the member would not help. */

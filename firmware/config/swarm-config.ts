@@ -73,11 +73,39 @@ export interface ProgramFilesConfig {
   readonly requirements?: string;
 }
 
+/** The kinds of hardware that `allow.devices` knows by name. */
+export const DEVICE_NAMES = [
+  'audio',
+  'bluetooth',
+  'camera',
+  'can',
+  'gpio',
+  'gpiomem',
+  'gpu',
+  'i2c',
+  'input',
+  'netlink',
+  'serial',
+  'spi',
+  'usb',
+] as const;
+export type DeviceName = (typeof DEVICE_NAMES)[number];
+
+/** What a program may use on a board, with the member's id in place of %id. */
+export interface AllowConfig {
+  /** Each is a `DeviceName` or a path below /dev. */
+  readonly devices: readonly string[];
+  readonly groups: readonly string[];
+  /** Writable folders, as normalized absolute paths. */
+  readonly folders: readonly string[];
+}
+
 /** The user's program, which Roost starts. */
 export interface ProgramBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'program';
   /** The program and its arguments, with the member's id in place of %id. */
   readonly program: readonly string[];
+  readonly allow?: AllowConfig;
 }
 
 /** The user's program, which connects to a Unix socket. */
@@ -85,6 +113,10 @@ export interface SocketBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'socket';
   /** Absolute, with the member's id in place of %id. */
   readonly path: string;
+  /** The path as written, with the member's id in place of %id. */
+  readonly written: string;
+  /** The group whose members may connect. */
+  readonly group?: string;
 }
 
 /** The user's program, which starts its member through the library. */
@@ -92,6 +124,7 @@ export interface OwnBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'own';
   /** The command that starts the program, with the member's id in place of %id. */
   readonly run?: readonly string[];
+  readonly allow?: AllowConfig;
 }
 
 /** A robot that Nav2 drives. */

@@ -22,6 +22,8 @@ export interface ServiceHealth {
   readonly store: 'ok' | 'trouble';
   /** `lost`: the board does not answer. */
   readonly body: 'ok' | 'lost';
+  /** How often the body went from `ok` to `lost`, which polling can miss. Absent until it does. */
+  readonly losses?: number;
 }
 
 export interface HealthFile {
@@ -66,8 +68,18 @@ function remove(path: string): void {
 }
 
 function healthText(health: ServiceHealth): string {
-  const { pid, release, role, id, since, radio, store, body } = health;
-  return Object.entries({ pid, release, role, id, since, radio, store, body })
+  const { pid, release, role, id, since, radio, store, body, losses } = health;
+  return Object.entries({
+    pid,
+    release,
+    role,
+    id,
+    since,
+    radio,
+    store,
+    body,
+    ...(losses && { losses }),
+  })
     .map(([key, value]) => `${key}=${value}\n`)
     .join('');
 }

@@ -87,7 +87,9 @@ export class MemberService {
 
   /** Records whether the board responds. */
   setBoard(answers: boolean): void {
-    this.note({ body: answers ? 'ok' : 'lost' });
+    const { body, losses = 0 } = this.health;
+    const isLoss = this.isRunning && body === 'ok' && !answers;
+    this.note({ body: answers ? 'ok' : 'lost', losses: losses + Number(isLoss) });
   }
 
   /** Call when the member's state may have changed. */

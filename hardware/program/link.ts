@@ -10,9 +10,11 @@ export type ProgramConnection =
       readonly folder: string;
       /** Environment variables that the program must not inherit, in addition to Roost's own. */
       readonly hiddenVariables?: readonly string[];
+      /** The value of `ROOST_DATA`. */
+      readonly dataFolder?: string;
     }
-  /** The path of a Unix socket. */
-  | { readonly kind: 'socket'; readonly path: string };
+  /** The path of a Unix socket, and the group whose members may connect to it. */
+  | { readonly kind: 'socket'; readonly path: string; readonly group?: string };
 
 export interface ProgramLinkPorts {
   readonly clock: Clock;

@@ -88,11 +88,11 @@ export class ProcessLink implements ProgramLink {
   }
 
   private start(): void {
-    const { program, folder, hiddenVariables = [] } = this.command;
+    const { program, folder, hiddenVariables = [], dataFolder } = this.command;
     const [file, ...args] = program;
     const child = spawn(file!, args, {
       cwd: folder,
-      env: environment(hiddenVariables),
+      env: { ...environment(hiddenVariables), ...(dataFolder && { ROOST_DATA: dataFolder }) },
       stdio: ['pipe', 'pipe', 'pipe'],
       detached: true,
     });

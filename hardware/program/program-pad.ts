@@ -18,6 +18,7 @@ export async function openProgramPad(
   connection: ProgramConnection,
   ports: ProgramPadPorts,
 ): Promise<PadBody> {
+  ports.onBoard?.(false);
   const start = new StartupWait(ports);
   const program = await Program.open<PadOrder, PadFields>(connection, readPadLine, ports, {
     onUp: () => pad.begin(),

@@ -21,6 +21,7 @@ export async function openProgramRobot(
   connection: ProgramConnection,
   ports: ProgramRobotPorts,
 ): Promise<Body> {
+  ports.onBoard?.(false);
   const start = new StartupWait(ports);
   const program = await Program.open<RobotOrder, RobotFields>(connection, readRobotLine, ports, {
     onReport(values, _line, bad) {

@@ -148,5 +148,5 @@ async function openProgramLink(
 ): Promise<ProgramLink> {
   return connection.kind === 'program'
     ? new ProcessLink(connection, ports, listener)
-    : await SocketLink.open(connection.path, ports, listener);
+    : await SocketLink.open(connection.path, ports, listener, connection.group);
 }

@@ -6,6 +6,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { MAX_UNREAD_BYTES } from './line-reader.ts';
 import type { ProgramLink, ProgramLinkListener, ProgramLinkPorts } from './link.ts';
+import { shareSocket } from './socket-group.ts';
 import { listenAt } from './socket-path.ts';
 
 export class SocketLink implements ProgramLink {
@@ -37,9 +38,17 @@ export class SocketLink implements ProgramLink {
     path: string,
     ports: ProgramLinkPorts,
     listener: ProgramLinkListener,
+    group?: string,
   ): Promise<SocketLink> {
     const server = createServer();
-    return new SocketLink(path, ports, listener, server, await listenAt(server, path));
+    const closeServer = await listenAt(server, path);
+    try {
+      if (group !== undefined) shareSocket(path, group);
+    } catch (error) {
+      await closeServer();
+      throw error;
+    }
+    return new SocketLink(path, ports, listener, server, closeServer);
   }
 
   write(text: string): void {

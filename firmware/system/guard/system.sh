@@ -34,6 +34,7 @@ make_places() {
   for unit in $MEMBER_UNITS; do link_own "$UNITS/$unit" "/opt/roost/current/release/systemd/$unit"; done
   for unit in $GUARD_UNITS; do link_own "$UNITS/$unit" "/opt/roost/guard/$unit"; done
   for unit in roost-trial.service roost-update.path; do link_own "$WANTS/$unit" "../$unit"; done
+  restore_access
   settle
 }
 
@@ -120,6 +121,7 @@ run_remove() {
   fi
   rm -f "$TRIAL"
   for unit in $MEMBER_UNITS $GUARD_UNITS; do unlink_own "$UNITS/$unit"; unlink_own "$WANTS/$unit"; done
+  unlink_access
   unlink_own "$ROOT/etc/roost"
   unlink_own "$ROOT/usr/bin/roost"
   ! has_systemd || systemctl_ daemon-reload
@@ -132,7 +134,7 @@ unlink_own() {
 
 run_purge() {
   run_remove
-  rm -rf "$OPT" "$STATE" "$RUN" "$PROGRESS"
+  rm -rf "$OPT" "$STATE" "$ROOT/var/lib/roost-data" "$RUN" "$PROGRESS"
   [ -z "$ROOT" ] && [ "$(id -u)" = 0 ] || return 0
   ! id "$MEMBER_USER" >/dev/null 2>&1 || userdel "$MEMBER_USER"
 }

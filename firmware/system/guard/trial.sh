@@ -12,6 +12,8 @@ TRIAL_UNIT=roost-trial.service
 DEFAULT_WAIT_S=60
 # Well means: for so long, in one life.
 STAY_S=${ROOST_STAY_S:-5}
+# A user's program that freezes after its first answer is noticed only after six seconds.
+PROGRAM_STAY_S=${ROOST_STAY_S:-8}
 # So many starts of the member, or of the board, in one trial are too many.
 MOST_RESTARTS=2
 MOST_BOOTS=4
@@ -40,7 +42,7 @@ run_try() {
   lock
   no_trial
   [ -x "$DEPLOYMENTS/$number/release/bin/roost" ] || die "deployment $number has no release; flash again"
-  [ -n "$need" ] || need=$(need_no_worse)
+  need=$(need_for "$number" "$need")
   from=$(number_of "$CURRENT")
   [ "$from" != "$number" ] || from=$(number_of "$PREVIOUS")
   mkdir -p "$(dirname "$PROGRESS")"
@@ -69,6 +71,17 @@ no_trial() {
 
 is_need() {
   printf '%s\n' "$1" | grep -Eqx '(radio=(up|joined)|store=ok|body=ok)(,(radio=(up|joined)|store=ok|body=ok))*'
+}
+
+# What the trial of deployment $1 requires, given the option --need $2. The user's program must answer, even if the one
+# before did not. Only --need can waive that, and only for a socket: on a new card, its service is not installed yet.
+need_for() {
+  demands=${2:-$(need_no_worse)}
+  case $demands:$(program_kind "$1"):$2 in
+    *body=ok*) ;;
+    *:program:* | *:own:* | *:socket:) demands=${demands:+$demands,}body=ok ;;
+  esac
+  echo "$demands"
 }
 
 # As well as the member that runs now; all that can be asked when none runs.
@@ -166,9 +179,10 @@ wait_for_health() {
   unit=$(member_unit)
   need=$(get need "$TRIAL")
   [ -n "$need" ] || tell 'the member before was not well in any way, so it is enough that this one runs'
+  if [ -n "$(program_kind "$number")" ]; then stay_s=$PROGRAM_STAY_S; else stay_s=$STAY_S; fi
   end=$(($(uptime_s) + $(get wait "$TRIAL")))
   since=''
-  well_pid=''
+  well_run=''
   failed=''
   why='it does not start'
   told=''
@@ -190,19 +204,21 @@ wait_for_health() {
       why=$(unmet "$need")
       [ "$why" = "$told" ] || [ -z "$why" ] || tell "not well yet: $why"
       told=$why
-      [ "$pid" = "$well_pid" ] && [ -z "$why" ] || since=$(uptime_s)
-      if [ -z "$why" ] && [ $(($(uptime_s) - since)) -ge "$STAY_S" ]; then return 0; fi
-      [ -n "$why" ] && well_pid='' || well_pid=$pid
+      # A program that crashes and restarts between two looks is not healthy either.
+      run=$pid
+      case $need in *body=ok*) run="$pid $(get losses "$HEALTH")" ;; esac
+      [ "$run" = "$well_run" ] && [ -z "$why" ] || since=$(uptime_s)
+      if [ -z "$why" ] && [ $(($(uptime_s) - since)) -ge "$stay_s" ]; then return 0; fi
+      [ -n "$why" ] && well_run='' || well_run=$run
     else
-      well_pid=''
+      well_run=''
       why="it does not get ready (${failed:-$(ended "$unit")})"
     fi
     [ "$(uptime_s)" -lt "$end" ] || break
     sleep 0.5
   done
   [ -n "$why" ] || why="it was well for too short a time"
-  line=$(last_line "$unit" "$started_at")
-  plain "$why${line:+; its last line: $line}" >&8
+  plain "$why$(journal_hint "$unit" "$started_at")" >&8
   return 1
 }
 
@@ -236,9 +252,18 @@ exit_code() {
     sed -n 's/.*: Main process exited, code=exited, status=\([0-9]*\).*/\1/p' | tail -n 1
 }
 
-# Of what the member itself has written to the journal; after a place in it, where one is given.
-last_line() {
-  journalctl -q -b -o cat -n 1 ${2:+--after-cursor="$2"} "_SYSTEMD_UNIT=$1" 2>/dev/null | cut -c 1-300 || true
+# The end of a rollback reason, from the journal of unit $1 after the cursor $2: the last exception of the user's program,
+# or else its last line on stderr, or else the member's last line.
+journal_hint() {
+  journalctl -q -b -o cat ${2:+--after-cursor="$2"} "_SYSTEMD_UNIT=$1" 2>/dev/null | tail -n 200 | awk '
+    { last = $0; is_program = sub(/^program: /, "") }
+    is_program && /[^ ]/ { written = $0 }
+    /^[A-Za-z0-9_.]*(Error|Exception)( \[[A-Z_]+\])?(:|$)/ { error = $0 }
+    END {
+      if (error != "") print "; its last error: " error
+      else if (written != "") print "; the program wrote: " written
+      else if (last != "") print "; its last line: " last
+    }' | cut -c 1-320
 }
 
 journal_end() {
@@ -347,8 +372,7 @@ run_crashed() {
   before=$(number_of "$PREVIOUS")
   # Only once, and not to what was given up before: else two bad ones would take turns for ever.
   if [ -n "$before" ] && [ -z "$(bad_of "$before")" ]; then
-    line=$(last_line "$unit")
-    run_rollback "it crashed again and again ($(ended "$unit"))${line:+; its last line: $line}"
+    run_rollback "it crashed again and again ($(ended "$unit"))$(journal_hint "$unit")"
     return
   fi
   note "the member crashes again and again, and there is nothing good to go back to: it is started again in $RETRY_S s"

@@ -1,0 +1,125 @@
+/**
+ * The option `allow`: what a user's program may use on a board, beyond the sandbox of the member's
+ * service. tools/flash/access.ts turns it into grants, and the guard validates those once more.
+ */
+
+import { posix } from 'node:path';
+import type * as z from 'zod';
+import type { SchemaKit } from '../config/schema-kit.ts';
+import { type AllowConfig, DEVICE_NAMES } from '../config/swarm-config.ts';
+import type { ResolveContext } from './kind.ts';
+
+/** Keep these two lists equal to those in firmware/system/guard/access.sh. */
+export const PROTECTED_FOLDERS =
+  '/bin /boot /dev /etc /lib /opt/roost /proc /run/roost /run/systemd /sbin /sys/fs /sys/kernel /usr /var/lib/dpkg /var/lib/roost /var/spool'.split(
+    ' ',
+  );
+export const PRIVILEGED_GROUPS = 'disk docker kmem lxd root shadow sudo wheel'.split(' ');
+/** The service sees these as empty, or has its own. */
+const HIDDEN_FOLDERS = ['/home', '/root', '/run/user', '/tmp', '/var/tmp'];
+
+/** Characters that a unit file would interpret. */
+const UNSAFE = /[\p{Cc}"'\\%]/u;
+
+export function isWithin(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(folder === '/' ? folder : `${folder}/`);
+}
+
+function normalizeFolder(path: string): string {
+  return posix.resolve('/', path);
+}
+
+function folderProblem(written: string): string | null {
+  if (!written.startsWith('/')) return 'write an absolute path on the board, such as /srv/maps';
+  if (UNSAFE.test(written.replaceAll('%id', '')) || written.endsWith(' '))
+    return 'write a path without quotes, backslashes, percent signs, line breaks or a final space';
+  const path = normalizeFolder(written);
+  const hidden = HIDDEN_FOLDERS.find((folder) => isWithin(path, folder));
+  if (hidden !== undefined)
+    return `the service cannot see ${hidden}; use a folder below /srv, or the one in ROOST_DATA`;
+  const kept = PROTECTED_FOLDERS.find((one) => isWithin(path, one) || isWithin(one, path));
+  if (kept === undefined) return null;
+  return `${kept} belongs to Roost or the system and cannot be granted; use a folder below /srv, or the one in ROOST_DATA`;
+}
+
+function deviceProblem(device: string): string | null {
+  if ((DEVICE_NAMES as readonly string[]).includes(device)) return null;
+  if (!/^\/dev(?:\/(?!\.)(?:[\w.:+@-]|%id)+)+$/.test(device))
+    return `write one of ${DEVICE_NAMES.join(', ')}, or a path such as /dev/lidar`;
+  return /^\/dev\/(?:k?mem|port)$/.test(device)
+    ? `${device} exposes all memory, including the keys; for the pins of a Raspberry Pi write gpiomem`
+    : null;
+}
+
+function groupProblem(group: string): string | null {
+  if (!/^[A-Za-z_][\w.-]{0,31}$/.test(group)) return 'write the name of a group, such as video';
+  return PRIVILEGED_GROUPS.includes(group)
+    ? `the group ${group} gives control of the whole board; create a separate group`
+    : null;
+}
+
+function checkedString({ z }: SchemaKit, problemOf: (value: string) => string | null) {
+  return z.string().check(({ value, issues }) => {
+    const message = problemOf(value);
+    if (message !== null) issues.push({ code: 'custom', input: value, message, continue: true });
+  });
+}
+
+export function groupSchema(kit: SchemaKit) {
+  return checkedString(kit, groupProblem);
+}
+
+/** The program could replace a folder inside a writable one by a link to any other folder. */
+function rejectNested({ value, issues }: z.core.ParsePayload<string[]>): void {
+  if (issues.length > 0) return;
+  const folders = value.map(normalizeFolder);
+  for (const [index, folder] of folders.entries()) {
+    const outer = folders.find((other) => other !== folder && isWithin(folder, other));
+    if (outer === undefined) continue;
+    const message = `${outer} already includes this folder; leave it out`;
+    issues.push({ code: 'custom', path: [index], input: folder, message, continue: true });
+  }
+}
+
+export function allowSchema(kit: SchemaKit): z.ZodRawShape {
+  const { z } = kit;
+  const devices = z.array(checkedString(kit, deviceProblem));
+  const folders = z.array(checkedString(kit, folderProblem)).check(rejectNested);
+  return {
+    allow: z
+      .strictObject({
+        devices: devices.optional().meta({
+          description: `Kinds of hardware (${DEVICE_NAMES.join(', ')}), or paths below /dev`,
+          examples: [['camera', 'can', '/dev/lidar']],
+        }),
+        groups: z
+          .array(groupSchema(kit))
+          .optional()
+          .meta({ description: 'Groups of the board that the program joins', examples: [['lp']] }),
+        folders: folders.optional().meta({
+          description: 'Folders of the board that the program may write to',
+          examples: [['/srv/maps']],
+        }),
+      })
+      .optional()
+      .meta({
+        description: "What your program may use on a board, beyond the sandbox of Roost's service",
+        examples: [{ devices: ['camera'] }],
+      }),
+  };
+}
+
+export function resolveAllow(
+  allow: Partial<AllowConfig> | undefined,
+  { withId }: ResolveContext,
+): { allow?: AllowConfig } {
+  if (allow === undefined) return {};
+  const { devices = [], groups = [], folders = [] } = allow;
+  return {
+    allow: {
+      devices: devices.map(withId),
+      groups,
+      folders: folders.map(withId).map(normalizeFolder),
+    },
+  };
+}
