@@ -24,6 +24,7 @@ import { addJoinCommand } from './commands/join/options.ts';
 import { addKeygenCommand } from './commands/keygen/options.ts';
 import { addMemberCommand } from './commands/member/options.ts';
 import { addMonitorCommand } from './commands/monitor/options.ts';
+import { addOperatorCommands } from './commands/operate/options.ts';
 import { addPlanCommand } from './commands/plan/options.ts';
 import { addReplayCommand } from './commands/replay/options.ts';
 import { addRevokeCommand } from './commands/revoke/options.ts';
@@ -35,6 +36,7 @@ import { addSimCommand } from './commands/sim/options.ts';
 import { addTopCommand } from './commands/top/options.ts';
 import { addUpCommand } from './commands/up/options.ts';
 import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
+import { manualFolder } from './manual.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
 
 /** In the order in which the help lists them. */
@@ -52,6 +54,7 @@ const COMMANDS: readonly ((program: Command) => void)[] = [
   addPadCommand,
   addMonitorCommand,
   addTopCommand,
+  addOperatorCommands,
   addShutdownCommand,
   addMemberCommand,
   addKeygenCommand,
@@ -81,7 +84,7 @@ export function buildProgram(): Command {
     })
     .helpOption('-h, --help', 'print this help')
     .helpCommand('help [command]', 'print the help of a command')
-    .addHelpText('after', '\nSee it at work: roost demo\nBegin a swarm of your own: roost init')
+    .addHelpText('after', helpFooter)
     .exitOverride()
     .configureOutput({
       writeOut: (text) => process.stdout.write(withInvokedCommand(text)),
@@ -93,4 +96,10 @@ export function buildProgram(): Command {
     command.showHelpAfterError(`Type: roost help ${command.name()}`);
   }
   return program.showHelpAfterError('Type: roost help');
+}
+
+function helpFooter(): string {
+  const manual = manualFolder();
+  const footer = '\nSee it at work: roost demo\nBegin a swarm of your own: roost init';
+  return manual === null ? footer : `${footer}\nManual: ${manual}`;
 }

@@ -1,23 +1,19 @@
 /** `roost demo`: runs a temporary swarm of simulated robots on this machine. */
 
-import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { scaledTimingText } from '../../../firmware/config/choices.ts';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock, pathArgument } from '../../../firmware/index.ts';
-import { IN_MEMORY } from '../../../monitor/history/open.ts';
-import { openHub } from '../../../monitor/host/open-hub.ts';
-import { Tokens } from '../../../monitor/web/tokens.ts';
 import { ProgramHarness, ProgramLost, START_MS } from '../../../tools/bench/trial/harness.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import type { Launched } from '../../../tools/up/launch.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
-import { openPageFiles } from '../monitor/page-files.ts';
 import { validateTraceOptions } from '../robot/trace-options.ts';
+import { openPage } from '../up/page.ts';
 import { endWith, runSwarm } from '../up/run-swarm.ts';
 
 interface DemoCommand {
@@ -41,10 +37,6 @@ const PAD = 'p1';
 const OWN = 'own';
 /** Default for a program that does not report how long its robot takes to leave a pad. */
 const DEFAULT_LEAVE_MS = 900;
-const KEEP_MS = 86_400_000;
-/** The history is kept in memory, because a demo leaves no files. */
-const MAX_BYTES = 64 * 1024 * 1024;
-const TOKEN_BYTES = 24;
 
 export async function run(command: DemoCommand): Promise<void> {
   validateTraceOptions(command);
@@ -60,7 +52,8 @@ export async function run(command: DemoCommand): Promise<void> {
   const config = join(folder, 'swarm.yaml');
   writeFileSync(config, swarmFile(command, robots, broker.url, own));
   writeNewKey(join(folder, 'swarm.key'));
-  const hub = http === undefined ? null : await openPage(config, http);
+  const zones = [loadSwarm(config)];
+  const hub = http === undefined ? null : await openPage(zones, http, 'demo');
   say(`${count} robots and a pad, ${speed} times faster than life; broker ${broker.url}`);
   if (own !== null) say(`your program drives the robot ${OWN}`);
   if (hub) say(`page ${hub.address}`);
@@ -73,7 +66,7 @@ export async function run(command: DemoCommand): Promise<void> {
     return { id, role, args: [id, '-c', config, ...traced(id)] };
   };
   const end = await runSwarm({
-    zones: [loadSwarm(config)],
+    zones,
     members: [
       ...(guard === 'controller' ? [member('pad', PAD)] : []),
       ...robots.map((id) => member('robot', id)),
@@ -158,29 +151,4 @@ async function programBoard(command: string): Promise<OwnProgram> {
     await trial.close();
   }
   throw new ExitError(`${command} cannot take part: ${notices.join('; ')}`, EXIT.unreachable);
-}
-
-interface DemoPage {
-  /** The URL to open, including the token. */
-  readonly address: string;
-  close(): Promise<void>;
-}
-
-/**
- * Starts a monitor hub in this process for the swarm file at `config`. The token that allows
- * commands appears only in the returned URL. Throws if the port is taken.
- */
-async function openPage(config: string, port: number): Promise<DemoPage> {
-  const token = randomBytes(TOKEN_BYTES).toString('base64url');
-  const opened = await openHub({
-    zones: [loadSwarm(config)],
-    ...{ host: '127.0.0.1', port, names: [] },
-    ...{ history: IN_MEMORY, keepMs: KEEP_MS, maxBytes: MAX_BYTES },
-    tokens: new Tokens([{ name: 'demo', token }]),
-    metrics: true,
-    files: await openPageFiles(),
-    // The demo owns the terminal, and the page shows problems anyway.
-    log: { info() {}, warn() {} },
-  });
-  return { address: `${opened.url}#token=${token}`, close: () => opened.close() };
 }

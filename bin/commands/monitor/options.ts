@@ -1,11 +1,10 @@
 /** Arguments, options and help of `roost monitor`. */
 
 import { type Command, Option } from 'commander';
-import type { LogLevel } from '../../../firmware/index.ts';
+import { LOG_LEVELS } from '../../../firmware/index.ts';
 import { collect, duration, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
-const LOG_LEVELS = ['debug', 'info', 'warn', 'error', 'silent'] as const satisfies LogLevel[];
 const DEFAULT_KEEP_MS = 7 * 86_400_000;
 
 export function addMonitorCommand(program: Command): void {

@@ -1,0 +1,75 @@
+/** A connection to the telemetry broker for sending commands to members, without a hub. */
+
+import { randomUUID } from 'node:crypto';
+import { userInfo } from 'node:os';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
+import { transportOf } from '../../../firmware/radio/index.ts';
+import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import { Commander, type CommandResult } from '../../../monitor/hub/commander.ts';
+import type { CommandRequest } from '../../../monitor/view/wire.ts';
+
+export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
+  /** Never rejects. */
+  send(request: CommandRequest): Promise<CommandResult>;
+  close(): Promise<void>;
+}
+
+const REPLY_WITHIN_MS = 5000;
+/** Over a slow radio, a command and its reply take many turns. */
+const SERIAL_REPLY_WITHIN_MS = 30_000;
+
+export function defaultReplyTimeout(zones: readonly SwarmConfig[]): number {
+  const isSlow = zones.some(({ radio }) => transportOf(radio).isSharedChannel);
+  return isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS;
+}
+
+/** `command` is the name of the roost command. Throws UserError if the swarm has no telemetry. */
+export function openCommandConnection(
+  zones: readonly SwarmConfig[],
+  command: string,
+  replyWithinMs: number = defaultReplyTimeout(zones),
+): CommandConnection {
+  const utf8 = new TextEncoder();
+  const clock = monotonicClock();
+  const commander = new Commander({
+    swarm: zones[0]!.swarm,
+    replyWithinMs,
+    ports: {
+      after(delayMs, act) {
+        // Not setTimeout, which fires immediately for more than 24 days.
+        const timer = clockTimer(clock, act);
+        timer.set(clock.nowMs() + delayMs);
+        return () => timer.set(null);
+      },
+      newTransaction: randomUUID,
+    },
+    publish: (topic, payload) => link.publish(utf8.encode(topic), utf8.encode(payload), false),
+  });
+  const { link, view, ready } = watchSwarm(zones, command, {
+    topics: commander.topics,
+    take(topic, payload) {
+      if (!commander.takes(topic)) return false;
+      commander.take(topic, payload);
+      return true;
+    },
+  });
+  return {
+    view,
+    ready,
+    send: (request) => commander.send(request, requesterName(command), view()),
+    async close(): Promise<void> {
+      commander.close();
+      await link.close();
+    },
+  };
+}
+
+function requesterName(command: string): string {
+  try {
+    return userInfo().username;
+  } catch {
+    // A container may run under a user id that has no name.
+    return `roost ${command}`;
+  }
+}
