@@ -13,18 +13,30 @@ export interface UpdateBoard {
   readonly release: string | null;
   /** The trusted release key, as written in the swarm file. */
   readonly publicKey: string;
+  /**
+   * The id of the deployed program (board-program.ts), or null if there is none. Absent, like the
+   * fields below, if the release cannot receive programs.
+   */
+  readonly program?: string | null;
+  /** A checksum of the command that starts the program. */
+  readonly command?: string | null;
+  /** The digest of the configuration that was flashed (ROOST_CONFIGURATION). */
+  readonly configuration?: string | null;
 }
 
 /** Returns null for a malformed payload. */
 export function readUpdateBoard(payload: Uint8Array): UpdateBoard | null {
   if (payload.length > 1024) return null;
   try {
-    const { v, arch, version, release, publicKey } = JSON.parse(Buffer.from(payload).toString());
+    const value = JSON.parse(Buffer.from(payload).toString());
+    const { v, arch, version, release, publicKey, program, command, configuration } = value;
     const isValid =
       v === 1 &&
       [arch, version, publicKey].every((text) => typeof text === 'string') &&
-      (release === null || typeof release === 'string');
-    return isValid ? { v, arch, version, release, publicKey } : null;
+      (release === null || typeof release === 'string') &&
+      [program, command, configuration].every((text) => typeof (text ?? '') === 'string');
+    if (!isValid) return null;
+    return { v, arch, version, release, publicKey, program, command, configuration };
   } catch {
     return null;
   }

@@ -2,9 +2,19 @@
 
 export { archOf } from './arch.ts';
 export { readUpdateBoard, type UpdateBoard } from './board-info.ts';
+export { commandChecksum } from './board-program.ts';
 export { CHUNK_BYTES, sealChunk } from './chunk.ts';
 export { BoardInstallation } from './installation.ts';
-export { type Order, type SignedText, signAbort, signOrder } from './order.ts';
+export {
+  type FileList,
+  isFileList,
+  MAX_FILES,
+  MAX_RELEASE_BYTES,
+  type Order,
+  type SignedText,
+  signAbort,
+  signOrder,
+} from './order.ts';
 export { FINAL_PHASES, type Phase, type Progress, readProgress } from './progress.ts';
 export { MANIFEST_FILE, type Manifest, type ReleaseFile, SUMS_FILE } from './release.ts';
 export { sha256, sha256OfFile } from './sha256.ts';
@@ -15,7 +25,7 @@ export {
   RELEASE_KEY_FILE,
   readReleaseKey,
 } from './signature.ts';
-export { takeUpdate, UpdateRefused } from './take.ts';
+export { takeProgram, takeUpdate, UpdateRefused } from './take.ts';
 export {
   MEMBER_PUBLISHES,
   MEMBER_SUBSCRIBES,

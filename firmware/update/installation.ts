@@ -1,6 +1,6 @@
 /**
- * The member's read-only view of the releases installed on its board, and of the guard's result for
- * an update (docs/run/board.md).
+ * The member's read-only view of the releases and the program on its board, and of the guard's
+ * result for an update (docs/run/board.md).
  */
 
 import { existsSync, statSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { PHASES, type Phase } from './progress.ts';
 import { SUMS_FILE } from './release.ts';
 import { sha256OfFile } from './sha256.ts';
-import { readSums } from './sums.ts';
+import { type ListKind, listName, readSums } from './sums.ts';
 
 const RESULT_FILE = 'update-result';
 
@@ -50,27 +50,26 @@ export class BoardInstallation {
     return existsSync(join(this.root, 'run/systemd/timesync/synchronized'));
   }
 
-  /**
-   * The subset of `wanted` that installed releases already contain, so an update can skip it. Each
-   * file is hashed: a list may have arrived without its files, and SD cards corrupt data.
-   */
+  /** The subset of `wanted` that installed releases contain, so an update can skip it. */
   async hashesOf(wanted: ReadonlySet<string>): Promise<Set<string>> {
     const releases = join(this.folder, 'releases');
-    const found = new Set<string>();
+    const missing = new Set(wanted);
     for (const name of await readdir(releases).catch(() => [])) {
-      const list = await readFile(join(releases, name, SUMS_FILE)).catch(() => Buffer.alloc(0));
-      const files = readSums(list);
-      if (typeof files === 'string') continue;
-      for (const { sha256, path } of files) {
-        if (!wanted.has(sha256) || found.has(sha256)) continue;
-        const isRight = await sha256OfFile(join(releases, name, path)).then(
-          (real) => real === sha256,
-          () => false,
-        );
-        if (isRight) found.add(sha256);
-      }
+      const found = await intactFiles(join(releases, name), 'release', missing);
+      for (const sha256 of found.keys()) missing.delete(sha256);
     }
-    return found;
+    return new Set([...wanted].filter((sha256) => !missing.has(sha256)));
+  }
+
+  /** The subset of `wanted` that the running program contains. */
+  async programHashesOf(wanted: ReadonlySet<string>): Promise<Set<string>> {
+    const found = await intactFiles(join(this.folder, 'current/etc'), 'program', wanted);
+    return new Set(found.keys());
+  }
+
+  /** The unverified checksum list of an installed release, or null. */
+  sumsOf(release: string): Promise<Buffer | null> {
+    return readFile(join(this.folder, 'releases', release, SUMS_FILE)).catch(() => null);
   }
 
   /** Null until the guard has written a result. */
@@ -82,6 +81,26 @@ export class BoardInstallation {
   private text(name: string): Promise<string> {
     return readFile(join(this.folder, name), 'utf8').catch(() => '');
   }
+}
+
+/**
+ * Finds wanted files among those that a folder's list names, and returns their paths by hash. Each
+ * file is hashed: a list may have arrived without its files, and SD cards corrupt data.
+ */
+export async function intactFiles(
+  folder: string,
+  kind: ListKind,
+  wanted: ReadonlySet<string>,
+): Promise<Map<string, string>> {
+  const list = await readFile(join(folder, listName(kind))).catch(() => Buffer.alloc(0));
+  const files = readSums(list, kind);
+  const found = new Map<string, string>();
+  for (const { sha256, path } of typeof files === 'string' ? [] : files) {
+    if (!wanted.has(sha256) || found.has(sha256)) continue;
+    const actual = await sha256OfFile(join(folder, path)).catch(() => null);
+    if (actual === sha256) found.set(sha256, join(folder, path));
+  }
+  return found;
 }
 
 /**

@@ -5,10 +5,12 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { BoardConfig } from '../config/swarm-config.ts';
 import type { TelemetryExtension } from '../telemetry/telemetry.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { archOf } from './arch.ts';
 import type { UpdateBoard } from './board-info.ts';
+import { commandChecksum, installedProgramId } from './board-program.ts';
 import type { UpdateReceiver } from './receiver.ts';
 import { MEMBER_SUBSCRIBES, updateTopic } from './topics.ts';
 
@@ -19,6 +21,8 @@ interface UpdateListenerOptions extends TopicOwner {
   readonly state: string;
   /** The trusted release key, as written in the swarm file. */
   readonly publicKey: string;
+  /** The member's board in the swarm file. */
+  readonly board: BoardConfig | undefined;
   readonly log: { info(message: string): void; warn(message: string): void };
   readonly wallMs: () => number;
   readonly env?: NodeJS.ProcessEnv;
@@ -62,9 +66,19 @@ export function updateListener(options: UpdateListenerOptions): TelemetryExtensi
   };
 }
 
-function boardText({ version, publicKey, env = process.env }: UpdateListenerOptions): string {
+function boardText(options: UpdateListenerOptions): string {
+  const { version, publicKey, board, log, env = process.env } = options;
+  let program: string | null = null;
+  try {
+    program = installedProgramId(join(env.ROOST_ROOT || '/', 'opt/roost/current/etc'));
+  } catch (error) {
+    log.warn(`update: cannot read the deployed program: ${(error as Error).message}`);
+  }
   return JSON.stringify({
     ...{ v: 1, arch: archOf(), version, release: env.ROOST_RELEASE || null, publicKey },
+    program,
+    command: board === undefined ? null : commandChecksum(board),
+    configuration: env.ROOST_CONFIGURATION || null,
   } satisfies UpdateBoard);
 }
 

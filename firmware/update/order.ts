@@ -1,9 +1,9 @@
 /**
- * Update orders and aborts. The administrator signs an order to make one member run one release.
+ * Update orders and aborts. The administrator signs an order to make one member run one release,
+ * and optionally one version of its program.
  *
- * An order identifies the release by the hash of its checksum list, which covers every byte, and
- * gives each file's size, which bounds the transfer. It is valid once, for one member, until it
- * expires.
+ * An order identifies each by the hash of its checksum list, which covers every byte, and gives
+ * each file's size, which bounds the transfer. It is valid once, for one member, until it expires.
  *
  * The format on the wire and on disk is one line of JSON, then one line with the signature over
  * exactly those bytes. An order is never serialized again, so it needs no canonical form.
@@ -12,7 +12,17 @@
 import { createHash, type KeyObject } from 'node:crypto';
 import { type Purpose, signMessage, verifySignature } from './signature.ts';
 
-export interface Order {
+/** A set of files, identified by its checksum list. */
+export interface FileList {
+  /** SHA-256 of the list, in hexadecimal. `sumsBytes` is the list's size. */
+  readonly sums: string;
+  readonly sumsBytes: number;
+  /** File sizes, in the order of the list. */
+  readonly sizes: readonly number[];
+}
+
+/** The inherited fields describe the release's SHA256SUMS. */
+export interface Order extends FileList {
   readonly schemaVersion: 1;
   readonly swarm: string;
   readonly member: string;
@@ -20,17 +30,17 @@ export interface Order {
   readonly release: string;
   readonly version: string;
   readonly arch: 'arm64' | 'amd64';
-  /** SHA-256 of the release's SHA256SUMS file, in hexadecimal. `sumsBytes` is that file's size. */
-  readonly sums: string;
-  readonly sumsBytes: number;
-  /** File sizes, in the order of SHA256SUMS. */
-  readonly sizes: readonly number[];
   /** Signing time, in ms since 1970. A board requires it to exceed every earlier serial. */
   readonly serial: number;
   /** Expiry time, in ms since 1970. */
   readonly expires: number;
   /** Allows a version older than the running one. */
   readonly downgrade: boolean;
+  /**
+   * Replaces the board's program. Releases that cannot receive programs refuse an order with this
+   * field, so they never apply only half of it.
+   */
+  readonly program?: FileList;
 }
 
 /** Cancels an order while its files are still being transferred. */
@@ -53,7 +63,7 @@ export interface SignedText<T> {
 
 export const MAX_ORDER_BYTES = 64 * 1024;
 export const MAX_FILES = 4000;
-const MAX_RELEASE_BYTES = 512 * 1024 * 1024;
+export const MAX_RELEASE_BYTES = 512 * 1024 * 1024;
 const MAX_SUMS_BYTES = 1024 * 1024;
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
@@ -122,24 +132,32 @@ function idOf(line: string): string {
   return createHash('sha256').update(line).digest('hex').slice(0, 16);
 }
 
-const ORDER_CHECKS: Readonly<Record<keyof Order, (value: unknown) => boolean>> = {
+type Checks<T> = Readonly<Record<keyof T, (value: unknown) => boolean>>;
+
+const LIST_CHECKS: Checks<FileList> = {
+  sums: matches(HASH),
+  sumsBytes: isCount(MAX_SUMS_BYTES),
+  sizes: (value) =>
+    Array.isArray(value) && value.length <= MAX_FILES && value.every(isCount(MAX_RELEASE_BYTES)),
+};
+
+const ORDER_CHECKS: Checks<Omit<Order, 'program'>> = {
   schemaVersion: (value) => value === 1,
   swarm: matches(NAME),
   member: matches(NAME),
   release: (value) => typeof value === 'string' && value.length <= 80,
   version: matches(VERSION),
   arch: (value) => value === 'arm64' || value === 'amd64',
-  sums: matches(HASH),
-  sumsBytes: isCount(MAX_SUMS_BYTES),
-  sizes: (value) =>
-    Array.isArray(value) && value.length <= MAX_FILES && value.every(isCount(MAX_RELEASE_BYTES)),
+  ...LIST_CHECKS,
   serial: isCount(Number.MAX_SAFE_INTEGER),
   expires: isCount(Number.MAX_SAFE_INTEGER),
   downgrade: (value) => typeof value === 'boolean',
 };
 
 function orderOf(value: unknown): Order | string {
-  const problem = validateFields(value, ORDER_CHECKS);
+  const hasProgram = Object.hasOwn(Object(value), 'program');
+  const checks = hasProgram ? { ...ORDER_CHECKS, program: isFileList } : ORDER_CHECKS;
+  const problem = validateFields(value, checks);
   if (problem !== null) return problem;
   const order = value as Order;
   if (order.release !== `${order.version}-${order.sums.slice(0, 12)}`) {
@@ -151,8 +169,16 @@ function orderOf(value: unknown): Order | string {
   return order;
 }
 
+/** Whether a value is a well-formed file list within the limits of an order. */
+export function isFileList(value: unknown): boolean {
+  return (
+    validateFields(value, LIST_CHECKS) === null &&
+    totalBytes(value as FileList) <= MAX_RELEASE_BYTES
+  );
+}
+
 function abortOf(value: unknown): Abort | string {
-  const checks: Record<keyof Abort, (value: unknown) => boolean> = {
+  const checks: Checks<Abort> = {
     schemaVersion: (one) => one === 1,
     swarm: matches(NAME),
     member: matches(NAME),
@@ -187,7 +213,7 @@ function isCount(max: number): (value: unknown) => boolean {
     Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= max;
 }
 
-/** Size of the whole release, including SHA256SUMS. */
-export function totalBytes({ sizes, sumsBytes }: Pick<Order, 'sizes' | 'sumsBytes'>): number {
+/** Size of all files, including their list. */
+export function totalBytes({ sizes, sumsBytes }: Pick<FileList, 'sizes' | 'sumsBytes'>): number {
   return sizes.reduce((sum, bytes) => sum + bytes, sumsBytes);
 }

@@ -11,11 +11,19 @@ import { archOf } from './arch.ts';
 import { isChunkSigned, parseChunk } from './chunk.ts';
 import { Download, type DownloadOptions } from './download.ts';
 import type { BoardInstallation } from './installation.ts';
-import { type Order, orderIdOf, readAbort, readOrder, type SignedText } from './order.ts';
+import {
+  type Order,
+  orderIdOf,
+  readAbort,
+  readOrder,
+  type SignedText,
+  totalBytes,
+} from './order.ts';
 import { refusalReason } from './order-policy.ts';
 import { FINAL_PHASES, type Phase, type Progress, progressText } from './progress.ts';
+import { sha256 as sha256Of } from './sha256.ts';
 import { publicKeyOf } from './signature.ts';
-import { readSums, sizesByHash } from './sums.ts';
+import { listedFiles } from './sums.ts';
 import type { UpdateFolder } from './update-folder.ts';
 import { wantText } from './want.ts';
 
@@ -62,7 +70,7 @@ export class UpdateReceiver {
 
   private order: SignedOrder | null = null;
   private download: Download | null = null;
-  /** Sizes of the requested files by hash; null while the checksum list is being downloaded. */
+  /** Sizes of the requested files by hash; null while the checksum lists are being downloaded. */
   private lengths: Map<string, number> | null = null;
   private phase: Phase = 'receiving';
   private total = 0;
@@ -197,27 +205,45 @@ export class UpdateReceiver {
     this.publishProgress(true);
   }
 
-  /** Downloads the checksum list first, since it determines which other files are needed. */
+  /** Downloads the checksum lists first, since they determine which other files are needed. */
   private async receive(order: SignedOrder): Promise<void> {
-    const { sums, sumsBytes } = order.value;
+    const { folder, board } = this.options;
     this.phase = 'receiving';
     this.lengths = null;
     this.total = 0;
-    await this.startDownload(new Map([[sums, sumsBytes]]));
+    // When only the program changes, the board has the release's list.
+    const { release, sums } = order.value;
+    const installed = await board.sumsOf(release);
+    if (installed !== null && sha256Of(installed) === sums) {
+      await folder.discard(sums);
+      await folder.append(sums, installed);
+    }
+    await this.startDownload(listSizes(order.value));
     if (this.download?.isDone) await this.receiveFiles(order);
   }
 
   private async receiveFiles(order: SignedOrder): Promise<void> {
     const { folder, board } = this.options;
-    const files = readSums(await folder.content(order.value.sums));
-    if (typeof files === 'string') return this.fail(`the list of the release is wrong: ${files}`);
-    const sizes = sizesByHash(files, order.value.sizes);
-    if (sizes === null) return this.fail('the order and the list of its release do not fit');
-    const there = await board.hashesOf(new Set(sizes.keys()));
-    const lacking = new Map([...sizes].filter(([sha256]) => !there.has(sha256)));
-    await folder.keepOnly(new Set([order.value.sums, ...lacking.keys()]));
+    const { program } = order.value;
+    const lacking = new Map<string, number>();
+    for (const kind of ['release', 'program'] as const) {
+      const list = kind === 'release' ? order.value : program;
+      if (list === undefined) continue;
+      const listed = listedFiles(await folder.content(list.sums), list, kind);
+      if (typeof listed === 'string') return this.fail(listed);
+      const wanted = new Set(listed.sizes.keys());
+      const there = await (kind === 'release'
+        ? board.hashesOf(wanted)
+        : board.programHashesOf(wanted));
+      for (const [sha256, bytes] of listed.sizes) {
+        if (!there.has(sha256)) lacking.set(sha256, bytes);
+      }
+    }
+    await folder.keepOnly(new Set([...listSizes(order.value).keys(), ...lacking.keys()]));
     this.total = [...lacking.values()].reduce((sum, bytes) => sum + bytes, 0);
-    const needed = COPIES * this.total + SPARE_BYTES;
+    // Each deployment has its own copy of the whole program.
+    const programBytes = program === undefined ? 0 : totalBytes(program);
+    const needed = COPIES * this.total + programBytes + SPARE_BYTES;
     const free = await folder.freeBytes();
     if (free < needed) {
       return this.fail(
@@ -234,13 +260,14 @@ export class UpdateReceiver {
     const { folder } = this.options;
     const files = [];
     for (const [sha256, bytes] of lengths) {
-      let { bytes: have, isWhole } = await folder.storedSize(sha256);
-      if (!isWhole && have >= bytes) {
-        isWhole = have === bytes && (await folder.finish(sha256));
-        have = isWhole ? bytes : 0;
-      }
-      if (have > bytes) have = 0;
-      files.push({ sha256, bytes, have });
+      const { bytes: have, isWhole } = await folder.storedSize(sha256);
+      const isUsable = isWhole
+        ? have === bytes
+        : have < bytes || (have === bytes && (await folder.finish(sha256)));
+      if (!isUsable) await folder.discard(sha256);
+      // An empty file has no chunks that would create it.
+      if (!isUsable && bytes === 0) await folder.finish(sha256);
+      files.push({ sha256, bytes, have: isUsable ? have : 0 });
     }
     this.download = new Download(files, performance.now(), this.options.download);
   }
@@ -349,6 +376,12 @@ export class UpdateReceiver {
     const bytes = this.lengths === null ? 0 : (this.download?.haveBytes ?? this.total);
     return { v: 1, ...said, bytes, totalBytes: this.total, t: Math.round(this.options.wallMs()) };
   }
+}
+
+/** The sizes of an order's checksum lists, by hash. */
+function listSizes(order: Order): Map<string, number> {
+  const lists = order.program === undefined ? [order] : [order, order.program];
+  return new Map(lists.map(({ sums, sumsBytes }) => [sums, sumsBytes]));
 }
 
 function isSame(one: Progress, other: Progress | null): boolean {

@@ -1,31 +1,68 @@
 /**
- * Parses a received checksum list (SHA256SUMS). Parsing is strict because root creates files at the
- * listed paths.
+ * Parses a received checksum list: a release's SHA256SUMS or a program's list. Parsing is strict
+ * because root creates files at the listed paths.
  */
 
-import { MAX_FILES } from './order.ts';
+import { PROGRAM_LIST } from './board-program.ts';
+import { type FileList, MAX_FILES } from './order.ts';
 import { type ReleaseFile, SUMS_FILE } from './release.ts';
 
-/** `<hex>  <path>`, as sha256sum writes it. */
-const LINE =
-  /^([0-9a-f]{64}) {2}([A-Za-z0-9][A-Za-z0-9._@+-]*(?:\/[A-Za-z0-9_@+][A-Za-z0-9._@+-]*)*)$/;
+export type ListKind = 'release' | 'program';
+
+/** Lines are `<hex>  <path>`, as sha256sum writes them. A list never names itself. */
+const FORMATS: Readonly<Record<ListKind, { readonly name: string; readonly line: RegExp }>> = {
+  release: {
+    name: SUMS_FILE,
+    line: /^([0-9a-f]{64}) {2}([A-Za-z0-9][A-Za-z0-9._@+-]*(?:\/[A-Za-z0-9_@+][A-Za-z0-9._@+-]*)*)$/,
+  },
+  // Users name these files. sha256sum would escape backslashes and control characters.
+  program: { name: PROGRAM_LIST, line: /^([0-9a-f]{64}) [ *]([^\\\p{Cc}\uFFFD]+)$/u },
+};
+
+/** The file name of a list. */
+export function listName(kind: ListKind): string {
+  return FORMATS[kind].name;
+}
 
 /** Returns the files in list order, or why the list is invalid. */
-export function readSums(bytes: Uint8Array): ReleaseFile[] | string {
-  const lines = Buffer.from(bytes).toString('latin1').split('\n');
+export function readSums(bytes: Uint8Array, kind: ListKind = 'release'): ReleaseFile[] | string {
+  const format = FORMATS[kind];
+  const lines = Buffer.from(bytes).toString().split('\n');
   if (lines.pop() !== '') return 'its last line has no end';
   if (lines.length > MAX_FILES) return `it has more than ${MAX_FILES} lines`;
   const files: ReleaseFile[] = [];
-  const paths = new Set<string>();
+  const paths = new Set([format.name]);
   for (const [index, line] of lines.entries()) {
-    const [, sha256, path] = LINE.exec(line) ?? [];
-    if (sha256 === undefined || path === undefined || path === SUMS_FILE || paths.has(path)) {
+    const [, sha256, path] = format.line.exec(line) ?? [];
+    if (sha256 === undefined || path === undefined || paths.has(path) || !staysInside(path)) {
       return `its line ${index + 1} is not the hash and the path of a file of its own`;
     }
     paths.add(path);
     files.push({ sha256, path });
   }
   return files;
+}
+
+function staysInside(path: string): boolean {
+  return path.split('/').every((part) => part !== '' && part !== '.' && part !== '..');
+}
+
+export interface ListedFiles {
+  readonly files: readonly ReleaseFile[];
+  /** File sizes by hash. */
+  readonly sizes: ReadonlyMap<string, number>;
+}
+
+/** Combines a list with the sizes that an order gives for it, or returns why that fails. */
+export function listedFiles(
+  bytes: Uint8Array,
+  ordered: FileList,
+  kind: ListKind,
+): ListedFiles | string {
+  const files = readSums(bytes, kind);
+  if (typeof files === 'string') return `the list of the ${kind} is wrong: ${files}`;
+  const sizes = sizesByHash(files, ordered.sizes);
+  return sizes === null ? `the order and the list of its ${kind} do not fit` : { files, sizes };
 }
 
 /** Maps each hash to its file size. Returns null if `files` and `sizes` do not match. */

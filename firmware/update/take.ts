@@ -5,16 +5,17 @@
  *
  * The result is the folder `release`, with the checksum list and the received files at their paths.
  * The guard adds the files that the board already has, and checks the whole tree against the list.
+ * An order with a program also yields the folder `program`, for `slots deploy --program`.
  */
 
 import type { KeyObject } from 'node:crypto';
-import { link, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { copyFile, link, lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { MAX_ORDER_BYTES, type Order, readOrder, type SignedText } from './order.ts';
+import { intactFiles } from './installation.ts';
+import { type FileList, MAX_ORDER_BYTES, type Order, readOrder, type SignedText } from './order.ts';
 import { type BoardFacts, refusalReason } from './order-policy.ts';
-import { SUMS_FILE } from './release.ts';
 import { sha256, sha256OfFile } from './sha256.ts';
-import { readSums, sizesByHash } from './sums.ts';
+import { type ListedFiles, type ListKind, listedFiles, listName } from './sums.ts';
 
 interface TakenUpdate {
   readonly order: SignedText<Order>;
@@ -44,45 +45,81 @@ export async function takeUpdate(
   if (text === null) throw new UpdateRefused('there is no order with it', null);
   const order = readOrder(text, key);
   if (typeof order === 'string') throw new UpdateRefused(`the order is refused: ${order}`, null);
-  const refuse = (message: string): never => {
-    throw new UpdateRefused(message, order.id);
-  };
   const refusal = refusalReason(order.value, board);
-  if (refusal !== null) return refuse(`the order is refused: ${refusal}`);
+  if (refusal !== null) throw new UpdateRefused(`the order is refused: ${refusal}`, order.id);
 
-  const { sums, sumsBytes, sizes } = order.value;
-  const list = await readBounded(join(folder, 'files', sums), sumsBytes);
-  if (list === null || sha256(list) !== sums) {
-    return refuse('the list of the release is not the one that was signed');
-  }
-  const files = readSums(list);
-  if (typeof files === 'string') return refuse(`the list of the release is wrong: ${files}`);
-  const lengths = sizesByHash(files, sizes);
-  if (lengths === null) return refuse('the order and the list of its release do not fit');
-
-  const release = join(folder, 'release');
-  await rm(release, { recursive: true, force: true });
-  await mkdir(release);
-  await writeFile(join(release, SUMS_FILE), list);
-  const received = new Map<string, boolean>();
+  const { files, received } = await verifyList(folder, order.id, order.value, 'release');
   for (const { sha256, path } of files) {
-    const from = join(folder, 'files', sha256);
-    if (!received.has(sha256))
-      received.set(sha256, await verifyFile(from, sha256, lengths.get(sha256)!));
-    if (received.get(sha256) === false) continue;
-    const to = join(release, path);
-    await mkdir(dirname(to), { recursive: true });
-    await link(from, to);
+    const from = received.get(sha256);
+    if (from !== undefined) await link(from, await withFolder(join(folder, 'release', path)));
   }
-  return { order, files: [...received.values()].filter(Boolean).length };
+  return { order, files: received.size };
+}
 
-  /** Returns false if the file was not sent, since the board may have it. Throws if it is wrong. */
-  async function verifyFile(path: string, sha256: string, bytes: number): Promise<boolean> {
-    const there = await lstat(path).catch(() => null);
-    if (there === null) return false;
-    const isFit = there.isFile() && there.size === bytes && (await sha256OfFile(path)) === sha256;
-    return isFit || refuse(`the file ${sha256.slice(0, 12)} is not what was signed`);
+/**
+ * Puts the list and the changed files of a verified order's program into the folder `program`. A
+ * renamed file comes from the running program in `etc`. Rejects with UpdateRefused.
+ */
+export async function takeProgram(
+  folder: string,
+  orderId: string,
+  program: FileList,
+  etc: string,
+): Promise<void> {
+  const { files, sizes, received } = await verifyList(folder, orderId, program, 'program');
+  const installed = await intactFiles(etc, 'program', new Set(sizes.keys()));
+  for (const { sha256, path } of files) {
+    const from = received.get(sha256) ?? installed.get(sha256);
+    if (from === undefined) {
+      throw new UpdateRefused(
+        `the program file ${path} is missing; send the update again`,
+        orderId,
+      );
+    }
+    // The guard copies unchanged files itself, and sets all modes from the list.
+    if (from === join(etc, path)) continue;
+    await copyFile(from, await withFolder(join(folder, 'program', path)));
   }
+}
+
+interface VerifiedList extends ListedFiles {
+  /** The paths of the files that were sent, by hash. The board may already have the others. */
+  readonly received: ReadonlyMap<string, string>;
+}
+
+/** Verifies a list and its received files, and creates the folder `kind` with only the list. */
+async function verifyList(
+  folder: string,
+  orderId: string,
+  ordered: FileList,
+  kind: ListKind,
+): Promise<VerifiedList> {
+  const list = await readBounded(join(folder, 'files', ordered.sums), ordered.sumsBytes);
+  if (list === null || sha256(list) !== ordered.sums) {
+    throw new UpdateRefused(`the list of the ${kind} is not the one that was signed`, orderId);
+  }
+  const listed = listedFiles(list, ordered, kind);
+  if (typeof listed === 'string') throw new UpdateRefused(listed, orderId);
+  const received = new Map<string, string>();
+  for (const [hash, bytes] of listed.sizes) {
+    const path = join(folder, 'files', hash);
+    const there = await lstat(path).catch(() => null);
+    if (there === null) continue;
+    if (!there.isFile() || there.size !== bytes || (await sha256OfFile(path)) !== hash) {
+      throw new UpdateRefused(`the file ${hash.slice(0, 12)} is not what was signed`, orderId);
+    }
+    received.set(hash, path);
+  }
+  // The member may have left a folder of this name.
+  await rm(join(folder, kind), { recursive: true, force: true });
+  await writeFile(await withFolder(join(folder, kind, listName(kind))), list);
+  return { ...listed, received };
+}
+
+/** Creates the folder of `path`, and returns `path`. */
+async function withFolder(path: string): Promise<string> {
+  await mkdir(dirname(path), { recursive: true });
+  return path;
 }
 
 /** Returns null unless `path` is a regular file within the size limit. */

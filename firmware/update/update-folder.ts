@@ -108,6 +108,12 @@ export class UpdateFolder {
     return true;
   }
 
+  /** Deletes whatever is stored of a file, so that its download starts from the beginning. */
+  async discard(sha256: string): Promise<void> {
+    await this.closePartial();
+    for (const path of [this.part(sha256), this.whole(sha256)]) await rm(path, { force: true });
+  }
+
   /** Removes all files except those with these hashes. */
   async keepOnly(hashes: ReadonlySet<string>): Promise<void> {
     await this.closePartial();

@@ -1,28 +1,42 @@
 /**
- * `roost flash ID --ota`: sends a signed update over MQTT. With --all, members are updated one at a
- * time.
+ * `roost flash ID --ota`: sends a release and the member's program over MQTT, signed. With --all,
+ * members are updated one at a time.
  */
 
 import type { KeyObject } from 'node:crypto';
 import { dirname, join } from 'node:path';
+import { ConfigError } from '../../../firmware/config/config-error.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
 import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
-import { publicKeyText, RELEASE_KEY_FILE, readReleaseKey } from '../../../firmware/update/index.ts';
+import {
+  commandChecksum,
+  publicKeyText,
+  RELEASE_KEY_FILE,
+  readReleaseKey,
+} from '../../../firmware/update/index.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
+import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-program.ts';
 import {
   abortUpdate,
+  describeUpdate,
   type SendUpdateOptions,
   sendUpdate,
+  type UpdateOutcome,
 } from '../../../tools/flash/ota/send-update.ts';
-import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
+import { programOf } from '../../../tools/flash/program-files.ts';
+import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
-import { createFlashReporter } from './reporter.ts';
+import { createFlashReporter, type FlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
+
+/** How long the guard lets pip install a program's requirements, before the trial. */
+const INSTALL_MS = 30 * 60_000;
 
 export async function run(command: FlashCommand): Promise<void> {
   checkOptions(command);
@@ -40,43 +54,95 @@ export async function run(command: FlashCommand): Promise<void> {
       signal: interruption.signal,
     });
     if (command.abort) {
-      const { release } = await abortUpdate(sending(id!));
+      const release = await abortUpdate(sending(id!));
       return { schemaVersion: 1, id: id!, verdict: 'aborted', release };
     }
+    const ids = all
+      ? flashingOrder(config.roster, without).filter((one) => otaObstacle(config, one) === null)
+      : [id!];
+    const programs = readPrograms(config, ids, reporter);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
-    if (!all) return { schemaVersion: 1, ...(await one(command, sending(id!), packages)) };
+    const { downgrade = false, dryRun = false } = command;
     const members: FlashResult[] = [];
-    for (const next of flashingOrder(config.roster, without)) {
-      if (otaObstacle(config, next) !== null) continue;
+    for (const [next, program] of programs) {
+      const board = config.boards.get(next)!;
       try {
-        members.push(await one(command, sending(next), packages));
+        const outcome = await sendUpdate({
+          ...sending(next),
+          ...{ release: packages.of, program, downgrade, dryRun },
+          command: commandChecksum(board),
+          waitMs: command.waitMs + ('requirements' in board ? INSTALL_MS : 0),
+        });
+        members.push(report(command, reporter, next, program.id, outcome));
       } catch (error) {
-        throw error instanceof FlashError ? stoppedAt(error, members) : error;
+        throw all && error instanceof FlashError ? stoppedAt(error, members) : error;
       }
     }
-    return { schemaVersion: 1, members };
+    return all ? { schemaVersion: 1, members } : { schemaVersion: 1, ...members[0] };
   });
 }
 
-async function one(
+/** Reads all programs at once, so that a missing or secret file stops before any board changes. */
+function readPrograms(
+  config: SwarmConfig,
+  ids: readonly string[],
+  reporter: FlashReporter,
+): Map<string, LocalProgram> {
+  const programs = ids.map((id) => ({ id, ...programOf(config, id) }));
+  for (const warning of new Set(programs.flatMap(({ warnings }) => warnings)))
+    reporter.warn(warning);
+  return new Map(programs.map(({ id, files }) => [id, localProgram(files)]));
+}
+
+/** Prints one member's outcome. With an outdated configuration, it is a warning. */
+function report(
   command: FlashCommand,
-  sending: SendUpdateOptions,
-  packages: ReleaseSource,
-): Promise<FlashResult> {
-  const { downgrade = false, dryRun = false } = command;
-  const { id } = sending.owner;
-  const sent = await sendUpdate({ ...sending, release: packages.of, downgrade, dryRun });
-  const { release, bytes, isUnchanged, phase } = sent;
-  const verdict = !isUnchanged ? 'good' : phase === 'good' ? 'unchanged' : 'planned';
-  sending.log(
-    verdict === 'good'
-      ? `${id} is well with ${release}`
-      : verdict === 'unchanged'
-        ? `${id} runs ${release} already`
-        : `${id} would be given ${release}; what its board has already is not sent`,
-  );
-  return { id, verdict, release, bytes };
+  reporter: FlashReporter,
+  id: string,
+  program: string | null,
+  { verdict, release, bytes, board }: UpdateOutcome,
+): FlashResult {
+  const update = describeUpdate(release, program);
+  const result = { id, verdict, release, bytes, ...(program === null ? {} : { program }) };
+  if (isOutdated(command, reporter, id, board.configuration ?? null)) {
+    reporter.warn(
+      `${id} ${verdict === 'planned' ? 'would run' : 'runs'} ${update}, but its configuration ` +
+        'differs from yours. The swarm file, keys and grants do not travel over MQTT; flash the ' +
+        'board over ssh or with a card',
+    );
+    return { ...result, outdated: true };
+  }
+  const lines = {
+    good: `${id} is well with ${update}`,
+    unchanged: `${id} runs ${update} already`,
+    planned: `${id} would be given ${update}; what its board has already is not sent`,
+  };
+  reporter.log(lines[verdict]);
+  return result;
+}
+
+/** Whether flashing over ssh would change the configuration whose digest the member reports. */
+function isOutdated(
+  { config, set }: FlashCommand,
+  reporter: FlashReporter,
+  id: string,
+  digest: string | null,
+): boolean {
+  if (digest === null) return false;
+  const matches = (monitor: boolean): boolean =>
+    etcFilesOf({ config, set, id, monitor }).digest === digest;
+  let isCompared = false;
+  try {
+    if (matches(false)) return false;
+    isCompared = true;
+    return !matches(true);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    // An update needs only the release key, so the master key may be missing here.
+    if (!isCompared) reporter.warn(`cannot check the configuration of ${id}: ${error.message}`);
+    return isCompared;
+  }
 }
 
 function stoppedAt(error: FlashError, members: readonly FlashResult[]): FlashError {

@@ -2,8 +2,8 @@
  * `roost update-verify`: checks that an update received over MQTT is intact and meant for this
  * board. Only the board's guard calls it (`slots take-update`).
  *
- * Prints `order=`, `release=` and `serial=`. For a refused update it prints the order, if known,
- * and the reason on stderr.
+ * Prints `order=`, `release=` and `serial=`, and `program=yes` if the update includes a program.
+ * For a refused update it prints the order, if known, and the reason on stderr.
  */
 
 import { readFileSync, statSync } from 'node:fs';
@@ -14,6 +14,7 @@ import {
   archOf,
   BoardInstallation,
   publicKeyOf,
+  takeProgram,
   takeUpdate,
   UpdateRefused,
 } from '../../../firmware/update/index.ts';
@@ -40,7 +41,11 @@ export async function run(folder: string, { config: path, last }: UpdateVerifyOp
       nowMs: Date.now(),
       isClockSet: new BoardInstallation().isClockSet,
     });
-    const { release, serial } = order.value;
+    const { release, serial, program } = order.value;
+    if (program !== undefined) {
+      await takeProgram(folder, order.id, program, dirname(path));
+      process.stdout.write('program=yes\n');
+    }
     process.stdout.write(`order=${order.id}\nrelease=${release}\nserial=${serial}\n`);
   } catch (error) {
     if (!(error instanceof UpdateRefused)) throw error;

@@ -41,7 +41,7 @@ take_verified() {
   id=$(get release "$TAKEN/said")
   update_is checking
   if ! tar -c -f - -C "$TAKEN/release" . | "$GUARD/slots" receive "$id" 2>"$TAKEN/why" ||
-    ! number=$("$GUARD/slots" deploy "$id" --keep-etc 2>"$TAKEN/why"); then
+    ! number=$(deploy_update 2>"$TAKEN/why"); then
     refuse_update
     return 1
   fi
@@ -58,6 +58,15 @@ take_verified() {
     *) refuse_update ;;
   esac
   return 1
+}
+
+# Only what update-verify printed decides, since the member may have left a folder named `program`.
+deploy_update() {
+  if [ "$(get program "$TAKEN/said")" = yes ]; then
+    tar -c -f - -C "$TAKEN/program" . | "$GUARD/slots" deploy "$id" --program
+  else
+    "$GUARD/slots" deploy "$id" --keep-etc
+  fi
 }
 
 # With the last line of what went wrong.

@@ -12,6 +12,7 @@ import type { Manifest } from '../../../firmware/update/release.ts';
 import { newReleaseKeyText, publicKeyText } from '../../../firmware/update/signature.ts';
 import { UpdateFolder } from '../../../firmware/update/update-folder.ts';
 import type { LocalRelease } from '../../../tools/flash/flash-board.ts';
+import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-program.ts';
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
 
 export const KEY = createPrivateKey(newReleaseKeyText());
@@ -52,6 +53,25 @@ export function writeBoard(root: string, files: Readonly<Record<string, string |
   const { id } = writeRelease(join(opt, 'releases/new'), files, { version: '0.1.0' });
   mkdirSync(join(opt, 'current'), { recursive: true });
   return { id, opt };
+}
+
+/** A program from contents by path. Paths that end in `.sh` are executable. */
+export function makeProgram(files: Readonly<Record<string, string | Buffer>>): LocalProgram {
+  return localProgram(
+    Object.entries(files).map(([path, content]) => {
+      return { path, content: Buffer.from(content), isExecutable: path.endsWith('.sh') };
+    }),
+  );
+}
+
+/** Writes a program and its list into a configuration folder, as the guard would. */
+export function writeProgram(etc: string, files: Readonly<Record<string, string | Buffer>>): void {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(etc, path)), { recursive: true });
+    writeFileSync(join(etc, path), content);
+  }
+  const { contents, ordered } = makeProgram(files);
+  writeFileSync(join(etc, 'program.list'), contents.get(ordered.sums)!);
 }
 
 /** Writes a result file, as the guard would. */
@@ -119,6 +139,7 @@ export interface OrderWish {
   readonly member?: string;
   readonly swarm?: string;
   readonly key?: KeyObject;
+  readonly program?: LocalProgram;
 }
 
 let lastSerial = Date.now();
@@ -126,7 +147,8 @@ let lastSerial = Date.now();
 export function makeOrder(release: LocalRelease, wish: OrderWish = {}): Promise<SignedText<Order>> {
   const { downgrade = false, member = 'r1', swarm = 'orchard', key = KEY } = wish;
   lastSerial += 1;
-  return orderOf(release, { swarm, member, downgrade, nowMs: wish.nowMs ?? lastSerial }, key);
+  const { nowMs = lastSerial, program } = wish;
+  return orderOf(release, { swarm, member, downgrade, nowMs, program }, key);
 }
 
 /** `spoil` maps each chunk to the payloads that arrive: none, one or several. */
@@ -135,9 +157,10 @@ export function makeSender(
   order: SignedText<Order>,
   member: TestMember,
   spoil: (chunk: Buffer) => Uint8Array[] = (chunk) => [chunk],
+  program?: LocalProgram,
 ): Sender {
   const sender = new Sender({
-    ...{ release, order, key: KEY },
+    ...{ release, program, order, key: KEY },
     publish(chunk) {
       for (const one of spoil(Buffer.from(chunk))) member.updates.onMessage('chunk', one);
       return true;

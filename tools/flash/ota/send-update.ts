@@ -7,9 +7,12 @@ import type { KeyObject } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrokerCredentials, LinkTiming } from '../../../firmware/mqtt/index.ts';
 import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
-import type { Manifest, UpdateBoard } from '../../../firmware/update/index.ts';
+import type { Manifest, Order, SignedText, UpdateBoard } from '../../../firmware/update/index.ts';
 import {
   FINAL_PHASES,
+  isFileList,
+  MAX_FILES,
+  MAX_RELEASE_BYTES,
   type Phase,
   type Progress,
   publicKeyText,
@@ -17,6 +20,7 @@ import {
 } from '../../../firmware/update/index.ts';
 import type { LocalRelease } from '../flash-board.ts';
 import { FlashError } from '../flash-error.ts';
+import type { LocalProgram } from './local-program.ts';
 import { orderOf, Sender } from './sender.ts';
 import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';
 
@@ -53,59 +57,129 @@ const DEFAULT_TIMING = {
 };
 const POLL_INTERVAL_MS = 50;
 
-interface UpdateOutcome {
-  readonly phase: Phase;
+export interface UpdateOutcome {
+  readonly verdict: 'good' | 'unchanged' | 'planned';
   readonly release: string;
-  /** True if the member already ran this release, or in a dry run. */
-  readonly isUnchanged: boolean;
   /** Total size of the files that the board lacked. */
   readonly bytes: number;
-  readonly message: string | null;
+  /** The member's latest description of its board. */
+  readonly board: UpdateBoard;
 }
 
 /** What to send. The release is chosen once the board's architecture is known. */
-interface UpdateRequest {
+interface UpdateRequest extends SendUpdateOptions {
   readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
+  readonly program: LocalProgram;
+  /** The checksum of the command that the administrator's swarm file starts. */
+  readonly command: string;
   readonly downgrade: boolean;
   /** Runs the checks but sends nothing. */
   readonly dryRun: boolean;
 }
 
-/** Rejects with a FlashError unless the new release ends up running, or this is a dry run. */
-export async function sendUpdate(
-  options: SendUpdateOptions & UpdateRequest,
-): Promise<UpdateOutcome> {
-  const { owner, key, downgrade, dryRun } = options;
-  await using connection = await connect(options);
-  const board = await awaitBoardInfo(connection, options);
-  const release = await options.release(knownArch(board, owner.id));
-  refuseEarly(release, board, options);
-  const sent = { release: release.id, bytes: 0, message: null };
-  if (board.release === release.id) return { ...sent, phase: 'good', isUnchanged: true };
-  if (dryRun) return { ...sent, phase: 'receiving', isUnchanged: true };
+/**
+ * Rejects with a FlashError unless the release and the program end up running, or this is a dry
+ * run. They travel in one order and are tried together. A board that cannot take the program gets
+ * the release first, which may enable it to.
+ */
+export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome> {
+  const { owner, program, dryRun, log } = request;
+  await using connection = await connect(request);
+  let board = await awaitBoardInfo(connection, request);
+  const release = await request.release(knownArch(board, owner.id));
+  refuseEarly(release, board, request);
+  let verdict: UpdateOutcome['verdict'] = 'unchanged';
+  let bytes = 0;
+  const outcome = (): UpdateOutcome => ({ verdict, release: release.id, bytes, board });
+  const send = async (sent?: LocalProgram): Promise<void> => {
+    if (dryRun) {
+      verdict = 'planned';
+      return;
+    }
+    bytes += await sendOrder(connection, request, release, sent);
+    verdict = 'good';
+    // The restarted member describes its board before it reports the verdict.
+    board = connection.board ?? board;
+  };
+
+  if (board.release !== release.id && programObstacle(board, request) !== null) {
+    log(`${owner.id} cannot take the program yet, so the release comes first`);
+    await send();
+    if (dryRun && board.program === undefined) return outcome();
+    if (!dryRun) log(`${owner.id} runs ${release.id}`);
+  }
+  const obstacle = programObstacle(board, request);
+  if (obstacle !== null) {
+    const details = { release: board.release, bytes };
+    throw new FlashError('refused', `the program was not sent: ${obstacle}`, { details });
+  }
+  if (program.id === (board.program ?? null)) {
+    if (board.release !== release.id) await send();
+    return outcome();
+  }
+  await send(program);
+  // A guard that predates programs installs only the release. A release that does reports no id.
+  if (dryRun || board.program === undefined || board.program === program.id) return outcome();
+  throw new FlashError(
+    'refused',
+    `${owner.id} runs ${release.id}, but its board did not install the program; run the same ` +
+      'command again, or flash it over ssh',
+  );
+}
+
+/** Why the board cannot run the administrator's program, or null if it can or there is none. */
+function programObstacle(board: UpdateBoard, request: UpdateRequest): string | null {
+  const { owner, program, command } = request;
+  if (program.id === null && (board.program ?? null) === null) return null;
+  if (board.program === undefined) {
+    return `the release on ${owner.id} cannot receive programs; send a newer release`;
+  }
+  const fix = 'flash the board over ssh or with a card';
+  if (board.command !== command) {
+    return (
+      `the swarm file on ${owner.id} starts a different command than yours, ` +
+      `and it does not travel over MQTT; ${fix}`
+    );
+  }
+  if (program.id === board.program || isFileList(program.ordered)) return null;
+  return `an update holds up to ${MAX_FILES} files and ${MAX_RELEASE_BYTES / 2 ** 20} MiB; ${fix}`;
+}
+
+/** Runs one order until its verdict is good. Returns the size of the files that the board lacked. */
+async function sendOrder(
+  connection: UpdateConnection,
+  request: UpdateRequest,
+  release: LocalRelease,
+  program: LocalProgram | undefined,
+): Promise<number> {
+  const { owner, key, downgrade } = request;
   // The signing time is the order's serial, which must exceed that of the previous order.
-  const what = { swarm: owner.swarm, member: owner.id, downgrade, nowMs: Date.now() };
+  const what = { swarm: owner.swarm, member: owner.id, downgrade, nowMs: Date.now(), program };
   const order = await orderOf(release, what, key);
-  const sender = new Sender({
-    release,
-    order,
-    key,
-    publish: (chunk) => connection.publish('chunk', chunk),
-  });
+  const publish = (chunk: Uint8Array): boolean => connection.publish('chunk', chunk);
+  const sender = new Sender({ release, program, order, key, publish });
   connection.onWant = (payload) => sender.handleWant(payload);
   try {
-    options.log(`orders ${release.id} for ${owner.id}`);
-    const first = await sendUntilAnswered(connection, options, 'order', order.text, (progress) =>
+    request.log(`orders ${describeUpdate(release.id, program?.id ?? null)} for ${owner.id}`);
+    const first = await sendUntilAnswered(connection, request, 'order', order.text, (progress) =>
       progress.order === order.id ? progress : null,
     );
-    return await followProgress(connection, options, order.value.release, order.id, first);
+    return await followProgress(connection, request, order, first);
   } finally {
     sender.close();
   }
 }
 
-/** Aborts the update in progress. Rejects with a FlashError if there is none or it is too late. */
-export async function abortUpdate(options: SendUpdateOptions): Promise<UpdateOutcome> {
+/** Names a release and, if there is one, a program, for messages. */
+export function describeUpdate(release: string, program: string | null): string {
+  return program === null ? release : `${release} and program ${program}`;
+}
+
+/**
+ * Aborts the update in progress, and returns its release. Rejects with a FlashError if there is none
+ * or it is too late.
+ */
+export async function abortUpdate(options: SendUpdateOptions): Promise<string> {
   const { owner, key } = options;
   await using connection = await connect(options);
   await awaitBoardInfo(connection, options);
@@ -129,8 +203,7 @@ export async function abortUpdate(options: SendUpdateOptions): Promise<UpdateOut
     (heard) => (heard.order === id && heard.phase !== 'receiving' ? heard : null),
   );
   if (last.phase !== 'aborted') throw tooLate();
-  const { phase, bytes, release } = last;
-  return { phase, release: release ?? '', isUnchanged: false, bytes, message: null };
+  return last.release ?? '';
 }
 
 async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
@@ -226,10 +299,9 @@ async function sendUntilAnswered(
 async function followProgress(
   connection: UpdateConnection,
   options: SendUpdateOptions,
-  release: string,
-  order: string,
+  order: SignedText<Order>,
   first: Progress,
-): Promise<UpdateOutcome> {
+): Promise<number> {
   const { owner, log, onBytes, waitMs } = options;
   const { silenceMs, guardMs } = { ...DEFAULT_TIMING, ...options.timing };
   let progress = first;
@@ -239,21 +311,21 @@ async function followProgress(
   // Keep the maximum: the member restarts before its final report, which resets its count.
   let bytes = 0;
   connection.onProgress = (heard) => {
-    if (heard.order === order) progress = heard;
+    if (heard.order === order.id) progress = heard;
     else if (heard.phase !== 'refused' && heard.order !== null) other = heard.release;
   };
   for (;;) {
     if (progress.phase !== phase) {
       phase = progress.phase;
-      const label = PHASE_MESSAGES.get(phase);
-      if (label !== undefined) log(`${owner.id}: ${label}`);
+      const label = describePhase(phase, order.value);
+      if (label !== null) log(`${owner.id}: ${label}`);
       if (phase === 'checking' || phase === 'trial') handedMs ??= performance.now();
     }
     bytes = Math.max(bytes, progress.bytes);
     onBytes(progress.bytes, progress.totalBytes);
     if (FINAL_PHASES.includes(phase)) {
       throwUnlessGood(progress, owner.id);
-      return { phase, release, isUnchanged: false, bytes, message: progress.message };
+      return bytes;
     }
     if (other !== null) {
       throw new FlashError(
@@ -295,10 +367,11 @@ function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: st
 }
 
 /** Messages for the intermediate phases. The command reports the final one. */
-const PHASE_MESSAGES: ReadonlyMap<Phase, string> = new Map([
-  ['checking', 'all has arrived; its board checks it'],
-  ['trial', 'the new release starts, and has to get well'],
-]);
+function describePhase(phase: Phase, { program }: Order): string | null {
+  if (phase === 'checking') return 'all has arrived; its board checks it';
+  if (phase !== 'trial') return null;
+  return `the new ${program === undefined ? 'release' : 'program'} starts, and has to get well`;
+}
 
 /** Resolves to whether `condition` became true in time. Rejects on Ctrl-C. */
 async function eventually(

@@ -18,6 +18,7 @@ import {
   signOrder,
 } from '../../../firmware/update/index.ts';
 import type { LocalRelease } from '../flash-board.ts';
+import type { LocalProgram } from './local-program.ts';
 
 /** One day: long enough for the slowest link, and short enough to limit a leaked order. */
 const ORDER_VALIDITY_MS = 24 * 3600 * 1000;
@@ -30,12 +31,14 @@ interface OrderFor {
   readonly member: string;
   readonly downgrade: boolean;
   readonly nowMs: number;
+  /** Absent if the board keeps its program. */
+  readonly program?: LocalProgram | undefined;
 }
 
 /** Builds and signs the order for a release, reading the file sizes from disk. */
 export async function orderOf(
   release: LocalRelease,
-  { swarm, member, downgrade, nowMs }: OrderFor,
+  { swarm, member, downgrade, nowMs, program }: OrderFor,
   key: KeyObject,
 ): Promise<SignedText<Order>> {
   const sums = await readFile(join(release.folder, SUMS_FILE));
@@ -51,12 +54,14 @@ export async function orderOf(
     serial: Math.round(nowMs),
     expires: Math.round(nowMs + ORDER_VALIDITY_MS),
     downgrade,
+    ...(program === undefined ? {} : { program: program.ordered }),
   };
   return signOrder(order, key);
 }
 
 interface SenderOptions {
   readonly release: LocalRelease;
+  readonly program?: LocalProgram | undefined;
   readonly order: SignedText<Order>;
   readonly key: KeyObject;
   /** Publishes without queueing. Returns false if the link is down or its backlog is full. */
@@ -106,20 +111,27 @@ export class Sender {
     }
   }
 
-  private async sendRange({ sha256, offset, bytes }: Range): Promise<void> {
-    const path = this.paths.get(sha256);
+  private async sendRange(range: Range): Promise<void> {
+    const content = this.options.program?.contents.get(range.sha256);
+    if (content !== undefined) {
+      return this.sendChunks(range, async (at, bytes) => content.subarray(at, at + bytes));
+    }
+    const path = this.paths.get(range.sha256);
     if (path === undefined) return;
-    const file = await open(path, 'r');
-    try {
-      for (let at = offset; at < offset + bytes && !this.closed; at += CHUNK_BYTES) {
-        const data = await piece(file, at, Math.min(CHUNK_BYTES, offset + bytes - at));
-        if (data.length === 0) return;
-        const { order, key } = this.options;
-        const chunk = sealChunk({ order: order.id, sha256, offset: at, data }, key);
-        while (!this.options.publish(chunk) && !this.closed) await sleep(FULL_MS);
-      }
-    } finally {
-      await file.close();
+    await using file = await open(path, 'r');
+    await this.sendChunks(range, (at, bytes) => piece(file, at, bytes));
+  }
+
+  private async sendChunks(
+    { sha256, offset, bytes }: Range,
+    read: (at: number, bytes: number) => Promise<Buffer>,
+  ): Promise<void> {
+    const { order, key } = this.options;
+    for (let at = offset; at < offset + bytes && !this.closed; at += CHUNK_BYTES) {
+      const data = await read(at, Math.min(CHUNK_BYTES, offset + bytes - at));
+      if (data.length === 0) return;
+      const chunk = sealChunk({ order: order.id, sha256, offset: at, data }, key);
+      while (!this.options.publish(chunk) && !this.closed) await sleep(FULL_MS);
     }
   }
 }

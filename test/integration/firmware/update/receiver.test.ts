@@ -1,6 +1,7 @@
 // An update reaches a member over any faulty link, and no forged content is accepted.
 
 import {
+  appendFileSync,
   chownSync,
   existsSync,
   mkdirSync,
@@ -19,12 +20,14 @@ import {
   KEY,
   makeMember,
   makeOrder,
+  makeProgram,
   makeSender,
   type OrderWish,
   sha256,
   type TestMember,
   writeBoard,
   writeGuardResult,
+  writeProgram,
   writeRelease,
 } from '../../../firmware/update/stage.ts';
 import { normalize } from '../../../support/messages.ts';
@@ -159,6 +162,32 @@ test('files that a board only has on a list are sent, and damaged ones too', asy
   expect(filesThere()).toEqual(expect.arrayContaining(contents.map(sha256)));
 });
 
+test('a change to the program alone transfers its list and the changed files', async () => {
+  const { id } = release;
+  writeRelease(join(root, 'opt/roost/releases', id), { ...SHARED, ...CHANGED });
+  const before = {
+    'drive.py': 'one',
+    'model.bin': seededBytes(200_000),
+    'maps/a': 'damaged later',
+  };
+  const etc = join(root, 'opt/roost/current/etc');
+  writeProgram(etc, before);
+  writeFileSync(join(etc, 'maps/a'), 'damaged');
+  const program = makeProgram({ ...before, 'drive.py': 'two', '__init__.py': '' });
+  const member = await start(makeMember({ root }));
+  const sent: string[] = [];
+  const record = (chunk: Buffer): Buffer[] => {
+    sent.push(chunk.toString('hex', 8, 40));
+    return [chunk];
+  };
+  makeSender(release, await ordered(member, { program }), member, record, program);
+  await until('it is there', isReady);
+  const changed = [program.ordered.sums, sha256('two'), sha256('damaged later')];
+  expect(sent.sort()).toEqual(changed.sort());
+  const sums = sha256(readFileSync(join(release.folder, 'SHA256SUMS')));
+  expect(filesThere()).toEqual([...changed, sums, sha256('')].sort());
+});
+
 describe('after a break', () => {
   /** Stops in the middle of the large file. */
   async function half(member: TestMember) {
@@ -223,6 +252,21 @@ describe('after a break', () => {
       ]
     `);
     expect(filesThere()).toContain(part.replace('.part', ''));
+  });
+
+  test('with a partial file that is longer than the file, which is then fetched once', async () => {
+    const first = await start(makeMember({ root }));
+    const { order, part } = await half(first);
+    await first.updates.close();
+    appendFileSync(join(updateFolder(), 'files', part), CHANGED['lib/member.js']);
+    const second = makeMember({ root });
+    makeSender(release, order, second);
+    await second.updates.start();
+    await until('it is there', isReady);
+    // A download that fails its hash and restarts would log a warning.
+    expect(second.warnings).toEqual([]);
+    const whole = join(updateFolder(), 'files', part.replace('.part', ''));
+    expect(readFileSync(whole).equals(CHANGED['lib/member.js'])).toBe(true);
   });
 
   test('while the guard looked at it, the guard is asked once more', async () => {
