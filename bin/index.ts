@@ -4,14 +4,12 @@
  * prints (docs/start/install.md). The types are as stable as the documents.
  */
 
-import { join } from 'node:path';
 import type {
   JoinOptions,
   JoinRobotOptions,
   SwarmPad,
   SwarmRobot,
 } from '../firmware/library/index.ts';
-import { pinnedRuntime, tooOld } from './runtime.js';
 
 export { version } from '../firmware/index.ts';
 export type {
@@ -38,27 +36,37 @@ export type { OrderName as CommandVerb } from '../src/roles/orders.ts';
 /** Published at `roost/SWARM/robots/ID/event`, and likewise for pads. Also a line of a trace. */
 export type { TraceRecord as MemberEvent } from '../src/runtime/trace.ts';
 
+/** The oldest major version of Node.js that runs the library (scripts/package/kind.ts). */
+const OLDEST_NODE = 20;
+
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
-export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
+export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
   requireSupportedNode();
-  return (await import('../firmware/library/index.ts')).joinSwarm(options);
+  return (await import('../firmware/library/index.ts')).joinSwarm(options).catch(rethrow);
 }
 
 /** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
-export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
+export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPad> {
   requireSupportedNode();
-  return (await import('../firmware/library/index.ts')).joinSwarmAsPad(options);
+  return (await import('../firmware/library/index.ts')).joinSwarmAsPad(options).catch(rethrow);
+}
+
+function requireSupportedNode(): void {
+  const { node } = process.versions;
+  if (Number.parseInt(node, 10) >= OLDEST_NODE) return;
+  const message = `Roost needs Node.js ${OLDEST_NODE} or later, but this is ${node}; install a newer one from https://nodejs.org`;
+  throw new Error(message);
 }
 
 /**
- * A program that joins a swarm runs on its own Node.js. If that is too old, throws an error that
- * says where to find a newer one.
+ * For an uncaught error, Node.js prints the line that created it. A copy created here keeps the
+ * library's minified source out of that output.
  */
-function requireSupportedNode(): void {
-  const { node } = process.versions;
-  const problem = tooOld(node, process);
-  if (problem === null) return;
-  const pinned = pinnedRuntime(join(process.cwd(), 'package.json'), process);
-  if (pinned === null) throw new Error(problem);
-  throw new Error(`this is Node.js ${node}, which is too old: start your program with ${pinned}`);
+function rethrow(error: Error): never {
+  const copy = new Error(error.message);
+  Object.setPrototypeOf(copy, Object.getPrototypeOf(error));
+  throw Object.defineProperties(copy, {
+    ...Object.getOwnPropertyDescriptors(error),
+    stack: { value: error.stack },
+  });
 }

@@ -1,6 +1,6 @@
 /**
  * Selects the Node.js that runs Roost: the pinned version if npm installed it, otherwise the
- * current one.
+ * current one. If that is too old, the npm package fetches the pinned version.
  *
  * This file is JavaScript because an older Node.js must be able to run it and hand over.
  */
@@ -13,11 +13,19 @@ import { dirname, join } from 'node:path';
 
 /** The oldest major version that can run Roost. Older ones can still start the pinned runtime. */
 export const OLDEST_NODE = 24;
+/** The oldest major version that can fetch the pinned runtime. */
+const OLDEST_TO_FETCH = 20;
 
 /** The glibc loader by architecture. The pinned runtime needs it, and Alpine and NixOS lack it. */
 const LOADERS = { x64: '/lib64/ld-linux-x86-64.so.2', arm64: '/lib/ld-linux-aarch64.so.1' };
 /** Signals to forward to the child, because a service manager knows only this process. */
 const PASSED_ON = /** @type {const} */ (['SIGTERM', 'SIGHUP', 'SIGINT', 'SIGUSR2']);
+
+/** @param {{ platform: string, arch: string, exists?: (path: string) => boolean }} machine */
+function canRunPinned({ platform, arch, exists = existsSync }) {
+  const loader = platform === 'linux' ? LOADERS[/** @type {'x64'} */ (arch)] : undefined;
+  return loader !== undefined && exists(loader);
+}
 
 /**
  * The path of the pinned runtime as resolved from the file `from`, hoisted or not, or null.
@@ -27,8 +35,7 @@ const PASSED_ON = /** @type {const} */ (['SIGTERM', 'SIGHUP', 'SIGINT', 'SIGUSR2
  * @returns {string | null}
  */
 export function pinnedRuntime(from, { platform, arch, exists = existsSync }) {
-  const loader = platform === 'linux' ? LOADERS[/** @type {'x64'} */ (arch)] : undefined;
-  if (loader === undefined || !exists(loader)) return null;
+  if (!canRunPinned({ platform, arch, exists })) return null;
   try {
     const found = createRequire(from).resolve(`node-linux-${arch}/package.json`);
     const node = join(dirname(found), 'bin/node');
@@ -60,13 +67,16 @@ export function tooOld(version, { platform, arch }) {
  *
  * @param {string} file
  * @param {readonly string[]} args
- * @param {NodeJS.ProcessEnv} [env]
+ * @param {() => Promise<string>} [fetchRuntime] Provides the pinned runtime if npm has not.
  * @returns {Promise<void>}
  */
-export async function needRuntime(file, args, env = process.env) {
-  const runtime = pinnedRuntime(import.meta.url, process);
+export async function needRuntime(file, args, fetchRuntime) {
+  let runtime = pinnedRuntime(import.meta.url, process);
+  const major = Number.parseInt(process.versions.node, 10);
+  const needsFetch = runtime === null && major >= OLDEST_TO_FETCH && major < OLDEST_NODE;
+  if (needsFetch && fetchRuntime && canRunPinned(process)) runtime = await fetchRuntime();
   if (runtime !== null && realpathSync(runtime) !== realpathSync(process.execPath)) {
-    handOver(runtime, [file, ...args], env);
+    handOver(runtime, [file, ...args]);
     return new Promise(() => {});
   }
   const trouble = runtime === null ? tooOld(process.versions.node, process) : null;
@@ -82,9 +92,9 @@ export async function needRuntime(file, args, env = process.env) {
  *
  * @param {string} runtime
  * @param {readonly string[]} words
- * @param {NodeJS.ProcessEnv} env
  */
-function handOver(runtime, words, env) {
+function handOver(runtime, words) {
+  const { env } = process;
   if (process.execve !== undefined && !process.connected)
     process.execve(runtime, [runtime, ...words], env);
   // The IPC channel lets the child notice when this process is killed.

@@ -4,7 +4,7 @@
  * in a parser or a transport.
  */
 
-export { ConfigError } from './config/config-error.ts';
+export { ConfigError, configError } from './config/config-error.ts';
 export { BoardError } from './platform/board-error.ts';
 export { monotonicClock } from './platform/clock.ts';
 export { commandFor, idWithOptions, pathArgument } from './platform/command-line.ts';

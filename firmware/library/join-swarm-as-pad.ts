@@ -5,7 +5,14 @@ import { OwnPad } from '../../hardware/program/own-pad.ts';
 import { parsePadReport } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
 import { portsOf } from '../body/open-body.ts';
-import { type JoinEnd, type JoinOptions, joinAs, readReport, throwIfMistake } from './member.ts';
+import {
+  type JoinEnd,
+  type JoinOptions,
+  joinAs,
+  loadIdentity,
+  readReport,
+  throwIfMistake,
+} from './member.ts';
 import { SilenceWatch } from './silence-watch.ts';
 
 /** Whether power may flow, and for how long unless the command is renewed. */
@@ -26,7 +33,8 @@ export interface SwarmPad {
 }
 
 /** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
-export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
+export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPad> {
+  const identity = await loadIdentity(options);
   let turn: (power: Power) => void = () => {};
   let power: Power = { on: false };
   const reported = new Reported<PadFields>();
@@ -44,7 +52,7 @@ export async function joinSwarmAsPad(options: JoinOptions): Promise<SwarmPad> {
     // The handler runs in a microtask, outside the member's step, because it may throw.
     queueMicrotask(() => turn(commanded));
   };
-  const { ended, close } = await joinAs('pad', options, (context, feed) => {
+  const { ended, close } = await joinAs('pad', { ...options, ...identity }, (context, feed) => {
     const ports = portsOf(context, (report: ReturnType<OwnPad['report']>) =>
       feed({ type: 'pad-body', report }),
     );

@@ -2,7 +2,8 @@
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ownRobotPorts } from '../body/open-body.ts';
-import { type JoinOptions, joinAs } from './member.ts';
+import { joinBench } from './bench.ts';
+import { type JoinOptions, joinAs, loadIdentity } from './member.ts';
 import { Robot, type SwarmRobot } from './robot.ts';
 import type { SilenceWatch } from './silence-watch.ts';
 
@@ -16,10 +17,13 @@ export interface JoinRobotOptions extends JoinOptions {
 }
 
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
-export async function joinSwarm(options: JoinRobotOptions): Promise<SwarmRobot> {
+export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
   const robot = new Robot(options.getClear);
+  const { config, id } = await loadIdentity(options);
+  const onBench = await joinBench(robot, config, id);
+  if (onBench !== null) return onBench;
   let watch: SilenceWatch | undefined;
-  const member = await joinAs('robot', options, (context, feed) => {
+  const member = await joinAs('robot', { ...options, config, id }, (context, feed) => {
     const ports = ownRobotPorts(context, (report) => feed({ type: 'body', report }));
     watch = robot.watchBattery(ports);
     return robot.createBody(

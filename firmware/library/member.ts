@@ -2,18 +2,22 @@
 
 import type { BadField, Reading } from '../../hardware/program/messages.ts';
 import type { MakeBody } from '../body/open-body.ts';
+import { configError } from '../config/config-error.ts';
 import { findMember } from '../config/find-member.ts';
-import { loadSwarm } from '../config/load.ts';
+import { loadMemberSwarm } from '../config/load-member.ts';
 import { memberWarnings } from '../config/secret-warnings.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
 import { type MemberEnd, type RunningMember, startMember } from '../member/member.ts';
 import { createLog, type LogLevel } from '../platform/log.ts';
 import { version } from '../platform/manifest.ts';
+import { openNotifier } from '../service/notify.ts';
+import { runAsService } from './service.ts';
 
 export interface JoinOptions {
-  /** Path of the swarm file. */
-  readonly config: string;
-  /** Id of the robot or pad in the swarm file. */
-  readonly id: string;
+  /** Path of the swarm file. Defaults to ROOST_CONFIG, which `roost up` and boards set. */
+  readonly config?: string | undefined;
+  /** Id of the robot or pad in the swarm file. Defaults to ROOST_ID. */
+  readonly id?: string | undefined;
   /** Overrides for settings of the file, in the form that `--set` takes. */
   readonly set?: readonly string[];
   /** Path of a trace, as `--trace` writes it. */
@@ -32,13 +36,52 @@ export interface JoinedMember {
   close(): Promise<void>;
 }
 
-/** Rejects with a user-facing error if the swarm file is invalid or the member already runs. */
+interface Identity {
+  readonly config: SwarmConfig;
+  readonly id: string;
+}
+
+/** Applies the defaults from the environment, and loads the swarm file. Rejects with ConfigError. */
+export async function loadIdentity(options: JoinOptions): Promise<Identity> {
+  const { env } = process;
+  const file = required('config', options.config ?? env.ROOST_CONFIG, 'swarm.yaml');
+  const id = required('id', options.id ?? env.ROOST_ID, 'r1');
+  const config = await loadMemberSwarm(file, {
+    member: id,
+    set: [...(options.set ?? []), ...inheritedSettings(env.ROOST_SET)],
+    release: env.ROOST_RELEASE || null,
+    onStale: (message) =>
+      createLog({ member: id, level: options.logLevel ?? 'info' }).info(message),
+  });
+  return { config, id };
+}
+
+function required(option: 'config' | 'id', value: string | undefined, example: string): string {
+  if (value) return value;
+  throw configError(
+    'cannot join the swarm',
+    `the option ${option} is missing`,
+    `pass { ${option}: '${example}' }, set ROOST_${option.toUpperCase()}, or start the program with: roost up`,
+  );
+}
+
+/** The `--set` values of the command that started this program. */
+function inheritedSettings(json: string | undefined): string[] {
+  try {
+    const values: unknown = JSON.parse(json || '[]');
+    if (Array.isArray(values) && values.every((value) => typeof value === 'string')) return values;
+  } catch {
+    // Reported below, like any other wrong value.
+  }
+  throw configError('ROOST_SET', 'not a JSON list of strings', 'write it like ["timing=lan"]');
+}
+
+/** Rejects with a user-facing error if the id is wrong or the member already runs. */
 export async function joinAs(
   role: 'robot' | 'pad',
-  { config: file, id, set = [], trace = null, logLevel = 'info' }: JoinOptions,
+  { config, id, trace = null, logLevel = 'info' }: Identity & Omit<JoinOptions, 'config'>,
   makeBody: MakeBody,
 ): Promise<JoinedMember> {
-  const config = loadSwarm(file, { member: id, set });
   const self = findMember(config, id, role);
   const log = createLog({ member: id, level: logLevel });
   for (const warning of memberWarnings(config, id)) log.warn(warning);
@@ -57,7 +100,7 @@ export async function joinAs(
     else ended.resolve(how === 'twin' ? how : how === 'for-good' ? 'shut-down' : 'closed');
   };
   await start();
-  return {
+  const member: JoinedMember = {
     ended: ended.promise,
     async close() {
       if (!isClosing) running.stop(CLOSED);
@@ -65,6 +108,8 @@ export async function joinAs(
       await ended.promise;
     },
   };
+  if (openNotifier(process.env) !== null) runAsService(member);
+  return member;
 }
 
 const CLOSED = 'its program has closed it';

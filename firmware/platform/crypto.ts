@@ -6,8 +6,20 @@
  * createHmac. Long inputs use createHmac.
  */
 
-import { createCipheriv, createDecipheriv, createHmac, hash, hkdfSync } from 'node:crypto';
+import crypto, {
+  createCipheriv,
+  createDecipheriv,
+  createHash,
+  createHmac,
+  hkdfSync,
+} from 'node:crypto';
 import type { Crypto, KeyWrap } from '../../src/wire/crypto.ts';
+
+/** A binary string. The library also runs on Node.js before 20.12, which lacks the faster `hash`. */
+const sha256: (data: Uint8Array) => string =
+  'hash' in crypto
+    ? (data) => crypto.hash('sha256', data, 'binary')
+    : (data) => createHash('sha256').update(data).digest('binary');
 
 const BLOCK_BYTES = 64;
 const DIGEST_BYTES = 32;
@@ -50,9 +62,9 @@ function hmacSha256(key: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Arra
     scratch.set(part, end);
     end += part.length;
   }
-  writeDigest(hash('sha256', scratchPrefix(end), 'binary'), pads.outer, BLOCK_BYTES);
+  writeDigest(sha256(scratchPrefix(end)), pads.outer, BLOCK_BYTES);
   const digest = new Uint8Array(DIGEST_BYTES);
-  writeDigest(hash('sha256', pads.outer, 'binary'), digest, 0);
+  writeDigest(sha256(pads.outer), digest, 0);
   return digest;
 }
 
@@ -69,7 +81,7 @@ function writeDigest(digest: string, to: Uint8Array, at: number): void {
 
 function padsOf(key: Uint8Array): Pads {
   const block = new Uint8Array(BLOCK_BYTES);
-  block.set(key.length > BLOCK_BYTES ? hash('sha256', key, 'buffer') : key);
+  block.set(key.length > BLOCK_BYTES ? Buffer.from(sha256(key), 'binary') : key);
   const outer = Buffer.alloc(BLOCK_BYTES + DIGEST_BYTES);
   outer.set(block.map((byte) => byte ^ 0x5c));
   return { inner: block.map((byte) => byte ^ 0x36), outer };

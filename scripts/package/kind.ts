@@ -1,20 +1,24 @@
-/** The bundle that npm installs: all commands but the one that builds releases. */
+/** The bundle that npm installs: all commands, and the library. */
 
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { pageScript } from '../../sim/report/index.ts';
 import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
-import { ASSETS, BUILDER, type BundleKind } from '../../tools/flash/build/kinds.ts';
+import { ASSETS, type BundleKind } from '../../tools/flash/build/kinds.ts';
 
 export const NPM: BundleKind = {
   entryPoints: {
     roost: 'bin/member-main.ts',
     worker: 'bin/commands/sim/worker.ts',
-    index: 'bin/index.ts',
+    'fetch-runtime': 'bin/fetch-runtime.ts',
   },
-  absent: BUILDER,
+  target: 'node20',
+  shims: ['scripts/package/node20.ts'],
+  replaced: { 'tools/flash/build/prebuilt.ts': 'scripts/package/prebuilt.ts' },
   assets: [
     ...ASSETS,
+    'LICENSE',
+    'firmware/system/debian/',
     ...['basics', 'palette'].map((name) => `sim/report/page/${name}.css`),
     ...['colours', 'transcript', 'viewer'].map((name) => `viewer/${name}.css`),
     ...['comparison', 'space-time'].map((name) => `sim/compare/report/${name}.css`),

@@ -1,17 +1,17 @@
 /** Writes the installed program: the bundle, its assets, the monitor page and serial bindings. */
 
-import { cpSync } from 'node:fs';
-import { copyFile, mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
 import { assetCopies, PAGE_FOLDER } from '../../tools/flash/build/assets.ts';
 import { bundle } from '../../tools/flash/build/bundle.ts';
-import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
+import { LICENSES_FILE } from '../../tools/flash/build/layout.ts';
+import { licensesText } from '../../tools/flash/build/licenses.ts';
+import { PREBUILDS } from '../../tools/flash/build/native.ts';
 import { buildPage } from '../../tools/flash/build/page.ts';
+import { partsOf } from '../../tools/flash/build/parts.ts';
+import { prebuiltFolder, writeFiles } from '../../tools/flash/build/prebuilt.ts';
 import { NPM } from './kind.ts';
-
-/** Where node-gyp-build, which is in the bundle, looks for the one that fits. */
-const PREBUILDS = 'node_modules/@serialport/bindings-cpp/prebuilds';
 
 interface WrittenProgram {
   /** Which source files and packages are in the program. */
@@ -26,14 +26,15 @@ export async function writeProgram(out: string): Promise<WrittenProgram> {
     bundle(NPM),
     buildPage(join(out, PAGE_FOLDER)),
   ]);
-  for (const [path, content] of files) await put(join(out, path), (to) => writeFile(to, content));
-  for (const { path, from } of assetCopies(NPM.assets))
-    await put(join(out, path), (to) => copyFile(from, to));
-  cpSync(join(CHECKOUT, PREBUILDS), join(out, 'prebuilds'), { recursive: true });
+  await writeFiles(out, assetCopies(NPM.assets), Object.fromEntries(files));
+  // The bundled node-gyp-build searches this folder for the addon that fits the machine.
+  cpSync(PREBUILDS, join(out, 'prebuilds'), { recursive: true });
   return { metafile, pagePackages };
 }
 
-async function put(to: string, write: (to: string) => Promise<void>): Promise<void> {
-  await mkdir(dirname(to), { recursive: true });
-  await write(to);
+/** Writes dist/ except for the types: the program, its licenses and the prebuilt release. */
+export async function writeDist(out: string): Promise<void> {
+  const [program, prebuilt] = await Promise.all([writeProgram(out), prebuiltFolder(() => {})]);
+  cpSync(prebuilt, join(out, 'prebuilt'), { recursive: true });
+  writeFileSync(join(out, LICENSES_FILE), licensesText(partsOf(program)));
 }

@@ -1,4 +1,4 @@
-/** `roost build`: firmware packages for boards, from this checkout. */
+/** `roost build`: firmware packages for boards. */
 
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -12,8 +12,8 @@ import {
   contentGroups,
   contentsText,
 } from '../../../tools/flash/build/contents.ts';
+import { SBOM_FILE } from '../../../tools/flash/build/layout.ts';
 import { PACKAGE_KINDS } from '../../../tools/flash/build/packages.ts';
-import { SBOM_FILE } from '../../../tools/flash/build/sbom.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { ARCHITECTURES, type Architecture } from '../flash/command.ts';

@@ -1,21 +1,21 @@
 /**
- * Stubs that replace checkout-only modules in a bundle, which has neither sources nor build tools.
+ * Stubs that replace the tools that the bundle for boards leaves out.
  */
 
 import { configError } from '../../../firmware/config/index.ts';
 
-const CHECKOUT = 'it needs the sources of Roost: use a checkout of them (git clone, npm ci)';
+const HINT = 'run it on your computer, from the npm package or a checkout';
 
 /** Replaces the action of an omitted command. */
 export function run(): never {
-  throw configError('this command', 'it is not part of what is installed here', CHECKOUT);
+  throw configError('this command', 'it is not part of the release on a board', HINT);
 }
 
 export function buildRelease(): never {
   throw configError(
     'roost flash',
-    'there is nothing here to build a release from',
-    'name a package with --image, which roost build of a checkout makes',
+    'a board cannot build a release',
+    'name a package with --image, which roost build makes on your computer',
   );
 }
 

@@ -8,7 +8,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { CHECKOUT } from './checkout.ts';
-import type { Copy } from './native.ts';
+
+/** A path in the release, and the local file to copy there. */
+export interface Copy {
+  readonly path: string;
+  readonly from: string;
+}
 
 /** Where monitor/page/build.ts looks for a page that is built. */
 export const PAGE_FOLDER = 'share/monitor/page/dist/shipped';
@@ -16,8 +21,12 @@ export const PAGE_FOLDER = 'share/monitor/page/dist/shipped';
 /** Source files that read by their own place, and what: a new one has to be thought of here. */
 const READERS: readonly string[] = [
   'bin/commands/sim/action.ts',
+  'bin/manual.ts',
   'bin/commands/init/example-file.ts',
   'firmware/config/default-boards.ts',
+  'scripts/package/prebuilt.ts',
+  'tools/flash/build/npm-package.ts',
+  'tools/flash/build/packages.ts',
   'tools/flash/guard-files.ts',
   'firmware/platform/manifest.ts',
   'monitor/page/build.ts',

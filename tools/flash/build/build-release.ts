@@ -1,47 +1,38 @@
 /**
- * Builds a release from the checkout: the bundle, runtime, native addons, monitor page, systemd
- * units and guard in one folder, with a checksum list.
+ * Assembles a release from its prebuilt part (prebuilt.ts) and the pinned packages (pins.ts), in one
+ * folder with a checksum list. This works in a checkout and in the npm package, with the same result.
  *
- * Builds are cached by a fingerprint of the sources, so flashing ten boards builds only once.
+ * Releases are cached, so flashing ten boards builds only once.
  */
 
-import { createHash } from 'node:crypto';
-import { readdirSync } from 'node:fs';
 import {
+  appendFile,
   chmod,
   copyFile,
   mkdir,
-  mkdtemp,
-  readdir,
+  readFile,
   rename,
   rm,
   stat,
-  utimes,
   writeFile,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import {
-  MANIFEST_FILE,
-  type Manifest,
-  type ReleaseFile,
-  SUMS_FILE,
-  sha256OfFile,
-} from '../../../firmware/update/index.ts';
-import { WIRE_VERSION } from '../../../src/wire/frame.ts';
-import { sumsText } from '../release/sums.ts';
+import { configError } from '../../../firmware/config/index.ts';
+import { type Manifest, SUMS_FILE, sha256, sha256OfFile } from '../../../firmware/update/index.ts';
+import { hashFiles, parseSums, sumsText } from '../release/sums.ts';
 import { type ReleaseTree, readTree } from '../release/tree.ts';
-import { assetCopies, PAGE_FOLDER } from './assets.ts';
-import { bundle } from './bundle.ts';
-import { CHECKOUT, cacheFolder, checkoutVersion, fingerprint, lockedPackage } from './checkout.ts';
-import { BOARD } from './kinds.ts';
-import { LICENSES_FILE, licensesText } from './licenses.ts';
-import { isProgram } from './modes.ts';
-import { NODE_ARCH, nativeParts } from './native.ts';
+import { cachedBuild } from './cache.ts';
+import {
+  COMMON_FOLDER,
+  isProgram,
+  LICENSES_FILE,
+  licenseSection,
+  PREBUILT_SUMS,
+} from './layout.ts';
 import { npmPackage } from './npm-package.ts';
 import { type PackageKind, packageBytes, packageName } from './packages.ts';
-import { buildPage } from './page.ts';
-import { partsOf } from './parts.ts';
-import { SBOM_FILE, sbomText } from './sbom.ts';
+import { pinsFor, RUNTIMES } from './pins.ts';
+import { prebuiltFolder } from './prebuilt.ts';
 
 interface BuildRequest {
   readonly arch: Manifest['arch'];
@@ -49,40 +40,29 @@ interface BuildRequest {
   readonly log: (line: string) => void;
 }
 
-/** A cached build is kept this long after its last use. */
-const KEPT_MS = 7 * 24 * 60 * 60 * 1000;
-/** Maps folders of firmware/system to folders of the release. */
-const BOARD_FOLDERS: Readonly<Record<string, string>> = {
-  bin: 'bin',
-  systemd: 'systemd',
-  guard: 'guard',
-};
-
 /**
- * Returns this checkout's release for an architecture, in a cache folder that callers must not
- * modify. Rejects with ConfigError, or with FlashError if a package cannot be fetched.
+ * Returns the release for an architecture, in a cache folder that callers must not modify. Rejects
+ * with ConfigError, or with FlashError if a package cannot be fetched.
  */
-export async function buildRelease({ arch, log }: BuildRequest): Promise<ReleaseTree> {
-  const folder = await buildFolder(arch);
-  const kept = await readTree(join(folder, 'release')).catch(() => null);
-  if (kept !== null) {
-    await utimes(folder, new Date(), new Date());
-    return kept;
-  }
-  await mkdir(dirname(folder), { recursive: true });
-  await clearOld(dirname(folder));
-  const unfinished = await mkdtemp(`${folder}.unfinished-`);
-  try {
-    await buildInto(join(unfinished, 'release'), { arch, log });
-    await rm(folder, { recursive: true, force: true });
-    await rename(unfinished, folder).catch((error: NodeJS.ErrnoException) => {
-      // A concurrent build finished first, with identical content.
-      if (error.code !== 'ENOTEMPTY' && error.code !== 'EEXIST') throw error;
-    });
-  } finally {
-    await rm(unfinished, { recursive: true, force: true });
-  }
-  return readTree(join(folder, 'release'));
+export async function buildRelease(request: BuildRequest): Promise<ReleaseTree> {
+  const prebuilt = await prebuiltFolder(request.log);
+  const sums = await readFile(join(prebuilt, PREBUILT_SUMS)).catch(() => {
+    throw damagedError(join(prebuilt, PREBUILT_SUMS));
+  });
+  let cached: ReleaseTree | null = null;
+  const folder = await cachedBuild(`${request.arch}-${sha256(sums).slice(0, 16)}`, {
+    async isValid(entry) {
+      cached = await readTree(join(entry, 'release')).catch(() => null);
+      return cached !== null;
+    },
+    async write(entry) {
+      const release = join(entry, 'release');
+      await copyPrebuilt(prebuilt, sums, release, request.arch);
+      await addPinned(release, request);
+      await writeFile(join(release, SUMS_FILE), sumsText(await hashFiles(release)));
+    },
+  });
+  return cached ?? readTree(join(folder, 'release'));
 }
 
 /** Writes a package next to a release from `buildRelease`, unless it exists. Returns its path. */
@@ -99,83 +79,46 @@ export async function packageFile(tree: ReleaseTree, kind: PackageKind): Promise
   return file;
 }
 
-async function buildFolder(arch: Manifest['arch']): Promise<string> {
-  const key = createHash('sha256')
-    .update(`${arch} ${await fingerprint()}`)
-    .digest('hex')
-    .slice(0, 16);
-  return join(cacheFolder(), 'builds', `${arch}-${key}`);
-}
-
-async function clearOld(builds: string): Promise<void> {
-  for (const name of await readdir(builds)) {
-    const path = join(builds, name);
-    const { mtimeMs } = await stat(path).catch(() => ({ mtimeMs: Number.POSITIVE_INFINITY }));
-    if (Date.now() - mtimeMs > KEPT_MS) await rm(path, { recursive: true, force: true });
+/** Verifies each file, because the release's own list would vouch for a damaged one. */
+async function copyPrebuilt(
+  prebuilt: string,
+  sums: Buffer,
+  release: string,
+  arch: Manifest['arch'],
+): Promise<void> {
+  const files = parseSums(sums.toString());
+  if (files === null) throw damagedError(join(prebuilt, PREBUILT_SUMS));
+  for (const file of files) {
+    const [part, ...path] = file.path.split('/');
+    if (part !== COMMON_FOLDER && part !== arch) continue;
+    const from = join(prebuilt, file.path);
+    if ((await sha256OfFile(from).catch(() => null)) !== file.sha256) throw damagedError(from);
+    await copyInto(release, path.join('/'), from);
   }
 }
 
-async function buildInto(folder: string, { arch, log }: BuildRequest): Promise<void> {
-  const runtime = await npmPackage(`node-linux-${NODE_ARCH[arch]}`, log);
-  const native = await nativeParts(arch, log);
-  log(`building the release for ${arch}`);
-  const { files: bundled, metafile } = await bundle(BOARD);
-  const pagePackages = await buildPage(join(folder, PAGE_FOLDER));
-  const copies = [
-    { path: 'bin/node', from: join(runtime, 'bin/node') },
-    ...native.copies,
-    ...assetCopies(BOARD.assets),
-    ...boardCopies(),
-  ];
-  const parts = partsOf({ metafile, pagePackages, runtime, native: native.packages });
-  const written: Record<string, string | Uint8Array> = {
-    ...Object.fromEntries(bundled),
-    [MANIFEST_FILE]: `${JSON.stringify(manifestOf(arch))}\n`,
-    [LICENSES_FILE]: licensesText(parts),
-    [SBOM_FILE]: await sbomText(arch, parts),
-  };
-  for (const { path, from } of copies) await put(folder, path, (to) => copyFile(from, to));
-  for (const [path, content] of Object.entries(written))
-    await put(folder, path, (to) => writeFile(to, content));
-  await writeFile(join(folder, SUMS_FILE), sumsText(await hashed(folder)));
+async function addPinned(release: string, { arch, log }: BuildRequest): Promise<void> {
+  for (const pin of pinsFor(arch)) {
+    const folder = await npmPackage(pin, log);
+    if (pin === RUNTIMES[arch]) await copyInto(release, 'bin/node', join(folder, 'bin/node'));
+    else {
+      // The bundle imports the package by name, as a checkout does.
+      for (const path of Object.keys(pin.files))
+        await copyInto(release, `lib/node_modules/${pin.name}/${path}`, join(folder, path));
+    }
+    const license = await readFile(join(folder, 'LICENSE'), 'utf8');
+    const title = `${pin.name} ${pin.version}: ${pin.license}`;
+    await appendFile(join(release, LICENSES_FILE), licenseSection(title, license));
+  }
 }
 
-function manifestOf(arch: Manifest['arch']): Manifest {
-  const node = lockedPackage(`node_modules/node-linux-${NODE_ARCH[arch]}`)!.version;
-  return {
-    schemaVersion: 1,
-    name: 'roost',
-    version: checkoutVersion(),
-    arch,
-    node,
-    wire: WIRE_VERSION,
-  };
-}
-
-function boardCopies(): { path: string; from: string }[] {
-  return Object.entries(BOARD_FOLDERS).flatMap(([name, to]) => {
-    const from = join(CHECKOUT, 'firmware/system', name);
-    return readdirSync(from).map((file) => ({ path: `${to}/${file}`, from: join(from, file) }));
-  });
-}
-
-async function put(
-  folder: string,
-  path: string,
-  write: (to: string) => Promise<void>,
-): Promise<void> {
-  const to = join(folder, path);
+async function copyInto(release: string, path: string, from: string): Promise<void> {
+  const to = join(release, path);
   await mkdir(dirname(to), { recursive: true });
-  await write(to);
+  await copyFile(from, to);
   await chmod(to, isProgram(path) ? 0o755 : 0o644);
 }
 
-async function hashed(folder: string): Promise<ReleaseFile[]> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-  const paths = entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1));
-  return Promise.all(
-    paths.map(async (path) => ({ path, sha256: await sha256OfFile(join(folder, path)) })),
-  );
+function damagedError(file: string): Error {
+  return configError(file, 'this file of Roost is missing or modified', 'install Roost again');
 }

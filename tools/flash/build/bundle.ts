@@ -3,10 +3,10 @@
  * member loads only the code that it needs.
  */
 
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import type { Metafile, Plugin } from 'esbuild';
 import { assetsPlugin } from './assets.ts';
-import { CHECKOUT } from './checkout.ts';
+import { CHECKOUT, checkoutVersion } from './checkout.ts';
 import type { BundleKind } from './kinds.ts';
 import { leanPlugin } from './lean.ts';
 import { namedPlugin } from './named.ts';
@@ -20,21 +20,28 @@ interface Bundle {
 
 /** Defines the globals that CommonJS packages expect and ES modules lack. */
 const BANNER =
-  "import{createRequire as $require}from'node:module';" +
-  'const require=$require(import.meta.url),__filename=import.meta.filename,__dirname=import.meta.dirname;';
+  "import{createRequire as $require}from'node:module';import{fileURLToPath as $path}from'node:url';" +
+  "const require=$require(import.meta.url),__filename=$path(import.meta.url),__dirname=__filename.replace(/.[^\\\\/]+$/,'');";
+
+/** What `import ... from 'roost'` loads, and the implementation that it imports on first use. */
+const PUBLIC_API = 'bin/index.ts';
+const LIBRARY = 'firmware/library/index.ts';
 
 /** Throws if a source file cannot be bundled. The output is reproducible. */
 export async function bundle(kind: BundleKind): Promise<Bundle> {
   const { build } = await import('esbuild');
   const { outputFiles, metafile } = await build({
     absWorkingDir: CHECKOUT,
-    entryPoints: { ...kind.entryPoints },
+    entryPoints: { ...kind.entryPoints, library: LIBRARY },
     bundle: true,
     splitting: true,
     platform: 'node',
-    target: 'node24',
+    target: kind.target,
+    inject: kind.shims.map((path) => join(CHECKOUT, path)),
     format: 'esm',
     minify: true,
+    // Node.js prints the source line of an uncaught error.
+    lineLimit: 160,
     charset: 'utf8',
     legalComments: 'none',
     outdir: 'lib',
@@ -42,11 +49,11 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
     // Needed only to build the monitor page, which ships prebuilt.
     external: ['vite'],
     plugins: [
-      absentPlugin(kind.absent),
+      replacePlugin(kind.replaced),
       leanPlugin(),
       ...kind.plugins,
       namedPlugin(),
-      assetsPlugin(kind.entryPoints),
+      assetsPlugin({ ...kind.entryPoints, index: PUBLIC_API }),
     ],
     banner: { js: BANNER },
     write: false,
@@ -54,22 +61,52 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
     logLevel: 'silent',
   });
   const start = join(CHECKOUT, '/').length;
-  return {
-    files: new Map(outputFiles.map(({ path, contents }) => [path.slice(start), contents])),
-    metafile,
-  };
+  const files = new Map(outputFiles.map(({ path, contents }) => [path.slice(start), contents]));
+  files.set('lib/index.mjs', await publicApi());
+  return { files, metafile };
 }
 
-function absentPlugin(paths: readonly string[]): Plugin {
-  const absent = new Set(paths.map((path) => join(CHECKOUT, path)));
+/**
+ * Built separately, readable and without static imports, so that even a Node.js that is too old for
+ * the library can run it and report that.
+ */
+async function publicApi(): Promise<Uint8Array> {
+  const { build } = await import('esbuild');
+  const detach: Plugin = {
+    name: 'detach',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /\/library\/index\.ts$/ }, () => ({
+        path: './library.mjs',
+        external: true,
+      }));
+      onLoad({ filter: /firmware[\\/]index\.ts$/ }, () => ({
+        contents: `export const version = ${JSON.stringify(checkoutVersion())};`,
+      }));
+    },
+  };
+  const { outputFiles } = await build({
+    absWorkingDir: CHECKOUT,
+    entryPoints: [PUBLIC_API],
+    bundle: true,
+    plugins: [detach],
+    platform: 'node',
+    target: 'es2019',
+    supported: { 'dynamic-import': true },
+    format: 'esm',
+    logLevel: 'silent',
+    write: false,
+  });
+  return outputFiles[0]!.contents;
+}
+
+function replacePlugin(replaced: BundleKind['replaced']): Plugin {
   return {
-    name: 'absent',
+    name: 'replace',
     setup(build) {
-      build.onResolve({ filter: /^\.\.?\/.*\.ts$/ }, ({ path, resolveDir }) =>
-        absent.has(join(resolveDir, path))
-          ? { path: join(import.meta.dirname, 'absent.ts') }
-          : null,
-      );
+      build.onResolve({ filter: /^\.\.?\/.*\.ts$/ }, ({ path, resolveDir }) => {
+        const replacement = replaced[relative(CHECKOUT, join(resolveDir, path))];
+        return replacement === undefined ? null : { path: join(CHECKOUT, replacement) };
+      });
     },
   };
 }

@@ -1,9 +1,8 @@
-/** The checkout that a release is built from, and the cache for builds and downloads. */
+/** The checkout that a release is built from. */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { byPath } from '../release/sums.ts';
 
@@ -12,6 +11,7 @@ export const CHECKOUT = join(import.meta.dirname, '../../..');
 /** The inputs of a release. */
 const SOURCES = [
   'bin',
+  'examples',
   'firmware',
   'hardware',
   'monitor',
@@ -27,7 +27,7 @@ const SOURCES = [
 /** Build output inside `SOURCES`, excluded from the fingerprint. */
 const BUILT = 'monitor/page/dist';
 
-export interface LockedPackage {
+interface LockedPackage {
   readonly version: string;
   /** In npm's format: `sha512-` and base64. */
   readonly integrity: string;
@@ -38,11 +38,6 @@ interface Lock {
 }
 
 let lock: Lock | null = null;
-
-/** The path of Roost's user cache folder, which may not exist yet. */
-export function cacheFolder(): string {
-  return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'roost');
-}
 
 /** A package's entry in package-lock.json. `path` is its key there: `node_modules/NAME`. */
 export function lockedPackage(path: string): LockedPackage | null {

@@ -6,46 +6,21 @@
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 import type { Manifest } from '../../../firmware/update/index.ts';
-import { npmPackage } from './npm-package.ts';
+import type { Copy } from './assets.ts';
+import { CHECKOUT } from './checkout.ts';
 
 type Arch = Manifest['arch'];
 
-/** Maps Debian architecture names to those of Node.js. */
-export const NODE_ARCH: Readonly<Record<Arch, string>> = { amd64: 'x64', arm64: 'arm64' };
-
-/** A path in the release, and the local file to copy there. */
-export interface Copy {
-  readonly path: string;
-  readonly from: string;
-}
-
-interface NativeParts {
-  readonly copies: readonly Copy[];
-  /** Folders of the packages that are copied unbundled, for the bill of materials. */
-  readonly packages: readonly string[];
-}
-
+/** The serial port addon for every platform. */
+export const PREBUILDS = join(CHECKOUT, 'node_modules/@serialport/bindings-cpp/prebuilds');
 const SERIAL = 'serialport.node';
 const SERIAL_PREBUILDS: Readonly<Record<Arch, string>> = {
   amd64: 'linux-x64/@serialport+bindings-cpp.glibc.node',
   arm64: 'linux-arm64/@serialport+bindings-cpp.armv8.glibc.node',
 };
-/** The GPIO driver for the Raspberry Pi. It exists only for arm64. */
-const GPIO = '@iiot2k/gpiox';
-const GPIO_FILES = ['LICENSE', 'package.json', 'gpiox.js', 'gpiox_arm64.node'];
 
-/** Fetches packages that are not installed. Throws ConfigError or FlashError. */
-export async function nativeParts(arch: Arch, log: (line: string) => void): Promise<NativeParts> {
-  const serial = await npmPackage('@serialport/bindings-cpp', log);
-  const copies: Copy[] = [
-    { path: `lib/${SERIAL}`, from: join(serial, 'prebuilds', SERIAL_PREBUILDS[arch]) },
-  ];
-  if (arch !== 'arm64') return { copies, packages: [] };
-  const gpio = await npmPackage(GPIO, log);
-  // The bundle imports this package by name, as a checkout does.
-  for (const name of GPIO_FILES)
-    copies.push({ path: `lib/node_modules/${GPIO}/${name}`, from: join(gpio, name) });
-  return { copies, packages: [gpio] };
+export function serialAddon(arch: Arch): Copy {
+  return { path: `lib/${SERIAL}`, from: join(PREBUILDS, SERIAL_PREBUILDS[arch]) };
 }
 
 /** An esbuild plugin that redirects node-gyp-build to the addon next to the bundle. */

@@ -1,121 +1,120 @@
 /**
- * Fetches npm packages for other architectures, which `npm ci` skips. An archive is accepted only
- * if it matches the integrity hash in package-lock.json.
+ * Provides a pinned npm package (pins.ts): the installed copy, or a cached download. Either one is
+ * accepted only if it has the pinned hashes.
  */
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { configError } from '../../../firmware/config/index.ts';
+import { configError } from '../../../firmware/index.ts';
+import { sha256OfFile } from '../../../firmware/update/index.ts';
 import { FlashError } from '../flash-error.ts';
-import { CHECKOUT, cacheFolder, type LockedPackage, lockedPackage } from './checkout.ts';
+import { cachedPackageFolder, cacheFolder, ensureCached } from './cache.ts';
+import type { PinnedPackage } from './pins.ts';
 
-const TIMEOUT_MS = 300_000;
-/** The runtime's headers and manuals: thousands of files that a release does not need. */
-const LEFT_OUT = /^[^/]+\/(?:include|share|examples|cpp)\//;
+const TIMEOUT_MS = 30 * 60_000;
+const PACK_OPTIONS = [
+  '--ignore-scripts',
+  '--loglevel=error',
+  '--no-color',
+  '--no-dry-run',
+  '--no-json',
+  '--prefer-offline',
+  // With its default delays, npm takes over a minute to report that it is offline.
+  '--fetch-retry-mintimeout=500',
+  '--fetch-retry-maxtimeout=1000',
+];
 
-/**
- * Returns a package's folder: the installed one, or a cached download. Throws ConfigError or
- * FlashError.
- */
-export async function npmPackage(name: string, log: (line: string) => void): Promise<string> {
-  const locked = lockedPackage(`node_modules/${name}`);
-  if (locked === null)
-    throw configError(
-      'package-lock.json',
-      `it names no package ${name}`,
-      'take it as it came: git checkout package-lock.json',
-    );
-  const installed = join(CHECKOUT, 'node_modules', name);
-  if (isVersion(installed, locked.version)) return installed;
-  const digest = createHash('sha256').update(locked.integrity).digest('hex').slice(0, 12);
-  const kept = join(
-    cacheFolder(),
-    'npm',
-    `${name.replaceAll(/[@/]/g, '_')}-${locked.version}-${digest}`,
-  );
-  if (isVersion(kept, locked.version)) return kept;
-  log(`fetching ${name} ${locked.version}, once`);
-  await fetchInto(kept, name, locked);
-  return kept;
-}
-
-function isVersion(folder: string, version: string): boolean {
-  const file = join(folder, 'package.json');
-  return existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).version === version;
-}
-
-async function fetchInto(
-  kept: string,
-  name: string,
-  { version, integrity }: LockedPackage,
-): Promise<void> {
-  const parent = join(kept, '..');
-  await mkdir(parent, { recursive: true });
-  const unfinished = await mkdtemp(join(parent, 'unfinished-'));
-  try {
-    const archive = await pack(`${name}@${version}`, unfinished);
-    checkIntegrity(name, await readFile(archive), integrity);
-    const { x: extract } = await import('tar');
-    const unpacked = join(unfinished, 'package');
-    await mkdir(unpacked);
-    await extract({
-      file: archive,
-      cwd: unpacked,
-      strip: 1,
-      filter: (path) => !LEFT_OUT.test(path),
-    });
-    // A concurrent build may have finished first, with identical content.
-    await rename(unpacked, kept).catch((error: unknown) => {
-      if (!isVersion(kept, version)) throw error;
-    });
-  } finally {
-    await rm(unfinished, { recursive: true, force: true });
+/** Returns a folder that contains `pin.files`. Rejects with ConfigError or FlashError. */
+export async function npmPackage(pin: PinnedPackage, log: (line: string) => void): Promise<string> {
+  const isValid = (folder: string): Promise<boolean> => hasPinnedFiles(folder, pin);
+  for (const modules of createRequire(import.meta.url).resolve.paths(pin.name) ?? []) {
+    if (await isValid(join(modules, pin.name))) return join(modules, pin.name);
   }
+  const folder = cachedPackageFolder(pin);
+  await ensureCached(folder, { isValid, write: (into) => unpack(pin, into, log) });
+  return folder;
 }
 
-/** Downloads with npm itself, which knows the user's registry, proxy and credentials. */
-async function pack(spec: string, folder: string): Promise<string> {
-  const args = ['pack', spec, '--pack-destination', folder, '--ignore-scripts', '--silent'];
-  await promisify(execFile)('npm', args, { cwd: CHECKOUT, timeout: TIMEOUT_MS }).catch(
-    (error: Error & { readonly stderr?: string; readonly code?: unknown }) => {
-      const why =
-        error.code === 'ENOENT'
-          ? 'there is no program npm here'
-          : lastLine(error.stderr) || 'npm pack failed';
-      throw new FlashError(
-        'unreachable',
-        `${spec} cannot be fetched: ${why}; a release for another kind of machine needs its runtime once from the npm ` +
-          'registry: connect this machine to the network (npm ping tells), or build on a machine of that kind',
-        { cause: error },
-      );
-    },
-  );
-  const [archive] = (await readdir(folder)).filter((file) => file.endsWith('.tgz'));
-  if (archive === undefined) throw new Error(`npm pack ${spec} has written no archive`);
-  return join(folder, archive);
+async function hasPinnedFiles(folder: string, { files }: PinnedPackage): Promise<boolean> {
+  for (const [path, sha256] of Object.entries(files)) {
+    if ((await sha256OfFile(join(folder, path)).catch(() => null)) !== sha256) return false;
+  }
+  return true;
 }
 
-function lastLine(text: string | undefined): string {
-  const lines = (text ?? '')
-    .split('\n')
-    .map((line) => line.replace(/^npm (?:ERR!|error)\s*/, '').trim());
-  return (
-    lines.find((line) => /^(?:code|network|request)\b/.test(line)) ??
-    lines.findLast((line) => line !== '') ??
-    ''
-  );
+/** The file name that `npm pack` gives the archive. */
+function archiveName({ name, version }: PinnedPackage): string {
+  return `${name.replace('@', '').replace('/', '-')}-${version}.tgz`;
 }
 
-function checkIntegrity(name: string, archive: Buffer, integrity: string): void {
-  const [algorithm = '', digest] = integrity.split('-', 2);
-  if (createHash(algorithm).update(archive).digest('base64') === digest) return;
-  throw configError(
-    name,
-    'what the registry gave is not what package-lock.json names: it was changed, or broken on its way',
-    'try again; if that does not help, ask whoever runs the registry that npm uses (npm config get registry)',
-  );
+/** Where a user without a network puts the archive. */
+function suppliedArchive(pin: PinnedPackage): string {
+  return join(cacheFolder(), 'npm', archiveName(pin));
+}
+
+async function unpack(
+  pin: PinnedPackage,
+  folder: string,
+  log: (line: string) => void,
+): Promise<void> {
+  const isSupplied = existsSync(suppliedArchive(pin));
+  const archive = isSupplied ? suppliedArchive(pin) : await download(pin, folder, log);
+  const actual = `sha512-${createHash('sha512')
+    .update(await readFile(archive))
+    .digest('base64')}`;
+  if (actual !== pin.integrity) {
+    const spec = `${pin.name}@${pin.version}`;
+    throw configError(
+      isSupplied ? archive : spec,
+      `the archive does not have the pinned hash (expected ${pin.integrity}, got ${actual})`,
+      isSupplied
+        ? `delete it, or replace it with the result of: npm pack ${spec}`
+        : 'the registry or a proxy serves a different file, so check: npm config get registry',
+    );
+  }
+  const { x: extract } = await import('tar');
+  const filter = (path: string): boolean => Object.hasOwn(pin.files, path.replace(/^[^/]+\//, ''));
+  extract({ file: archive, cwd: folder, strip: 1, filter, strict: true, sync: true });
+  if (!isSupplied) await rm(archive);
+  if (!(await hasPinnedFiles(folder, pin)))
+    throw new Error(`the files of ${pin.name} do not have the hashes in pins.ts`);
+}
+
+/** Runs npm in the user's folder, so that their registry, proxy and credentials apply. */
+async function download(
+  pin: PinnedPackage,
+  folder: string,
+  log: (line: string) => void,
+): Promise<string> {
+  const spec = `${pin.name}@${pin.version}`;
+  log(`fetching ${spec} with npm (only once)`);
+  const args = ['pack', spec, '--pack-destination', folder, ...PACK_OPTIONS];
+  await promisify(execFile)('npm', args, { timeout: TIMEOUT_MS }).catch((error: NpmError) => {
+    throw new FlashError(
+      'unreachable',
+      `${spec} cannot be fetched: ${reasonOf(error)}; it is needed once: connect to the npm ` +
+        `registry (test with: npm ping), or run "npm pack ${spec}" on another computer and copy ` +
+        `the result to ${suppliedArchive(pin)}`,
+      { cause: error },
+    );
+  });
+  return join(folder, archiveName(pin));
+}
+
+interface NpmError extends Error {
+  readonly stderr?: string;
+  readonly code?: unknown;
+  readonly killed?: boolean;
+}
+
+function reasonOf({ code, killed, stderr = '' }: NpmError): string {
+  if (code === 'ENOENT') return 'npm is not on the PATH';
+  if (killed) return `npm did not finish within ${TIMEOUT_MS / 60_000} minutes`;
+  const npmCode = /^npm (?:ERR!|error) code (\S+)/m.exec(stderr)?.[1];
+  return `npm failed with ${npmCode ?? (stderr.trim().split('\n')[0] || `exit code ${code}`)}`;
 }

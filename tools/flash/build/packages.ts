@@ -8,8 +8,7 @@ import { SUMS_FILE } from '../../../firmware/update/index.ts';
 import { writeAr } from '../release/ar.ts';
 import type { ReleaseTree } from '../release/tree.ts';
 import { type ArchiveEntry, tarGz, tarZst, withFolders } from './archive.ts';
-import { CHECKOUT } from './checkout.ts';
-import { isProgram } from './modes.ts';
+import { isProgram } from './layout.ts';
 
 export const PACKAGE_KINDS = ['deb', 'tar.gz'] as const;
 export type PackageKind = (typeof PACKAGE_KINDS)[number];
@@ -19,6 +18,8 @@ export type PackageKind = (typeof PACKAGE_KINDS)[number];
  */
 const DEB_FOLDER = 'usr/lib/roost/release';
 const DOC_FOLDER = 'usr/share/doc/roost';
+/** The checkout, or the folder of assets in the npm package. */
+const ROOT = join(import.meta.dirname, '../../..');
 const SCRIPTS = ['postinst', 'postrm', 'prerm'];
 
 export function packageName(
@@ -49,7 +50,7 @@ function entriesOf({ folder, files }: ReleaseTree, below: string): ArchiveEntry[
 async function deb(tree: ReleaseTree): Promise<Buffer> {
   const copyright = {
     path: `./${DOC_FOLDER}/copyright`,
-    content: join(CHECKOUT, 'LICENSE'),
+    content: join(ROOT, 'LICENSE'),
     isProgram: false,
   };
   const files = [...entriesOf(tree, `./${DEB_FOLDER}`), copyright];
@@ -82,7 +83,7 @@ async function controlEntries(
     { path: './md5sums', content: Buffer.from(sums.join('')), isProgram: false },
     ...SCRIPTS.map((name) => ({
       path: `./${name}`,
-      content: readFileSync(join(CHECKOUT, 'firmware/system/debian', name)),
+      content: readFileSync(join(ROOT, 'firmware/system/debian', name)),
       isProgram: true,
     })),
   ];

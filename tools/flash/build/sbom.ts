@@ -7,8 +7,6 @@ import type { Manifest } from '../../../firmware/update/index.ts';
 import { checkoutVersion } from './checkout.ts';
 import type { Part } from './parts.ts';
 
-export const SBOM_FILE = 'sbom.cdx.json';
-
 type CycloneDx = typeof import('@cyclonedx/cyclonedx-library');
 
 const EXPRESSION = /^\(?[\w.+-]+(?: (?:AND|OR|WITH) \(?[\w.+-]+\)?)+\)?$/;

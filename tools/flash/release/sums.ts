@@ -3,8 +3,9 @@
  * id derived from that list.
  */
 
-import type { ReleaseFile } from '../../../firmware/update/index.ts';
-import { sha256 } from '../../../firmware/update/index.ts';
+import { readdir } from 'node:fs/promises';
+import { join, relative } from 'node:path';
+import { type ReleaseFile, sha256, sha256OfFile } from '../../../firmware/update/index.ts';
 
 const LINE = /^([0-9a-f]{64}) {2}(.+)$/;
 /** The same rule as in the guard: no character that is special to a shell, tar or a terminal. */
@@ -13,6 +14,17 @@ const PATH = /^[A-Za-z0-9._+@-]+(?:\/[A-Za-z0-9._+@-]+)*$/;
 /** Whether a path is safe and stays inside the release's root. */
 export function isReleasePath(path: string): boolean {
   return PATH.test(path) && !path.split('/').some((part) => part === '.' || part === '..');
+}
+
+/** Hashes every file under a folder. */
+export async function hashFiles(folder: string): Promise<ReleaseFile[]> {
+  const files: ReleaseFile[] = [];
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+    const file = join(entry.parentPath, entry.name);
+    if (entry.isFile())
+      files.push({ path: relative(folder, file), sha256: await sha256OfFile(file) });
+  }
+  return files;
 }
 
 export function sumsText(files: readonly ReleaseFile[]): string {
