@@ -102,8 +102,9 @@ describe('a member as a service', () => {
     expect(health().radio).toBe('up');
     member.setBoard(false);
     expect(health().body).toBe('lost');
+    member.setBoard(false);
     member.setBoard(true);
-    expect(health().body).toBe('ok');
+    expect(health()).toMatchObject({ body: 'ok', losses: '1' });
     member.close();
   });
 

@@ -1,7 +1,7 @@
 /** A program that connects by itself can always get back to its robot or pad. */
 
 import { spawnSync } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -12,7 +12,7 @@ import { HandTime } from '../hand-time.ts';
 
 const folder = scratchFolder();
 
-async function openLink(path: string) {
+async function openLink(path: string, group?: string) {
   const time = new HandTime();
   const events: string[] = [];
   const link = await SocketLink.open(
@@ -23,6 +23,7 @@ async function openLink(path: string) {
       onBytes: (chunk) => events.push(Buffer.from(chunk).toString()),
       onDown: () => events.push('down'),
     },
+    group,
   );
   onTestFinished(() => link.close());
   /** Connects a program that sends one letter, and waits until the link has reacted. */
@@ -61,4 +62,12 @@ test('the socket file of a killed process is replaced', async () => {
   const { events, startProgram } = await openLink(path);
   await startProgram('a');
   expect(events).toEqual(['up', 'a']);
+});
+
+test('a group may connect, and a missing group leaves no socket behind', async () => {
+  const path = join(folder, 'shared.sock');
+  await expect(openLink(path, 'no-such-group')).rejects.toThrow(/groupadd --system no-such-group/);
+  expect(existsSync(path)).toBe(false);
+  await openLink(path, spawnSync('id', ['-gn'], { encoding: 'utf8' }).stdout.trim());
+  expect(statSync(path).mode & 0o777).toBe(0o660);
 });

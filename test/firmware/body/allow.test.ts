@@ -1,0 +1,158 @@
+/** What the swarm file may grant, and what a board receives for it. */
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { PRIVILEGED_GROUPS, PROTECTED_FOLDERS } from '../../../firmware/body/allow.ts';
+import { dataFolder } from '../../../firmware/body/data-folder.ts';
+import { loadSwarm } from '../../../firmware/config/index.ts';
+import { accessFiles, accessVariables, assertDeployable } from '../../../tools/flash/access.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { SEED } from '../../support/seed.ts';
+
+const folder = scratchFolder();
+
+function load(board: unknown, robots: unknown = [{ id: 'r1', board }]) {
+  const file = join(folder, 'swarm.yaml');
+  const swarm = { swarm: 'farm', zone: 'main', key: { env: 'KEY' }, radio: { mqtt: 'mqtt://hub' } };
+  writeFileSync(file, JSON.stringify({ ...swarm, robots, pads: [{ id: 'p1', board: 'virtual' }] }));
+  return loadSwarm(file, { env: {} });
+}
+
+const allowing = (allow: object) => load({ program: ['python3', './drive.py'], allow });
+
+function textOf(config: ReturnType<typeof load>, name = 'roost-access.list', id = 'r1'): string {
+  return String(accessFiles(config, id).find(({ path }) => path === name)?.content);
+}
+
+/** Seeded strings made of `parts`. */
+function* randomStrings(parts: readonly string[], count: number): Generator<string> {
+  let state = SEED;
+  const below = (limit: number) => {
+    state = (Math.imul(state, 1103515245) + 12345) >>> 0;
+    return (state >>> 16) % limit;
+  };
+  for (let i = 0; i < count; i += 1)
+    yield Array.from({ length: 1 + below(4) }, () => parts[below(parts.length)]).join('');
+}
+
+describe('allow', () => {
+  test('becomes a list without duplicates, with the id filled in', () => {
+    const config = allowing({
+      devices: ['can', 'netlink', 'spi', 'i2c', '/dev/lidar-%id'],
+      groups: ['lp'],
+      folders: ['/srv//my maps/%id/'],
+    });
+    expect(textOf(config).split('\n')).toEqual([
+      ...['body program', 'command python3', 'group lp', 'family AF_CAN', 'family AF_NETLINK'],
+      ...['class 153', 'optional-group spi', 'device /dev/lidar-r1', 'folder /srv/my maps/r1', ''],
+    ]);
+  });
+
+  test.each([
+    [{ devices: ['webcam'] }, /swarm\.yaml:1:\d+.*one of audio, bluetooth, camera/],
+    [{ devices: ['/dev/../etc/shadow'] }, /such as \/dev\/lidar/],
+    [{ devices: ['/dev/mem'] }, /write gpiomem/],
+    [{ groups: ['video\nUser=root'] }, /name of a group/],
+    [{ groups: ['0'] }, /name of a group/],
+    [{ groups: ['disk'] }, /control of the whole board/],
+    [{ folders: ['maps'] }, /absolute path/],
+    [{ folders: ['/srv/a" "/opt'] }, /without quotes/],
+    [{ folders: ['/srv/%h'] }, /percent signs/],
+    [{ folders: ['/'] }, /cannot be granted/],
+    [{ folders: ['/opt'] }, /\/opt\/roost belongs to Roost/],
+    [{ folders: ['/srv/../etc/roost'] }, /\/etc belongs to/],
+    [{ folders: ['/home/pi/maps'] }, /cannot see \/home/],
+    [{ folders: ['/srv/a/b', '/srv/a'] }, /\/srv\/a already includes/],
+    [{ device: ['camera'] }, /devices/],
+  ])('refuses %j', (allow, message) => {
+    expect(() => allowing(allow)).toThrow(message);
+  });
+
+  test('accepts the neighbours of protected folders', () => {
+    expect(() => allowing({ folders: ['/opt/rooster', '/var/lib/maps'] })).not.toThrow();
+  });
+
+  test('an accepted folder is one plain line outside the protected folders', () => {
+    const parts = [
+      '/srv',
+      '/a b',
+      '/opt',
+      '/roost',
+      '/etc',
+      '/..',
+      '/.',
+      '/',
+      '\n',
+      '"',
+      '%',
+      '\\',
+    ];
+    const accepted = [...randomStrings(parts, 300)].flatMap((path) => {
+      try {
+        return textOf(allowing({ folders: [path] })).replace(/^.*\n.*\n/, '');
+      } catch {
+        return [];
+      }
+    });
+    expect(accepted.length).toBeGreaterThan(10);
+    for (const line of accepted) {
+      expect(line).toMatch(/^folder (\/[a-z ]+)+\n$/);
+      expect(line).not.toMatch(/^folder \/(opt\n|(etc|opt\/roost)[/\n])/);
+    }
+  });
+
+  test('the guard protects the same folders and groups', () => {
+    const guard = readFileSync('firmware/system/guard/access.sh', 'utf8');
+    expect(guard).toContain(`PROTECTED_FOLDERS='${PROTECTED_FOLDERS.join(' ')}'`);
+    expect(guard).toContain(`PRIVILEGED_GROUPS='${PRIVILEGED_GROUPS.join(' ')}'`);
+  });
+});
+
+describe('a board', () => {
+  test('gets nothing for a built-in body', () => {
+    expect([accessFiles(load('virtual'), 'r1'), accessVariables(load('virtual'), 'r1')]).toEqual([
+      [],
+      {},
+    ]);
+  });
+
+  test('of identical robots gets their grants', () => {
+    const board = { program: ['python3', '-u', '/opt/rover/drive.py'], allow: { groups: ['lp'] } };
+    expect(textOf(load(null, { count: 2, board }), undefined, 'robot')).toBe(
+      'body program\ncommand python3\nscript /opt/rover/drive.py\ngroup lp\n',
+    );
+  });
+
+  test('finds a relative socket below /etc/roost', () => {
+    expect(textOf(load({ socket: './run/%id.sock', group: 'rover' }))).toBe(
+      'body socket\nsocket /etc/roost/run/r1.sock\nsocket-group rover\n',
+    );
+  });
+
+  test('passes the words of run unchanged', () => {
+    const words = [
+      ...randomStrings(['a', ' b', "'", '"', 'x$PATH', '`id`', '\\', '\nc', ';*'], 50),
+    ];
+    const script = textOf(load({ own: true, run: ['printf', '%s\\0', ...words] }), 'roost-run.sh');
+    const printed = execFileSync('sh', ['-c', script], { encoding: 'utf8' });
+    expect(printed.split('\0')).toEqual([...words, '']);
+  });
+
+  test.each([
+    ['r1', 'own', undefined, /own without run.*run: \[node/],
+    ['r1', { socket: 'a\nfolder /srv' }, undefined, /control character/],
+    ['robot', null, { count: 2, board: { own: true, run: ['node'] } }, /fixed id/],
+  ])('is refused for %s with %j %j', (id, board, robots, message) => {
+    const config = load(board, robots);
+    expect(() => assertDeployable(config, id)).toThrow(message);
+  });
+});
+
+test('the data folder is below the state folder, unless ROOST_DATA names one', () => {
+  const state = join(folder, 'state');
+  expect(dataFolder({ state }, 'r1', {})).toBe(join(state, 'data/r1'));
+  expect(statSync(state).mode & 0o777).toBe(0o700);
+  expect(dataFolder({ state }, 'r1', { ROOST_DATA: folder })).toBe(folder);
+});

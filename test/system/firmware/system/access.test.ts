@@ -1,0 +1,170 @@
+/** The guard's handling of a user's program and its grants, on a board that is a folder. */
+
+import { execFileSync } from 'node:child_process';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { RELEASES } from '../../../released/releases.ts';
+import { etcTar, GuardBoard, makeFakeRelease, tarOf } from '../../../support/guard-board.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+const scratch = scratchFolder();
+const releases = mkdtempSync(join(scratch, 'releases-'));
+const release = makeFakeRelease(releases);
+const DROP_INS = 'etc/systemd/system/roost-robot.service.d';
+
+const newBoard = () => new GuardBoard(mkdtempSync(join(scratch, 'board-')));
+const listing = (list: string, more = {}) =>
+  etcTar({ more: { 'roost-access.list': `${list}\n`, ...more } });
+
+function put(board: GuardBoard, path: string, content = '', mode = 0o755): void {
+  mkdirSync(dirname(join(board.root, path)), { recursive: true });
+  writeFileSync(join(board.root, path), content, { mode });
+}
+
+/** The directives that systemd would read through the drop-in's link. */
+function grants(board: GuardBoard): string[] {
+  const file = join(board.root, readlinkSync(join(board.root, DROP_INS, '10-roost-access.conf')));
+  return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(2, -1) : [];
+}
+
+describe('before the switch', () => {
+  const board = newBoard();
+  const deploy = (list: string, more = {}) =>
+    board.slots(['deploy', release.id, '--etc'], listing(list, more));
+  const written = (number: string, path: string) =>
+    join(board.root, 'opt/roost/deployments', number.trim(), 'etc', path);
+
+  beforeAll(() => {
+    board.must(['bootstrap']);
+    board.must(['receive', release.id], tarOf(release.folder));
+    for (const path of ['srv/my maps/a', 'srv/a"b/a', 'home/pi/drive.py', 'dev/sda'])
+      put(board, path);
+    symlinkSync('../opt', join(board.root, 'srv/keys'));
+    symlinkSync('my maps', join(board.root, 'srv/maps'));
+    symlinkSync('../home/pi', join(board.root, 'srv/rover'));
+  });
+
+  test.each([
+    ['group no-such-group', /no group no-such-group.*groupadd/],
+    ['socket-group root', /control of the whole board/],
+    ['group lp User=root', /invalid line/],
+    ['folder /srv/none', /no folder \/srv\/none.*install -d/],
+    ['folder /srv/keys', /would open \/opt\/roost/],
+    ['folder /srv/rover', /would open \/home/],
+    ['folder /srv/a"b', /has quotes/],
+    ['device /dev/lidar', /no device \/dev\/lidar/],
+    ['device /dev/sda', /not a character device/],
+    ['class 1', /invalid line/],
+    ['family AF_PACKET', /invalid line/],
+    ['User=root', /invalid line/],
+    ['command python9', /no command python9/],
+    ['command ./drive', /missing or not executable/],
+    ['script /home/pi/drive.py', /cannot see \/home.*relative path/],
+    ['script /srv/rover/drive.py', /cannot see \/home/],
+    ['script /opt/rover/drive.py', /no file \/opt\/rover\/drive\.py/],
+    ['socket /tmp/r1.sock', /write socket: \.\/run\/%id\.sock/],
+    ['socket /etc/roost/swarm.key', /in the way of the socket/],
+  ])('refuses %s', (line, message) => {
+    const { code, stderr } = deploy(line);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(message)]);
+    expect(readdirSync(join(board.root, 'opt/roost/deployments'))).toEqual([]);
+  });
+
+  test('only the list decides what the drop-in contains', () => {
+    const list = 'optional-group no-such-group\ngroup lp\nclass 81\nfolder /srv/maps\ncommand sh';
+    const { stdout } = deploy(list, { 'roost-access.conf': '[Service]\nUser=root\n' });
+    expect(readFileSync(written(stdout, 'roost-access.conf'), 'utf8').split('\n').slice(1)).toEqual(
+      [
+        ...['[Service]', 'SupplementaryGroups=lp', 'DeviceAllow=char-81 rw'],
+        ...['ReadWritePaths="-/srv/my maps"', ''],
+      ],
+    );
+  });
+
+  test('a socket inside the deployment becomes a link into /run/roost', () => {
+    const { stdout } = deploy('socket /etc/roost/run/r1.sock');
+    expect(readlinkSync(written(stdout, 'run/r1.sock'))).toBe('/run/roost/r1.sock');
+  });
+
+  test("what an operator's drop-in has made work is still accepted", () => {
+    put(board, `${DROP_INS}/override.conf`, '[Service]\nProtectHome=no\n');
+    expect(deploy('script /home/pi/drive.py\nsocket /home/pi/r1.sock').code).toBe(0);
+  });
+});
+
+test.each(RELEASES)('the guard of $name rolls grants back and forth', (earlier) => {
+  const board = newBoard();
+  onTestFinished(() => board.powerCut());
+  execFileSync('tar', ['-x', '-C', board.root], { input: earlier.unpacked('board.tar.br') });
+  const oldGuard = join(board.root, 'old-guard');
+  execFileSync('cp', ['-RL', join(board.root, 'opt/roost/guard'), oldGuard]);
+  board.boot();
+  board.waitForMember();
+  board.must(['receive', release.id], tarOf(release.folder));
+  const newGuard = join(release.folder, 'guard/slots');
+  const { stdout } = board.run([newGuard, 'deploy', release.id, '--etc'], listing('family AF_CAN'));
+  expect(grants(board)).toEqual([]);
+  board.must(['try', stdout.trim()]);
+  expect(grants(board)).toEqual(['RestrictAddressFamilies=AF_CAN']);
+  board.run([join(oldGuard, 'slots'), 'rollback']);
+  expect(grants(board)).toEqual([]);
+  board.run([join(oldGuard, 'slots'), 'rollback']);
+  expect(grants(board)).toEqual(['RestrictAddressFamilies=AF_CAN']);
+
+  board.must(['remove']);
+  expect(existsSync(join(board.root, DROP_INS))).toBe(false);
+  board.must(['bootstrap']);
+  expect(grants(board)).toEqual(['RestrictAddressFamilies=AF_CAN']);
+});
+
+describe('the trial of a program', () => {
+  const TRACEBACK = `program: Traceback (most recent call last):
+program: NameError: name 'motors' is not defined
+program: cleaning up
+fault: python3 ./drive.py has ended (exit code 1)`;
+
+  /** Tries a member whose health file has `lines`, which may use the counter $n. */
+  function resultWith(lines: string, kind: string, env: Record<string, string> = {}): string {
+    const member = `#!/bin/sh
+[ "$1" != check ] || exit 0
+mkdir -p "$ROOST_ROOT/run/roost" && cd "$ROOST_ROOT/run/roost"
+for n in $(seq 3000); do printf '%s\\n' pid=$$ store=ok ${lines} >new; mv new health; sleep 0.1; done
+`;
+    const { id, folder } = makeFakeRelease(releases, { files: { 'bin/roost': member } });
+    const board = newBoard();
+    onTestFinished(() => board.powerCut());
+    put(board, 'tools/journalctl', `#!/bin/sh\ncat <<'END'\n${TRACEBACK}\nEND\n`);
+    Object.assign(board.env, env, { PATH: `${board.root}/tools:${board.environment().PATH}` });
+    board.must(['bootstrap']);
+    board.must(['receive', id], tarOf(folder));
+    const number = board.must(['deploy', id, '--etc'], listing(`body ${kind}`));
+    const wait = kind === 'socket' ? '60' : '4';
+    board.slots(['try', number, '--wait', wait, '--need', 'store=ok']);
+    return board.must(['result']);
+  }
+
+  test('fails with its exception if it does not answer, whatever --need says', () => {
+    expect(resultWith('body=lost', 'program')).toMatch(
+      /^rolled-back 1 .*; its last error: NameError: name 'motors' is not defined$/,
+    );
+  });
+
+  test('fails if it keeps restarting between two looks', () => {
+    expect(resultWith('body=ok losses=$n', 'program', { ROOST_STAY_S: '2' })).toMatch(/^rolled/);
+  });
+
+  test('behind a socket can be waived, for a new card', () => {
+    expect(resultWith('body=lost', 'socket')).toBe('good 1');
+  });
+});
