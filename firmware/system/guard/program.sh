@@ -18,7 +18,8 @@ take_program() {
   program_paths "$sent" | sort >"$UNFINISHED/listed"
   unlisted=$(find "$sent" -type f ! -path "$sent/program.list" -printf '%P\n' | sort | comm -23 - "$UNFINISHED/listed" | head -n 3)
   [ -z "$unlisted" ] || refuse_deployment "the program has files that program.list does not name: $(plain "$unlisted")"
-  program_paths "$UNFINISHED/etc" | in_folder "$UNFINISHED/etc" rm -f --
+  if [ -f "$UNFINISHED/etc/program.list" ]; then program_paths "$UNFINISHED/etc"; else copied_by_hand; fi |
+    in_folder "$UNFINISHED/etc" rm -f --
   rm -f "$UNFINISHED/etc/program.list"
   find "$UNFINISHED/etc" -mindepth 1 -type d -empty -delete
   while IFS= read -r path; do
@@ -28,6 +29,22 @@ take_program() {
   done <"$UNFINISHED/listed"
   cp -R "$sent/." "$UNFINISHED/etc" || refuse_deployment 'the program does not fit next to the configuration'
   rm -rf "$sent" "$UNFINISHED/listed"
+}
+
+# The listed paths that an operator copied into a deployment without a program.list, as earlier releases required. These
+# are the public files that the swarm file does not name.
+copied_by_hand() {
+  grep -aEo '[fF]ile"?: *["'\'']?[^]"'\'' ,}#]+' "$UNFINISHED/etc/swarm.yaml" |
+    sed -E 's/^[^:]*: *["'\'']?(\.\/)?//; s/%id/*/g' >"$UNFINISHED/named"
+  while IFS= read -r path; do
+    [ -n "$(find "$UNFINISHED/etc/$path" -maxdepth 0 -type f -perm -004 2>/dev/null)" ] || continue
+    while IFS= read -r named; do
+      # shellcheck disable=SC2254 # A pattern.
+      case $path in $named) continue 2 ;; esac
+    done <"$UNFINISHED/named"
+    printf '%s\n' "$path"
+  done <"$UNFINISHED/listed"
+  rm "$UNFINISHED/named"
 }
 
 # Adds the listed files that were not sent, and verifies all of them.
@@ -54,13 +71,14 @@ check_program_list() {
   [ -z "$reserved" ] || refuse_deployment "$(plain "$reserved") cannot be part of a program"
 }
 
-# The member may read its program, but not change it.
+# The member may read its program, but not change it. With --keep-etc a file may have been deleted by hand, which must not
+# block a new release.
 set_program_modes() {
   [ -f "$1/program.list" ] || return 0
-  program_paths "$1" | in_folder "$1" chmod 644 --
-  sed -n 's/^.\{65\}\*//p' "$1/program.list" | in_folder "$1" chmod 755 --
   chmod 644 "$1/program.list"
-  [ "$(id -u)" != 0 ] || program_paths "$1" | in_folder "$1" chown 0:0 --
+  program_paths "$1" | in_folder "$1" chmod -f 644 -- || true
+  sed -n 's/^.\{65\}\*//p' "$1/program.list" | in_folder "$1" chmod -f 755 -- || true
+  [ "$(id -u)" != 0 ] || program_paths "$1" | in_folder "$1" chown -f 0:0 -- || true
 }
 
 # Links the deployment's venv, which the units put first on the PATH, to a virtual environment with its requirements.
