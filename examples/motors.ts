@@ -1,4 +1,4 @@
-/** A robot that is only computed, and lives fast: put yours in its place. */
+/** A simulated robot that runs faster than real time. Replace it with your hardware. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -18,6 +18,7 @@ import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
 import type { Launched } from './launch.ts';
+import { runCommandOf } from './run-command.ts';
 
 export interface Choice {
   readonly here: readonly Launched[];
@@ -102,7 +103,16 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
   const { roster, anonymous, state, radio } = config;
   const options = ['-c', pathArgument(file), ...set.flatMap((text) => ['--set', text])];
   const named = (role: Launched['role'], id: string): Candidate => {
-    return { id, role, slot: id, config, args: idWithOptions(id, options), lock: [state, id] };
+    const args = idWithOptions(id, options);
+    return {
+      id,
+      role,
+      slot: id,
+      config,
+      args,
+      run: runCommandOf(config, id, set),
+      lock: [state, id],
+    };
   };
   /**
    * Each identical robot gets its own state folder and draws its own slot
@@ -189,6 +199,8 @@ async function obstacle(
   const board = candidate.config.boards.get(candidate.slot)!;
   const problem = bodyOf(board).startProblem?.(board);
   if (problem) return problem.message;
+  if (board.kind === 'own' && candidate.config.anonymous)
+    return 'joinSwarm needs a fixed id, which identical robots do not have; list the robots by id, or use board: { program: [...] }';
   for (const { what, path, shown, standIn } of portsOf(candidate)) {
     if (path === PINS) {
       if (!machine.hasPins) return 'the board is a Raspberry Pi, and this machine is none';

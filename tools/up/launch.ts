@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shownPath } from '../../firmware/config/index.ts';
+import { type RunCommand, spawnRunCommand, startFailure, uncaughtError } from './run-command.ts';
 import type { Member, MemberProcess, ProcessExit } from './supervisor.ts';
 
 export interface Launched extends Member {
@@ -11,14 +12,20 @@ export interface Launched extends Member {
   readonly args: readonly string[];
   /** Added to the environment of this process. */
   readonly env?: NodeJS.ProcessEnv;
+  /** The user's program, which is started instead of `roost robot` or `roost pad`. */
+  readonly run?: RunCommand | null;
 }
 
-/**
- * `main` is the script that runs a member. Each member gets a new log file in `folder`, which
- * restarts append to.
- */
+interface EntryPoints {
+  /** The script that runs a member. */
+  readonly main: string;
+  /** The package `roost`, for `run` commands. */
+  readonly library: URL;
+}
+
+/** Each member gets a new log file in `folder`, which restarts append to. */
 export function launcher(
-  main: string,
+  { main, library }: EntryPoints,
   folder: string,
   members: readonly Launched[],
 ): (member: Launched) => MemberProcess {
@@ -30,14 +37,19 @@ export function launcher(
     // A separate process group lets Ctrl-C reach only this process, which stops the members
     // gracefully. The IPC channel tells a member if this process dies. Members write their logs
     // directly, so they never wait for a reader.
-    const child = spawn(process.execPath, [main, member.role, ...member.args], {
-      stdio: ['ignore', 'ignore', log, 'ipc'],
-      detached: true,
-      env: { ...process.env, ...member.env },
-    });
+    const { run } = member;
+    const child = run
+      ? spawnRunCommand(run, library, log)
+      : spawn(process.execPath, [main, member.role, ...member.args], {
+          stdio: ['ignore', 'ignore', log, 'ipc'],
+          detached: true,
+          env: { ...process.env, ...member.env },
+        });
     closeSync(log);
     const gone = new Promise<ProcessExit>((resolve) => {
-      child.once('error', ({ message }) => resolve({ isGraceful: false, why: message }));
+      child.once('error', (error) =>
+        resolve({ isGraceful: false, why: run ? startFailure(run, error) : error.message }),
+      );
       child.once('exit', (code, signal) => {
         const lastMessage = lastLogMessage(logOf(member));
         const why = signal === null ? lastMessage : `killed by ${signal}`;
@@ -60,7 +72,8 @@ function lastLogMessage(path: string): string | null {
   const end = Buffer.alloc(END_BYTES);
   const length = readSync(log, end, 0, END_BYTES, Math.max(0, fstatSync(log).size - END_BYTES));
   closeSync(log);
-  const line = end.toString('utf8', 0, length).trimEnd().split('\n').at(-1)!;
+  const lines = end.toString('utf8', 0, length).trimEnd().split('\n');
+  const line = uncaughtError(lines) ?? lines.at(-1)!;
   try {
     return String(JSON.parse(line).msg);
   } catch {

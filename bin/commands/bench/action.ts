@@ -51,7 +51,7 @@ export async function run(options: BenchOptions): Promise<void> {
   const config = loadSwarm(options.config, { set: options.set, member: id });
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
   const board = config.boards.get(id)!;
-  const isProgram = role === 'robot' && (board.kind === 'program' || board.kind === 'socket');
+  const isProgram = role === 'robot' && ['program', 'socket', 'own'].includes(board.kind);
   const line = options.args.join(' ');
   if (isProgram && line !== '')
     throw new ExitError(
@@ -73,9 +73,17 @@ export async function run(options: BenchOptions): Promise<void> {
   const closers: (() => unknown)[] = [() => identity.release()];
   const work = async (): Promise<ExitCode> => {
     if (wired === null) {
-      const { check = false, json = false } = options;
+      const { set, check = false, json = false } = options;
       const onEnd = (close: () => unknown) => void closers.push(close);
-      return await benchProgram({ id, config, board: board as ProgramBoard, check, json, onEnd });
+      return await benchProgram({
+        id,
+        config,
+        set,
+        board: board as ProgramBoard,
+        check,
+        json,
+        onEnd,
+      });
     }
     const bench = await openBench(
       { id, role, board: wired, config, isSure: options.yes ?? false },

@@ -2,11 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import type { RobotOrder } from '../../../hardware/program/messages.ts';
-import {
-  type HarnessOptions,
-  ProgramHarness,
-  START_MS,
-} from '../../../tools/bench/trial/harness.ts';
+import { type HarnessOptions, ProgramHarness } from '../../../tools/bench/trial/harness.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
 
 interface ManualTestOptions
@@ -42,7 +38,7 @@ export async function runManualTest(
   onOpen(() => trial.close());
   await trial.open();
   // Commands sent before the first report would be lost. A failed start is already shown.
-  await trial.until(() => trial.dockState !== null, START_MS).catch(() => {});
+  await trial.until(() => trial.dockState !== null, trial.startMs).catch(() => {});
   say('approach, leave, stop, wait, work and report are told to the program; help, quit');
   let code: ExitCode = EXIT.done;
   for await (const line of createInterface({ input, terminal: false })) {

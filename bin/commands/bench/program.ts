@@ -1,23 +1,32 @@
 /** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
-import { withKeysHidden } from '../../../firmware/body/index.ts';
+import { dataFolder, withKeysHidden } from '../../../firmware/body/index.ts';
 import type {
+  OwnBoardConfig,
   ProgramBoardConfig,
   SocketBoardConfig,
   SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
+import { benchLink } from '../../../firmware/library/index.ts';
 import { SocketPathError } from '../../../hardware/program/socket-path.ts';
 import { isCorridor } from '../../../src/protocol/index.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
+import type { HarnessOptions } from '../../../tools/bench/trial/harness.ts';
+import { createBenchSocket, runLauncher } from '../../../tools/bench/trial/library-program.ts';
+import { runCommandOf } from '../../../tools/up/run-command.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { LIBRARY_URL } from '../../library-location.ts';
+import { say as notify } from '../../terminal/say.ts';
 import { runManualTest } from './manual-test.ts';
 
-export type ProgramBoard = ProgramBoardConfig | SocketBoardConfig;
+export type ProgramBoard = ProgramBoardConfig | SocketBoardConfig | OwnBoardConfig;
 
 interface Options {
   readonly id: string;
   readonly config: SwarmConfig;
+  /** The overrides with which `config` was loaded. */
+  readonly set: readonly string[];
   readonly board: ProgramBoard;
   readonly check: boolean;
   readonly json: boolean;
@@ -31,7 +40,7 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
   const pads = roster.pads.filter((_, pad) => !isCorridor(roster, pad)).map((pad) => pad.id);
   const clock = monotonicClock();
   const context = {
-    connection: await withKeysHidden(board, config),
+    ...(board.kind === 'own' ? libraryConnection(options) : await lineConnection(board, options)),
     ports: { clock, makeTimer: (fire: () => void) => clockTimer(clock, fire) },
     leaveMs: board.leaveMs ?? config.leaveMs,
   };
@@ -47,6 +56,7 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
     checkProgram({
       ...context,
       pad: pads[0]!,
+      onOpen: onEnd,
       say: json ? () => {} : say,
       onStderr: (line) => void process.stderr.write(`${id}: ${line}\n`),
     }),
@@ -55,4 +65,29 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
   else if (mistakes.length === 0) say(`${id} does all that a swarm needs`);
   else say(['', `${id} has to mend:`, ...mistakes.map((mistake) => `- ${mistake}`)].join('\n'));
   return mistakes.length === 0 ? EXIT.done : EXIT.timeout;
+}
+
+function libraryConnection({
+  id,
+  config,
+  set,
+  onEnd,
+}: Options): Pick<HarnessOptions, 'connection' | 'library'> {
+  const { connection, remove } = createBenchSocket(benchLink(config, id));
+  onEnd(remove);
+  const run = runCommandOf(config, id, set);
+  if (run === null)
+    notify(
+      `start the program of ${id} now: its joinSwarm connects to this bench instead of the swarm`,
+    );
+  return { connection, library: { launch: run && runLauncher(run, LIBRARY_URL) } };
+}
+
+async function lineConnection(
+  board: ProgramBoardConfig | SocketBoardConfig,
+  { id, config }: Options,
+): Promise<Pick<HarnessOptions, 'connection'>> {
+  const connection =
+    board.kind === 'program' ? { ...board, dataFolder: dataFolder(config, id) } : board;
+  return { connection: await withKeysHidden(connection, config) };
 }

@@ -16,8 +16,8 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
-import { exampleFile } from './example-file.ts';
 import { type NewSwarm, swarmFileText } from './new-swarm.ts';
+import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
   readonly folder: string;
@@ -34,9 +34,6 @@ type Plan = Omit<NewSwarm, 'swarm'>;
 type NewFile = [path: string, write: (path: string) => void];
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
-
-/** The starting point for the user's own program. */
-const PROGRAM_FILES = ['drive.py', 'motors.py'];
 
 const OPEN_BROKER = 'mqtt://localhost:1883';
 const SECURE_BROKER = 'mqtts://localhost:8883';
@@ -58,7 +55,8 @@ function newSwarm(
   { folder, swarm, broker, ...rest }: Omit<Options, 'config' | 'mosquitto'>,
   mosquitto: string | null,
 ): void {
-  if (rest.speed !== undefined && rest.board !== 'virtual' && rest.board !== 'program') {
+  const own = ownProgramOf(rest.board);
+  if (rest.speed !== undefined && rest.board !== 'virtual' && own === null) {
     const hint = 'leave out --speed or --board';
     throw new ExitError(`--speed is for robots that are only computed; ${hint}`, EXIT.usage);
   }
@@ -79,11 +77,8 @@ function newSwarm(
     ...boardFiles(options).map(
       ([name, text]): NewFile => [join(folder, 'boards', name), writeNew(text)],
     ),
-    ...(options.board === 'program' ? PROGRAM_FILES : []).map(
-      (name): NewFile => [
-        join(folder, name),
-        writeNew(() => readFileSync(exampleFile(name), 'utf8')),
-      ],
+    ...(own ? programFilesOf(own, folder) : []).map(
+      ([name, text]): NewFile => [join(folder, name), writeNew(text)],
     ),
   ];
   const existing = files.map(([path]) => path).filter((path) => existsSync(path));
@@ -98,17 +93,19 @@ function newSwarm(
   writeAll(folder, files);
   const [swarmFile] = files[0]!;
   const config = loadSwarm(swarmFile, { env: {} });
-  const ignored = ignoreSecrets(folder);
+  const ignored = ignoreSecrets(folder, options.board === 'typescript' ? ['node_modules/'] : []);
   say(`wrote ${[...files.map(([path]) => path), ...(ignored ? [ignored] : [])].join(', ')}`);
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
-  process.stdout.write(nextCommands(swarmFile, options));
+  process.stdout.write(
+    own ? programSteps(swarmFile, own, options) : nextCommands(swarmFile, options),
+  );
 }
 
 /**
  * A board file for each member, since each is calibrated separately, and the schemas for editors.
  */
 function boardFiles({ board, robots, pads, guard }: Plan) {
-  if (board === 'virtual' || board === 'program') return [];
+  if (board === 'virtual' || ownProgramOf(board)) return [];
   const copyOf = (name: string) => () => readFileSync(shippedBoardFile(name), 'utf8');
   const members = (letter: string, count: number, name: string) =>
     Array.from({ length: count }, (_, index): [string, () => string] => [
@@ -164,22 +161,40 @@ function nextCommands(swarmFile: string, { board, speed }: Plan): string {
   const isSlow = board === 'virtual' && speed === undefined;
   return withInvokedCommand(
     [
-      board === 'virtual' || board === 'program'
+      board === 'virtual'
         ? 'Next, start the swarm:'
         : 'Next, start the members whose boards are at this machine:',
       `  roost up${config}`,
       ...(isSlow
         ? ['Its robots live as slowly as real ones; with --speed 600 they charge at once.']
         : []),
-      ...(board === 'program'
-        ? [
-            'r1 is driven by drive.py; put your own robot into motors.py, and see whether it does all right:',
-            `  roost bench r1 --check${config}`,
-          ]
-        : []),
       'To look at the file, and at this machine:',
       `  roost check${config}`,
       `  roost doctor${config}`,
+      '',
+    ].join('\n'),
+  );
+}
+
+function programSteps(
+  swarmFile: string,
+  { main, motors }: OwnProgram,
+  { radio, broker }: Plan,
+): string {
+  const config = onFile(swarmFile);
+  const isLocal = radio === 'mqtt' && /^(?:localhost|127\.|\[::1\])/.test(new URL(broker).hostname);
+  return withInvokedCommand(
+    [
+      `${main} drives r1. Its robot is simulated until you put your hardware into ${motors}.`,
+      'Next, validate the swarm file, and test the program:',
+      `  roost check${config}`,
+      `  roost bench r1 --check${config}`,
+      'Run the swarm on this machine:',
+      `  roost up${config}`,
+      isLocal
+        ? 'Replace localhost in the swarm file with a broker that the robot can reach, and deploy:'
+        : "Deploy the program to the robot's board:",
+      `  roost flash r1 --ssh pi@r1.local${config}`,
       '',
     ].join('\n'),
   );
@@ -192,11 +207,11 @@ const GITIGNORE_LINES = ['*.key', '*.master', '*.password', '*.passwd', 'state/'
 /**
  * Adds missing lines to the folder's .gitignore. Returns its path, or null if none were missing.
  */
-function ignoreSecrets(folder: string): string | null {
+function ignoreSecrets(folder: string, more: readonly string[]): string | null {
   const path = join(folder, '.gitignore');
   const present = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const known = present.split(/\r?\n/).map((line) => line.trim());
-  const missing = GITIGNORE_LINES.filter((line) => !known.includes(line));
+  const missing = [...GITIGNORE_LINES, ...more].filter((line) => !known.includes(line));
   if (missing.length === 0) return null;
   const gap = present === '' ? '' : present.endsWith('\n') ? '\n' : '\n\n';
   writeFileSync(path, `${gap}${[GITIGNORE_HEADER, ...missing].join('\n')}\n`, { flag: 'a' });

@@ -11,6 +11,7 @@ import {
   selectorOf,
 } from '../../../firmware/config/choices.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
+import { ownProgramOf } from './own-program.ts';
 
 export interface NewSwarm {
   readonly swarm: string;
@@ -29,7 +30,7 @@ export interface NewSwarm {
   readonly speed?: number | undefined;
 }
 
-export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program'] as const;
+export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program', 'typescript'] as const;
 type NewBoard = (typeof NEW_BOARDS)[number];
 
 type NewRadio = 'mqtt' | ModuleName;
@@ -46,12 +47,14 @@ export function swarmFileText(plan: NewSwarm): string {
   const gateway = guard === 'robots' ? 'r1' : 'p1';
   const url = JSON.stringify(broker);
   const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
+  const own = ownProgramOf(board);
   const robotBoard = (number: number): string => {
-    if (board === 'program') return number === 1 ? PROGRAM_BOARD : computed(speed ?? DEMO_SPEED);
+    if (own && number === 1) return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS} }`;
+    if (own) return computed(speed ?? DEMO_SPEED);
     return speed === undefined ? boardText(board) : computed(speed);
   };
-  // Bare contacts have no board, and `program` applies only to a robot.
-  const padBoard = boardText(guard === 'robots' || board === 'program' ? 'virtual' : board);
+  // Bare contacts have no board, and a program applies only to a robot.
+  const padBoard = boardText(guard === 'robots' || own ? 'virtual' : board);
   const list = (count: number, line: (number: number) => string) =>
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
   return `# yaml-language-server: $schema=./swarm.schema.json
@@ -99,10 +102,9 @@ const DEMO_SPEED = 600;
  * on it.
  */
 const PROGRAM_LEAVE_MS = 900;
-const PROGRAM_BOARD = `{ program: [python3, ./drive.py], leaveMs: ${PROGRAM_LEAVE_MS} }`;
 
 function timingLines({ radio, board, speed, robots, guard }: NewSwarm): string {
-  if (board === 'program' && speed !== undefined) {
+  if (ownProgramOf(board) && speed !== undefined) {
     const sharers = { robots, passive: guard === 'robots', relayed: false };
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
@@ -117,13 +119,16 @@ const WIFI =
   '# wifi has a lease of 30 s, so a stall of the network does not turn a robot back on its way to the pad.';
 
 function boardsNote(board: NewBoard, speed: number | undefined): string {
-  if (board === 'program') return PROGRAM;
+  const own = ownProgramOf(board);
+  if (own) return programNote(own.main);
   if (board !== 'virtual') return REAL;
   return speed === undefined ? VIRTUAL : FAST;
 }
 
-const PROGRAM = `# r1 is driven by drive.py, a program of your own. leaveMs is how long its robot takes at most to be clear of a pad.
-# The others are only computed, and live so many times faster than real ones.`;
+function programNote(main: string): string {
+  return `# r1 is driven by your program, ${main}. leaveMs is the longest time that its robot needs to clear a pad.
+# The other robots are simulated, and run faster than real time.`;
+}
 
 const VIRTUAL = `# A virtual body is only computed, in real time; for one that lives faster write
 # board: { virtual: { speed: 600 } }, for an Arduino board: { johnny-five: firmata, port: /dev/ttyACM0 }.`;
@@ -134,7 +139,7 @@ const FAST = `# A virtual body is only computed, and lives so many times faster 
 const REAL = `# What leads to which pin stands in the board files; %id is the id of the member.
 # For a body that is only computed write board: virtual.`;
 
-function boardText(board: Exclude<NewBoard, 'program'>): string {
+function boardText(board: NewBoard): string {
   if (board === 'virtual') return 'virtual';
   const link = board === 'pi' ? 'gpio' : 'firmata, port: /dev/ttyACM0';
   return `{ johnny-five: ${link}, file: ./boards/%id.yaml }`;

@@ -10,6 +10,7 @@ const HELP = `
 Existing files are never overwritten. With -c, --mosquitto adds what is missing, such as the users of new robots.
 
   roost init orchard --speed 600
+  roost init orchard --board typescript
   roost init orchard --mosquitto orchard/broker --broker mqtts://hub.local:8883
   roost init -c swarm.yaml --mosquitto broker`;
 
@@ -25,7 +26,7 @@ export function addInitCommand(program: Command): void {
     .addOption(
       new Option(
         '--board <kind>',
-        'what robots and pads run on: simulated, an Arduino, a Raspberry Pi, or a program of your own',
+        'what robots and pads run on: simulated, an Arduino, a Raspberry Pi, or your own program in Python (program) or TypeScript',
       )
         .choices(NEW_BOARDS)
         .default('virtual'),

@@ -7,13 +7,16 @@ import { commandFor, onFile } from '../../../firmware/index.ts';
 import type { CommandResult } from '../../../monitor/hub/commander.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
+import type { Verb } from '../../../src/roles/orders.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import {
   type CommandConnection,
   defaultReplyTimeout,
   openCommandConnection,
 } from './connection.ts';
-import type { OperatorVerb } from './options.ts';
+
+/** Membership changes have their own command, `roost member`. */
+export type OperatorVerb = Exclude<Verb, 'member'>;
 
 interface OperatorCommand {
   readonly verb: OperatorVerb;

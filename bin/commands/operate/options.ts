@@ -1,13 +1,10 @@
 /** Arguments, options and help of the operator commands, such as `roost hold`. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Verb } from '../../../src/roles/orders.ts';
 import { isPrintable } from '../../../src/runtime/plain-text.ts';
 import { duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
-
-/** Membership changes have their own command, `roost member`. */
-export type OperatorVerb = Exclude<Verb, 'member'>;
+import type { OperatorVerb } from './action.ts';
 
 const EITHER = 'id of a robot or a pad';
 

@@ -14,6 +14,7 @@ import { type Choice, chooseMembers } from '../../../tools/up/choose.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile } from '../../terminal/shell.ts';
+import { openPage } from './page.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
 
 interface UpCommand {
@@ -24,6 +25,8 @@ interface UpCommand {
   readonly forMs?: number | undefined;
   /** The folder for the members' logs. */
   readonly logs?: string | undefined;
+  /** Port of the monitor page. No page is served by default. */
+  readonly http?: number | undefined;
   readonly json?: boolean | undefined;
 }
 
@@ -47,9 +50,15 @@ export async function run({
   needMemory(here.length);
   const brokers = await readyBrokers(zones, say);
   const logs = resolve(command.logs ?? join(zones[0]!.state, 'logs'));
-  const note = `logs: ${shownPath(logs)}`;
-  say(`starting ${here.map(({ id }) => id).join(', ')}; ${note}`);
-  const end = await runSwarm({ zones, members: here, logs, note, forMs, json });
+  const page = command.http === undefined ? null : await openPage(zones, command.http, 'up');
+  const logsNote = `logs: ${shownPath(logs)}`;
+  say(`starting ${here.map(({ id }) => id).join(', ')}; ${logsNote}`);
+  if (page) say(`page ${page.address}`);
+  const note = page?.address ?? logsNote;
+  // A program that the user starts does not publish to a private broker, so it would never be seen.
+  const awaited = [...leftOut.keys()].filter((id) => ears.length === 0 && isUserStarted(zones, id));
+  const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json });
+  await page?.close();
   for (const broker of [...brokers, ...ears]) await broker.close();
   endWith(end, json, { leftOut: Object.fromEntries(leftOut) });
 }
@@ -68,6 +77,13 @@ async function withTelemetry(
   const gateway = isMute ? [`telemetry.gateway=${roster.robots[0]!.id}`] : [];
   const set = [...given, `telemetry.mqtt=${ear.url}`, ...gateway];
   return { set, zones: loadZones(file, { set }), ears: [ear] };
+}
+
+function isUserStarted(zones: readonly SwarmConfig[], id: string): boolean {
+  return zones.some(({ boards }) => {
+    const board = boards.get(id);
+    return board?.kind === 'own' && board.run === undefined;
+  });
 }
 
 function byReason(leftOut: Choice['leftOut']): Map<string, string[]> {

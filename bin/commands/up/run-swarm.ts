@@ -12,15 +12,19 @@ import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
 import { type Summary, Tally } from '../../../tools/up/tally.ts';
 import { EXIT } from '../../errors.ts';
+import { LIBRARY_URL } from '../../library-location.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { say } from '../../terminal/say.ts';
 import { TopScreen } from '../top/screen.ts';
+import { AwaitedPrograms } from './awaited-programs.ts';
 import { plainLine, WaitLines } from './plain-lines.ts';
 
 interface SwarmRun {
   /** All zones of the swarm. They must have telemetry. */
   readonly zones: readonly SwarmConfig[];
   readonly members: readonly Launched[];
+  /** Members whose programs the user starts: `board: own` without `run`. */
+  readonly awaited?: readonly string[];
   /** The folder for one log file per member. */
   readonly logs: string;
   /** Stop after this time. Without it, run until interrupted. */
@@ -78,18 +82,22 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
     newsAtMs = performance.now();
   };
   const startedMs = performance.now();
-  const launch = launcher(MAIN, run.logs, members);
+  const launch = launcher({ main: MAIN, library: LIBRARY_URL }, run.logs, members);
   const supervisor = new Supervisor({ members, launch, report, onAllGone: onEnd });
+  const awaited = new AwaitedPrograms(run.awaited ?? []);
+  if (awaited.note !== null) report(awaited.note);
   const screen = isDrawn
     ? new TopScreen({
         ...{ stdin, stdout, onEnd, view: watch.view },
-        note: () => (performance.now() - newsAtMs < NEWS_MS ? news.at(-1) : note),
+        note: () => (performance.now() - newsAtMs < NEWS_MS ? news.at(-1) : (awaited.note ?? note)),
       })
     : null;
   const waitLines = new WaitLines();
   const redraw = setInterval(() => {
+    for (const text of awaited.take(watch.view)) report(text);
     if (screen) screen.draw();
-    else if (!json) for (const line of waitLines.take(watch.view())) stdout.write(line);
+    else if (!json)
+      for (const line of waitLines.take(watch.view(), awaited.ids)) stdout.write(line);
   }, REDRAW_MS);
 
   await ended.promise;

@@ -18,7 +18,7 @@ export const joinSwarm = (options) => roost.joinSwarm({ ...options, trace });
 
 /** The examples, with motors that drive in the world of the test. */
 function lay(folder: string): void {
-  for (const name of ['drive.py', 'join.ts'])
+  for (const name of ['drive.py', 'rover.ts'])
     cpSync(join(ROOT, 'examples', name), join(folder, name));
   for (const name of ['motors.py', 'motors.ts', 'pad.py'])
     cpSync(join(OWN, name), join(folder, name));
@@ -34,7 +34,8 @@ const launch: Launch = (id, args) => {
   const after = (word: string) => args[args.indexOf(word) + 1]!;
   const folder = join(after('-c'), '..');
   const world = [`WORLD=${folder}`, 'ROBOT=r2', `TRACE=${after('--trace')}`];
-  return run(id, ['env', ...world, process.execPath, join(folder, 'join.ts'), after('-c'), id]);
+  const member = [`ROOST_CONFIG=${after('-c')}`, `ROOST_ID=${id}`];
+  return run(id, ['env', ...world, ...member, process.execPath, join(folder, 'rover.ts')]);
 };
 
 function start(swarm: Swarm, id: string): void {

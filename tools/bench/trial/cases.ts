@@ -24,6 +24,8 @@ const HEARD_MS = 350;
 const SLOW_MS = 5000;
 /** Upper bound for driving to a pad and docking. */
 const LONGEST_WAY_MS = 600_000;
+/** After this time on the way, the user is told what the case is waiting for. */
+const LONG_WAY_MS = 10_000;
 /** Some gauges need a moment for their first reading. */
 const MEASURED_MS = 3000;
 const REPORTS = 5;
@@ -37,17 +39,14 @@ export const CASES: readonly ConformanceCase[] = [
   {
     title: 'it starts, and says where its robot is',
     async play(harness, _pad, report) {
-      const says = await harness.until(() => harness.dockState !== null, START_MS);
+      const says = await harness.until(() => harness.dockState !== null, harness.startMs);
       if (!says) {
-        report('it does not say where its robot is: answer {"do":"report"} with {"place":"away"}');
+        report(harness.wording.noFirstReport);
         throw new CannotContinue();
       }
       await harness.until(() => typeof harness.state.battery === 'number', MEASURED_MS);
       const { battery = null } = harness.state;
-      if (battery === null)
-        report(
-          'it does not say how full its battery is, so it never asks for a pad: write "battery":61',
-        );
+      if (battery === null) report(harness.wording.noBattery);
       else if (battery > 0 && battery <= 1)
         report(`its battery is ${battery} percent: write 61 for 61 %, and not 0.61`);
       if (!isAway(harness)) await leave(harness, report, 'at the start');
@@ -62,9 +61,7 @@ export const CASES: readonly ConformanceCase[] = [
       const answers = ({ lines }: ProgramHarness) =>
         lines.length >= REPORTS || lines.some((line, index) => line === lines[index - 1]);
       if (!(await harness.until(() => answers(harness), REPORTED_MS)))
-        report(
-          'it does not answer {"do":"report"}: write the whole line then, though nothing has changed, or it is taken to have hung',
-        );
+        report(harness.wording.noAnswer);
     },
   },
   {
@@ -72,9 +69,7 @@ export const CASES: readonly ConformanceCase[] = [
     async play(harness, pad, report) {
       harness.send({ do: 'wait', pad, ahead: 1 });
       if (await harness.until(() => isAtPad(harness), SOON_MS)) {
-        report(
-          'it drives to the pad when it is told to wait: another robot is there; go only at {"do":"approach"}',
-        );
+        report(harness.wording.drivesWhileWaiting);
         await leave(harness, report, 'after that');
       }
     },
@@ -91,7 +86,7 @@ export const CASES: readonly ConformanceCase[] = [
       // A robot that docked on its own initiative gets `stop`, and charges where it is.
       harness.send({ do: 'stop', resume: true });
       if (await harness.until(() => harness.dockState !== 'docked', HEARD_MS))
-        report('it leaves the pad after {"do":"stop"}: stay docked until {"do":"leave"}');
+        report(harness.wording.leavesEarly);
       await leave(harness, report, 'on the pad');
     },
   },
@@ -113,7 +108,7 @@ export const CASES: readonly ConformanceCase[] = [
       if (harness.dockState !== 'docked') {
         harness.send({ do: 'stop' });
         if (await harness.until(() => harness.dockState === 'docked', SOON_MS))
-          report('it drives on after {"do":"stop"}: switch the motors off at once, and stay');
+          report(harness.wording.ignoresStop);
       }
       await leave(harness, report, 'after it was stopped');
     },
@@ -123,8 +118,7 @@ export const CASES: readonly ConformanceCase[] = [
     restarts: true,
     async play(harness, pad, report) {
       await approach(harness, pad, report);
-      if ((await harness.close()) > END_MS)
-        report('it goes on when Roost has gone: when stdin ends, stop the motors and end');
+      if ((await harness.close()) > END_MS) report(harness.wording.keepsRunning);
       await harness.open();
       if (!(await harness.until(() => harness.dockState !== null, START_MS))) {
         report('started anew with its robot on the pad, it says nothing');
@@ -153,12 +147,11 @@ async function approach(
   await startApproach(harness, pad);
   if (isAway(harness)) await awaitFreshReport(harness);
   const gaveUp = isAway(harness);
-  if (gaveUp)
-    report(
-      'it says away when it has set out for the pad, which means that it has given up: say approaching as soon as it drives',
-    );
+  if (gaveUp) report(harness.wording.awayOnApproach);
   const isThere = () => harness.dockState === 'docked' || !!harness.state.fault;
   const hasEnded = () => isThere() || (!gaveUp && isAway(harness));
+  if (!(await harness.until(hasEnded, LONG_WAY_MS)))
+    harness.showProgress(harness.wording.stillApproaching);
   await harness.until(hasEnded, gaveUp ? GAVE_UP_TIMEOUT_MS : LONGEST_WAY_MS);
   if (harness.dockState === 'docked') return;
   report(`it does not come onto the pad: ${harness.state.fault ?? `it says ${harness.dockState}`}`);
@@ -183,17 +176,14 @@ async function leave(
   const inTime = await harness.until(isClear, leaveMs + HEARD_MS);
   if (!inTime) await harness.until(isClear, 4 * leaveMs + SLOW_MS);
   const tookMs = Math.ceil(performance.now() - fromMs);
-  if (!wasOnPad && harness.dockStates.includes('docked'))
-    report(
-      'it does not hear {"do":"leave"} on its way, and docks: never wait for the robot while you should listen; read stdin in a thread of its own',
-    );
+  if (!wasOnPad && harness.dockStates.includes('docked')) report(harness.wording.ignoresLeave);
   else if (isClear() && !inTime)
     report(
       `${when} it took ${tookMs} ms to be clear of the pad, and its leaveMs is ${leaveMs}: write a longer one, beside the program in the swarm file, too`,
     );
   if (isClear()) return;
   report(
-    `${when} it is told to leave, and still says ${harness.dockState}: drive clear of the pad, and then say away`,
+    `${when} it is told to leave, and still says ${harness.dockState}: ${harness.wording.howToLeave}`,
   );
   throw new CannotContinue();
 }

@@ -7,17 +7,29 @@ interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
   /** The pad that the robot is sent to. */
   readonly pad: string;
   say(text: string): void;
+  /** Receives a function that stops the program, for an interruption. */
+  onOpen?(close: () => Promise<unknown>): void;
 }
 
 /**
  * Returns each distinct mistake as a message. Rejects with a user-readable error if the program can
  * never be reached.
  */
-export async function checkProgram({ pad, say, ...options }: CheckOptions): Promise<string[]> {
+export async function checkProgram({
+  pad,
+  say,
+  onOpen,
+  ...options
+}: CheckOptions): Promise<string[]> {
   const mistakes = new Set<string>();
-  const harness = new ProgramHarness({ ...options, onNotice: (text) => void mistakes.add(text) });
+  const harness = new ProgramHarness({
+    ...options,
+    onProgress: say,
+    onNotice: (text) => void mistakes.add(text),
+  });
+  onOpen?.(() => harness.close());
   await harness.open();
-  const cases = CASES.filter(({ restarts }) => !restarts || options.connection.kind === 'program');
+  const cases = CASES.filter(({ restarts }) => !restarts || harness.canRestart);
   try {
     for (const [index, { title, play }] of cases.entries()) {
       const before = mistakes.size;

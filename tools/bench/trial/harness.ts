@@ -3,29 +3,45 @@
  * records its reports.
  */
 
+import { BENCH_MISTAKE } from '../../../firmware/library/index.ts';
 import type { ProgramConnection, ProgramLinkPorts } from '../../../hardware/program/link.ts';
 import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { Reported } from '../../../hardware/program/reported.ts';
 import type { DockState } from '../../../src/roles/body.ts';
+import { LIBRARY_WORDING, LINE_WORDING, type Wording } from './wording.ts';
+
+/** Starts a program that connects to the harness's socket. Returns a function that stops it. */
+export type Launcher = (listener: {
+  onOutput(line: string): void;
+  /** Not called after the program was told to stop. */
+  onExit(reason: string): void;
+}) => () => Promise<void>;
 
 export interface HarnessOptions {
   readonly connection: ProgramConnection;
+  /** Set for a program that calls `joinSwarm`. Without `launch`, the user starts the program. */
+  readonly library?: { readonly launch: Launcher | null } | undefined;
   readonly ports: Pick<ProgramLinkPorts, 'clock' | 'makeTimer'>;
   /** Time allowed for leaving a pad, unless the program reports its own. */
   readonly leaveMs: number;
   /** A notice for the user, from Roost or from the program's log output. */
   onNotice(text: string): void;
   onStderr(text: string): void;
+  /** Says what a slow step is waiting for. */
+  onProgress?(text: string): void;
   /** Called for each line that differs from the previous one. */
   onLine?(line: string): void;
-  /** Called when the program exits or hangs. It is then restarted. */
+  /** Called when the program exits or hangs. A line program is then restarted. */
   onLost?(reason: string): void;
 }
 
 /** Start-up allowance for the program, plus 2 s for an Arduino behind it. */
 export const START_MS = 15_000;
+
+/** The user must switch to another terminal and start the program there. */
+const MANUAL_START_MS = 120_000;
 
 /** The program exited or hung. */
 export class ProgramLost extends Error {}
@@ -38,6 +54,7 @@ export class ProgramHarness {
   private readonly options: HarnessOptions;
   private reported = new Reported<RobotFields>();
   private program: Program<RobotOrder, RobotFields> | null = null;
+  private stopLaunched: (() => Promise<void>) | null = null;
   private lostBy: string | null = null;
   private lastStderr = '';
   private lastLine = '';
@@ -56,13 +73,27 @@ export class ProgramHarness {
     return this.state.place ?? null;
   }
 
+  get wording(): Wording {
+    return this.options.library ? LIBRARY_WORDING : LINE_WORDING;
+  }
+
+  /** Whether the harness starts the program, and can therefore restart it. */
+  get canRestart(): boolean {
+    return this.options.connection.kind === 'program' || Boolean(this.options.library?.launch);
+  }
+
+  /** The timeout for the first report. */
+  get startMs(): number {
+    return this.options.library?.launch === null ? MANUAL_START_MS : START_MS;
+  }
+
   get leaveMs(): number {
     return this.state.leaveMs ?? this.options.leaveMs;
   }
 
   /** Rejects with a user-readable error if the program can never be reached. */
   async open(): Promise<void> {
-    const { connection, ports, onNotice } = this.options;
+    const { connection, library, ports, onNotice } = this.options;
     const onStderr = (line: string): void => {
       if (line.trim() !== '') this.lastStderr = line.trim();
       this.options.onStderr(line);
@@ -76,14 +107,21 @@ export class ProgramHarness {
           this.reported = new Reported();
         },
         onReport: (update, line, bad) => this.onReport(update, line, bad),
-        onLost: (reason) => {
+        onLost: (reason, hasEnded) => {
+          // The exit of a launched program follows, and explains more than its closed socket.
+          if (hasEnded && library?.launch) return;
           const last = this.lastStderr === '' ? '' : `; its last words: ${this.lastStderr}`;
-          this.lostBy ??= `${reason}${last}`;
-          this.options.onLost?.(reason);
-          this.change();
+          if (library && !hasEnded) this.onLost(this.wording.noAnswer);
+          else this.onLost(reason, last);
         },
       },
     );
+    const listener = { onOutput: this.options.onStderr, onExit: (why: string) => this.onLost(why) };
+    this.stopLaunched = library?.launch?.(listener) ?? null;
+  }
+
+  showProgress(text: string): void {
+    this.options.onProgress?.(text);
   }
 
   send(order: RobotOrder): void {
@@ -131,14 +169,25 @@ export class ProgramHarness {
   async close(): Promise<number> {
     const { clock } = this.options.ports;
     const fromMs = clock.nowMs();
-    await this.program?.close();
+    await Promise.all([this.program?.close(), this.stopLaunched?.()]);
+    this.stopLaunched = null;
     this.program = null;
     this.lostBy = null;
     this.reported = new Reported();
     return clock.nowMs() - fromMs;
   }
 
+  private onLost(reason: string, detail = ''): void {
+    this.lostBy ??= `${reason}${detail}`;
+    this.options.onLost?.(reason);
+    this.change();
+  }
+
   private onReport(update: RobotFields, line: string, bad: readonly BadField[]): void {
+    if (this.options.library && update.alarm?.startsWith(BENCH_MISTAKE)) {
+      this.options.onNotice(update.alarm.slice(BENCH_MISTAKE.length));
+      return;
+    }
     // As in a swarm, an invalid `place` leaves the previous value in effect.
     this.reported.update(
       update,

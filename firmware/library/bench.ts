@@ -1,0 +1,181 @@
+/**
+ * Connects a program that calls `joinSwarm` to a running `roost bench`, instead of the swarm.
+ *
+ * The bench speaks the line protocol of hardware/program. This file translates its commands for the
+ * same `OwnRobot` and `Robot` that a member uses, so the program's handlers run as in a swarm.
+ */
+
+import { existsSync, readFileSync, readlinkSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { connect, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { RobotFields, RobotOrder } from '../../hardware/program/messages.ts';
+import { OwnRobot, type OwnRobotPorts, type PadMemory } from '../../hardware/program/own-robot.ts';
+import { ownRobotPorts } from '../body/context.ts';
+import { findMember } from '../config/find-member.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
+import { monotonicClock } from '../platform/clock.ts';
+import type { JoinEnd } from './member.ts';
+import type { Robot, SwarmRobot, Turn } from './robot.ts';
+
+/** Starts an `alarm` that describes a misuse of the library, which the bench cannot see itself. */
+export const BENCH_MISTAKE = 'mistake: ';
+
+const NO_TURN_HANDLER = 'the program has no turn handler: call robot.onTurn(async (turn) => ...)';
+const NO_STOP_HANDLER =
+  'the program has no stop handler, so the robot keeps driving when it must park: call robot.onStop(...) and switch the motors off there';
+const LEAVES_EARLY =
+  'the turn handler does not wait for the end of its turn, so the robot never charges: await turn.over before leaving the pad';
+
+/** The symbolic link to the bench's socket. It exists only while the bench is running. */
+export function benchLink({ state }: Pick<SwarmConfig, 'state'>, id: string): string {
+  return join(state, `${id}.bench`);
+}
+
+/** Resolves with null unless `roost bench` is running for this robot. */
+export async function joinBench(
+  robot: Robot,
+  config: SwarmConfig,
+  id: string,
+): Promise<SwarmRobot | null> {
+  const bench = await connectToBench(benchLink(config, id));
+  if (bench === null) return null;
+  const context = {
+    ...{ config, self: findMember(config, id, 'robot'), clock: monotonicClock() },
+    ...{ memory: padMemory(`${bench.path}.pad`), onNotice() {} },
+  };
+  return new BenchSession(
+    robot,
+    bench.socket,
+    ownRobotPorts(context, () => {}),
+  ).swarmRobot();
+}
+
+async function connectToBench(link: string): Promise<{ socket: Socket; path: string } | null> {
+  let path: string;
+  try {
+    path = readlinkSync(link);
+  } catch {
+    return null;
+  }
+  return await new Promise((resolve) => {
+    const socket = connect(path, () => resolve({ socket, path }));
+    // A bench that was killed leaves its link behind. Later errors are followed by `close`.
+    socket.on('error', () => resolve(null));
+  });
+}
+
+/** Separate from the member's own file, which a test must not change. */
+function padMemory(path: string): PadMemory {
+  return {
+    remembered: existsSync(path) ? readFileSync(path) : null,
+    store: { save: (bytes) => writeFile(path, bytes) },
+  };
+}
+
+class BenchSession {
+  private readonly robot: Robot;
+  private readonly socket: Socket;
+  private readonly pads: readonly string[];
+  private readonly body: OwnRobot;
+  /** As the program reported it. The body rounds it, which would hide a fraction. */
+  private battery: number | null = null;
+  /** The robot has docked after its turn was aborted, which the library does not report. */
+  private hasDockedLate = false;
+  private hasTurnHandler = false;
+  private hasStopHandler = false;
+
+  constructor(robot: Robot, socket: Socket, ports: OwnRobotPorts) {
+    this.robot = robot;
+    this.socket = socket;
+    this.pads = ports.pads;
+    const own = { ...ports, crossingMs: 0, onReport: () => this.report() };
+    this.body = robot.createBody((say) => new OwnRobot(own, say, 'the program has not reported'));
+    createInterface({ input: socket })
+      .on('line', (line) => this.obey(JSON.parse(line)))
+      .on('error', () => {});
+  }
+
+  swarmRobot(): SwarmRobot {
+    const { socket, body } = this;
+    const ended = new Promise<JoinEnd>((resolve) => {
+      socket.once('close', () => {
+        body.command({ do: 'stop' });
+        void body.close();
+        resolve('closed');
+      });
+    });
+    const close = async (): Promise<void> => {
+      socket.destroy();
+      await ended;
+    };
+    const joined = this.robot.joined({ ended, close });
+    return {
+      ...joined,
+      report: (values) => {
+        if (values.battery !== undefined) this.battery = values.battery;
+        joined.report(values);
+      },
+      onTurn: (take) => {
+        this.hasTurnHandler = true;
+        joined.onTurn((turn) => this.observe(take, turn));
+      },
+      onStop: (halt) => {
+        this.hasStopHandler = true;
+        joined.onStop(halt);
+      },
+    };
+  }
+
+  private async observe(take: (turn: Turn) => unknown, turn: Turn): Promise<void> {
+    let hasDocked = false;
+    let hasReadOver = false;
+    const observed: Turn = {
+      ...{ pad: turn.pad, signal: turn.signal },
+      get over() {
+        hasReadOver = true;
+        return turn.over;
+      },
+      docked: () => {
+        hasDocked = true;
+        this.hasDockedLate = turn.signal.aborted;
+        turn.docked();
+        this.report();
+      },
+    };
+    try {
+      await take(observed);
+    } finally {
+      if (hasDocked && !hasReadOver && !turn.signal.aborted) this.reportMistake(LEAVES_EARLY);
+    }
+  }
+
+  private obey(order: RobotOrder): void {
+    if (order.do === 'stop' && !this.hasStopHandler) this.reportMistake(NO_STOP_HANDLER);
+    if (order.do === 'approach' || order.do === 'wait')
+      this.body.command({ ...order, pad: this.pads.indexOf(order.pad) });
+    else if (order.do !== 'report') this.body.command(order);
+    this.report();
+  }
+
+  private report(): void {
+    const { place, batteryPercent, charging, fault, alarm, leaveMs = null } = this.body.report();
+    if (place === 'away') this.hasDockedLate = false;
+    const isFraction = typeof this.battery === 'number' && this.battery > 0 && this.battery < 1;
+    this.write({
+      place: this.hasDockedLate ? 'docked' : place,
+      battery: isFraction ? this.battery : batteryPercent,
+      fault: place === 'approaching' && !this.hasTurnHandler ? NO_TURN_HANDLER : fault,
+      ...{ charging, alarm, leaveMs },
+    });
+  }
+
+  private reportMistake(text: string): void {
+    this.write({ alarm: `${BENCH_MISTAKE}${text}` });
+  }
+
+  private write(fields: RobotFields): void {
+    if (this.socket.writable) this.socket.write(`${JSON.stringify(fields)}\n`);
+  }
+}

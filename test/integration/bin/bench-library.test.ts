@@ -1,0 +1,88 @@
+/** `roost bench --check` names each beginner's mistake in the program of `init --board typescript`. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { LIBRARY_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
+import { cleanEnvironment, roost } from '../../bin/run-roost.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { until } from '../../support/until.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const scratch = scratchFolder();
+const template = join(scratch, 'template');
+const CHECK = ['bench', 'r1', '--check', '--json'];
+
+beforeAll(async () => {
+  expect(await roost(['init', template, '--board', 'typescript'])).toMatchObject({ code: 0 });
+});
+
+type Change = readonly [right: string, wrong: string];
+
+function projectWith(name: string, [right, wrong]: Change): string {
+  const cwd = join(scratch, name);
+  cpSync(template, cwd, { recursive: true });
+  const program = readFileSync(join(cwd, 'rover.ts'), 'utf8');
+  expect(program).toContain(right);
+  writeFileSync(join(cwd, 'rover.ts'), program.replace(right, wrong));
+  return cwd;
+}
+
+const DRIVE = 'await driveTo(turn.pad, { signal: turn.signal });';
+/** Docks as soon as the turn is aborted, so that the outcome does not depend on the machine's load. */
+const DOCK_ANYWAY = `await (await import('node:timers/promises'))
+  .setTimeout(3000, null, { signal: turn.signal }).catch(() => {});`;
+const BLOCK = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8000);';
+
+const MISTAKES: Readonly<Record<string, { change: Change; named: readonly string[] }>> = {
+  'a fraction for percent': {
+    change: ['battery()', 'battery() / 100'],
+    named: ['and not 0.61'],
+  },
+  'an error code for percent': { change: ['battery()', '255'], named: [WORDING.noBattery] },
+  'a crash': { change: [DRIVE, 'setImmediate(() => turn.drive());'], named: ['TypeError: turn.'] },
+  'no turn handler': { change: ['robot.onTurn(', 'void ('], named: ['no turn handler'] },
+  'no stop handler': { change: ['robot.onStop(stop);', ''], named: ['no stop handler'] },
+  'an ignored signal': {
+    change: [DRIVE, DOCK_ANYWAY],
+    named: [WORDING.ignoresLeave, WORDING.ignoresStop],
+  },
+  'a blocked event loop': { change: [DRIVE, BLOCK], named: [WORDING.noAnswer] },
+  'no wait for the end of the turn': { change: ['await turn.over;', ''], named: ['turn.over'] },
+  'a leaveMs that is too short': { change: ['900', '100'], named: ['its leaveMs is 100'] },
+  'no getClear': { change: ['{ getClear: backOff }', ''], named: ['pass getClear'] },
+  'no exit': { change: ['clearInterval(reporting);', ''], named: [WORDING.keepsRunning] },
+};
+
+test.concurrent.for(Object.entries(MISTAKES))('%s', async ([name, mistake], { expect }) => {
+  const { code, stdout } = await roost(CHECK, { cwd: projectWith(name, mistake.change) });
+  // A busy machine may add complaints about slow answers.
+  const found = JSON.parse(stdout).mistakes.join('\n');
+  for (const text of mistake.named) expect(found).toContain(text);
+  expect(code).toBe(5);
+});
+
+test('the unchanged program passes, and leaves no trace in the state of its member', async () => {
+  const cwd = projectWith('unchanged', ['', '']);
+  const { code, stdout } = await roost(CHECK, { cwd });
+  expect([code, JSON.parse(stdout).mistakes]).toEqual([0, []]);
+  for (const name of ['r1.bench', 'r1.pad', 'r1.state'])
+    expect(lstatSync(join(cwd, 'state', name), { throwIfNoEntry: false })).toBeUndefined();
+});
+
+test('without run, the bench tests a program that the user starts', async () => {
+  const library = JSON.stringify(join(import.meta.dirname, '../../../bin/index.ts'));
+  const cwd = projectWith('manual', ["'roost'", library]);
+  const bench = roost([...CHECK, '--set', 'robots.r1.board=own'], { cwd });
+  const link = join(cwd, 'state/r1.bench');
+  await until('the bench listens', () => !!lstatSync(link, { throwIfNoEntry: false }), 60_000);
+  const env = { ...cleanEnvironment(), ROOST_CONFIG: 'swarm.yaml', ROOST_ID: 'r1' };
+  const program = spawn(process.execPath, ['rover.ts'], { cwd, env, stdio: 'ignore' });
+  onTestFinished(() => void program.kill('SIGKILL'));
+  const exited = once(program, 'exit');
+  expect(JSON.parse((await bench).stdout).mistakes).toEqual([]);
+  expect(await exited).toEqual([0, null]);
+});
