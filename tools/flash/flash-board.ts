@@ -134,27 +134,28 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
       health: facts.health,
     };
   }
-  const load = planTransfer(release, await guard.fileHashes());
+  const isProgramOnly = isSameBase && !isSameProgram && (await guard.isReleaseIntact());
+  const load = isProgramOnly ? NO_TRANSFER : planTransfer(release, await guard.fileHashes());
   const notice = isOtherWire ? wireNotice(release.manifest, running) : null;
   if (notice !== null) request.warn(notice);
   checkFit(facts, shell, release.manifest, load.bytes + program.totalBytes + MARGIN_BYTES);
-  log(describeTransfer(request, release, load));
+  if (!isProgramOnly) log(describeTransfer(request, release, load));
   if (program.version !== null || !isSameProgram) log(describeProgram(program, dryRun));
   const sent = {
     filesSent: load.paths.length + program.files.length,
     bytesSent: load.bytes + program.bytes,
   };
   if (dryRun) {
-    log(
-      `would deploy ${release.id} with ${etc.files.map(({ path }) => path).join(', ')}, and try it`,
-    );
+    const configuration = etc.files.map(({ path }) => path).join(', ');
+    const what = isProgramOnly ? 'only the program' : `${release.id} with ${configuration}`;
+    log(`would deploy ${what}, and try it`);
     return { ...base, ...sent, verdict: 'planned', deployment: null, health: facts.health };
   }
-  await send(request, guard, release, load, before);
+  if (!isProgramOnly) await send(request, guard, release, load, before);
   if (program.hasNewRequirements)
     log('installing the requirements on the board; this may take minutes');
   const deploy = (): Promise<number> =>
-    isSameBase && !isSameProgram
+    isProgramOnly
       ? guard.deploy(release.id, '--program', etcTar(program.files))
       : guard.deploy(release.id, '--etc', etcTar([...etc.files, ...program.files]));
   const deploying = facts.knowsPrograms ? deploy() : guard.withOwnGuard(deploy);
@@ -164,7 +165,8 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     deployment,
     before,
     role: etc.role,
-    need: isOtherWire ? ISOLATED_HEALTH : null,
+    need: isOtherWire ? ISOLATED_HEALTH : demandOfOlderGuard(facts, etc),
+    formerPid: facts.health.pid,
   });
   return { ...base, ...sent, verdict: 'good', deployment, health };
 }
@@ -178,6 +180,16 @@ function factsLine({ arch, freeKib, current, id, health }: Facts): string {
   return `${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
 }
 
+/**
+ * An older guard requires only what the running member achieves, and so would accept a broken
+ * program in place of another. Returns null where the guard's own rule is enough.
+ */
+function demandOfOlderGuard({ knowsPrograms, health }: Facts, { program }: Etc): string | null {
+  if (knowsPrograms || program.command.length === 0 || (health.body ?? 'ok') === 'ok') return null;
+  const radio = health.radio === 'down' ? [] : [`radio=${health.radio}`];
+  return [...radio, ...(health.store === 'ok' ? ['store=ok'] : []), 'body=ok'].join(',');
+}
+
 function isHealthy({ health }: Facts): boolean {
   return (
     health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '')
@@ -189,6 +201,8 @@ interface Transfer {
   readonly paths: readonly string[];
   readonly bytes: number;
 }
+
+const NO_TRANSFER: Transfer = { paths: [], bytes: 0 };
 
 function planTransfer(release: LocalRelease, there: ReadonlySet<string>): Transfer {
   const lacking = release.files.filter(({ sha256 }) => !there.has(sha256)).map(({ path }) => path);

@@ -41,6 +41,7 @@ const MAKE_FOLDER = [
 ].join('\n');
 const CALL_THERE = 'folder=$1; shift; exec sh "$folder/slots" "$@"';
 const MANIFEST = 'cat "$ROOST_ROOT/opt/roost/current/release/manifest.json" 2>/dev/null || true';
+const VERIFY = 'cd "$ROOST_ROOT/opt/roost/current/release" && sha256sum --status -c SHA256SUMS';
 const LEAVE = 'case $1 in /tmp/roost-guard-*) rm -rf "$1" ;; esac';
 
 export class Guard {
@@ -76,6 +77,11 @@ export class Guard {
     return new Set(
       text.split('\n').flatMap((line) => /^[0-9a-f]{64}(?= {2})/.exec(line)?.[0] ?? []),
     );
+  }
+
+  /** Whether the running release's files match their checksums. */
+  async isReleaseIntact(): Promise<boolean> {
+    return (await this.shell.run(VERIFY, { asRoot: true })).code === 0;
   }
 
   /** The hashes of the current program's files, by path. */

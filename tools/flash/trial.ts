@@ -32,17 +32,18 @@ interface Switch {
   readonly role: Etc['role'];
   /** The required health (guard.ts). Null means no worse than before. */
   readonly need: string | null;
+  /** The process id of the member that runs now, if any. */
+  readonly formerPid: string | undefined;
 }
 
 /** Switches and waits for the verdict. Returns the member's health. */
 export async function runTrial(
   request: TrialRequest,
   guard: Guard,
-  { release, deployment, before, role, need }: Switch,
+  { release, deployment, before, role, need, formerPid }: Switch,
 ): Promise<Facts['health']> {
   const { shell, id, waitMs, log } = request;
   log(`deployment ${deployment}: switching, and waiting for ${id} to get well`);
-  const beganAt = Math.floor(Date.now() / 1000);
   const verdict = await watch(request, guard, deployment, need);
   if (verdict.end === 'good') {
     const { health } = await guard.facts();
@@ -51,13 +52,11 @@ export async function runTrial(
     return health;
   }
   if (verdict.end === 'rolled-back') {
-    const lines = await lastLogLines(shell, role, beganAt);
-    const logTail = lines.length === 0 ? '' : `\nThe last it said:\n  ${lines.join('\n  ')}`;
+    const lines = await lastLogLines(shell, { role, deployment, formerPid });
+    const logTail = lines.length === 0 ? '' : `\nIts log:\n  ${lines.join('\n  ')}`;
     throw new FlashError(
       'rolled-back',
-      `${shell.shown}: ${release} did not get well and was taken back (${verdict.reason}); ${
-        before === null ? 'nothing runs on the board, as before' : `the board runs ${before} again`
-      }${logTail}`,
+      `${shell.shown}: ${rollbackText(release, before, deployment, verdict.reason)}${logTail}`,
     );
   }
   throw new FlashError(
@@ -65,6 +64,19 @@ export async function runTrial(
     `${shell.shown}: no verdict on deployment ${deployment} after ${Math.round((waitMs + VERDICT_GRACE_MS) / 1000)} s; the board ` +
       `decides by itself: ${commandFor('flash', id, '--status')}`,
   );
+}
+
+function rollbackText(
+  release: string,
+  before: string | null,
+  deployment: number,
+  reason: string,
+): string {
+  if (before === release)
+    return `deployment ${deployment} failed its health check and was rolled back (${reason}); the board runs its previous program and configuration again`;
+  const now =
+    before === null ? 'nothing runs on the board, as before' : `the board runs ${before} again`;
+  return `${release} did not get well and was taken back (${reason}); ${now}`;
 }
 
 /** The board continues the trial on its own, so a broken connection is simply retried. */

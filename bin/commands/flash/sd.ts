@@ -41,6 +41,8 @@ import { type FlashResult, runAndReport } from './result.ts';
 
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */
 const FIRST_WAIT_MS = 120_000;
+const NEEDS_NETWORK =
+  'the board installs the requirements at its first boot, and needs the internet then, unless they are all local wheels';
 
 export async function run(command: FlashCommand): Promise<void> {
   const interruption = listenForInterruption();
@@ -71,6 +73,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
   if (program.version !== null) reporter.log(describeProgram(program, isDry));
+  if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
     const size = formatBytes(bytesOf(plan));

@@ -22,6 +22,9 @@ const BOOTS = ['systemd', 'systemd-sysv', 'dbus', 'openssh-server', 'sudo', 'ipr
 /** What a robot board has before anything of ours is on it. */
 export const BOARD: Root = { suite: 'bookworm', arch: OWN_ARCH, packages: BOOTS };
 
+/** A board with Python, as Raspberry Pi OS has it. */
+export const PYTHON_BOARD: Root = { ...BOARD, packages: [...BOOTS, 'python3-venv'] };
+
 /** A board that is set up at its first boot by what lies on its boot partition. */
 export const CLOUD_BOARD: Root = {
   suite: 'trixie',

@@ -27,18 +27,19 @@ test.each([
   expect(parseVerdict(text)).toEqual(verdict);
 });
 
-test('the last words are those of the lives that failed, in plain text', () => {
-  const entry = (invocation: string, MESSAGE: unknown) =>
-    JSON.stringify({ _SYSTEMD_INVOCATION_ID: invocation, MESSAGE });
+test('the log of a failed trial is plain text, without repeats or lines of the former member', () => {
+  const entry = (_PID: string, MESSAGE: unknown) =>
+    JSON.stringify({ _SYSTEMD_INVOCATION_ID: `of ${_PID}`, _PID, MESSAGE });
   const text = [
+    entry('former', 'the former member stops'),
     entry('a', '{"level":"error","msg":"no such pin"}'),
     JSON.stringify({ MESSAGE: 'systemd itself' }),
     entry('b', 'a plain line'),
     entry('b', [1, 2]),
     'no JSON',
-    entry('c', 'the old release runs again'),
+    entry('c', 'a plain line'),
   ].join('\n');
-  expect(parseFailedLog(text)).toMatchInlineSnapshot(`
+  expect(parseFailedLog(text, 'former')).toMatchInlineSnapshot(`
     [
       "error: no such pin",
       "a plain line",

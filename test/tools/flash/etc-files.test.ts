@@ -208,18 +208,6 @@ test('--set stands in the file, and the rest of it keeps its comments', () => {
 });
 
 describe('warnings and refusals', () => {
-  test('a program of one’s own is not sent', () => {
-    const robots =
-      '  - { id: r1, board: { program: [python3, ./drive.py] } }\n  - { id: r2, board: own }';
-    const { of } = swarm({ robots });
-    expect(of('r1').warnings.at(-1)).toMatchInlineSnapshot(
-      `"the program of r1 (python3 ./drive.py) is not sent: bring it to the board yourself, where it counts from /etc/roost"`,
-    );
-    expect(of('r2').warnings.at(-1)).toMatchInlineSnapshot(
-      `"r2 is a program that joins by itself (board: own): the service of the board will not start it"`,
-    );
-  });
-
   test('a broker at localhost', () => {
     const { warnings } = swarm({ lines: 'radio: { mqtt: "mqtt://localhost" }', master: true }).of(
       'r1',

@@ -26,7 +26,9 @@ export function scriptOf([command = '', ...args]: readonly string[]): string | n
 }
 
 /** The module of `python3 -m MODULE`, or null. */
-export function pythonModuleOf([command = '', ...args]: readonly string[]): string | null {
+export function pythonModuleOf(line: readonly string[]): string | null {
+  if (scriptOf(line) !== null) return null;
+  const [command = '', ...args] = line;
   const at = args.findIndex((arg) => /^-[a-zA-Z]*m$/.test(arg));
   return basename(command).startsWith('python') && at >= 0 ? (args[at + 1] ?? null) : null;
 }
