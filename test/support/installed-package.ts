@@ -9,22 +9,29 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
-import { writeDist } from '../../scripts/package/write-program.ts';
 
 const CHECKOUT = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
 
 /**
  * Makes `project` an npm project that has Roost installed, and returns the path of its `roost`
- * command. With `hasRuntime`, the checkout's pinned runtime is linked where npm would install it.
+ * command. The checkout's pinned runtime is linked where npm would install it.
  */
-export async function installPackage(project: string, { hasRuntime = true } = {}): Promise<string> {
+export async function installPackage(
+  project: string,
+  { checkout = CHECKOUT } = {},
+): Promise<string> {
   const staging = mkdtempSync(join(tmpdir(), 'roost-pack-'));
   try {
     for (const path of ['package.json', 'README.md', 'LICENSE', ...manifest.files]) {
-      if (path !== 'dist/') cpSync(join(CHECKOUT, path), join(staging, path), { recursive: true });
+      if (path !== 'dist/') cpSync(join(checkout, path), join(staging, path), { recursive: true });
     }
-    await writeDist(join(staging, 'dist'));
+    const builder = JSON.stringify(join(checkout, 'scripts/package/write-program.ts'));
+    await run(process.execPath, [
+      '-e',
+      `import(${builder}).then((module) => module.writeDist(process.argv[1]))`,
+      join(staging, 'dist'),
+    ]);
     const options = ['--ignore-scripts', '--offline', `--cache=${join(staging, 'npm-cache')}`];
     const { stdout } = await run('npm', ['pack', '--silent', ...options], { cwd: staging });
     mkdirSync(project, { recursive: true });
@@ -37,6 +44,6 @@ export async function installPackage(project: string, { hasRuntime = true } = {}
     rmSync(staging, { recursive: true, force: true });
   }
   const runtime = `node_modules/node-linux-${process.arch}`;
-  if (hasRuntime) symlinkSync(join(CHECKOUT, runtime), join(project, runtime));
+  symlinkSync(join(checkout, runtime), join(project, runtime));
   return join(project, 'node_modules/.bin/roost');
 }

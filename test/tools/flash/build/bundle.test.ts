@@ -22,7 +22,7 @@ test.each([
     const { files } = await bundle(kind);
     const chunks = [...files].filter(([path]) => /^lib\/serialport-[A-Z0-9]+\.mjs$/.test(path));
     expect(chunks).toHaveLength(1);
-    expect(Buffer.from(chunks[0]![1]).toString()).toMatch(/export\{.*\bas SerialPort\b.*\}/s);
+    expect(Buffer.from(chunks[0]![1]).toString()).toMatch(/export\{.*\bas\sSerialPort\b.*\}/s);
     for (const [path, content] of files)
       expect(Buffer.from(content).includes(CHECKOUT), path).toBe(false);
   },
@@ -44,7 +44,10 @@ test('a source file that reads by its own place, and that nobody has named, stop
 
 test('a source file that is started by itself is named by its name in the bundle', async () => {
   const { files } = await bundle(NPM);
-  const text = [...files.values()].map((content) => Buffer.from(content).toString()).join('\n');
+  // The bundler wraps long lines, also inside strings.
+  const text = Buffer.concat([...files.values()])
+    .toString()
+    .replaceAll(/\\?\n/g, '');
   for (const name of ['roost', 'worker']) {
     expect(files.has(`lib/${name}.mjs`), name).toBe(true);
     expect(text).toMatch(new RegExp(`new URL\\("\\./${name}\\.mjs",`));

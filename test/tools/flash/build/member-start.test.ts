@@ -40,7 +40,7 @@ test('a member with a broker and a virtual board starts without a parser, a chec
     'rfdc',
   ]);
   const own = sources.filter((source) =>
-    /\/(load|schema|settings|metrics|program)\.ts$/.test(source),
+    /\/(load|schema|settings|metrics|program)\.ts$|^firmware\/library\//.test(source),
   );
   expect(own).toEqual([]);
 });
