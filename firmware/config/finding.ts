@@ -5,8 +5,18 @@
 
 import type { Problem } from './config-error.ts';
 import { type Path, pathText, startsWith } from './path.ts';
-import type { Setting } from './settings.ts';
 import type { Source } from './source.ts';
+
+/** An applied `--set` option. */
+export interface Setting {
+  readonly path: Path;
+  /** The option as typed: `--set timing.leaseMs=3000`. */
+  readonly option: string;
+  /** The value exactly as typed. */
+  readonly typed: string;
+  /** A character in the value that looks like another one. */
+  readonly suspect?: Problem | undefined;
+}
 
 export interface Finding {
   readonly path: Path;

@@ -11,7 +11,7 @@ export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boar
 export { chargingOf, slowestSpeed, timingWith } from './defaults.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
-export { type Finding, locate, withCause, withoutReported } from './finding.ts';
+export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
 export {
   ADMINISTRATOR_ID,
   keyPath,
@@ -24,11 +24,11 @@ export {
 } from './key.ts';
 export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
 export { loadSwarm, loadZones } from './load.ts';
-export { describe, isMapping, type Path, pathText, valueAt } from './path.ts';
+export { describe, isMapping, type Path, pathText, valueAt, withoutSecrets } from './path.ts';
 export { swarmSchema } from './schema.ts';
 export { jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';
-export { applySettings, type Setting } from './settings.ts';
+export { applySettings } from './settings.ts';
 export { checkAgainst } from './shape.ts';
 export { IDENTICAL_ID } from './shared-id.ts';
 export { shownPath } from './shown-path.ts';
@@ -36,6 +36,7 @@ export { type FileHints, parseSource, readSettings, readSource, type Source } fr
 export {
   type BoardConfig,
   isWired,
+  type OwnBoardConfig,
   type PlugBoardConfig,
   type ProgramBoardConfig,
   type RadioConfig,

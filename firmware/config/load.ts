@@ -4,7 +4,6 @@
  */
 
 import { resolve } from 'node:path';
-import type { PadEntry, Roster } from '../../src/protocol/index.ts';
 import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
 import { transportIn } from '../radio/transports.ts';
 import { resolveBoard } from './board-entry.ts';
@@ -12,7 +11,6 @@ import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
 import {
   chargingOf,
-  DEFAULT_GUARD,
   DEFAULT_LEAVE_MS,
   DEFAULT_MAX_OVERTAKES,
   slowestSpeed,
@@ -23,13 +21,13 @@ import { frozen } from './frozen.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { defaultProfileIn, resolveRadio } from './radio-entry.ts';
-import { derivedRank } from './rank.ts';
+import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
 import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
-import { validateSwarm } from './validate.ts';
+import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
 import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { readZone, readZones } from './zones.ts';
@@ -101,7 +99,12 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const locations = options.at === undefined ? now : locationsIn(options.at, value, env);
   const boards = readBoards(value, now, locations);
   const violations = Array.isArray(shape) ? shape : [];
-  const found = [...validateSwarm(value, boards), ...boards.findings, ...pastedSecrets(value, now)];
+  const found = [
+    ...validateSwarm(value, boards),
+    ...addedPads(value, anonymous),
+    ...boards.findings,
+    ...pastedSecrets(value, now),
+  ];
   const issues = anonymous ? asWritten(found, written) : found;
   const problems = deduplicate(
     locate([...violations, ...withoutReported(issues, violations)], source, settings),
@@ -193,34 +196,6 @@ function complete(
     charging: chargingOf(file.charging),
     queue: { maxOvertakes: file.queue?.maxOvertakes ?? DEFAULT_MAX_OVERTAKES },
     state,
-  };
-}
-
-function padOf({ id, guard, through }: SwarmFile['pads'][number]): PadEntry {
-  return { id, guard: guard ?? DEFAULT_GUARD, ...(through ? { through } : {}) };
-}
-
-/**
- * A corridor has nothing to switch, so the robots guard it by default. A controller only saves
- * frames.
- */
-function corridorOf({ id, guard }: NonNullable<SwarmFile['corridors']>[number]): PadEntry {
-  return { id, guard: guard ?? 'robots', corridor: true };
-}
-
-/** Added robots and visitors come last in the roster, so that no other member's index changes. */
-function rosterOf({ swarm, robots, pads, corridors = [] }: SwarmFile): Roster {
-  const entry = ({ id, rank }: SwarmFile['robots'][number]) => {
-    return { id, rank: rank ?? derivedRank(swarm, id) };
-  };
-  const isLater = ({ added, visitor }: SwarmFile['robots'][number]) => added || visitor;
-  const later = robots
-    .filter(isLater)
-    .map((robot) => ({ ...entry(robot), [robot.visitor ? 'visitor' : 'out']: true as const }));
-  return {
-    robots: robots.filter((robot) => !isLater(robot)).map(entry),
-    pads: [...pads.map(padOf), ...corridors.map(corridorOf)],
-    ...(later.length === 0 ? {} : { later }),
   };
 }
 

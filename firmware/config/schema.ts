@@ -79,6 +79,10 @@ const metres = z.number().min(-1e6).max(1e6);
 const pad = z
   .strictObject({
     id: name('Name of the pad, distinct among all members', 'p1'),
+    addedAfter: name(
+      'For a pad that was added to an existing swarm: the member that was the newest until then; roost member add --pad writes it',
+      'r4',
+    ).optional(),
     board: boardEntry('pad'),
     guard: z
       .enum(['controller', 'robots'])

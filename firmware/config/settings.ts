@@ -6,21 +6,13 @@
  * `timing: { profile: lan }`).
  */
 
+import { boardMapping } from '../body/bodies.ts';
 import { ConfigError, type Problem } from './config-error.ts';
+import type { Setting } from './finding.ts';
 import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, pathText, withoutSecrets } from './path.ts';
 import { readYaml } from './read-yaml.ts';
 import type { Cause } from './yaml-causes.ts';
-
-export interface Setting {
-  readonly path: Path;
-  /** The option as typed: `--set timing.leaseMs=3000`. */
-  readonly option: string;
-  /** The value exactly as typed. */
-  readonly typed: string;
-  /** A character in the value that looks like another one. */
-  readonly suspect?: Problem | undefined;
-}
 
 /** Applies the values of --set to `value`, in order and in place. Throws ConfigError. */
 export function applySettings(value: Record<string, unknown>, texts: readonly string[]): Setting[] {
@@ -105,7 +97,8 @@ function inside(mapping: Record<string, unknown>, key: string): unknown {
   let long = found;
   if (found === undefined || found === null) long = {};
   else if (key === 'timing' && typeof found === 'string') long = { profile: found };
-  else if (key === 'board' && typeof found === 'string') long = { [found]: {} };
+  else if (key === 'board' && typeof found === 'string')
+    long = { [found]: {}, ...structuredClone(boardMapping(found)) };
   if (long !== found) put(mapping, key, long);
   return long;
 }

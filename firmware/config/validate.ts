@@ -114,6 +114,46 @@ function laterRobots(value: unknown): Finding[] {
   return [{ path: ['robots'], what: `there are ${memberCount} robots and pads`, mend: hint }];
 }
 
+/** An added pad takes its roster index from the member that `addedAfter` names. */
+export function addedPads(value: unknown, anonymous: boolean): Finding[] {
+  const pads = membersOf(value, 'pads');
+  const others = [...membersOf(value, 'robots'), ...membersOf(value, 'corridors')];
+  const initialPads = pads.filter(({ member }) => member.addedAfter === undefined);
+  const known = new Set([...others, ...initialPads].map(({ member }) => member.id));
+  const hasPassive =
+    initialPads.some(({ member }) => member.guard === 'robots') ||
+    membersOf(value, 'corridors').some(({ member }) => member.guard !== 'controller');
+  return pads.flatMap(({ path, member: { id, addedAfter, guard } }): Finding[] => {
+    if (typeof addedAfter !== 'string') return [];
+    const isKnown = known.has(addedAfter);
+    known.add(id);
+    const refuse = (what: string, mend: string) => [{ path: [...path, 'addedAfter'], what, mend }];
+    if (anonymous)
+      return refuse(
+        'a pad cannot be added to a running swarm of identical robots',
+        'remove addedAfter and start a new swarm (docs/run/operating.md)',
+      );
+    if (initialPads.length === 0)
+      return refuse('all pads were added later', 'restore the pads that the zone began with');
+    if (!isKnown)
+      return refuse(
+        `'${addedAfter}' is not a robot, a corridor or an earlier pad of this zone`,
+        `restore the line of ${addedAfter}, above this one if it is a pad: members keep their lines even after they leave`,
+      );
+    // A leader with the earlier file would not wait for this pad's leases between roster changes (S1).
+    if (guard === 'robots' && !hasPassive)
+      return refuse(
+        'a pad that robots guard cannot be added to a zone that began without one',
+        'give the pad a controller, or start a new swarm (docs/run/operating.md)',
+      );
+    if (others.length + pads.length <= MAX_ROBOTS) return [];
+    return refuse(
+      `there are ${others.length + pads.length} members`,
+      `a zone with added members has at most ${MAX_ROBOTS}; split it into two zones`,
+    );
+  });
+}
+
 /** Rejects settings on a visitor that only a full member can have. */
 function visitors(value: unknown): Finding[] {
   const reasons = { added: 'a visitor is never added to the zone', rank: 'a visitor never leads' };

@@ -35,6 +35,7 @@ const roster = z.object({
       guard: z.enum(['controller', 'robots']),
       corridor: z.literal(true).optional(),
       through: z.array(z.string()).optional(),
+      addedAt: word.optional(),
     }),
   ),
 }) satisfies z.ZodType<Roster>;

@@ -1,5 +1,6 @@
 /** Assembles one zone of a run: its swarm, checks and fault injection. */
 
+import { memberIds } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { CALM, type Weather } from '../air/weather.ts';
@@ -55,7 +56,7 @@ export function makeZone(
   const frameFaults = scenario.script.filter(isFrameFault);
   const ledger = new DecisionLedger({
     seed,
-    names: idsByRosterIndex(scenario),
+    names: options.roster ? memberIds(options.roster) : idsByRosterIndex(scenario),
     script: frameFaults,
     log,
   });
@@ -66,6 +67,7 @@ export function makeZone(
     late: scenario.late,
     visitors: scenario.visitors,
     pads: scenario.pads,
+    roster: options.roster,
     corridors: scenario.corridors,
     guard: scenario.guard,
     anonymous: scenario.anonymous,

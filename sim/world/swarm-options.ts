@@ -1,6 +1,6 @@
 /** The configuration of a simulated swarm. */
 
-import type { Timing } from '../../src/protocol/index.ts';
+import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { BodyPace } from '../../src/roles/virtual-body.ts';
@@ -16,6 +16,8 @@ export interface SwarmOptions {
   /** How many robots before those are visitors, which charge but never vote or lead. Default: 0. */
   readonly visitors?: number;
   readonly pads: number;
+  /** Replaces the roster that the counts describe, and must agree with them. */
+  readonly roster?: Roster | undefined;
   /** Number of corridors that lead to the pads. Default: 0. */
   readonly corridors?: number;
   /** Who admits robots to the pads or, if there are corridors, to the corridors. */

@@ -64,6 +64,8 @@ export class Swarm implements HostEnvironment {
   /** Controllers whose pads have no contact sensor at present. */
   readonly sensorless = new Set<MemberIndex>();
   private readonly frames: FrameCache;
+  /** By number of pads: a member whose swarm file lacks an added pad decodes frames differently. */
+  private readonly frameCaches: FrameCache[] = [];
   private readonly observerIndex = new ObserverIndex(this.observers);
   private readonly contacts: boolean[];
   /** Only pads with a controller have a relay. */
@@ -77,19 +79,12 @@ export class Swarm implements HostEnvironment {
     this.options = options;
     this.schedule = schedule;
     this.crypto = crypto;
-    const { seed, robots, pads, guard, timing, drift, maxOvertakes, speed, zone } = options;
+    const { seed, robots, pads, guard, timing, drift, maxOvertakes, speed } = options;
     const { corridors = 0, late = 0, visitors = 0 } = options;
     const settled = makeRoster(robots - late - visitors, pads, guard, corridors);
-    const first = appendRobots(settled, visitors, 'visitor');
-    this.roster = appendRobots(first, late, 'out');
-    this.frames = new FrameCache({
-      crypto,
-      swarmKey: new Uint8Array(32).fill(7),
-      keyId: 1,
-      swarm: 'simulated',
-      zone,
-      roster: this.roster,
-    });
+    const first = options.roster ?? appendRobots(settled, visitors, 'visitor');
+    this.roster = options.roster ?? appendRobots(first, late, 'out');
+    this.frames = this.framesFor(this.roster);
     this.codec = this.frames.codec;
     this.contacts = this.roster.pads.map(() => false);
     const guarded = this.roster.pads.filter((pad) => pad.guard === 'controller').length;
@@ -105,7 +100,10 @@ export class Swarm implements HostEnvironment {
     this.robots = this.hosts.filter((host) => host.isRobot);
     if (options.anonymous)
       for (const host of this.robots.slice(robots - spareSlots(robots))) host.dead = true;
-    const controllers = this.hosts.slice(first.robots.length, first.robots.length + guarded);
+    const controllers = Array.from(
+      { length: guarded },
+      (_, pad) => this.hosts[controllerOf(this.roster, pad)]!,
+    );
     this.processes = this.hosts.filter((host) => host.isRobot || controllers.includes(host));
     this.members = new Membership(first, this.hosts, crypto);
     this.observers.push(this.members, this.outcomes);
@@ -128,6 +126,21 @@ export class Swarm implements HostEnvironment {
         },
       },
     });
+  }
+
+  private framesFor(roster: Roster): FrameCache {
+    const frames = this.frameCaches[roster.pads.length];
+    if (frames) return frames;
+    const made = new FrameCache({
+      crypto: this.crypto,
+      swarmKey: new Uint8Array(32).fill(7),
+      keyId: 1,
+      swarm: 'simulated',
+      zone: this.options.zone,
+      roster,
+    });
+    this.frameCaches[roster.pads.length] = made;
+    return made;
   }
 
   get seed(): number {
@@ -212,7 +225,7 @@ export class Swarm implements HostEnvironment {
       return;
     }
     this.deliveries += 1;
-    const frame = this.frames.open(bytes);
+    const frame = this.framesFor(host.config.roster).open(bytes);
     if (typeof frame === 'string') host.hearNoise(frame, bytes.length);
     else host.hear(frame, bytes.length);
   }

@@ -10,11 +10,14 @@ import {
   MAX_ROBOTS,
   type MemberIndex,
   memberId,
+  memberIds,
   memberOf,
+  padOf,
   type RobotEntry,
   type Roster,
   robotAt,
   robotCount,
+  robotOrder,
 } from './roster.ts';
 
 export type RosterChange =
@@ -64,8 +67,10 @@ export function applyChange(roster: Roster, change: RosterChange): Roster {
 function withRobot(roster: Roster, member: MemberIndex, robot: RobotEntry): Roster {
   if (member < roster.robots.length)
     return { ...roster, robots: roster.robots.with(member, robot) };
+  // Only a swarm file that contradicts the change has a pad here (firmware/member/stored-members.ts).
+  if (padOf(roster, member) !== null) return roster;
   const later = [...(roster.later ?? [])];
-  const index = member - roster.robots.length - roster.pads.length;
+  const index = robotOrder(roster, member) - roster.robots.length;
   while (later.length <= index) later.push(VACANT);
   later[index] = robot;
   return { ...roster, later };
@@ -93,8 +98,7 @@ function validateAdd(
 ): string | null {
   if (robot && !robot.out && robot.id === id) return `${id} is a member already`;
   const taken = robot !== undefined && robot.id !== '' && robot.id !== id;
-  const isPadIndex = robot === undefined && member < roster.robots.length + roster.pads.length;
-  if (taken || isPadIndex)
+  if (taken || padOf(roster, member) !== null)
     return `the place of ${id} in the swarm file is that of ${memberId(roster, member)}: keep the lines of robots that left, and add new ones at the end`;
   if (member >= MAX_ROBOTS)
     return `no place is left: a zone has ${MAX_ROBOTS}, and gives each to one robot alone`;
@@ -104,7 +108,7 @@ function validateAdd(
 }
 
 function validateRank(roster: Roster, rank: number, member: MemberIndex): string | null {
-  const entries = [...roster.robots, ...roster.pads.map(() => VACANT), ...(roster.later ?? [])];
+  const entries = memberIds(roster).map((_, other) => robotAt(roster, other) ?? VACANT);
   const equal = entries.findIndex(
     (entry, other) => other !== member && !entry.out && !entry.visitor && entry.rank === rank,
   );

@@ -63,6 +63,13 @@ export interface Closures {
   readonly guests: Readonly<Record<PadIndex, Guests>>;
 }
 
+/** A member as the swarm file listed it. */
+export interface ListedMember {
+  readonly id: string;
+  /** A robot with `added: true`, which may never have joined. */
+  readonly added?: true | undefined;
+}
+
 export interface Durable {
   /** The boot number, which increases at each start. Each boot is one incarnation of the member. */
   readonly boot: number;
@@ -82,6 +89,11 @@ export interface Durable {
   readonly agreed?: CommittedChange | undefined;
   /** A controller stores its own pad here, a robot the passive pads. Absent until first used. */
   readonly closures?: Closures | undefined;
+  /**
+   * The members by roster index, as this state knows them. The protocol only preserves the list: the
+   * firmware compares it with the swarm file. Absent in the state of older releases.
+   */
+  readonly listed?: readonly ListedMember[] | undefined;
 }
 
 /** The state of a disk that was never written. `disk` is 32 random bits, not 0. */

@@ -148,9 +148,13 @@ export class Membership {
   /**
    * No robot agrees to a change while a docked lease that it granted before the last one may be live.
    * Each robot checks this itself, because a leader of an older release waits only for the ordinary lease.
+   * A robot that went back to a swarm file without an added pad cannot track that pad's lease.
    */
   private get hasFormerLease(): boolean {
-    return this.pads.some((pad) => pad.hasFormerLease);
+    const isUntracked = Object.entries(this.context.durable.acceptors).some(
+      ([pad, { docked }]) => docked !== undefined && Number(pad) >= this.pads.length,
+    );
+    return isUntracked || this.pads.some((pad) => pad.hasFormerLease);
   }
 
   /**

@@ -9,7 +9,7 @@
 import type { Context } from './context.ts';
 import type { PeerRecord } from './durable.ts';
 import type { Hello, WelcomeAnswer } from './message.ts';
-import { isMember, type MemberIndex, majority, padOf } from './roster.ts';
+import { isMember, type MemberIndex, majority, padOf, type Roster } from './roster.ts';
 
 /** The highest boot number that fits in a frame. */
 export const MAX_BOOT = 0xffff;
@@ -68,17 +68,24 @@ export function answerTo(
   };
 }
 
-/** Only the original members are witnesses. The roster itself records the disks of later ones. */
+/**
+ * Only the original members are witnesses, so every form of the swarm file gives the same quorum.
+ * The roster itself records the disks of later robots.
+ */
 export function isWitness({ config }: Context, member: MemberIndex): boolean {
   const { robots, pads } = config.roster;
-  return member < robots.length + pads.length;
+  return member < robots.length + pads.filter(({ addedAt }) => addedAt === undefined).length;
+}
+
+function witnessingPads({ pads }: Roster): number {
+  return pads.filter(({ guard, addedAt }) => guard === 'controller' && addedAt === undefined)
+    .length;
 }
 
 /** How many witnesses must have no other disk on record before a new disk becomes a full member. */
 export function witnessQuorum(context: Context): number {
   const { roster, self } = context.config;
-  const guards = roster.pads.filter((pad) => pad.guard === 'controller').length;
-  const others = roster.robots.length + guards - (isWitness(context, self) ? 1 : 0);
+  const others = roster.robots.length + witnessingPads(roster) - (isWitness(context, self) ? 1 : 0);
   return others > 0 ? majority(others) : 0;
 }
 
@@ -88,7 +95,7 @@ export function hasWitnesses(context: Context): boolean {
   const robots = config.roster.robots.filter(
     (_, robot) => robot !== self && isMember(roster, robot),
   );
-  const guards = config.roster.pads.filter(({ guard }) => guard === 'controller');
-  const others = robots.length + guards.length - (padOf(roster, self) === null ? 0 : 1);
+  const isWitnessingPad = padOf(roster, self) !== null && isWitness(context, self);
+  const others = robots.length + witnessingPads(roster) - (isWitnessingPad ? 1 : 0);
   return others >= witnessQuorum(context);
 }

@@ -2,8 +2,9 @@
  * The roster: the members of a zone, their ranks and their quorums.
  *
  * A frame identifies its sender by roster index: first the configured robots in order, then the
- * pads, then robots that were added later. All members must therefore be configured with the same
- * list (docs/protocol.md, "Messages").
+ * pads, then robots and pads that were added later, in the order of their arrival. All members must
+ * therefore be configured with the same list, or with an earlier and shorter form of it
+ * (docs/protocol.md, "Members come and go").
  */
 
 /** Valid names of swarms, zones and members. Names appear in MQTT topics and file names. */
@@ -35,19 +36,23 @@ export interface PadEntry {
   readonly corridor?: true | undefined;
   /** The ids of the corridors that lead to this pad. Absent if there are none. */
   readonly through?: readonly string[] | undefined;
+  /** The roster index of a pad that was added later. Absent for an initial pad. */
+  readonly addedAt?: MemberIndex | undefined;
 }
 
 export interface Roster {
   /** The robots of the initial configuration. */
   readonly robots: readonly RobotEntry[];
+  /** The initial pads and corridors, then the added pads in the order of their indices. */
   readonly pads: readonly PadEntry[];
   /**
-   * Robots added later. Their indices follow those of the pads, so existing indices never change.
+   * Robots added later. They take the indices after the initial pads that no added pad has, so
+   * existing indices never change.
    */
   readonly later?: readonly RobotEntry[] | undefined;
 }
 
-/** A member's index in the roster: the initial robots, then the pads, then the later robots. */
+/** A member's index in the roster: the initial robots, the initial pads, then later members. */
 export type MemberIndex = number;
 
 /** A pad's index in `Roster.pads`. */
@@ -64,9 +69,10 @@ export function memberCount({ robots, pads, later }: Roster): number {
 
 /** The robot entry at an index, even if that robot is not currently a member. */
 export function robotAt(roster: Roster, member: MemberIndex): RobotEntry | undefined {
-  return (
-    roster.robots[member] ?? roster.later?.[member - roster.robots.length - roster.pads.length]
-  );
+  const { robots, later } = roster;
+  if (member < robots.length) return robots[member];
+  if (later === undefined || padOf(roster, member) !== null) return undefined;
+  return later[robotOrder(roster, member) - robots.length];
 }
 
 /** Whether the index belongs to a robot, even one that is not currently a member. */
@@ -106,7 +112,10 @@ export function robotMembers(roster: Roster): MemberIndex[] {
 
 /** A robot's position among all robots, skipping the indices of pads. */
 export function robotOrder(roster: Roster, robot: MemberIndex): number {
-  return robot < roster.robots.length ? robot : robot - roster.pads.length;
+  if (robot < roster.robots.length) return robot;
+  let order = robot;
+  for (const { addedAt } of roster.pads) if (addedAt === undefined || addedAt < robot) order -= 1;
+  return order;
 }
 
 /** All robots in the roster, including those that are not currently members. */
@@ -126,23 +135,28 @@ const NO_ROBOTS: readonly RobotEntry[] = [];
 
 /** The roster index of a pad's controller. */
 export function controllerOf(roster: Roster, pad: PadIndex): MemberIndex {
-  return roster.robots.length + pad;
+  return roster.pads[pad]?.addedAt ?? roster.robots.length + pad;
 }
 
 /** The pad that a member controls, or null for a robot. */
 export function padOf(roster: Roster, member: MemberIndex): PadIndex | null {
-  const pad = member - roster.robots.length;
-  return pad >= 0 && pad < roster.pads.length ? pad : null;
+  if (member < roster.robots.length) return null;
+  for (let pad = 0; pad < roster.pads.length; pad += 1)
+    if (controllerOf(roster, pad) === member) return pad;
+  return null;
 }
 
 export function memberId(roster: Roster, member: MemberIndex): string {
-  const entry = robotAt(roster, member) ?? roster.pads[member - roster.robots.length];
+  const entry = robotAt(roster, member) ?? roster.pads[padOf(roster, member) ?? -1];
   return entry?.id || `#${member}`;
 }
 
 /** All ids, in roster order. */
-export function memberIds({ robots, pads, later = NO_ROBOTS }: Roster): string[] {
-  return [...robots, ...pads, ...later].map(({ id }) => id);
+export function memberIds(roster: Roster): string[] {
+  return Array.from(
+    { length: memberCount(roster) },
+    (_, member) => (robotAt(roster, member) ?? roster.pads[padOf(roster, member)!]!).id,
+  );
 }
 
 /** The roster index of an id, or null if the id is unknown. */

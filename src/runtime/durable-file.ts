@@ -59,6 +59,7 @@ export const DURABLE: Shape = fields({
   changes: maybe(list(MADE_CHANGE)),
   agreed: maybe(MADE_CHANGE),
   closures: maybe(fields({ at: FENCE, guests: byIndex(either(list(WHOLE), oneOf('who-waits'))) })),
+  listed: maybe(list(fields({ id: TEXT, added: maybe(oneOf(true)) }))),
 });
 
 const FORMAT: Format = { name: 'roost-state', writes: 1, steps: [], shape: DURABLE };

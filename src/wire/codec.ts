@@ -6,13 +6,14 @@
  * types and ranges, and accepts only the canonical encoding.
  */
 import { Decoder, Encoder } from 'cbor-x';
-import type {
-  Message,
-  MessageKind,
-  PadKnowledge,
-  RefuseReason,
-  RosterState,
-  Urgency,
+import {
+  MAX_PADS,
+  type Message,
+  type MessageKind,
+  type PadKnowledge,
+  type RefuseReason,
+  type RosterState,
+  type Urgency,
 } from '../protocol/index.ts';
 import { equalBytes } from './bytes.ts';
 import { packChange, unpackChange } from './change-fields.ts';
@@ -67,6 +68,16 @@ function readRoster(fields: FieldReader): { roster?: RosterState } {
   const roster = { version: fields.uint(), agreed: fields.uint() };
   if (roster.version === 0 && roster.agreed === 0) throw new Malformed();
   return { roster };
+}
+
+/**
+ * How many pads the rest of a body describes. The sender's swarm file may list more or fewer pads
+ * than ours while a pad is being added, so the count follows from the length.
+ */
+function padCount(fields: FieldReader, fieldsPerPad: number): number {
+  const count = Math.floor(fields.left / fieldsPerPad);
+  if (count < 1 || count > MAX_PADS) throw new Malformed();
+  return count;
 }
 
 const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
@@ -236,7 +247,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       const epoch = f.uint();
       const candidate = f.index(bounds.robots);
       const pads: PadKnowledge[] = [];
-      for (let pad = 0; pad < bounds.pads; pad += 1)
+      for (let left = padCount(f, 5); left > 0; left -= 1)
         pads.push({
           fence: f.fence(),
           holder: f.indexOrNull(bounds.robots),
@@ -264,7 +275,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       const flags = f.uint(3);
       const idle = (flags & 1) !== 0;
       const pads: { fence: { epoch: number; counter: number }; holder: number | null }[] = [];
-      for (let pad = 0; pad < bounds.pads; pad += 1)
+      for (let left = padCount(f, 3); left > 0; left -= 1)
         pads.push({ fence: f.fence(), holder: f.indexOrNull(bounds.robots) });
       const appointed = flags & 2 ? { appointed: true as const } : {};
       return { kind: 'beat', epoch, idle, ...appointed, pads, ...readRoster(f) };
@@ -289,17 +300,17 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   closed: {
     number: 32,
     write: (m) => [...fenceFields(m.at), packMembers(m.held), packMembers(m.draining)],
-    read: (f, bounds) => ({
+    read: (f) => ({
       kind: 'closed',
       at: f.fence(),
-      held: unpackMembers(f.bytes(), bounds.pads),
-      draining: unpackMembers(f.bytes(), bounds.pads),
+      held: unpackMembers(f.bytes(), MAX_PADS),
+      draining: unpackMembers(f.bytes(), MAX_PADS),
     }),
   },
   present: {
     number: 33,
     write: (m) => [packMembers(m.pads)],
-    read: (f, bounds) => ({ kind: 'present', pads: unpackMembers(f.bytes(), bounds.pads) }),
+    read: (f) => ({ kind: 'present', pads: unpackMembers(f.bytes(), MAX_PADS) }),
   },
 };
 

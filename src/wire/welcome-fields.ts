@@ -2,7 +2,7 @@
  * The body of a WELCOME: four fields per answer. A lease report is encoded as one more answer, to
  * member 0 and with a reserved nonce, which older releases ignore (docs/inside/wire.md, "Bodies").
  */
-import type { LeaseReport, Message, WelcomeAnswer } from '../protocol/index.ts';
+import { type LeaseReport, MAX_PADS, type Message, type WelcomeAnswer } from '../protocol/index.ts';
 import { type Codec, MAX_BOOT, Malformed } from './fields.ts';
 
 /** The report's nonce is this plus the version of the roster. Its boot has one bit for each pad. */
@@ -38,8 +38,8 @@ export const WELCOME_CODEC: Codec<Extract<Message, { kind: 'welcome' }>> = {
       });
     const last = answers.at(-1);
     if (!last || answers.length < 2 || !isReport(last)) return { kind: 'welcome', answers };
-    if (last.boot >= 2 ** bounds.pads) throw new Malformed();
-    const pads = [...Array(bounds.pads).keys()].filter((pad) => last.boot & (1 << pad));
+    if (last.boot >= 2 ** MAX_PADS) throw new Malformed();
+    const pads = [...Array(MAX_PADS).keys()].filter((pad) => last.boot & (1 << pad));
     const leases = { version: last.nonce - REPORT_NONCE, pads };
     return { kind: 'welcome', answers: answers.slice(0, -1), leases };
   },

@@ -11,6 +11,7 @@ import {
   majority,
   memberCount,
   memberId,
+  padOf,
   type Roster,
 } from '../../src/protocol/index.ts';
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
@@ -135,8 +136,8 @@ export function keyRecipients({ file, roster }: Administrator): MemberIndex[] {
 
 /** A robot-guarded pad has no controller that could hold a key. */
 function hasController(roster: Roster, member: MemberIndex): boolean {
-  const pad = roster.pads[member - roster.robots.length];
-  return pad === undefined || pad.guard === 'controller';
+  const pad = padOf(roster, member);
+  return pad === null || roster.pads[pad]!.guard === 'controller';
 }
 
 function prepare(options: RotationOptions): RollOver {

@@ -29,6 +29,18 @@ describe('a change of the roster', () => {
     expect(company.wait(1000).versions).toEqual([0, 0, 0, 0, 0, 0]);
   });
 
+  it.each([
+    [false, 1],
+    [true, 0],
+  ])('waits for a docked lease on a pad that the file no longer lists: %s', (isDocked, version) => {
+    const company = new Cluster({ robots: 3 });
+    const docked = isDocked ? { robot: 0, boot: 1, fence: fence(1, 1), savedInBoot: 1 } : undefined;
+    const acceptors = { 1: { ceiling: fence(1, 64), leaseMs: 9000, floorEpoch: 0, docked } };
+    for (const robot of [0, 1]) company.enter(robot, { disk: 100 + robot, acceptors });
+    company.wait(1000).change({ do: 'rank', place: 2, rank: 9 }).wait(1000);
+    expect(company.versions[2]).toBe(version);
+  });
+
   it('is the only one at its time', () => {
     const company = new Cluster(FIVE).wait(1000);
     const { leader } = company;

@@ -176,7 +176,9 @@ describe.each(KINDS)('%s', (kind) => {
   });
 
   it('is nothing without its last field', () => {
-    expect(decodeFields(kind, fields.slice(0, kind === 'hold' ? 1 : -1))).toBeNull();
+    // A BEAT that lacks only one field reads as one with a pad fewer and the roster state.
+    const end = kind === 'hold' ? 1 : kind === 'beat' ? -2 : -1;
+    expect(decodeFields(kind, fields.slice(0, end))).toBeNull();
   });
 
   it('is nothing with one field more', () => {

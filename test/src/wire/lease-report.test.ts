@@ -24,7 +24,7 @@ test('it has the bytes of an answer to a nonce that nobody waits for', () => {
   expect(bytes).toEqual([...encodeBody({ kind: 'welcome', answers: [...answers, asAnswer] })]);
 });
 
-test('one about a pad that does not exist is malformed', () => {
-  const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [2] } });
-  expect(decodeBody('welcome', body, 0, { ...BOUNDS, pads: 2 })).toBeNull();
+test('one about a pad that no zone can have is malformed', () => {
+  const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [12] } });
+  expect(decodeBody('welcome', body, 0, BOUNDS)).toBeNull();
 });
