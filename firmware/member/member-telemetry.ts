@@ -124,7 +124,8 @@ function ownTelemetry({
   const { roster, swarm, state, update } = config;
   const kind = isRobot(roster, self) ? 'robots' : 'pads';
   const owner = { swarm, kind, id: memberId(roster, self) } as const;
-  const listening = { ...owner, version, state, log, wallMs: () => clock.wallMs() };
+  const board = config.boards.get(owner.id);
+  const listening = { ...owner, version, state, board, log, wallMs: () => clock.wallMs() };
   return openTelemetry(config, {
     url: config.telemetry.mqtt,
     credentials,

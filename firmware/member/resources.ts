@@ -20,6 +20,7 @@ import { openFileStore } from '../store/file-store.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
 import { loadDurable } from './durable.ts';
 import { type Platform, systemPlatform } from './platform.ts';
+import { checkStoredMembers, storedStates, withListedMembers } from './stored-members.ts';
 import type { Trace } from './trace.ts';
 
 export interface ResourceOptions {
@@ -69,7 +70,8 @@ export interface MemberResources {
 
 /**
  * Rejects with IdentityTaken if another process is this member, with StoreError if its state cannot
- * be read, and with BoardError if its board cannot be driven from this machine.
+ * be read, with ConfigError if the swarm file cannot work with that state, and with BoardError if
+ * its board cannot be driven from this machine.
  */
 export async function openResources(options: ResourceOptions): Promise<MemberResources> {
   const { config, self, log, version, platform = systemPlatform() } = options;
@@ -102,8 +104,13 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       },
     });
     closers.push(() => store.close());
-    const { durable, warning } = loadDurable(store, folder, id, random);
+    const { durable: loaded, warning } = loadDurable(store, folder, id, random);
     if (warning) log.error(warning);
+    // A new member has no state to compare with, but others on this machine may have.
+    const states = loaded.listed ? new Map([[id, loaded]]) : storedStates(config, disk);
+    const contradiction = checkStoredMembers(config, states);
+    if (contradiction) log.error(contradiction);
+    const durable = contradiction ? loaded : withListedMembers(loaded, config.roster);
 
     const trace = options.trace
       ? openTrace(options.trace, (text) => log.warn(text ?? 'the trace can be written again'))

@@ -1,17 +1,13 @@
 /** Finds the newest changed roster in the state files of the members on this machine. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { nodeCrypto } from '../../firmware/index.ts';
+import { storedStates } from '../../firmware/member/index.ts';
 import {
   type CommittedChange,
-  memberIds,
   type RobotEntry,
   robotAt,
   robotMembers,
   rosterAfter,
 } from '../../src/protocol/index.ts';
-import { decodeDurable } from '../../src/runtime/durable-file.ts';
 
 interface StoredRoster {
   /** The member whose state file holds this roster. */
@@ -23,10 +19,10 @@ interface StoredRoster {
 }
 
 /** Null if no state file records a roster change. */
-export function storedRoster({ state, roster }: SwarmConfig): StoredRoster | null {
+export function storedRoster(config: SwarmConfig): StoredRoster | null {
+  const { roster } = config;
   let newest: { readonly by: string; readonly changes: readonly CommittedChange[] } | null = null;
-  for (const id of memberIds(roster)) {
-    const changes = changesOf(join(state, `${id}.state`));
+  for (const [id, { changes = [] }] of storedStates(config)) {
     if (changes.length > (newest?.changes.length ?? 0)) newest = { by: id, changes };
   }
   if (newest === null) return null;
@@ -42,14 +38,4 @@ export function storedRoster({ state, roster }: SwarmConfig): StoredRoster | nul
       .map(([id, rank]) => `${id} has rank ${rank}`),
   ];
   return { by: newest.by, version: newest.changes.length, robots, differences };
-}
-
-/** Empty if the state file is missing or unreadable. The member reports that when it starts. */
-function changesOf(path: string): readonly CommittedChange[] {
-  try {
-    const stored = decodeDurable(nodeCrypto, readFileSync(path));
-    return stored.state === 'intact' ? (stored.durable.changes ?? []) : [];
-  } catch {
-    return [];
-  }
 }

@@ -4,6 +4,7 @@ import { bodyOf } from '../../../firmware/body/index.ts';
 import type { Problem, SwarmConfig } from '../../../firmware/config/index.ts';
 import { compileSwarm, shownPath, slowestSpeed } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
+import { checkStoredMembers, storedStates } from '../../../firmware/member/index.ts';
 import { shownUrl } from '../../../firmware/mqtt/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import {
@@ -36,7 +37,7 @@ interface Options {
 export async function run({ config: path, set, json, compileFor }: Options): Promise<void> {
   let zones: readonly SwarmConfig[];
   try {
-    zones = checkedZones(path, set);
+    zones = checkedZones(path, set).map(withStoredMembersChecked);
   } catch (error) {
     if (json && error instanceof ConfigError) print(refusal(path, error.problems));
     throw error;
@@ -53,6 +54,12 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
     else process.stdout.write(zonesSummary(zones, warningsOf));
   } else if (json) print(document(config));
   else process.stdout.write(summary(config));
+}
+
+/** Adds a warning if the file contradicts the state on this machine. Throws if it cannot work. */
+function withStoredMembersChecked(config: SwarmConfig): SwarmConfig {
+  const warning = checkStoredMembers(config, storedStates(config));
+  return warning === null ? config : { ...config, warnings: [...(config.warnings ?? []), warning] };
 }
 
 /**

@@ -1,14 +1,24 @@
-/** `roost member`: adds and removes robots, accepts new disks and changes ranks at run time. */
+/** `roost member`: adds robots and pads, removes robots, accepts new disks and changes ranks. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { findMember, loadSwarm } from '../../../firmware/config/index.ts';
+import {
+  findMember,
+  loadSwarm,
+  readZones,
+  type Source,
+  valueAt,
+} from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
-import { robotAt } from '../../../src/protocol/index.ts';
+import { memberOf, padOf, robotAt } from '../../../src/protocol/index.ts';
 import type { MemberOrder } from '../../../src/roles/orders.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
+import { addToFile } from '../../../tools/members/add-to-file.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';
+import { nextSteps, nextStepsText } from '../../../tools/members/next-steps.ts';
 import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { withInvokedCommand } from '../../terminal/shell.ts';
 
 interface ChangeMemberCommand {
   readonly config: string;
@@ -16,12 +26,94 @@ interface ChangeMemberCommand {
   readonly how: MemberOrder['how'];
   readonly id: string;
   readonly rank?: number | undefined;
+  readonly pad?: boolean | undefined;
+  readonly like?: string | undefined;
+  readonly board?: string | undefined;
   /** Timeout in milliseconds. */
   readonly patience: number;
   readonly json?: boolean | undefined;
 }
 
 export async function run(command: ChangeMemberCommand): Promise<void> {
+  const { config: path, set, how, id, rank, pad, like, board } = command;
+  const hasSettings = like !== undefined || board !== undefined;
+  if (how !== 'add' && (pad || hasSettings))
+    throw new ExitError('--pad, --like and --board apply only to roost member add', EXIT.usage);
+  if (pad && rank !== undefined) throw new ExitError('a pad has no rank', EXIT.usage);
+  if (how !== 'add') return changeRoster(command);
+  const listed = zoneListing(path, set, id);
+  if (listed === null) return addNewcomer(command);
+  if (hasSettings)
+    throw new ExitError(
+      `${id} is already in ${path}: edit its line there, and omit --like and --board`,
+      EXIT.usage,
+    );
+  if (pad) return repeatPadSteps(listed, command);
+  return changeRoster(command);
+}
+
+/** The zone that lists `id`, or null if the id is new. */
+function zoneListing(path: string, set: readonly string[], id: string): SwarmConfig | null {
+  const lists = ({ value }: Source) =>
+    ['robots', 'pads', 'corridors'].some((key) => {
+      const list = value[key];
+      return Array.isArray(list) && list.some((entry) => valueAt(entry, ['id']) === id);
+    });
+  const { zones } = readZones(path, { set });
+  if (zones.length > 1 && !zones.some(lists)) return null;
+  const config = loadSwarm(path, zones.length > 1 ? { set, member: id } : { set });
+  return memberOf(config.roster, id) === null ? null : config;
+}
+
+/** Writes the new member into the swarm file, and prints what to do next. */
+function addNewcomer(command: ChangeMemberCommand): void {
+  const { config: path, set, id, rank, pad, like, board, json } = command;
+  const role = pad ? 'pad' : 'robot';
+  const added = addToFile(path, set, { id, role, like, board, rank });
+  const { before, after, entry, warnings } = added;
+  const changesTiming = !isDeepStrictEqual(before.timing, after.timing);
+  const next = nextSteps({ path, config: after, id, changesTiming });
+  if (json) {
+    // `done` has always meant that the running swarm has accepted the change.
+    printJson({ id, done: false, written: true, role, zone: after.zone, ...next, warnings });
+    return;
+  }
+  const source = board === undefined ? `, with the settings of ${added.like}` : '';
+  process.stdout.write(
+    `Added ${role} ${id} to ${path}${source}:\n  ${entry}\n\n${withInvokedCommand(nextStepsText(next))}`,
+  );
+  for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
+}
+
+/** A pad needs no agreement, so a repeated command only repeats the instructions. */
+function repeatPadSteps(
+  config: SwarmConfig,
+  { config: path, id, json }: ChangeMemberCommand,
+): void {
+  const { roster, zone } = config;
+  const pad = padOf(roster, memberOf(roster, id)!);
+  if (pad === null)
+    throw new ExitError(`${id} is a robot in ${path}: choose another id for the pad`, EXIT.config);
+  if (roster.pads[pad]!.addedAt === undefined)
+    throw new ExitError(
+      `${id} is already in ${path}, as one of the pads that the swarm began with. If it is new, remove its line and repeat this command`,
+      EXIT.config,
+    );
+  const next = nextSteps({ path, config, id, changesTiming: false });
+  if (json)
+    printJson({ id, done: false, written: false, role: 'pad', zone, ...next, warnings: [] });
+  else
+    process.stdout.write(
+      `${id} is already in ${path}.\n\n${withInvokedCommand(nextStepsText(next))}`,
+    );
+}
+
+function printJson(fields: object): void {
+  process.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...fields })}\n`);
+}
+
+/** Asks the running swarm's leader for the change. */
+async function changeRoster(command: ChangeMemberCommand): Promise<void> {
   const { config: path, set, id, patience: timeoutMs, json } = command;
   const config = loadSwarm(path, { set, member: id });
   const order = orderOf(config, command);
@@ -29,11 +121,14 @@ export async function run(command: ChangeMemberCommand): Promise<void> {
   const outcome = await changeMembers(conversation, order, timeoutMs).finally(() =>
     conversation.close(),
   );
-  if (json) process.stdout.write(`${JSON.stringify({ schemaVersion: 1, id, ...outcome })}\n`);
+  if (json) printJson({ id, ...outcome });
   if (!outcome.done) {
     const { downReason: problem } = conversation;
     if (problem !== null) throw new ExitError(problem, EXIT.unreachable);
-    throw new ExitError(outcome.why, EXIT.timeout);
+    const isUnmarked =
+      outcome.why.startsWith('the place of') && config.roster.robots.some((each) => each.id === id);
+    const unmarked = `${id} came later, but its line in ${path} lacks added: true. Add that, restart ${id} with the file, and repeat this command`;
+    throw new ExitError(isUnmarked ? unmarked : outcome.why, EXIT.timeout);
   }
   if (json) return;
   const { version, robots } = outcome;

@@ -9,17 +9,21 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 const MAX_RANK = 2 ** 32 - 1;
 
 const HELP = `
-  roost member add r13      a robot with "added: true" in the swarm file, that is running
+  roost member add r13      write a new robot into the swarm file; again once it is running
+  roost member add p2 --pad write a new pad into the swarm file
   roost member remove r3
   roost member replace r3   it lost its disk: it votes again, with the one that it has now
   roost member rank r3 9`;
 
 export function addMemberCommand(program: Command): void {
   addSwarmOptions(program.command('member'))
-    .description('add a robot to the running swarm, remove one, replace its disk, change its rank')
+    .description('add a robot or a pad, remove a robot, replace its disk, change its rank')
     .addArgument(new Argument('<how>', 'what to change').choices(OPERATIONS))
-    .argument('<id>', 'id of the robot')
+    .argument('<id>', 'id of the robot or pad')
     .argument('[rank]', 'with add and rank: its rank; the highest leads', wholeNumber(0, MAX_RANK))
+    .option('--pad', 'with add: the new member is a pad')
+    .option('--like <id>', 'with add: copy the settings of this member (default: the last one)')
+    .option('--board <yaml>', 'with add: the board of the new member, as in the swarm file')
     .option(
       '--patience <time>',
       'how long to wait until most robots agree (default: 30s)',

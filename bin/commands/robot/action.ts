@@ -107,7 +107,7 @@ export async function run(command: MemberCommand): Promise<void> {
     }
     if (end.how === 'twin')
       throw new ExitError(
-        `${id} runs elsewhere: ${end.reason}; stop one of the two, or give this one another id`,
+        `${id} runs elsewhere: ${end.reason}; stop one of the two, or give this one another id${newcomerHint(stay)}`,
         EXIT.config,
       );
     if (end.how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
@@ -117,6 +117,20 @@ export async function run(command: MemberCommand): Promise<void> {
   }
   await lock?.release();
   process.exit(EXIT.done);
+}
+
+/**
+ * A robot that was appended without `added: true` takes the first pad's index, and a pad without
+ * `addedAfter` that of an added robot. The owner of the index then answers as a duplicate.
+ */
+function newcomerHint({ config: { roster }, self }: ZoneMembership): string {
+  const id = memberId(roster, self);
+  const pad = padOf(roster, self);
+  if (pad === null && self === roster.robots.length - 1)
+    return `. If ${id} is new to this swarm, write added: true on its line, start it, then run: ${commandFor('member add', id)}`;
+  if (pad !== null && pad > 0 && roster.pads[pad]!.addedAt === undefined)
+    return `. If ${id} is new to this swarm, remove its line, then run: ${commandFor('member add', id, '--pad')}`;
+  return '';
 }
 
 /** Prepares travel between the zones of the swarm file, and resumes in the last zone. */

@@ -1,0 +1,153 @@
+/**
+ * Compares a swarm file with the members that state files remember.
+ *
+ * Frames and state identify members by roster index, so a file that moves a member makes its peers
+ * mistake it for another. Most such files worked in earlier releases once every member had been
+ * restarted, so they get a warning. A file that puts a pad at the index of an added robot never
+ * worked, and is refused.
+ */
+
+import { join } from 'node:path';
+import {
+  type Durable,
+  type ListedMember,
+  type MemberIndex,
+  memberIds,
+  memberOf,
+  padOf,
+  type Roster,
+  robotAt,
+} from '../../src/protocol/index.ts';
+import { decodeDurable } from '../../src/runtime/durable-file.ts';
+import { configError } from '../config/config-error.ts';
+import { memoryFolder } from '../config/shared-id.ts';
+import { shownPath } from '../config/shown-path.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
+import { commandFor } from '../platform/command-line.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
+import { type Disk, systemDisk } from '../store/disk.ts';
+
+type Swarm = Pick<SwarmConfig, 'file' | 'roster' | 'anonymous' | 'state' | 'zone'>;
+
+/** Durable states by member id. */
+type States = ReadonlyMap<string, Durable>;
+
+/** The intact states on this machine. A member reports an unreadable state when it starts. */
+export function storedStates(config: Swarm, disk: Disk = systemDisk): States {
+  const states = new Map<string, Durable>();
+  for (const [member, id] of memberIds(config.roster).entries()) {
+    const path = join(memoryFolder(config, member), `${id}.state`);
+    try {
+      const stored = disk.exists(path) ? decodeDurable(nodeCrypto, disk.read(path)) : null;
+      if (stored?.state === 'intact') states.set(id, stored.durable);
+    } catch {
+      // The file belongs to another user, for example.
+    }
+  }
+  return states;
+}
+
+/**
+ * Returns a warning if the swarm file contradicts one of the states, and otherwise null. Throws a
+ * ConfigError if the swarm cannot work with the file.
+ */
+export function checkStoredMembers(config: Swarm, states: States): string | null {
+  const where = shownPath(config.file);
+  let warning: string | null = null;
+  for (const [owner, durable] of states) {
+    const found = contradictionOf(config, durable, states);
+    if (found === null) continue;
+    const what = `the file contradicts the stored state of ${owner}: ${found.what}`;
+    if (hasPadAtAddedRobot(config.roster, durable)) throw configError(where, what, found.fix);
+    warning ??= `${where}: ${what}; ${found.fix}`;
+  }
+  return warning;
+}
+
+/** The state with the members of this swarm file recorded, which must not contradict it. */
+export function withListedMembers(durable: Durable, roster: Roster): Durable {
+  const listed = memberIds(roster).map((id, member): ListedMember => {
+    return robotAt(roster, member)?.out ? { id, added: true } : { id };
+  });
+  return { ...durable, listed };
+}
+
+function hasPadAtAddedRobot(roster: Roster, { changes = [] }: Durable): boolean {
+  const added = new Set<MemberIndex>();
+  for (const { change } of changes) {
+    if (change.do === 'add') added.add(change.place);
+    if (change.do === 'remove') added.delete(change.place);
+  }
+  return [...added].some((member) => padOf(roster, member) !== null);
+}
+
+/** The ids that a state ties to roster indices, in index order. */
+function knownMembers(durable: Durable, states: States): [MemberIndex, string][] {
+  const { listed, changes = [], peers } = durable;
+  const known = new Map<MemberIndex, string>();
+  for (const [member, { id, added }] of (listed ?? []).entries()) if (!added) known.set(member, id);
+  // An older release stored no list, but its peers' disk numbers identify their state files.
+  for (const [member, peer] of listed ? [] : Object.entries(peers))
+    for (const [id, { disk }] of states) if (disk === peer.disk) known.set(Number(member), id);
+  for (const { change } of changes) if (change.do === 'add') known.set(change.place, change.id);
+  return [...known].sort(([one], [other]) => one - other);
+}
+
+interface Contradiction {
+  readonly what: string;
+  readonly fix: string;
+}
+
+function contradictionOf(config: Swarm, durable: Durable, states: States): Contradiction | null {
+  const { roster } = config;
+  const ids = memberIds(roster);
+  const known = knownMembers(durable, states);
+  // A member may keep a file from before a robot was added.
+  const isBeyondFile = (member: MemberIndex, id: string) =>
+    member >= ids.length && !ids.includes(id) && durable.listed?.[member]?.id !== id;
+  const moved = known.find(([member, id]) => ids[member] !== id && !isBeyondFile(member, id));
+  if (moved === undefined) return null;
+  const [member, id] = moved;
+  if (config.anonymous)
+    return {
+      what: 'the number of robots or the list of pads has changed',
+      fix: 'restore them, or start a new swarm (docs/run/operating.md)',
+    };
+  const index = memberOf(roster, id);
+  if (index === null)
+    return {
+      what: `${id} is missing`,
+      fix: `restore the line of ${id} where it was, or flash the newest swarm file; a member keeps its line even after it leaves`,
+    };
+  const what = `${id} is member ${member + 1} of the swarm, but member ${index + 1} in the file`;
+  return { what, fix: fixFor(roster, moved, known, durable) };
+}
+
+/** Names the edit that most likely moved a member away from its index. */
+function fixFor(
+  roster: Roster,
+  [member, id]: readonly [MemberIndex, string],
+  known: readonly (readonly [MemberIndex, string])[],
+  { listed }: Durable,
+): string {
+  const knownIds = known.map(([, each]) => each);
+  const isNew = (each: string) => !knownIds.includes(each);
+  const wasAdded = roster.robots.find((robot) =>
+    listed?.some((each) => each.added && each.id === robot.id),
+  );
+  if (wasAdded && !isNew(wasAdded.id)) return `restore added: true on the line of ${wasAdded.id}`;
+  const intruder = memberIds(roster)[member];
+  const pad = padOf(roster, member);
+  if (intruder !== undefined && isNew(intruder) && pad === null)
+    return `move ${intruder} to the end of the robots and write added: true on its line, start it, then run: ${commandFor('member add', intruder)}`;
+  if (intruder !== undefined && isNew(intruder) && (listed || pad !== 0))
+    return (
+      `remove the line of ${intruder}, then run: ${commandFor('member add', intruder, '--pad')}` +
+      (listed
+        ? ''
+        : `. If ${intruder} is not new, write added: true on every robot that came later`)
+    );
+  return listed
+    ? `restore the order of the lines, and their added and addedAfter settings: the members joined as ${knownIds.join(', ')}`
+    : `restore the order of the lines up to ${id}, and write added: true on every robot that came later`;
+}

@@ -1,0 +1,96 @@
+/** A swarm of three robots and one pad grows to four and two: real processes over Mosquitto. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { roost } from '../../bin/run-roost.ts';
+import { type Swarm, withSwarm } from './swarm.ts';
+
+/** Nothing here depends on how fast the machine is. */
+const UNHURRIED =
+  '{ profile: lan, slotMs: 200, retryMs: 400, beatMs: 1000, leaseMs: 4000, stableMs: 3000 }';
+
+async function memberAdd(swarm: Swarm, ...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await roost(['member', 'add', ...args, '-c', swarm.file]);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  return stdout;
+}
+
+async function start(swarm: Swarm, id: string): Promise<void> {
+  const since = swarm.mark();
+  swarm.start(id);
+  await swarm.line(
+    `${id} has started`,
+    ({ from, event }) => from === id && event === 'boot',
+    since,
+  );
+}
+
+/** Three commands. The other members keep running with the previous file. */
+async function addRobot(swarm: Swarm): Promise<void> {
+  await memberAdd(swarm, 'r4');
+  await start(swarm, 'r4');
+  expect(await memberAdd(swarm, 'r4')).toContain('r1, r2, r3, r4');
+}
+
+/** Two commands. The second is `roost flash --all`, which restarts one member at a time. */
+async function addPad(swarm: Swarm): Promise<void> {
+  await memberAdd(swarm, 'p2', '--pad');
+  for (const [id, member] of [...swarm.processes]) {
+    member.signal('SIGTERM');
+    await member.ended;
+    await start(swarm, id);
+  }
+  await start(swarm, 'p2');
+}
+
+test.each([
+  ['a robot, then a pad', [addRobot, addPad]],
+  ['a pad, then a robot', [addPad, addRobot]],
+])('a running swarm gets %s', { timeout: 600_000 }, async (_, steps) => {
+  const options = {
+    name: 'growth',
+    robots: 3,
+    telemetry: true,
+    speed: 1200,
+    battery: () => 36,
+    timing: UNHURRIED,
+    waitTimeoutMs: 120_000,
+    timeoutMs: 585_000,
+  };
+  await withSwarm(options, async (swarm) => {
+    const key = readFileSync(swarm.keyFile);
+    swarm.startAll();
+    await swarm.entries(1);
+    for (const step of steps) await step(swarm);
+
+    const grown = swarm.mark();
+    const robots = ['r1', 'r2', 'r3', 'r4'];
+    await swarm.entries(1, robots, grown);
+    for (const pad of ['p1', 'p2'])
+      await swarm.line(
+        `${pad} admits`,
+        ({ from, event }) => from === pad && event === 'admit',
+        grown,
+      );
+
+    // A member that had lost its state, or was mistaken for another, would have raised an alarm.
+    expect(swarm.judge({ robots, expectedExits: ['stopped'] })).toEqual([]);
+    expect(readFileSync(swarm.keyFile)).toEqual(key);
+    for (const member of swarm.processes.values())
+      expect(member.log()).not.toContain('contradicts');
+    const { stdout } = await roost(['check', '-c', swarm.file, '--json']);
+    expect(JSON.parse(stdout)).toMatchObject({ ok: true, warnings: [], members: { version: 1 } });
+  });
+});
+
+test('a robot that was appended without added: true is told so when it starts', async () => {
+  await withSwarm({ name: 'unmarked', robots: 3 }, async (swarm) => {
+    swarm.startAll();
+    await swarm.entries(1);
+    await memberAdd(swarm, 'r4');
+    const robot = swarm.start('r4', { set: ['robots.r4.added=false'] });
+    await robot.ended;
+    expect(robot.log()).toMatch(/contradicts the stored state of r1: p1 .*added: true/);
+    expect(robot.log()).toMatch(/runs elsewhere.*If r4 is new to this swarm, write added: true/);
+  });
+});

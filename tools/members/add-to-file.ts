@@ -1,0 +1,243 @@
+/**
+ * Adds a robot or pad to a swarm file. The edited file is loaded like any other before it replaces
+ * the original.
+ */
+
+import { isUtf8 } from 'node:buffer';
+import { randomUUID } from 'node:crypto';
+import { accessSync, constants, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  applySettings,
+  configError,
+  isMapping,
+  loadZones,
+  parseSource,
+  readSource,
+  readZones,
+  type SwarmConfig,
+  valueAt,
+  withoutSecrets,
+} from '../../firmware/config/index.ts';
+import { ConfigError, commandFor } from '../../firmware/index.ts';
+import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
+import { writeAtomically } from '../../firmware/store/index.ts';
+import { allRobots, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
+import { appendEntry, flowText } from './append-entry.ts';
+
+export interface Newcomer {
+  readonly id: string;
+  readonly role: 'robot' | 'pad';
+  /** The member whose settings are copied. Default: the last one with the same role. */
+  readonly like?: string | undefined;
+  /** The board as YAML, instead of the copied one. */
+  readonly board?: string | undefined;
+  readonly rank?: number | undefined;
+}
+
+export interface AddedMember {
+  /** The newcomer's zone before and after the edit. */
+  readonly before: SwarmConfig;
+  readonly after: SwarmConfig;
+  /** The member whose settings were copied. */
+  readonly like: string;
+  /** The new entry as one line of YAML, without passwords. */
+  readonly entry: string;
+  readonly warnings: readonly string[];
+}
+
+type Entry = Record<string, unknown>;
+
+const BOM = '\uFEFF';
+
+/** `set` only selects the zone. Throws ConfigError and leaves the file unchanged on any problem. */
+export function addToFile(path: string, set: readonly string[], newcomer: Newcomer): AddedMember {
+  const { id, role } = newcomer;
+  const all = loadZones(path);
+  const before = zoneOf(path, set, all, newcomer);
+  validateNewcomer(path, before, newcomer);
+  const warning = checkStoredMembers(before, storedStates(before));
+  const key = role === 'robot' ? 'robots' : 'pads';
+  const written = readZones(path).zones[all.indexOf(before)]!.value[key] as Entry[];
+  const sibling = siblingOf(path, written, newcomer);
+  const entry = entryFor(before, written, sibling, newcomer);
+  const text = editedText(path, listPath(path, before, key, all.length), entry);
+  const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;
+  requireOwnPlug(path, after, id);
+  write(path, text);
+  const warnings = warning === null ? [] : [warning];
+  return { before, after, like: String(sibling.id), entry: shown(entry), warnings };
+}
+
+function shown(entry: Entry): string {
+  return withoutSecrets(flowText(entry));
+}
+
+/** The zone that `--set zone=` or `--like` selects, or the only one. */
+function zoneOf(
+  path: string,
+  set: readonly string[],
+  all: readonly SwarmConfig[],
+  { id, like }: Newcomer,
+): SwarmConfig {
+  if (all.length === 1) return all[0]!;
+  const names = readZones(path, { set, member: like }).zones.map(({ value }) => value.zone);
+  if (names.length === 1 || like !== undefined) return all.find(({ zone }) => zone === names[0])!;
+  const hint = `add --set zone=${String(names[0])}, or --like and a member of that zone`;
+  throw configError(path, `it has ${all.length} zones, and ${id} can join only one`, hint);
+}
+
+function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer): void {
+  const { id, role, like } = newcomer;
+  if (!NAME_PATTERN.test(id))
+    throw configError(
+      path,
+      `${JSON.stringify(id)} is not a valid id`,
+      'use 1 to 32 letters, digits, - or _',
+    );
+  if (config.anonymous)
+    throw configError(
+      path,
+      `a swarm of identical robots cannot get a named ${role}`,
+      role === 'robot'
+        ? 'switch the new robot on: it takes a free slot. More slots require a new swarm (docs/run/operating.md)'
+        : 'another pad requires a new swarm (docs/run/operating.md)',
+    );
+  // A forgotten --pad would add a robot, and ids cannot be reused.
+  const stem = (name: string) => name.replace(/\d+$/, '');
+  const resembles = (members: readonly { readonly id: string }[]) =>
+    members.some((member) => stem(member.id) === stem(id));
+  const robots = allRobots(config.roster);
+  if (role === 'robot' && like === undefined && resembles(config.roster.pads) && !resembles(robots))
+    throw configError(
+      path,
+      `${id} is named like a pad`,
+      `run ${commandFor('member add', id, '--pad')}, or add --like ${robots[0]!.id} if it is a robot`,
+    );
+}
+
+function siblingOf(path: string, written: readonly Entry[], { role, like }: Newcomer): Entry {
+  const sibling = written.findLast(({ id, visitor }) =>
+    like === undefined ? !visitor : id === like,
+  );
+  if (sibling !== undefined) return sibling;
+  const ids = written.map(({ id }) => id).join(', ');
+  throw configError(`--like ${like}`, `${path} has no such ${role}`, `name one of ${ids}`);
+}
+
+function entryFor(
+  { roster }: SwarmConfig,
+  written: readonly Entry[],
+  sibling: Entry,
+  { id, role, board: given, rank }: Newcomer,
+): Entry {
+  const board = given === undefined ? sibling.board : parseBoard(given);
+  if (role === 'pad') {
+    const { guard, through } = sibling;
+    const addedAfter = memberIds(roster).at(-1);
+    return { id, addedAfter, board, ...(guard ? { guard } : {}), ...(through ? { through } : {}) };
+  }
+  // Continue explicit ranks. A derived rank is a large number that says nothing to the reader.
+  const ranks = written.flatMap((robot) => (typeof robot.rank === 'number' ? [robot.rank] : []));
+  const next = rank ?? (ranks.length > 0 ? Math.max(...ranks) + 1 : undefined);
+  return { id, ...(next === undefined ? {} : { rank: next }), added: true, board };
+}
+
+function parseBoard(text: string): unknown {
+  const parsed: Entry = {};
+  applySettings(parsed, [`board=${text}`]);
+  return parsed.board;
+}
+
+/** Where the zone's list is written. A list that several zones share cannot grow in one of them. */
+function listPath(path: string, { zone }: SwarmConfig, key: string, zones: number): string[] {
+  const own = valueAt(readSource(path).value, ['zones', zone]);
+  if (isMapping(own) && key in own) return ['zones', zone, key];
+  if (zones === 1) return [key];
+  throw configError(
+    path,
+    `zone ${zone} shares its list of ${key} with other zones`,
+    `copy that list to zones.${zone}.${key}, then repeat this command`,
+  );
+}
+
+function editedText(path: string, list: readonly string[], entry: Entry): string {
+  const bytes = statSync(path).isFile() ? readFileSync(path) : null;
+  if (bytes === null || !isUtf8(bytes) || bytes.includes(0))
+    throw configError(
+      path,
+      'only a regular file in UTF-8 can be edited',
+      'save it as UTF-8, then repeat this command',
+    );
+  const text = bytes.toString('utf8');
+  const mark = text.startsWith(BOM) ? BOM : '';
+  const edited = appendEntry(text.slice(mark.length), list, entry);
+  const expected = readSource(path).value;
+  (valueAt(expected, list) as unknown[]).push(entry);
+  // An anchor on the list would carry the new entry to other places as well.
+  if (
+    edited !== null &&
+    isDeepStrictEqual(parseSource(edited.replace(/\r(?!\n)/g, '\n'), path).value, expected)
+  )
+    return mark + edited;
+  throw configError(
+    path,
+    `${list.join('.')} uses a YAML anchor, alias or merge key, so it cannot be edited safely`,
+    `write the list out and repeat this command, or append this entry by hand: ${shown(entry)}`,
+  );
+}
+
+/** Loads the text from a file next to the original, so that relative paths lead to the same files. */
+function loadEdited(
+  path: string,
+  { file }: SwarmConfig,
+  text: string,
+  id: string,
+): readonly SwarmConfig[] {
+  const draft = `${file}.${randomUUID().slice(0, 8)}.next`;
+  try {
+    writeFileSync(draft, text, { mode: 0o600 });
+    return loadZones(draft);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw unwritable(path, error);
+    const where = `${path} is unchanged, because it would be invalid with ${id}`;
+    throw new ConfigError(
+      path,
+      error.problems.map((problem) => ({ ...problem, where, line: null, column: null })),
+    );
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
+/** A copied plug would switch another pad's charger. */
+function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void {
+  const board = boards.get(id)!;
+  if (board.kind !== 'plug') return;
+  const [other] =
+    [...boards].find(([each, its]) => each !== id && isDeepStrictEqual(its, board)) ?? [];
+  if (other === undefined) return;
+  const own = flowText({ plug: board.plug, topic: `plug-${id}` });
+  throw configError(
+    path,
+    `${id} would switch the same plug as ${other}`,
+    `name its own, for example: --board '${own}'`,
+  );
+}
+
+function write(path: string, text: string): void {
+  try {
+    // Renaming would replace a read-only file.
+    accessSync(path, constants.W_OK);
+    writeAtomically(path, text);
+  } catch (error) {
+    throw unwritable(path, error);
+  }
+}
+
+function unwritable(path: string, error: unknown): unknown {
+  const { code } = error as NodeJS.ErrnoException;
+  if (code === undefined) return error;
+  const hint = 'check the permissions of the file and its folder, and the free disk space';
+  return configError(path, `the file cannot be written (${code}) and is unchanged`, hint);
+}

@@ -1,0 +1,137 @@
+/** The commands that put a new robot or pad to work once it is in the swarm file. */
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { keyPath, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
+import { commandFor, onFile, quoted } from '../../firmware/index.ts';
+import { memberOf, padOf } from '../../src/protocol/index.ts';
+
+export interface Step {
+  readonly why: string;
+  /** Alternatives, of which the user runs one. */
+  readonly commands: readonly string[];
+}
+
+export interface NextSteps {
+  readonly steps: readonly Step[];
+  readonly notes: readonly string[];
+}
+
+interface Situation {
+  /** The swarm file as the user named it. */
+  readonly path: string;
+  /** The newcomer's zone, with the newcomer. */
+  readonly config: SwarmConfig;
+  readonly id: string;
+  /** The newcomer has changed settings that all members share. */
+  readonly changesTiming: boolean;
+}
+
+export function nextSteps(situation: Situation): NextSteps {
+  const { config, id, changesTiming } = situation;
+  const pad = padOf(config.roster, memberOf(config.roster, id)!);
+  const start = pad === null ? robotSteps(situation) : padSteps(situation, pad);
+  const gateway = config.telemetry?.gateway ?? null;
+  const notes = [
+    ...(pad === null ? [] : padNotes(situation, pad)),
+    ...(pad === null && !changesTiming
+      ? ['The other members keep running, and get the new file with their next update.']
+      : []),
+    ...(gateway === null
+      ? []
+      : [
+          `Reports through the gateway ${gateway} are reliable only between members with the same file: flash all members soon.`,
+        ]),
+  ];
+  return { steps: [...brokerSteps(situation, pad), ...start], notes };
+}
+
+function hasProcess({ roster }: SwarmConfig, pad: number | null): boolean {
+  return pad === null || roster.pads[pad]!.guard === 'controller';
+}
+
+function brokerSteps({ path, config, id }: Situation, pad: number | null): Step[] {
+  const { user, passwordFile, caFile } = config.broker;
+  if (!user?.includes('%id') || !hasProcess(config, pad)) return [];
+  const name = user.replaceAll('%id', id);
+  const password = passwordFile === null ? null : keyPath(passwordFile, id);
+  const folders = [caFile, password && dirname(password)].flatMap((file) =>
+    file ? [dirname(file)] : [],
+  );
+  const folder = folders.find((each) => existsSync(`${each}/roost.acl`));
+  if (folder === undefined) {
+    const where = password === null ? '' : `, and save its password in ${shownPath(password)}`;
+    return [{ why: `Create the user ${name} at your broker${where}.`, commands: [] }];
+  }
+  return [
+    {
+      why: `Create the broker user ${name}. Then copy roost.passwd and roost.acl to the broker and reload it.`,
+      commands: [`roost init -c ${quoted(path)} --mosquitto ${quoted(shownPath(folder))}`],
+    },
+  ];
+}
+
+function robotSteps(situation: Situation): Step[] {
+  const { path, config, id, changesTiming } = situation;
+  const add = commandFor('member add', id, onFile(path));
+  const start: Step = changesTiming
+    ? { why: `${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
+    : {
+        why: `Flash ${id}, which also gives it its key, or start it on this machine.`,
+        commands: [
+          commandFor('flash', id, `--ssh pi@${id}.local${onFile(path)}`),
+          startHere(situation, 'robot'),
+        ],
+      };
+  const why = `When ${id} is running, let the swarm accept it. It does not charge before that.`;
+  if (config.telemetry !== null) return [start, { why, commands: [add] }];
+  const telemetry: Step = {
+    why: 'The swarm takes commands through telemetry, which is off. Add telemetry: { mqtt: URL } to the file, and flash or restart all members.',
+    commands: [flashAll(path)],
+  };
+  return [telemetry, { why, commands: [add] }];
+}
+
+function padSteps(situation: Situation, pad: number): Step[] {
+  const { path, config, id } = situation;
+  const hasController = hasProcess(config, pad);
+  const here = hasController ? `${startHere(situation, 'pad')}   # and restart the others` : null;
+  return [
+    {
+      why: hasController
+        ? `Flash all members, which also gives ${id} its key, or restart them on this machine. They keep their state.`
+        : `Flash or restart all members. They keep their state, and ${id} has no controller to start.`,
+      commands: [flashAll(path), ...(here === null ? [] : [here])],
+    },
+  ];
+}
+
+function padNotes({ config, id }: Situation, pad: number): string[] {
+  const seconds = Math.ceil((config.timing.dockedLeaseMs ?? config.timing.leaseMs) / 1000);
+  return [
+    `Members can be restarted one at a time. A robot uses ${id} once it has the new file.`,
+    ...(hasProcess(config, pad)
+      ? [`After its first start, ${id} may wait up to ${seconds} s before it admits a robot.`]
+      : []),
+    `Releases from before the --pad option cannot share a swarm with ${id}. Until a board with such a release is flashed, it loses contact with the leader and may charge late or not at all.`,
+  ];
+}
+
+function flashAll(path: string): string {
+  return `roost flash --all --ssh pi@%id.local${onFile(path)}`;
+}
+
+/** A member with a key file of its own needs that file first. */
+function startHere({ path, config: { key }, id }: Situation, role: 'robot' | 'pad'): string {
+  const start = commandFor(role, id, onFile(path));
+  if (!('file' in key) || !key.file.includes('%id')) return start;
+  const out = `--out ${quoted(shownPath(keyPath(key.file, id)))}${onFile(path)}`;
+  return `${commandFor('join', id, out)} && ${start}`;
+}
+
+export function nextStepsText({ steps, notes }: NextSteps): string {
+  const lines = steps.flatMap(({ why, commands }, index) => [
+    `${index + 1}. ${why}`,
+    ...commands.map((command, choice) => `   ${choice === 0 ? '  ' : 'or'} ${command}`),
+  ]);
+  return `${['Next:', ...lines, '', ...notes].join('\n').trimEnd()}\n`;
+}
