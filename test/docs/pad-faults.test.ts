@@ -23,7 +23,7 @@ test.each(said)('fault: %s', (text) => {
 
 test('the alarms of the role, too', () => {
   const source = readFileSync(join(root, 'src/roles/pad-alarms.ts'), 'utf8');
-  const alarms = [...source.matchAll(/^const [A-Z]+ = '(.+)';$/gm)].map(([, text]) => text);
+  const alarms = [...source.matchAll(/^const [A-Z_]+ = '(.+)';$/gm)].map(([, text]) => text);
   expect(alarms.length).toBeGreaterThan(1);
   for (const alarm of alarms) expect(page).toContain(`| ${alarm} |`);
 });

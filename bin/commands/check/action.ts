@@ -280,8 +280,8 @@ function dockedText(timing: Timing): string {
 }
 
 /**
- * The time from the death of a docked robot to the next admission (docs/protocol.md, "Recovery
- * (L3)").
+ * The time from the death of a docked robot to the next admission
+ * (docs/protocol.md, "Recovery (L3)").
  */
 function recoveryMs({ timing, roster }: SwarmConfig): number {
   const { leaseMs, beatMs, slotMs, staggerMs } = timing;

@@ -60,7 +60,7 @@ test('the valid part of a bad field counts', () => {
 
 test("a pad's fault counts although its contact is bad", () => {
   expect(readPadLine('{"contact":nan,"fault":"hot"}')).toMatchObject({
-    words: { fault: 'hot' },
+    values: { fault: 'hot' },
     bad: [{ key: 'contact' }],
   });
   const pad = readPadLine('{"contact":1}');

@@ -35,7 +35,7 @@ pads: [{ id: p1, board: virtual }, { id: p2, board: virtual, guard: robots }]\n`
   const { ids, here, leftOut } = await choose(text);
   expect([ids, leftOut]).toEqual([['r1', 'r2', 'p1'], {}]);
   expect(here[2]).toMatchObject({
-    ...{ role: 'pad', words: ['p1', '-c', file, '--set', 'queue.maxOvertakes=3'] },
+    ...{ role: 'pad', args: ['p1', '-c', file, '--set', 'queue.maxOvertakes=3'] },
   });
   expect((await choose(text, { ids: ['p1', 'r2', 'p1'] })).ids).toEqual(['p1', 'r2']);
   expect(normalize(await rejectionOf(choose(text, { ids: ['r3'] })))).toMatchInlineSnapshot(
@@ -109,7 +109,7 @@ test('robots that are all alike have a disk each, and a radio port', async () =>
   expect(ids).toEqual(['board-1', 'board-2', 'p1']);
   expect(here[1]).toMatchObject({
     ...{ role: 'robot', env: { ROOST_STATE: join(folder, 'state/board-2') } },
-    words: ['-c', file, '--set', 'queue.maxOvertakes=3', '--set'].concat(
+    args: ['-c', file, '--set', 'queue.maxOvertakes=3', '--set'].concat(
       `radio.serial.path=${join(folder, 'ports/robot-2')}`,
     ),
   });
