@@ -2,7 +2,7 @@
  * L5: a running robot that blocks a pad raises an alarm that names it. A robot blocks a pad when it
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
-import { isCorridor } from '../../src/protocol/index.ts';
+import { isCorridor, memberId } from '../../src/protocol/index.ts';
 import type { BodyCommand } from '../../src/roles/body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
@@ -136,7 +136,8 @@ function blockageOf({ dockState, onPad }: RobotBody, { command, turn }: Watch): 
   return turn === null ? null : 'does not arrive';
 }
 
-/** A battery alarm also names the robot, but no pad. */
-function namesBlockage({ name }: Host, reason: string): boolean {
-  return new RegExp(`\\b${name}\\b`).test(reason) && /\b(pad|p\d+)\b/.test(reason);
+/** A battery alarm also names the robot, but no pad. An identical robot goes by its slot's id. */
+function namesBlockage({ config }: Host, reason: string): boolean {
+  const id = memberId(config.roster, config.self);
+  return new RegExp(`\\b${id}\\b`).test(reason) && /\b(pad|p\d+)\b/.test(reason);
 }
