@@ -12,7 +12,7 @@ export const MAX_DRIFT = 0.5;
 /** The most frames that one `replay` event sends. */
 export const MAX_REPLAYS = 1000;
 
-interface ScriptField<Property extends string | null = string | null, Value = unknown> {
+export interface ScriptField<Property extends string | null = string | null, Value = unknown> {
   /** The event property that holds the value; null for a field that carries no information. */
   readonly property: Property;
   readonly shape: Shape;
