@@ -66,6 +66,7 @@ function stage(given: Given) {
         release: '0.2.0-0123456789ab',
         deployment: 2,
         before: null,
+        program: null,
         isOtherWire: false,
         filesSent: 1,
         bytesSent: 1,

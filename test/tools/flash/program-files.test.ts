@@ -169,6 +169,7 @@ describe('private files', () => {
     'copies/raw.bin': key,
     'copies/member': 'roost-key-1 swarm=farm zone=main member=r2',
     'copies/notes.md': `r2 logs in with ${PASSWORD}.`,
+    'copies/west.yaml': 'swarm: farm\nradio: { mqtt: "mqtt://west:word@hub" }\n',
     'copies/short': 'short\r\n',
     'copies/r1.bak': `roost-state 1 ${KEY.replace(/./g, 'a')}{}`,
     'copies/run.ndjson': '{"v":1,"t":1,"mono":2,"from":"r2"}\n',

@@ -37,7 +37,8 @@ const CONTENTS: readonly Rule[] = [
   [/MC4CAQAwBQYDK2VwBCIEI[\w+/]{20}/, 'a release key'],
   [/PRIVATE KEY-----(?:\s|\\[rn])+(?:[\w+/]{40}|Proc-Type)/, 'a private key'],
   [/^[\w.-]+:\$[67]\$[\w+/=$]{40}/m, "a broker's passwords"],
-  [/^roost-state \d+ [0-9a-f]{64}/, "a member's state"],
+  [/^(?=.*\bswarm"?:).*(?:mqtt|ws)s?:\/\/[^\s:@/]*:[^\s@/]+@/s, "a swarm's broker password"],
+  [/^roost-(?:state|places) \d+\s/, "a member's state"],
   [/^\{"v":\d+,"t":\d+,"mono":/m, 'a trace'],
   [/^\{"level":"\w+","time":"[^"]+","member":/m, 'a log'],
 ];
@@ -55,6 +56,7 @@ export class PrivateFiles {
   /** `zones` are all zones of one swarm file. */
   constructor(zones: readonly SwarmConfig[], env: NodeJS.ProcessEnv) {
     this.folder = realPath(dirname(zones[0]!.file));
+    this.addSecret(Buffer.from(env.ROOST_BROKER_PASSWORD ?? '').toString('latin1'), 'a password');
     for (const { key, broker, boards, state } of zones) {
       const ids = [...boards.keys(), ADMINISTRATOR_ID, IDENTICAL_ID, MONITOR_USER];
       const pathsOf = (path: string) => new Set(ids.map((id) => path.replaceAll('%id', id)));
