@@ -28,7 +28,7 @@ import { appendEntry, flowText } from './append-entry.ts';
 export interface Newcomer {
   readonly id: string;
   readonly role: 'robot' | 'pad';
-  /** The member whose settings are copied. Default: the last one with the same role. */
+  /** The member whose settings are copied. Default: the last real one with the same role. */
   readonly like?: string | undefined;
   /** The board as YAML, instead of the copied one. */
   readonly board?: string | undefined;
@@ -59,14 +59,22 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const warning = checkStoredMembers(before, storedStates(before));
   const key = role === 'robot' ? 'robots' : 'pads';
   const written = readZones(path).zones[all.indexOf(before)]!.value[key] as Entry[];
-  const sibling = siblingOf(path, written, newcomer);
+  const sibling = siblingOf(path, before, written, newcomer);
   const entry = entryFor(before, written, sibling, newcomer);
   const text = editedText(path, listPath(path, before, key, all.length), entry);
   const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;
   requireOwnPlug(path, after, id);
   write(path, text);
-  const warnings = warning === null ? [] : [warning];
-  return { before, after, like: String(sibling.id), entry: shown(entry), warnings };
+  const like = String(sibling.id);
+  const warnings = [
+    ...(warning === null ? [] : [warning]),
+    ...(flowText(entry.board)
+      .split(/[^\w-]/)
+      .includes(like)
+      ? [`the board of ${id} mentions ${like}: check that line, and use %id for a member's own id`]
+      : []),
+  ];
+  return { before, after, like, entry: shown(entry), warnings };
 }
 
 function shown(entry: Entry): string {
@@ -116,10 +124,17 @@ function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer)
     );
 }
 
-function siblingOf(path: string, written: readonly Entry[], { role, like }: Newcomer): Entry {
-  const sibling = written.findLast(({ id, visitor }) =>
-    like === undefined ? !visitor : id === like,
-  );
+/** Prefers a real board, because `roost init` lists virtual robots after the user's own. */
+function siblingOf(
+  path: string,
+  { boards }: SwarmConfig,
+  written: readonly Entry[],
+  { role, like }: Newcomer,
+): Entry {
+  const residents = written.filter(({ visitor }) => !visitor);
+  const real = residents.findLast(({ id }) => boards.get(String(id))?.kind !== 'virtual');
+  const sibling =
+    like === undefined ? (real ?? residents.at(-1)) : written.find(({ id }) => id === like);
   if (sibling !== undefined) return sibling;
   const ids = written.map(({ id }) => id).join(', ');
   throw configError(`--like ${like}`, `${path} has no such ${role}`, `name one of ${ids}`);

@@ -22,7 +22,10 @@ export function addMemberCommand(program: Command): void {
     .argument('<id>', 'id of the robot or pad')
     .argument('[rank]', 'with add and rank: its rank; the highest leads', wholeNumber(0, MAX_RANK))
     .option('--pad', 'with add: the new member is a pad')
-    .option('--like <id>', 'with add: copy the settings of this member (default: the last one)')
+    .option(
+      '--like <id>',
+      'with add: copy the settings of this member (default: the last real one)',
+    )
     .option('--board <yaml>', 'with add: the board of the new member, as in the swarm file')
     .option(
       '--patience <time>',

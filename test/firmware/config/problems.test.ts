@@ -201,7 +201,7 @@ describe('names', () => {
     `);
     expect(about('pads: [{ id: p1, board: virtual, colour: red }]')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:34: unknown key 'colour' in pads.0; write one of: id, board, guard, through, place, relay
+      swarm.yaml:8:34: unknown key 'colour' in pads.0; write one of: id, addedAfter, board, guard, through, place, relay
       "
     `);
     expect(complaint(withLines({ x: 'chargign: { chargeTo: 80 }' }))).toMatchInlineSnapshot(`

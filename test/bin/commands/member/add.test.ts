@@ -105,6 +105,13 @@ describe('roost member add with a new id', () => {
     expect(boards.get('r4')).toEqual(boards.get('r3'));
   });
 
+  test('copies a real board before a virtual one, and points out an id in it', async () => {
+    const real = 'robots:\n  - { id: r0, board: { socket: ./r0.sock } }\n';
+    const { stdout, stderr } = await swarmWith(FILE.replace('robots:\n', real)).add('r4');
+    expect(stdout).toContain('{ id: r4, added: true, board: { socket: ./r0.sock } }');
+    expect(stderr).toMatch(/the board of r4 mentions r0/);
+  });
+
   test('writes through a link, and only once for a pad', async () => {
     const swarm = swarmWith(FILE);
     symlinkSync('swarm.yaml', join(swarm.folder, 'my link.yaml'));
