@@ -11,7 +11,7 @@ import type { ResolveContext } from './kind.ts';
 
 /** Keep these two lists equal to those in firmware/system/guard/access.sh. */
 export const PROTECTED_FOLDERS =
-  '/bin /boot /dev /etc /lib /opt/roost /proc /run/roost /run/systemd /sbin /sys/fs /sys/kernel /usr /var/lib/dpkg /var/lib/roost /var/spool'.split(
+  '/bin /boot /dev /etc /lib /opt/roost /proc /run/roost /run/systemd /sbin /sys/fs /sys/kernel /usr /var/lib/dpkg /var/lib/roost /var/lib/roost-data /var/spool'.split(
     ' ',
   );
 export const PRIVILEGED_GROUPS = 'disk docker kmem lxd root shadow sudo wheel'.split(' ');

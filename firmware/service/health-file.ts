@@ -22,7 +22,7 @@ export interface ServiceHealth {
   readonly store: 'ok' | 'trouble';
   /** `lost`: the board does not answer. */
   readonly body: 'ok' | 'lost';
-  /** How often the body went from `ok` to `lost`, which polling can miss. Absent until it does. */
+  /** How often the board or program failed while the member ran, which polling can miss. */
   readonly losses?: number;
 }
 

@@ -87,8 +87,8 @@ export class MemberService {
 
   /** Records whether the board responds. */
   setBoard(answers: boolean): void {
-    const { body, losses = 0 } = this.health;
-    const isLoss = this.isRunning && body === 'ok' && !answers;
+    const { losses = 0 } = this.health;
+    const isLoss = this.isRunning && !answers;
     this.note({ body: answers ? 'ok' : 'lost', losses: losses + Number(isLoss) });
   }
 

@@ -11,7 +11,7 @@ ACCESS_CONF=etc/roost-access.conf
 ACCESS_LINK=10-roost-access.conf
 ACCESS_UNITS='roost-robot.service roost-pad.service'
 # Keep these two lists equal to those in firmware/body/allow.ts.
-PROTECTED_FOLDERS='/bin /boot /dev /etc /lib /opt/roost /proc /run/roost /run/systemd /sbin /sys/fs /sys/kernel /usr /var/lib/dpkg /var/lib/roost /var/spool'
+PROTECTED_FOLDERS='/bin /boot /dev /etc /lib /opt/roost /proc /run/roost /run/systemd /sbin /sys/fs /sys/kernel /usr /var/lib/dpkg /var/lib/roost /var/lib/roost-data /var/spool'
 PRIVILEGED_GROUPS='disk docker kmem lxd root shadow sudo wheel'
 HIDDEN_FOLDERS='/home /root /run/user /tmp /var/tmp'
 SYSTEM_PATH='/usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin'
@@ -155,8 +155,8 @@ place_socket() {
   case $1/ in
     */../*) refuse_deployment "roost-access.list has an invalid line: socket $(plain "$1")" ;;
     /etc/roost/?*) ;;
-    /run/roost/?* | /var/lib/roost/?* | /var/lib/roost-data/?*) return 0 ;;
     *)
+      case $(real_path "$1") in /run/roost/* | /var/lib/roost/* | /var/lib/roost-data/* | /dev/shm/*) return 0 ;; esac
       has_custom_sandbox ||
         refuse_deployment "the service cannot create the socket $(plain "$1"); write socket: ./run/%id.sock, which is /etc/roost/run/ID.sock on a board"
       return 0

@@ -179,8 +179,9 @@ wait_for_health() {
   unit=$(member_unit)
   need=$(get need "$TRIAL")
   [ -n "$need" ] || tell 'the member before was not well in any way, so it is enough that this one runs'
-  if [ -n "$(program_kind "$number")" ]; then stay_s=$PROGRAM_STAY_S; else stay_s=$STAY_S; fi
-  end=$(($(uptime_s) + $(get wait "$TRIAL")))
+  kind=$(program_kind "$number")
+  if [ -n "$kind" ]; then stay_s=$PROGRAM_STAY_S; else stay_s=$STAY_S; fi
+  end=$(($(uptime_s) + $(get wait "$TRIAL") + stay_s - STAY_S))
   since=''
   well_run=''
   failed=''
@@ -201,12 +202,17 @@ wait_for_health() {
       break
     fi
     if pid=$(member_pid); then
+      losses=$(get losses "$HEALTH")
+      if [ "$kind" = program ] && [ "${losses:-0}" -ge "$MOST_RESTARTS" ]; then
+        why='the program keeps exiting or does not answer'
+        break
+      fi
       why=$(unmet "$need")
       [ "$why" = "$told" ] || [ -z "$why" ] || tell "not well yet: $why"
       told=$why
       # A program that crashes and restarts between two looks is not healthy either.
       run=$pid
-      case $need in *body=ok*) run="$pid $(get losses "$HEALTH")" ;; esac
+      case $need in *body=ok*) run="$pid $losses" ;; esac
       [ "$run" = "$well_run" ] && [ -z "$why" ] || since=$(uptime_s)
       if [ -z "$why" ] && [ $(($(uptime_s) - since)) -ge "$stay_s" ]; then return 0; fi
       [ -n "$why" ] && well_run='' || well_run=$run

@@ -104,7 +104,7 @@ describe('a member as a service', () => {
     expect(health().body).toBe('lost');
     member.setBoard(false);
     member.setBoard(true);
-    expect(health()).toMatchObject({ body: 'ok', losses: '1' });
+    expect(health()).toMatchObject({ body: 'ok', losses: '2' });
     member.close();
   });
 

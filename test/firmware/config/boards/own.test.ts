@@ -29,7 +29,13 @@ test('paths count from the folder of the swarm file, and %id is the id of the me
       folder,
       leaveMs: 900,
     },
-    r2: { kind: 'socket', path: join(folder, 'run/r2.sock'), leaveMs: null },
+    r2: {
+      kind: 'socket',
+      path: join(folder, 'run/r2.sock'),
+      written: './run/r2.sock',
+      folder,
+      leaveMs: null,
+    },
     r3: {
       kind: 'ros2',
       url: 'ws://localhost:9090',
@@ -124,11 +130,11 @@ test('mistakes are told with their mend', () => {
     { ros2: localhost:9090 }
     swarm.yaml:5:35: robots.0.board.ros2 is text 'localhost:9090'; write the URL of rosbridge, as ws://localhost:9090
     { ros2: "ws://localhost:9090", topic: x }
-    swarm.yaml:5:58: unknown key 'topic' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking
+    swarm.yaml:5:58: unknown key 'topic' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
     { plug: shelly, topic: barn }
     swarm.yaml has 2 problems
-      swarm.yaml:5:29: unknown key 'plug' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking
-      swarm.yaml:5:43: unknown key 'topic' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking
+      swarm.yaml:5:29: unknown key 'plug' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
+      swarm.yaml:5:43: unknown key 'topic' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
     { ros2: "ws://localhost:9090", docks: { p9: north }, leaveMs: 900 }
     swarm.yaml:5:71: there is no pad p9; write the id of a pad before the name of its dock: p1
     { ros2: "ws://localhost:9090", docks: { p1: 7 }, leaveMs: 900 }
@@ -146,7 +152,7 @@ test('mistakes are told with their mend', () => {
     { topic: barn }
     swarm.yaml:8:25: pads.0.board is { topic: barn }; write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
     { program: [./pad.sh], leaveMs: 3 }
-    swarm.yaml:8:48: unknown key 'leaveMs' in pads.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, plug, topic, outlet, minWatts, broker
+    swarm.yaml:8:48: unknown key 'leaveMs' in pads.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, files, requirements, allow, group, run, plug, topic, outlet, minWatts, broker
     { plug: tasmota, topic: barn, outlet: 0 }
     swarm.yaml:8:63: pads.0.board.outlet is the number 0; it must be at least 1
     { plug: tasmota, topic: barn, broker: localhost }

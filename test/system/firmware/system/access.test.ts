@@ -97,6 +97,11 @@ describe('before the switch', () => {
     expect(readlinkSync(written(stdout, 'run/r1.sock'))).toBe('/run/roost/r1.sock');
   });
 
+  test('a socket in /run/roost is accepted under any name of that folder', () => {
+    symlinkSync('../run', join(board.root, 'var/run'));
+    expect(deploy('socket /var/run/roost/r1.sock').code).toBe(0);
+  });
+
   test("what an operator's drop-in has made work is still accepted", () => {
     put(board, `${DROP_INS}/override.conf`, '[Service]\nProtectHome=no\n');
     expect(deploy('script /home/pi/drive.py\nsocket /home/pi/r1.sock').code).toBe(0);
@@ -135,7 +140,7 @@ program: cleaning up
 fault: python3 ./drive.py has ended (exit code 1)`;
 
   /** Tries a member whose health file has `lines`, which may use the counter $n. */
-  function resultWith(lines: string, kind: string, env: Record<string, string> = {}): string {
+  function resultWith(lines: string, kind: string, wait = '60', stay = '0'): string {
     const member = `#!/bin/sh
 [ "$1" != check ] || exit 0
 mkdir -p "$ROOST_ROOT/run/roost" && cd "$ROOST_ROOT/run/roost"
@@ -145,23 +150,29 @@ for n in $(seq 3000); do printf '%s\\n' pid=$$ store=ok ${lines} >new; mv new he
     const board = newBoard();
     onTestFinished(() => board.powerCut());
     put(board, 'tools/journalctl', `#!/bin/sh\ncat <<'END'\n${TRACEBACK}\nEND\n`);
-    Object.assign(board.env, env, { PATH: `${board.root}/tools:${board.environment().PATH}` });
+    Object.assign(board.env, {
+      ROOST_STAY_S: stay,
+      PATH: `${board.root}/tools:${board.environment().PATH}`,
+    });
     board.must(['bootstrap']);
     board.must(['receive', id], tarOf(folder));
     const number = board.must(['deploy', id, '--etc'], listing(`body ${kind}`));
-    const wait = kind === 'socket' ? '60' : '4';
     board.slots(['try', number, '--wait', wait, '--need', 'store=ok']);
     return board.must(['result']);
   }
 
   test('fails with its exception if it does not answer, whatever --need says', () => {
-    expect(resultWith('body=lost', 'program')).toMatch(
+    expect(resultWith('body=lost', 'program', '2')).toMatch(
       /^rolled-back 1 .*; its last error: NameError: name 'motors' is not defined$/,
     );
   });
 
-  test('fails if it keeps restarting between two looks', () => {
-    expect(resultWith('body=ok losses=$n', 'program', { ROOST_STAY_S: '2' })).toMatch(/^rolled/);
+  test('ends early if it keeps exiting', () => {
+    expect(resultWith('body=ok losses=2', 'program')).toMatch(/^rolled-back 1 the program keeps/);
+  });
+
+  test('fails if it keeps reconnecting between two looks', () => {
+    expect(resultWith('body=ok losses=$n', 'own', '5', '3')).toMatch(/^rolled-back/);
   });
 
   test('behind a socket can be waived, for a new card', () => {
