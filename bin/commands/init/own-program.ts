@@ -1,8 +1,9 @@
 /** The starting points for a user's own robot program, which `roost init` writes for r1. */
 
-import { readFileSync, realpathSync } from 'node:fs';
-import { relative, sep } from 'node:path';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { EXIT, ExitError } from '../../errors.ts';
 import { LIBRARY_URL } from '../../library-location.ts';
 import { exampleFile } from './example-file.ts';
 
@@ -12,7 +13,7 @@ export interface OwnProgram {
   readonly main: string;
   /** The simulated hardware, which the user replaces. */
   readonly motors: string;
-  /** Generated files by name. Each function receives the existing swarm folder. */
+  /** Generated files by name, unless the folder has its own. Each function receives the folder. */
   readonly projectFiles: Readonly<Record<string, (folder: string) => string>>;
 }
 
@@ -36,22 +37,40 @@ export function ownProgramOf(board: string): OwnProgram | null {
   return OWN_PROGRAMS[board] ?? null;
 }
 
+/** Throws an ExitError if the folder's own package.json would keep the program from running. */
 export function programFilesOf(
   { main, motors, projectFiles }: OwnProgram,
   folder: string,
 ): [name: string, text: () => string][] {
+  if ('package.json' in projectFiles) requireModuleType(join(folder, 'package.json'));
+  const missing = Object.entries(projectFiles).filter(([name]) => !existsSync(join(folder, name)));
   const copy = (name: string) => () => readFileSync(exampleFile(name), 'utf8');
   return [
     [main, copy(main)],
     [motors, copy(motors)],
-    ...Object.entries(projectFiles).map(([name, text]): [string, () => string] => [
-      name,
-      () => text(folder),
-    ]),
+    ...missing.map(([name, text]): [string, () => string] => [name, () => text(folder)]),
   ];
 }
 
-/** Roost is no dependency: whatever starts the program provides the package. */
+function requireModuleType(path: string): void {
+  if (!existsSync(path) || moduleTypeOf(readFileSync(path, 'utf8')) === 'module') return;
+  throw new ExitError(
+    `${path} must be valid JSON with "type": "module", because the program is an ES module; ` +
+      'run npm pkg set type=module in its folder, or name a new folder',
+    EXIT.usage,
+  );
+}
+
+function moduleTypeOf(manifest: string): unknown {
+  try {
+    // Node.js accepts a byte order mark, which `trim` removes.
+    return JSON.parse(manifest.trim()).type;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Roost is not a dependency: whatever starts the program provides the package. */
 function packageJson(): string {
   return json({
     private: true,

@@ -39,7 +39,7 @@ export class WaitLines {
       const key = waiting && !stale ? `${waiting.pad} ${waiting.reason}` : '';
       if (waiting && key !== '' && key !== this.printed.get(id)) {
         const isExplained = absent.length > 0 && CAUSED_BY_ABSENCE.has(waiting.reason);
-        const cause = isExplained ? `; not joined yet: ${absent.join(', ')}` : '';
+        const cause = isExplained ? ` (not joined yet: ${absent.join(', ')})` : '';
         lines.push(lineOf(atMs, `${id} is ${waitSentence(waiting)}${cause}`));
       }
       this.printed.set(id, key);

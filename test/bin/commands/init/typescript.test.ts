@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
@@ -88,12 +88,23 @@ test('without run, roost up says which program it waits for, and when it has joi
   await waitFor(/the program of r1 has joined/);
 });
 
-test('an existing package.json is kept, and nothing is written', async () => {
-  const cwd = join(scratch, 'existing');
-  mkdirSync(cwd);
-  writeFileSync(join(cwd, 'package.json'), '{}');
-  const { code, stderr } = await roostHere(['init', '--board', 'typescript'], { cwd });
-  expect([code, stderr]).toEqual([2, expect.stringContaining('package.json')]);
-  expect(readdirSync(cwd)).toEqual(['package.json']);
-  expect(readFileSync(join(cwd, 'package.json'), 'utf8')).toBe('{}');
+test.each([
+  ['{ "type": "module" }', 0],
+  ['\uFEFF{ "type": "module" }\r\n', 0],
+  ['{ "type": "commonjs" }', 2],
+  ['{}', 2],
+  ['null', 2],
+  ['{', 2],
+])('an existing package.json with %j is kept, and init exits with %i', async (manifest, code) => {
+  const cwd = mkdtempSync(join(scratch, 'existing'));
+  writeFileSync(join(cwd, 'package.json'), manifest);
+  const result = await roostHere(['init', '--board', 'typescript'], { cwd });
+  expect(result.code).toBe(code);
+  expect(readFileSync(join(cwd, 'package.json'), 'utf8')).toBe(manifest);
+  if (code === 0) expect(readdirSync(cwd)).toContain('rover.ts');
+  else
+    expect([readdirSync(cwd), result.stderr]).toEqual([
+      ['package.json'],
+      expect.stringContaining('type=module'),
+    ]);
 });
