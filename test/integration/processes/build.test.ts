@@ -18,6 +18,7 @@ import addFormats from 'ajv-formats';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
+import { installPackage } from '../../support/installed-package.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { finalError, stableText } from './stable-text.ts';
 
@@ -27,15 +28,19 @@ const LONG_MS = 300_000;
 /** What a checkout has and a copy of it needs; packages are linked file by file, as another `npm ci` would lay them. */
 const SOURCES = [
   'bin',
+  'docs',
   'examples',
   'firmware',
   'hardware',
   'monitor',
+  'scripts',
   'sim',
   'src',
   'tools',
   'viewer',
+  'CHANGELOG.md',
   'LICENSE',
+  'README.md',
   'package.json',
   'package-lock.json',
   'tsconfig.base.json',
@@ -244,7 +249,17 @@ describe('unpacked, without the checkout', () => {
     expect(existsSync(join(unpacked, 'share/hardware/arduino/roost-firmata.hex'))).toBe(true);
   });
 
-  test('what needs a checkout says so', () => {
+  test('it has the library', () => {
+    const program = `import { joinSwarm } from '${unpacked}/lib/index.mjs'; await joinSwarm();`;
+    const { stderr } = spawnSync(
+      join(unpacked, 'bin/node'),
+      ['--input-type=module', '-e', program],
+      { encoding: 'utf8' },
+    );
+    expect(stderr).toContain('the option config is missing');
+  });
+
+  test('commands that a board lacks say so', () => {
     const errors = ['sim', 'compare', 'demo', 'build', 'explore'].map((command) => {
       const { status, stderr } = inRelease(command);
       expect(status, command).toBe(3);
@@ -252,7 +267,7 @@ describe('unpacked, without the checkout', () => {
     });
     expect([...new Set(errors)]).toMatchInlineSnapshot(`
       [
-        "roost: this command: it is not part of what is installed here; it needs the sources of Roost: use a checkout of them (git clone, npm ci)",
+        "roost: this command: it is not part of the release on a board; run it on your computer, from the npm package or a checkout",
       ]
     `);
   });
@@ -289,6 +304,48 @@ test(
   LONG_MS,
 );
 
+describe('the installed npm package', () => {
+  const project = join(scratch, 'my project');
+  const installed = join(project, 'node_modules/roost');
+  const run = (...args: string[]) =>
+    spawnSync(join(project, 'node_modules/.bin/roost'), args, {
+      cwd: project,
+      encoding: 'utf8',
+      env: { ...process.env, XDG_CACHE_HOME: join(project, 'cache') },
+    });
+
+  beforeAll(() => installPackage(project, { checkout: COPY }), LONG_MS);
+
+  test('names its manual, which has every page that the program cites', () => {
+    expect(run('--help').stdout).toContain(join(installed, 'docs'));
+    const lib = join(installed, 'dist/lib');
+    const code = readdirSync(lib).map((name) => readFileSync(join(lib, name), 'utf8'));
+    const cited = code
+      .join()
+      .replaceAll('\\\n', '')
+      .match(/(?<![\w/])docs\/[\w/-]+\.md/g)!;
+    expect(cited).toContain('docs/run/keys.md');
+    expect(cited.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
+  });
+
+  test(
+    'refuses to build from a modified file, and otherwise builds the same bytes as the checkout',
+    () => {
+      const file = join(installed, 'dist/prebuilt/common/guard/slots');
+      const original = readFileSync(file);
+      writeFileSync(file, '');
+      expect(run('build', '--arch', ARCH).stderr).toContain(
+        `${file}: this file of Roost is missing or modified`,
+      );
+      writeFileSync(file, original);
+      const { status, stdout, stderr } = run('build', '--arch', ARCH, '--out', 'out', '--json');
+      expect(status, stderr).toBe(0);
+      expect(JSON.parse(stdout).releases).toEqual([built]);
+    },
+    LONG_MS,
+  );
+});
+
 describe('what cannot be is told', () => {
   const said = (...args: string[]) => {
     const { status, stdout, stderr } = roost(['build', '--arch', ARCH, ...args]);
@@ -320,12 +377,8 @@ describe('what cannot be is told', () => {
     };
     const { status, stderr } = roost(['build', '--arch', other, '--out', 'out-3'], { env });
     expect(status, stderr).toBe(4);
-    // The package and npm's own error vary.
-    const error = finalError(stderr)
-      .replace(/\S+@[\d.]+/, '<package>')
-      .replace(/(?<=: )[^:;]*(ECONNREFUSED|npm )[^;]*/, '<error of npm>');
-    expect(stableText(error, { port: `${port}` })).toMatchInlineSnapshot(
-      `"roost: <package> cannot be fetched: <error of npm>; a release for another kind of machine needs its runtime once from the npm registry: connect this machine to the network (npm ping tells), or build on a machine of that kind"`,
+    expect(finalError(stderr).trim()).toMatch(
+      /^roost: node-linux-\S+ cannot be fetched: npm failed with ECONNREFUSED; .* copy the result to \S+\/no-cache\/roost\/npm\/node-linux-\S+\.tgz$/,
     );
     expect(readdirSync(join(scratch, 'out-3'))).toEqual([]);
   });
