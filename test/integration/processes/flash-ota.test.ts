@@ -1,14 +1,16 @@
 // Updates over a real broker, to a real member whose board is a folder with the real guard: what comes arrives through
 // all breaks, and what is not meant for the board, not new, not whole or not well does not stay on it.
 
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import {
+  chmodSync,
   cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -17,8 +19,14 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { type BrokerLink, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { version as ownVersion } from '../../../firmware/platform/manifest.ts';
-import { type Progress, readProgress } from '../../../firmware/update/progress.ts';
+import { FINAL_PHASES, type Progress, readProgress } from '../../../firmware/update/progress.ts';
+import { readReleaseKey } from '../../../firmware/update/signature.ts';
+import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { localProgram } from '../../../tools/flash/ota/local-program.ts';
+import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
+import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';
+import { RELEASES } from '../../released/releases.ts';
 import {
   etcTar,
   type FakeRelease,
@@ -53,6 +61,7 @@ case $1 in
 esac
 [ "$(cat "$folder/lib/behaviour")" != exits ] || exit 7
 mkdir -p "$ROOST_ROOT/run/roost"
+export "$(grep ^ROOST_CONFIGURATION= "$ROOST_ROOT/opt/roost/current/etc/member.env")"
 ROOST_STATE=$ROOST_ROOT/var/lib/roost ROOST_HEALTH=$ROOST_ROOT/run/roost/health \\
   exec ${ROOST} robot r1 -c "$ROOST_ROOT/opt/roost/current/etc/swarm.yaml" --trace "$ROOST_ROOT/r1.ndjson" 2>>"$ROOST_ROOT/member.log"
 `;
@@ -62,6 +71,8 @@ let board: GuardBoard;
 let first: FakeRelease;
 let link: BrokerLink;
 let up = false;
+/** Lets a test act as the sender. */
+let onWant = (_payload: Uint8Array): unknown => undefined;
 const others: RunningProcess[] = [];
 const senders: RunningProcess[] = [];
 /** What the broker carried, by the last word of its topic. */
@@ -80,6 +91,13 @@ function release(version: string, behaviour: 'well' | 'exits', files: Record<str
   });
   const all = { 'bin/roost': PROGRAM, 'manifest.json': manifest, ...files };
   return makeFakeRelease(parent, { version, behaviour, files: all });
+}
+
+/** The configuration that `roost flash --ssh` would give r1, without its program. */
+function flashedEtc(more: Record<string, string> = {}): Buffer {
+  const { files } = etcFilesOf({ config: join(laptop, 'swarm.yaml'), set: [], id: 'r1' });
+  const texts = files.map(({ path, content }) => [path, content.toString()]);
+  return etcTar({ more: { ...Object.fromEntries(texts), ...more } });
 }
 
 function member(role: 'robot' | 'pad', id: string): RunningProcess {
@@ -153,8 +171,7 @@ pads:
   board = new GuardBoard(root);
   board.env = { ROOST_STAY_S: '1', ROOST_RETRY_S: '0' };
   first = release('0.1.0', 'well');
-  const etc = etcTar({ more: { 'swarm.yaml': swarm, 'swarm.key': key } });
-  expect(board.flash(first, { etc, wait: '40' })).toBe('good 1');
+  expect(board.flash(first, { etc: flashedEtc(), wait: '40' })).toBe('good 1');
   link = openBrokerLink({
     url: mosquitto.url,
     clientName: 'test',
@@ -167,8 +184,10 @@ pads:
     onDown: () => {
       up = false;
     },
-    onMessage: (topic, payload, retained) =>
-      seen.push({ topic: topic.split('/').at(-1)!, payload: Buffer.from(payload), retained }),
+    onMessage(topic, payload, retained) {
+      seen.push({ topic: topic.split('/').at(-1)!, payload: Buffer.from(payload), retained });
+      if (topic === `${BASE}/want`) onWant(payload);
+    },
   });
   await until('the test listens', () => up);
   looking = setInterval(guardLooks, 100);
@@ -412,4 +431,139 @@ test('an update is given up with --abort, by the owner of the key', async () => 
   expect(readdirSync(join(update, 'files'))).toEqual([]);
   expect(board.current()).toBe(running);
   expect(await run('abort', [ROOST, ...args]).ended).toMatchObject({ code: 3 });
+});
+
+describe('a program', () => {
+  const file = join(laptop, 'swarm.yaml');
+  const etc = join(root, 'opt/roost/current/etc');
+  const onBoard = (path: string): string => readFileSync(join(etc, path), 'utf8');
+  const edit = (path: string, change: (text: string) => string): void =>
+    writeFileSync(path, change(readFileSync(path, 'utf8')));
+  const DRIVE = `#!/bin/sh
+echo VERSION-1 >"${root}/version"
+while read -r order; do echo '{"place":"away","battery":90}'; done
+`;
+  const running = (): string => readFileSync(join(root, 'version'), 'utf8').trim();
+  let next: FakeRelease;
+
+  /** A release with the member and the guard of the first release that ran programs. */
+  function releasedRelease(): FakeRelease {
+    const { unpacked, reportedVersion: version } = RELEASES.find(({ name }) => name === '1e9ddf7')!;
+    const folder = join(scratch, 'released');
+    mkdirSync(join(folder, 'lib'), { recursive: true });
+    execFileSync('tar', ['-x', '-C', folder], { input: unpacked('board.tar.br') });
+    writeFileSync(join(folder, 'lib/roost.mjs'), unpacked('roost.mjs.br'));
+    writeFileSync(
+      join(folder, 'package.json'),
+      JSON.stringify({ version, optionalDependencies: {} }),
+    );
+    const launcher = PROGRAM.replace(
+      `${ROOST} robot`,
+      `${process.execPath} ${folder}/lib/roost.mjs robot`,
+    );
+    const guard = realpathSync(join(folder, 'opt/roost/guard'));
+    return makeFakeRelease(join(scratch, 'releases'), {
+      version,
+      guard,
+      files: { 'bin/roost': launcher },
+    });
+  }
+
+  test('reaches a board of an earlier release after the release, in one command', async () => {
+    await settled();
+    edit(file, (text) =>
+      text.replace(
+        /\{ virtual: \{ speed: 2400, battery: 36 \} \}/,
+        '{ program: [sh, ./drive.sh], leaveMs: 1000 }',
+      ),
+    );
+    writeFileSync(join(laptop, 'drive.sh'), DRIVE.replace('VERSION-1', 'VERSION-2'));
+    // Earlier releases left it to the user to copy the program to the board.
+    const byHand = flashedEtc({ 'drive.sh': DRIVE });
+    expect(board.flash(releasedRelease(), { etc: byHand, wait: '40' })).toMatch(/^good/);
+    expect(running()).toBe('VERSION-1');
+    next = release(`${NEWER}.8.0`, 'well');
+    const before = seenOf('order').length;
+    const { code, said, document } = await ended(flash(next));
+    expect(code, said).toBe(0);
+    expect(document).toMatchObject({ verdict: 'good', release: next.id });
+    expect(document).not.toHaveProperty('outdated');
+    const orders = new Set(
+      seenOf('order')
+        .slice(before)
+        .map(({ payload }) => payload.toString()),
+    );
+    expect([...orders].map((text) => text.includes('"program"'))).toEqual([false, true]);
+    expect([board.current(), running()]).toEqual([next.id, 'VERSION-2']);
+  });
+
+  test('is unchanged the second time, and a one-line change sends one file and no secret', async () => {
+    await settled();
+    expect(await ended(flash(next))).toMatchObject({ code: 0, document: { verdict: 'unchanged' } });
+    edit(join(laptop, 'drive.sh'), (text) => text.replace('VERSION-2', 'VERSION-3'));
+    chmodSync(join(laptop, 'drive.sh'), 0o755);
+    expect((await ended(flash(next, '--dry-run'))).document.verdict).toBe('planned');
+    const before = seen.length;
+    const { code, said } = await ended(flash(next));
+    expect(code, said).toBe(0);
+    expect(running()).toBe('VERSION-3');
+    expect(statSync(join(etc, 'drive.sh')).mode & 0o777).toBe(0o755);
+    const sent = seen.slice(before);
+    const chunks = sent.flatMap(({ topic, payload }) =>
+      topic === 'chunk' ? payload.toString('utf8', 108) : [],
+    );
+    expect(new Set(chunks)).toEqual(new Set([onBoard('program.list'), onBoard('drive.sh')]));
+    expect(Buffer.concat(sent.map(({ payload }) => payload)).length).toBeLessThan(100_000);
+  });
+
+  test('that lists a secret is refused before anything is published', async () => {
+    await settled();
+    const before = seenOf('order').length;
+    const { code, said } = await ended(flash(next, '--set', 'robots.0.board.files=[release.key]'));
+    expect(code, said).toBe(3);
+    expect(said).toMatch(/release\.key/);
+    expect(seenOf('order')).toHaveLength(before);
+  });
+
+  test('is withheld from a board that starts another command, and other differences are reported', async () => {
+    const other = await ended(
+      flash(next, '--set', 'robots.0.board.program=[sh, ./drive.sh, fast]'),
+    );
+    expect(other).toMatchObject({ code: 3, document: { verdict: 'refused' } });
+    expect(errorOf(other.said)).toMatch(/program was not sent.*different command.*over ssh/);
+    const stale = await ended(flash(next, '--set', 'charging.chargeTo=91'));
+    expect(stale).toMatchObject({ code: 0, document: { verdict: 'unchanged', outdated: true } });
+    expect(stale.said).toMatch(/^roost: warning: .*configuration differs from yours[^\n]*\n$/);
+  });
+
+  test('cannot replace the configuration, even with a valid signature', async () => {
+    const key = readReleaseKey(join(laptop, 'release.key'));
+    await using local = await readRelease(next.folder);
+    for (const path of ['swarm.yaml', 'member.env', 'swarm.key']) {
+      await settled();
+      const kept = onBoard(path);
+      const program = localProgram([
+        { path, content: Buffer.from('replaced'), isExecutable: false },
+      ]);
+      const what = { swarm: 'orchard', member: 'r1', downgrade: false, nowMs: Date.now(), program };
+      const order = await orderOf(local, what, key);
+      const sender = new Sender({
+        release: local,
+        program,
+        order,
+        key,
+        publish: (chunk) => publish('chunk', chunk),
+      });
+      onWant = (payload) => sender.handleWant(payload);
+      publish('order', Buffer.from(order.text));
+      const hasEnded = () =>
+        lastProgress()?.order === order.id && FINAL_PHASES.includes(lastProgress()!.phase);
+      await until('the verdict', hasEnded, TIMEOUT_MS);
+      expect(lastProgress()).toMatchObject({
+        phase: 'refused',
+        message: expect.stringContaining(path),
+      });
+      expect(onBoard(path)).toBe(kept);
+    }
+  });
 });

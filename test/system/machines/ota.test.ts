@@ -1,10 +1,12 @@
-// An update over MQTT in a whole machine: the real release, its units and its guard; then a bad build, which is taken back.
+// An update over MQTT in a whole machine: the real release, its units and its guard; then a bad build and a
+// broken program, which are rolled back.
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { PROGRAM_LIST, programList } from '../../../tools/flash/program-files.ts';
 import { etcTar } from '../../../tools/flash/tar-stream.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { type RunningProcess, run } from '../../integration/processes/run.ts';
@@ -15,8 +17,10 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import { type Machine, makeMachine } from './machine.ts';
 import { realRelease } from './release.ts';
+import { PYTHON_BOARD } from './root.ts';
 
 const WITHIN_MS = 60_000;
+const EXAMPLES = join(import.meta.dirname, '../../../examples');
 const scratch = scratchFolder();
 const file = join(scratch, 'swarm.yaml');
 let mosquitto: Mosquitto;
@@ -26,7 +30,7 @@ let others: RunningProcess[] = [];
 const say = (line: string) => console.log(`ota: ${line}`);
 
 beforeAll(async () => {
-  machine = makeMachine({ name: 'ota', network: 'own' });
+  machine = makeMachine({ root: PYTHON_BOARD, name: 'ota', network: 'own' });
   const port = await freePort();
   mosquitto = await startMosquitto({ lines: [`listener ${port} 0.0.0.0`] });
   const keygen = await roost(['keygen', '--release', join(scratch, 'release.key')]);
@@ -35,9 +39,10 @@ beforeAll(async () => {
     file,
     `swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "${url}" }\n` +
       `telemetry: { mqtt: "${url}" }\n${keygen.stdout}` +
-      'robots: [{ id: r1, board: virtual }, { id: r2, board: virtual }]\n' +
+      'robots: [{ id: r1, board: { program: [python3, ./drive.py] } }, { id: r2, board: virtual }]\n' +
       'pads: [{ id: p1, board: virtual }]\n',
   );
+  for (const name of ['drive.py', 'motors.py']) cpSync(join(EXAMPLES, name), join(scratch, name));
   writeNewSecret(join(scratch, 'swarm.key'), newKeyText());
   await machine.boot();
   others = [
@@ -55,8 +60,10 @@ afterAll(async () => {
 async function install(deb: string, id: string): Promise<void> {
   machine.copyIn(deb, '/root/roost.deb');
   await machine.run('dpkg -i /root/roost.deb');
-  const { files } = etcFilesOf({ config: file, set: [], id: 'r1' });
-  writeFileSync(join(scratch, 'etc.tar'), etcTar(files));
+  const { files, program } = etcFilesOf({ config: file, set: [], id: 'r1' });
+  const list = { path: PROGRAM_LIST, content: programList(program.files) };
+  const programEtc = [list, ...program.files].map((one) => ({ ...one, isSecret: false }));
+  writeFileSync(join(scratch, 'etc.tar'), etcTar([...files, ...programEtc]));
   machine.copyIn(join(scratch, 'etc.tar'), '/root/etc.tar');
   const slots = '/opt/roost/guard/slots';
   await machine.run(`${slots} try "$(${slots} deploy ${id} --etc </root/etc.tar)"`);
@@ -76,6 +83,12 @@ async function flash(...argv: string[]) {
   const { code, stdout, stderr } = await roost(all);
   const seconds = ((performance.now() - beganMs) / 1000).toFixed(1);
   return { code, stderr, seconds, document: JSON.parse(stdout || 'null') };
+}
+
+/** The member reports a verdict before it clears its folder. */
+async function isClear(): Promise<boolean> {
+  const left = await machine.run('ls -A /var/lib/roost/update /var/lib/roost/update/files');
+  return !/order|ready|[0-9a-f]{64}/.test(left);
 }
 
 test('an update over MQTT, and a bad build that is taken back', async () => {
@@ -103,9 +116,6 @@ test('an update over MQTT, and a bad build that is taken back', async () => {
     good.document.release,
   );
   expect(await health()).toMatch(/radio=joined/);
-  // The member reports the verdict before it clears its folder.
-  const left = () => machine.run('ls -A /var/lib/roost/update /var/lib/roost/update/files');
-  const isClear = async () => !/order|ready|[0-9a-f]{64}/.test(await left());
   await until('the update folder is clear', isClear, WITHIN_MS);
 
   const bad = variant(tree.folder, 'bad', (at) => {
@@ -124,5 +134,28 @@ test('an update over MQTT, and a bad build that is taken back', async () => {
   );
   expect(await machine.run('readlink -f /opt/roost/current/release')).toContain(
     good.document.release,
+  );
+});
+
+test('a changed program arrives, and a broken one is rolled back with its error', async () => {
+  const image = ['--image', join(scratch, 'next')];
+  const motors = join(scratch, 'motors.py');
+  const working = readFileSync(motors, 'utf8').replace('SPEED = 1.5', 'SPEED = 1.6');
+  const deployed = () => machine.run('cat /etc/roost/motors.py');
+  await until('the update folder is clear', isClear, WITHIN_MS);
+  writeFileSync(motors, working);
+  const good = await flash(...image);
+  expect(good.code, good.stderr).toBe(0);
+  expect(good.document).toMatchObject({ verdict: 'good', bytes: Buffer.byteLength(working) });
+  expect(good.document).not.toHaveProperty('outdated');
+  expect(await deployed()).toContain('SPEED = 1.6');
+
+  writeFileSync(motors, `import no_such_motor\n${working}`);
+  const broken = await flash(...image);
+  expect(broken.code, broken.stderr).toBe(5);
+  expect(broken.stderr).toContain("ModuleNotFoundError: No module named 'no_such_motor'");
+  expect(await deployed()).not.toContain('no_such_motor');
+  say(
+    `a changed program: ${good.seconds} s; a broken one: ${broken.seconds} s, ${broken.document.error}`,
   );
 });
