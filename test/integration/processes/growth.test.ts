@@ -2,7 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { memberOf } from '../../../src/protocol/index.ts';
 import { roost } from '../../bin/run-roost.ts';
+import { judge } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 /** Nothing here depends on how fast the machine is. */
@@ -73,8 +76,11 @@ test.each([
         grown,
       );
 
+    // A member whose file lacks r4 names it by its roster index.
+    const r4 = `#${memberOf(loadSwarm(swarm.file).roster, 'r4')}`;
+    const lines = JSON.parse(JSON.stringify(swarm.lines()).replaceAll(`"${r4}"`, '"r4"'));
     // A member that had lost its state, or was mistaken for another, would have raised an alarm.
-    expect(swarm.judge({ robots, expectedExits: ['stopped'] })).toEqual([]);
+    expect(judge(lines, { robots, expectedExits: ['stopped'] })).toEqual([]);
     expect(readFileSync(swarm.keyFile)).toEqual(key);
     for (const member of swarm.processes.values())
       expect(member.log()).not.toContain('contradicts');
