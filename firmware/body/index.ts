@@ -1,5 +1,6 @@
 /** Entry point for opening and describing the hardware of a robot or a pad. */
 
+export type { AllowConfig, DeviceName } from '../config/swarm-config.ts';
 export { bodyOf } from './bodies.ts';
 export { dataFolder } from './data-folder.ts';
 export { GPIO_DEVICE } from './johnny-five.ts';

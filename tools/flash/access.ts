@@ -6,6 +6,7 @@
  */
 
 import { posix } from 'node:path';
+import type { AllowConfig, DeviceName } from '../../firmware/body/index.ts';
 import {
   type BoardConfig,
   configError,
@@ -13,7 +14,6 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
-import type { AllowConfig, DeviceName } from '../../firmware/config/swarm-config.ts';
 import type { EtcFile } from './named-files.ts';
 
 /** The folder of the swarm file on a board. */
