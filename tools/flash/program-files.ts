@@ -4,7 +4,6 @@
  */
 
 import { dirname, isAbsolute, posix, sep } from 'node:path';
-import { ConfigError } from '../../firmware/config/config-error.ts';
 import {
   type BoardConfig,
   configError,
@@ -13,6 +12,7 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
+import { ConfigError } from '../../firmware/index.ts';
 import { sha256 } from '../../firmware/update/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { Collector, type ProgramFile } from './program/collector.ts';

@@ -1,6 +1,6 @@
 /** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
-import { ConfigError } from '../../../firmware/config/config-error.ts';
+import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
