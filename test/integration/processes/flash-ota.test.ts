@@ -539,9 +539,9 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
   test('cannot replace the configuration, even with a valid signature', async () => {
     const key = readReleaseKey(join(laptop, 'release.key'));
     await using local = await readRelease(next.folder);
-    for (const path of ['swarm.yaml', 'member.env', 'swarm.key']) {
+    for (const path of ['swarm.yaml', 'member.env', 'swarm.key', 'roost-access.list']) {
       await settled();
-      const kept = onBoard(path);
+      const kept = realpathSync(etc);
       const program = localProgram([
         { path, content: Buffer.from('replaced'), isExecutable: false },
       ]);
@@ -563,7 +563,7 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
         phase: 'refused',
         message: expect.stringContaining(path),
       });
-      expect(onBoard(path)).toBe(kept);
+      expect(realpathSync(etc)).toBe(kept);
     }
   });
 });
