@@ -5,9 +5,9 @@
 
 import type { KeyObject } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
 import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
 import {
   commandChecksum,
