@@ -35,7 +35,9 @@ test.concurrent('two processes with one id: the second is told so and stops, the
       const { id } = first;
       const state = join(swarm.folder, `state-of-${id}-twin`);
       const second = swarm.start(id, { trace: `${id}-twin`, state });
-      errors.add(stableText(finalError(await refusal(second)), { id }));
+      errors.add(
+        stableText(finalError(await refusal(second)).replace(/run: .*roost/, 'run: roost'), { id }),
+      );
       const after = swarm.mark();
       await swarm.entries(1, swarm.busy, after);
       expect(first.isAlive(), first.log()).toBe(true);
