@@ -72,9 +72,10 @@ export async function run(command: FlashCommand): Promise<void> {
           ...sending(next),
           ...{ release: packages.of, program, downgrade, dryRun },
           command: commandChecksum(board),
+          warn: (line) => reporter.warn(line),
           waitMs: command.waitMs + ('requirements' in board ? INSTALL_MS : 0),
         });
-        members.push(report(command, reporter, next, program.id, outcome));
+        members.push(report(command, reporter, next, outcome));
       } catch (error) {
         throw all && error instanceof FlashError ? stoppedAt(error, members) : error;
       }
@@ -83,16 +84,26 @@ export async function run(command: FlashCommand): Promise<void> {
   });
 }
 
-/** Reads all programs at once, so that a missing or secret file stops before any board changes. */
+/** Reads all programs at once, so that an edit during the update cannot mix two versions. */
 function readPrograms(
   config: SwarmConfig,
   ids: readonly string[],
   reporter: FlashReporter,
-): Map<string, LocalProgram> {
-  const programs = ids.map((id) => ({ id, ...programOf(config, id) }));
-  for (const warning of new Set(programs.flatMap(({ warnings }) => warnings)))
-    reporter.warn(warning);
-  return new Map(programs.map(({ id, files }) => [id, localProgram(files)]));
+): Map<string, LocalProgram | ConfigError> {
+  const warned = new Set<string>();
+  const read = (id: string): LocalProgram | ConfigError => {
+    try {
+      const { files, warnings } = programOf(config, id);
+      for (const warning of warnings) warned.add(warning);
+      return localProgram(files);
+    } catch (error) {
+      if (error instanceof ConfigError) return error;
+      throw error;
+    }
+  };
+  const programs = new Map(ids.map((id) => [id, read(id)]));
+  for (const warning of warned) reporter.warn(warning);
+  return programs;
 }
 
 /** Prints one member's outcome. With an outdated configuration, it is a warning. */
@@ -100,8 +111,7 @@ function report(
   command: FlashCommand,
   reporter: FlashReporter,
   id: string,
-  program: string | null,
-  { verdict, release, bytes, board }: UpdateOutcome,
+  { verdict, release, bytes, program, board }: UpdateOutcome,
 ): FlashResult {
   const update = describeUpdate(release, program);
   const result = { id, verdict, release, bytes, ...(program === null ? {} : { program }) };

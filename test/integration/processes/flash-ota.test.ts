@@ -469,6 +469,20 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     });
   }
 
+  test('that cannot be sent does not stop the release of a board without one', async () => {
+    await settled();
+    const sent = release(`${NEWER}.7.9`, 'well');
+    const starting = ['--set', 'robots.0.board={ program: [sh, ./other.sh], leaveMs: 1000 }'];
+    const missing = await ended(flash(sent, ...starting));
+    expect(missing).toMatchObject({ code: 0, document: { verdict: 'good', release: sent.id } });
+    expect(missing.said).toMatch(/warning: .*is not sent.*other\.sh/);
+    writeFileSync(join(laptop, 'other.sh'), DRIVE);
+    const different = await ended(flash(sent, ...starting));
+    expect(different).toMatchObject({ code: 0, document: { verdict: 'unchanged' } });
+    expect(different.document).not.toHaveProperty('program');
+    expect(different.said).toMatch(/warning: .*is not sent.*different command/);
+  });
+
   test('reaches a board of an earlier release after the release, in one command', async () => {
     await settled();
     edit(file, (text) =>

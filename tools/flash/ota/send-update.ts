@@ -5,6 +5,7 @@
 
 import type { KeyObject } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ConfigError } from '../../../firmware/index.ts';
 import type { BrokerCredentials, LinkTiming } from '../../../firmware/mqtt/index.ts';
 import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
 import type { Manifest, Order, SignedText, UpdateBoard } from '../../../firmware/update/index.ts';
@@ -20,7 +21,7 @@ import {
 } from '../../../firmware/update/index.ts';
 import type { LocalRelease } from '../flash-board.ts';
 import { FlashError } from '../flash-error.ts';
-import type { LocalProgram } from './local-program.ts';
+import { type LocalProgram, localProgram } from './local-program.ts';
 import { orderOf, Sender } from './sender.ts';
 import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';
 
@@ -62,6 +63,8 @@ export interface UpdateOutcome {
   readonly release: string;
   /** Total size of the files that the board lacked. */
   readonly bytes: number;
+  /** The version of the program that the update covers; null if it covers none. */
+  readonly program: string | null;
   /** The member's latest description of its board. */
   readonly board: UpdateBoard;
 }
@@ -69,7 +72,9 @@ export interface UpdateOutcome {
 /** What to send. The release is chosen once the board's architecture is known. */
 interface UpdateRequest extends SendUpdateOptions {
   readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
-  readonly program: LocalProgram;
+  /** An error if the administrator's copy of the program cannot be deployed. */
+  readonly program: LocalProgram | ConfigError;
+  readonly warn: (line: string) => void;
   /** The checksum of the command that the administrator's swarm file starts. */
   readonly command: string;
   readonly downgrade: boolean;
@@ -81,16 +86,33 @@ interface UpdateRequest extends SendUpdateOptions {
  * Rejects with a FlashError unless the release and the program end up running, or this is a dry
  * run. They travel in one order and are tried together. A board that cannot take the program gets
  * the release first, which may enable it to.
+ *
+ * Earlier versions updated only the release. So if a board has no deployed program, a program that
+ * cannot be sent is a warning and not an error.
  */
 export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome> {
-  const { owner, program, dryRun, log } = request;
+  const { owner, dryRun, log, warn } = request;
   await using connection = await connect(request);
   let board = await awaitBoardInfo(connection, request);
+  const hasProgram = (board.program ?? null) !== null;
+  let { program: given } = request;
+  if (given instanceof ConfigError) {
+    if (hasProgram) throw given;
+    warn(`the program of ${owner.id} is not sent: ${given.message}`);
+    given = localProgram([]);
+  }
+  const program = given;
   const release = await request.release(knownArch(board, owner.id));
   refuseEarly(release, board, request);
   let verdict: UpdateOutcome['verdict'] = 'unchanged';
   let bytes = 0;
-  const outcome = (): UpdateOutcome => ({ verdict, release: release.id, bytes, board });
+  const outcome = (): UpdateOutcome => ({
+    verdict,
+    release: release.id,
+    bytes,
+    program: program.id,
+    board,
+  });
   const send = async (sent?: LocalProgram): Promise<void> => {
     if (dryRun) {
       verdict = 'planned';
@@ -102,13 +124,17 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
     board = connection.board ?? board;
   };
 
-  if (board.release !== release.id && programObstacle(board, request) !== null) {
+  if (board.release !== release.id && programObstacle(board, program, request) !== null) {
     log(`${owner.id} cannot take the program yet, so the release comes first`);
     await send();
     if (dryRun && board.program === undefined) return outcome();
     if (!dryRun) log(`${owner.id} runs ${release.id}`);
   }
-  const obstacle = programObstacle(board, request);
+  const obstacle = programObstacle(board, program, request);
+  if (obstacle !== null && !hasProgram) {
+    warn(`the program of ${owner.id} is not sent: ${obstacle}`);
+    return { ...outcome(), program: null };
+  }
   if (obstacle !== null) {
     const details = { release: board.release, bytes };
     throw new FlashError('refused', `the program was not sent: ${obstacle}`, { details });
@@ -128,8 +154,11 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
 }
 
 /** Why the board cannot run the administrator's program, or null if it can or there is none. */
-function programObstacle(board: UpdateBoard, request: UpdateRequest): string | null {
-  const { owner, program, command } = request;
+function programObstacle(
+  board: UpdateBoard,
+  program: LocalProgram,
+  { owner, command }: UpdateRequest,
+): string | null {
   if (program.id === null && (board.program ?? null) === null) return null;
   if (board.program === undefined) {
     return `the release on ${owner.id} cannot receive programs; send a newer release`;
