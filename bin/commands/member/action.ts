@@ -75,7 +75,16 @@ function addNewcomer(command: ChangeMemberCommand): void {
   const next = nextSteps({ path, config: after, id, changesTiming });
   if (json) {
     // `done` has always meant that the running swarm has accepted the change.
-    printJson({ id, done: false, written: true, role, zone: after.zone, ...next, warnings });
+    printJson({
+      schemaVersion: 1,
+      id,
+      done: false,
+      written: true,
+      role,
+      zone: after.zone,
+      ...next,
+      warnings,
+    });
     return;
   }
   const source = board === undefined ? `, with the settings of ${added.like}` : '';
@@ -101,15 +110,24 @@ function repeatPadSteps(
     );
   const next = nextSteps({ path, config, id, changesTiming: false });
   if (json)
-    printJson({ id, done: false, written: false, role: 'pad', zone, ...next, warnings: [] });
+    printJson({
+      schemaVersion: 1,
+      id,
+      done: false,
+      written: false,
+      role: 'pad',
+      zone,
+      ...next,
+      warnings: [],
+    });
   else
     process.stdout.write(
       `${id} is already in ${path}.\n\n${withInvokedCommand(nextStepsText(next))}`,
     );
 }
 
-function printJson(fields: object): void {
-  process.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...fields })}\n`);
+function printJson(document: object): void {
+  process.stdout.write(`${JSON.stringify(document)}\n`);
 }
 
 /** Asks the running swarm's leader for the change. */
@@ -121,7 +139,7 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
   const outcome = await changeMembers(conversation, order, timeoutMs).finally(() =>
     conversation.close(),
   );
-  if (json) printJson({ id, ...outcome });
+  if (json) printJson({ schemaVersion: 1, id, ...outcome });
   if (!outcome.done) {
     const { downReason: problem } = conversation;
     if (problem !== null) throw new ExitError(problem, EXIT.unreachable);

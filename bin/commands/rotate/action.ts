@@ -2,7 +2,13 @@
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
-import { type MemberIndex, majority, memberId, type Roster } from '../../../src/protocol/index.ts';
+import {
+  controllerOf,
+  type MemberIndex,
+  majority,
+  memberId,
+  type Roster,
+} from '../../../src/protocol/index.ts';
 import { newestKey } from '../../../src/wire/keyring.ts';
 import {
   type Administrator,
@@ -129,7 +135,7 @@ function refuseRepeated(
 
 function warnOfTooFew(revoked: readonly MemberIndex[], roster: Roster): void {
   const pads = roster.pads.filter(
-    ({ guard }, pad) => guard === 'controller' && revoked.includes(roster.robots.length + pad),
+    ({ guard }, pad) => guard === 'controller' && revoked.includes(controllerOf(roster, pad)),
   );
   if (pads.length > 0)
     say(`without its controller nobody charges at ${pads.map(({ id }) => id).join(', ')}`);
