@@ -104,10 +104,12 @@ export const CASES: readonly ConformanceCase[] = [
   {
     title: 'it stops where it is',
     async play(harness, pad, report) {
-      await startApproach(harness, pad);
+      // Stop as early as possible: a robot near the pad could dock while `stop` is on its way.
+      harness.send({ do: 'approach', pad });
+      await harness.until(() => harness.confirmsApproach && isAtPad(harness), HEARD_MS);
       if (harness.dockState !== 'docked') {
         harness.send({ do: 'stop' });
-        if (await harness.until(() => harness.dockState === 'docked', SOON_MS))
+        if (await harness.until(() => harness.dockState === 'docked', HEARD_MS + SOON_MS))
           report(harness.wording.ignoresStop);
       }
       await leave(harness, report, 'after it was stopped');

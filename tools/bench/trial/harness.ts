@@ -82,6 +82,11 @@ export class ProgramHarness {
     return this.options.connection.kind === 'program' || Boolean(this.options.library?.launch);
   }
 
+  /** Whether `approaching` means that the drive has begun. The library reports it earlier. */
+  get confirmsApproach(): boolean {
+    return !this.options.library;
+  }
+
   /** The timeout for the first report. */
   get startMs(): number {
     return this.options.library?.launch === null ? MANUAL_START_MS : START_MS;
