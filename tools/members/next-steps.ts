@@ -121,8 +121,12 @@ function flashAll(path: string): string {
 }
 
 /** A member with a key file of its own needs that file first. */
-function startHere({ path, config: { key }, id }: Situation, role: 'robot' | 'pad'): string {
-  const start = commandFor(role, id, onFile(path));
+function startHere(
+  { path, config: { key, boards }, id }: Situation,
+  role: 'robot' | 'pad',
+): string {
+  // `roost robot` and `roost pad` refuse a program that joins by itself.
+  const start = commandFor(boards.get(id)?.kind === 'own' ? 'up' : role, id, onFile(path));
   if (!('file' in key) || !key.file.includes('%id')) return start;
   const out = `--out ${quoted(shownPath(keyPath(key.file, id)))}${onFile(path)}`;
   return `${commandFor('join', id, out)} && ${start}`;

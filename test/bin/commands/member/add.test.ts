@@ -51,6 +51,12 @@ function swarmWith(text: string | Buffer) {
 }
 
 describe('roost member add with a new id', () => {
+  test('suggests roost up for a program that joins by itself', async () => {
+    const board = '{ own: true, run: [node, ./rover.ts], leaveMs: 900 }';
+    const { stdout } = await swarmWith(FILE.replace('{ virtual: { speed: 2 } }', board)).add('r4');
+    expect(stdout).toMatch(/ or \S*roost up r4\n/);
+  });
+
   test('appends the member and prints the next commands', async () => {
     const swarm = swarmWith(`\uFEFF${FILE}`.replaceAll('\n', '\r\n'));
     expect((await swarm.add('r4')).stdout).toMatchInlineSnapshot(`
