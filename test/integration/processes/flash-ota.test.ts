@@ -530,6 +530,18 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     expect(Buffer.concat(sent.map(({ payload }) => payload)).length).toBeLessThan(100_000);
   });
 
+  test('is also sent with --all', async () => {
+    await settled();
+    edit(join(laptop, 'drive.sh'), (text) => text.replace('VERSION-3', 'VERSION-4'));
+    const argv = ['flash', '--all', '--without', 'r2,p1', '--ota', '-c', file, '--json'];
+    const child = run('flash', [ROOST, ...argv, '--image', next.folder], { keepOutput: true });
+    senders.push(child);
+    const { code, said, document } = await ended(child);
+    expect(code, said).toBe(0);
+    expect(document).toMatchObject({ members: [{ id: 'r1', verdict: 'good' }] });
+    expect(running()).toBe('VERSION-4');
+  });
+
   test('that lists a secret is refused before anything is published', async () => {
     await settled();
     const before = seenOf('order').length;
