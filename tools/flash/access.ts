@@ -14,6 +14,7 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
+import { shellWord } from '../../firmware/index.ts';
 import type { EtcFile } from './named-files.ts';
 
 /** The folder of the swarm file on a board. */
@@ -125,12 +126,11 @@ function grantLines(allow: AllowConfig | undefined): string[] {
 
 /** Starts `run` so that `node` and the package `roost` are those of the deployment's release. */
 function launcherFiles(run: readonly string[]): Record<string, string> {
-  const words = run.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
   return {
     'roost-run.sh': [
       'release=$(readlink -f /opt/roost/current/release)',
       'export ROOST_RELEASE="$(basename "$release")" PATH="$release/bin:$PATH"',
-      `exec ${words.join(' ')}\n`,
+      `exec ${run.map(shellWord).join(' ')}\n`,
     ].join('\n'),
     'node_modules/roost/package.json': '{ "name": "roost", "exports": "./index.mjs" }\n',
     'node_modules/roost/index.mjs': "export * from '../../../release/lib/index.mjs';\n",

@@ -1,7 +1,7 @@
 /** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
 import { ConfigError } from '../../../firmware/index.ts';
-import { formatBytes } from '../../../src/runtime/format.ts';
+import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import type { Facts, PreservedSettings } from '../../../tools/flash/facts.ts';
@@ -143,9 +143,7 @@ async function status(shell: BoardShell, command: FlashCommand, id: string): Pro
 /** The board's program, compared with the one on this machine. No row if neither has one. */
 function programRows({ program }: Facts, command: FlashCommand, id: string): [string, string][] {
   const onBoard =
-    program === null
-      ? 'none deployed'
-      : `${program.version}, ${program.files} file${program.files === 1 ? '' : 's'}`;
+    program === null ? 'none deployed' : `${program.version}, ${plural(program.files, 'file')}`;
   try {
     const local = programVersion(etcOf({ ...command, status: false }, id).program.files);
     if (local === (program?.version ?? null))
