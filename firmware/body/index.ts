@@ -3,6 +3,5 @@
 export type { AllowConfig, DeviceName } from '../config/swarm-config.ts';
 export { bodyOf } from './bodies.ts';
 export { dataFolder } from './data-folder.ts';
-export { GPIO_DEVICE } from './johnny-five.ts';
+export { connectionOf, GPIO_DEVICE } from './johnny-five.ts';
 export { withKeysHidden } from './key-variables.ts';
-export { connectionOf } from './open-body.ts';

@@ -11,9 +11,6 @@ import type { MonotonicClock } from '../platform/clock.ts';
 import { bodyOf } from './bodies.ts';
 import { type BodyContext, boardOf } from './context.ts';
 
-export { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
-export { connectionOf } from './johnny-five.ts';
-
 /** Creates a body that replaces the configured one. */
 export type MakeBody = (context: BodyContext, feed: (input: RoleInput) => void) => Body | PadBody;
 

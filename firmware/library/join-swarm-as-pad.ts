@@ -4,7 +4,7 @@ import type { BadField, PadFields, PadOrder } from '../../hardware/program/messa
 import { OwnPad } from '../../hardware/program/own-pad.ts';
 import { parsePadReport } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
-import { portsOf } from '../body/open-body.ts';
+import { portsOf } from '../body/context.ts';
 import {
   type JoinEnd,
   type JoinOptions,

@@ -1,7 +1,7 @@
 /** `joinSwarm`: runs a member inside the program that drives the robot. */
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
-import { ownRobotPorts } from '../body/open-body.ts';
+import { ownRobotPorts } from '../body/context.ts';
 import { joinBench } from './bench.ts';
 import { type JoinOptions, joinAs, loadIdentity } from './member.ts';
 import { Robot, type SwarmRobot } from './robot.ts';

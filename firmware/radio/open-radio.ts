@@ -5,8 +5,6 @@ import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { OpenRadioOptions, RadioOpener } from './transport.ts';
 import { transportOf } from './transports.ts';
 
-export { longestSilenceMs } from '../config/defaults.ts';
-
 export function loadRadio({ radio }: Pick<SwarmConfig, 'radio'>): Promise<RadioOpener> {
   return transportOf(radio).load(radio);
 }
