@@ -23,7 +23,7 @@ export function openPlug(
 ): Promise<PadBody> {
   const id = memberId(config.roster, self);
   // Validation ensures that the plug or the radio has a broker.
-  const url = board.broker ?? radioBrokerUrl(config.radio)!;
+  const url = board.broker ?? radioBrokerUrl(config.links[0]!)!;
   const credentials = board.broker === null ? brokerCredentials(config, id) : NO_CREDENTIALS;
   const openBroker: PlugPorts['openBroker'] = (topics, listener) => {
     const link = openBrokerLink({

@@ -79,7 +79,8 @@ function missingBrokers(swarm: unknown): Finding[] {
 }
 
 /** Two pads on one outlet would switch each other's charger. */
-function sharedOutlets({ roster, boards, radio }: SwarmConfig): Finding[] {
+function sharedOutlets({ roster, boards, links }: SwarmConfig): Finding[] {
+  const radio = links[0]!;
   const first = new Map<string, string>();
   return roster.pads.flatMap(({ id }, index) => {
     const board = boards.get(id);

@@ -9,7 +9,8 @@ import {
 } from '../../src/radio/timing.ts';
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
-import type { ChargingConfig, SwarmConfig } from './swarm-config.ts';
+import type { ChargingConfig } from './charging-config.ts';
+import type { SwarmConfig } from './swarm-config.ts';
 
 export const DEFAULT_PROFILE: TimingProfile = 'lan';
 export const DEFAULT_STATE = './state';

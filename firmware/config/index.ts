@@ -36,12 +36,13 @@ export { type FileHints, parseSource, readSettings, readSource, type Source } fr
 export {
   type BoardConfig,
   isWired,
+  type LinkConfig,
   type OwnBoardConfig,
   type PlugBoardConfig,
   type ProgramBoardConfig,
-  type RadioConfig,
   type SocketBoardConfig,
   type SwarmConfig,
+  serialLink,
   VDA_VERSIONS,
   type WiredBoardConfig,
 } from './swarm-config.ts';

@@ -5,7 +5,6 @@
 
 import { resolve } from 'node:path';
 import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
-import { transportIn } from '../radio/transports.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
@@ -20,13 +19,14 @@ import { type Finding, locate, suspectsOf, withCause, withoutReported } from './
 import { frozen } from './frozen.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
-import { defaultProfileIn, resolveRadio } from './radio-entry.ts';
+import { defaultProfileIn, resolveLinks } from './radio-entry.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
 import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
+import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
 import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
@@ -181,8 +181,8 @@ function complete(
     swarm: file.swarm,
     zone: file.zone,
     key: keyOf(file.key, find, env),
-    radio: resolveRadio(file, find),
-    telemetry: telemetryOf(file),
+    links: resolveLinks(file, find),
+    telemetry: resolveTelemetry(file),
     broker: brokerOf(file.broker, find),
     update: file.update ?? null,
     timing: withDockedLease(timing, slowestSpeed({ roster, boards })),
@@ -197,16 +197,6 @@ function complete(
     queue: { maxOvertakes: file.queue?.maxOvertakes ?? DEFAULT_MAX_OVERTAKES },
     state,
   };
-}
-
-/** On a shared channel only the gateway has a network, and it publishes for all members. */
-function telemetryOf(file: SwarmFile): SwarmConfig['telemetry'] {
-  const { telemetry, pads } = file;
-  if (!telemetry) return null;
-  const { mqtt, homeAssistant = false, vda5050 = null } = telemetry;
-  const pad = pads.find(({ guard }) => guard !== 'robots');
-  const gateway = transportIn(file).isSharedChannel ? (telemetry.gateway ?? pad!.id) : null;
-  return { mqtt, gateway, homeAssistant, vda5050 };
 }
 
 function brokerOf(broker: SwarmFile['broker'], find: Find): SwarmConfig['broker'] {

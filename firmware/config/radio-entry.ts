@@ -8,7 +8,7 @@ import { brokerUrl } from './broker-entry.ts';
 import { DEFAULT_PROFILE } from './defaults.ts';
 import type { Finding } from './finding.ts';
 import { type Path, valueAt } from './path.ts';
-import type { RadioConfig } from './swarm-config.ts';
+import type { LinkConfig } from './swarm-config.ts';
 
 const SETTINGS = new Map(
   TRANSPORTS.map(({ name, settings }) => [name, settings({ z, brokerUrl, serialSettings })]),
@@ -56,7 +56,12 @@ export function transportWarnings(swarm: unknown): Finding[] {
 }
 
 /** `swarm` must be valid. */
-export function resolveRadio(swarm: unknown, resolvePath: (path: string) => string): RadioConfig {
+export function resolveLinks(swarm: unknown, resolvePath: (path: string) => string): LinkConfig[] {
   const { settings, written } = entryIn(swarm);
-  return settings.resolve(written, resolvePath);
+  return [settings.resolve(written, resolvePath)];
+}
+
+/** Whether members have a network. `swarm` may be invalid. */
+export function hasNetworkLink(swarm: unknown): boolean {
+  return !transportIn(swarm).isSharedChannel;
 }

@@ -4,40 +4,20 @@
  */
 
 import * as z from 'zod';
-import { MAX_OVERTAKES, NAME_PATTERN, type Timing } from '../../src/protocol/index.ts';
+import { MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
-import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
-import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
 import { boardEntry } from './board-entry.ts';
-import { brokerSchema, brokerUrl } from './broker-entry.ts';
+import { brokerSchema } from './broker-entry.ts';
+import { chargingSchema } from './charging-entry.ts';
 import { robotsEntry } from './identical-robots.ts';
+import { name } from './name-entry.ts';
 import { radioSchema } from './radio-entry.ts';
-import { VDA_VERSIONS } from './swarm-config.ts';
+import { telemetrySchema } from './telemetry-entry.ts';
 import { updateSchema } from './update-entry.ts';
 
 const MAX_RANK = 2 ** 32 - 1;
 /** The largest lease that an ADMIT can carry. */
 const MAX_DOCKED_LEASE_MS = 2 ** 32 - 1;
-const MAX_APPROACH_MS = 24 * 3_600_000;
-/** A robot ignores a sudden drop of its battery for this long. */
-const MAX_SETTLE_MS = 600_000;
-
-const NAME_HINT = 'use 1 to 32 letters, digits, - or _';
-
-function name(description: string, example: string) {
-  return z
-    .string()
-    .regex(NAME_PATTERN, { error: NAME_HINT })
-    .meta({ description, examples: [example] });
-}
-
-function percent(description: string, example: number) {
-  return z
-    .number()
-    .min(0)
-    .max(100)
-    .meta({ description, examples: [example] });
-}
 
 export const robotBoard = boardEntry('robot');
 
@@ -227,36 +207,7 @@ export const swarmSchema = z.strictObject({
       maxProperties: 1,
     }),
   radio: radioSchema,
-  telemetry: z
-    .strictObject({
-      mqtt: brokerUrl('URL of the MQTT broker for states and events'),
-      gateway: name(
-        'The member that speaks for those without a network, when the radio is a serial one; ' +
-          'the first pad with a controller without it',
-        'p1',
-      ).optional(),
-      homeAssistant: z
-        .boolean()
-        .optional()
-        .meta({
-          description: 'Whether members announce themselves to Home Assistant; false without it',
-          examples: [true],
-        }),
-      vda5050: z
-        .enum(VDA_VERSIONS)
-        .optional()
-        .meta({
-          description:
-            'Robots publish the status feed of this version of VDA 5050; none without it',
-          examples: ['3.0'],
-        }),
-    })
-    .nullable()
-    .optional()
-    .meta({
-      description: 'Where states and events are published; nowhere without it',
-      examples: [{ mqtt: 'mqtt://localhost:1883' }],
-    }),
+  telemetry: telemetrySchema,
   broker: brokerSchema.optional(),
   update: updateSchema.optional(),
   timing: z
@@ -283,46 +234,7 @@ export const swarmSchema = z.strictObject({
         'What leads to the pads and has room for one robot, in the same order for every member; free ground without it',
       examples: [[{ id: 'way-1' }]],
     }),
-  charging: z
-    .strictObject({
-      requestBelow: percent('A robot asks for a pad below this charge', 35).optional(),
-      chargeTo: percent('A robot leaves the pad at this charge', 90).optional(),
-      criticalBelow: percent('Below this charge a robot goes first', 10).optional(),
-      policy: z
-        .enum(POLICY_NAMES)
-        .optional()
-        .meta({
-          description:
-            'Whose turn is next: who has the lowest charge (level), who asked first (fifo), who would run empty first ' +
-            '(urgency), or who was kept from its work most (fair); level without it',
-          examples: ['urgency'],
-        }),
-      approachMs: z
-        .number()
-        .min(1)
-        .max(MAX_APPROACH_MS)
-        .optional()
-        .meta({
-          description:
-            'How long a robot may take to reach its pad before it is called off; derived from its travel time without it',
-          examples: [120_000],
-        }),
-      settleMs: z
-        .number()
-        .min(0)
-        .max(MAX_SETTLE_MS)
-        .optional()
-        .meta({
-          description: `How long a sudden change of a reading must last before it counts; ${SETTLE_MS} without it`,
-          examples: [SETTLE_MS],
-        }),
-    })
-    .optional()
-    .meta({
-      description:
-        'When robots charge, in percent, and whose turn is next; 35, 90 and 10 without it',
-      examples: [{ requestBelow: 35, chargeTo: 90, criticalBelow: 10 }],
-    }),
+  charging: chargingSchema,
   queue: z
     .strictObject({
       maxOvertakes: z

@@ -5,8 +5,8 @@ import type { PlugBoard } from '../../hardware/plug/board.ts';
 import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
-import type { PolicyName } from '../../src/roles/charging/policy.ts';
 import type { SerialConfig } from '../radio/serial/config.ts';
+import type { ChargingConfig } from './charging-config.ts';
 
 /**
  * The resolved boards, by the name of their body. The record of a new body adds its own entry with
@@ -139,26 +139,14 @@ export interface PlugBoardConfig extends PlugBoard {
   readonly broker: string | null;
 }
 
-export interface ChargingConfig {
-  /** All in percent of the battery; criticalBelow < requestBelow < chargeTo. */
-  readonly requestBelow: number;
-  readonly chargeTo: number;
-  readonly criticalBelow: number;
-  /** Decides which robot is next. Defaults to `level`. */
-  readonly policy?: PolicyName | undefined;
-  /** Present only if set, because the defaults differ between robots. */
-  readonly approachMs?: number | undefined;
-  readonly settleMs?: number | undefined;
-}
-
 /** The source of the swarm key: an absolute file path, or an environment variable. */
 export type KeyConfig = { readonly file: string } | { readonly env: string };
 
 /**
- * The resolved `radio`, by the name of its transport. The record of a new transport adds its own
+ * A resolved link, by the name of its transport. The record of a new transport adds its own
  * entry with `declare module`, so this file need not change.
  */
-export interface RadioConfigs {
+export interface LinkConfigs {
   mqtt: { readonly mqtt: string };
   serial: {
     readonly serial: SerialConfig;
@@ -168,19 +156,24 @@ export interface RadioConfigs {
 }
 
 /** Exactly one transport's key is set, so testing for a key narrows the type. */
-export type RadioConfig = {
-  [Name in keyof RadioConfigs]: RadioConfigs[Name] & {
-    readonly [Other in Exclude<keyof RadioConfigs, Name>]?: undefined;
+export type LinkConfig = {
+  [Name in keyof LinkConfigs]: LinkConfigs[Name] & {
+    readonly [Other in Exclude<keyof LinkConfigs, Name>]?: undefined;
   };
-}[keyof RadioConfigs];
+}[keyof LinkConfigs];
+
+/** A list has at most one serial link. */
+export function serialLink(links: readonly LinkConfig[]): LinkConfigs['serial'] | undefined {
+  return links.find((link) => link.serial !== undefined);
+}
 
 /** The versions of the fleet interface VDA 5050 whose status feed Roost can publish. */
 export const VDA_VERSIONS = ['2.1', '3.0'] as const;
 export type VdaVersion = (typeof VDA_VERSIONS)[number];
 
 export interface TelemetryConfig {
-  /** URL of the broker. */
-  readonly mqtt: string;
+  /** The URL of the broker, or one URL for each node of a cluster. */
+  readonly urls: readonly string[];
   /** The member that publishes for those without a network. Null if each publishes for itself. */
   readonly gateway: string | null;
   /** Members announce themselves to Home Assistant. */
@@ -211,7 +204,8 @@ export interface SwarmConfig {
   readonly swarm: string;
   readonly zone: string;
   readonly key: KeyConfig;
-  readonly radio: RadioConfig;
+  /** The links that `radio` names, at least one. A member sends every frame on all of them. */
+  readonly links: readonly LinkConfig[];
   readonly telemetry: TelemetryConfig | null;
   /** Applies to the brokers of both radio and telemetry. */
   readonly broker: BrokerConfig;

@@ -45,13 +45,13 @@ export function brokerCredentials(
 
 /** Like `brokerCredentials`, but a member that uses no broker needs no password file. */
 export function memberCredentials(
-  config: Pick<SwarmConfig, 'broker' | 'radio' | 'telemetry'>,
+  config: Pick<SwarmConfig, 'broker' | 'links' | 'telemetry'>,
   id: string,
   env: NodeJS.ProcessEnv = process.env,
 ): BrokerCredentials {
-  const { radio, telemetry } = config;
+  const { links, telemetry } = config;
   const hasTelemetry = telemetry !== null && [null, id].includes(telemetry.gateway);
-  const usesBroker = radioBrokerUrl(radio) !== undefined || hasTelemetry;
+  const usesBroker = links.some((link) => radioBrokerUrl(link) !== undefined) || hasTelemetry;
   return usesBroker ? brokerCredentials(config, id, env) : NO_CREDENTIALS;
 }
 

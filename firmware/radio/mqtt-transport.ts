@@ -1,10 +1,10 @@
 /** The transport `radio: { mqtt: URL }`: one topic of a broker carries the frames of a zone. */
 
-import type { RadioConfigs } from '../config/swarm-config.ts';
+import type { LinkConfigs } from '../config/swarm-config.ts';
 import { shownUrl } from '../mqtt/broker-url.ts';
 import type { Transport } from './transport.ts';
 
-export const mqttTransport: Transport<RadioConfigs['mqtt']> = {
+export const mqttTransport: Transport<LinkConfigs['mqtt']> = {
   name: 'mqtt',
   title: 'MQTT',
   example: '{ mqtt: "mqtt://localhost:1883" }',

@@ -5,7 +5,8 @@ import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { OpenRadioOptions, RadioOpener } from './transport.ts';
 import { transportOf } from './transports.ts';
 
-export function loadRadio({ radio }: Pick<SwarmConfig, 'radio'>): Promise<RadioOpener> {
+export function loadRadio({ links }: Pick<SwarmConfig, 'links'>): Promise<RadioOpener> {
+  const radio = links[0]!;
   return transportOf(radio).load(radio);
 }
 

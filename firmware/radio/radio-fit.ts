@@ -11,7 +11,7 @@ import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { formatPercent } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { type SwarmConfig, serialLink } from '../config/swarm-config.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { bandLimitOf } from './serial/band.ts';
 import type { SerialConfig } from './serial/config.ts';
@@ -52,12 +52,13 @@ const HOUR_MS = 3_600_000;
  */
 export function sharedProfile({
   timingProfile,
-  radio,
-}: Pick<SwarmConfig, 'timingProfile' | 'radio'>): SharedProfile | null {
+  links,
+}: Pick<SwarmConfig, 'timingProfile' | 'links'>): SharedProfile | null {
   const profile = RADIO_PROFILES[timingProfile as keyof typeof RADIO_PROFILES];
   if (profile?.medium !== 'shared') return null;
+  const radio = serialLink(links);
+  if (radio === undefined) return profile;
   const { serial } = radio;
-  if (serial === undefined) return profile;
   const kind = moduleOf(serial);
   const allowed = radio.dutyShare ?? bandLimitOf(serial)?.share ?? profile.dutyCycle?.share ?? 1;
   const share =
@@ -75,10 +76,10 @@ export function sharedProfile({
 
 /** Warnings about the swarm's radio, one sentence each. Empty for MQTT. */
 export function radioWarnings(config: SwarmConfig): string[] {
-  const { serial } = config.radio;
+  const link = serialLink(config.links);
   const profile = sharedProfile(config);
-  if (serial === undefined || profile === null) return [];
-  const { dutyShare } = config.radio;
+  if (link === undefined || profile === null) return [];
+  const { serial, dutyShare } = link;
   const warnings = settingWarnings(serial, config.timingProfile, profile, dutyShare);
   const members = memberCount(config.roster);
   const sizeWarning = moduleOf(serial).swarmSizeWarning?.(members);

@@ -2,13 +2,13 @@
 
 import { DEFAULT_PROFILE } from '../config/defaults.ts';
 import { isMapping } from '../config/path.ts';
-import type { RadioConfigs } from '../config/swarm-config.ts';
+import type { LinkConfigs } from '../config/swarm-config.ts';
 import { defaultTimingOf } from './serial/modules.ts';
 import { type SerialFile, serialConfigOf, serialSchema } from './serial/schema.ts';
 import { settingWarningsOf } from './serial/validation.ts';
 import type { TransportSettings } from './transport.ts';
 
-export const serialSettings: TransportSettings<RadioConfigs['serial'], SerialFile> = {
+export const serialSettings: TransportSettings<LinkConfigs['serial'], SerialFile> = {
   schema: serialSchema,
   paths: [['path']],
   defaultProfile: (written) =>

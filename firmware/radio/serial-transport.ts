@@ -1,9 +1,9 @@
 /** The transport `radio: { serial: ... }`: each member has a radio module at a serial port. */
 
-import type { RadioConfigs } from '../config/swarm-config.ts';
+import type { LinkConfigs } from '../config/swarm-config.ts';
 import type { Transport } from './transport.ts';
 
-export const serialTransport: Transport<RadioConfigs['serial']> = {
+export const serialTransport: Transport<LinkConfigs['serial']> = {
   name: 'serial',
   title: 'a serial radio',
   example: '{ serial: { driver: transparent, path: /dev/ttyUSB0 } }',

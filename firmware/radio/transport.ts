@@ -14,15 +14,15 @@ import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
 import type { Finding } from '../config/finding.ts';
 import type { Path } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
-import type { RadioConfigs, SwarmConfig } from '../config/swarm-config.ts';
+import type { LinkConfigs, SwarmConfig } from '../config/swarm-config.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { SerialRadio } from './serial/open.ts';
 
-/** `Config` is `config.radio` of a swarm that uses the transport, as declared in `RadioConfigs`. */
-export interface Transport<Config = RadioConfigs[keyof RadioConfigs]> {
+/** `Config` is `config.radio` of a swarm that uses the transport, as declared in `LinkConfigs`. */
+export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   /** The transport's key below `radio:`, and in `config.radio`. */
-  readonly name: keyof RadioConfigs;
+  readonly name: keyof LinkConfigs;
   /** The name in messages, as in "over MQTT". */
   readonly title: string;
   /** A valid value of `radio:`, for error messages. */
@@ -49,7 +49,7 @@ export interface Transport<Config = RadioConfigs[keyof RadioConfigs]> {
 
 interface TransportKit extends SchemaKit {
   /** Passed in because the schema of the radio modules imports zod (serial-settings.ts). */
-  readonly serialSettings: TransportSettings<RadioConfigs['serial']>;
+  readonly serialSettings: TransportSettings<LinkConfigs['serial']>;
 }
 
 /** How the swarm file configures a transport. `Written` is the value below the transport's key. */

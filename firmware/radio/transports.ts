@@ -1,7 +1,7 @@
 /** The table of transports. A new transport is a record (transport.ts) and a row here. */
 
 import { valueAt } from '../config/path.ts';
-import type { RadioConfig } from '../config/swarm-config.ts';
+import type { LinkConfig } from '../config/swarm-config.ts';
 import { mqttTransport } from './mqtt-transport.ts';
 import { serialTransport } from './serial-transport.ts';
 import type { RadioDevice, Transport } from './transport.ts';
@@ -9,7 +9,7 @@ import type { RadioDevice, Transport } from './transport.ts';
 /** In the order of the JSON Schema and of error messages. */
 export const TRANSPORTS: readonly Transport[] = [mqttTransport, serialTransport];
 
-export function transportOf(radio: RadioConfig): Transport {
+export function transportOf(radio: LinkConfig): Transport {
   return TRANSPORTS.find(({ name }) => radio[name] !== undefined)!;
 }
 
@@ -23,11 +23,11 @@ export function transportIn(swarm: unknown): Transport {
 }
 
 /** Undefined for a transport without a broker. */
-export function radioBrokerUrl(radio: RadioConfig): string | undefined {
+export function radioBrokerUrl(radio: LinkConfig): string | undefined {
   return transportOf(radio).brokerUrl?.(radio);
 }
 
 /** Undefined for a transport without a device. */
-export function radioDevice(radio: RadioConfig): RadioDevice | undefined {
+export function radioDevice(radio: LinkConfig): RadioDevice | undefined {
   return transportOf(radio).device?.(radio);
 }

@@ -6,7 +6,7 @@ import { UserError } from '../platform/user-error.ts';
 /** Throws a UserError unless all zones publish to the same broker. */
 export function telemetryUrl(zones: readonly SwarmConfig[]): string {
   const { file } = zones[0]!;
-  const urls = [...new Set(zones.map(({ telemetry }) => telemetry?.mqtt ?? null))];
+  const urls = [...new Set(zones.map(({ telemetry }) => telemetry?.urls[0] ?? null))];
   const [url, other] = urls;
   if (other !== undefined)
     throw new UserError(

@@ -17,9 +17,10 @@ const LOOK_AGAIN_MS = 10_000;
 
 /** Returns the decoder, or the reason why there is none. */
 export function frameDecoder(config: SwarmConfig, wallMs: () => number): FrameDecoder | string {
-  const { radio, telemetry, swarm, zone, roster } = config;
+  const { links, telemetry, swarm, zone, roster } = config;
+  const radio = links[0]!;
   if (radio.mqtt === undefined) return 'the radio is no topic of a broker';
-  if (radio.mqtt !== telemetry?.mqtt) return 'the radio has another broker than telemetry';
+  if (radio.mqtt !== telemetry?.urls[0]) return 'the radio has another broker than telemetry';
   const ring = ringOf(config);
   if (typeof ring === 'string') return ring;
   const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });

@@ -66,7 +66,7 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
 }
 
 function silentAfterMs(config: SwarmConfig): number {
-  const profile = transportOf(config.radio).isSharedChannel ? sharedProfile(config) : null;
+  const profile = transportOf(config.links[0]!).isSharedChannel ? sharedProfile(config) : null;
   if (profile === null) return SILENT_AFTER_MS;
   const relayed = config.relays.length > 0;
   return Math.max(

@@ -92,7 +92,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     radios,
     zones: new Map(members),
     commands: options.tokens !== null,
-    replyWithinMs: zones.some(({ radio }) => transportOf(radio).isSharedChannel)
+    replyWithinMs: zones.some(({ links }) => transportOf(links[0]!).isSharedChannel)
       ? SERIAL_REPLY_WITHIN_MS
       : REPLY_WITHIN_MS,
     watcher: metrics,

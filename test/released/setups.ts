@@ -200,7 +200,9 @@ export async function resolveSetup(checkout: string, root: string, setup: Setup)
     );
   const env = JSON.parse(JSON.stringify(setup.env ?? {}).replaceAll('@ROOT', root));
   const config = loadSwarm(join(root, 'swarm.yaml'), { member: 'r1', set: setup.set, env });
-  const { file, zone, state, key, radio, timing, charging } = config;
+  const { file, zone, state, key, timing, charging } = config;
+  // This also runs the code of the releases, which had a single link.
+  const radio = 'radio' in config ? (config.radio as (typeof config.links)[0]) : config.links[0]!;
   const { kind, port, folder, file: boardFile } = config.boards.get('r1');
   const resolved = {
     ...{ file, zone, state, key, radio, timing, charging },

@@ -50,7 +50,7 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
   if (!heard.isUp) {
     const text = heard.linkError ?? 'the module does not answer';
-    if (isDebugPlug(config.radio.serial!.path)) return failed('radio', text, DEBUG_PLUG);
+    if (isDebugPlug(config.links[0]!.serial!.path)) return failed('radio', text, DEBUG_PLUG);
     return failed(
       'radio',
       text,
@@ -66,7 +66,7 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
       "is it another swarm's channel, an old key, or noise? Compare key, zone and channel with those of the others",
     );
   }
-  const conflict = await portConflictOf(config.radio.serial!.path.replaceAll('%id', id));
+  const conflict = await portConflictOf(config.links[0]!.serial!.path.replaceAll('%id', id));
   if (conflict !== null) return warn('radio', 'the module answers, but nobody was heard', conflict);
   return warn(
     'radio',

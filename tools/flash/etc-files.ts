@@ -75,7 +75,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
   const configs = stays.map((stay) => stay.config);
   const hasPassword = configs
-    .flatMap(({ radio, telemetry }) => [radioBrokerUrl(radio), telemetry?.mqtt])
+    .flatMap(({ links, telemetry }) => [radioBrokerUrl(links[0]!), telemetry?.urls[0]])
     .map((url) => parseBrokerUrl(url ?? ''))
     .some((url) => typeof url !== 'string' && url.password !== null);
   const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret: hasPassword }];
@@ -225,14 +225,15 @@ function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
 }
 
 /** Warns about a broker at localhost, which on the board means the board itself. */
-function localBrokers({ radio, telemetry }: SwarmConfig): string[] {
+function localBrokers({ links, telemetry }: SwarmConfig): string[] {
+  const radio = links[0]!;
   const local = (url: string | undefined) => {
     const address = url === undefined ? '' : parseBrokerUrl(url);
     return typeof address !== 'string' && /^(localhost|127\.|::1$)/.test(address.host);
   };
   const named = [
     ...(local(radio.mqtt) ? ['radio.mqtt'] : []),
-    ...(local(telemetry?.mqtt) ? ['telemetry.mqtt'] : []),
+    ...(local(telemetry?.urls[0]) ? ['telemetry.mqtt'] : []),
   ];
   return named.length === 0
     ? []
@@ -245,6 +246,6 @@ function localBrokers({ radio, telemetry }: SwarmConfig): string[] {
 function devicesOf(config: SwarmConfig, id: string): string[] {
   const board = boardToFlash(config, id);
   const devices = (bodyOf(board).devices?.(board) ?? []).map(({ path }) => path);
-  const radio = radioDevice(config.radio)?.path.replaceAll('%id', id);
+  const radio = radioDevice(config.links[0]!)?.path.replaceAll('%id', id);
   return radio === undefined ? devices : [...devices, radio];
 }

@@ -20,7 +20,9 @@ export async function readyBrokers(
   const brought: OwnBroker[] = [];
   const urls = new Map(
     zones.flatMap((config) =>
-      [radioBrokerUrl(config.radio), config.telemetry?.mqtt].map((url) => [url, config] as const),
+      [radioBrokerUrl(config.links[0]!), config.telemetry?.urls[0]].map(
+        (url) => [url, config] as const,
+      ),
     ),
   );
   for (const [url, config] of urls) {

@@ -100,7 +100,8 @@ export async function chooseMembers(
 }
 
 function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candidate[] {
-  const { roster, anonymous, state, radio } = config;
+  const { roster, anonymous, state, links } = config;
+  const radio = links[0]!;
   const options = ['-c', pathArgument(file), ...set.flatMap((text) => ['--set', text])];
   const named = (role: Launched['role'], id: string): Candidate => {
     const args = idWithOptions(id, options);
@@ -161,7 +162,8 @@ interface Port {
 
 /** The devices of the member's body and radio. */
 function portsOf({ id, slot, config }: Candidate): Port[] {
-  const { boards, radio, anonymous } = config;
+  const { boards, links, anonymous } = config;
+  const radio = links[0]!;
   const board = boards.get(slot)!;
   const ports = (bodyOf(board).devices?.(board) ?? []).map(({ path, standIn }): Port => {
     const shown = path === GPIO_DEVICE ? PINS : path;

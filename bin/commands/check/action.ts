@@ -78,7 +78,8 @@ function compiled(path: string, set: readonly string[], at: string): string {
  * Warms V8's compile cache, if the board's guard enabled it, with the code that the next member
  * loads.
  */
-async function loadMember({ radio }: SwarmConfig): Promise<void> {
+async function loadMember({ links }: SwarmConfig): Promise<void> {
+  const radio = links[0]!;
   if (!process.env.NODE_COMPILE_CACHE) return;
   disableOptimizers();
   await import('../robot/action.ts');
@@ -111,7 +112,7 @@ function document(config: SwarmConfig): object {
     timing: { profile: config.timingProfile, ...config.timing },
     leaveMs: config.leaveMs,
     recoveryMs: recoveryMs(config),
-    radio: transportOf(config.radio).toJson(config.radio),
+    radio: transportOf(config.links[0]!).toJson(config.links[0]!),
     telemetry: telemetryDocument(config),
     broker: config.broker,
     warnings: warningsOf(config),
@@ -210,7 +211,8 @@ function boardRows({ boards }: SwarmConfig): [name: string, text: string][] {
 
 function telemetryDocument({ telemetry }: SwarmConfig): object | null {
   if (telemetry === null) return null;
-  const { mqtt, gateway, homeAssistant, vda5050 } = telemetry;
+  const { urls, gateway, homeAssistant, vda5050 } = telemetry;
+  const mqtt = urls[0]!;
   return {
     mqtt: shownUrl(mqtt),
     ...(gateway === null ? {} : { gateway }),
@@ -219,17 +221,19 @@ function telemetryDocument({ telemetry }: SwarmConfig): object | null {
   };
 }
 
-function radioText({ radio, relays }: SwarmConfig): string {
+function radioText({ links, relays }: SwarmConfig): string {
+  const radio = links[0]!;
   const repeated = relays.length > 0 ? `, repeated by ${relays.join(' and ')}` : '';
   return transportOf(radio).describe(radio) + repeated;
 }
 
 function telemetryText({
-  mqtt,
+  urls,
   gateway,
   homeAssistant,
   vda5050,
 }: NonNullable<SwarmConfig['telemetry']>): string {
+  const mqtt = urls[0]!;
   return [
     shownUrl(mqtt),
     ...(gateway === null ? [] : [`through ${gateway}`]),

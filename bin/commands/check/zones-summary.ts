@@ -3,7 +3,7 @@
  * warnings.
  */
 
-import type { RadioConfig, SwarmConfig } from '../../../firmware/config/index.ts';
+import type { LinkConfig, SwarmConfig } from '../../../firmware/config/index.ts';
 import { shownPath } from '../../../firmware/config/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import { allRobots, type Roster } from '../../../src/protocol/index.ts';
@@ -19,11 +19,11 @@ export function zonesSummary(
     formatCount(new Set(zones.flatMap(of).map(({ id }) => id)).size);
   const robots = count(({ roster }) => allRobots(roster));
   const pads = count(({ roster }) => roster.pads);
-  const rows = zones.map(({ zone, roster, radio }) => [
+  const rows = zones.map(({ zone, roster, links }) => [
     zone,
     idsText(allRobots(roster).filter(({ visitor }) => !visitor)) + visitorsText(roster),
     idsText(roster.pads),
-    radioText(radio),
+    radioText(links[0]!),
   ]);
   const lines = alignColumns(rows).map((line) => `  ${line}`);
   const warnings = [
@@ -62,7 +62,7 @@ function sharedKeys(zones: readonly SwarmConfig[]): string[] {
   ];
 }
 
-function radioText(radio: RadioConfig): string {
+function radioText(radio: LinkConfig): string {
   const transport = transportOf(radio);
   return transport.describeBriefly?.(radio) ?? transport.describe(radio);
 }

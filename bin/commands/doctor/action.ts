@@ -142,7 +142,7 @@ async function swarmRows(
 
 /** Only one process can open the module. If a member is running, its row reports on the radio. */
 async function moduleRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
-  if (config.radio.serial === undefined) return [];
+  if (config.links[0]!.serial === undefined) return [];
   if (as === null) {
     const hint = 'say which member is here: --as ID';
     return [warn('radio', 'the module was not tried, since members have ports of their own', hint)];
@@ -203,12 +203,13 @@ function problemRows(check: string, error: unknown): Row[] {
 }
 
 /** A broker that serves both radio and telemetry is tested once. */
-function usesByUrl({ radio, telemetry }: SwarmConfig): Map<string, string[]> {
+function usesByUrl({ links, telemetry }: SwarmConfig): Map<string, string[]> {
+  const radio = links[0]!;
   const uses = new Map<string, string[]>();
   const radioUrl = radioBrokerUrl(radio);
   if (radioUrl !== undefined) uses.set(radioUrl, ['radio']);
   if (telemetry !== null) {
-    uses.set(telemetry.mqtt, [...(uses.get(telemetry.mqtt) ?? []), 'telemetry']);
+    uses.set(telemetry.urls[0]!, [...(uses.get(telemetry.urls[0]!) ?? []), 'telemetry']);
   }
   return uses;
 }

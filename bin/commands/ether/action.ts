@@ -91,7 +91,8 @@ export function portsOf(members: readonly string[], path: string): Port[] {
 }
 
 function serialOf(config: SwarmConfig): SerialConfig {
-  const { radio } = config;
+  const { links } = config;
+  const radio = links[0]!;
   if (radio.serial !== undefined) return radio.serial;
   throw new ExitError(
     `${config.file}: the swarm's radio is ${radio.mqtt}, which needs no ether; for serial radios ` +

@@ -69,7 +69,7 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   if (id === undefined) return null;
   const config = loadSwarm(file, { set, member: id });
   findMember(config, id);
-  const radio = radioDevice(config.radio)?.path.replaceAll('%id', id);
+  const radio = radioDevice(config.links[0]!)?.path.replaceAll('%id', id);
   const where = shownPath(config.file);
   if (radio !== undefined && deviceOf(radio) === deviceOf(path)) {
     throw new FlashError(

@@ -86,8 +86,9 @@ function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: bool
   ].join('\n');
 }
 
-function urlsOf({ radio, telemetry }: SwarmConfig): string[] {
-  return [radioBrokerUrl(radio), telemetry?.mqtt].filter((url) => url !== undefined);
+function urlsOf({ links, telemetry }: SwarmConfig): string[] {
+  const radio = links[0]!;
+  return [radioBrokerUrl(radio), telemetry?.urls[0]].filter((url) => url !== undefined);
 }
 
 function addressOf(url: string): BrokerAddress {

@@ -20,7 +20,7 @@ const REPLY_WITHIN_MS = 5000;
 const SERIAL_REPLY_WITHIN_MS = 30_000;
 
 export function defaultReplyTimeout(zones: readonly SwarmConfig[]): number {
-  const isSlow = zones.some(({ radio }) => transportOf(radio).isSharedChannel);
+  const isSlow = zones.some(({ links }) => transportOf(links[0]!).isSharedChannel);
   return isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS;
 }
 

@@ -71,7 +71,8 @@ async function withTelemetry(
 ) {
   if (zones.some(({ telemetry }) => telemetry !== null)) return { set: given, zones, ears: [] };
   const ear = await startBroker('127.0.0.1', 0);
-  const [{ roster, radio }] = zones as [SwarmConfig];
+  const [{ roster, links }] = zones as [SwarmConfig];
+  const radio = links[0]!;
   const isMute =
     transportOf(radio).isSharedChannel && roster.pads.every(({ guard }) => guard === 'robots');
   const gateway = isMute ? [`telemetry.gateway=${roster.robots[0]!.id}`] : [];

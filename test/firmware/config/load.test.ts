@@ -54,9 +54,9 @@ test('the whole file comes out, with absolute paths', () => {
     swarm: 'orchard',
     zone: 'east',
     key: { file: join(folder, 'swarm.key') },
-    radio: { mqtt: 'mqtt://localhost:1883' },
+    links: [{ mqtt: 'mqtt://localhost:1883' }],
     telemetry: {
-      mqtt: 'mqtt://localhost:1884',
+      urls: ['mqtt://localhost:1884'],
       gateway: null,
       homeAssistant: false,
       vda5050: null,
@@ -184,7 +184,7 @@ describe('--set', () => {
       robots: [{ id: 'r', rank: 7 }],
       pads: [{ id: 'p', guard: 'robots' }],
     });
-    expect([config.charging.chargeTo, config.telemetry?.mqtt]).toEqual([70, 'mqtt://t:1']);
+    expect([config.charging.chargeTo, config.telemetry?.urls[0]]).toEqual([70, 'mqtt://t:1']);
   });
 
   test('the value is YAML, the last one wins, and a value may hold =', () => {

@@ -27,7 +27,7 @@ const robots = (count: number) =>
 
 describe('a serial radio', () => {
   test('has its path from the folder of the file, with %id still in it', () => {
-    expect(load({}).radio.serial).toMatchObject({
+    expect(load({}).links[0]!.serial).toMatchObject({
       driver: 'transparent',
       baud: 9600,
       path: join(folder, 'ports/%id'),

@@ -49,7 +49,7 @@ test('forty zones that are alike are one line each', () => {
   expect(new Set(members.map(({ id }) => id)).size).toBe(40 * 53);
   expect(zones[6]).toMatchObject({
     key: { file: join(folder, 'keys/hall-7.key') },
-    radio: { mqtt: 'mqtt://hall-7.local' },
+    links: [{ mqtt: 'mqtt://hall-7.local' }],
   });
   expect(zones[6]!.roster.robots[49]!.id).toBe('hall-7-r50');
   expect(zones[6]!.boards.get('hall-7-r50')).toMatchObject({ speed: 600 });

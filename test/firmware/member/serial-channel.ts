@@ -15,7 +15,7 @@ export class SerialChannel {
   private readonly listeners = new Map<string, PortListener>();
 
   constructor(config: SwarmConfig, members: readonly string[], timeline: Timeline, seed: number) {
-    const { driver: family, baud } = config.radio.serial!;
+    const { driver: family, baud } = config.links[0]!.serial!;
     const profile = RADIO_PROFILES.sik;
     this.members = members;
     this.ether = new Ether({

@@ -11,7 +11,11 @@ function open() {
   const link = { publish: vi.fn(() => true), assure: () => true, close: vi.fn(async () => {}) };
   const openLink = vi.fn((_options: BrokerLinkOptions) => link);
   const { radio } = openRadio({
-    config: { swarm: 's', zone: 'z', radio: { mqtt: 'mqtt://broker.invalid' } } as SwarmConfig,
+    config: {
+      swarm: 's',
+      zone: 'z',
+      links: [{ mqtt: 'mqtt://broker.invalid' }],
+    } as unknown as SwarmConfig,
     id: 'r1',
     credentials: NO_CREDENTIALS,
     listener: { onFrame() {}, onDrop() {}, onLink() {} },

@@ -14,7 +14,8 @@ interface ReadmeOptions {
 /** The lines of the swarm file that connect its members to this broker. */
 export function swarmFileLines({ config, folder, hosts, port }: ReadmeOptions): string[] {
   const url = JSON.stringify(brokerUrl(hosts[0]!, port));
-  const { radio, telemetry, broker } = config;
+  const { links, telemetry, broker } = config;
+  const radio = links[0]!;
   const gateway = telemetry?.gateway ?? null;
   const more = gateway === null ? '' : `, gateway: ${gateway}`;
   const { homeAssistant, vda5050 } = telemetry ?? {};

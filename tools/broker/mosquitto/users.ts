@@ -133,7 +133,8 @@ function memberRights(config: SwarmConfig, member: Member): Right[] {
   ];
 }
 
-function radioRights({ radio, swarm, zone }: SwarmConfig): Right[] {
+function radioRights({ links, swarm, zone }: SwarmConfig): Right[] {
+  const radio = links[0]!;
   return radio.mqtt === undefined ? [] : [['readwrite', `roost/${swarm}/radio/${zone}`]];
 }
 

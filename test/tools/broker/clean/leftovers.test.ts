@@ -11,7 +11,7 @@ import {
 import { announcementOf, kept, memberLeaves } from './stage.ts';
 
 const TELEMETRY: TelemetryConfig = {
-  mqtt: 'mqtt://localhost',
+  urls: ['mqtt://localhost'],
   gateway: null,
   homeAssistant: true,
   vda5050: '3.0',

@@ -27,8 +27,8 @@ afterAll(async () => {
 
 function open(kind: 'robots' | 'pads', id: string, vda5050: VdaVersion | null) {
   const commands: Command[] = [];
-  const telemetry = { mqtt: broker.url, gateway: null, homeAssistant: false, vda5050 };
-  const made = openTelemetry({ telemetry } as SwarmConfig, {
+  const telemetry = { urls: [broker.url], gateway: null, homeAssistant: false, vda5050 };
+  const made = openTelemetry({ telemetry } as unknown as SwarmConfig, {
     url: broker.url,
     swarm: 'orchard',
     kind,

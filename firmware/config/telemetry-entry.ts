@@ -1,0 +1,52 @@
+/** The key `telemetry` of the swarm file. */
+
+import * as z from 'zod';
+import { brokerUrl } from './broker-entry.ts';
+import { name } from './name-entry.ts';
+import { hasNetworkLink } from './radio-entry.ts';
+import { type TelemetryConfig, VDA_VERSIONS } from './swarm-config.ts';
+
+export const telemetrySchema = z
+  .strictObject({
+    mqtt: brokerUrl('URL of the MQTT broker for states and events'),
+    gateway: name(
+      'The member that speaks for those without a network, when the radio is a serial one; ' +
+        'the first pad with a controller without it',
+      'p1',
+    ).optional(),
+    homeAssistant: z
+      .boolean()
+      .optional()
+      .meta({
+        description: 'Whether members announce themselves to Home Assistant; false without it',
+        examples: [true],
+      }),
+    vda5050: z
+      .enum(VDA_VERSIONS)
+      .optional()
+      .meta({
+        description: 'Robots publish the status feed of this version of VDA 5050; none without it',
+        examples: ['3.0'],
+      }),
+  })
+  .nullable()
+  .optional()
+  .meta({
+    description: 'Where states and events are published; nowhere without it',
+    examples: [{ mqtt: 'mqtt://localhost:1883' }],
+  });
+
+interface TelemetryFile {
+  readonly telemetry?: z.output<typeof telemetrySchema>;
+  readonly pads: readonly { readonly id: string; readonly guard?: string | undefined }[];
+}
+
+/** Without a network link only the gateway reaches the broker, and it publishes for all members. */
+export function resolveTelemetry(file: TelemetryFile): TelemetryConfig | null {
+  const { telemetry, pads } = file;
+  if (!telemetry) return null;
+  const { mqtt, homeAssistant = false, vda5050 = null } = telemetry;
+  const pad = pads.find(({ guard }) => guard !== 'robots');
+  const gateway = hasNetworkLink(file) ? null : (telemetry.gateway ?? pad!.id);
+  return { urls: [mqtt], gateway, homeAssistant, vda5050 };
+}
