@@ -1,14 +1,30 @@
 /** The key `telemetry` of the swarm file. */
 
 import * as z from 'zod';
+import { shownUrl } from '../mqtt/broker-url.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from './swarm-config.ts';
 
+const nodeUrls = z
+  .array(brokerUrl('URL of one node of the cluster'))
+  .min(1)
+  .check((context) => {
+    const shown = context.value.map(shownUrl);
+    const repeated = shown.findIndex((url, index) => shown.indexOf(url) !== index);
+    if (repeated < 0) return;
+    const message = 'this node is listed twice; list each node of the cluster once';
+    context.issues.push({ code: 'custom', input: '', path: [repeated], message, continue: true });
+  });
+
 export const telemetrySchema = z
   .strictObject({
-    mqtt: brokerUrl('URL of the MQTT broker for states and events'),
+    mqtt: z.union([brokerUrl('URL of the broker'), nodeUrls]).meta({
+      description:
+        'URL of the MQTT broker for states and events, or a list of URLs for the nodes of one cluster',
+      examples: ['mqtt://localhost:1883'],
+    }),
     gateway: name(
       'The member that speaks for those without a network, when the radio is a serial one; ' +
         'the first pad with a controller without it',
@@ -48,5 +64,5 @@ export function resolveTelemetry(file: TelemetryFile): TelemetryConfig | null {
   const { mqtt, homeAssistant = false, vda5050 = null } = telemetry;
   const pad = pads.find(({ guard }) => guard !== 'robots');
   const gateway = hasNetworkLink(file) ? null : (telemetry.gateway ?? pad!.id);
-  return { urls: [mqtt], gateway, homeAssistant, vda5050 };
+  return { urls: [mqtt].flat(), gateway, homeAssistant, vda5050 };
 }

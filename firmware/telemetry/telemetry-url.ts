@@ -3,21 +3,28 @@
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { UserError } from '../platform/user-error.ts';
 
-/** Throws a UserError unless all zones publish to the same broker. */
-export function telemetryUrl(zones: readonly SwarmConfig[]): string {
-  const { file } = zones[0]!;
-  const urls = [...new Set(zones.map(({ telemetry }) => telemetry?.urls[0] ?? null))];
-  const [url, other] = urls;
-  if (other !== undefined)
+/**
+ * The URLs of the broker's nodes, in the first zone's order. Throws a UserError unless all zones
+ * list the same nodes.
+ */
+export function telemetryUrls(zones: readonly SwarmConfig[]): readonly string[] {
+  const { file, telemetry } = zones[0]!;
+  const sets = new Set(zones.map((zone) => JSON.stringify(zone.telemetry?.urls.toSorted())));
+  if (sets.size > 1)
     throw new UserError(
-      `${file}: its zones tell different brokers, or none, and this looks at one: name a zone with --set zone=NAME, or the ` +
-        'broker to which all others pass it on with --set telemetry.mqtt=mqtt://HOST',
+      `${file}: its zones have different telemetry brokers, and this command connects to one: ` +
+        'list the same URLs in every zone, select a zone with --set zone=NAME, or name the ' +
+        'broker that the others are bridged to with --set telemetry.mqtt=mqtt://HOST',
       'config',
     );
-  if (url) return url;
+  if (telemetry) return telemetry.urls;
   throw new UserError(
     `${file}: the swarm has no telemetry, so there is nothing to see; write ` +
       'telemetry: { mqtt: "mqtt://localhost:1883" }',
     'config',
   );
+}
+
+export function telemetryUrl(zones: readonly SwarmConfig[]): string {
+  return telemetryUrls(zones)[0]!;
 }
