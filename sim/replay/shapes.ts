@@ -65,6 +65,14 @@ const bodyReport = z.object({
   alarm: z.string().nullable().default(null),
   reachMs: z.record(z.string(), duration).optional(),
   leaveMs: duration.optional(),
+  activity: z.enum(['idle', 'busy']).optional(),
+  needPercent: z.number().optional(),
+});
+
+const levelOverrides = z.object({
+  requestBelow: percent.optional(),
+  topUpBelow: percent.optional(),
+  chargeTo: percent.optional(),
 });
 
 const padReport = z.object({
@@ -95,6 +103,8 @@ const incarnation = z
         requestBelow: percent,
         chargeTo: percent,
         criticalBelow: percent,
+        topUpBelow: percent.optional(),
+        pads: z.array(count).optional(),
         policy: z.enum(POLICY_NAMES).optional(),
         approachMs: duration.optional(),
         settleMs: duration.optional(),
@@ -126,6 +136,7 @@ const input = z.discriminatedUnion('type', [
     member: memberOrder.optional(),
   }),
   z.object({ type: z.literal('stop'), reason: z.string(), now: z.boolean() }),
+  z.object({ type: z.literal('levels'), levels: levelOverrides.nullable() }),
   z.object({ type: z.literal('rest') }),
 ]) satisfies z.ZodType<RoleInput>;
 

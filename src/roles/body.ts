@@ -30,6 +30,13 @@ export interface BodyReport {
   readonly reachMs?: Readonly<Record<PadIndex, number>> | undefined;
   /** The maximum time to clear the pad, for bodies where this varies by pad or over time. */
   readonly leaveMs?: number | undefined;
+  /**
+   * What the robot's program is doing. An `idle` robot tops up and stays docked. A `busy` robot
+   * finishes its job first, unless its battery would become critical.
+   */
+  readonly activity?: 'idle' | 'busy' | undefined;
+  /** The battery level, 0..100, that the next job needs. */
+  readonly needPercent?: number | undefined;
 }
 
 /**

@@ -134,6 +134,7 @@ export class PadController implements Role {
         this.submit({ type: 'tick' });
         this.outputs.push({ do: 'reply', ticket: input.ticket, error: this.execute(input) });
         break;
+      case 'levels':
       case 'body':
         break;
       default:

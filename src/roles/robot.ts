@@ -142,6 +142,7 @@ export class Robot implements Role {
         this.orders.stopping = input.reason;
         if (input.now) this.machine.finish();
         break;
+      case 'levels':
       case 'pad-body':
         break;
       default:

@@ -1,6 +1,7 @@
 /** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
+import type { LevelOverrides } from './charging/levels.ts';
 import type { MemberStatus } from './describe.ts';
 import type { CommandInput } from './orders.ts';
 
@@ -64,6 +65,8 @@ export type RoleInput =
     >
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport }
+  /** The schedule's overrides from now on; null for none. A pad ignores this input. */
+  | { readonly type: 'levels'; readonly levels: LevelOverrides | null }
   | CommandInput
   /** Graceful stop: a docked robot leaves first. With `now`, do not wait for the body. */
   | { readonly type: 'stop'; readonly reason: string; readonly now: boolean };

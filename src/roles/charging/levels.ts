@@ -1,5 +1,5 @@
 /** The battery thresholds of a swarm, and what they mean for a robot's urgency and parking. */
-import type { Urgency } from '../../protocol/index.ts';
+import type { PadIndex, Urgency } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import { MAX_URGENCY, type PolicyName } from './policy.ts';
 
@@ -9,6 +9,10 @@ export interface ChargingSettings {
   readonly requestBelow: number;
   /** At this level a robot leaves the pad. */
   readonly chargeTo: number;
+  /** At or below this level a robot may use a pad that no other robot needs. Off by default. */
+  readonly topUpBelow?: number | undefined;
+  /** The pads that the robot fits. Defaults to all. */
+  readonly pads?: readonly PadIndex[] | undefined;
   /** The queueing policy. Defaults to `level`. */
   readonly policy?: PolicyName | undefined;
   /** At or below this level a robot parks where it is and raises an alarm. */
@@ -18,6 +22,21 @@ export interface ChargingSettings {
   /** How long an unexpected reading must persist to be accepted. Defaults to `SETTLE_MS`. */
   readonly settleMs?: number | undefined;
 }
+
+/** The levels that a schedule window replaces. */
+export interface LevelOverrides {
+  readonly requestBelow?: number | undefined;
+  readonly topUpBelow?: number | undefined;
+  readonly chargeTo?: number | undefined;
+}
+
+/** The settings that `roost init` writes. */
+export const RECOMMENDED_CHARGING = {
+  requestBelow: 35,
+  topUpBelow: 60,
+  chargeTo: 90,
+  criticalBelow: 10,
+} as const satisfies ChargingSettings;
 
 /** Longer than contact bounce, and than the voltage sag when motors start. */
 export const SETTLE_MS = 3000;

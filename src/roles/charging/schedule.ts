@@ -1,0 +1,82 @@
+/**
+ * Charging levels by time of day. The core has no wall clock: the caller converts its local time to
+ * a minute of the week, and passes the active overrides to the role as the `levels` input.
+ */
+import type { LevelOverrides } from './levels.ts';
+
+/** Minute 0 of the week is Monday, 00:00. */
+export const WEEKDAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'] as const;
+export type Weekday = (typeof WEEKDAYS)[number];
+
+export const MINUTES_PER_DAY = 24 * 60;
+export const MINUTES_PER_WEEK = WEEKDAYS.length * MINUTES_PER_DAY;
+
+/** One entry of `charging.schedule`. */
+export interface ScheduleWindow extends LevelOverrides {
+  /** The start as `HH:MM`, included. */
+  readonly from: string;
+  /** The end as `HH:MM`, excluded. An end at or before `from` lies on the next day. */
+  readonly to: string;
+  /** The days on which the window starts. Defaults to every day. */
+  readonly days?: readonly Weekday[] | undefined;
+}
+
+/** Parses `H:MM` or `HH:MM`, from 00:00 to 24:00. Returns null for any other text. */
+export function minuteOfDay(time: string): number | null {
+  const match = /^(\d{1,2}):([0-5]\d)$/.exec(time);
+  const minute = match && Number(match[1]) * 60 + Number(match[2]);
+  return minute !== null && minute <= MINUTES_PER_DAY ? minute : null;
+}
+
+/**
+ * The overrides at a minute of the week, or null outside all windows. Where windows overlap, the
+ * later entry wins for each level that it sets. The minute may be fractional or beyond one week.
+ */
+export function overridesAt(
+  schedule: readonly ScheduleWindow[],
+  minuteOfWeek: number,
+): LevelOverrides | null {
+  let overrides: LevelOverrides | null = null;
+  for (const window of schedule) {
+    const isActive = spansOf(window).some(
+      ({ start, minutes }) => modulo(minuteOfWeek - start, MINUTES_PER_WEEK) < minutes,
+    );
+    if (!isActive) continue;
+    const { requestBelow, topUpBelow, chargeTo } = window;
+    overrides = {
+      ...(overrides as LevelOverrides | null),
+      ...(requestBelow !== undefined && { requestBelow }),
+      ...(topUpBelow !== undefined && { topUpBelow }),
+      ...(chargeTo !== undefined && { chargeTo }),
+    };
+  }
+  return overrides;
+}
+
+/** Minutes until a window next starts or ends, always above 0; null without windows. */
+export function minutesUntilChange(
+  schedule: readonly ScheduleWindow[],
+  minuteOfWeek: number,
+): number | null {
+  const waits = schedule
+    .flatMap(spansOf)
+    .flatMap(({ start, minutes }) => [start, start + minutes])
+    .map((edge) => modulo(edge - minuteOfWeek, MINUTES_PER_WEEK) || MINUTES_PER_WEEK);
+  return waits.length === 0 ? null : Math.min(...waits);
+}
+
+/** The occurrences of a window within one week. A window with an invalid time has none. */
+function spansOf({ from, to, days }: ScheduleWindow): { start: number; minutes: number }[] {
+  const first = minuteOfDay(from);
+  const last = minuteOfDay(to);
+  if (first === null || last === null) return [];
+  const minutes = modulo(last - first, MINUTES_PER_DAY) || MINUTES_PER_DAY;
+  return (days ?? WEEKDAYS).map((day) => ({
+    start: WEEKDAYS.indexOf(day) * MINUTES_PER_DAY + first,
+    minutes,
+  }));
+}
+
+function modulo(value: number, period: number): number {
+  return ((value % period) + period) % period;
+}
