@@ -1,4 +1,4 @@
-/** Connects a pad to its smart plug, through the radio's broker or the plug's own. */
+/** Connects a pad to its smart plug, through the plug's own broker or the first MQTT link's. */
 
 import { openPlugPad, type PlugPorts } from '../../hardware/plug/plug-pad.ts';
 import { dockedLeaseOf, memberId } from '../../src/protocol/index.ts';
@@ -8,7 +8,7 @@ import type { PlugBoardConfig } from '../config/swarm-config.ts';
 import { brokerCredentials, NO_CREDENTIALS } from '../mqtt/broker-access.ts';
 import { openBrokerLink } from '../mqtt/broker-link.ts';
 import { clockTimer } from '../platform/timer.ts';
-import { radioBrokerUrl } from '../radio/transports.ts';
+import { radioBrokerUrls } from '../radio/transports.ts';
 import type { BodyContext } from './context.ts';
 
 /** A few dozen messages. Anything queued behind them would arrive too late. */
@@ -23,7 +23,7 @@ export function openPlug(
 ): Promise<PadBody> {
   const id = memberId(config.roster, self);
   // Validation ensures that the plug or the radio has a broker.
-  const url = board.broker ?? radioBrokerUrl(config.links[0]!)!;
+  const url = board.broker ?? radioBrokerUrls(config.links)[0]!;
   const credentials = board.broker === null ? brokerCredentials(config, id) : NO_CREDENTIALS;
   const openBroker: PlugPorts['openBroker'] = (topics, listener) => {
     const link = openBrokerLink({

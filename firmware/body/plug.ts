@@ -5,7 +5,7 @@ import type { Finding } from '../config/finding.ts';
 import { isMapping, membersAt, valueAt } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { PlugBoardConfig, SwarmConfig } from '../config/swarm-config.ts';
-import { radioBrokerUrl, transportIn } from '../radio/transports.ts';
+import { linksIn, radioBrokerUrls } from '../radio/transports.ts';
 import type { BodyKind, EntryOf } from './kind.ts';
 
 const schema = ({ z, brokerUrl }: SchemaKit) => ({
@@ -65,28 +65,29 @@ export const plugBody: BodyKind<PlugBoardConfig, EntryOf<typeof schema>> = {
   },
 };
 
-/** A plug needs its own broker if the transport has none. */
+/** A plug needs its own broker if no link has one. */
 function missingBrokers(swarm: unknown): Finding[] {
-  const { name, brokerUrl } = transportIn(swarm);
-  if (brokerUrl !== undefined) return [];
+  const links = linksIn(swarm);
+  if (links.some(({ transport }) => transport.brokerUrl !== undefined)) return [];
   return membersAt(swarm, 'pads').flatMap(({ member, path }) => {
     const board = valueAt(member, ['board']);
     if (!isMapping(board) || !('plug' in board) || 'broker' in board) return [];
     const what = 'the radio of this swarm has no broker, over which the plug could be switched';
     const hint = 'add the one of the plug, for instance broker: mqtt://localhost:1883';
-    return [{ path: [...path, 'board', 'plug'], also: [['radio', name]], what, mend: hint }];
+    return [
+      { path: [...path, 'board', 'plug'], also: links.map((link) => link.path), what, mend: hint },
+    ];
   });
 }
 
 /** Two pads on one outlet would switch each other's charger. */
 function sharedOutlets({ roster, boards, links }: SwarmConfig): Finding[] {
-  const radio = links[0]!;
   const first = new Map<string, string>();
   return roster.pads.flatMap(({ id }, index) => {
     const board = boards.get(id);
     if (board?.kind !== 'plug') return [];
     const outlet = JSON.stringify([
-      board.broker ?? radioBrokerUrl(radio),
+      board.broker ?? radioBrokerUrls(links)[0],
       board.plug,
       board.topic,
       board.outlet,

@@ -5,6 +5,7 @@
 
 import * as z from 'zod';
 import { type BrokerAddress, isSecure, parseBrokerUrl } from '../mqtt/broker-url.ts';
+import { linksIn } from '../radio/transports.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
@@ -60,14 +61,22 @@ export const brokerSchema = z
     examples: [EXAMPLE],
   });
 
+/** The settings that may hold the URL of a broker to which `broker` applies. */
+export function brokerUrlPaths(value: unknown): Path[] {
+  const radio = linksIn(value).filter(({ transport }) => transport.brokerUrl !== undefined);
+  const telemetry = ['telemetry', 'mqtt'];
+  const urls = valueAt(value, telemetry);
+  return [
+    ...radio.map(({ path }) => path),
+    ...(Array.isArray(urls) ? urls.map((_, index) => [...telemetry, index]) : [telemetry]),
+  ];
+}
+
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateBroker(value: unknown): Finding[] {
   const broker = valueAt(value, ['broker']);
   if (!isMapping(broker)) return [];
-  const urls = [
-    ['radio', 'mqtt'],
-    ['telemetry', 'mqtt'],
-  ].flatMap((path) => addressAt(value, path));
+  const urls = brokerUrlPaths(value).flatMap((path) => addressAt(value, path));
   return [...twoUsers(broker, urls), ...passwordsOfOne(broker), ...idleAuthority(broker, urls)];
 }
 

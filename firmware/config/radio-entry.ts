@@ -3,65 +3,80 @@
 import * as z from 'zod';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import { serialSettings } from '../radio/serial-settings.ts';
-import { TRANSPORTS, transportIn } from '../radio/transports.ts';
+import { linksIn, TRANSPORTS, type WrittenLink } from '../radio/transports.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { DEFAULT_PROFILE } from './defaults.ts';
 import type { Finding } from './finding.ts';
-import { type Path, valueAt } from './path.ts';
+import type { Path } from './path.ts';
 import type { LinkConfig } from './swarm-config.ts';
 
 const SETTINGS = new Map(
   TRANSPORTS.map(({ name, settings }) => [name, settings({ z, brokerUrl, serialSettings })]),
 );
 
-export const radioSchema = z
+const MAX_LINKS = 4;
+
+const linkSchema = z
   .strictObject(
     Object.fromEntries([...SETTINGS].map(([name, { schema }]) => [name, schema.optional()])),
   )
-  .refine((radio) => TRANSPORTS.filter(({ name }) => radio[name] !== undefined).length === 1, {
-    error: `write either ${TRANSPORTS.map(({ example }) => example).join(' or ')}`,
+  .check(({ value, issues }) => {
+    const named = TRANSPORTS.filter(({ name }) => value[name] !== undefined);
+    // An unknown key is reported by itself, with the name that was probably meant.
+    if (named.length === 1 || issues.length > 0) return;
+    const message =
+      named.length === 0
+        ? `write either ${TRANSPORTS.map(({ example }) => example).join(' or ')}`
+        : `a link has one transport, so list them: radio: [${named.map(({ name }) => `{ ${name}: ... }`).join(', ')}]`;
+    issues.push({ code: 'custom', input: value, message });
   })
-  .meta({
-    description: 'How the members hear each other',
-    examples: [{ mqtt: 'mqtt://localhost:1883' }],
-    minProperties: 1,
-    maxProperties: 1,
-  });
+  .meta({ examples: [{ mqtt: 'mqtt://localhost:1883' }], minProperties: 1, maxProperties: 1 });
+
+export const radioSchema = z.union([linkSchema, z.array(linkSchema).min(1).max(MAX_LINKS)]).meta({
+  description: 'The link over which members communicate, or a list of redundant links',
+  examples: [{ mqtt: 'mqtt://localhost:1883' }],
+});
+
+function settingsOf({ transport }: WrittenLink) {
+  return SETTINGS.get(transport.name)!;
+}
 
 /** The settings below `radio` that are file paths. */
-export const RADIO_PATHS: readonly Path[] = [...SETTINGS].flatMap(([name, { paths = [] }]) =>
-  paths.map((path) => ['radio', name, ...path]),
-);
-
-function entryIn(swarm: unknown) {
-  const { name } = transportIn(swarm);
-  return { settings: SETTINGS.get(name)!, written: valueAt(swarm, ['radio', name]) };
+export function radioPathsIn(swarm: unknown): Path[] {
+  return linksIn(swarm).flatMap((link) =>
+    (settingsOf(link).paths ?? []).map((path) => [...link.path, ...path]),
+  );
 }
 
-/** The timing profile if the file names none. May be undefined if `swarm` is invalid. */
+/**
+ * The timing profile if the file names none. It is that of the slowest link, which must be able to
+ * carry the swarm alone. May be undefined if `swarm` is invalid.
+ */
 export function defaultProfileIn(swarm: unknown): TimingProfile | undefined {
-  const { settings, written } = entryIn(swarm);
-  return settings.defaultProfile === undefined ? DEFAULT_PROFILE : settings.defaultProfile(written);
+  const links = linksIn(swarm);
+  const slowest = links.find(({ transport }) => transport.isSharedChannel) ?? links[0]!;
+  const { defaultProfile } = settingsOf(slowest);
+  return defaultProfile === undefined ? DEFAULT_PROFILE : defaultProfile(slowest.written);
 }
 
-/** The transport's own validation. `swarm` may be invalid. */
+/** The transports' own validation. `swarm` may be invalid. */
 export function validateTransport(swarm: unknown): Finding[] {
-  return entryIn(swarm).settings.validate?.(swarm) ?? [];
+  return linksIn(swarm).flatMap((link) => settingsOf(link).validate?.(swarm, link.path) ?? []);
 }
 
 /** `swarm` must be valid. */
 export function transportWarnings(swarm: unknown): Finding[] {
-  const { settings, written } = entryIn(swarm);
-  return settings.warnings?.(written) ?? [];
+  return linksIn(swarm).flatMap(
+    (link) => settingsOf(link).warnings?.(link.written, link.path) ?? [],
+  );
 }
 
 /** `swarm` must be valid. */
 export function resolveLinks(swarm: unknown, resolvePath: (path: string) => string): LinkConfig[] {
-  const { settings, written } = entryIn(swarm);
-  return [settings.resolve(written, resolvePath)];
+  return linksIn(swarm).map((link) => settingsOf(link).resolve(link.written, resolvePath));
 }
 
 /** Whether members have a network. `swarm` may be invalid. */
 export function hasNetworkLink(swarm: unknown): boolean {
-  return !transportIn(swarm).isSharedChannel;
+  return linksIn(swarm).some(({ transport }) => !transport.isSharedChannel);
 }

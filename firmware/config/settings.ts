@@ -2,7 +2,7 @@
  * `--set path=value`: overrides one setting of the file from the command line.
  *
  * The value is YAML, as in the file. A member may be selected by id instead of by index
- * (`robots.r1.rank=3`). A short form is expanded if the path requires it (`timing: lan` becomes
+ * (`robots.r1.rank=3`), and a link in a list by its transport (`radio.mqtt=URL`). A short form is expanded if the path requires it (`timing: lan` becomes
  * `timing: { profile: lan }`).
  */
 
@@ -67,6 +67,12 @@ function set(
   const path: (string | number)[] = [];
   for (const [index, part] of parts.entries()) {
     const isLast = index === parts.length - 1;
+    if (Array.isArray(at) && pathText(path) === 'radio' && !/^\d+$/.test(part)) {
+      const link = linkOf(at, part, refuse);
+      if (link === null) return null;
+      path.push(link);
+      at = at[link];
+    }
     if (Array.isArray(at)) {
       const item = itemOf(at, part);
       if (item === null) {
@@ -107,6 +113,21 @@ function inside(mapping: Record<string, unknown>, key: string): unknown {
 function put(mapping: Record<string, unknown>, key: string, value: unknown): void {
   const plain = { value, writable: true, enumerable: true, configurable: true };
   Object.defineProperty(mapping, key, plain);
+}
+
+/** The index of the only link of the transport `name`, or null if the setting was refused. */
+function linkOf(links: readonly unknown[], name: string, refuse: Refuse): number | null {
+  const keys = links.map((link) => (isMapping(link) ? Object.keys(link) : []));
+  const found = keys.flatMap((names, index) => (names.includes(name) ? [index] : []));
+  if (found.length === 1) return found[0]!;
+  if (found.length > 1) {
+    const paths = found.map((index) => `radio.${index}.${name}`).join(' or ');
+    refuse(`radio has ${found.length} ${name} links`, `select one: ${paths}`);
+  } else {
+    const hint = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set radio as a whole)`;
+    refuse(`there is no '${name}' link in radio`, hint);
+  }
+  return null;
 }
 
 function itemOf(list: readonly unknown[], part: string): number | null {

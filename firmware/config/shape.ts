@@ -98,6 +98,10 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
         const what = `${text} has ${value.length} entries instead of ${issue.maximum}`;
         return [{ path, what, mend: `use a point for decimals: ${exampleOf(path, context)}` }];
       }
+      if (Array.isArray(value) && text !== 'robots') {
+        const what = `${text} has ${value.length} entries`;
+        return [{ path, what, mend: `list at most ${issue.maximum}` }];
+      }
       if (Array.isArray(value)) {
         const what = `there are ${value.length} ${text}`;
         return [{ path, what, mend: `a zone has ${issue.maximum} at most, so make several of it` }];

@@ -135,7 +135,7 @@ export interface Ros2BoardConfig extends Ros2Board {
 /** A pad whose charger is switched by a smart plug. */
 export interface PlugBoardConfig extends PlugBoard {
   readonly kind: 'plug';
-  /** The URL of the plug's broker. Null means the radio's broker. */
+  /** The URL of the plug's broker. Null means the broker of the first MQTT link. */
   readonly broker: string | null;
 }
 

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
 import { BODIES, boardMapping } from '../body/bodies.ts';
 import type { BodyKind } from '../body/kind.ts';
+import { linksIn } from '../radio/transports.ts';
 import type { SwarmBoards } from './boards.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
@@ -65,14 +66,15 @@ function realUndock(index: number, boards: SwarmBoards['boards']): Undock | null
 
 /** Rejects a member whose radio module and board are on the same port. */
 export function sharedPorts(value: unknown, { boards, locations }: SwarmBoards): Finding[] {
-  const radio = valueAt(value, ['radio', 'serial', 'path']);
-  if (typeof radio !== 'string') return [];
+  const serial = linksIn(value).find(({ transport }) => transport.name === 'serial');
+  const radio = valueAt(serial?.written, ['path']);
+  if (serial === undefined || typeof radio !== 'string') return [];
   return [...boards.values()].flatMap(({ path, port, id }) => {
     if (port !== resolve(locations.folderOf(radio), radio.replaceAll('%id', id))) return [];
     return [
       {
         path: [...path, 'port'],
-        also: [['radio', 'serial', 'path']],
+        also: [[...serial.path, 'path']],
         what: `${port} is the port of the radio module too`,
         mend: 'give the board the port that it is plugged into: type roost doctor to see all',
       },

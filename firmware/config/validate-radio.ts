@@ -1,22 +1,67 @@
 /**
- * Validates the settings that depend on whether the transport is a shared channel: timing, gateway
- * and repeaters.
+ * Validates the list of links, and the settings that depend on whether one of them is a shared
+ * channel: timing, gateway and repeaters.
  */
 
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
+import { parseBrokerUrl } from '../mqtt/broker-url.ts';
 import { mqttTransport } from '../radio/mqtt-transport.ts';
-import { transportIn } from '../radio/transports.ts';
+import { linksIn, type WrittenLink } from '../radio/transports.ts';
 import type { Finding } from './finding.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
+import { isMapping, type Path, pathText, valueAt } from './path.ts';
 
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateRadio(value: unknown): Finding[] {
-  const { name, title, isSharedChannel } = transportIn(value);
-  if (!isSharedChannel) return networkRepeaters(value, title);
-  const path = ['radio', name];
-  // A malformed entry counts as no entry, for which `transportIn` assumes MQTT.
-  if (!isMapping(valueAt(value, path))) return networkRepeaters(value, mqttTransport.title);
-  return [...unfitTiming(value, path), ...validateGateway(value), ...passiveRepeaters(value)];
+  const links = linksIn(value);
+  const network = links.find(({ transport }) => !transport.isSharedChannel);
+  // A malformed entry counts as no entry.
+  const shared = links.find(({ transport, written }) => {
+    return transport.isSharedChannel && isMapping(written);
+  });
+  if (shared === undefined) {
+    const { title } = network?.transport ?? mqttTransport;
+    return [...repeatedLinks(links), ...networkRepeaters(value, title)];
+  }
+  const usesGateway = !network || valueAt(value, ['telemetry', 'gateway']) !== undefined;
+  return [
+    ...repeatedLinks(links),
+    ...unfitTiming(value, shared.path),
+    ...(usesGateway ? validateGateway(value) : []),
+    ...passiveRepeaters(value),
+  ];
+}
+
+/** A link that is listed twice adds no redundancy. */
+function repeatedLinks(links: readonly WrittenLink[]): Finding[] {
+  const first = new Map<string, Path>();
+  return links.flatMap((link) => {
+    const { transport, path } = link;
+    const identity = identityOf(link);
+    if (identity === null) return [];
+    const earlier = first.get(identity);
+    if (earlier === undefined) {
+      first.set(identity, path);
+      return [];
+    }
+    const [one, other] = [earlier, path].map((each) => pathText(each.slice(0, -1)));
+    const [what, hint] = transport.isRepeatable
+      ? [
+          `${one} and ${other} are the same broker`,
+          'name an independent broker, or remove one link',
+        ]
+      : [
+          `${one} and ${other} are both ${transport.name} links`,
+          'remove one: a member can have only one',
+        ];
+    return [{ path, also: [earlier], what, mend: hint }];
+  });
+}
+
+/** Two links with the same identity cannot be listed together. Null for an invalid link. */
+function identityOf({ transport, written }: WrittenLink): string | null {
+  if (!transport.isRepeatable) return transport.name;
+  const address = typeof written === 'string' ? parseBrokerUrl(written) : '';
+  return typeof address === 'string' ? null : address.shown.toLowerCase();
 }
 
 /** With the timeouts of a network, every frame on a radio would arrive too late. */

@@ -9,10 +9,11 @@ import { resolve } from 'node:path';
 import { allRobots } from '../../src/protocol/index.ts';
 import { BODIES } from '../body/bodies.ts';
 import { mayHaveRawPassword } from '../mqtt/broker-url.ts';
+import { brokerUrlPaths } from './broker-entry.ts';
 import type { Finding } from './finding.ts';
 import { type Locations, matches } from './locations.ts';
 import { HOME, looksLikeKey, type Path, pathText, valueAt } from './path.ts';
-import { RADIO_PATHS, transportWarnings } from './radio-entry.ts';
+import { radioPathsIn, transportWarnings } from './radio-entry.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { chargingFractions } from './validate.ts';
@@ -59,7 +60,7 @@ function pathsIn(value: unknown): Path[] {
       options.map((key) => [kind, index, 'board', key]),
     ),
   );
-  return [...SECRET_FILES, ['broker', 'caFile'], ['state'], ...RADIO_PATHS, ...boards];
+  return [...SECRET_FILES, ['broker', 'caFile'], ['state'], ...radioPathsIn(value), ...boards];
 }
 
 function homeAsFolder(value: unknown, path: Path, { folderOf, state }: Locations): Finding[] {
@@ -94,12 +95,12 @@ function chargingSeconds({ charging, roster, boards }: SwarmConfig): Finding[] {
 }
 
 function rawPasswords(value: unknown): Finding[] {
-  return ['radio', 'telemetry'].flatMap((key) => {
-    const url = valueAt(value, [key, 'mqtt']);
+  return brokerUrlPaths(value).flatMap((path) => {
+    const url = valueAt(value, path);
     if (typeof url !== 'string' || !mayHaveRawPassword(url)) return [];
     const what = 'the URL has an @ after its host, which is not read as a user name and password';
     const hint = 'in a password write %2F, %3F and %23 for /, ? and #; elsewhere write %40 for @';
-    return [{ path: [key, 'mqtt'], what, mend: hint }];
+    return [{ path, what, mend: hint }];
   });
 }
 

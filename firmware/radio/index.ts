@@ -1,8 +1,15 @@
 /** Entry point for opening and describing the transports that carry frames. */
 
 export { longestSilenceMs } from '../config/defaults.ts';
+export type { LinkStatus } from './link-status.ts';
 export { openRadio } from './open-radio.ts';
 export { radioWarnings, sharedProfile } from './radio-fit.ts';
 export type { SerialConfig } from './serial/config.ts';
 export { portConflictOf } from './serial/silence-watch.ts';
-export { radioBrokerUrl, radioDevice, transportOf } from './transports.ts';
+export {
+  linksIn,
+  radioBrokerUrl,
+  radioBrokerUrls,
+  radioDevice,
+  transportOf,
+} from './transports.ts';

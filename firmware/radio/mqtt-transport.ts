@@ -9,6 +9,7 @@ export const mqttTransport: Transport<LinkConfigs['mqtt']> = {
   title: 'MQTT',
   example: '{ mqtt: "mqtt://localhost:1883" }',
   isSharedChannel: false,
+  isRepeatable: true,
   settings: ({ brokerUrl }) => ({
     schema: brokerUrl('URL of the MQTT broker whose topic is the radio'),
     resolve: (url: string) => ({ mqtt: url }),

@@ -13,9 +13,9 @@ export const serialSettings: TransportSettings<LinkConfigs['serial'], SerialFile
   paths: [['path']],
   defaultProfile: (written) =>
     isMapping(written) ? defaultTimingOf(written as SerialFile) : DEFAULT_PROFILE,
-  warnings: (written) =>
+  warnings: (written, path) =>
     settingWarningsOf(written).map(({ key, what, fix: hint }) => {
-      return { path: ['radio', 'serial', key], what, mend: hint };
+      return { path: [...path, key], what, mend: hint };
     }),
   resolve(written, resolvePath) {
     const config = serialConfigOf(written);

@@ -19,9 +19,9 @@ import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { SerialRadio } from './serial/open.ts';
 
-/** `Config` is `config.radio` of a swarm that uses the transport, as declared in `LinkConfigs`. */
+/** `Config` is a resolved link of the transport, as declared in `LinkConfigs`. */
 export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
-  /** The transport's key below `radio:`, and in `config.radio`. */
+  /** The transport's key below `radio:`, and in an entry of `config.links`. */
   readonly name: keyof LinkConfigs;
   /** The name in messages, as in "over MQTT". */
   readonly title: string;
@@ -32,6 +32,8 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
    * profile of a radio, may have repeaters, and sends telemetry through a gateway.
    */
   readonly isSharedChannel: boolean;
+  /** Whether `radio` may list several links of this transport. */
+  readonly isRepeatable?: boolean;
   settings(kit: TransportKit): TransportSettings<Config>;
   /** One line for `roost check`, without secrets. */
   describe(radio: Config): string;
@@ -62,10 +64,10 @@ export interface TransportSettings<Config, Written = unknown> {
    * `written` is too invalid to tell.
    */
   defaultProfile?(written: unknown): TimingProfile | undefined;
-  /** Conflicts with the rest of the swarm file, which may be invalid. */
-  validate?(swarm: unknown): Finding[];
+  /** Conflicts with the rest of the swarm file, which may be invalid. `path` leads to `Written`. */
+  validate?(swarm: unknown, path: Path): Finding[];
   /** Valid settings that are probably mistakes. */
-  warnings?(written: Written): Finding[];
+  warnings?(written: Written, path: Path): Finding[];
   /** `resolvePath` makes a path in the swarm file absolute. */
   resolve(written: Written, resolvePath: (path: string) => string): Config;
 }
@@ -73,7 +75,7 @@ export interface TransportSettings<Config, Written = unknown> {
 export interface RadioDevice {
   /** `%id` stands for the member's id. */
   readonly path: string;
-  /** The setting that holds `path`. */
+  /** The setting that holds `path`, for `--set`, which finds a link in a list by its transport. */
   readonly setting: Path;
   /** The roost command that simulates the device. */
   readonly standIn?: string;

@@ -1,6 +1,6 @@
 /** The table of transports. A new transport is a record (transport.ts) and a row here. */
 
-import { valueAt } from '../config/path.ts';
+import { type Path, valueAt } from '../config/path.ts';
 import type { LinkConfig } from '../config/swarm-config.ts';
 import { mqttTransport } from './mqtt-transport.ts';
 import { serialTransport } from './serial-transport.ts';
@@ -13,13 +13,34 @@ export function transportOf(radio: LinkConfig): Transport {
   return TRANSPORTS.find(({ name }) => radio[name] !== undefined)!;
 }
 
+/** A link as the swarm file writes it. */
+export interface WrittenLink {
+  readonly transport: Transport;
+  /** The path of the transport's key: `radio.mqtt`, or `radio.1.mqtt` in a list. */
+  readonly path: Path;
+  /** The value at `path`, which may be invalid or missing. */
+  readonly written: unknown;
+}
+
 /**
- * The transport that a swarm file names. An invalid file with several is validated as the last of
- * them, and one with none as MQTT.
+ * The links that a swarm file names, at least one. An invalid link with several transports is
+ * validated as the last of them, and one with none as MQTT.
  */
-export function transportIn(swarm: unknown): Transport {
-  const isNamed = ({ name }: Transport) => valueAt(swarm, ['radio', name]) !== undefined;
-  return TRANSPORTS.findLast(isNamed) ?? mqttTransport;
+export function linksIn(swarm: unknown): WrittenLink[] {
+  const radio = valueAt(swarm, ['radio']);
+  const isList = Array.isArray(radio) && radio.length > 0;
+  const entries: Path[] = isList ? radio.map((_, index) => ['radio', index]) : [['radio']];
+  return entries.map((entry) => {
+    const isNamed = ({ name }: Transport) => valueAt(swarm, [...entry, name]) !== undefined;
+    const transport = TRANSPORTS.findLast(isNamed) ?? mqttTransport;
+    const path = [...entry, transport.name];
+    return { transport, path, written: valueAt(swarm, path) };
+  });
+}
+
+/** The brokers of all MQTT links, in the order of the file. */
+export function radioBrokerUrls(links: readonly LinkConfig[]): string[] {
+  return links.flatMap((link) => radioBrokerUrl(link) ?? []);
 }
 
 /** Undefined for a transport without a broker. */
