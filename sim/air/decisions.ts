@@ -22,4 +22,6 @@ export interface DecisionSource {
    * `stall start` and `stall length` belong to no frame (stalls.ts).
    */
   fraction(purpose: string, transmission: Transmission, to: number): number;
+  /** The independent decisions of another link, by its index. Defaults to the same source. */
+  forLink?(index: number): DecisionSource;
 }

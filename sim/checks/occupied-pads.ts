@@ -146,9 +146,9 @@ export class OccupiedPads implements Check {
   }
 
   private isKnown(host: Host, occupant: Host, body: RobotBody, sinceMs: number): boolean {
-    const { schedule, options, air } = this.swarm;
+    const { schedule, options, network } = this.swarm;
     if (!isResponsive(host) || !isResponsive(occupant) || body.defects.dockInverted) return false;
-    if (!occupant.role || !air.reaches(occupant.station, host.station)) return false;
+    if (!occupant.role || !network.reaches(occupant.station, host.station)) return false;
     const startedMs = Math.max(host.awakeSinceMs, occupant.awakeSinceMs);
     const fromMs = Math.max(
       sinceMs,

@@ -50,10 +50,10 @@ export const AIR_EVENTS = {
     fields: { by: late('How late'), for: lasting },
     describe: (it) => `frames take ${formatDuration(it.byMs)} longer`,
     apply(it, effects) {
-      const { air } = effects.swarm;
-      air.slowMs += it.byMs;
+      const { airs } = effects.swarm.network;
+      for (const air of airs) air.slowMs += it.byMs;
       effects.endAfter(() => {
-        air.slowMs -= it.byMs;
+        for (const air of airs) air.slowMs -= it.byMs;
       }, it.forMs);
     },
   }),
@@ -182,7 +182,7 @@ function side({ effects, random }: FaultContext): string[] {
 /** Adds one kind of bad weather to the current weather, or sometimes replaces that. */
 function change(context: FaultContext<Injected>, to: Partial<Weather>): void {
   const clears = context.random.happens(0.3);
-  const base = clears ? CALM : context.effects.swarm.air.weather;
+  const base = clears ? CALM : context.effects.swarm.network.weather;
   inject(context, { do: 'weather', weather: { ...base, ...to }, forMs: null });
 }
 

@@ -2,11 +2,11 @@
 import type { Air } from '../air/air.ts';
 
 export class LinkCuts {
-  private readonly air: Air;
+  private readonly air: Pick<Air, 'setLink'>;
   private readonly stations: number;
   private readonly counts: Uint16Array;
 
-  constructor(air: Air, stations: number) {
+  constructor(air: Pick<Air, 'setLink'>, stations: number) {
     this.air = air;
     this.stations = stations;
     this.counts = new Uint16Array(stations * stations);

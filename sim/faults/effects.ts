@@ -48,7 +48,7 @@ export class FaultEffects {
     this.swarm = swarm;
     this.options = options;
     this.operator = new Operator(swarm);
-    this.cuts = new LinkCuts(swarm.air, swarm.hosts.length + 1);
+    this.cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
     this.coverage = new Coverage(swarm, this.cuts);
     this.recorder = options.records
       ? new FrameRecorder(swarm, options.sendAgain ?? (() => {}))
@@ -94,7 +94,7 @@ export class FaultEffects {
 
   /** Sets the weather. No probability falls below that of `clearAir`. */
   setWeather(weather: Readonly<Weather>, forMs: number | null): void {
-    this.swarm.air.weather = withFloors(this.options.clearAir, weather);
+    this.swarm.network.weather = withFloors(this.options.clearAir, weather);
     this.weathers += 1;
     const { weathers } = this;
     // If later weather has replaced this one, its own end applies.
@@ -102,7 +102,7 @@ export class FaultEffects {
   }
 
   private resetWeather(): void {
-    this.swarm.air.weather = { ...this.options.clearAir };
+    this.swarm.network.weather = { ...this.options.clearAir };
   }
 
   /**
@@ -138,7 +138,7 @@ export class FaultEffects {
     const bound = swarm.options.drift;
     const { requestBelow, chargeTo } = swarm.options.charging;
     for (const host of swarm.processes) {
-      swarm.air.refillDutyCycle(host.station);
+      for (const air of swarm.network.airs) air.refillDutyCycle(host.station);
       if (Math.abs(host.clock.rate - 1) > bound) host.changeClock((clock) => clock.setRate(1));
       const { body } = host;
       if (host.dead && body instanceof RobotBody) body.carryAway(chargeTo);

@@ -8,8 +8,10 @@ import { formatDuration } from '../scenario/duration.ts';
 import {
   count,
   frame,
+  link,
   mappingText,
   moment,
+  optional,
   otherMember,
   readFields,
   type ScriptFields,
@@ -23,6 +25,7 @@ import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
 import type { EventKind, EventOf, FaultKind } from './kind.ts';
 import { LASTING_EVENTS, LASTING_FAULTS } from './lasting.ts';
+import { LINK_EVENTS, LINK_FAULTS } from './links.ts';
 import { MACHINE_EVENTS, MACHINE_FAULTS } from './machines.ts';
 import { MEMBERSHIP_EVENTS, MEMBERSHIP_FAULTS } from './membership.ts';
 import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
@@ -42,6 +45,7 @@ const ALL = {
   ...MEMBERSHIP_FAULTS,
   ...SITE_FAULTS,
   ...IMPERFECT_FAULTS,
+  ...LINK_FAULTS,
 };
 
 export type FaultName = keyof typeof ALL;
@@ -79,6 +83,7 @@ const EVENTS = {
   ...SITE_EVENTS,
   ...IMPERFECT_EVENTS,
   ...LASTING_EVENTS,
+  ...LINK_EVENTS,
 };
 
 /**
@@ -115,6 +120,7 @@ const FRAME_FAULT_FIELDS = {
     'Which of its copies, where it is sent more than once; 1 without it',
     1_000_000,
   ),
+  link: optional(link('On which link; 1 without it'), undefined),
 };
 
 /** The fields of an event by their keys in a file, the time first. */

@@ -26,4 +26,6 @@ export interface FrameFaultEvent {
   readonly to: string;
   /** Which of the frame's copies, counted from 1 in the order of sending. */
   readonly copy: number;
+  /** On which link, counted from 1. Defaults to the first. */
+  readonly link?: number | undefined;
 }

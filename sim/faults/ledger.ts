@@ -21,6 +21,8 @@ interface DecisionLedgerOptions {
   readonly script: readonly FrameFaultEvent[];
   /** Receives each fault that occurs. */
   readonly log: ((frameFault: FrameFaultEvent) => void) | null;
+  /** The link's number, if it is not the first. */
+  readonly link?: number;
 }
 
 export class DecisionLedger implements DecisionSource {
@@ -28,13 +30,23 @@ export class DecisionLedger implements DecisionSource {
   private readonly questions = new Map<string, number>();
   private readonly scripted = new Set<string>();
   /** The copy number of a transmission that is not the first with its frame name. */
-  private readonly copies = new WeakMap<Uint8Array, number>();
+  private copies = new WeakMap<Uint8Array, number>();
   private readonly sent = new Map<string, number>();
 
   constructor(options: DecisionLedgerOptions) {
     this.options = options;
     for (const frameFault of options.script)
-      this.scripted.add(`${frameFault.do} ${frameFault.frame} ${frameFault.to} ${frameFault.copy}`);
+      if ((frameFault.link ?? 1) === (options.link ?? 1))
+        this.scripted.add(
+          `${frameFault.do} ${frameFault.frame} ${frameFault.to} ${frameFault.copy}`,
+        );
+  }
+
+  forLink(index: number): DecisionLedger {
+    const seed = hashOfText(this.options.seed, `link ${index}`);
+    const ledger = new DecisionLedger({ ...this.options, seed, link: index + 1 });
+    ledger.copies = this.copies;
+    return ledger;
   }
 
   occurs(
@@ -43,7 +55,7 @@ export class DecisionLedger implements DecisionSource {
     to: number,
     probability: number,
   ): boolean {
-    const { log, names } = this.options;
+    const { log, names, link } = this.options;
     const name = names[to];
     // The replay station is not a member, so what it receives does not matter.
     if (name === undefined) return false;
@@ -52,7 +64,8 @@ export class DecisionLedger implements DecisionSource {
     const frame = nameOfFrame(names, transmission.bytes);
     const copy = this.copies.get(transmission.bytes) ?? 1;
     const hit = isRandomHit || this.scripted.has(`${frameFault} ${frame} ${name} ${copy}`);
-    if (hit && log && frame !== null) log({ do: frameFault, frame, to: name, copy });
+    if (hit && log && frame !== null)
+      log({ do: frameFault, frame, to: name, copy, ...(link && { link }) });
     return hit;
   }
 
@@ -63,7 +76,7 @@ export class DecisionLedger implements DecisionSource {
    */
   sendAgain(bytes: Uint8Array): void {
     const { log, names } = this.options;
-    const frame = log || this.scripted.size > 0 ? nameOfFrame(names, bytes) : null;
+    const frame = log || this.options.script.length > 0 ? nameOfFrame(names, bytes) : null;
     if (frame === null) return;
     const copy = (this.sent.get(frame) ?? 1) + 1;
     this.sent.set(frame, copy);

@@ -63,7 +63,7 @@ export const MACHINE_EVENTS = {
     describe: (it) => `${it.member} has used up its air time`,
     apply(it, effects) {
       const host = effects.host(it.member);
-      if (host) effects.swarm.air.exhaustDutyCycle(host.station);
+      if (host) for (const air of effects.swarm.network.airs) air.exhaustDutyCycle(host.station);
     },
   }),
 };

@@ -105,8 +105,8 @@ export function isFit(swarm: Swarm, { alive, index, role }: Host): boolean {
   return alive && service === 'open' && swarm.padReport(index).fault === null;
 }
 
-function hearEachOther({ air }: Swarm, one: Host, other: Host): boolean {
+function hearEachOther({ network }: Swarm, one: Host, other: Host): boolean {
   if (!one.alive || !other.alive) return false;
   const [a, b] = [one.station, other.station];
-  return a === b || (air.reaches(a, b) && air.reaches(b, a));
+  return a === b || (network.reaches(a, b) && network.reaches(b, a));
 }

@@ -120,7 +120,7 @@ export class Storms {
     if (random.happens(DEATH_SHARE)) this.killRobot();
     injector.inject({ do: 'heal', atMs: schedule.nowMs });
     const wet = random.happens(CALM_LOSS.probability) && this.options.faults.includes('loss');
-    if (wet) injector.swarm.air.weather.loss = CALM_LOSS.loss;
+    if (wet) injector.swarm.network.weather.loss = CALM_LOSS.loss;
     if (this.lasting.length > 0) this.triggerLasting();
     this.awaitRecovery();
   }

@@ -10,6 +10,7 @@ import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import * as fields from '../scenario/fields.ts';
 import { LIMITS, PROMISES } from '../scenario/scenario.ts';
 import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';
+import { linksSchema } from './links.ts';
 import { stallsSchema } from './stalls.ts';
 
 const member = (help: string, example?: string) =>
@@ -98,6 +99,7 @@ const settings = {
     .enum(TIMING_PROFILES)
     .optional()
     .meta({ description: 'The virtual air; lan without it', examples: ['hc12'] }),
+  links: linksSchema,
   stalls: stallsSchema,
   timing: swarmSchema.shape.timing.meta({
     description: 'A timing profile, or numbers that differ from one; that of the radio without it',

@@ -15,7 +15,7 @@ import { MAX_PADS, type Timing } from '../../src/protocol/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
-import type { MemberCounts } from '../scenario/scenario.ts';
+import { type MemberCounts, slowestRadio } from '../scenario/scenario.ts';
 import {
   type ValidationIssue,
   validateLinks,
@@ -23,6 +23,7 @@ import {
   validateScriptOrder,
 } from '../scenario/validation.ts';
 import { undockMsOf } from '../world/pace.ts';
+import { validateFurtherLinks } from './links.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { validateStalls } from './stalls.ts';
 
@@ -52,6 +53,7 @@ export function validateScenario(
   }
   return [
     ...found.map(findingOf),
+    ...linkFindings(value, script),
     ...stallFindings(value),
     ...validateTiming(value),
     ...validateCharging(value),
@@ -61,14 +63,20 @@ export function validateScenario(
 /** Resolves `timing` to numbers. Missing ones come from the radio's profile. */
 export function timingIn(
   timing: ScenarioFile['timing'],
-  { radio = DEFAULTS.radio, robots = DEFAULTS.robots, guard = DEFAULTS.guard }: TimingContext,
+  {
+    radio = DEFAULTS.radio,
+    links,
+    robots = DEFAULTS.robots,
+    guard = DEFAULTS.guard,
+  }: TimingContext,
 ): Timing {
   const numbers = typeof timing === 'string' ? { profile: timing } : (timing ?? {});
   const sharers = { robots, passive: guard === 'robots', relayed: false };
-  return timingWith({ ...numbers, profile: numbers.profile ?? radio }, sharers).timing;
+  return timingWith({ ...numbers, profile: numbers.profile ?? slowestRadio(radio, links) }, sharers)
+    .timing;
 }
 
-type TimingContext = Pick<ScenarioFile, 'radio' | 'robots' | 'guard'>;
+type TimingContext = Pick<ScenarioFile, 'radio' | 'links' | 'robots' | 'guard'>;
 
 /** The value at `key`: `absent` if it is missing, and null if it is invalid. */
 function given<K extends Key>(
@@ -137,6 +145,12 @@ function validateAnonymous(value: unknown): ValidationIssue[] {
   return [{ path: ['anonymous'], also: ['late', 'visitors', 'faults'], what, fix }];
 }
 
+function linkFindings(value: unknown, script: readonly (ScenarioEvent | null)[]): Finding[] {
+  const radio = given(value, 'radio', DEFAULTS.radio);
+  const links = given(value, 'links', []);
+  return radio === null || links === null ? [] : validateFurtherLinks([radio, ...links], script);
+}
+
 function stallFindings(value: unknown): Finding[] {
   const radio = given(value, 'radio', DEFAULTS.radio);
   const stalls = given(value, 'stalls', 'none');
@@ -146,11 +160,12 @@ function stallFindings(value: unknown): Finding[] {
 function validateTiming(value: unknown): Finding[] {
   const radio = given(value, 'radio', DEFAULTS.radio);
   const speed = given(value, 'speed', DEFAULTS.speed);
-  const timing = given(value, 'timing', radio ?? DEFAULTS.radio);
+  const links = given(value, 'links', []) ?? [];
+  const timing = given(value, 'timing', slowestRadio(radio ?? DEFAULTS.radio, links));
   const members = membersIn(value);
   if (radio === null || speed === null || timing === null || members === null) return [];
   const undock = { undockMs: undockMsOf(speed, members.corridors ?? 0), path: ['speed'] };
-  return validateTimes(timingIn(timing, { radio, ...members }), undock);
+  return validateTimes(timingIn(timing, { radio, links, ...members }), undock);
 }
 
 function findingOf({ path, also, what, fix }: ValidationIssue): Finding {

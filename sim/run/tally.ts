@@ -36,7 +36,7 @@ export class Tally implements Observer {
   private readonly inside = new Set<number>();
 
   constructor(swarm: Swarm) {
-    this.radio = swarm.options.radio;
+    this.radio = swarm.network.slowestProfile;
     this.entriesOf = swarm.robots.map(() => 0);
   }
 

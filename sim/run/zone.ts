@@ -20,7 +20,12 @@ import { FRAME_FAULTS, type FrameFaultEvent } from '../faults/frames.ts';
 import { FaultInjector } from '../faults/injector.ts';
 import { DecisionLedger } from '../faults/ledger.ts';
 import { Storms } from '../faults/storm.ts';
-import { idsByRosterIndex, type Scenario, timingNumbers } from '../scenario/scenario.ts';
+import {
+  idsByRosterIndex,
+  type RadioName,
+  type Scenario,
+  timingNumbers,
+} from '../scenario/scenario.ts';
 import { finalizeHash, mixHash } from '../world/chance.ts';
 import { TraceDigest } from '../world/digest.ts';
 import type { Schedule } from '../world/schedule.ts';
@@ -72,6 +77,7 @@ export function makeZone(
     guard: scenario.guard,
     anonymous: scenario.anonymous,
     radio: radioOf(scenario),
+    links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
     timing: timingNumbers(scenario),
     drift: scenario.drift,
     speed: scenario.speed,
@@ -91,7 +97,7 @@ export function makeZone(
     undisturbed: scenario.faults.length === 0 && scenario.script.length === 0,
     faultsAreNoted: true,
   });
-  if (mayRepeat(scenario)) {
+  if (mayRepeat(scenario) || scenario.links?.length) {
     swarm.watchTaken = true;
     swarm.observers.push(new AtMostOnceDelivery(swarm));
   }
@@ -118,6 +124,11 @@ export function makeZone(
 function radioOf({ radio, stalls }: Scenario): RadioProfile {
   const profile = RADIO_PROFILES[radio];
   return profile.medium === 'switched' ? { ...profile, stalls } : profile;
+}
+
+/** A link of the same kind as the radio has the same stalls, at other times. */
+function linkOf(radio: RadioName, scenario: Scenario): RadioProfile {
+  return radio === scenario.radio ? radioOf(scenario) : RADIO_PROFILES[radio];
 }
 
 function injectFaults(
@@ -150,12 +161,14 @@ function injectFaults(
 /** Applies the scenario's gains and hidden terminals. */
 function applyTopology(swarm: Swarm, scenario: Scenario): void {
   const indexOf = (name: string): number => swarm.hostOf(name)!.station;
-  for (const { from, to, gainDb } of scenario.gains)
-    swarm.air.setGain(indexOf(from), indexOf(to), gainDb);
-  for (const group of scenario.hidden)
-    for (const from of group)
-      for (const to of group)
-        if (from !== to) swarm.air.setGain(indexOf(from), indexOf(to), Number.NEGATIVE_INFINITY);
+  for (const air of swarm.network.airs) {
+    for (const { from, to, gainDb } of scenario.gains)
+      air.setGain(indexOf(from), indexOf(to), gainDb);
+    for (const group of scenario.hidden)
+      for (const from of group)
+        for (const to of group)
+          if (from !== to) air.setGain(indexOf(from), indexOf(to), Number.NEGATIVE_INFINITY);
+  }
 }
 
 /** Calm weather in which the frame faults of a script can still occur. */

@@ -3,7 +3,7 @@
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { FAULTS } from '../faults/faults.ts';
-import { type RadioName, type Scenario, timingNumbers } from './scenario.ts';
+import { type RadioName, type Scenario, slowestRadio, timingNumbers } from './scenario.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -46,7 +46,7 @@ export function scenarioWith(parts: Partial<Scenario> = {}): Scenario {
     stalls: stallsOf(parts.radio ?? DEFAULTS.radio),
     ...parts,
   };
-  const timing = given.timing ?? given.radio;
+  const timing = given.timing ?? slowestRadio(given.radio, given.links);
   // At least one robot must be a member from the start.
   const some = (needed: 'late' | 'visitors', max: number, others: number) =>
     given.faults.some((fault) => FAULTS[fault].needs === needed)

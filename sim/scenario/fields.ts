@@ -12,6 +12,9 @@ export const MAX_DRIFT = 0.5;
 /** The most frames that one `replay` event sends. */
 export const MAX_REPLAYS = 1000;
 
+/** The most links of a swarm, including its first. */
+export const MAX_LINKS = 4;
+
 export interface ScriptField<Property extends string | null = string | null, Value = unknown> {
   /** The event property that holds the value; null for a field that carries no information. */
   readonly property: Property;
@@ -236,6 +239,11 @@ function number<Property extends string>(
 /** Default: 1. */
 export function count<Property extends string>(property: Property, help: string, max: number) {
   return optional(number(property, help, 2, [1, max], true), 1);
+}
+
+/** The number of a link, counted from 1. */
+export function link(help: string): ScriptField<'link', number> {
+  return number('link', help, 1, [1, MAX_LINKS], true);
 }
 
 export function rank(help: string): ScriptField<'rank', number | null> {

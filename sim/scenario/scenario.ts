@@ -5,6 +5,7 @@
 
 import { MAX_OVERTAKES, MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
+import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
@@ -13,6 +14,15 @@ import { MAX_DRIFT, MAX_REPLAYS } from './fields.ts';
 
 /** Every radio has a timing profile of the same name. */
 export type RadioName = TimingProfile;
+
+export function isSharedRadio(radio: RadioName): boolean {
+  return RADIO_PROFILES[radio].medium === 'shared';
+}
+
+/** The link that determines the default timing. */
+export function slowestRadio(radio: RadioName, links: readonly RadioName[] = []): RadioName {
+  return links.find(isSharedRadio) ?? radio;
+}
 
 export interface Scenario {
   /** 0 .. 2^32-1. */
@@ -35,6 +45,8 @@ export interface Scenario {
   /** Robots are identical and get their slots at run time. Spare slots cover lost disks. */
   readonly anonymous: boolean;
   readonly radio: RadioName;
+  /** Further links, which fail independently. With `radio`, at most one is a shared channel. */
+  readonly links?: readonly RadioName[];
   /** Replaces the stalls of the `wifi` radio; null for none, as on all other radios. */
   readonly stalls: StallPattern | null;
   readonly timing: TimingProfile | Timing;

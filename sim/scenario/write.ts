@@ -53,6 +53,7 @@ function settings(scenario: Scenario): string[] {
     `guard: ${scenario.guard}`,
     `anonymous: ${scenario.anonymous}`,
     `radio: ${scenario.radio}`,
+    ...(scenario.links === undefined ? [] : [`links: ${listText(scenario.links)}`]),
     ...(stallsOf(scenario.radio) === null ? [] : [`stalls: ${stallsText(scenario.stalls)}`]),
     `timing: ${typeof timing === 'string' ? timing : mappingText(Object.entries(timing))}`,
     `zones: ${scenario.zones}`,

@@ -25,6 +25,8 @@ export interface SwarmOptions {
   /** Robots are identical and get their slots at run time. Some slots are spare (`spareSlots`). */
   readonly anonymous: boolean;
   readonly radio: RadioProfile;
+  /** Further links besides `radio`. */
+  readonly links?: readonly RadioProfile[];
   readonly timing: Timing;
   /** Maximum rate error of the clocks, as a fraction. */
   readonly drift: number;

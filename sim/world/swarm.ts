@@ -12,7 +12,6 @@ import {
   type Roster,
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
-import { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { DockState, PadCommand, PadReport } from '../../src/roles/body.ts';
 import type { Verb } from '../../src/roles/orders.ts';
 import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
@@ -20,7 +19,7 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { isServiceFrame } from '../../src/wire/service-frames.ts';
-import { Air } from '../air/air.ts';
+import type { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
 import { type BodyListener, RobotBody, type SimulatedBody } from './body.ts';
@@ -29,6 +28,7 @@ import type { Failure } from './failure.ts';
 import { FrameCache } from './frames.ts';
 import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
 import { Membership } from './membership.ts';
+import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
 import { MIN_SPEED_FACTOR, undockMsOf, withSettleTime } from './pace.ts';
@@ -46,6 +46,8 @@ export class Swarm implements HostEnvironment {
   readonly crypto: Crypto;
   readonly roster: Roster;
   readonly codec: FrameCodec;
+  readonly network: Network;
+  /** The medium of the first link. */
   readonly air: Air;
   /** By roster index. With late robots or visitors, passive pads have hosts that never run. */
   readonly hosts: readonly Host[];
@@ -111,21 +113,16 @@ export class Swarm implements HostEnvironment {
     this.relays = controllers.map(
       ({ clock }, pad) => new PadRelay(schedule, clock, (closed) => this.onPower(pad, closed)),
     );
-    this.air = new Air({
-      profile: options.radio,
+    this.network = new Network({
+      profiles: [options.radio, ...(options.links ?? [])],
       // The extra station replays recorded frames.
       stations: members + 1,
       timeline: schedule,
       decisions,
-      listener: {
-        onHear: (to, bytes, transmission) => this.deliver(to, bytes, transmission),
-        onLost: (to, transmission, reason) => this.reportLost(transmission, to, reason),
-        onUnsent: (from, bytes, reason) => {
-          for (const observer of this.observerIndex.of('onLost'))
-            observer.onLost(from, null, bytes, reason);
-        },
-      },
+      onHear: (to, bytes, transmission) => this.deliver(to, bytes, transmission),
+      onLost: (from, to, bytes, reason) => this.reportLost(from, to, bytes, reason),
     });
+    this.air = this.network.airs[0]!;
   }
 
   private framesFor(roster: Roster): FrameCache {
@@ -148,7 +145,7 @@ export class Swarm implements HostEnvironment {
   }
 
   get mtuBytes(): number {
-    return this.options.radio.mtuBytes;
+    return this.network.mtuBytes;
   }
 
   get names(): readonly string[] {
@@ -189,31 +186,19 @@ export class Swarm implements HostEnvironment {
     if (!isServiceFrame(message))
       for (const observer of this.observerIndex.of('onSay'))
         observer.onSay(host, message, frame, bytes);
-    if (host.outlet) host.outlet.send(bytes);
-    else this.air.send(host.station, bytes);
+    this.network.send(host.station, bytes, host.outlet);
   }
 
   /** Creates the real transmit queue, which only a shared medium needs. */
   makeTransmitQueue(host: Host): TransmitPort | null {
-    const { radio } = this.options;
-    if (radio.medium === 'switched') return null;
     const { schedule } = this;
     const { incarnation } = host;
-    return new TransmitQueue({
-      profile: radio,
-      timeline: {
-        get nowMs() {
-          return schedule.nowMs;
-        },
-        // A frozen process runs its timers after the thaw; a dead one never does.
-        at: (atMs, act) => schedule.at(atMs, () => host.act(incarnation, act)),
+    return this.network.makeTransmitQueue(host.station, {
+      get nowMs() {
+        return schedule.nowMs;
       },
-      completion: 'computed',
-      put: (bytes) => this.air.send(host.station, bytes),
-      onUnsent: (bytes, reason) => {
-        for (const observer of this.observerIndex.of('onLost'))
-          observer.onLost(host.station, null, bytes, reason);
-      },
+      // A frozen process runs its timers after the thaw; a dead one never does.
+      at: (atMs, act) => schedule.at(atMs, () => host.act(incarnation, act)),
     });
   }
 
@@ -221,7 +206,7 @@ export class Swarm implements HostEnvironment {
     const host = this.hosts[to];
     if (!host) return;
     if (!host.alive) {
-      this.reportLost(transmission, to, 'down');
+      this.reportLost(transmission.from, to, transmission.bytes, 'down');
       return;
     }
     this.deliveries += 1;
@@ -239,10 +224,10 @@ export class Swarm implements HostEnvironment {
       this.deliver(host.station, bytes, { number: -1, from: this.replayStation, bytes, ...times });
   }
 
-  private reportLost(transmission: Transmission, to: number, reason: string): void {
+  private reportLost(from: number, to: number | null, bytes: Uint8Array, reason: string): void {
     if (to === this.replayStation) return;
     for (const observer of this.observerIndex.of('onLost'))
-      observer.onLost(transmission.from, to, transmission.bytes, reason);
+      observer.onLost(from, to, bytes, reason);
   }
 
   makeBody(host: Host): SimulatedBody {
@@ -354,7 +339,7 @@ export class Swarm implements HostEnvironment {
   }
 
   onDown(host: Host, reason: string): void {
-    this.air.stationDown(host.station);
+    this.network.stationDown(host.station);
     for (const observer of this.observerIndex.of('onDown')) observer.onDown(host, reason);
   }
 

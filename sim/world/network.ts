@@ -1,0 +1,173 @@
+/**
+ * The links of one zone. Each link is a separate medium that fails independently. As on a robot, a
+ * station sends every frame on all links and receives the first copy.
+ */
+
+import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
+import type { RadioProfile, SharedProfile } from '../../src/radio/profile.ts';
+import type { Timeline } from '../../src/radio/timeline.ts';
+import { TransmitQueue } from '../../src/radio/transmit.ts';
+import { Air } from '../air/air.ts';
+import type { DecisionSource } from '../air/decisions.ts';
+import type { Transmission } from '../air/transmission.ts';
+import type { Weather } from '../air/weather.ts';
+
+interface NetworkOptions {
+  /** One for each link. At most one is a shared channel. */
+  readonly profiles: readonly RadioProfile[];
+  readonly stations: number;
+  readonly timeline: Timeline;
+  readonly decisions: DecisionSource;
+  readonly onHear: (to: number, bytes: Uint8Array, transmission: Transmission) => void;
+  /** The frame arrived on no link. `to` is null if it was not sent at all. */
+  readonly onLost: (from: number, to: number | null, bytes: Uint8Array, reason: string) => void;
+}
+
+interface Link {
+  readonly air: Air;
+  readonly profile: RadioProfile;
+  /** By station: the number of active outages. */
+  readonly outages: Uint16Array;
+  /** The number of active freezes, and the deliveries that wait for their end. */
+  freezes: number;
+  readonly held: (() => void)[];
+}
+
+/** Bounds the table of partly lost frames. The copies of a frame are resolved long before. */
+const MAX_PARTLY_LOST = 20_000;
+
+export class Network {
+  readonly airs: readonly Air[];
+  readonly mtuBytes: number;
+  private readonly options: NetworkOptions;
+  private readonly links: readonly Link[];
+  private readonly shared: { readonly air: Air; readonly profile: SharedProfile } | undefined;
+  /** By station; empty with a single link. */
+  private readonly filters: DuplicateFilter[];
+  /** By receiver and frame: on how many links the frame was lost. */
+  private readonly losses = new Map<string, number>();
+
+  constructor(options: NetworkOptions) {
+    const { profiles, stations } = options;
+    this.options = options;
+    this.links = profiles.map((profile, index) => this.openLink(profile, index));
+    this.airs = this.links.map(({ air }) => air);
+    this.mtuBytes = Math.min(...profiles.map(({ mtuBytes }) => mtuBytes));
+    [this.shared] = this.links.flatMap(({ air, profile }) =>
+      profile.medium === 'shared' ? [{ air, profile }] : [],
+    );
+    const length = profiles.length > 1 ? stations : 0;
+    this.filters = Array.from({ length }, () => new DuplicateFilter(profiles.length));
+  }
+
+  private openLink(profile: RadioProfile, index: number): Link {
+    const { stations, timeline, decisions } = this.options;
+    const air = new Air({
+      ...{ profile, stations, timeline },
+      decisions: index === 0 ? decisions : (decisions.forLink?.(index) ?? decisions),
+      listener: {
+        onHear: (to, bytes, transmission) => this.hear(index, to, bytes, transmission),
+        onLost: (to, { from, bytes }, reason) => this.lose(from, to, bytes, reason),
+        onUnsent: (from, bytes, reason) => this.lose(from, null, bytes, reason),
+      },
+    });
+    return { air, profile, outages: new Uint16Array(stations), freezes: 0, held: [] };
+  }
+
+  /** The profile that determines air time: that of the shared channel, or else of the first link. */
+  get slowestProfile(): RadioProfile {
+    return (this.shared ?? this.links[0]!).profile;
+  }
+
+  /** The same weather applies to all links, but each draws its own losses. */
+  get weather(): Weather {
+    return this.airs[0]!.weather;
+  }
+
+  set weather(weather: Weather) {
+    for (const air of this.airs) air.weather = weather;
+  }
+
+  /** Creates a station's real transmit queue for the shared channel. Null if there is none. */
+  makeTransmitQueue(station: number, timeline: Timeline): TransmitQueue | null {
+    if (!this.shared) return null;
+    const { air, profile } = this.shared;
+    return new TransmitQueue({
+      ...{ profile, timeline, completion: 'computed' },
+      put: (bytes) => air.send(station, bytes),
+      onUnsent: (bytes, reason) => this.lose(station, null, bytes, reason),
+    });
+  }
+
+  /** Sends on all links. The frame for the shared channel passes through `queue`, if given. */
+  send(from: number, bytes: Uint8Array, queue: Pick<TransmitQueue, 'send'> | null): void {
+    for (const air of this.airs) {
+      if (queue && air === this.shared?.air) queue.send(bytes);
+      else air.send(from, bytes);
+    }
+  }
+
+  /** Whether `to` can hear `from` on any link. */
+  reaches(from: number, to: number): boolean {
+    return this.links.some(
+      ({ air, outages, freezes }) =>
+        freezes === 0 && outages[from] === 0 && outages[to] === 0 && air.reaches(from, to),
+    );
+  }
+
+  /** Cuts or restores the connection from one station to another, on all links. */
+  setLink(from: number, to: number, up: boolean): void {
+    for (const air of this.airs) air.setLink(from, to, up);
+  }
+
+  stationDown(station: number): void {
+    for (const air of this.airs) air.stationDown(station);
+    if (this.filters.length > 0) this.filters[station] = new DuplicateFilter(this.links.length);
+  }
+
+  /** Takes a link down for one station, or for all if it is null. Returns the undo. */
+  beginOutage(link: number, station: number | null): () => void {
+    const { outages } = this.links[link]!;
+    const affected = station === null ? [...outages.keys()] : [station];
+    for (const each of affected) outages[each]! += 1;
+    return () => {
+      for (const each of affected) outages[each]! -= 1;
+    };
+  }
+
+  /** Holds all deliveries of a link, as a stopped broker does. The undo releases them in order. */
+  freeze(index: number): () => void {
+    const link = this.links[index]!;
+    link.freezes += 1;
+    return () => {
+      link.freezes -= 1;
+      if (link.freezes === 0) for (const deliver of link.held.splice(0)) deliver();
+    };
+  }
+
+  private hear(index: number, to: number, bytes: Uint8Array, transmission: Transmission): void {
+    const { outages, freezes, held } = this.links[index]!;
+    const { from } = transmission;
+    if (freezes > 0) held.push(() => this.hear(index, to, bytes, transmission));
+    else if (outages[from]! > 0 || outages[to]! > 0) this.lose(from, to, bytes, 'cut');
+    else if (this.filters[to]?.isFirstCopy(index, bytes, this.options.timeline.nowMs) ?? true)
+      this.options.onHear(to, bytes, transmission);
+  }
+
+  private lose(from: number, to: number | null, bytes: Uint8Array, reason: string): void {
+    const { links, losses, options } = this;
+    if (links.length === 1) {
+      options.onLost(from, to, bytes, reason);
+      return;
+    }
+    if (losses.size > MAX_PARTLY_LOST) losses.clear();
+    const frame: string = Reflect.apply(String.fromCharCode, null, bytes);
+    for (const receiver of to === null ? this.filters.keys() : [to]) {
+      const key = `${receiver} ${frame}`;
+      const count = (losses.get(key) ?? 0) + 1;
+      losses.set(key, count % links.length);
+      if (count === links.length && receiver !== from)
+        options.onLost(from, receiver, bytes, reason);
+    }
+  }
+}
