@@ -46,6 +46,7 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
     .tuple(member, fc.integer({ min: 1, max: 2 ** 32 }), fc.nat())
     .map((parts) => parts.join('/'));
   const at = fc.constant(atMs);
+  const link = fc.constant(1);
   const ofBody = { atMs: at, member: robot };
   const one = <Do extends string>(...verbs: Do[]) => fc.constantFrom(...verbs);
   return fc.oneof(
@@ -76,6 +77,8 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
     fc.record({ do: one('shut-down', 'router-restart', 'pad-coverage'), atMs: at, forMs }),
     fc.record({ do: one('break-pad', 'remove-sensor'), atMs: at, member: pad, forMs }),
     fc.record({ do: one('slow', 'slow-disk'), atMs: at, member, byMs: spanMs, forMs }),
+    fc.record({ do: one('link-down'), atMs: at, link, member: fc.option(member), forMs }),
+    fc.record({ do: one('link-freeze'), atMs: at, link, forMs }),
     fc.record({ do: one('slow-air'), atMs: at, byMs: spanMs, forMs }),
     fc.record({ do: one('deafen'), atMs: at, member, to: fc.option(member), forMs }),
     fc.record({
@@ -171,6 +174,7 @@ function parts(among: MemberCounts): fc.Arbitrary<Partial<Scenario>> {
       {
         seed: fc.integer({ min: 0, max: LIMITS.seed }),
         radio: fc.constantFrom(...TIMING_PROFILES),
+        links: fc.array(fc.constantFrom('lan', 'wifi'), { maxLength: 3 }),
         timing: fc.oneof(
           fc.constantFrom(...TIMING_PROFILES),
           between(3000, 1e9).map((leaseMs) => ({ ...LAN_TIMING, leaseMs })),
