@@ -1,8 +1,9 @@
 /** The body `board: virtual`: a simulated robot or pad. */
 
+import { memberId } from '../../src/protocol/index.ts';
 import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import type { BoardRole } from '../config/default-boards.ts';
-import { MAX_BODY_SPEED } from '../config/defaults.ts';
+import { MAX_BODY_SPEED, robotCharging } from '../config/defaults.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { VirtualBoardConfig } from '../config/swarm-config.ts';
 import { type BodyContext, portsOf } from './context.ts';
@@ -61,7 +62,7 @@ function modelOptions(
   { speed, batteryPercent }: VirtualBoardConfig,
   { config, self }: BodyContext,
 ): VirtualBodyOptions {
-  const { requestBelow, chargeTo } = config.charging;
+  const { requestBelow, chargeTo } = robotCharging(config, memberId(config.roster, self));
   const corridors = config.roster.pads.some(({ corridor }) => corridor);
   const spread = requestBelow + 5 + ((self * 37) % Math.max(1, chargeTo - requestBelow - 5));
   return { speed, batteryPercent: batteryPercent ?? spread, requestBelow, chargeTo, corridors };

@@ -7,7 +7,7 @@ import {
   timingOf,
   withDockedLease,
 } from '../../src/radio/timing.ts';
-import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
+import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
 import type { ChargingConfig } from './charging-config.ts';
 import type { SwarmConfig } from './swarm-config.ts';
@@ -29,14 +29,25 @@ export function chargingOf(given: Some<ChargingConfig> | undefined): ChargingCon
   return { ...DEFAULT_CHARGING, ...withoutUndefined(given ?? {}) };
 }
 
-/** The charging settings of one robot. The readings of a fast virtual body also settle faster. */
+/**
+ * The charging settings of one robot: the swarm's, with its own levels and pads. The readings of a
+ * fast virtual body also settle faster.
+ */
 export function robotCharging(
-  { charging, boards }: Pick<SwarmConfig, 'charging' | 'boards'>,
+  { charging, boards, roster }: Pick<SwarmConfig, 'charging' | 'boards' | 'roster'>,
   id: string,
-): ChargingConfig {
+): ChargingSettings {
+  const { schedule: _schedule, timeZone: _timeZone, robots, ...shared } = charging;
+  const { id: _id, pads, ...own } = robots?.find((robot) => robot.id === id) ?? { id };
   const board = boards.get(id);
-  if (board?.kind !== 'virtual' || charging.settleMs !== undefined) return charging;
-  return { ...charging, settleMs: SETTLE_MS / board.speed };
+  return {
+    ...(board?.kind === 'virtual' && { settleMs: SETTLE_MS / board.speed }),
+    ...shared,
+    ...withoutUndefined(own),
+    ...(pads && {
+      pads: roster.pads.flatMap((pad, index) => (pads.includes(pad.id) ? [index] : [])),
+    }),
+  };
 }
 
 /**

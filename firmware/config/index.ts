@@ -5,10 +5,12 @@
 
 export { parseBoard, readBoardFile } from './board-file.ts';
 export { boardSchemaJson } from './board-schema.ts';
+export type { ChargingConfig, RobotChargingConfig } from './charging-config.ts';
+export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
 export { configError, type Problem, problemText } from './config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
-export { chargingOf, slowestSpeed, timingWith } from './defaults.ts';
+export { chargingOf, robotCharging, slowestSpeed, timingWith } from './defaults.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
@@ -62,5 +64,6 @@ export {
   readBytes,
   textOf,
 } from './text/read-file.ts';
-export { chargingFractions, validateCharging, validateTimes } from './validate.ts';
+export { validateTimes } from './validate.ts';
+export { chargingFractions, validateCharging } from './validate-charging.ts';
 export { readZones } from './zones.ts';

@@ -29,6 +29,7 @@ import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
+import { chargingWarnings } from './validate-charging.ts';
 import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { readZone, readZones } from './zones.ts';
 
@@ -128,7 +129,11 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
         mend: `${one.mend}; if it is part of a path, rename that file or folder too`,
       };
     }),
-    ...located([...warningsIn(value, config, now), ...numberedZone(source)]),
+    ...located([
+      ...warningsIn(value, config, now),
+      ...chargingWarnings(value),
+      ...numberedZone(source),
+    ]),
   ];
   const warnings = [...suspicious.map(problemText), ...now.warnings];
   return frozen({ ...config, ...(warnings.length > 0 && { warnings }) });
@@ -193,10 +198,17 @@ function complete(
     relays: repeaters,
     places: file.pads.flatMap(({ id, place }) => (place ? [[id, place] as const] : [])),
     boards,
-    charging: chargingOf(file.charging),
+    charging: resolveCharging(file),
     queue: { maxOvertakes: file.queue?.maxOvertakes ?? DEFAULT_MAX_OVERTAKES },
     state,
   };
+}
+
+function resolveCharging({ charging, robots }: SwarmFile): SwarmConfig['charging'] {
+  const own = robots.flatMap(({ id, charging: levels, pads }) =>
+    levels || pads ? [{ id, ...levels, ...(pads && { pads }) }] : [],
+  );
+  return chargingOf({ ...charging, ...(own.length > 0 && { robots: own }) });
 }
 
 function brokerOf(broker: SwarmFile['broker'], find: Find): SwarmConfig['broker'] {

@@ -8,7 +8,7 @@ import { MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { boardEntry } from './board-entry.ts';
 import { brokerSchema } from './broker-entry.ts';
-import { chargingSchema } from './charging-entry.ts';
+import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
 import { robotsEntry } from './identical-robots.ts';
 import { name } from './name-entry.ts';
 import { radioSchema } from './radio-entry.ts';
@@ -51,6 +51,12 @@ export const robotSchema = z
         examples: [true],
       }),
     board: robotBoard,
+    charging: robotChargingSchema,
+    pads: z
+      .array(name('Name of a pad', 'p1'))
+      .min(1)
+      .optional()
+      .meta({ description: 'The pads that the robot fits; all without it', examples: [['p1']] }),
   })
   .meta({ examples: [{ id: 'r1', rank: 1, board: 'virtual' }] });
 

@@ -10,14 +10,17 @@ import { type Sharers, TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { BODIES } from '../body/bodies.ts';
 import type { SwarmBoards } from './boards.ts';
 import { validateBroker } from './broker-entry.ts';
-import { chargingOf, DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
+import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 import { defaultProfileIn, validateTransport } from './radio-entry.ts';
 import { validateUpdate } from './update-entry.ts';
 import { idleBoards, sharedPorts, slowestUndock, type Undock } from './validate-boards.ts';
+import { validateCharging, validateRobotPads } from './validate-charging.ts';
 import { validateCorridors } from './validate-corridors.ts';
 import { validateRadio } from './validate-radio.ts';
+
+export { chargingFractions } from './validate-charging.ts';
 
 export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   return [
@@ -28,6 +31,7 @@ export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
     ...laterRobots(value),
     ...visitors(value),
     ...validateCharging(value),
+    ...validateRobotPads(value),
     ...validateTiming(value, boards),
     ...validateRadio(value),
     ...validateTransport(value),
@@ -163,50 +167,6 @@ function visitors(value: unknown): Finding[] {
     if (member[key] === undefined) return [];
     return [{ path: [...path, key], atKey: true, what: reasons[key], mend: `leave out ${key}` }];
   });
-}
-
-/** Contradictions within `charging`. */
-export function validateCharging(value: unknown): Finding[] {
-  const charging = chargingOf(numbersAt(value, ['charging']));
-  const { requestBelow, chargeTo, criticalBelow } = charging;
-  const findings: Finding[] = [];
-  const paths = (...keys: string[]) => keys.map((key): Path => ['charging', key]);
-  if (chargeTo <= requestBelow) {
-    const [path, ...also] = paths('chargeTo', 'requestBelow');
-    findings.push({
-      path: path!,
-      also,
-      what: `chargeTo (${chargeTo}) is not above requestBelow (${requestBelow})`,
-      mend: 'a robot that has charged would ask again at once: raise chargeTo',
-    });
-  }
-  if (criticalBelow >= requestBelow) {
-    const [path, ...also] = paths('criticalBelow', 'requestBelow');
-    findings.push({
-      path: path!,
-      also,
-      what: `criticalBelow (${criticalBelow}) is not below requestBelow (${requestBelow})`,
-      mend: 'every request would be urgent: lower criticalBelow',
-    });
-  }
-  // A fraction written for a percentage is the likely cause.
-  const fractions = findings.length > 0 ? chargingFractions(value) : [];
-  return fractions.length > 0 ? fractions : findings;
-}
-
-/** Finds charging levels between 0 and 1, which were probably meant as fractions. */
-export function chargingFractions(value: unknown): Finding[] {
-  return Object.entries(numbersAt(value, ['charging']))
-    .filter(([key, share]) => !key.endsWith('Ms') && share > 0 && share < 1)
-    .map(([key, share]) => {
-      const percent = Number((share * 100).toPrecision(6));
-      const what = `${key} is ${share} percent, and batteries are read in whole percent`;
-      return {
-        path: ['charging', key],
-        what,
-        mend: `for ${percent} percent write ${key}: ${percent}`,
-      };
-    });
 }
 
 function validateTiming(value: unknown, boards: SwarmBoards): Finding[] {

@@ -20,6 +20,7 @@ import { openFileStore } from '../store/file-store.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
 import { loadDurable } from './durable.ts';
 import { type Platform, systemPlatform } from './platform.ts';
+import { followSchedule } from './schedule-clock.ts';
 import { checkStoredMembers, storedStates, withListedMembers } from './stored-members.ts';
 import type { Trace } from './trace.ts';
 
@@ -65,6 +66,8 @@ export interface MemberResources {
   report(): BodyInput;
   /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
   attach(listener: ResourceListener): void;
+  /** Starts sending the schedule's levels to the listener. Call it once, after the role's start. */
+  startSchedule(): void;
   close(): Promise<void>;
 }
 
@@ -143,6 +146,15 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
           : { type: 'pad-body', report: (body as PadBody).report() },
       attach(given) {
         listener = given;
+      },
+      startSchedule() {
+        if (!robot || closers.length === 0) return;
+        closers.push(
+          followSchedule(config.charging, {
+            ...{ wallMs: platform.wallMs, timers, log },
+            onLevels: (levels) => listener?.feed({ type: 'levels', levels }),
+          }),
+        );
       },
     };
   } catch (error) {

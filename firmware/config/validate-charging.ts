@@ -1,0 +1,264 @@
+/**
+ * Validates charging levels as a robot will use them: the swarm's, then the robot's own, then those
+ * of the schedule's active windows. Values of the wrong type are skipped; the schema reports them.
+ */
+
+import type { LevelOverrides } from '../../src/roles/charging/levels.ts';
+import {
+  MINUTES_PER_DAY,
+  MINUTES_PER_WEEK,
+  minuteOfDay,
+  minutesUntilChange,
+  overridesAt,
+  type ScheduleWindow,
+} from '../../src/roles/charging/schedule.ts';
+import { scheduleSchema } from './charging-entry.ts';
+import { chargingOf } from './defaults.ts';
+import type { Finding } from './finding.ts';
+import { nearest } from './nearest.ts';
+import { isMapping, membersAt, type Path, pathText, valueAt } from './path.ts';
+
+const LEVELS = ['criticalBelow', 'requestBelow', 'topUpBelow', 'chargeTo'] as const;
+type Level = (typeof LEVELS)[number];
+
+const SWARM: Path = ['charging'];
+const SCHEDULE: Path = ['charging', 'schedule'];
+
+/** A level after merging, and the mapping that it comes from. */
+interface Merged {
+  readonly key: Level;
+  readonly percent: number;
+  readonly layer: Path;
+}
+
+/** Contradictions between levels. `robots` are the paths of the robots' own levels. */
+export function validateCharging(
+  value: unknown,
+  robots: readonly Path[] = robotLayers(value),
+): Finding[] {
+  const findings = firstContradictions(value, robots);
+  // A fraction written for a percentage is the likely cause.
+  const fractions = findings.length > 0 ? chargingFractions(value, robots) : [];
+  return [...(fractions.length > 0 ? fractions : findings), ...windowMistakes(value)];
+}
+
+/** A mistake in the swarm's levels would otherwise be repeated for each robot and window. */
+function firstContradictions(value: unknown, robots: readonly Path[]): Finding[] {
+  const periods = periodsOf(value).filter((windows) => windows.length > 0);
+  const stages: Path[][][] = [
+    [[]],
+    [...robots.map((robot) => [robot]), ...periods],
+    robots.flatMap((robot) => periods.map((windows) => [robot, ...windows])),
+  ];
+  for (const stage of stages) {
+    const findings = stage.flatMap((layers) => contradictions(value, [SWARM, ...layers]));
+    if (findings.length > 0)
+      return [...new Map(findings.map((one) => [pathText(one.path), one])).values()];
+  }
+  return [];
+}
+
+function contradictions(value: unknown, layers: readonly Path[]): Finding[] {
+  const [criticalBelow, requestBelow, topUpBelow, chargeTo] = merged(value, layers);
+  const findings: Finding[] = [];
+  const report = (one: Merged, relation: string, other: Merged, mend: string): void => {
+    const isOtherLater = layers.indexOf(other.layer) > layers.indexOf(one.layer);
+    const [blamed, second] = isOtherLater ? [other, one] : [one, other];
+    const text = ({ key, percent, layer }: Merged): string =>
+      layer === blamed.layer ? `${key} (${percent})` : `${pathText([...layer, key])} (${percent})`;
+    findings.push({
+      path: [...blamed.layer, blamed.key],
+      also: [[...second.layer, second.key]],
+      what: `${text(one)} ${relation} ${text(other)}`,
+      mend,
+    });
+  };
+  if (chargeTo.percent <= requestBelow.percent) {
+    const hint = 'a robot that has charged would ask again at once: raise chargeTo';
+    report(chargeTo, 'is not above', requestBelow, hint);
+  }
+  // The role ignores a window's lower requestBelow, which gets a warning.
+  if (criticalBelow.percent >= requestBelow.percent && !isWindow(requestBelow.layer)) {
+    const hint = 'every request would be urgent: lower criticalBelow';
+    report(criticalBelow, 'is not below', requestBelow, hint);
+  }
+  // The role caps a level that was written for other robots or other hours.
+  const isOwn = topUpBelow.layer === layers.at(-1) && layers.length <= 2;
+  if (findings.length === 0 && isOwn && topUpBelow.percent > chargeTo.percent) {
+    const hint = 'a robot stops charging at chargeTo: lower topUpBelow, or raise chargeTo';
+    report(topUpBelow, 'is above', chargeTo, hint);
+  }
+  return findings;
+}
+
+/** The levels in the order of `LEVELS`. Later layers win, and an absent `topUpBelow` is 0. */
+function merged(value: unknown, layers: readonly Path[]): [Merged, Merged, Merged, Merged] {
+  const defaults = chargingOf(undefined);
+  return LEVELS.map((key): Merged => {
+    const layer = layers.findLast((path) => levelAt(value, path, key) !== undefined) ?? SWARM;
+    return { key, layer, percent: levelAt(value, layer, key) ?? defaults[key] ?? 0 };
+  }) as [Merged, Merged, Merged, Merged];
+}
+
+function windowMistakes(value: unknown): Finding[] {
+  return windowsOf(value).flatMap(({ path, window }): Finding[] => {
+    const { from, to, requestBelow, topUpBelow, chargeTo } = window;
+    if (minuteOfDay(from) === MINUTES_PER_DAY) {
+      const mend = 'write from: "00:00", with the days that follow midnight';
+      return [{ path: [...path, 'from'], what: 'a window cannot start at 24:00', mend }];
+    }
+    if (minuteOfDay(from) === minuteOfDay(to)) {
+      const mend = 'for a whole day write from: "00:00", to: "24:00"';
+      const what = `the window starts and ends at ${from}`;
+      return [{ path: [...path, 'to'], also: [[...path, 'from']], what, mend }];
+    }
+    if ((requestBelow ?? topUpBelow ?? chargeTo) !== undefined) return [];
+    const mend = 'add requestBelow, topUpBelow or chargeTo';
+    return [{ path, what: `the window from ${from} to ${to} sets no level`, mend }];
+  });
+}
+
+/** Finds charging levels between 0 and 1, which were probably meant as fractions. */
+export function chargingFractions(
+  value: unknown,
+  robots: readonly Path[] = robotLayers(value),
+): Finding[] {
+  return allLayers(value, robots).flatMap((layer) =>
+    Object.keys(Object(valueAt(value, layer))).flatMap((key): Finding[] => {
+      const share = LEVELS.includes(key as Level) ? (levelAt(value, layer, key as Level) ?? 0) : 0;
+      if (share <= 0 || share >= 1) return [];
+      const percent = Number((share * 100).toPrecision(6));
+      const what = `${key} is ${share} percent, and batteries are read in whole percent`;
+      return [
+        { path: [...layer, key], what, mend: `for ${percent} percent write ${key}: ${percent}` },
+      ];
+    }),
+  );
+}
+
+/** Valid settings that have no effect. */
+export function chargingWarnings(value: unknown): Finding[] {
+  return [...ineffectiveLevels(value), ...hiddenWindows(value), ...unusedPads(value)];
+}
+
+function ineffectiveLevels(value: unknown): Finding[] {
+  const robots = membersAt(value, 'robots').map(({ path }): Path => [...path, 'charging']);
+  const requestBelowOf = (layer: Path): number => merged(value, [SWARM, layer])[1].percent;
+  const lowest = Math.min(...robots.map(requestBelowOf));
+  return allLayers(value, robots).flatMap((layer): Finding[] => {
+    const requestBelow = levelAt(value, layer, 'requestBelow');
+    if (isWindow(layer) && requestBelow !== undefined && requestBelow < lowest) {
+      const what = `requestBelow (${requestBelow}) has no effect, because a window can only raise it above ${lowest}`;
+      const mend = 'lower charging.requestBelow, and raise it in a window for the other hours';
+      return [{ path: [...layer, 'requestBelow'], what, mend }];
+    }
+    const topUpBelow = levelAt(value, layer, 'topUpBelow') ?? 0;
+    const floor = robots.includes(layer)
+      ? requestBelowOf(layer)
+      : Math.max(lowest, isWindow(layer) ? (requestBelow ?? 0) : 0);
+    // 0 switches top-ups off, and a fraction has its own warning.
+    if (topUpBelow < 1 || topUpBelow > floor) return [];
+    const what = `topUpBelow (${topUpBelow}) has no effect, because it is not above requestBelow (${floor})`;
+    const mend = 'raise topUpBelow, or write 0 to switch top-ups off';
+    return [{ path: [...layer, 'topUpBelow'], also: [[...SWARM, 'requestBelow']], what, mend }];
+  });
+}
+
+/** Overlaps are allowed, but a window that later ones override at all times is in the wrong order. */
+function hiddenWindows(value: unknown): Finding[] {
+  const periods = periodsOf(value);
+  return windowsOf(value).flatMap(({ path, window }): Finding[] => {
+    const keys = LEVELS.filter((key) => window[key as keyof LevelOverrides] !== undefined);
+    const winners = periods
+      .filter((layers) => layers.some((layer) => layer.at(-1) === path.at(-1)))
+      .flatMap((layers) => merged(value, layers).filter(({ key }) => keys.includes(key)))
+      .map(({ layer }) => pathText(layer));
+    if (winners.includes(pathText(path))) return [];
+    const what = `the window from ${window.from} to ${window.to} has no effect, because ${winners[0]} overlaps it`;
+    return [{ path, what, mend: 'where windows overlap the later one wins: move this one down' }];
+  });
+}
+
+/** Names in `robots[].pads` that are not pads of this zone. */
+export function validateRobotPads(value: unknown): Finding[] {
+  const idsOf = (key: string): string[] =>
+    listAt(value, [key]).map((entry) => String(valueAt(entry, ['id'])));
+  const pads = idsOf('pads');
+  if (pads.length === 0) return [];
+  return membersAt(value, 'robots').flatMap(({ path }) =>
+    listAt(value, [...path, 'pads']).flatMap((id, index): Finding[] => {
+      if (typeof id !== 'string' || pads.includes(id)) return [];
+      const at = [...path, 'pads', index];
+      const all = `the pads of this zone are: ${pads.join(', ')}`;
+      if (idsOf('corridors').includes(id))
+        return [
+          {
+            path: at,
+            what: `${id} is a corridor, which every robot may pass`,
+            mend: `list only pads; ${all}`,
+          },
+        ];
+      // Short ids such as p1 and p2 are all equally near.
+      const near = id.length > 3 ? nearest(id, pads) : null;
+      const mend = near === null ? all : `did you mean '${near}'?`;
+      return [{ path: at, what: `there is no pad '${id}'`, mend }];
+    }),
+  );
+}
+
+/** Only a warning, because the robots for such a pad may be added later. */
+function unusedPads(value: unknown): Finding[] {
+  const lists = membersAt(value, 'robots').map(({ member }) => valueAt(member, ['pads']));
+  return membersAt(value, 'pads').flatMap(({ member, path }): Finding[] => {
+    const id = valueAt(member, ['id']);
+    if (lists.some((list) => !Array.isArray(list) || list.includes(id))) return [];
+    const mend = `add ${id} to the pads of the robots that can charge on it`;
+    return [{ path: [...path, 'id'], what: `no robot fits pad ${id}`, mend }];
+  });
+}
+
+function robotLayers(value: unknown): Path[] {
+  return membersAt(value, 'robots')
+    .map(({ path }): Path => [...path, 'charging'])
+    .filter((path) => isMapping(valueAt(value, path)));
+}
+
+function allLayers(value: unknown, robots: readonly Path[]): Path[] {
+  return [SWARM, ...robots, ...windowsOf(value).map(({ path }) => path)];
+}
+
+/** Empty unless the whole schedule matches its schema. */
+function windowsOf(value: unknown): { path: Path; window: ScheduleWindow }[] {
+  if (!scheduleSchema.safeParse(valueAt(value, SCHEDULE)).success) return [];
+  return listAt(value, SCHEDULE).map((window, index) => {
+    return { path: [...SCHEDULE, index], window: window as ScheduleWindow };
+  });
+}
+
+/** Each combination of windows that is active at some time of the week. */
+function periodsOf(value: unknown): Path[][] {
+  const windows = windowsOf(value);
+  const schedule = windows.map(({ window }) => window);
+  const periods = new Map<string, Path[]>();
+  for (let minute = 0; minute < MINUTES_PER_WEEK; ) {
+    const active = windows.filter(({ window }) => overridesAt([window], minute) !== null);
+    const paths = active.map(({ path }) => path);
+    periods.set(paths.join(), paths);
+    minute += minutesUntilChange(schedule, minute) ?? MINUTES_PER_WEEK;
+  }
+  return [...periods.values()];
+}
+
+function isWindow(layer: Path): boolean {
+  return layer[1] === 'schedule';
+}
+
+function levelAt(value: unknown, layer: Path, key: Level): number | undefined {
+  const level = valueAt(value, [...layer, key]);
+  return Number.isFinite(level) ? (level as number) : undefined;
+}
+
+function listAt(value: unknown, path: Path): readonly unknown[] {
+  const list = valueAt(value, path);
+  return Array.isArray(list) ? list : [];
+}

@@ -1,0 +1,88 @@
+/**
+ * Applies `charging.schedule` from the wall clock. The clock is read again every minute instead of
+ * waiting for the next window, so jumps and daylight saving time need no special handling.
+ */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { LevelOverrides } from '../../src/roles/charging/levels.ts';
+import {
+  MINUTES_PER_DAY,
+  overridesAt,
+  WEEKDAYS,
+  type Weekday,
+} from '../../src/roles/charging/schedule.ts';
+import type { ChargingConfig } from '../config/charging-config.ts';
+import type { Log } from '../platform/log.ts';
+import type { Timers } from '../platform/timer.ts';
+
+const MINUTE_MS = 60_000;
+/** A board without a real-time clock starts in 1970 or 2000, until it reaches a time server. */
+const EARLIEST_PLAUSIBLE_MS = Date.UTC(2020, 0);
+
+interface SchedulePorts {
+  /** Milliseconds since 1970. */
+  wallMs(): number;
+  readonly timers: Timers;
+  readonly log: Pick<Log, 'info' | 'warn'>;
+  /** Called when the overrides change. There are none before the first call. */
+  onLevels(levels: LevelOverrides | null): void;
+}
+
+/** Returns a function that stops following the schedule. */
+export function followSchedule(
+  { schedule = [], timeZone }: Pick<ChargingConfig, 'schedule' | 'timeZone'>,
+  { wallMs, timers, log, onLevels }: SchedulePorts,
+): () => void {
+  if (schedule.length === 0) return () => {};
+  const format = localTimeFormat(timeZone, log);
+  let levels: LevelOverrides | null = null;
+  let wasClockSet = true;
+  let timer: unknown;
+  const update = (): void => {
+    const nowMs = wallMs();
+    const untilNextMinuteMs = (Math.floor(nowMs / MINUTE_MS) + 1) * MINUTE_MS - nowMs;
+    timer = timers.setTimeout(update, untilNextMinuteMs, { unref: true });
+    const isClockSet = nowMs >= EARLIEST_PLAUSIBLE_MS;
+    if (wasClockSet && !isClockSet)
+      log.warn(
+        `schedule: ignored until the clock is set; it shows the year ${new Date(nowMs).getUTCFullYear()}`,
+      );
+    wasClockSet = isClockSet;
+    const next = isClockSet ? overridesAt(schedule, minuteOfWeek(format, nowMs)) : null;
+    if (isDeepStrictEqual(next, levels)) return;
+    levels = next;
+    const texts = Object.entries(next ?? {}).map(([key, percent]) => `${key} ${percent} %`);
+    const { timeZone: zone } = format.resolvedOptions();
+    log.info(
+      `schedule: ${texts.join(', ') || 'the usual levels'} (${format.format(nowMs)}, ${zone})`,
+    );
+    onLevels(next);
+  };
+  update();
+  return () => timers.clearTimeout(timer);
+}
+
+function localTimeFormat(
+  timeZone: string | undefined,
+  log: SchedulePorts['log'],
+): Intl.DateTimeFormat {
+  const fields = {
+    weekday: 'short',
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  } as const;
+  try {
+    return new Intl.DateTimeFormat('en-US', { ...fields, timeZone });
+  } catch {
+    // A compiled configuration was validated on another computer, which may know newer zones.
+    log.warn(`schedule: this Node.js does not know ${timeZone}, so the board's time zone is used`);
+    return new Intl.DateTimeFormat('en-US', fields);
+  }
+}
+
+function minuteOfWeek(format: Intl.DateTimeFormat, wallMs: number): number {
+  const parts = new Map(format.formatToParts(wallMs).map(({ type, value }) => [type, value]));
+  const day = WEEKDAYS.indexOf(parts.get('weekday')!.toLowerCase() as Weekday);
+  return day * MINUTES_PER_DAY + Number(parts.get('hour')) * 60 + Number(parts.get('minute'));
+}
