@@ -127,7 +127,7 @@ function ownTelemetry({
   const board = config.boards.get(owner.id);
   const listening = { ...owner, version, state, board, log, wallMs: () => clock.wallMs() };
   return openTelemetry(config, {
-    url: config.telemetry.urls[0]!,
+    url: config.telemetry.urls,
     credentials,
     version,
     platform,
@@ -156,7 +156,7 @@ function radioTelemetry(
   return startRadioTelemetry({
     ...options,
     roster,
-    url: config.telemetry!.urls[0]!,
+    url: config.telemetry!.urls,
     swarm: config.swarm,
     zone: config.zone,
     gateway: memberIds(roster).indexOf(gateway),

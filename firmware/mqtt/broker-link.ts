@@ -75,11 +75,11 @@ export interface BrokerLink {
 export type OpenLink = (options: BrokerLinkOptions) => BrokerLink;
 
 const KEEPALIVE_SECONDS = 10;
-const CONNECT_TIMEOUT_MS = 5000;
-const FIRST_RETRY_MS = 100;
-const MAX_RETRY_MS = 5000;
+export const CONNECT_TIMEOUT_MS = 5000;
+export const FIRST_RETRY_MS = 100;
+export const MAX_RETRY_MS = 5000;
 /** A connection that lasted this long resets the backoff. */
-const SETTLED_MS = 5000;
+export const SETTLED_MS = 5000;
 const LEAVE_MS = 500;
 const MANY_CUT_SHORT = 3;
 

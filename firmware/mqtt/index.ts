@@ -12,5 +12,11 @@ export {
 export { describeBrokerError } from './broker-errors.ts';
 export { type BrokerLink, type LinkTiming, openBrokerLink } from './broker-link.ts';
 export { type BrokerAddress, isSecure, shownUrl } from './broker-url.ts';
+export {
+  type BrokerUrls,
+  type ClusterLink,
+  describeClusterError,
+  openClusterLink,
+} from './cluster-link.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';
 export { publishPacket } from './publish-packet.ts';

@@ -8,11 +8,11 @@
  * TLS and WebSocket code is loaded only if the URL needs it.
  */
 
-import { type LookupAddress, type LookupOptions, lookup } from 'node:dns';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import type { IClientOptions, MqttClient } from 'mqtt';
 import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
 import { Client } from './client-class.ts';
+import { sharedLookup } from './host-lookup.ts';
 
 export interface ClientConnection {
   readonly client: MqttClient;
@@ -37,6 +37,9 @@ type ClientFactory = (
   openSocket: () => Socket,
 ) => MqttClient;
 
+/** Shared by all connections of the process. */
+const lookup = sharedLookup();
+
 /** Returns a promise only if code has to be loaded for the address's scheme. */
 export function clientOpener(at: BrokerAddress): OpenClient | Promise<OpenClient> {
   if (at.scheme === 'mqtt') return openerBy(overTcp, at);
@@ -50,9 +53,7 @@ function openerBy(createClient: ClientFactory, at: BrokerAddress): OpenClient {
     let socket: Socket | null = null;
     const openSocket = (): Socket => {
       const { host, port } = at;
-      socket = connectTcp(
-        host === 'localhost' ? { host, port, lookup: lookupHere } : { host, port },
-      );
+      socket = connectTcp({ host, port, lookup });
       socket.setNoDelay(true);
       socket.on('error', () => {}); // The stream on top of the socket reports the error.
       return socket;
@@ -66,22 +67,6 @@ function openerBy(createClient: ClientFactory, at: BrokerAddress): OpenClient {
       },
     };
   };
-}
-
-/**
- * With Node's default hints, the system omits an address family that no network interface has. An
- * interface that still waits for its IPv4 address would then hide a broker on this machine.
- */
-function lookupHere(
-  name: string,
-  options: LookupOptions,
-  done: (
-    error: NodeJS.ErrnoException | null,
-    address: string | LookupAddress[],
-    family?: number,
-  ) => void,
-): void {
-  lookup(name, { ...options, hints: 0 }, done);
 }
 
 function withAccess(

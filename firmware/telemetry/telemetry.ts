@@ -9,7 +9,13 @@
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
-import { type BrokerLink, type LinkTiming, openBrokerLink } from '../mqtt/broker-link.ts';
+import type { BrokerLink, LinkTiming } from '../mqtt/broker-link.ts';
+import {
+  type BrokerUrls,
+  type ClusterLinkOptions,
+  isCluster,
+  openClusterLink,
+} from '../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
 import { memberTopic } from './topics.ts';
@@ -18,7 +24,7 @@ export type TelemetryPlatform = Pick<Platform, 'wallMs' | 'timers' | 'random' | 
 
 export interface TelemetryOptions {
   /** mqtt:, mqtts:, ws: or wss:, with a user and a password if the broker wants them. */
-  readonly url: string;
+  readonly url: BrokerUrls;
   /** Overrides the user and password in the URL. */
   readonly credentials?: BrokerCredentials | undefined;
   readonly swarm: string;
@@ -70,12 +76,13 @@ const utf8 = new TextEncoder();
 /** Connects, and reconnects until closed. Never throws. */
 export function createTelemetry(options: TelemetryOptions): Telemetry {
   const { url, credentials, id, log, companions = [], timing = {} } = options;
-  const { timers = systemTimers, openLink = openBrokerLink } = options.platform ?? {};
+  const { timers = systemTimers } = options.platform ?? {};
   const base = memberTopic(options);
   const commands = `${base}/cmd/`;
   const stateTopic = utf8.encode(`${base}/state`);
   const eventTopic = utf8.encode(`${base}/event`);
-  const availabilityTopic = utf8.encode(`${base}/availability`);
+  const availability = `${base}/availability`;
+  const availabilityTopic = utf8.encode(availability);
 
   // States are kept as JSON without their clocks, so that an unchanged one is recognized.
   let newest: string | null = null;
@@ -128,18 +135,23 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
   const publish = (topic: string, payload: string, retain = true) =>
     link.publish(utf8.encode(topic), utf8.encode(payload), retain);
   let up = false;
-  const link: BrokerLink = openLink({
+  const connection: ClusterLinkOptions = {
     url,
     credentials,
     clientName: `roost-${options.swarm}-${id}-telemetry`,
     isOnly: true,
-    topics: [`${commands}+`, ...companions.flatMap(({ topics }) => topics)],
-    will: { topic: `${base}/availability`, payload: 'offline' },
+    topics: [
+      `${commands}+`,
+      // A node that the member has left may publish its last will at any later time.
+      ...(isCluster(url) ? [availability] : []),
+      ...companions.flatMap(({ topics }) => topics),
+    ],
+    will: { topic: availability, payload: 'offline' },
     backlogBytes: BACKLOG_BYTES,
     timing,
-    onUp() {
+    onUp(node) {
       up = true;
-      log.info('telemetry: connected');
+      log.info(node === null ? 'telemetry: connected' : `telemetry: connected to ${node}`);
       sayOnline();
       // The broker may have lost what it retained.
       shown = null;
@@ -153,9 +165,12 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     onMessage(topic, payload, retained) {
       if (topic.startsWith(commands)) {
         void command(topic.slice(commands.length), payload, retained);
+      } else if (topic === availability) {
+        if (!closed && Buffer.from(payload).toString() === 'offline' && !retained) refresh();
       } else for (const companion of companions) companion.onMessage(topic, payload, retained);
     },
-  });
+  };
+  const link: BrokerLink = openClusterLink(connection, options.platform);
 
   const sayOnline = () => link.publish(availabilityTopic, utf8.encode('online'), true);
   const refresh = () => {

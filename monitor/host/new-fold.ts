@@ -5,7 +5,7 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { monotonicClock, version } from '../../firmware/index.ts';
-import { sharedProfile, transportOf } from '../../firmware/radio/index.ts';
+import { sharedProfile } from '../../firmware/radio/index.ts';
 import { reportTimes } from '../../firmware/telemetry/index.ts';
 import { resumesWithinMs } from '../../sim/checks/index.ts';
 import { allRobots, memberCount } from '../../src/protocol/index.ts';
@@ -66,7 +66,8 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
 }
 
 function silentAfterMs(config: SwarmConfig): number {
-  const profile = transportOf(config.links[0]!).isSharedChannel ? sharedProfile(config) : null;
+  // Only states that travel through a gateway depend on the radio's speed.
+  const profile = config.telemetry?.gateway ? sharedProfile(config) : null;
   if (profile === null) return SILENT_AFTER_MS;
   const relayed = config.relays.length > 0;
   return Math.max(

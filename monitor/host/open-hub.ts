@@ -9,9 +9,8 @@ import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { UserError, version } from '../../firmware/index.ts';
-import { brokerCredentials, MONITOR_USER, openBrokerLink } from '../../firmware/mqtt/index.ts';
-import { transportOf } from '../../firmware/radio/index.ts';
-import { telemetryUrl } from '../../firmware/telemetry/index.ts';
+import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
+import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { History } from '../history/history.ts';
@@ -67,7 +66,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const { zones, log, host, port } = options;
   for (const warning of options.tokens?.warnings ?? []) log.warn(warning);
   const { swarm } = zones[0]!;
-  const url = telemetryUrl(zones);
+  const url = telemetryUrls(zones);
   const radios = decodersOf(options);
   const history = openHistory(options);
   const members = zones.flatMap(({ zone, roster }) =>
@@ -92,7 +91,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     radios,
     zones: new Map(members),
     commands: options.tokens !== null,
-    replyWithinMs: zones.some(({ links }) => transportOf(links[0]!).isSharedChannel)
+    replyWithinMs: zones.some(({ telemetry }) => telemetry?.gateway)
       ? SERIAL_REPLY_WITHIN_MS
       : REPLY_WITHIN_MS,
     watcher: metrics,
@@ -166,11 +165,11 @@ function keepPrivate(path: string): void {
 }
 
 /** `onRound` is called after each periodic task of the hub. */
-function hubPorts(config: SwarmConfig, url: string, onRound: () => void): HubPorts {
+function hubPorts(config: SwarmConfig, url: readonly string[], onRound: () => void): HubPorts {
   const credentials = brokerCredentials(config, MONITOR_USER);
   return {
     openLink: (link) =>
-      openBrokerLink({
+      openClusterLink({
         ...{ url, credentials, backlogBytes: BACKLOG_BYTES },
         clientName: 'roost-monitor',
         ...link,

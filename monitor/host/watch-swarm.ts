@@ -4,12 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { UserError } from '../../firmware/index.ts';
 import {
-  type BrokerLink,
   brokerCredentials,
+  type ClusterLink,
   MONITOR_USER,
-  openBrokerLink,
+  openClusterLink,
 } from '../../firmware/mqtt/index.ts';
-import { telemetryUrl } from '../../firmware/telemetry/index.ts';
+import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
@@ -24,7 +24,7 @@ interface WatchOptions {
 }
 
 export interface SwarmWatch {
-  readonly link: BrokerLink;
+  readonly link: ClusterLink;
   view(): SwarmView;
   /**
    * Resolves when all retained messages have arrived. Rejects with UserError if there is no broker.
@@ -45,10 +45,10 @@ export function watchSwarm(
   options: WatchOptions = {},
 ): SwarmWatch {
   const config = zones[0]!;
-  const url = telemetryUrl(zones);
+  const url = telemetryUrls(zones);
   const { fold, ingest } = newFold(zones);
   let keptAtMs = performance.now();
-  const link = openBrokerLink({
+  const link = openClusterLink({
     url,
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-${command}`,
@@ -76,12 +76,17 @@ export function watchSwarm(
     link,
     view,
     async ready() {
+      await link.triedAllNodes();
       const untilMs = performance.now() + MAX_WAIT_MS;
       const isWaiting = () => {
         const { broker } = view();
         return broker.up ? performance.now() - keptAtMs < QUIET_MS : broker.reason === null;
       };
-      while (isWaiting() && performance.now() < untilMs) await sleep(20);
+      while (isWaiting() && performance.now() < untilMs) {
+        await sleep(20);
+        // The node may have failed meanwhile.
+        await link.triedAllNodes();
+      }
       const { broker } = view();
       if (!broker.up)
         throw new UserError(broker.reason ?? 'the broker does not answer', 'unreachable');

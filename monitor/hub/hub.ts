@@ -97,7 +97,7 @@ export class Hub {
     this.link = ports.openLink({
       topics: [...ingest.topics, ...this.commander.topics, ...this.radios.keys()],
       will: { topic: this.topic('health'), payload: this.offline() },
-      onUp: () => this.onUp(),
+      onUp: (node) => this.onUp(node ?? null),
       onDown: (reason) => this.onDown(reason),
       onMessage: (topic, payload, retained) => this.take(topic, payload, retained),
     });
@@ -292,10 +292,10 @@ export class Hub {
     ports.after(TRIM_AGAIN_MS, () => this.trim());
   }
 
-  private onUp(): void {
+  private onUp(node: string | null): void {
     this.broker = { up: true, reason: null };
     this.isStateDirty = true;
-    this.options.log.info('connected to the broker');
+    this.options.log.info(`connected to the broker${node === null ? '' : ` at ${node}`}`);
     this.options.fold.setBroker(true, null, this.wallMs());
     this.publishHealth();
   }

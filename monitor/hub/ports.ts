@@ -13,7 +13,8 @@ export interface HubLink {
 export interface HubLinkOptions {
   readonly topics: readonly string[];
   readonly will: { readonly topic: string; readonly payload: string };
-  onUp(): void;
+  /** `node` names the node, if the broker is a cluster. */
+  onUp(node?: string | null): void;
   onDown(reason: string): void;
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
 }

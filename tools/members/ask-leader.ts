@@ -9,6 +9,8 @@ import type { MemberOrder } from '../../src/roles/orders.ts';
 export interface ZoneClient {
   /** The latest published state of each robot in the zone, by id. */
   readonly states: ReadonlyMap<string, ShownState>;
+  /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
+  triedAllNodes?(): Promise<void>;
   /** Sends the command to a robot. Resolves to null if the robot does not answer. */
   ask(id: string, change: string): Promise<{ readonly error: string | null } | null>;
 }
@@ -34,10 +36,11 @@ const TRANSIENT_ERROR =
   /does not lead|no robot leads now|another change is under way|still starting/;
 
 export async function changeMembers(
-  { states, ask }: ZoneClient,
+  { states, ask, triedAllNodes }: ZoneClient,
   order: MemberOrder,
   timeoutMs: number,
 ): Promise<Outcome> {
+  await triedAllNodes?.();
   const endMs = performance.now() + timeoutMs;
   let why = 'no robot of the zone says who leads; are they running, with telemetry?';
   /** The last leader that accepted the command, and the roster version before the first did. */

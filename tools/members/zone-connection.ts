@@ -1,8 +1,8 @@
 /** Watches and commands the robots of a zone through their telemetry broker. */
 import { randomUUID } from 'node:crypto';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { brokerCredentials, MONITOR_USER, openBrokerLink } from '../../firmware/mqtt/index.ts';
-import { telemetryUrl } from '../../firmware/telemetry/index.ts';
+import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
+import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import type { ShownState, ZoneClient } from './ask-leader.ts';
 
 interface ZoneConnection extends ZoneClient {
@@ -19,8 +19,8 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
   const states = new Map<string, ShownState>();
   const waiting = new Map<string, (error: string | null) => void>();
   let downReason: string | null = null;
-  const link = openBrokerLink({
-    url: telemetryUrl([config]),
+  const link = openClusterLink({
+    url: telemetryUrls([config]),
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-member`,
     topics: [`${base}/+/state`, `${base}/+/cmd/member/reply`],
@@ -44,7 +44,9 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
     get downReason() {
       return downReason;
     },
+    triedAllNodes: () => link.triedAllNodes(),
     async ask(id, change) {
+      await link.triedAllNodes();
       const transaction = randomUUID();
       const answer = Promise.withResolvers<{ readonly error: string | null } | null>();
       waiting.set(transaction, (error) => answer.resolve({ error }));

@@ -3,7 +3,7 @@
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones, shownPath } from '../../../firmware/config/index.ts';
 import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
-import { telemetryUrl } from '../../../firmware/telemetry/index.ts';
+import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { type CleanBroker, openCleanBroker } from '../../../tools/broker/clean/broker.ts';
@@ -40,7 +40,7 @@ export async function run(options: CleanOptions): Promise<void> {
     );
   }
   const broker = await openCleanBroker({
-    url: telemetryUrl(zones),
+    url: telemetryUrls(zones),
     credentials: brokerCredentials(config, ADMINISTRATOR_USER),
   });
   try {
@@ -85,7 +85,8 @@ async function findLeftovers(
   const kept = await broker.readRetained(leftoverFilters(config));
   const usual = usualTopics(config, leftoversOf(config, kept, all));
   const seen = new Set(kept.map(({ topic }) => topic));
-  const byName = usual.length === 0 ? [] : await broker.readRetained(usual);
+  // The wildcards cover these topics too, so a refusal is no error. NATS 2.9 refuses any with a dot.
+  const byName = usual.length === 0 ? [] : await broker.readRetained(usual, { mayRefuse: true });
   return leftoversOf(config, [...kept, ...byName.filter(({ topic }) => !seen.has(topic))], all);
 }
 

@@ -49,7 +49,7 @@ export async function run(command: FlashCommand): Promise<void> {
     const key = trustedKey(command, config);
     const sending = (one: string): SendUpdateOptions => ({
       ...{ owner: ownerOf(config, one), key, waitMs: command.waitMs, ...reporter },
-      url: config.telemetry!.urls[0]!,
+      url: config.telemetry!.urls,
       credentials: brokerCredentials(config, ADMINISTRATOR_USER),
       signal: interruption.signal,
     });

@@ -4,7 +4,6 @@ import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
-import { transportOf } from '../../../firmware/radio/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { Commander, type CommandResult } from '../../../monitor/hub/commander.ts';
 import type { CommandRequest } from '../../../monitor/view/wire.ts';
@@ -20,7 +19,7 @@ const REPLY_WITHIN_MS = 5000;
 const SERIAL_REPLY_WITHIN_MS = 30_000;
 
 export function defaultReplyTimeout(zones: readonly SwarmConfig[]): number {
-  const isSlow = zones.some(({ links }) => transportOf(links[0]!).isSharedChannel);
+  const isSlow = zones.some(({ telemetry }) => telemetry?.gateway);
   return isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS;
 }
 
@@ -57,7 +56,10 @@ export function openCommandConnection(
   return {
     view,
     ready,
-    send: (request) => commander.send(request, requesterName(command), view()),
+    async send(request) {
+      await link.triedAllNodes();
+      return commander.send(request, requesterName(command), view());
+    },
     async close(): Promise<void> {
       commander.close();
       await link.close();

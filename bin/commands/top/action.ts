@@ -1,7 +1,7 @@
 /** `roost top`: shows the swarm on a terminal, directly from the broker and without a hub. */
 
 import { loadZones } from '../../../firmware/config/index.ts';
-import { telemetryUrl } from '../../../firmware/telemetry/index.ts';
+import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
@@ -18,7 +18,7 @@ const REDRAW_MS = 250;
 export async function run(command: TopCommand): Promise<void> {
   const zones = loadZones(command.config, { set: command.set });
   // Missing telemetry is reported before a missing terminal.
-  telemetryUrl(zones);
+  telemetryUrls(zones);
   if (!command.json && !isTerminal())
     throw new ExitError(
       'roost top draws on a terminal, and this is none; for programs: roost top --json',

@@ -24,7 +24,7 @@ import { Reassembler } from './reassembler.ts';
 
 export interface GatewayOptions {
   /** URL of the broker, as for the gateway's own telemetry. */
-  readonly url: string;
+  readonly url: TelemetryOptions['url'];
   readonly swarm: string;
   readonly zone: string;
   readonly roster: Roster;

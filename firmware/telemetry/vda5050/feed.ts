@@ -7,7 +7,7 @@
  */
 
 import type { VdaVersion } from '../../config/swarm-config.ts';
-import { type BrokerLinkOptions, openBrokerLink } from '../../mqtt/broker-link.ts';
+import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../../platform/timer.ts';
 import type { CommandOutcome } from '../command.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
@@ -22,7 +22,7 @@ import { type RobotFacts, robotFacts } from './robot-facts.ts';
 import { stateMessage } from './state-message.ts';
 import { serialNumber, vdaTopics } from './topics.ts';
 
-export interface VdaFeedOptions extends Pick<BrokerLinkOptions, 'url' | 'credentials'> {
+export interface VdaFeedOptions extends Pick<ClusterLinkOptions, 'url' | 'credentials'> {
   readonly version: VdaVersion;
   readonly swarm: string;
   /** The id of a robot. Pads have no feed. */
@@ -35,7 +35,7 @@ export interface VdaFeedOptions extends Pick<BrokerLinkOptions, 'url' | 'credent
   /** Defaults to the system's. */
   readonly platform?: TelemetryPlatform | undefined;
   /** For tests and slow networks. */
-  readonly timing?: BrokerLinkOptions['timing'] & VdaTiming;
+  readonly timing?: ClusterLinkOptions['timing'] & VdaTiming;
 }
 
 interface VdaTiming {
@@ -58,7 +58,7 @@ const utf8 = new TextEncoder();
 /** Connects, and reconnects until closed. Never throws. Events are not part of this feed. */
 export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const { version, swarm, id, log, wallMs, timing = {} } = options;
-  const { timers = systemTimers, openLink = openBrokerLink } = options.platform ?? {};
+  const { timers = systemTimers } = options.platform ?? {};
   const dialect = dialectOf(version);
   const topics = vdaTopics(version, swarm, id);
   const stateTopic = utf8.encode(topics.state);
@@ -120,12 +120,17 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     },
   });
 
-  const link = openLink({
+  const connection: ClusterLinkOptions = {
     url: options.url,
     credentials: options.credentials,
     clientName: `roost-${swarm}-${id}-vda5050`,
     isOnly: true,
-    topics: [topics.instantActions, topics.order],
+    // A node that the robot has left may publish its last will at any later time.
+    topics: [
+      topics.instantActions,
+      topics.order,
+      ...(isCluster(options.url) ? [topics.connection] : []),
+    ],
     // Built for each connection, with a new header id and timestamp.
     will: () => ({
       topic: topics.connection,
@@ -147,6 +152,13 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     },
     onMessage(topic, payload, retained) {
       if (closed) return;
+      if (topic === topics.connection) {
+        const message = parseObject(payload);
+        const isWill =
+          typeof message !== 'string' && message.connectionState === dialect.connectionBroken;
+        if (isWill && !retained) link.assure(topics.connection, connectionText('ONLINE'));
+        return;
+      }
       const isOrder = topic === topics.order;
       const problem = isOrder
         ? refuseOrder(payload, errors)
@@ -154,7 +166,8 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       if (problem !== null) refusals.note(`${isOrder ? 'order' : 'instantActions'}: ${problem}`);
       showStateSoon();
     },
-  });
+  };
+  const link = openClusterLink(connection, options.platform);
 
   const refresh = () => {
     shown = null;

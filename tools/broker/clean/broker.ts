@@ -4,10 +4,11 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import { UserError } from '../../../firmware/index.ts';
-import type { BrokerCredentials } from '../../../firmware/mqtt/index.ts';
+import type { BrokerCredentials, BrokerUrls } from '../../../firmware/mqtt/index.ts';
 import {
   clientOpener,
   describeBrokerError,
+  describeClusterError,
   isSecure,
   readAuthority,
 } from '../../../firmware/mqtt/index.ts';
@@ -16,15 +17,21 @@ import type { RetainedMessage } from './leftovers.ts';
 export interface CleanBroker {
   /** For messages: without user name and password. */
   readonly shown: string;
-  /** All retained messages that match the filters, each topic once. */
-  readRetained(filters: readonly string[]): Promise<RetainedMessage[]>;
+  /**
+   * All retained messages that match the filters, each topic once. With `mayRefuse`, filters that the
+   * broker refuses are skipped.
+   */
+  readRetained(
+    filters: readonly string[],
+    options?: { readonly mayRefuse: boolean },
+  ): Promise<RetainedMessage[]>;
   /** Clears the retained message of a topic. */
   clear(topic: string): Promise<void>;
   close(): void;
 }
 
 export interface CleanOptions {
-  readonly url: string;
+  readonly url: BrokerUrls;
   readonly credentials: BrokerCredentials;
   /** Brokers do not signal the last retained message, so this much silence counts as the end. */
   readonly quietMs?: number;
@@ -40,9 +47,26 @@ const BATCH = 100;
 /** Return code of SUBACK (MQTT 3.1.1, section 3.9.3). */
 const REFUSED = 0x80;
 
-/** Throws UserError if the broker is unreachable. So do the methods, if the connection is lost. */
+/**
+ * Connects to the first node that accepts. Throws UserError if none does. So do the methods, if the
+ * connection is lost.
+ */
 export async function openCleanBroker(options: CleanOptions): Promise<CleanBroker> {
-  const { url, credentials, quietMs = QUIET_MS, timeoutMs = TIMEOUT_MS } = options;
+  const urls = [options.url].flat();
+  const reasons: string[] = [];
+  for (const url of urls) {
+    try {
+      return await connectTo(url, options);
+    } catch (error) {
+      if (urls.length === 1 || !(error instanceof UserError)) throw error;
+      reasons.push(error.message);
+    }
+  }
+  throw new UserError(describeClusterError(urls, reasons), 'unreachable');
+}
+
+async function connectTo(url: string, options: CleanOptions): Promise<CleanBroker> {
+  const { credentials, quietMs = QUIET_MS, timeoutMs = TIMEOUT_MS } = options;
   const address = parseBrokerUrl(url);
   if (typeof address === 'string') throw new UserError(address, 'config');
   const ca = readAuthority(isSecure(address) ? credentials.caFile : null);
@@ -90,7 +114,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
 
   return {
     shown: address.shown,
-    async readRetained(filters) {
+    async readRetained(filters, { mayRefuse } = { mayRefuse: false }) {
       const found = new Map<string, Uint8Array>();
       let lastMs = 0;
       const hear = (topic: string, payload: Buffer, { retain }: { retain: boolean }) => {
@@ -107,7 +131,7 @@ export async function openCleanBroker(options: CleanOptions): Promise<CleanBroke
         refused.push(...(await within('let us listen', subscribed(some))));
         silenceMs = Math.max(silenceMs, QUIET_ROUND_TRIPS * (performance.now() - askedMs));
       }
-      if (refused.length > 0) {
+      if (refused.length > 0 && !mayRefuse) {
         const text = `the broker at ${address.shown} does not let this user hear ${refused.join(', ')}; look at its access list`;
         throw new UserError(text, 'unreachable');
       }

@@ -6,7 +6,7 @@
 import type { KeyObject } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError } from '../../../firmware/index.ts';
-import type { BrokerCredentials, LinkTiming } from '../../../firmware/mqtt/index.ts';
+import type { BrokerCredentials, BrokerUrls, LinkTiming } from '../../../firmware/mqtt/index.ts';
 import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
 import type { Manifest, Order, SignedText, UpdateBoard } from '../../../firmware/update/index.ts';
 import {
@@ -26,7 +26,7 @@ import { orderOf, Sender } from './sender.ts';
 import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';
 
 export interface SendUpdateOptions {
-  readonly url: string;
+  readonly url: BrokerUrls;
   /** The administrator's broker credentials. */
   readonly credentials: BrokerCredentials;
   readonly owner: TopicOwner;
@@ -239,6 +239,11 @@ async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
   const { url, credentials, owner, timing } = options;
   const connection = openUpdateConnection({ url, credentials, owner, timing: timing?.link });
   const { connectMs } = { ...DEFAULT_TIMING, ...timing };
+  let hasTriedAll = false;
+  void connection.triedAllNodes().then(() => {
+    hasTriedAll = true;
+  });
+  await eventually(options, Number.POSITIVE_INFINITY, () => hasTriedAll);
   const isUp = await eventually(options, connectMs, () => connection.isUp);
   if (isUp) return connection;
   await connection.close();

@@ -4,7 +4,7 @@
  */
 
 import type { BrokerCredentials } from '../../../firmware/mqtt/index.ts';
-import { type LinkTiming, openBrokerLink } from '../../../firmware/mqtt/index.ts';
+import { type BrokerUrls, type LinkTiming, openClusterLink } from '../../../firmware/mqtt/index.ts';
 import { availabilityTopic, type TopicOwner } from '../../../firmware/telemetry/index.ts';
 import {
   type Progress,
@@ -31,11 +31,13 @@ export interface UpdateConnection extends AsyncDisposable {
   onWant: (payload: Uint8Array) => void;
   /** Returns false if the link is down or its backlog is full. */
   publish(topic: 'order' | 'chunk' | 'abort', payload: Uint8Array): boolean;
+  /** Resolves when a node of a cluster has accepted the connection, or all have failed. */
+  triedAllNodes(): Promise<void>;
   close(): Promise<void>;
 }
 
 interface UpdateConnectionOptions {
-  readonly url: string;
+  readonly url: BrokerUrls;
   readonly credentials: BrokerCredentials;
   readonly owner: TopicOwner;
   readonly timing?: LinkTiming | undefined;
@@ -62,7 +64,7 @@ export function openUpdateConnection({
   let board: UpdateBoard | null = null;
   let progress: Progress | null = null;
   let heardMs = performance.now();
-  const link = openBrokerLink({
+  const link = openClusterLink({
     url,
     credentials,
     clientName: 'roost-flash',
@@ -115,6 +117,7 @@ export function openUpdateConnection({
     onWant: (_payload: Uint8Array) => {},
     publish: (topic: 'order' | 'chunk' | 'abort', payload: Uint8Array) =>
       link.publish(utf8.encode(updateTopic(owner, topic)), payload, false),
+    triedAllNodes: () => link.triedAllNodes(),
     close: () => link.close(),
     [Symbol.asyncDispose]: () => link.close(),
   };

@@ -1,0 +1,212 @@
+/**
+ * A link to a broker cluster: one connection at a time, to whichever node accepts it.
+ *
+ * The nodes share subscriptions and retained messages, so a client needs only one of them. Nothing
+ * is resent after a move, so a move can lose a message but never repeats one. The radio does not use
+ * this: its brokers may be independent, and members on different ones would not hear each other.
+ */
+
+import { systemTimers, type Timers } from '../platform/timer.ts';
+import {
+  type BrokerLink,
+  type BrokerLinkOptions,
+  CONNECT_TIMEOUT_MS,
+  FIRST_RETRY_MS,
+  MAX_RETRY_MS,
+  type OpenLink,
+  openBrokerLink,
+  SETTLED_MS,
+} from './broker-link.ts';
+import { shownUrl } from './broker-url.ts';
+
+/** The URL of a broker, or the URLs of a cluster's nodes in order of preference. */
+export type BrokerUrls = string | readonly string[];
+
+export interface ClusterLinkOptions extends Omit<BrokerLinkOptions, 'url' | 'onUp'> {
+  readonly url: BrokerUrls;
+  /** `node` is the node's URL without secrets, or null if there is only one broker. */
+  onUp(node: string | null): void;
+}
+
+export interface ClusterLink extends BrokerLink {
+  /** Resolves unless the link is looking for a node and has yet to try some. Never rejects. */
+  triedAllNodes(): Promise<void>;
+}
+
+interface ClusterPlatform {
+  readonly openLink?: OpenLink;
+  readonly timers?: Timers;
+}
+
+interface Attempt {
+  readonly node: number;
+  readonly timeoutMs: number;
+}
+
+/** Half that of a single broker, because another node can take over from a silent one. */
+const KEEPALIVE_SECONDS = 5;
+/** A node that takes longer is skipped. It gets the full timeout if no other node accepts. */
+const QUICK_TIMEOUT_MS = 2000;
+
+export function isCluster(url: BrokerUrls): boolean {
+  return typeof url !== 'string' && url.length > 1;
+}
+
+/** The error for a cluster in which every node has failed. `reasons` has one for each URL. */
+export function describeClusterError(urls: readonly string[], reasons: readonly string[]): string {
+  const listed = urls.map(shownUrl).map((shown, node) => {
+    const reason = reasons[node]!;
+    return `(${node + 1}) ${reason.includes(shown) ? reason : `${shown}: ${reason}`}`;
+  });
+  return `none of the ${urls.length} broker nodes can be used: ${listed.join('. ')}`;
+}
+
+/** Never throws. With one URL, this is a plain broker link. */
+export function openClusterLink(
+  options: ClusterLinkOptions,
+  { openLink = openBrokerLink, timers = systemTimers }: ClusterPlatform = {},
+): ClusterLink {
+  const urls = [options.url].flat();
+  if (isCluster(urls)) return new MovingLink(urls, options, openLink, timers);
+  const link = openLink({ ...options, url: urls[0]!, onUp: () => options.onUp(null) });
+  return {
+    publish: (topic, payload, retain) => link.publish(topic, payload, retain),
+    assure: (topic, payload) => link.assure(topic, payload),
+    close: () => link.close(),
+    triedAllNodes: async () => {},
+  };
+}
+
+class MovingLink implements ClusterLink {
+  private readonly urls: readonly string[];
+  private readonly options: ClusterLinkOptions;
+  private readonly openLink: OpenLink;
+  private readonly timers: Timers;
+  private readonly firstRetryMs: number;
+  private readonly fullTimeoutMs: number;
+  private link: BrokerLink | null = null;
+  /** The attempt's timeout, the time until the connection has settled, or the pause between rounds. */
+  private timer: unknown = null;
+  private retryMs: number;
+  /** The node at which a round starts: the one after the node that was lost last. */
+  private firstNode = 0;
+  /** The remaining attempts of this round. */
+  private attempts: Attempt[] = [];
+  /** The latest failure, by node. */
+  private readonly reasons: string[] = [];
+  private lastReason: string | null = null;
+  private search = Promise.withResolvers<void>();
+
+  constructor(
+    urls: readonly string[],
+    options: ClusterLinkOptions,
+    openLink: OpenLink,
+    timers: Timers,
+  ) {
+    this.urls = urls;
+    this.options = options;
+    this.openLink = openLink;
+    this.timers = timers;
+    this.firstRetryMs = options.timing?.firstRetryMs ?? FIRST_RETRY_MS;
+    this.fullTimeoutMs = options.timing?.connectTimeoutMs ?? CONNECT_TIMEOUT_MS;
+    this.retryMs = this.firstRetryMs;
+    this.startRound();
+  }
+
+  publish(topic: Uint8Array, payload: Uint8Array, retain: boolean): boolean {
+    return this.link?.publish(topic, payload, retain) ?? false;
+  }
+
+  assure(topic: string, payload: string): boolean {
+    return this.link?.assure(topic, payload) ?? false;
+  }
+
+  triedAllNodes(): Promise<void> {
+    return this.search.promise;
+  }
+
+  async close(): Promise<void> {
+    this.search.resolve();
+    await this.disconnect();
+  }
+
+  private startRound(): void {
+    const { urls, firstNode } = this;
+    const timeoutMs = Math.min(QUICK_TIMEOUT_MS, this.fullTimeoutMs);
+    this.attempts = urls.map((_, index) => ({
+      node: (firstNode + index) % urls.length,
+      timeoutMs,
+    }));
+    this.connect(this.attempts.shift()!);
+  }
+
+  private connect({ node, timeoutMs }: Attempt): void {
+    const { options, fullTimeoutMs } = this;
+    const url = this.urls[node]!;
+    const shown = shownUrl(url);
+    let isUp = false;
+    this.setTimer(timeoutMs, () => {
+      if (timeoutMs < fullTimeoutMs) this.attempts.push({ node, timeoutMs: fullTimeoutMs });
+      this.onFailed(node, `${shown} does not answer; is it an MQTT broker, and is the network up?`);
+    });
+    this.link = this.openLink({
+      ...options,
+      url,
+      timing: { keepaliveSeconds: KEEPALIVE_SECONDS, ...options.timing },
+      onUp: () => {
+        isUp = true;
+        this.lastReason = null;
+        this.setTimer(SETTLED_MS, () => {
+          this.retryMs = this.firstRetryMs;
+        });
+        this.search.resolve();
+        options.onUp(shown);
+      },
+      onDown: (reason) => (isUp ? this.onLost(node, reason) : this.onFailed(node, reason)),
+    });
+  }
+
+  private onFailed(node: number, reason: string): void {
+    void this.disconnect();
+    this.reasons[node] = reason;
+    const next = this.attempts.shift();
+    if (next !== undefined) {
+      this.connect(next);
+      return;
+    }
+    this.search.resolve();
+    this.retry(describeClusterError(this.urls, this.reasons));
+  }
+
+  private onLost(node: number, reason: string): void {
+    void this.disconnect();
+    this.firstNode = (node + 1) % this.urls.length;
+    this.search = Promise.withResolvers();
+    this.retry(`${reason}; trying the other nodes`);
+  }
+
+  /** Backs off with jitter, because all clients of a node lose it at the same moment. */
+  private retry(reason: string): void {
+    const { options, retryMs } = this;
+    this.retryMs = Math.min(retryMs * 2, options.timing?.longestRetryMs ?? MAX_RETRY_MS);
+    // Schedule the round first, because the callback may close the link.
+    this.setTimer(retryMs * (0.5 + Math.random() / 2), () => this.startRound());
+    if (reason === this.lastReason) return;
+    this.lastReason = reason;
+    options.onDown(reason);
+  }
+
+  private setTimer(delayMs: number, callback: () => void): void {
+    if (this.timer !== null) this.timers.clearTimeout(this.timer);
+    this.timer = this.timers.setTimeout(callback, delayMs);
+  }
+
+  /** A closed link makes no more callbacks, and does not reconnect. */
+  private async disconnect(): Promise<void> {
+    const { link, timer } = this;
+    this.link = null;
+    this.timer = null;
+    if (timer !== null) this.timers.clearTimeout(timer);
+    await link?.close();
+  }
+}

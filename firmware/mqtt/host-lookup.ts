@@ -1,0 +1,53 @@
+/**
+ * Resolves brokers' host names, so that a lookup that hangs does not hold up other links.
+ *
+ * A lookup cannot be cancelled, and libuv runs only two at a time and queues the rest. Reconnects
+ * therefore share one lookup per name, and use the previous answer while a lookup is slow.
+ */
+
+import { type LookupAddress, type LookupOptions, lookup as systemLookup } from 'node:dns';
+import type { LookupFunction } from 'node:net';
+
+type Answer = Parameters<Parameters<LookupFunction>[2]>;
+type Resolver = (
+  name: string,
+  options: LookupOptions,
+  done: (
+    error: NodeJS.ErrnoException | null,
+    address: string | LookupAddress[],
+    family?: number,
+  ) => void,
+) => void;
+
+/** Well below the shortest connect timeout. */
+const SLOW_LOOKUP_MS = 500;
+
+export function sharedLookup(resolver: Resolver = systemLookup): LookupFunction {
+  const waiting = new Map<string, Set<(...answer: Answer) => void>>();
+  const known = new Map<string, Answer>();
+
+  return (name, given, done) => {
+    // With Node's default hints, the system omits an address family that no network interface has.
+    // An interface that still waits for its IPv4 address would then hide a broker on this machine.
+    const options = name === 'localhost' ? { ...given, hints: 0 } : given;
+    const key = JSON.stringify([name, options]);
+    const isRunning = waiting.has(key);
+    const callers = waiting.get(key) ?? new Set();
+    const previous = known.get(key);
+    const answer = (...result: Answer) => {
+      callers.delete(answer);
+      clearTimeout(timer);
+      done(...result);
+    };
+    const timer = previous && setTimeout(() => answer(...previous), SLOW_LOOKUP_MS).unref();
+    waiting.set(key, callers.add(answer));
+    if (isRunning) return;
+    resolver(name, options, (...result) => {
+      const [error] = result;
+      waiting.delete(key);
+      if (error === null) known.set(key, result);
+      else if (error.code === 'ENOTFOUND') known.delete(key);
+      for (const caller of callers) caller(...result);
+    });
+  };
+}
