@@ -1,0 +1,123 @@
+/**
+ * Looks up host names with the system's resolver, so that hosts files and mDNS work.
+ *
+ * `dns.lookup` runs at most two lookups at once, on the thread pool that also writes files. An absent
+ * `.local` name takes 5 s there, cannot be cancelled, and delays the exit of the process. `getent`
+ * asks the same resolver from child processes, which have none of these limits.
+ */
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { lookup } from 'node:dns/promises';
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { unicastIp } from './udp-address.ts';
+
+/**
+ * Calls `onResult` once for each name, asynchronously and as soon as that name is done. A failure
+ * gives no addresses. The returned function cancels the remaining calls.
+ */
+export type LookUpHosts = (
+  names: readonly string[],
+  onResult: (name: string, ips: readonly string[]) => void,
+) => () => void;
+
+/** Longer than the resolver's default timeouts with three name servers. */
+const TIMEOUT_MS = 40_000;
+const NO_GETENT = 127;
+/** One shell starts all lookups, because each fork of this process blocks its event loop. */
+const SCRIPT = `command -v getent >/dev/null || exit ${NO_GETENT}
+set -f
+for name; do (echo "$name" $(getent ahosts "$name")) & done
+wait`;
+
+export const lookUpHosts: LookUpHosts = (names, onResult) => {
+  const pending = new Set(names);
+  let child: ChildProcess | null = null;
+
+  function report(name: string, words: readonly string[]): void {
+    if (pending.delete(name)) onResult(name, usableIps(words));
+  }
+
+  function stop(): void {
+    clearTimeout(timeout);
+    if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    try {
+      process.kill(-child.pid, 'SIGKILL');
+    } catch {
+      // The process group has just exited.
+    }
+  }
+
+  function failPending(): void {
+    stop();
+    for (const name of pending) report(name, []);
+  }
+
+  function fallBack(): void {
+    stop();
+    for (const name of pending) lookUpInProcess(name, pending, report);
+  }
+
+  const timeout = setTimeout(failPending, TIMEOUT_MS);
+  try {
+    child = spawn('/bin/sh', ['-c', SCRIPT, 'roost-lookup', ...names], {
+      stdio: ['ignore', 'pipe', 'ignore'],
+      detached: true,
+    });
+    child.on('error', fallBack);
+    child.on('close', (code) => {
+      if (code === NO_GETENT) fallBack();
+      else if (child?.pid !== undefined) failPending();
+    });
+    createInterface({ input: child.stdout! }).on('line', (line) => {
+      const [name = '', ...words] = line.split(' ');
+      report(name, words);
+    });
+  } catch {
+    // The machine is out of memory or file descriptors.
+    fallBack();
+  }
+  return () => {
+    pending.clear();
+    stop();
+  };
+};
+
+let queue = Promise.resolve();
+
+/** For systems without getent. One lookup at a time leaves the other slot to broker names. */
+function lookUpInProcess(
+  name: string,
+  pending: ReadonlySet<string>,
+  report: (name: string, ips: readonly string[]) => void,
+): void {
+  queue = queue.then(async () => {
+    if (!pending.has(name)) return;
+    const found = await lookup(name, { all: true }).catch(() => []);
+    report(
+      name,
+      found.map(({ address }) => address),
+    );
+  });
+}
+
+/** The distinct unicast addresses among the words. IPv4 comes first, as it is more often routed. */
+function usableIps(words: readonly string[]): string[] {
+  const ips = new Set(words.flatMap((word) => unicastIp(withInterfaceName(word)) ?? []));
+  return [...ips].sort((a, b) => Number(a.includes(':')) - Number(b.includes(':')));
+}
+
+/** getent prints the interface of a link-local address as a number. */
+function withInterfaceName(word: string): string {
+  return word.replace(/%(\d+)$/, (numbered, index: string) => {
+    try {
+      // os.networkInterfaces() needs netlink, which the systemd units do not allow.
+      const rows = readFileSync('/proc/net/if_inet6', 'utf8').split('\n');
+      const fields = rows.map((row) => row.split(/ +/));
+      const found = fields.find(([, hex = '']) => Number.parseInt(hex, 16) === Number(index));
+      return found === undefined ? numbered : `%${found.at(-1)}`;
+    } catch {
+      return numbered;
+    }
+  });
+}

@@ -1,0 +1,307 @@
+/**
+ * Unicast UDP as a radio: each frame is one datagram to every other member (docs/run/udp.md).
+ *
+ * Idle members send no protocol frames, so the link adds heartbeats. They tell peers of a new
+ * address, and distinguish a quiet network from a broken one.
+ */
+
+import { hostname } from 'node:os';
+import { isRobot, type MemberIndex, memberIds, memberOf, padOf } from '../../src/protocol/index.ts';
+import type { Radio } from '../../src/runtime/ports.ts';
+import type { LinkConfigs } from '../config/swarm-config.ts';
+import type { OpenRadioOptions } from './transport.ts';
+import { formatUdpAddress, type UdpAddress, udpAddressOf } from './udp-address.ts';
+import { lookUpHosts } from './udp-lookup.ts';
+import type { MemberFrames, UdpPlatform } from './udp-platform.ts';
+import { loopbackToListenOn, UdpResolver } from './udp-resolver.ts';
+import { HEARTBEAT, isSame, UdpRouting } from './udp-routing.ts';
+import { openUdpSockets, type UdpSender, type UdpSockets } from './udp-sockets.ts';
+
+/** No frame on any radio is longer. */
+const MTU_BYTES = 260;
+const TICK_MS = 1000;
+/** The heartbeat interval grows with the swarm, so that each member receives a few per second. */
+const HEARTBEAT_MS_PER_MEMBER = 250;
+const MIN_HEARTBEAT_MS = 2000;
+/** A peer is silent after this many heartbeat intervals. */
+const MISSED_HEARTBEATS = 3;
+/** The link is down after this time without a fresh frame from any peer. */
+const SILENCE_MS = 10_000;
+/** How long the member's own name may take to resolve. A hosts file answers much sooner. */
+const OWN_LOOKUP_MS = 3000;
+
+type UdpRadioOptions = OpenRadioOptions & {
+  readonly frames?: MemberFrames;
+  readonly platform?: OpenRadioOptions['platform'] & { readonly udp?: UdpPlatform };
+};
+
+interface Destination extends UdpAddress {
+  readonly sender: UdpSender;
+  isActive: boolean;
+}
+
+/**
+ * Listens, and retries until closed. Never throws. A tool whose id is not a member's sends from a
+ * free port, and hears only the answers that are meant for it.
+ */
+export function openUdpRadio(link: LinkConfigs['udp'], options: UdpRadioOptions): Radio {
+  return new UdpRadio(link, options);
+}
+
+class UdpRadio implements Radio {
+  readonly mtuBytes = MTU_BYTES;
+  private readonly options: UdpRadioOptions;
+  private readonly platform: UdpPlatform;
+  /** Null for a tool. */
+  private readonly own: UdpAddress | null = null;
+  /** The peers that the swarm file lists. */
+  private readonly addresses = new Map<MemberIndex, UdpAddress>();
+  private readonly resolver: UdpResolver;
+  private readonly routing: UdpRouting;
+  private readonly openedAtMs: number;
+  private sockets: UdpSockets | null = null;
+  /** The loopback address of `sockets`, or null for all addresses. */
+  private loopback: string | null = null;
+  /** Pending while sockets are being opened or closed. */
+  private transition: Promise<void> | null = null;
+  private destinations: Destination[] = [];
+  /** The reason for being down that was reported last, or null while the link is up. */
+  private downReason: string | null = '';
+  private heardAtMs: number;
+  private heartbeatAtMs = 0;
+  private sendError: Error | null = null;
+  private hasReportedSolitude = false;
+  private isClosed = false;
+
+  constructor(link: LinkConfigs['udp'], options: UdpRadioOptions) {
+    const { config, id, timeline, listener, onNotice } = options;
+    const { roster } = config;
+    this.options = options;
+    this.platform = options.platform?.udp ?? {
+      ...{ hostname: hostname(), lookUp: lookUpHosts, openSockets: openUdpSockets },
+    };
+    this.openedAtMs = this.heardAtMs = timeline.nowMs;
+    const self = memberOf(roster, id);
+    for (const [member, name] of memberIds(roster).entries()) {
+      const runs =
+        isRobot(roster, member) || roster.pads[padOf(roster, member)!]!.guard !== 'robots';
+      const address = runs ? udpAddressOf(link, name) : null;
+      if (member === self) this.own = address;
+      else if (address !== null) this.addresses.set(member, address);
+    }
+    this.routing = new UdpRouting({
+      self,
+      frames: options.frames,
+      timeoutMs: MISSED_HEARTBEATS * heartbeatMs(this.addresses.size + 1),
+      deliver: (frame) => listener.onFrame(frame),
+      send: (frame, to) => this.sockets?.send(frame, to),
+      onFresh: (isNewRoute) => this.onFresh(isNewRoute),
+    });
+    this.resolver = new UdpResolver({
+      hosts: [...(this.own ? [this.own] : []), ...this.addresses.values()].map(({ host }) => host),
+      lookUp: this.platform.lookUp,
+      nowMs: () => timeline.nowMs,
+      isSilent: (host) => this.isSilent(host),
+      onResult: () => this.update(),
+      onFailure(host) {
+        onNotice(`cannot resolve ${host}; still trying, and listening for its member`);
+      },
+    });
+    this.tick();
+  }
+
+  send(frame: Uint8Array): void {
+    if (this.sockets === null || frame.length > MTU_BYTES) return;
+    // A copy, because the kernel may take the datagram later.
+    const datagram = Buffer.from(frame);
+    let isDropped = false;
+    for (const { sender, isActive } of this.destinations)
+      if (!sender.send(datagram) && isActive) isDropped = true;
+    if (isDropped) this.options.onUnsent('queue-full', frame.length);
+    for (const guest of this.routing.guestsFor(frame, this.options.timeline.nowMs))
+      if (!this.destinations.some((to) => isSame(to, guest))) this.sockets.send(datagram, guest);
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true;
+    this.resolver.close();
+    await this.transition;
+    await this.release();
+  }
+
+  private tick(): void {
+    if (this.isClosed) return;
+    const { timeline } = this.options;
+    timeline.at(timeline.nowMs + TICK_MS, () => this.tick());
+    this.resolver.poll();
+    this.update();
+    if (this.sockets === null || this.options.frames === undefined) return;
+    this.watchSilence();
+    this.sendHeartbeat();
+  }
+
+  /** Brings the sockets and the destinations in line with what is known about the addresses. */
+  private update(): void {
+    if (this.isClosed) return;
+    for (const [member, { host, port }] of this.addresses) {
+      const ip = this.resolver.ipOf(host);
+      if (ip !== null) this.routing.peer(member).configure({ host: ip, port });
+    }
+    this.updateDestinations();
+    const waitedMs = this.options.timeline.nowMs - this.openedAtMs;
+    if (this.own && this.resolver.isUnknown(this.own.host) && waitedMs < OWN_LOOKUP_MS) return;
+    const loopback = this.loopbackNow();
+    if (this.sockets === null || loopback !== this.loopback) this.run(() => this.listen(loopback));
+  }
+
+  private loopbackNow(): string | null {
+    const { host } = this.own ?? { host: this.platform.hostname };
+    return loopbackToListenOn({
+      host,
+      // A tool is treated like a member that has the machine's name.
+      ip: this.own ? this.resolver.ipOf(host) : '127.0.0.1',
+      peerIps: [...this.addresses.values()].map((peer) => this.resolver.ipOf(peer.host)),
+      hostname: this.platform.hostname,
+    });
+  }
+
+  /** Skips `change` while another is pending. The next tick repeats what is still needed. */
+  private run(change: () => Promise<void>): void {
+    this.transition ??= change().finally(() => {
+      this.transition = null;
+    });
+  }
+
+  private async listen(loopback: string | null): Promise<void> {
+    await this.release();
+    const port = this.own?.port ?? 0;
+    try {
+      this.sockets = await this.platform.openSockets({
+        ...{ loopback, port },
+        onDatagram: (datagram, host, from) => this.receive(datagram, { host, port: from }),
+        onError: (error) => {
+          this.report(`the UDP socket failed: ${error.message}; retrying`);
+          this.run(() => this.release());
+        },
+      });
+    } catch (error) {
+      this.report(bindFailure(error as NodeJS.ErrnoException, loopback, port));
+      return;
+    }
+    this.loopback = loopback;
+    this.heardAtMs = this.options.timeline.nowMs;
+    this.updateDestinations();
+    this.report(null);
+  }
+
+  private async release(): Promise<void> {
+    const { sockets } = this;
+    this.sockets = null;
+    this.destinations = [];
+    await sockets?.close();
+  }
+
+  private updateDestinations(): void {
+    const { sockets, destinations: before } = this;
+    if (sockets === null) return;
+    const { nowMs } = this.options.timeline;
+    const unused = new Map(before.map((to) => [formatUdpAddress(to), to]));
+    const wanted = new Map<string, Destination>();
+    for (const peer of this.routing.peers.values())
+      for (const route of peer.destinations(nowMs)) {
+        const { host, port } = route;
+        const key = formatUdpAddress(route);
+        const isActive = peer.isActive(route, nowMs) || wanted.get(key)?.isActive === true;
+        const sender = (wanted.get(key) ?? unused.get(key))?.sender ?? sockets.sender(route);
+        wanted.set(key, { host, port, sender, isActive });
+        unused.delete(key);
+      }
+    for (const { sender } of unused.values()) sender.close();
+    this.destinations = [...wanted.values()];
+  }
+
+  private receive(datagram: Uint8Array, from: UdpAddress): void {
+    // `roost doctor` probes ports with empty datagrams.
+    if (this.isClosed || datagram.length === 0) return;
+    const { listener, timeline } = this.options;
+    if (datagram.length > MTU_BYTES) listener.onDrop('oversized', datagram.length);
+    else this.routing.receive(new Uint8Array(datagram), from, timeline.nowMs);
+  }
+
+  private onFresh(isNewRoute: boolean): void {
+    this.heardAtMs = this.options.timeline.nowMs;
+    if (isNewRoute) this.updateDestinations();
+    if (this.downReason === null) return;
+    this.resolver.retrySoon();
+    this.report(null);
+  }
+
+  private isSilent(host: string): boolean {
+    const { nowMs } = this.options.timeline;
+    for (const [member, address] of this.addresses) {
+      if (address.host !== host) continue;
+      if (this.routing.peer(member).activeRoutes(nowMs).length === 0) return true;
+    }
+    return false;
+  }
+
+  private watchSilence(): void {
+    const { timeline, frames, onNotice } = this.options;
+    if (this.addresses.size === 0 || timeline.nowMs - this.heardAtMs < SILENCE_MS) return;
+    if (this.downReason !== null) return;
+    const silence = `no member heard over UDP for ${SILENCE_MS / 1000} s`;
+    const fix = `check that the others run, and that no firewall blocks port ${this.own?.port}`;
+    if (this.sendError) this.report(`${silence}, and sending fails: ${this.sendError.message}`);
+    else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
+      this.report(`${silence}; ${fix}`);
+    // The first member of a swarm is alone, which is no fault of the link.
+    else if (!this.hasReportedSolitude) onNotice(`${silence}; ${fix}`);
+    this.hasReportedSolitude = true;
+  }
+
+  /** A member that hears nothing may have a new address, so it announces itself at every tick. */
+  private sendHeartbeat(): void {
+    const { timeline, frames, platform } = this.options;
+    const { nowMs } = timeline;
+    if (nowMs < this.heartbeatAtMs && nowMs - this.heardAtMs < MIN_HEARTBEAT_MS) return;
+    const frame = frames!.seal(HEARTBEAT);
+    if (frame === null) return;
+    const active = this.destinations.filter(({ isActive }) => isActive).length;
+    // Jitter spreads the heartbeats of members that started together.
+    const jitter = platform ? platform.random.uint32() / 2 ** 32 : Math.random();
+    this.heartbeatAtMs = nowMs + heartbeatMs(active + 1) * (1 - jitter / 2) - TICK_MS / 2;
+    let failures = 0;
+    const total = this.destinations.length;
+    for (const { sender } of this.destinations)
+      sender.send(frame, (error) => {
+        if (error) failures += 1;
+        if (failures === total) this.sendError = error;
+        else if (!error) this.onSendWorks();
+      });
+  }
+
+  private onSendWorks(): void {
+    if (this.sendError === null) return;
+    this.sendError = null;
+    this.resolver.retrySoon();
+  }
+
+  /** `reason` is null for a working link. */
+  private report(reason: string | null): void {
+    if (this.isClosed || reason === this.downReason) return;
+    this.downReason = reason;
+    this.options.listener.onLink(reason === null, reason ?? 'connected');
+  }
+}
+
+function heartbeatMs(members: number): number {
+  return Math.max(MIN_HEARTBEAT_MS, HEARTBEAT_MS_PER_MEMBER * members);
+}
+
+function bindFailure(error: NodeJS.ErrnoException, loopback: string | null, port: number): string {
+  const at = loopback === null ? `port ${port}` : formatUdpAddress({ host: loopback, port });
+  if (error.code === 'EADDRINUSE')
+    return `UDP ${at} is in use; stop the program that uses it, or give this member another port`;
+  if (error.code === 'EACCES') return `UDP ${at} needs privileges; use a port from 1024 up`;
+  return `cannot listen on UDP ${at}: ${error.message}; retrying`;
+}

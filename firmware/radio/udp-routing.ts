@@ -1,0 +1,171 @@
+/**
+ * Learns from incoming datagrams where the peers of a UDP link are (docs/run/udp.md).
+ *
+ * A fresh frame makes its source address a route to its sender (udp-peer.ts). An authentic frame
+ * that cannot be proved fresh, such as the first one after a restart, makes its source a guest. A
+ * guest gets only the frames of the handshake, and only briefly. Other datagrams change nothing.
+ */
+
+import type { MemberIndex } from '../../src/protocol/index.ts';
+import { type ContentKind, kindOf } from '../../src/wire/codec.ts';
+import { type Frame, headerOf } from '../../src/wire/frame.ts';
+import { ADMINISTRATOR, NEWCOMER, type ServiceFrame } from '../../src/wire/service-frames.ts';
+import type { UdpAddress } from './udp-address.ts';
+import { positionOf, UdpPeer } from './udp-peer.ts';
+import type { MemberFrames } from './udp-platform.ts';
+
+/** An empty telemetry report: a fresh, authenticated frame that means nothing else. */
+export const HEARTBEAT: ServiceFrame = {
+  kind: 'report',
+  number: 0,
+  part: 0,
+  parts: 1,
+  bytes: new Uint8Array(),
+};
+
+const GUEST_MS = 5000;
+/** Per sender. More than one, so that a replay does not displace the real guest. */
+const MAX_GUESTS = 4;
+const HANDSHAKE: readonly ContentKind[] = ['hello', 'welcome'];
+
+interface Guest extends UdpAddress {
+  readonly source: MemberIndex;
+  /** The kinds of this member's frames that the guest gets. */
+  readonly kinds: readonly ContentKind[];
+  readonly untilMs: number;
+}
+
+interface RoutingOptions {
+  readonly self: MemberIndex | null;
+  /** Without it, nothing is learned. */
+  readonly frames: MemberFrames | undefined;
+  /** A peer counts as silent after this time without a fresh frame. */
+  readonly timeoutMs: number;
+  deliver(frame: Uint8Array): void;
+  send(frame: Uint8Array, to: UdpAddress): void;
+  /** A fresh frame arrived. `isNewRoute`: from an address that was not active. */
+  onFresh(isNewRoute: boolean): void;
+}
+
+export class UdpRouting {
+  /** Includes members that were added after the swarm file was read. */
+  readonly peers = new Map<MemberIndex, UdpPeer>();
+  private readonly options: RoutingOptions;
+  private guests: Guest[] = [];
+
+  constructor(options: RoutingOptions) {
+    this.options = options;
+  }
+
+  peer(member: MemberIndex): UdpPeer {
+    const peer = this.peers.get(member) ?? new UdpPeer(this.options.timeoutMs);
+    this.peers.set(member, peer);
+    return peer;
+  }
+
+  /** The guests that get this outgoing frame. */
+  guestsFor(frame: Uint8Array, nowMs: number): readonly UdpAddress[] {
+    if (this.guests.length === 0) return this.guests;
+    this.guests = this.guests.filter(({ untilMs }) => untilMs > nowMs);
+    return this.guests.filter(({ kinds }) => kinds.includes(kindIn(frame)!));
+  }
+
+  receive(bytes: Uint8Array, from: UdpAddress, nowMs: number): void {
+    const { frames, self, deliver } = this.options;
+    const header = headerOf(bytes);
+    if (!frames || header === null || header.source === self || header.source === NEWCOMER) {
+      deliver(bytes);
+      return;
+    }
+    const peer = this.peers.get(header.source);
+    const route = peer?.routeFrom(from.host, from.port);
+    const kind = kindIn(bytes);
+    const isRoutine = kind !== 'report' && kind !== 'hello' && kind !== 'welcome';
+    if (isRoutine && route && peer!.isActive(route, nowMs)) {
+      // The replay guard vouches for the header, which saves authenticating each frame twice.
+      deliver(bytes);
+      const newest = frames.newest(header.source);
+      const position = positionOf(header);
+      if (newest && positionOf(newest) === position && peer!.hear(from, position, nowMs))
+        this.options.onFresh(false);
+      return;
+    }
+    const frame = frames.open(bytes);
+    if (typeof frame === 'string') deliver(bytes);
+    else if (frame.source === ADMINISTRATOR) {
+      if (kind === 'key') this.admit(from, ADMINISTRATOR, ['keyed'], nowMs);
+      deliver(bytes);
+    } else this.receiveAuthentic(frames, frame, bytes, from, nowMs);
+  }
+
+  /** Routes and guests are added before delivery, because the member may answer synchronously. */
+  private receiveAuthentic(
+    frames: MemberFrames,
+    frame: Frame,
+    bytes: Uint8Array,
+    from: UdpAddress,
+    nowMs: number,
+  ): void {
+    const { source, message } = frame;
+    const peer = this.peer(source);
+    const newest = frames.newest(source);
+    if (newest !== null && frame.boot >= newest.boot)
+      this.relayHandshake(frame, bytes, from, nowMs);
+    const isFresh = this.follow(frames, frame, from, nowMs);
+    const isSilent = peer.activeRoutes(nowMs).length === 0;
+    // A HELLO with an old boot number may come from a member that has lost its disk.
+    if (isSilent && (newest === null || message.kind === 'hello'))
+      this.admit(from, source, HANDSHAKE, nowMs);
+    // The heartbeat of an unverified peer is delivered, so that the member repeats its HELLO.
+    if (message.kind === 'report' && message.bytes.length === 0 && newest !== null) return;
+    this.options.deliver(bytes);
+    // A WELCOME may just have verified its sender.
+    if (!isFresh) this.follow(frames, frame, from, nowMs);
+  }
+
+  private follow(frames: MemberFrames, frame: Frame, from: UdpAddress, nowMs: number): boolean {
+    const newest = frames.newest(frame.source);
+    // The frame equals the newest one if another link has delivered it first.
+    if (newest === null || positionOf(frame) < positionOf(newest)) return false;
+    const peer = this.peer(frame.source);
+    const route = peer.routeFrom(from.host, from.port);
+    const isNewRoute = route === undefined || !peer.isActive(route, nowMs);
+    if (!peer.hear(from, positionOf(frame), nowMs)) return false;
+    this.options.onFresh(isNewRoute);
+    return true;
+  }
+
+  /**
+   * Two processes with one identity detect each other by HELLO and WELCOME, but neither knows the
+   * other's address. A peer that hears both passes these frames between them.
+   */
+  private relayHandshake(frame: Frame, bytes: Uint8Array, from: UdpAddress, nowMs: number): void {
+    const { source, message } = frame;
+    const routes = this.peer(source).activeRoutes(nowMs);
+    const isFromRoute = routes.some((route) => isSame(route, from));
+    if (message.kind === 'hello' && !isFromRoute && routes.length > 0) {
+      this.admit(from, source, [], nowMs);
+      for (const route of routes) this.options.send(bytes, route);
+    }
+    if (message.kind !== 'welcome' || !isFromRoute) return;
+    if (!message.answers.some(({ to }) => to === source)) return;
+    for (const guest of this.guests)
+      if (guest.source === source && guest.untilMs > nowMs && !isSame(guest, from))
+        this.options.send(bytes, guest);
+  }
+
+  private admit(from: UdpAddress, source: MemberIndex, kinds: Guest['kinds'], nowMs: number): void {
+    const others = this.guests.filter((guest) => guest.source !== source);
+    const rivals = this.guests.filter((guest) => guest.source === source && !isSame(guest, from));
+    const guest = { host: from.host, port: from.port, source, kinds, untilMs: nowMs + GUEST_MS };
+    this.guests = [...others, ...rivals.slice(1 - MAX_GUESTS), guest];
+  }
+}
+
+function kindIn(frame: Uint8Array): ContentKind | null {
+  return kindOf(frame[0]! & 0x3f);
+}
+
+export function isSame(one: UdpAddress, other: UdpAddress): boolean {
+  return one.port === other.port && one.host === other.host;
+}

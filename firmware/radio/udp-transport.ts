@@ -1,0 +1,45 @@
+/** The transport `radio: { udp: ... }`: each member sends every frame directly to all others. */
+
+import type { LinkConfigs } from '../config/swarm-config.ts';
+import type { Transport } from './transport.ts';
+import { udpWarnings, validateUdp } from './udp-validation.ts';
+
+/** One `host:port` with `%id` in it, or the `host:port` of each member by its id. */
+export type UdpAddresses = string | Readonly<Record<string, string>>;
+
+declare module '../config/swarm-config.ts' {
+  interface LinkConfigs {
+    udp: { readonly udp: UdpAddresses };
+  }
+}
+
+export const udpTransport: Transport<LinkConfigs['udp']> = {
+  name: 'udp',
+  title: 'UDP',
+  example: '{ udp: "%id.local:7440" }',
+  isSharedChannel: false,
+  settings: ({ z }) => ({
+    schema: z
+      .union([z.string(), z.record(z.string(), z.string().meta({ examples: ['10.0.0.11:7440'] }))])
+      .meta({
+        description:
+          "The host:port of every member, where %id stands for the member's id; or one host:port for each id",
+        examples: ['%id.local:7440'],
+      }),
+    validate: validateUdp,
+    warnings: udpWarnings,
+    resolve: (udp: UdpAddresses) => ({ udp }),
+  }),
+  describe({ udp }) {
+    if (typeof udp === 'string') return `UDP at ${udp}`;
+    const addresses = Object.entries(udp).map(([id, address]) => `${id} at ${address}`);
+    const more = addresses.length > 3 ? ` and ${addresses.length - 2} more` : '';
+    return `UDP, ${(more ? addresses.slice(0, 2) : addresses).join(', ')}${more}`;
+  },
+  describeBriefly: ({ udp }) => (typeof udp === 'string' ? `UDP at ${udp}` : 'UDP'),
+  toJson: ({ udp }) => ({ udp }),
+  async load(link) {
+    const { openUdpRadio } = await import('./udp-radio.ts');
+    return (options) => ({ radio: openUdpRadio(link, options), serial: null });
+  },
+};

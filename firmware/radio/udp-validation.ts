@@ -1,0 +1,152 @@
+/** Validates the addresses of a UDP link against the members of the swarm file. */
+
+import { NAME_PATTERN } from '../../src/protocol/index.ts';
+import type { Finding } from '../config/finding.ts';
+import { nearest, suggestion } from '../config/nearest.ts';
+import { describe, isMapping, type Path, pathText, valueAt } from '../config/path.ts';
+import {
+  EXAMPLE_PORT,
+  formatUdpAddress,
+  isLoopbackHost,
+  literalIp,
+  parseUdpAddress,
+  type UdpAddress,
+} from './udp-address.ts';
+
+/** A member's address, and the setting that it comes from. */
+interface Entry extends UdpAddress {
+  readonly id: string;
+  readonly path: Path;
+}
+
+/** `swarm` may be invalid: values of the wrong type are skipped. */
+export function validateUdp(swarm: unknown, path: Path): Finding[] {
+  const written = valueAt(swarm, path);
+  if (typeof written !== 'string' && !isMapping(written)) return [];
+  const { running, passive } = membersIn(swarm);
+  const { entries, findings } = parseAll(written, running, path);
+  return [
+    ...(isMapping(written) ? compareIds(Object.keys(written), running, passive, path) : []),
+    ...findings,
+    ...sharedAddresses(entries, path),
+    ...mixedScopes(entries),
+  ];
+}
+
+export function udpWarnings(written: unknown, path: Path): Finding[] {
+  const texts = isMapping(written) ? Object.entries(written) : [[null, written] as const];
+  for (const [id, text] of texts) {
+    const address = parseUdpAddress(String(text).replaceAll('%id', id ?? '1'));
+    if (!('host' in address) || address.port >= 1024) continue;
+    const what = `UDP port ${address.port} needs privileges that Roost's services do not have`;
+    const fix = `use a port from 1024 up, such as ${EXAMPLE_PORT}`;
+    return [{ path: id === null ? path : [...path, id], what, mend: fix }];
+  }
+  return [];
+}
+
+/** The ids of the members that run a process, and of the pads and corridors that do not. */
+export function membersIn(swarm: unknown): { running: string[]; passive: string[] } {
+  const running = new Set<string>();
+  const passive: string[] = [];
+  for (const kind of ['robots', 'pads', 'corridors']) {
+    const list = valueAt(swarm, [kind]);
+    for (const member of Array.isArray(list) ? list : []) {
+      if (!isMapping(member) || typeof member.id !== 'string') continue;
+      if (!NAME_PATTERN.test(member.id)) continue;
+      const guard = member.guard ?? (kind === 'corridors' ? 'robots' : 'controller');
+      if (guard === 'robots') passive.push(member.id);
+      else running.add(member.id);
+    }
+  }
+  return { running: [...running], passive };
+}
+
+function parseAll(written: string | Record<string, unknown>, ids: readonly string[], at: Path) {
+  const entries: Entry[] = [];
+  const findings: Finding[] = [];
+  for (const id of ids) {
+    const [text, path] =
+      typeof written === 'string' ? [written, at] : [valueAt(written, [id]), [...at, id]];
+    if (typeof text !== 'string') continue;
+    const address = parseUdpAddress(text.replaceAll('%id', id));
+    if ('host' in address) {
+      entries.push({ ...address, id, path });
+      continue;
+    }
+    const isIdAtFault = ['a', '1'].some((other) => {
+      return 'host' in parseUdpAddress(text.replaceAll('%id', other));
+    });
+    if (isIdAtFault) {
+      const what = `the UDP address of ${id} is ${describe(text.replaceAll('%id', id))}: ${address.problem}`;
+      const fix = `rename ${id}, or list the addresses by member: udp: { ${id}: "10.0.0.11:${EXAMPLE_PORT}", ... }`;
+      findings.push({ path, what, mend: fix });
+    } else {
+      // A password may precede an @ even without a scheme.
+      const shown = text.includes('@') ? 'not valid' : describe(text);
+      const what = `${pathText(path)} is ${shown}: ${address.problem}`;
+      findings.push({ path, what, mend: address.fix });
+    }
+  }
+  return { entries, findings: typeof written === 'string' ? findings.slice(0, 1) : findings };
+}
+
+function compareIds(
+  keys: readonly string[],
+  running: readonly string[],
+  passive: readonly string[],
+  path: Path,
+): Finding[] {
+  // The list of members is invalid, which is reported elsewhere.
+  if (running.length === 0) return [];
+  const unknown = keys.filter((key) => !running.includes(key) && !passive.includes(key));
+  const missing = running.filter((id) => !keys.includes(id));
+  const findings: Finding[] = unknown.map((key) => ({
+    path: [...path, key],
+    atKey: true,
+    what: `there is no member '${key}'`,
+    mend:
+      missing.length > 0
+        ? suggestion(key, missing)
+        : `remove it, or write one address for all members: udp: "%id.local:${EXAMPLE_PORT}"`,
+  }));
+  const misspelled = unknown.map((key) => nearest(key, missing));
+  const absent = missing.filter((id) => !misspelled.includes(id));
+  if (absent.length === 0) return findings;
+  const what = `${pathText(path)} has no address for ${absent.join(', ')}`;
+  const fix = `add host and port, as ${absent[0]}: "10.0.0.11:${EXAMPLE_PORT}"`;
+  return [...findings, { path, atKey: true, what, mend: fix }];
+}
+
+function sharedAddresses(entries: readonly Entry[], linkPath: Path): Finding[] {
+  const owners = new Map<string, Entry>();
+  const findings: Finding[] = [];
+  for (const entry of entries) {
+    const { id, host, port, path } = entry;
+    const key = formatUdpAddress({ host: literalIp(host) ?? host.replace(/\.$/, ''), port });
+    const owner = owners.get(key);
+    if (owner === undefined) {
+      owners.set(key, entry);
+      continue;
+    }
+    const what = `${owner.id} and ${id} have the same UDP address, ${formatUdpAddress(entry)}`;
+    if (path !== linkPath) {
+      const fix = 'give each member its own host or port';
+      findings.push({ path, also: [owner.path], what, mend: fix });
+      continue;
+    }
+    const list = `{ ${owner.id}: "127.0.0.1:7441", ${id}: "127.0.0.1:7442", ... }`;
+    const fix = `give each member its own host, as in "%id.local:${port}", or list the addresses by member: udp: ${list}`;
+    return [{ path, what, mend: fix }];
+  }
+  return findings;
+}
+
+function mixedScopes(entries: readonly Entry[]): Finding[] {
+  const local = entries.find(({ host }) => isLoopbackHost(host));
+  const remote = entries.find(({ host }) => !isLoopbackHost(host));
+  if (local === undefined || remote === undefined) return [];
+  const what = `${local.id} has a loopback address, which ${remote.id} at ${remote.host} cannot reach`;
+  const fix = `write the network address of ${local.id}, or loopback addresses for all members`;
+  return [{ path: local.path, also: [remote.path], what, mend: fix }];
+}
