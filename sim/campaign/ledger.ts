@@ -1,10 +1,10 @@
 /**
- * Collects a run's waits, lowest battery levels, work times and pad usage. It only observes, so a
+ * Collects a run's waits, lowest battery levels, jobs, work times and pad usage. It only observes, so a
  * run is the same with or without it.
  */
 import { isCorridor, type PadIndex } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { RobotBody } from '../world/body.ts';
+import { RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -15,6 +15,17 @@ interface RobotLedger {
   longestWaitMs: number;
   /** In percent; null until the robot has reported a level. */
   lowestBattery: number | null;
+  /** How often the body came onto the contacts of a pad. */
+  dockings: number;
+}
+
+/** The totals of all robots that have jobs. */
+export interface JobFigures {
+  readonly done: number;
+  /** Jobs during which the robot was told to wait, dock or stop. */
+  readonly interrupted: number;
+  /** In percent: each robot's level at each start of its shift. */
+  readonly shiftStartLevels: readonly number[];
 }
 
 export class FleetLedger implements Observer {
@@ -34,7 +45,7 @@ export class FleetLedger implements Observer {
     this.swarm = swarm;
     this.hadMs = swarm.roster.pads.map(() => 0);
     for (const host of swarm.robots)
-      this.robots.set(host, { longestWaitMs: 0, lowestBattery: null });
+      this.robots.set(host, { longestWaitMs: 0, lowestBattery: null, dockings: 0 });
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -58,6 +69,10 @@ export class FleetLedger implements Observer {
     }
   }
 
+  onDock(host: Host): void {
+    this.robots.get(host)!.dockings += 1;
+  }
+
   onDown(host: Host): void {
     this.endTurn(host);
     if (!(host.body instanceof RobotBody) || host.body.batteryPercent !== 0) return;
@@ -73,6 +88,17 @@ export class FleetLedger implements Observer {
       if (host.body instanceof RobotBody) this.noteBattery(host, host.body.batteryPercent);
       return this.robots.get(host)!;
     });
+  }
+
+  /** Null if no robot has jobs. */
+  jobFigures(): JobFigures | null {
+    const programs = this.swarm.robots.flatMap((host) => robotBodyOf(host)?.jobs ?? []);
+    if (programs.length === 0) return null;
+    return {
+      done: programs.reduce((sum, { done }) => sum + done, 0),
+      interrupted: programs.reduce((sum, { interrupted }) => sum + interrupted, 0),
+      shiftStartLevels: programs.flatMap(({ shiftStartLevels }) => shiftStartLevels),
+    };
   }
 
   /** Work time by robot. Call it only at the end of a run, because it advances the bodies. */

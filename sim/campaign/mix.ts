@@ -6,8 +6,9 @@ import { LAN_TIMING, WIFI_TIMING } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
 import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import { FAULTS } from '../faults/faults.ts';
-import { type Scenario, timingNumbers } from '../scenario/scenario.ts';
+import { isSharedRadio, type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
+import { withMixedRules } from './mix-rules.ts';
 
 /** Parts of a scenario that a campaign may choose. */
 export type MixedPart = 'robots' | 'pads' | 'guard' | 'speed' | 'timing';
@@ -29,7 +30,7 @@ const BAD_DRIFT = 0.05;
 const BAD_CLOCKS_SHARE = 1 / 3;
 /** Docked leases, as multiples of the ordinary lease. */
 const DOCKED_LEASES = [2, 3, 5, 10] as const;
-/** Maximum number of pads, for faults that may take one out permanently. */
+/** Maximum number of pads, for faults that may take one out permanently or restrict robots to some. */
 const PADS = 3;
 
 /** The scenario for one seed. The settings in `given` keep their values from `base`. */
@@ -39,6 +40,7 @@ export function mixScenario(base: Scenario, seed: number, given: ReadonlySet<Mix
   const guard = random.happens(0.5) ? 'robots' : 'controller';
   const lasts = base.faults.some((fault) => FAULTS[fault].lasts);
   const isImperfect = base.faults.includes('bodies');
+  const hasRules = base.faults.includes('charging-rules');
   const usualSpeeds = lasts ? SLOW_SPEEDS : SPEEDS;
   const speed = speedOn(base, random.pick<number>(isImperfect ? IMPERFECT_SPEEDS : usualSpeeds));
   const badClocks = random.happens(BAD_CLOCKS_SHARE);
@@ -50,8 +52,8 @@ export function mixScenario(base: Scenario, seed: number, given: ReadonlySet<Mix
   const isMixed = badClocks || timing.dockedLeaseMs !== undefined;
   const clocks = isMixed ? { timing, ...(badClocks && { drift: BAD_DRIFT }) } : {};
   const pads = 1 + new Chance(seed, 'mixed pads').below(PADS);
-  const hasPads = given.has('pads') || !(lasts || isImperfect);
-  return {
+  const hasPads = given.has('pads') || !(lasts || isImperfect || hasRules);
+  const mixed: Scenario = {
     ...base,
     seed,
     ...(hasPads ? {} : { pads }),
@@ -63,6 +65,7 @@ export function mixScenario(base: Scenario, seed: number, given: ReadonlySet<Mix
       charging: withApproachLimit(base, seed, given.has('speed') ? base.speed : speed),
     }),
   };
+  return hasRules ? withMixedRules(mixed) : mixed;
 }
 
 /** Half of the seeds set a limit: the derived one, 10 s or more, is hours for a fast body. */
@@ -87,6 +90,8 @@ function dockedLeaseFor(base: Scenario, seed: number): { dockedLeaseMs?: number 
 
 /** Wi-Fi has the beat of a local network, but at its speeds one stall would outlast a battery. */
 function speedOn(base: Scenario, lanSpeed: number): number {
-  if (base.radio === 'wifi') return (lanSpeed * LAN_TIMING.leaseMs) / WIFI_TIMING.leaseMs;
+  const radios = [base.radio, ...(base.links ?? [])];
+  if (radios.includes('wifi') && !radios.some(isSharedRadio))
+    return (lanSpeed * LAN_TIMING.leaseMs) / WIFI_TIMING.leaseMs;
   return (lanSpeed * LAN_TIMING.beatMs) / timingNumbers(base).beatMs;
 }

@@ -38,6 +38,11 @@ export function randomHost({ effects, random }: FaultContext): Host {
   return random.pick(effects.swarm.processes);
 }
 
+/** The id of a pad, with or without a controller. */
+export function randomPad({ effects, random }: FaultContext): string {
+  return random.pick(effects.swarm.roster.pads.filter(({ corridor }) => !corridor)).id;
+}
+
 export function randomBeats({ random, beatMs }: FaultContext, low: number, high: number): number {
   return random.between(low, high) * beatMs;
 }

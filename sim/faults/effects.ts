@@ -136,13 +136,12 @@ export class FaultEffects {
     this.undos = [];
     this.resetWeather();
     const bound = swarm.options.drift;
-    const { requestBelow, chargeTo } = swarm.options.charging;
     for (const host of swarm.processes) {
       for (const air of swarm.network.airs) air.refillDutyCycle(host.station);
       if (Math.abs(host.clock.rate - 1) > bound) host.changeClock((clock) => clock.setRate(1));
       const { body } = host;
-      if (host.dead && body instanceof RobotBody) body.carryAway(chargeTo);
-      drainBattery(host, requestBelow);
+      if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
+      drainBattery(host);
       host.start();
     }
     swarm.onHeal(servableAfterHeal(swarm));
@@ -152,14 +151,14 @@ export class FaultEffects {
   settle(): void {
     const { swarm, coverage } = this;
     const servable = coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited));
-    const { requestBelow } = this.swarm.options.charging;
-    for (const host of servable) drainBattery(host, requestBelow);
+    for (const host of servable) drainBattery(host);
     this.swarm.onSettle(servable);
   }
 }
 
-function drainBattery({ body, dead }: Host, percent: number): void {
-  if (!dead && body instanceof RobotBody && body.onPad === null) body.carryAway(percent);
+function drainBattery({ body, dead, charging }: Host): void {
+  if (!dead && body instanceof RobotBody && body.onPad === null)
+    body.carryAway(charging.requestBelow);
 }
 
 /** Raises each probability of `weather` to at least that of `clear`. */

@@ -21,6 +21,7 @@ import type { FaultNote } from '../world/observer.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
 import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
 import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
+import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
 import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
 import type { EventKind, EventOf, FaultKind } from './kind.ts';
@@ -46,6 +47,7 @@ const ALL = {
   ...SITE_FAULTS,
   ...IMPERFECT_FAULTS,
   ...LINK_FAULTS,
+  ...CHARGING_RULE_FAULTS,
 };
 
 export type FaultName = keyof typeof ALL;
@@ -84,6 +86,7 @@ const EVENTS = {
   ...IMPERFECT_EVENTS,
   ...LASTING_EVENTS,
   ...LINK_EVENTS,
+  ...CHARGING_RULE_EVENTS,
 };
 
 /**

@@ -13,6 +13,7 @@ import {
   injectLater,
   randomBeats,
   randomBodyMinutes,
+  randomPad,
 } from './context.ts';
 import type { FaultEffects } from './effects.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
@@ -44,10 +45,6 @@ function impair(
     () => body.setDefects(Object.fromEntries(keys.map((key) => [key, NO_DEFECTS[key]]))),
     it.forMs,
   );
-}
-
-function padIndex({ swarm }: FaultEffects, id: string): number {
-  return swarm.roster.pads.findIndex((each) => each.id === id);
 }
 
 export const IMPERFECT_EVENTS = {
@@ -84,7 +81,7 @@ export const IMPERFECT_EVENTS = {
     describe: (it) => `${it.member} drives to ${it.pad} on its own`,
     apply(it, effects) {
       const host = effects.host(it.member);
-      if (host?.alive) effects.bodyOf(host)?.selfDock(padIndex(effects, it.pad), it.named);
+      if (host?.alive) effects.bodyOf(host)?.selfDock(effects.swarm.padIndexOf(it.pad), it.named);
     },
   }),
   'put-on-pad': event({
@@ -93,7 +90,7 @@ export const IMPERFECT_EVENTS = {
     describe: (it) => `a person sets ${it.member} on ${it.pad}`,
     apply(it, effects) {
       const host = effects.host(it.member);
-      if (host?.alive) effects.bodyOf(host)?.putOnPad(padIndex(effects, it.pad), it.named);
+      if (host?.alive) effects.bodyOf(host)?.putOnPad(effects.swarm.padIndexOf(it.pad), it.named);
     },
   }),
   'drive-off': event({
@@ -222,8 +219,7 @@ const DEFECTS: readonly ((context: FaultContext<Injected>, member: string) => vo
   },
   (context, member) => inject(context, { do: 'drive-fault', member, forMs: briefOrLong(context) }),
   (context) => {
-    const { processes } = context.effects.swarm;
-    const pads = processes.filter(({ name }) => name.startsWith('p'));
+    const pads = context.effects.swarm.padControllers;
     if (pads.length > 0)
       inject(context, { do: 'remove-sensor', member: context.random.pick(pads).name, forMs: null });
   },
@@ -255,15 +251,15 @@ function afterNextMove(context: FaultContext, strike: (member: string) => void):
 /** Prefers a pad that another robot is heading for. */
 function intrude(context: FaultContext<Injected>, name: 'self-dock' | 'put-on-pad'): void {
   const { effects, random } = context;
-  const { robots, options } = effects.swarm;
+  const { robots, roster } = effects.swarm;
   const targetOf = (host: Host): number[] => {
     const body = effects.bodyOf(host);
     return body?.dockState === 'approaching' ? [body.pad] : [];
   };
   const targets = robots.flatMap(targetOf);
-  const index = targets.length > 0 ? random.pick(targets) : random.below(options.pads);
+  const pad = targets.length > 0 ? roster.pads[random.pick(targets)]!.id : randomPad(context);
   const member = random.pick(robots).name;
-  inject(context, { do: name, member, pad: `p${index + 1}`, named: random.happens(0.5) });
+  inject(context, { do: name, member, pad, named: random.happens(0.5) });
 }
 
 /** A few pulses, each shorter than the shortest debounce time. Longer ones cannot be filtered. */

@@ -3,7 +3,6 @@
  * the run can be repeated from the list.
  */
 
-import { memberIds } from '../scenario/scenario.ts';
 import { ScriptState } from '../scenario/script-state.ts';
 import type { Chance } from '../world/chance.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -26,7 +25,7 @@ export class FaultInjector {
     this.swarm = swarm;
     this.effects = new FaultEffects(swarm, options);
     this.log = options.log;
-    this.scriptState = new ScriptState(memberIds(swarm.options));
+    this.scriptState = new ScriptState(swarm.processes.map(({ name }) => name));
   }
 
   /** The context for triggering random faults that draw from `chance`. */

@@ -131,9 +131,7 @@ function loseRobot(context: FaultContext<Injected>): void {
 /** Takes a pad out of use by a crash, a hardware fault or a hold. Another pad remains. */
 function losePad(context: FaultContext<Injected>): void {
   const { random, effects } = context;
-  const pads = effects.swarm.processes.filter(
-    (host) => host.name.startsWith('p') && isFit(effects.swarm, host),
-  );
+  const pads = effects.swarm.padControllers.filter((host) => isFit(effects.swarm, host));
   if (pads.length < 2) return;
   const { name, index, role } = random.pick(pads);
   const { lease } = role!.describe().pads[padOf(effects.swarm.roster, index)!]!;

@@ -22,7 +22,7 @@ export const MEMBERSHIP_EVENTS = {
     describe: (it) => `a person asks the leader: ${it.how} ${it.robot}`,
     // The command goes to all robots, and only the leader acts on it.
     apply({ robot: id, how, rank }, { swarm }) {
-      const given = { id, rank: rank ?? Number(id.slice(1)) };
+      const given = { id, rank: rank ?? swarm.robots.findIndex(({ name }) => name === id) + 1 };
       const order: MemberOrder =
         how === 'add'
           ? { how, place: swarm.hostOf(id)!.index, ...given }

@@ -1,7 +1,7 @@
 /** Operator actions: releasing, holding and draining pads, choosing a leader, shutting down. */
 
 import { everybody, lasting, pad, robot } from '../scenario/fields.ts';
-import { type FaultContext, inject, randomBeats } from './context.ts';
+import { inject, randomBeats, randomPad } from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const OPERATOR_EVENTS = {
@@ -52,14 +52,14 @@ type Injected = EventOf<typeof OPERATOR_EVENTS>;
 export const OPERATOR_FAULTS = {
   'release-pad': {
     description: 'a person takes a pad from the robot that is on it',
-    trigger: (context) => inject(context, { do: 'release-pad', pad: anyPad(context) }),
+    trigger: (context) => inject(context, { do: 'release-pad', pad: randomPad(context) }),
     share: 0.1,
   },
   upkeep: {
     description:
       'people take pads out of service, say who leads, and stop the whole swarm for a while',
     trigger(context) {
-      const pad = anyPad(context);
+      const pad = randomPad(context);
       const what = context.random.below(8);
       if (what < 3) inject(context, { do: 'hold-pad', pad, forMs: randomBeats(context, 1, 60) });
       else if (what < 5)
@@ -74,7 +74,3 @@ export const OPERATOR_FAULTS = {
     isOptIn: true,
   },
 } satisfies FaultTable<Injected>;
-
-function anyPad({ random, effects }: FaultContext): string {
-  return `p${random.below(effects.swarm.options.pads) + 1}`;
-}

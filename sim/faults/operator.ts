@@ -23,12 +23,12 @@ export class Operator {
   order(pad: string, verb: 'release' | 'hold' | 'drain' | 'resume'): void {
     const controller = this.swarm.hostOf(pad);
     if (controller) controller.command(verb);
-    else for (const robot of this.swarm.robots) robot.command(verb, Number(pad.slice(1)) - 1);
+    else for (const robot of this.swarm.robots) robot.command(verb, this.swarm.padIndexOf(pad));
   }
 
   /** Repeats `resume` until every running acceptor has opened the pad. */
   resume(pad: string): void {
-    const index = Number(pad.slice(1)) - 1;
+    const index = this.swarm.padIndexOf(pad);
     const isOpen = () => {
       const controller = this.swarm.hostOf(pad);
       const acceptors = controller ? [controller] : this.swarm.robots.filter(isUp);

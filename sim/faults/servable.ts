@@ -23,17 +23,20 @@ export function needsControllers(swarm: Swarm, servable: readonly Host[]): boole
 
 /** The running robots, which must all be served; none if the swarm cannot make progress. */
 export function servableAfterHeal(swarm: Swarm): Host[] {
-  const { members, processes } = swarm;
+  const { members, processes, roster } = swarm;
   const running = members.robots.filter((host) => host.alive);
   const visitors = members.visitors.filter((host) => host.alive);
   const guards = processes.filter((host) => !host.isRobot);
   const isWay = ({ index }: Host) => isCorridor(swarm.roster, padOf(swarm.roster, index)!);
-  const pads = guards.filter((host) => !isWay(host));
-  // One working pad is enough, but all corridors must work.
-  const padsRun =
-    guards.filter(isWay).every(({ alive }) => alive) &&
-    (pads.length === 0 || pads.some(({ alive }) => alive));
-  return (members.canElect || hasControllers(swarm)) && padsRun ? [...running, ...visitors] : [];
+  const waysRun = guards.filter(isWay).every(({ alive }) => alive);
+  if (!waysRun || !(members.canElect || hasControllers(swarm))) return [];
+  const pads = [...roster.pads.keys()].filter(
+    (pad) =>
+      !isCorridor(roster, pad) &&
+      (roster.pads[pad]!.guard === 'robots' || swarm.hosts[controllerOf(roster, pad)]!.alive),
+  );
+  // One working pad that the robot fits is enough.
+  return [...running, ...visitors].filter((robot) => pads.some((pad) => robot.fits(pad)));
 }
 
 /**
@@ -68,7 +71,7 @@ export function servableDespiteFaults(swarm: Swarm, mayElect = true): Host[] {
   const pads = indices.filter((index) => !ways.includes(index));
   return (hasControllers(swarm) ? running : led).filter(
     (robot) =>
-      pads.some((pad) => serves(swarm, pad, robot)) &&
+      pads.some((pad) => robot.fits(pad) && serves(swarm, pad, robot)) &&
       ways.every((way) => serves(swarm, way, robot)),
   );
 }

@@ -122,9 +122,8 @@ export const SITE_FAULTS = {
   'no-contact-sensor': {
     description: 'pads cannot detect a robot on their contacts, so leases alone keep robots apart',
     trigger(context) {
-      for (const { name, isRobot } of context.effects.swarm.processes)
-        if (!isRobot && name.startsWith('p'))
-          inject(context, { do: 'remove-sensor', member: name, forMs: null });
+      for (const { name } of context.effects.swarm.padControllers)
+        inject(context, { do: 'remove-sensor', member: name, forMs: null });
     },
     isOptIn: true,
   },

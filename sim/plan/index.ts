@@ -2,5 +2,5 @@
 
 export { type PolicyRow, policyRow, policyTable } from './compare.ts';
 export { assumptionsText, outOfReachText, planText } from './format.ts';
-export { type DutyProfile, type Plan, planOf } from './plan.ts';
+export { bodiesOf, type DutyProfile, type Plan, planOf } from './plan.ts';
 export { weekOf } from './week.ts';

@@ -1,5 +1,7 @@
 /** Capacity planning: whether the pads are enough for the robots, and the limits of both. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
+import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
+import type { Bodies } from '../world/swarm-options.ts';
 import { type Outlook, outlookOf } from './queue.ts';
 
 /** The battery and travel figures of a robot. */
@@ -13,6 +15,14 @@ export interface DutyProfile {
   /** Battery levels in percent at which a robot requests a pad, and leaves it. */
   readonly requestBelow: number;
   readonly chargeTo: number;
+}
+
+/** Identical simulated bodies with this profile, for a scenario with the profile's levels. */
+export function bodiesOf(profile: DutyProfile): Bodies {
+  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo } = profile;
+  const used = (chargeTo - requestBelow) / 100;
+  const times = { workMs: used * batteryMs, chargeMs: used * chargeMs, driveMs: wayMs };
+  return { ...times, restShare: USUAL_PACE.restShare, differ: 0 };
 }
 
 export interface Choice extends Outlook {

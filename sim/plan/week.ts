@@ -12,7 +12,7 @@ import { scenarioWith } from '../scenario/defaults.ts';
 import { memberIds, type Scenario } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
 import type { Bodies } from '../world/swarm-options.ts';
-import type { DutyProfile } from './plan.ts';
+import { bodiesOf, type DutyProfile } from './plan.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -63,12 +63,10 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
 /** A week without faults for the robots of `roost plan`. Their work times vary by 20 %. */
 export function calmWeekOf(profile: DutyProfile, options: WeekOptions): Scenario {
   const { seed, robots, pads, days } = options;
-  const { batteryMs, chargeMs, wayMs: driveMs, requestBelow, chargeTo } = profile;
-  const used = (chargeTo - requestBelow) / 100;
-  const times = { workMs: used * batteryMs, chargeMs: used * chargeMs, driveMs };
+  const { requestBelow, chargeTo } = profile;
   return scenarioWith({
     ...{ seed, robots, pads, speed: 1, timing: TIMING, forMs: days * DAY_MS },
-    bodies: { ...times, restShare: 0.1, differ: 0.2 },
+    bodies: { ...bodiesOf(profile), differ: 0.2 },
     charging: { requestBelow, chargeTo, criticalBelow: LEVELS.criticalBelow },
   });
 }

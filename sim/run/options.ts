@@ -1,5 +1,4 @@
 /** The options of a run that are not part of its scenario. */
-import type { Roster } from '../../src/protocol/index.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { ScenarioEvent } from '../faults/faults.ts';
 import type { Observer } from '../world/observer.ts';
@@ -15,8 +14,6 @@ export interface RunOptions {
   readonly version?: string;
   /** Receives each random decision, in order. Together they are a script of the run. */
   readonly onDecision?: (event: ScenarioEvent) => void;
-  /** A roster with added pads, which a scenario cannot describe. It must agree with the scenario's counts. */
-  readonly roster?: Roster;
   /** Creates additional observers for each zone's swarm. */
   readonly observe?: (swarm: Swarm) => readonly Observer[];
 }

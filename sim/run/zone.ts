@@ -61,18 +61,18 @@ export function makeZone(
   const frameFaults = scenario.script.filter(isFrameFault);
   const ledger = new DecisionLedger({
     seed,
-    names: options.roster ? memberIds(options.roster) : idsByRosterIndex(scenario),
+    names: scenario.roster ? memberIds(scenario.roster) : idsByRosterIndex(scenario),
     script: frameFaults,
     log,
   });
   const swarm = new Swarm(schedule, options.crypto, ledger, {
     seed,
-    zone: `z${number + 1}`,
+    zone: scenario.zone ?? `z${number + 1}`,
     robots: scenario.robots,
     late: scenario.late,
     visitors: scenario.visitors,
     pads: scenario.pads,
-    roster: options.roster,
+    roster: scenario.roster,
     corridors: scenario.corridors,
     guard: scenario.guard,
     anonymous: scenario.anonymous,
@@ -84,6 +84,11 @@ export function makeZone(
     bodies: scenario.bodies,
     imperfectBodies: hasImperfectBodies(scenario),
     charging: scenario.charging,
+    schedule: scenario.schedule,
+    startMinute: scenario.startMinute,
+    leaveMs: scenario.leaveMs,
+    jobs: scenario.jobs,
+    fleet: scenario.fleet,
     maxOvertakes: scenario.maxOvertakes,
     diskMs: DISK_MS,
     traceFrames: options.traceFrames ?? false,

@@ -3,12 +3,19 @@
  * same code gives the same run, frame by frame. The seed decides whatever the scenario leaves open.
  */
 
-import { MAX_OVERTAKES, MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
+import {
+  MAX_OVERTAKES,
+  MAX_PADS,
+  MAX_ROBOTS,
+  type Roster,
+  type Timing,
+} from '../../src/protocol/index.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
+import type { FleetOptions } from '../world/fleet.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { MAX_DRIFT, MAX_REPLAYS } from './fields.ts';
 
@@ -24,7 +31,7 @@ export function slowestRadio(radio: RadioName, links: readonly RadioName[] = [])
   return links.find(isSharedRadio) ?? radio;
 }
 
-export interface Scenario {
+export interface Scenario extends FleetOptions {
   /** 0 .. 2^32-1. */
   readonly seed: number;
   /** Per zone: r1, r2 ... A robot's number is its rank. */
@@ -42,6 +49,10 @@ export interface Scenario {
    * corridors, pads always have controllers and this applies to the corridors.
    */
   readonly guard: 'controller' | 'robots';
+  /** The members of a swarm file, which must agree with the counts. A file cannot express it. */
+  readonly roster?: Roster | undefined;
+  /** The name of the only zone. A file cannot express it. */
+  readonly zone?: string | undefined;
   /** Robots are identical and get their slots at run time. Spare slots cover lost disks. */
   readonly anonymous: boolean;
   readonly radio: RadioName;

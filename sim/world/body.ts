@@ -5,6 +5,7 @@
 import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
 import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
+import type { JobProgram } from './jobs.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The host of a body, which receives the body's reports. */
@@ -48,6 +49,8 @@ export interface BodyListener {
 interface RobotBodyOptions extends VirtualBodyOptions {
   /** The body may get defects. It then misses an occupied pad, as bodies behind a corridor do. */
   readonly imperfect?: boolean;
+  /** Default: the body works whenever it may. */
+  readonly jobs?: JobProgram | undefined;
 }
 
 /** Added to each wake-up time so that rounding never wakes the body early. */
@@ -64,6 +67,7 @@ export class RobotBody implements SimulatedBody {
   onPad: number | null = null;
   /** The pad that the body is heading for or visited last. */
   pad = 0;
+  readonly jobs: JobProgram | null;
   private readonly owner: BodyOwner;
   private readonly options: RobotBodyOptions;
   private readonly listener: BodyListener | null;
@@ -90,7 +94,9 @@ export class RobotBody implements SimulatedBody {
     this.listener = listener;
     this.model = new VirtualBody(options, owner.nowMs);
     this.truth = this.model.report(owner.nowMs);
-    this.reported = this.truth;
+    this.jobs = options.jobs ?? null;
+    this.updateJobs();
+    this.reported = this.toReport(this.truth);
     this.scheduleUpdate();
   }
 
@@ -99,12 +105,14 @@ export class RobotBody implements SimulatedBody {
   }
 
   report(): BodyReport {
-    return this.applySensorDefects(this.model.report(this.owner.nowMs));
+    return this.toReport(this.model.report(this.owner.nowMs));
   }
 
-  private applySensorDefects(truth: BodyReport): BodyReport {
+  /** Applies the sensor defects, and adds what the program reports. */
+  private toReport(truth: BodyReport): BodyReport {
     const isDocked = truth.place === 'docked';
-    const report = distort(truth, this.defects, isDocked && this.takesCharge);
+    const sensed = distort(truth, this.defects, isDocked && this.takesCharge);
+    const report = this.jobs?.extend(sensed) ?? sensed;
     const namesPad = this.namesPad && isDocked && report.place === 'docked';
     return namesPad ? { ...report, pad: this.pad } : report;
   }
@@ -167,6 +175,7 @@ export class RobotBody implements SimulatedBody {
   private obey(command: BodyCommand): void {
     if (command.do === 'approach' && this.onPad === null) this.pad = command.pad;
     this.isSelfDocking &&= command.do !== 'approach';
+    if (command.do !== 'work' && command.do !== 'leave') this.jobs?.interrupt(this.workedMs);
     this.goal = command;
     this.isHalted = false;
     this.steer();
@@ -208,9 +217,10 @@ export class RobotBody implements SimulatedBody {
     this.model.command(STOP, this.owner.nowMs);
   }
 
-  /** Imperfect bodies and those with a custom pace resume work. Others wait for a command. */
+  /** Imperfect bodies and those with jobs or a custom pace resume work. Others await a command. */
   resume(): void {
-    if ((this.options.pace || this.options.imperfect) && this.onPad === null) this.obey(WORK);
+    const { pace, imperfect, jobs } = this.options;
+    if ((pace || imperfect || jobs) && this.onPad === null) this.obey(WORK);
   }
 
   /** Drives to a pad without a command, as real robots do for rain or a button press. */
@@ -250,12 +260,25 @@ export class RobotBody implements SimulatedBody {
     this.workedBeforeMs = this.workedMs;
     this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
     if (this.defects.pause !== null) this.model.setPower(false, this.owner.nowMs);
+    if (this.jobs) this.model.setIdle(this.jobs.activity === 'idle', this.owner.nowMs);
     if (this.goal.do === 'approach' || this.goal.do === 'leave') this.goal = WORK;
     this.isHalted = false;
     this.steer();
   }
 
+  private updateJobs(): void {
+    const { jobs, model, goal } = this;
+    if (!jobs) return;
+    const { nowMs } = this.owner;
+    const { place, batteryPercent } = model.report(nowMs);
+    const isCalled = goal.do !== 'work' && goal.do !== 'leave';
+    const acceptsJobs = place === 'docked' || !isCalled;
+    jobs.update({ nowMs, workedMs: this.workedMs, percent: batteryPercent!, acceptsJobs });
+    model.setIdle(jobs.activity === 'idle', nowMs);
+  }
+
   private update(): void {
+    this.updateJobs();
     for (const report of this.model.reportsSince(this.truth, this.owner.nowMs))
       this.publish(report);
     this.scheduleUpdate();
@@ -275,7 +298,7 @@ export class RobotBody implements SimulatedBody {
     if (moved && this.options.corridors) this.owner.onPlace(truth.place, this.pad);
     if (moved && truth.place === 'away') this.isOutOfControl = this.isSelfDocking = false;
     this.truth = truth;
-    const report = this.applySensorDefects(truth);
+    const report = this.toReport(truth);
     if (isSame(report, this.reported)) return;
     this.reported = report;
     this.listener?.onReport(report);
@@ -301,7 +324,10 @@ export class RobotBody implements SimulatedBody {
 
   /** Schedules an update for the next change of the report. */
   private scheduleUpdate(): void {
-    const changeMs = this.model.nextChangeMs(this.owner.nowMs);
+    const { model, jobs } = this;
+    const { nowMs } = this.owner;
+    const jobMs = jobs?.nextChangeMs(nowMs, this.workedMs, model.isWorking(nowMs));
+    const changeMs = Math.min(model.nextChangeMs(nowMs), jobMs ?? Number.POSITIVE_INFINITY);
     if (!Number.isFinite(changeMs)) return;
     this.generation += 1;
     const generation = this.generation;
@@ -317,7 +343,7 @@ export function robotBodyOf({ body }: { readonly body: SimulatedBody | null }): 
 }
 
 function isSame(one: BodyReport, other: BodyReport): boolean {
-  const { place, pad, batteryPercent, charging, paused, fault, alarm } = one;
+  const { place, pad, batteryPercent, charging, paused, fault, alarm, activity } = one;
   return (
     place === other.place &&
     pad === other.pad &&
@@ -325,7 +351,8 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
     batteryPercent === other.batteryPercent &&
     charging === other.charging &&
     fault === other.fault &&
-    alarm === other.alarm
+    alarm === other.alarm &&
+    activity === other.activity
   );
 }
 

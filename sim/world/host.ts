@@ -60,12 +60,12 @@ export interface HostEnvironment {
   readonly watchTaken: boolean;
   readonly options: {
     readonly version: string;
-    readonly charging: ChargingSettings;
     readonly diskMs: number;
     readonly traceFrames: boolean;
     /** Robots are identical and get their slots at run time. */
     readonly anonymous: boolean;
   };
+  chargingOf(host: Host): ChargingSettings;
   makeBody(host: Host): SimulatedBody;
   /** The queue that paces the member's frames on a shared radio; null if none is needed. */
   makeTransmitQueue(host: Host): TransmitPort | null;
@@ -162,6 +162,15 @@ export class Host implements BodyOwner, SlotHost {
     return this.environment.schedule.nowMs;
   }
 
+  /** The robot's own charging settings, without the schedule. */
+  get charging(): ChargingSettings {
+    return this.environment.chargingOf(this);
+  }
+
+  fits(pad: number): boolean {
+    return this.charging.pads?.includes(pad) ?? true;
+  }
+
   /** Alive and not frozen. */
   get awake(): boolean {
     return this.alive && !this.frozen;
@@ -222,7 +231,7 @@ export class Host implements BodyOwner, SlotHost {
     const report = this.body?.report() ?? AWAY;
     const start = { roost: environment.options.version, config, durable, seed };
     const startRecord: Incarnation = this.isRobot
-      ? { ...start, role: 'robot', charging: environment.options.charging, report }
+      ? { ...start, role: 'robot', charging: this.charging, report }
       : { ...start, role: 'pad', report: environment.padReport(index) };
     this.role = createRole(startRecord);
     this.link = new Link(environment.codec, index);

@@ -5,7 +5,6 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { RobotBody } from './body.ts';
 import type { Host } from './host.ts';
 import type { Interruption, Observer } from './observer.ts';
-import type { SwarmOptions } from './swarm-options.ts';
 
 export interface Outcomes {
   /** A body came onto the contacts of a pad. */
@@ -37,7 +36,6 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
 /** The parts of a swarm that `OutcomeCounter` uses. */
 interface CountedSwarm {
   readonly roster: Roster;
-  readonly options: SwarmOptions;
   onChargeEnd(host: Host, cause: Interruption | null): void;
 }
 
@@ -80,7 +78,7 @@ export class OutcomeCounter implements Observer {
   private end(host: Host, given: Interruption | null): void {
     if (!this.charging.delete(host)) return;
     const percent = host.body instanceof RobotBody ? host.body.batteryPercent : null;
-    const cause = (percent ?? 0) >= this.swarm.options.charging.chargeTo ? null : given;
+    const cause = (percent ?? 0) >= host.charging.chargeTo ? null : given;
     if (cause === null) this.chargesCompleted += 1;
     else this.interruptions[cause] = (this.interruptions[cause] ?? 0) + 1;
     this.swarm.onChargeEnd(host, cause);

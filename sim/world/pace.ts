@@ -1,17 +1,43 @@
-/** Timing values that depend on the speed of the simulated bodies. */
+/** The pace of the simulated bodies, and the timing values that depend on it. */
 import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/levels.ts';
-import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
+import { type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/virtual-body.ts';
+import { Chance } from './chance.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 
 /** The slowest body runs at this fraction of the scenario's speed. */
 export const MIN_SPEED_FACTOR = 0.8;
 
 /** How long a body needs to clear its pad and the corridors that lead to it. */
-export function undockMsOf(speed: number, corridors: number): number {
+export function undockMsOf(speed: number, corridors: number, leaveMs?: number): number {
+  if (leaveMs !== undefined) return leaveMs / speed;
   return corridors === 0 ? virtualUndockMs(speed) : virtualUndockMs(speed * MIN_SPEED_FACTOR, true);
 }
 
 /** The default settle time scales with the speed. Custom bodies react instantly and get none. */
 export function withSettleTime({ charging, speed, makeBody }: SwarmOptions): ChargingSettings {
   return { ...charging, settleMs: charging.settleMs ?? (makeBody ? 0 : SETTLE_MS / speed) };
+}
+
+/** The battery and pace of the robot called `name`, drawn from the seed. */
+export function bodyModelOf(
+  options: Pick<SwarmOptions, 'seed' | 'speed' | 'bodies' | 'corridors' | 'charging'>,
+  name: string,
+): VirtualBodyOptions {
+  const random = new Chance(options.seed, `battery ${name}`);
+  const { speed, bodies, corridors = 0 } = options;
+  const { requestBelow, chargeTo } = options.charging;
+  if (!bodies)
+    return {
+      speed: speed * random.between(MIN_SPEED_FACTOR, 1.2),
+      batteryPercent: random.between(requestBelow, requestBelow + 20),
+      requestBelow,
+      chargeTo,
+      measures: random.happens(0.5),
+      corridors: corridors > 0,
+    };
+  const { differ, ...pace } = bodies;
+  const workMs = pace.workMs * random.between(1 - differ, 1 + differ);
+  // Stagger the fleet: each robot starts at a random point between two charges.
+  const batteryPercent = random.between(requestBelow, chargeTo);
+  return { speed, batteryPercent, requestBelow, chargeTo, pace: { ...pace, workMs } };
 }

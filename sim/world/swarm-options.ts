@@ -5,9 +5,10 @@ import type { RadioProfile } from '../../src/radio/profile.ts';
 import type { ChargingSettings } from '../../src/roles/robot.ts';
 import type { BodyPace } from '../../src/roles/virtual-body.ts';
 import type { SimulatedBody } from './body.ts';
+import type { FleetOptions } from './fleet.ts';
 import type { Host } from './host.ts';
 
-export interface SwarmOptions {
+export interface SwarmOptions extends FleetOptions {
   readonly seed: number;
   readonly zone: string;
   readonly robots: number;

@@ -6,6 +6,7 @@
 import {
   controllerOf,
   isCorridor,
+  isRobot,
   type MemberIndex,
   memberCount,
   padOf,
@@ -13,8 +14,8 @@ import {
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import type { DockState, PadCommand, PadReport } from '../../src/roles/body.ts';
+import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
 import type { Verb } from '../../src/roles/orders.ts';
-import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
@@ -22,20 +23,23 @@ import { isServiceFrame } from '../../src/wire/service-frames.ts';
 import type { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
-import { type BodyListener, RobotBody, type SimulatedBody } from './body.ts';
+import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import type { Failure } from './failure.ts';
+import { profileOf, type RobotProfile } from './fleet.ts';
 import { FrameCache } from './frames.ts';
 import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
+import { JobProgram } from './jobs.ts';
 import { Membership } from './membership.ts';
 import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
-import { MIN_SPEED_FACTOR, undockMsOf, withSettleTime } from './pace.ts';
+import { bodyModelOf, undockMsOf, withSettleTime } from './pace.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
 import type { SwarmOptions } from './swarm-options.ts';
+import { ScheduleFeed, WallClock } from './wall-clock.ts';
 
 /** Body time until a person finds a robot with an empty battery. */
 const RESCUE_MS = 30 * 60_000;
@@ -54,7 +58,11 @@ export class Swarm implements HostEnvironment {
   /** The hosts that run a process. */
   readonly processes: readonly Host[];
   readonly robots: readonly Host[];
+  /** The running controllers of pads, without those of corridors. */
+  readonly padControllers: readonly Host[];
   readonly members: Membership;
+  readonly wallClock: WallClock;
+  readonly scheduleFeed: ScheduleFeed;
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
   /** Whether to notify observers of each accepted frame, which is expensive. */
@@ -71,7 +79,9 @@ export class Swarm implements HostEnvironment {
   private readonly observerIndex = new ObserverIndex(this.observers);
   private readonly contacts: boolean[];
   /** Only pads with a controller have a relay. */
-  private readonly relays: readonly PadRelay[];
+  private readonly relays: readonly (PadRelay | null)[];
+  /** By station. */
+  private readonly profiles: ReadonlyMap<number, RobotProfile>;
   /** Why a pad is not safe to use, by pad. */
   private readonly padFaults: (string | null)[];
 
@@ -90,28 +100,37 @@ export class Swarm implements HostEnvironment {
     this.codec = this.frames.codec;
     this.contacts = this.roster.pads.map(() => false);
     const guarded = this.roster.pads.filter((pad) => pad.guard === 'controller').length;
-    const members = late + visitors > 0 ? memberCount(this.roster) : robots + guarded;
+    const hasGaps = late + visitors > 0 || (options.roster && (guarded > 0 || this.roster.later));
+    const members = hasGaps ? memberCount(this.roster) : robots + guarded;
+    const stations = [...Array(members).keys()].filter((index) => isRobot(this.roster, index));
+    this.profiles = new Map(stations.map((station, at) => [station, profileOf(options, at)]));
     const random = new Chance(seed, 'clocks');
-    const undockMs = options.makeBody ? 0 : undockMsOf(speed, corridors);
     this.hosts = Array.from({ length: members }, (_, self) => {
       const roster = self < memberCount(first) ? first : this.roster;
+      const leaveMs = this.profiles.get(self)?.leaveMs ?? options.leaveMs;
+      const undockMs = options.makeBody ? 0 : undockMsOf(speed, corridors, leaveMs);
       const config = { roster, timing, self, maxOvertakes, undockMs };
       const rate = 1 + random.between(-drift, drift);
       return new Host(this, config, rate, random.between(0, 1e6));
     });
     this.robots = this.hosts.filter((host) => host.isRobot);
-    if (options.anonymous)
+    if (options.anonymous && !options.roster)
       for (const host of this.robots.slice(robots - spareSlots(robots))) host.dead = true;
-    const controllers = Array.from(
-      { length: guarded },
-      (_, pad) => this.hosts[controllerOf(this.roster, pad)]!,
+    const controllers = this.roster.pads.map(({ guard }, pad) =>
+      guard === 'controller' ? this.hosts[controllerOf(this.roster, pad)]! : null,
+    );
+    this.padControllers = controllers.flatMap((host, pad) =>
+      host && !isCorridor(this.roster, pad) ? [host] : [],
     );
     this.processes = this.hosts.filter((host) => host.isRobot || controllers.includes(host));
     this.members = new Membership(first, this.hosts, crypto);
-    this.observers.push(this.members, this.outcomes);
+    this.wallClock = new WallClock(options.startMinute ?? 0, speed);
+    this.scheduleFeed = new ScheduleFeed(options.schedule ?? [], this.wallClock);
+    this.observers.push(this.members, this.outcomes, this.scheduleFeed);
     this.padFaults = this.roster.pads.map(() => null);
     this.relays = controllers.map(
-      ({ clock }, pad) => new PadRelay(schedule, clock, (closed) => this.onPower(pad, closed)),
+      (host, pad) =>
+        host && new PadRelay(schedule, host.clock, (closed) => this.onPower(pad, closed)),
     );
     this.network = new Network({
       profiles: [options.radio, ...(options.links ?? [])],
@@ -161,6 +180,10 @@ export class Swarm implements HostEnvironment {
 
   hostOf(name: string): Host | null {
     return this.hosts.find((host) => host.name === name) ?? null;
+  }
+
+  padIndexOf(id: string): number {
+    return this.roster.pads.findIndex((pad) => pad.id === id);
   }
 
   /** The extra station that replays recorded frames. */
@@ -230,8 +253,23 @@ export class Swarm implements HostEnvironment {
       observer.onLost(from, to, bytes, reason);
   }
 
+  /** A robot's own charging settings, or the swarm's for a pad. */
+  chargingOf(host: Host): ChargingSettings {
+    return this.profiles.get(host.station)?.charging ?? this.options.charging;
+  }
+
   makeBody(host: Host): SimulatedBody {
-    return makeBody(host, this.options, {
+    const { options, wallClock } = this;
+    if (options.makeBody) return options.makeBody(host);
+    const { leaveMs, jobs } = this.profiles.get(host.station)!;
+    const random = new Chance(options.seed, `jobs ${host.name}`);
+    const model = {
+      ...bodyModelOf(options, host.name),
+      ...(leaveMs !== undefined && { undockMs: host.config.undockMs }),
+      imperfect: options.imperfectBodies ?? false,
+      jobs: jobs && new JobProgram(jobs, wallClock, random, host.nowMs),
+    };
+    return new RobotBody(host, model, {
       onDrive: (command) => {
         for (const observer of this.observerIndex.of('onDrive')) observer.onDrive(host, command);
       },
@@ -292,14 +330,22 @@ export class Swarm implements HostEnvironment {
 
   /** A body has made or broken contact with a pad. */
   onContacts(host: Host): void {
-    if (host.body?.onPad != null)
+    if (host.body?.onPad != null) {
+      this.checkFit(host, host.body.onPad);
       for (const observer of this.observerIndex.of('onDock')) observer.onDock(host);
+    }
     this.roster.pads.forEach((_, pad) => {
       const contact = this.robots.some((robot) => robot.body?.onPad === pad);
       if (contact === this.contacts[pad]) return;
       this.contacts[pad] = contact;
       this.hosts[controllerOf(this.roster, pad)]?.onPadBody();
     });
+  }
+
+  /** A defect or a person may put a robot on any pad, but its role must not. */
+  private checkFit(host: Host, pad: number): void {
+    if (!host.fits(pad) && !robotBodyOf(host)?.isOutOfControl)
+      this.fail('S9', `${host.name} docks on ${this.roster.pads[pad]!.id}, which it does not fit`);
   }
 
   /** A battery is empty: the robot stays where it is until a person finds it. */
@@ -313,7 +359,7 @@ export class Swarm implements HostEnvironment {
     const { incarnation } = host;
     this.schedule.after(afterMs, () => {
       if (host.alive || host.incarnation !== incarnation) return;
-      if (host.body instanceof RobotBody) host.body.carryAway(this.options.charging.chargeTo);
+      if (host.body instanceof RobotBody) host.body.carryAway(host.charging.chargeTo);
       host.start();
     });
   }
@@ -366,30 +412,4 @@ export class Swarm implements HostEnvironment {
   fail(promise: string, what: string): void {
     this.failure ??= { promise, atMs: this.schedule.nowMs, what };
   }
-}
-
-/** Builds the body of a simulated robot from the options and the seed of its swarm. */
-function makeBody(host: Host, options: SwarmOptions, listener: BodyListener): SimulatedBody {
-  if (options.makeBody) return options.makeBody(host);
-  const model = modelOf(options, new Chance(options.seed, `battery ${host.name}`));
-  return new RobotBody(host, { ...model, imperfect: options.imperfectBodies ?? false }, listener);
-}
-
-function modelOf(options: SwarmOptions, random: Chance): VirtualBodyOptions {
-  const { speed, bodies, corridors = 0 } = options;
-  const { requestBelow, chargeTo } = options.charging;
-  if (!bodies)
-    return {
-      speed: speed * random.between(MIN_SPEED_FACTOR, 1.2),
-      batteryPercent: random.between(requestBelow, requestBelow + 20),
-      requestBelow,
-      chargeTo,
-      measures: random.happens(0.5),
-      corridors: corridors > 0,
-    };
-  const { differ, ...pace } = bodies;
-  const workMs = pace.workMs * random.between(1 - differ, 1 + differ);
-  // Stagger the fleet: each robot starts at a random point between two charges.
-  const batteryPercent = random.between(requestBelow, chargeTo);
-  return { speed, batteryPercent, requestBelow, chargeTo, pace: { ...pace, workMs } };
 }

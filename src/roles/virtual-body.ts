@@ -33,6 +33,8 @@ export interface VirtualBodyOptions {
   readonly corridors?: boolean;
   /** Defaults to `USUAL_PACE`. */
   readonly pace?: BodyPace;
+  /** The time to clear the pad and its corridors. Defaults to `virtualUndockMs`. */
+  readonly undockMs?: number;
 }
 
 const MINUTE_MS = 60_000;
@@ -72,6 +74,7 @@ export class VirtualBody {
   private task: 'work' | 'wait' | 'stop' = 'work';
   /** The pad under the body supplies power. */
   private powered = true;
+  private isIdle = false;
   private percent: number;
   private sinceMs: number;
   private worked = 0;
@@ -88,10 +91,12 @@ export class VirtualBody {
     this.driveMs = driveMs / options.speed;
     this.restShare = restShare;
     this.measures = options.measures ?? false;
-    this.corridorMs = options.corridors ? CORRIDOR_MS / options.speed : 0;
+    const usualUndockMs = virtualUndockMs(options.speed, options.corridors);
+    this.undockMs = options.undockMs ?? usualUndockMs;
+    const shortened = Math.min(1, this.undockMs / usualUndockMs);
+    this.corridorMs = options.corridors ? (shortened * CORRIDOR_MS) / options.speed : 0;
     this.nearMs = Math.max(Math.min(nearMs, driveMs) / options.speed, this.corridorMs);
     this.farMs = this.driveMs;
-    this.undockMs = virtualUndockMs(options.speed, options.corridors);
     this.percent = options.batteryPercent;
     this.sinceMs = nowMs;
   }
@@ -128,6 +133,18 @@ export class VirtualBody {
   setPower(on: boolean, nowMs: number): void {
     this.advance(nowMs);
     this.powered = on;
+  }
+
+  /** An idle body has no job: told to work, it stays where it is and draws its resting power. */
+  setIdle(isIdle: boolean, nowMs: number): void {
+    this.advance(nowMs);
+    this.isIdle = isIdle;
+  }
+
+  /** Whether the working time is growing. */
+  isWorking(nowMs: number): boolean {
+    this.advance(nowMs);
+    return this.dockState === 'away' && !this.resting;
   }
 
   isOnContacts(nowMs: number): boolean {
@@ -210,13 +227,13 @@ export class VirtualBody {
   /** Working moves the body away from the pads, and waiting moves it closer. */
   private move(forMs: number): void {
     if (this.task === 'wait') this.farMs = Math.max(this.nearMs, this.farMs - forMs);
-    if (this.task !== 'work') return;
+    if (this.resting) return;
     this.farMs = Math.min(this.driveMs, this.farMs + forMs);
     this.worked += forMs;
   }
 
   private get resting(): boolean {
-    return this.task !== 'work';
+    return this.task !== 'work' || (this.isIdle && this.dockState === 'away');
   }
 
   private get isCharging(): boolean {

@@ -24,6 +24,7 @@ import { allRobots } from '../../../src/protocol/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
+import { DUTY_DEFAULTS } from './options.ts';
 
 interface PlanCommand {
   readonly robots?: number;
@@ -47,7 +48,6 @@ interface Zone {
 
 const DEFAULT_FILE = 'swarm.yaml';
 const COMMAND_LINE = 'the command line';
-const DEFAULT_DRIVE_MS = 60_000;
 /** Typical of small robots that work among people. Use --drive for other speeds. */
 const METRES_PER_SECOND = 0.5;
 
@@ -55,7 +55,7 @@ export function run(command: PlanCommand): void {
   const { work: batteryMs, charge: chargeMs, distance, json } = command;
   const wayMs = distance
     ? (1000 * distance.metres) / METRES_PER_SECOND
-    : (command.drive ?? DEFAULT_DRIVE_MS);
+    : (command.drive ?? DUTY_DEFAULTS.wayMs);
   const made = zonesOf(command).map(({ zone, robots, pads, charging }) => {
     const { requestBelow, chargeTo } = charging;
     const dutyCycle: DutyProfile = { batteryMs, chargeMs, wayMs, requestBelow, chargeTo };

@@ -6,6 +6,9 @@ import { collect, distance, duration, wholeNumber } from '../../arguments.ts';
 
 const HOUR_MS = 3_600_000;
 
+/** The defaults of --work, --charge and --drive, which `roost sim` shares. */
+export const DUTY_DEFAULTS = { batteryMs: 8 * HOUR_MS, chargeMs: 1.5 * HOUR_MS, wayMs: 60_000 };
+
 const HELP = `
 How many robots and pads there are, a swarm file can say as well.
 
@@ -22,12 +25,12 @@ export function addPlanCommand(program: Command): void {
     .addOption(
       new Option('--work <time>', 'how long a robot works on a full battery')
         .argParser(duration('8h or "8 hours"'))
-        .default(8 * HOUR_MS, '8h'),
+        .default(DUTY_DEFAULTS.batteryMs, '8h'),
     )
     .addOption(
       new Option('--charge <time>', 'how long an empty battery takes to be full')
         .argParser(duration('45min or 1h30m'))
-        .default(1.5 * HOUR_MS, '90min'),
+        .default(DUTY_DEFAULTS.chargeMs, '90min'),
     )
     .option(
       '--drive <time>',

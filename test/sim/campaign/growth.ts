@@ -56,7 +56,7 @@ function filesOf({ seed, guard }: Scenario): readonly [Roster, Roster, Roster] {
 
 export function runGrowth(scenario: Scenario): GrowthResult {
   const files = filesOf(scenario);
-  const run = new Run(scenario, { crypto: nodeCrypto, roster: files[2] });
+  const run = new Run({ ...scenario, roster: files[2] }, { crypto: nodeCrypto });
   const growth = new Growth(run.zones[0]!, files);
   while (!run.failure && !growth.isGrown && run.nowMs < scenario.forMs)
     run.advance(run.nowMs + POLL_MS);

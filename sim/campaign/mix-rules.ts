@@ -1,0 +1,88 @@
+/** Varies the charging rules and the robots' jobs by seed, for the fault `charging-rules`. */
+import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
+import {
+  MINUTES_PER_WEEK,
+  type ScheduleWindow,
+  WEEKDAYS,
+} from '../../src/roles/charging/schedule.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { Chance } from '../world/chance.ts';
+import type { RobotOverrides } from '../world/fleet.ts';
+import type { Jobs } from '../world/jobs.ts';
+
+const MINUTE_MS = 60_000;
+
+/** Settings that the scenario already has stay as they are. */
+export function withMixedRules(scenario: Scenario): Scenario {
+  const random = new Chance(scenario.seed, 'mixed rules');
+  const { charging, robots, anonymous } = scenario;
+  const policy = random.pick(POLICY_NAMES);
+  const topUpBelow = level(random, charging.requestBelow + 1, charging.chargeTo - 1);
+  const topsUp = random.happens(0.85);
+  const schedule = Array.from({ length: random.below(4) }, () => windowOf(random));
+  const fleet = Array.from({ length: robots }, (_, index) => [
+    `r${index + 1}`,
+    anonymous ? {} : overridesOf(random, scenario),
+  ]);
+  return {
+    startMinute: random.below(MINUTES_PER_WEEK),
+    ...(schedule.length > 0 && { schedule }),
+    ...(random.happens(0.5) && { jobs: jobsOf(random) }),
+    fleet: Object.fromEntries(fleet.filter(([, own]) => Object.keys(own!).length > 0)),
+    ...scenario,
+    charging: { policy, ...(topsUp && { topUpBelow }), ...charging },
+  };
+}
+
+function overridesOf(random: Chance, { pads }: Scenario): RobotOverrides {
+  const first = random.below(pads);
+  const fitting = [...Array(pads).keys()].filter((pad) => pad === first || random.happens(0.3));
+  const requestBelow = level(random, 25, 50);
+  const chargeTo = level(random, 70, 100);
+  const charging = {
+    requestBelow,
+    topUpBelow: level(random, requestBelow + 1, chargeTo - 1),
+    chargeTo,
+    criticalBelow: level(random, 5, 15),
+  };
+  return {
+    ...(random.happens(0.3) && { charging }),
+    ...(fitting.length < pads && random.happens(0.5) && { pads: fitting }),
+    ...(random.happens(0.4) && { jobs: jobsOf(random) }),
+  };
+}
+
+function jobsOf(random: Chance): Jobs {
+  const kind = random.pick(['idle', 'busy', 'both', 'both', 'both'] as const);
+  const minutes = (): number => level(random, 2, 60) * MINUTE_MS;
+  const reports = random.happens(0.9);
+  return {
+    jobMs: kind === 'idle' ? 0 : minutes(),
+    idleMs: kind === 'busy' ? 0 : minutes(),
+    reports,
+    ...(random.happens(0.3) && { shift: { from: timeOf(random), to: timeOf(random) } }),
+    ...(random.happens(0.3) && { needPercent: level(random, 20, 100) }),
+  };
+}
+
+function windowOf(random: Chance): ScheduleWindow {
+  const requestBelow = level(random, 51, 65);
+  const days = WEEKDAYS.filter(() => random.happens(0.7));
+  return {
+    from: timeOf(random),
+    to: timeOf(random),
+    ...(days.length > 0 && random.happens(0.3) && { days }),
+    ...(random.happens(0.5) && { requestBelow }),
+    ...(random.happens(0.7) && { topUpBelow: level(random, requestBelow + 1, 90) }),
+    chargeTo: level(random, 91, 100),
+  };
+}
+
+function timeOf(random: Chance): string {
+  return `${String(random.below(24)).padStart(2, '0')}:${random.pick(['00', '20', '45'])}`;
+}
+
+/** A whole number from `min` to `max`, both included. */
+function level(random: Chance, min: number, max: number): number {
+  return min + random.below(max - min + 1);
+}

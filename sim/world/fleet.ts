@@ -1,0 +1,54 @@
+/** Resolves what each robot of a swarm is like: its charging settings, leave time and jobs. */
+import type { PadIndex } from '../../src/protocol/index.ts';
+import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/levels.ts';
+import type { ScheduleWindow } from '../../src/roles/charging/schedule.ts';
+import type { Jobs } from './jobs.ts';
+
+/** The optional settings that a scenario and a swarm share. */
+export interface FleetOptions {
+  /** Levels by time of day. */
+  readonly schedule?: readonly ScheduleWindow[] | undefined;
+  /** The minute of the week at which the run starts. Default: 0, which is Monday 00:00. */
+  readonly startMinute?: number | undefined;
+  /** Body time to clear a pad and its corridors. Default: that of a virtual robot. */
+  readonly leaveMs?: number | undefined;
+  /** Default: robots work whenever they may, and report no activity. */
+  readonly jobs?: Jobs | undefined;
+  /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */
+  readonly fleet?: Readonly<Record<string, RobotOverrides>> | undefined;
+}
+
+export interface RobotOverrides {
+  /** These levels do not change the body, whose pace always refers to the swarm's levels. */
+  readonly charging?:
+    | (LevelOverrides & { readonly criticalBelow?: number | undefined })
+    | undefined;
+  /** The pads that the robot fits. */
+  readonly pads?: readonly PadIndex[] | undefined;
+  readonly leaveMs?: number | undefined;
+  readonly jobs?: Jobs | undefined;
+}
+
+export interface RobotProfile {
+  readonly charging: ChargingSettings;
+  readonly leaveMs: number | undefined;
+  readonly jobs: Jobs | undefined;
+}
+
+/** The profile of the robot at `position`, counted from 0 in roster order. */
+export function profileOf(
+  options: FleetOptions & { readonly charging: ChargingSettings },
+  position: number,
+): RobotProfile {
+  const own = options.fleet?.[`r${position + 1}`] ?? {};
+  const levels = Object.entries(own.charging ?? {}).filter(([, level]) => level !== undefined);
+  return {
+    charging: {
+      ...options.charging,
+      ...Object.fromEntries(levels),
+      ...(own.pads && { pads: own.pads }),
+    },
+    leaveMs: own.leaveMs ?? options.leaveMs,
+    jobs: own.jobs ?? options.jobs,
+  };
+}
