@@ -16,7 +16,7 @@ import { HOME, looksLikeKey, type Path, pathText, valueAt } from './path.ts';
 import { radioPathsIn, transportWarnings } from './radio-entry.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
-import { chargingFractions } from './validate.ts';
+import { chargingFractions } from './validate-charging.ts';
 
 const SECRET_FILES: readonly Path[] = [
   ['key', 'file'],

@@ -12,16 +12,17 @@ import { Health } from '../../src/runtime/health.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { Body } from '../../src/runtime/ports.ts';
 import { isRecord, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
-import { FrameCodec } from '../../src/wire/frame.ts';
+import { FrameCodec, type FrameHeader } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import { Repeater } from '../../src/wire/repeater.ts';
-import { ADMINISTRATOR, type ServiceFrame } from '../../src/wire/service-frames.ts';
+import { ADMINISTRATOR, isServiceFrame, type ServiceFrame } from '../../src/wire/service-frames.ts';
 import { robotCharging } from '../config/defaults.ts';
 import { memoryFolder, sharedId } from '../config/shared-id.ts';
 import { type BrokerCredentials, memberCredentials } from '../mqtt/broker-access.ts';
 import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
 import { realTimeline } from '../platform/timeline.ts';
 import { clockTimer, type Timers } from '../platform/timer.ts';
+import type { LinkStatus } from '../radio/link-status.ts';
 import { loadRadio } from '../radio/open-radio.ts';
 import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
@@ -115,7 +116,6 @@ class MemberProcess implements RunningMember, ResourceListener {
   private readonly health: Health;
   private readonly codec: FrameCodec;
   private readonly versions: WireVersions;
-  private readonly repeater: Repeater | null;
   private readonly timeline: ReturnType<typeof realTimeline>;
   private readonly air: OpenedRadio;
   private readonly keys: MemberKeys;
@@ -169,7 +169,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       clock,
       onAlarm: (reason, wire) => this.onEvent({ event: 'alarm', reason, wire }),
     });
-    this.repeater = config.relays.includes(id)
+    const repeater = config.relays.includes(id)
       ? new Repeater({ codec: this.codec, self, clock, unreadEveryMs: timing.slotMs })
       : null;
     this.timeline = realTimeline(clock, timers);
@@ -177,6 +177,12 @@ class MemberProcess implements RunningMember, ResourceListener {
       ...{ config, id: sharedId(config, self), credentials, platform, timeline: this.timeline },
       onNotice: (text) => log.warn(`radio: ${text}`),
       onUnsent: (reason, bytes) => this.driver.drop(`unsent-${reason}`, bytes),
+      repeats: repeater ? (frame) => repeater.repeats(frame) : undefined,
+      redundancy: {
+        authenticate: (frame) => this.peerHeaderOf(frame),
+        onConnection: (name, up, isShared) => this.onLinkConnection(name, up, isShared),
+        onChange: (link) => this.onRedundancyChange(link),
+      },
       listener: {
         onFrame: (frame) => this.onFrame(frame),
         onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
@@ -225,9 +231,11 @@ class MemberProcess implements RunningMember, ResourceListener {
       prepareTravel: options.prepareTravel ?? (async () => `${id} stays in its zone`),
       end: (end) => this.endOnCommand(end),
     });
+    const { watch } = this.air;
     const figures = {
       counts: () => this.driver.counts,
       health: () => this.healthNow(),
+      ...(watch && { links: () => watch.statuses() }),
     };
     this.telemetry = new MemberTelemetry({
       ...{ config, self, version, credentials, log, platform, timeline: this.timeline, ...figures },
@@ -263,11 +271,15 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   describe(): MemberStatus {
-    return this.versions.withAlarm(this.role.describe());
+    const status = this.versions.withAlarm(this.role.describe());
+    // Lost redundancy stops no charge, so every other alarm comes first.
+    const { watch } = this.air;
+    return watch ? { ...status, alarm: status.alarm ?? watch.alarm } : status;
   }
 
   stop(reason: string): void {
     this.begin();
+    this.air.watch?.stop();
     this.stops += 1;
     const leaveMs = this.undockMs + LEAVE_SLACK_MS;
     this.resources.service.stopping(leaveMs + this.lingerMs + END_MS);
@@ -291,6 +303,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     const input = this.resources.report();
     const offPad = input.type === 'body' && input.report.place === 'away';
     this.feed({ type: 'start', offPad, reason: durable.boot === 0 ? 'first start' : 'restart' });
+    this.resources.startSchedule();
     this.feed(this.resources.report());
     service.running();
   }
@@ -312,7 +325,6 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   private onFrame(frame: Uint8Array): void {
-    if (this.repeater?.repeats(frame)) this.send(frame);
     this.driver.hear(frame);
     if (this.begun) this.versions.hear(frame);
     this.telemetry.changed();
@@ -322,9 +334,31 @@ class MemberProcess implements RunningMember, ResourceListener {
     const { log } = this.options;
     if (up) log.info('radio: connected');
     else log.warn(`radio: ${reason}`);
-    this.telemetry.setLink(up);
+    if (!this.air.watch) this.telemetry.setLink(up);
     this.resources.service.setLink(up);
     if (up) this.begin();
+  }
+
+  /** Service frames are excluded, because telemetry reports travel only on the serial link. */
+  private peerHeaderOf(bytes: Uint8Array): FrameHeader | null {
+    const frame = this.codec.open(bytes);
+    if (typeof frame === 'string' || isServiceFrame(frame.message)) return null;
+    return frame.source === this.options.self ? null : frame;
+  }
+
+  private onLinkConnection(name: string, up: boolean, isSharedChannel: boolean): void {
+    if (up) this.options.log.info(`radio: ${name} is connected`);
+    if (isSharedChannel) this.telemetry.setLink(up);
+    this.telemetry.changed();
+  }
+
+  private onRedundancyChange({ name, up, reason }: LinkStatus): void {
+    const { log } = this.options;
+    const { alarm, lost } = this.air.watch!;
+    if (up) log.info(`radio: ${name} works again; ${alarm ?? 'redundancy is restored'}`);
+    else log.warn(`radio: ${alarm} (${reason})`);
+    this.resources.service.setLostLinks(lost);
+    this.telemetry.changed();
   }
 
   private onEvent(event: TraceEvent): void {

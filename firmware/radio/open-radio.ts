@@ -1,13 +1,15 @@
-/** Opens the transport that the configuration names, and loads no other. */
+/** Opens the links that the configuration names, and loads no other transport. */
 
 import type { Radio } from '../../src/runtime/ports.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { OpenRadioOptions, RadioOpener } from './transport.ts';
 import { transportOf } from './transports.ts';
 
-export function loadRadio({ links }: Pick<SwarmConfig, 'links'>): Promise<RadioOpener> {
-  const radio = links[0]!;
-  return transportOf(radio).load(radio);
+export async function loadRadio({ links }: Pick<SwarmConfig, 'links'>): Promise<RadioOpener> {
+  const openers = await Promise.all(links.map((link) => transportOf(link).load(link)));
+  if (openers.length === 1) return openers[0]!;
+  const { openRedundantRadio } = await import('./redundant-radio.ts');
+  return (options) => openRedundantRadio(openers, options);
 }
 
 /**

@@ -7,7 +7,7 @@ import { longestSilenceMs } from '../config/defaults.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
 import { sharedProfile } from './radio-fit.ts';
 import type { SerialConfig } from './serial/config.ts';
-import { openSerialRadio } from './serial/open.ts';
+import { openSerialRadio, type SerialRadio } from './serial/open.ts';
 import type { OpenedRadio, OpenRadioOptions } from './transport.ts';
 
 const USUAL_FRAME_BYTES = 40;
@@ -17,15 +17,22 @@ const DEAF_FRAMES = 10;
 const MIN_DEAF_MS = 60_000;
 
 export function openSerialTransport(serial: SerialConfig, options: OpenRadioOptions): OpenedRadio {
-  const { config, id, listener, timeline, onNotice, platform } = options;
+  const { config, id, listener, timeline, onNotice, platform, repeats } = options;
   const profile = sharedProfile(config)!;
   // A repeater sends immediately. All other members wait for it.
   const waits = config.relays.length > 0 && !config.relays.includes(id);
   const fraction = fractionsOf(platform?.random ?? systemRandom());
-  const radio = openSerialRadio({
+  const radio: SerialRadio = openSerialRadio({
     config: { ...serial, path: serial.path.replaceAll('%id', id) },
     profile,
-    listener,
+    listener: {
+      onFrame(frame) {
+        if (repeats?.(frame)) radio.send(frame);
+        listener.onFrame(frame);
+      },
+      onDrop: (reason, bytes) => listener.onDrop(reason, bytes),
+      onLink: (up, reason) => listener.onLink(up, reason),
+    },
     timeline,
     fraction,
     openPort: platform?.openPort,

@@ -11,12 +11,15 @@ import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
+import type { FrameHeader } from '../../src/wire/frame.ts';
 import type { Finding } from '../config/finding.ts';
 import type { Path } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { LinkConfigs, SwarmConfig } from '../config/swarm-config.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
+import type { LinkStatus } from './link-status.ts';
+import type { LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
 
 /** `Config` is a resolved link of the transport, as declared in `LinkConfigs`. */
@@ -97,16 +100,31 @@ export interface OpenRadioOptions {
   readonly onNotice: (text: string) => void;
   /** Called for each frame that will not be sent. */
   readonly onUnsent: (reason: string, bytes: number) => void;
+  /** Makes the member a repeater: returns whether to resend a frame from the shared channel there. */
+  readonly repeats?: ((frame: Uint8Array) => boolean) | undefined;
+  /** Enables `OpenedRadio.watch` if there are several links. */
+  readonly redundancy?: RedundancyListener;
+}
+
+export interface RedundancyListener {
+  /** The header of a peer's authentic frame that is sent on all links. Null for anything else. */
+  authenticate(frame: Uint8Array): FrameHeader | null;
+  /** One link has connected or disconnected. */
+  onConnection(name: string, up: boolean, isSharedChannel: boolean): void;
+  /** A link was lost or has recovered, which changes `watch.alarm`. */
+  onChange(link: LinkStatus): void;
 }
 
 export interface OpenedRadio {
   readonly radio: Radio;
-  /** Null unless the transport is a shared channel. */
+  /** Null unless a link is a shared channel. */
   readonly serial: SharedChannel | null;
+  /** Absent for a single link. */
+  readonly watch?: LinkWatch;
 }
 
 export interface SharedChannel {
-  /** The same radio, which also carries telemetry reports. */
+  /** The link's radio, which also carries telemetry reports. */
   readonly radio: SerialRadio;
   readonly profile: SharedProfile;
 }

@@ -24,6 +24,8 @@ export interface ServiceHealth {
   readonly body: 'ok' | 'lost';
   /** How often the board or program failed while the member ran, which polling can miss. */
   readonly losses?: number;
+  /** The names of the lost links, separated by commas, if the member has several links. */
+  readonly lostLinks?: string;
 }
 
 export interface HealthFile {
@@ -68,7 +70,7 @@ function remove(path: string): void {
 }
 
 function healthText(health: ServiceHealth): string {
-  const { pid, release, role, id, since, radio, store, body, losses } = health;
+  const { pid, release, role, id, since, radio, store, body, losses, lostLinks } = health;
   return Object.entries({
     pid,
     release,
@@ -79,6 +81,7 @@ function healthText(health: ServiceHealth): string {
     store,
     body,
     ...(losses && { losses }),
+    ...(lostLinks && { lostLinks }),
   })
     .map(([key, value]) => `${key}=${value}\n`)
     .join('');

@@ -75,9 +75,14 @@ export class MemberService {
     this.note({ store: 'trouble' });
   }
 
-  /** The radio's link came up or went down. */
+  /** The radio's first link came up, or its last link went down. */
   setLink(up: boolean): void {
     this.note({ radio: up ? 'up' : 'down' });
+  }
+
+  /** Records which of several links are lost. */
+  setLostLinks(names: readonly string[]): void {
+    this.note({ lostLinks: names.join(',') });
   }
 
   /** Another member was heard. */

@@ -10,40 +10,71 @@
 const RETENTION_MS = 30_000;
 /** Bounds the memory under a flood. A forgotten frame only reaches the replay guard twice. */
 const MAX_FRAMES = 4096;
+/** A link that missed many identical retries suppresses at most this many when it takes over. */
+const MAX_OWED = 3;
 
-/** The number of copies that each link has delivered, by the frame's bytes. */
+/** By the frame's bytes: how many copies each link still owes, because others delivered them. */
 type Generation = Map<string, number[]>;
 
-export class DuplicateFilter {
-  private readonly links: number;
-  /** Two generations expire entries without a timestamp for each. */
-  private current: Generation = new Map();
-  private previous: Generation = new Map();
-  private startedAtMs = Number.NEGATIVE_INFINITY;
+/** Recent frames. Two generations expire entries without a timestamp for each. */
+class Recent {
+  current: Generation = new Map();
+  previous: Generation = new Map();
+  startedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(links: number) {
-    this.links = links;
-  }
-
-  /** Records a frame that arrived on `link`. Returns false if another link has delivered it. */
-  isFirstCopy(link: number, frame: Uint8Array, nowMs: number): boolean {
-    this.expire(nowMs);
-    const key: string = Reflect.apply(String.fromCharCode, null, frame);
-    let copies = this.current.get(key);
-    if (copies === undefined) {
-      copies = this.previous.get(key) ?? new Array<number>(this.links).fill(0);
-      this.current.set(key, copies);
-    }
-    const delivered = Math.max(...copies);
-    copies[link]! += 1;
-    return copies[link]! > delivered;
-  }
-
-  private expire(nowMs: number): void {
+  expire(nowMs: number): void {
     const ageMs = nowMs - this.startedAtMs;
     if (ageMs < RETENTION_MS && this.current.size < MAX_FRAMES) return;
     this.previous = ageMs < 2 * RETENTION_MS ? this.current : new Map();
     this.current = new Map();
     this.startedAtMs = nowMs;
+  }
+}
+
+export class DuplicateFilter {
+  /** By the link that delivered the frame, so that a flood displaces only its own link's frames. */
+  private readonly recent: Recent[];
+  /** By link: the frames from the time of its last disconnection. */
+  private readonly stranded: Generation[][];
+
+  constructor(links: number) {
+    this.recent = Array.from({ length: links }, () => new Recent());
+    this.stranded = Array.from({ length: links }, () => []);
+  }
+
+  /** Records a frame that arrived on `link`. Returns false if another link has delivered it. */
+  isFirstCopy(link: number, frame: Uint8Array, nowMs: number): boolean {
+    for (const recent of this.recent) recent.expire(nowMs);
+    const key: string = Reflect.apply(String.fromCharCode, null, frame);
+    const owed = this.find(link, key) ?? new Array<number>(this.recent.length).fill(0);
+    if (owed[link]! > 0) {
+      owed[link]! -= 1;
+      return false;
+    }
+    for (let other = 0; other < owed.length; other += 1)
+      if (other !== link) owed[other] = Math.min(MAX_OWED, owed[other]! + 1);
+    this.recent[link]!.current.set(key, owed);
+    return true;
+  }
+
+  /**
+   * A frozen broker delivers its backlog when it resumes, which may be hours later. The frames from
+   * just before and after the disconnection are therefore kept until the link's next one.
+   */
+  noteDisconnect(link: number, nowMs: number): void {
+    this.stranded[link] = this.recent.flatMap((recent) => {
+      recent.expire(nowMs);
+      // Other members notice the outage a few seconds later, and send until then.
+      recent.startedAtMs = nowMs;
+      return [recent.current, recent.previous];
+    });
+  }
+
+  private find(link: number, key: string): number[] | undefined {
+    for (const { current, previous } of this.recent) {
+      const owed = current.get(key) ?? previous.get(key);
+      if (owed !== undefined) return owed;
+    }
+    return this.stranded[link]!.find((generation) => generation.has(key))?.get(key);
   }
 }

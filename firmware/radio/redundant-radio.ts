@@ -1,0 +1,154 @@
+/**
+ * Several links as one radio. Every frame is sent on all links, and its first copy is delivered.
+ * There is no active link and no failover, so two members communicate while they share any link.
+ */
+
+import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
+import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
+import type { Radio } from '../../src/runtime/ports.ts';
+import type { LinkConfig } from '../config/swarm-config.ts';
+import { LinkWatch } from './link-watch.ts';
+import type { OpenedRadio, OpenRadioOptions, RadioOpener, SharedChannel } from './transport.ts';
+import { transportOf } from './transports.ts';
+
+/** A stuck serial driver must not keep the process from stopping. */
+const CLOSE_TIMEOUT_MS = 2000;
+
+interface Link {
+  readonly name: string;
+  readonly opened: OpenedRadio;
+}
+
+/** `openers` has one entry for each of `options.config.links`. */
+export function openRedundantRadio(
+  openers: readonly RadioOpener[],
+  options: OpenRadioOptions,
+): OpenedRadio {
+  const radio = new RedundantRadio(openers, options);
+  return { radio, serial: radio.serial, ...(radio.watch && { watch: radio.watch }) };
+}
+
+class RedundantRadio implements Radio {
+  readonly serial: SharedChannel | null;
+  readonly watch: LinkWatch | null;
+  private readonly options: OpenRadioOptions;
+  private readonly links: readonly Link[];
+  /** By link: whether it is connected. Undefined until its first attempt has ended. */
+  private readonly connected: (boolean | undefined)[];
+  /** Has one more entry than `links`, for sent frames, so that their echoes are duplicates too. */
+  private readonly filter: DuplicateFilter;
+  private readonly schedule: ChannelSchedule | null;
+  private closing: Promise<void> | null = null;
+
+  constructor(openers: readonly RadioOpener[], options: OpenRadioOptions) {
+    const { config, timeline, redundancy } = options;
+    const labels = config.links.map(labelOf);
+    this.options = options;
+    this.connected = openers.map(() => undefined);
+    this.filter = new DuplicateFilter(openers.length + 1);
+    this.watch = redundancy
+      ? new LinkWatch({
+          ...{ links: labels, timing: config.timing, timeline },
+          onChange: (link) => redundancy.onChange(link),
+        })
+      : null;
+    this.links = openers.map((open, index) => {
+      const { name } = labels[index]!;
+      const opened = open({
+        ...options,
+        onNotice: (text) => options.onNotice(`${name}: ${text}`),
+        listener: {
+          onFrame: (frame) => this.onFrame(index, frame),
+          onDrop: (reason, bytes) => options.listener.onDrop(reason, bytes),
+          onLink: (up, reason) => this.onLink(index, up, reason),
+        },
+      });
+      return { name, opened };
+    });
+    this.serial = this.links.find(({ opened }) => opened.serial)?.opened.serial ?? null;
+    this.schedule =
+      this.serial && new ChannelSchedule(this.serial.profile, config.relays.length > 0);
+  }
+
+  /** A longer frame still travels on the links that can carry it. */
+  get mtuBytes(): number {
+    return Math.min(...this.links.map(({ opened }) => opened.radio.mtuBytes));
+  }
+
+  send(frame: Uint8Array): void {
+    if (this.closing) return;
+    const { links, filter, options } = this;
+    if (links.some(({ opened }) => frame.length <= opened.radio.mtuBytes))
+      filter.isFirstCopy(links.length, frame, options.timeline.nowMs);
+    for (const [index, { opened }] of links.entries()) {
+      if (opened.serial === null) opened.radio.send(frame);
+      else if (this.connected[index]) this.sendInTurn(opened.radio, frame);
+    }
+  }
+
+  close(): Promise<void> {
+    const { timeline } = this.options;
+    this.watch?.stop();
+    this.closing ??= new Promise((resolve) => {
+      timeline.at(timeline.nowMs + CLOSE_TIMEOUT_MS, resolve);
+      void Promise.allSettled(this.links.map(({ opened }) => opened.radio.close())).then(() =>
+        resolve(),
+      );
+    });
+    return this.closing;
+  }
+
+  private sendInTurn(radio: Radio, frame: Uint8Array): void {
+    const { timeline, onUnsent } = this.options;
+    const { nowMs } = timeline;
+    const atMs = this.schedule!.reserve(frame.length, nowMs);
+    if (atMs === null) onUnsent('stale', frame.length);
+    else if (atMs === nowMs) radio.send(frame);
+    else {
+      const copy = Uint8Array.from(frame);
+      timeline.at(atMs, () => radio.send(copy));
+    }
+  }
+
+  private onFrame(index: number, frame: Uint8Array): void {
+    const { timeline, listener, redundancy } = this.options;
+    const { nowMs } = timeline;
+    const isFirst = this.filter.isFirstCopy(index, frame, nowMs);
+    // Noise, forgeries and replays must neither keep a link alive nor reserve air time.
+    const header = redundancy?.authenticate(frame);
+    const isFresh = header && this.watch!.delivered(index, header);
+    if (!isFirst) return;
+    if (isFresh && this.links[index]!.opened.serial === null)
+      this.schedule?.reserve(frame.length, nowMs);
+    listener.onFrame(frame);
+  }
+
+  /** The radio is up while any link is connected, and down once all links have failed. */
+  private onLink(index: number, up: boolean, reason: string): void {
+    const { listener, timeline, onNotice, redundancy } = this.options;
+    const { connected } = this;
+    const { name, opened } = this.links[index]!;
+    const wasAnyUp = connected.includes(true);
+    if (!up && connected[index]) this.filter.noteDisconnect(index, timeline.nowMs);
+    connected[index] = up;
+    this.watch?.setConnection(index, up ? null : reason);
+    if (up) {
+      if (!wasAnyUp) listener.onLink(true, reason);
+    } else if (connected.every((each) => each === false))
+      listener.onLink(false, `${name}: ${reason}`);
+    else {
+      onNotice(`${name}: ${reason}`);
+      if (wasAnyUp && !connected.includes(true)) listener.onLink(false, 'no link is connected');
+    }
+    redundancy?.onConnection(name, up, opened.serial !== null);
+  }
+}
+
+/** A link is named after its transport, or after its broker if there may be several. */
+function labelOf(link: LinkConfig): { readonly name: string; readonly transport: string } {
+  const transport = transportOf(link);
+  return {
+    name: transport.isRepeatable ? transport.describe(link) : transport.name,
+    transport: transport.name,
+  };
+}

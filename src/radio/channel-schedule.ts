@@ -1,0 +1,39 @@
+/**
+ * Assigns air time on a shared channel whose members are also connected by a fast network.
+ *
+ * The protocol assumes that a frame has left the air when it is received. The network copy arrives
+ * much earlier, so an immediate reply would collide with the request, and a member that has only the
+ * radio would hear neither. Each member therefore reserves the channel for every frame that it sends
+ * or receives over the network. All see nearly the same order, so their frames follow one another.
+ */
+
+import { endToEndMs, type SharedProfile } from './profile.ts';
+
+/** The longest backlog, in typical frames. It holds the burst of one hand-over. */
+const BACKLOG_FRAMES = 8;
+const TYPICAL_BYTES = 40;
+/** Frame times for the original, its repetition and the jitter of the hold-off. */
+const REPEATED_FRAMES = 3;
+
+export class ChannelSchedule {
+  private readonly profile: SharedProfile;
+  private readonly isRelayed: boolean;
+  private freeAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(profile: SharedProfile, isRelayed: boolean) {
+    this.profile = profile;
+    this.isRelayed = isRelayed;
+  }
+
+  /** Returns when a frame may go on the air, or null if it would be stale by then. */
+  reserve(bytes: number, nowMs: number): number | null {
+    const startMs = Math.max(nowMs, this.freeAtMs);
+    if (startMs - nowMs > BACKLOG_FRAMES * this.durationMs(TYPICAL_BYTES)) return null;
+    this.freeAtMs = startMs + this.durationMs(bytes);
+    return startMs;
+  }
+
+  private durationMs(bytes: number): number {
+    return (this.isRelayed ? REPEATED_FRAMES : 1) * endToEndMs(this.profile, bytes);
+  }
+}
