@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { shownUrl } from '../mqtt/broker-url.ts';
+import { linksIn } from '../radio/transports.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';
@@ -57,12 +58,17 @@ interface TelemetryFile {
   readonly pads: readonly { readonly id: string; readonly guard?: string | undefined }[];
 }
 
-/** Without a network link only the gateway reaches the broker, and it publishes for all members. */
+/**
+ * Without a network link only the gateway reaches the broker, and it publishes for all members.
+ * With both a serial and a network link, there is a gateway only if the file names one.
+ */
 export function resolveTelemetry(file: TelemetryFile): TelemetryConfig | null {
   const { telemetry, pads } = file;
   if (!telemetry) return null;
   const { mqtt, homeAssistant = false, vda5050 = null } = telemetry;
   const pad = pads.find(({ guard }) => guard !== 'robots');
-  const gateway = hasNetworkLink(file) ? null : (telemetry.gateway ?? pad!.id);
+  const hasSerialLink = linksIn(file).some(({ transport }) => transport.isSharedChannel);
+  const named = hasSerialLink ? telemetry.gateway : undefined;
+  const gateway = named ?? (hasNetworkLink(file) ? null : pad!.id);
   return { urls: [mqtt].flat(), gateway, homeAssistant, vda5050 };
 }

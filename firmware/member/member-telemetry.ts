@@ -11,6 +11,7 @@ import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import type { Log } from '../platform/log.ts';
+import type { LinkStatus } from '../radio/link-status.ts';
 import type { SharedChannel } from '../radio/transport.ts';
 import { describeCommand } from '../telemetry/command.ts';
 import type { Commands } from '../telemetry/commands.ts';
@@ -42,6 +43,8 @@ interface MemberTelemetryOptions {
   readonly counts: () => FrameCounts;
   /** Returns the current communication health. */
   readonly health: () => MemberHealth;
+  /** Returns the status of each link. Absent if there is only one. */
+  readonly links?: (() => readonly LinkStatus[]) | undefined;
   readonly onDrop: (reason: string, bytes: number) => void;
 }
 
@@ -72,13 +75,14 @@ export class MemberTelemetry {
     const { timeline } = this.options;
     timeline.at(timeline.nowMs + STATE_DELAY_MS, () => {
       this.isPlanned = false;
-      const { config, self, describe, counts } = this.options;
+      const { config, self, describe, counts, links } = this.options;
       this.own?.state({
         v: 1,
         id: memberId(config.roster, self),
         zone: config.zone,
         ...describe(),
         frames: counts(),
+        ...(links && { links: links() }),
       });
     });
   }

@@ -5,6 +5,7 @@
 import type { Server } from 'node:http';
 import type { MemberStatus } from '../../src/roles/describe.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
+import type { LinkStatus } from '../radio/link-status.ts';
 import type { MemberHealth } from './health.ts';
 
 export interface ListenAddress {
@@ -21,6 +22,8 @@ export interface MetricsOptions {
   readonly version: string;
   readonly counts: () => FrameCounts;
   readonly health: () => MemberHealth;
+  /** Returns the status of each link. Absent if there is only one. */
+  readonly links?: (() => readonly LinkStatus[]) | undefined;
   /** Returns the current state (`Role.describe`). */
   readonly describe: () => MemberStatus;
   readonly log: { info(message: string): void; error(message: string): void };
@@ -87,7 +90,7 @@ function listening(server: Server, { host, port }: ListenAddress): Promise<strin
   });
 }
 
-async function figuresOf({ counts, health, describe, ...named }: MetricsOptions) {
+async function figuresOf({ counts, health, describe, links, ...named }: MetricsOptions) {
   const { Counter, Gauge, Histogram, Registry } = await import('prom-client');
   const registry = new Registry();
   const { swarm, zone, id: member, version } = named;
@@ -171,6 +174,10 @@ async function figuresOf({ counts, health, describe, ...named }: MetricsOptions)
   byLabel(Gauge, 'roost_member_info', 'The version that it runs, as 1', 'version', () => ({
     [version]: 1,
   }));
+  if (links)
+    byLabel(Gauge, 'roost_member_link_up', 'Whether the link works, as 1 or 0', 'link', () =>
+      Object.fromEntries(links().map(({ name, up }) => [name, Number(up)])),
+    );
   single('roost_member_unsent_frames', 'Frames that wait for the radio', () => health().unsent);
   single('roost_member_battery_ratio', 'Battery, from 0 to 1', () => {
     const { battery } = describe();

@@ -6,21 +6,25 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { nodeCrypto } from '../../firmware/index.ts';
 import { loadKeyFile } from '../../firmware/member/index.ts';
+import { radioBrokerUrls } from '../../firmware/radio/index.ts';
 import { memberCount, memberId, type Roster } from '../../src/protocol/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
 import type { FrameDecoder } from '../hub/ports.ts';
+import { linksOnTelemetryBroker } from './broker-role.ts';
 
 /** The minimum time between two reloads of the key file. */
 const LOOK_AGAIN_MS = 10_000;
+/** More than a busy zone sends while a frozen node holds a copy and its clients have yet to notice. */
+const REMEMBERED_FRAMES = 2048;
 
 /** Returns the decoder, or the reason why there is none. */
 export function frameDecoder(config: SwarmConfig, wallMs: () => number): FrameDecoder | string {
-  const { links, telemetry, swarm, zone, roster } = config;
-  const radio = links[0]!;
-  if (radio.mqtt === undefined) return 'the radio is no topic of a broker';
-  if (radio.mqtt !== telemetry?.urls[0]) return 'the radio has another broker than telemetry';
+  const { links, swarm, zone, roster } = config;
+  const brokers = radioBrokerUrls(links).length;
+  if (brokers === 0) return 'the radio is no topic of a broker';
+  if (linksOnTelemetryBroker(config) === 0) return 'the radio has another broker than telemetry';
   const ring = ringOf(config);
   if (typeof ring === 'string') return ring;
   const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
@@ -32,6 +36,8 @@ export function frameDecoder(config: SwarmConfig, wallMs: () => number): FrameDe
     const newer = ringOf(config);
     if (typeof newer !== 'string') codec.adopt(newer);
   };
+  // Members publish each frame to every broker, and a cluster delivers all those copies.
+  const isRepeated = brokers > 1 ? repeatDetector() : () => false;
   return {
     topic: `roost/${swarm}/radio/${zone}`,
     zone,
@@ -39,6 +45,7 @@ export function frameDecoder(config: SwarmConfig, wallMs: () => number): FrameDe
       const frame = codec.open(bytes);
       if (frame === 'unknown-key') adoptNewKey();
       if (typeof frame === 'string') return null;
+      if (isRepeated(bytes)) return 'copy';
       const { kind } = frame.message;
       const { to, robot, pad } = frame.message as { to?: unknown; robot?: unknown; pad?: unknown };
       return {
@@ -48,6 +55,19 @@ export function frameDecoder(config: SwarmConfig, wallMs: () => number): FrameDe
         pad: typeof pad === 'number' ? (roster.pads[pad]?.id ?? null) : null,
       };
     },
+  };
+}
+
+/** Returns a function that reports whether it has recently been given the same bytes. */
+function repeatDetector(): (bytes: Uint8Array) => boolean {
+  let current = new Set<string>();
+  let previous = new Set<string>();
+  return (bytes) => {
+    const key = Buffer.from(bytes).toString('latin1');
+    if (current.has(key) || previous.has(key)) return true;
+    if (current.size >= REMEMBERED_FRAMES) [previous, current] = [current, new Set()];
+    current.add(key);
+    return false;
   };
 }
 

@@ -12,6 +12,7 @@ import { allRobots, memberCount } from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
 import { type ExpectedMember, type FoldOptions, SwarmFold } from '../view/fold.ts';
+import { brokerOutageEffect, outlastsTelemetry } from './broker-role.ts';
 
 /** Members publish their state every 30 s. This allows three missing states and a margin. */
 const SILENT_AFTER_MS = 105_000;
@@ -50,6 +51,8 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
         return { kind: 'pads', id, zone, guard, corridor, at };
       }),
     ]),
+    brokerOutageEffect: brokerOutageEffect(zones),
+    outlastTelemetry: new Set(zones.filter(outlastsTelemetry).map(({ zone }) => zone)),
     criticalBelow: maxOf(({ charging }) => charging.criticalBelow),
     silentAfterMs: maxOf(silentAfterMs),
     // A token that is in transit for longer than any recovery takes is not being recovered (L3).

@@ -221,6 +221,7 @@ export class Hub {
   private frame(payload: Uint8Array, radio: FrameDecoder): void {
     const { fold, history, watcher } = this.options;
     const heard = radio.decode(payload);
+    if (heard === 'copy') return;
     if (heard === null) {
       this.count('strange-frame');
       return;

@@ -55,11 +55,14 @@ export interface FoldPort {
 export interface FrameDecoder {
   readonly topic: string;
   readonly zone: string;
-  /** Null unless the bytes are an authentic frame of the zone. */
-  decode(bytes: Uint8Array): {
-    readonly from: string;
-    readonly kind: string;
-    readonly to: string | null;
-    readonly pad: string | null;
-  } | null;
+  /** Null unless the bytes are an authentic frame of the zone. `copy` if another link delivered it. */
+  decode(bytes: Uint8Array):
+    | {
+        readonly from: string;
+        readonly kind: string;
+        readonly to: string | null;
+        readonly pad: string | null;
+      }
+    | 'copy'
+    | null;
 }

@@ -1,11 +1,20 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
-import type { FrameCounts, MemberHealth, MemberState, PadReport } from '../view/telemetry.ts';
+import type {
+  FrameCounts,
+  LinkReport,
+  MemberHealth,
+  MemberState,
+  PadReport,
+} from '../view/telemetry.ts';
 import * as read from './fields.ts';
 
 /** More than the number of frame kinds or drop reasons. */
 const MAX_KINDS = 64;
+
+/** More than a swarm file may list. */
+const MAX_LINKS = 16;
 
 const counts = read.table(read.word, read.count, MAX_KINDS);
 const byPad = read.table(read.id, read.number, MAX_PADS);
@@ -26,6 +35,11 @@ const pad = read.fields<PadReport>(
 const waiting = read.fields<WaitReport>(
   { pad: read.id, reason: read.word, position: read.count, secondsLeft: read.orNull(read.count) },
   ['pad', 'reason', 'position'],
+);
+
+const link = read.fields<LinkReport>(
+  { name: read.text, transport: read.word, up: read.flag, reason: read.orNull(read.text) },
+  ['name', 'transport', 'up', 'reason'],
 );
 
 /** Returns undefined for an invalid state. */
@@ -55,6 +69,7 @@ export const readState = read.fields<MemberState>({
     robots: read.table(read.id, read.number, MAX_ROBOTS),
   }),
   pads: read.list(pad, MAX_PADS),
+  links: read.list(link, MAX_LINKS),
   frames: read.fields<FrameCounts>({ sent: counts, heard: counts, dropped: counts }),
   health: read.fields<MemberHealth>({
     retries: read.count,

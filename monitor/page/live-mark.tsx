@@ -29,6 +29,8 @@ function Clock({ store }: { readonly store: Store }) {
 export function LiveBanner({ store }: { readonly store: Store }) {
   const live = store.live.value;
   const back = useBackAgain(live);
+  const view = store.view.peek();
+  const effect = view?.broker.effect;
   const down = !live.up && live.why !== CONNECTING;
   return (
     <div role="status" class="live-banner" data-up={down ? 'no' : 'yes'}>
@@ -36,7 +38,8 @@ export function LiveBanner({ store }: { readonly store: Store }) {
         <>
           <p>
             <strong>Not live since {clock(live.sinceMs)}:</strong> {live.why}.
-            {store.view.peek() !== null && ' What you see is from then; the robots go on.'}
+            {view !== null &&
+              ` What you see is from then${effect ? `. ${effect}` : '; the robots go on.'}`}
           </p>
           <Ago store={store} sinceMs={live.sinceMs} />
         </>

@@ -48,7 +48,9 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
     (pad) => padLine(pad, view.atMs, width, paint),
     (rest) => paint('faint', truncate(`  and ${rest} more pads`, width)),
   );
-  const notes = note === null ? [] : [paint('plain', truncate(` ${note}`, width))];
+  const notes = [view.broker.effect, note].flatMap((text) =>
+    text ? [paint('plain', truncate(` ${text}`, width))] : [],
+  );
   const above = [titleLine(view, look, width, paint), ...notes, ...alarms, ...pads];
   const page = Math.max(1, height - above.length - 2);
   const scroll = Math.max(0, Math.min(look.scroll, robots.length - page));

@@ -50,6 +50,10 @@ export interface FoldOptions {
   readonly driftBoundPpm: number;
   /** How long a zone may be without a leader, to allow for an election. Defaults to 10 s. */
   readonly leaderGraceMs?: number;
+  /** What an outage of the broker means for charging, as a sentence. */
+  readonly brokerOutageEffect?: string;
+  /** The zones whose members can keep charging without their telemetry connection. */
+  readonly outlastTelemetry?: ReadonlySet<string>;
 }
 
 type Changes = Omit<Delta, 'type' | 'seq'>;
@@ -169,7 +173,8 @@ export class SwarmFold {
     if (this.broker.up === up && this.broker.reason === reason) return;
     const sinceMs = this.broker.up === up ? this.broker.sinceMs : this.nowMs;
     if (this.broker.up && !up) this.brokerLostAtMs = this.nowMs;
-    this.broker = { up, sinceMs, reason };
+    const effect = up ? undefined : this.options.brokerOutageEffect;
+    this.broker = { up, sinceMs, reason, ...(effect && { effect }) };
     this.changed.add('broker');
     this.evaluate();
   }

@@ -72,6 +72,17 @@ export interface MemberState {
   readonly pads?: readonly PadReport[];
   readonly frames?: FrameCounts;
   readonly health?: MemberHealth;
+  /** Present if the member has several links. */
+  readonly links?: readonly LinkReport[];
+}
+
+export interface LinkReport {
+  /** `udp`, `serial`, or a broker's URL. */
+  readonly name: string;
+  readonly transport: string;
+  readonly up: boolean;
+  /** Why the link is down. */
+  readonly reason: string | null;
 }
 
 /** A position in metres. */

@@ -6,7 +6,7 @@
  * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
-import type { Position } from './telemetry.ts';
+import type { LinkReport, Position } from './telemetry.ts';
 
 export interface SwarmView {
   readonly schemaVersion: 1;
@@ -29,6 +29,8 @@ export interface BrokerView {
   readonly sinceMs: number;
   /** Why the connection is down. */
   readonly reason: string | null;
+  /** What an outage of the broker means for charging. Present after the connection has failed. */
+  readonly effect?: string;
 }
 
 export interface ZoneView {
@@ -66,6 +68,8 @@ export interface MemberView {
   /** The id of the gateway that forwards the member's telemetry. */
   readonly via: string | null;
   readonly health: HealthView;
+  /** Present if the member has several links. */
+  readonly links?: readonly LinkReport[];
   readonly clock: ClockView | null;
 }
 

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatDuration, waitText } from '../../view/format.ts';
+import type { LinkReport } from '../../view/telemetry.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { lookup } from '../lookup.ts';
@@ -68,6 +69,7 @@ export function MemberPanel({ id, store, access }: Props) {
           <Queue pad={pad} store={store} shown={Number.POSITIVE_INFINITY} />
         </>
       )}
+      {member?.links && <Links links={member.links} />}
       {member !== null && <Commands member={member} store={store} access={access} />}
       {member !== null && (
         <details class="panel-more">
@@ -138,6 +140,23 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       )}
       <Fact name="Last heard">
         <Heard store={store} sinceMs={heardAtMs} />
+      </Fact>
+    </Facts>
+  );
+}
+
+function Links({ links }: { readonly links: readonly LinkReport[] }) {
+  return (
+    <Facts>
+      <Fact name="Links">
+        <ul class="panel-links">
+          {links.map(({ name, up, reason }) => (
+            <li key={name} data-up={up ? 'yes' : 'no'}>
+              <strong>{up ? 'Up' : 'Down'}</strong> {name}
+              {reason !== null && <p class="muted">{reason}</p>}
+            </li>
+          ))}
+        </ul>
       </Fact>
     </Facts>
   );

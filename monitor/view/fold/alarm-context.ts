@@ -15,6 +15,8 @@ export interface AlarmContext {
   readonly tokenBoundMs: number;
   readonly driftBoundPpm: number;
   readonly leaderGraceMs: number;
+  /** The zones whose members can keep charging without their telemetry connection. */
+  readonly outlastTelemetry?: ReadonlySet<string>;
   readonly nowMs: number;
 }
 

@@ -22,7 +22,9 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   return found;
 }
 
-function brokerDown({ reason, sinceMs }: BrokerView): Condition {
+function brokerDown({ reason, sinceMs, effect }: BrokerView): Condition {
+  const fix =
+    'Start the broker, or look at the network between it and this monitor. What you see is old until then.';
   return {
     ...NO_SUBJECT,
     id: 'broker-down',
@@ -32,7 +34,7 @@ function brokerDown({ reason, sinceMs }: BrokerView): Condition {
       reason === null
         ? 'Nothing is heard of the swarm: the broker is not connected'
         : `Nothing is heard of the swarm: ${reason}`,
-    mend: 'Start the broker, or look at the network between it and this monitor. What you see is old until then.',
+    mend: effect === undefined ? fix : `${effect} ${fix}`,
     graceMs: 1000,
     holdMs: 0,
     sinceMs,

@@ -3,7 +3,7 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { FrameCounts, MemberKind, PadReport, Position } from '../telemetry.ts';
+import type { FrameCounts, LinkReport, MemberKind, PadReport, Position } from '../telemetry.ts';
 import type { HealthView, OccupantView, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
@@ -42,6 +42,8 @@ export interface MemberFacts {
   stopped: string | null;
   via: string | null;
   health: HealthView;
+  /** Null unless the member reports several links. */
+  links: readonly LinkReport[] | null;
   frames: FrameCounts | null;
   /** Recent counts of received frames: those with a mismatched key, and those accepted. */
   readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[];
@@ -187,6 +189,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     stopped: null,
     via: null,
     health: NO_HEALTH,
+    links: null,
     frames: null,
     hearing: [],
     clock: new ClockEstimator(),

@@ -75,10 +75,14 @@ function silence(member: RobotFacts | PadFacts, context: AlarmContext): Conditio
     if (isAllSilent(member, context)) return null;
     const stopped = member.stopped === null ? null : `${id} was switched off (${member.stopped})`;
     const mend = `Look at its power and its network, and start it again.`;
+    const mayStillServe = context.outlastTelemetry?.has(member.zone ?? '');
+    const effect = mayStillServe
+      ? 'it is off, or serves robots over another link'
+      : 'nobody can charge there';
     return isPad
       ? {
           ...away,
-          text: stopped ?? `Pad ${id} is silent: nobody can charge there`,
+          text: stopped ?? `Pad ${id} is silent: ${effect}`,
           mend: `${mend} Robots go to other pads meanwhile. If it stays off for good: press "Write off" at ${id}.`,
         }
       : {
@@ -132,11 +136,16 @@ export function mayComeBack(
   return onlineSinceMs === null || onlineSinceMs >= brokerLostAtMs - BROKER_ENDS_MS;
 }
 
+export function isRedundancyAlarm(alarm: string | null): alarm is string {
+  return alarm?.startsWith('redundancy ') ?? false;
+}
+
 function ownAlarm(member: MemberFacts, { nowMs }: AlarmContext): Condition | null {
   const { id, fault, alarm, cried, online } = member;
   if (online === false) return null;
   const recent = cried !== null && nowMs - cried.atMs < EVENT_ALARM_SHOWN_MS ? cried.reason : null;
-  const reason = fault ?? alarm ?? recent;
+  // One alarm covers all members that have lost the same link (zone-conditions.ts).
+  const reason = fault ?? (isRedundancyAlarm(alarm) ? null : alarm) ?? recent;
   if (reason === null) return null;
   return {
     ...aboutOf(member),

@@ -98,8 +98,8 @@ function takeCommon(
   atMs: number | null,
 ) {
   const { boot = null, standing = null, fault = null, alarm = null, via = null } = state;
-  const { leader = null, epoch = null, at = member.at, health } = state;
-  Object.assign(member, { boot, standing, fault, alarm, via, at });
+  const { leader = null, epoch = null, at = member.at, health, links = null } = state;
+  Object.assign(member, { boot, standing, fault, alarm, via, at, links });
   if (fault === member.cried?.reason || alarm === member.cried?.reason) member.cried = null;
   member.health = {
     ...member.health,

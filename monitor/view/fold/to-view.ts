@@ -10,7 +10,7 @@ import {
 
 function toMemberView(member: MemberFacts): MemberView {
   const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
-  const { at, leader, epoch, fault, alarm, via, health, clock } = member;
+  const { at, leader, epoch, fault, alarm, via, health, links, clock } = member;
   return {
     id,
     zone,
@@ -28,6 +28,7 @@ function toMemberView(member: MemberFacts): MemberView {
     alarm,
     via,
     health,
+    ...(links && { links }),
     clock: clock.view,
   };
 }

@@ -1,11 +1,13 @@
 /** Alarm conditions of a whole zone: no leader, two leaders, total silence and mismatched keys. */
+import { compareIds } from '../order.ts';
 import type { Condition } from './alarm-board.ts';
 import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import { isAcknowledged, isLive, type MemberFacts, nameOf, type ZoneFacts } from './facts.ts';
-import { mayComeBack, silentTogether } from './member-conditions.ts';
+import { isRedundancyAlarm, mayComeBack, silentTogether } from './member-conditions.ts';
 
 /** How long a replaced leader may take to learn of its successor. */
 const OUSTED_GRACE_MS = 2000;
+const MAX_NAMED = 4;
 const HEARING_MS = 60_000;
 const ALL_SILENT_GRACE_MS = 1000;
 /** Noise and damaged frames cause a few key mismatches, too. */
@@ -74,7 +76,34 @@ export function zoneConditions(zone: ZoneFacts, context: AlarmContext): Conditio
   }
   const misfits = keyMismatch(members, context.nowMs);
   if (misfits) found.push({ ...about, id: `key-mismatch:${zone.id}`, ...misfits });
-  return found;
+  return [...found, ...lostRedundancy(zone)];
+}
+
+/** A link usually fails for many members at once, so members with the same alarm share one. */
+function lostRedundancy({ id: zone, members }: ZoneFacts): Condition[] {
+  const affected = [...members].filter(
+    ({ alarm, online }) => online !== false && isRedundancyAlarm(alarm),
+  );
+  return [...Map.groupBy(affected, ({ alarm }) => alarm!)].map(([alarm, group]) => {
+    const ids = group.map(({ id }) => id).sort(compareIds);
+    const more = ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '';
+    const isCutOff = alarm.endsWith('all links are down');
+    const effect = isCutOff
+      ? 'A member without a link takes no part in charging.'
+      : 'Charging continues over the other links.';
+    return {
+      ...NO_SUBJECT,
+      zone,
+      member: ids.length === 1 ? ids[0]! : null,
+      id: `member-alarm:${zone}:${alarm}`,
+      kind: 'member-alarm',
+      severity: isCutOff ? 'critical' : 'warning',
+      text: `${ids.slice(0, MAX_NAMED).join(', ')}${more}: ${alarm}`,
+      mend: `${effect} Run roost doctor on an affected member to test each link (docs/run/redundancy.md).`,
+      graceMs: 0,
+      holdMs: 2000,
+    };
+  });
 }
 
 /**
