@@ -6,6 +6,7 @@
  * becomes a `Source` that remembers where its settings are written.
  */
 
+import { keepOwnUdpAddresses } from '../radio/udp-file-rules.ts';
 import { ConfigError, configError } from './config-error.ts';
 import { type Finding, locate, withCause } from './finding.ts';
 import { expandIds } from './id-range.ts';
@@ -63,6 +64,7 @@ export function readZones(
     throw configError(where, what, suggestion(given, names));
   }
   const all = names.map((name) => zoneSource(source, name));
+  keepOwnUdpAddresses(all.map(({ value }) => value));
   refuseDuplicateIds(all);
   refuseIdenticalInSeveralZones(all);
   if (given !== undefined && !isWhole)

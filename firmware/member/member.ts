@@ -115,6 +115,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private readonly driver: Driver;
   private readonly health: Health;
   private readonly codec: FrameCodec;
+  private readonly link: Link;
   private readonly versions: WireVersions;
   private readonly timeline: ReturnType<typeof realTimeline>;
   private readonly air: OpenedRadio;
@@ -178,6 +179,11 @@ class MemberProcess implements RunningMember, ResourceListener {
       onNotice: (text) => log.warn(`radio: ${text}`),
       onUnsent: (reason, bytes) => this.driver.drop(`unsent-${reason}`, bytes),
       repeats: repeater ? (frame) => repeater.repeats(frame) : undefined,
+      frames: {
+        open: (bytes) => this.codec.open(bytes),
+        newest: (peer) => this.link.newest(peer),
+        seal: (frame) => this.driver.sealServiceFrame(frame),
+      },
       redundancy: {
         authenticate: (frame) => this.peerHeaderOf(frame),
         onConnection: (name, up, isShared) => this.onLinkConnection(name, up, isShared),
@@ -205,13 +211,14 @@ class MemberProcess implements RunningMember, ResourceListener {
       ...{ self, roster },
       onRoundTrip: (ms) => this.metrics?.roundTrip(ms),
     });
+    this.link = new Link(this.codec, self, this.keys.watch);
     this.driver = new Driver(
       this.role,
       {
         ...{ clock, radio: this.air.radio, body: resources.body },
         timer: service.watchTimer(makeTimer(() => this.feed({ type: 'tick' }))),
         store: stateStore(service.watchStore(resources.store), nodeCrypto),
-        link: new Link(this.codec, self, this.keys.watch),
+        link: this.link,
       },
       {
         onEvent: (event) => this.onEvent(event),

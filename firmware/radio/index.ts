@@ -13,3 +13,14 @@ export {
   radioDevice,
   transportOf,
 } from './transports.ts';
+export {
+  formatUdpAddress,
+  isLoopbackHost,
+  literalIp,
+  parseUdpAddress,
+  type UdpAddress,
+  udpAddressOf,
+} from './udp-address.ts';
+export { type LookUpHosts, lookUpHosts } from './udp-lookup.ts';
+export { loopbackToListenOn } from './udp-resolver.ts';
+export { openUdpSockets } from './udp-sockets.ts';

@@ -29,7 +29,7 @@ const RELAPSE_WITHIN_MS = 600_000;
 const TICK_MS = 1000;
 
 const CONNECTING = 'it has not connected yet';
-const SILENT = 'it delivers none of the frames that arrive on other links';
+const SILENT = 'it misses the frames that arrive on other links';
 
 class WatchedLink {
   /** Why there is no connection, or null. */

@@ -60,7 +60,7 @@ class RedundantRadio implements Radio {
         listener: {
           onFrame: (frame) => this.onFrame(index, frame),
           onDrop: (reason, bytes) => options.listener.onDrop(reason, bytes),
-          onLink: (up, reason) => this.onLink(index, up, reason),
+          onLink: (up, reason, isSilence = false) => this.onLink(index, up, reason, isSilence),
         },
       });
       return { name, opened };
@@ -124,14 +124,15 @@ class RedundantRadio implements Radio {
   }
 
   /** The radio is up while any link is connected, and down once all links have failed. */
-  private onLink(index: number, up: boolean, reason: string): void {
+  private onLink(index: number, up: boolean, reason: string, isSilence: boolean): void {
     const { listener, timeline, onNotice, redundancy } = this.options;
     const { connected } = this;
     const { name, opened } = this.links[index]!;
     const wasAnyUp = connected.includes(true);
     if (!up && connected[index]) this.filter.noteDisconnect(index, timeline.nowMs);
     connected[index] = up;
-    this.watch?.setConnection(index, up ? null : reason);
+    // Silence is no evidence against a link. The watch compares it with the other links instead.
+    if (!isSilence) this.watch?.setConnection(index, up ? null : reason);
     if (up) {
       if (!wasAnyUp) listener.onLink(true, reason);
     } else if (connected.every((each) => each === false))

@@ -21,6 +21,7 @@ import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { LinkStatus } from './link-status.ts';
 import type { LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
+import type { MemberFrames } from './udp-platform.ts';
 
 /** `Config` is a resolved link of the transport, as declared in `LinkConfigs`. */
 export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
@@ -95,7 +96,9 @@ export interface OpenRadioOptions {
   readonly listener: RadioListener;
   readonly timeline: Timeline;
   /** Defaults to the system's. */
-  readonly platform?: Pick<Platform, 'random' | 'openLink' | 'openPort'>;
+  readonly platform?: Pick<Platform, 'random' | 'openLink' | 'openPort' | 'udp'>;
+  /** Lets a link verify where its peers are. Tools have none. */
+  readonly frames?: MemberFrames;
   /** Receives messages for the operator. */
   readonly onNotice: (text: string) => void;
   /** Called for each frame that will not be sent. */

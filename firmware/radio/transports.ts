@@ -5,9 +5,10 @@ import type { LinkConfig } from '../config/swarm-config.ts';
 import { mqttTransport } from './mqtt-transport.ts';
 import { serialTransport } from './serial-transport.ts';
 import type { RadioDevice, Transport } from './transport.ts';
+import { udpTransport } from './udp-transport.ts';
 
 /** In the order of the JSON Schema and of error messages. */
-export const TRANSPORTS: readonly Transport[] = [mqttTransport, serialTransport];
+export const TRANSPORTS: readonly Transport[] = [mqttTransport, serialTransport, udpTransport];
 
 export function transportOf(radio: LinkConfig): Transport {
   return TRANSPORTS.find(({ name }) => radio[name] !== undefined)!;

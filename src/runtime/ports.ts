@@ -25,8 +25,11 @@ export interface RadioListener {
   onFrame(frame: Uint8Array): void;
   /** Data arrived that cannot be a frame of this zone. It is counted but not parsed. */
   onDrop(reason: string, bytes: number): void;
-  /** The link came up or went down. `reason` is a message for the operator. */
-  onLink(up: boolean, reason: string): void;
+  /**
+   * The link came up or went down. `reason` is a message for the operator. `isSilence` means that
+   * the link is down only because no peer is heard, which also happens when all peers are off.
+   */
+  onLink(up: boolean, reason: string, isSilence?: boolean): void;
 }
 
 /** Monotonic, fractional milliseconds. Must keep counting while the machine is suspended (S1). */

@@ -39,6 +39,12 @@ export class ReplayGuard {
     this.begin(row, boot, sequence, ALL_HEARD);
   }
 
+  /** The peer's newest accepted frame, or null if the peer is unverified. */
+  newest(peer: MemberIndex): { boot: number; sequence: number } | null {
+    const boot = this.rows[FIELDS * peer + BOOT];
+    return boot === undefined ? null : { boot, sequence: this.rows[FIELDS * peer + HIGHEST]! };
+  }
+
   /** Classifies a frame, and records it if it is fresh. */
   check(peer: MemberIndex, boot: number, sequence: number): Verdict {
     const { rows } = this;

@@ -100,6 +100,11 @@ export class Link {
     this.guard.prove(peer, boot, sequence);
   }
 
+  /** The peer's newest accepted frame, or null if the peer is unverified. */
+  newest(peer: MemberIndex): { boot: number; sequence: number } | null {
+    return this.guard.newest(peer);
+  }
+
   receive(bytes: Uint8Array): Received {
     const frame = this.codec.open(bytes);
     if (typeof frame === 'string') {

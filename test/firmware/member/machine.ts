@@ -2,6 +2,7 @@
 
 import type { Platform } from '../../../firmware/member/platform.ts';
 import type { Timers } from '../../../firmware/platform/timer.ts';
+import type { UdpPlatform } from '../../../firmware/radio/udp-platform.ts';
 import type { Disk } from '../../../firmware/store/disk.ts';
 import { IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import type { Chance } from '../../../sim/world/chance.ts';
@@ -14,9 +15,14 @@ import type { SerialChannel } from './serial-channel.ts';
 export interface World {
   readonly schedule: Schedule;
   readonly broker: MemoryBroker;
+  /** The broker at `SECOND_BROKER_URL`. Every other URL leads to `broker`. */
+  readonly secondBroker: MemoryBroker;
+  readonly udp?: ((id: string) => UdpPlatform) | undefined;
   readonly channel: SerialChannel | null;
   readonly trace: TraceLine[];
 }
+
+export const SECOND_BROKER_URL = 'mqtt://second.invalid:1883';
 
 /** The wall clock at virtual time 0. */
 const START_WALL_MS = Date.UTC(2030, 0, 1);
@@ -42,7 +48,7 @@ export class Machine {
 
   /** The platform of a new process. */
   platform(): Platform {
-    const { schedule, broker, channel, trace } = this.world;
+    const { schedule, broker, secondBroker, udp, channel, trace } = this.world;
     const timers = this.timers();
     return {
       clock: { nowMs: () => schedule.nowMs, monoMs: () => schedule.nowMs },
@@ -63,7 +69,9 @@ export class Machine {
         write: (record) => void trace.push(JSON.parse(JSON.stringify(record))),
         close() {},
       }),
-      openLink: (options) => broker.openLink(this.id, options),
+      openLink: (options) =>
+        (options.url === SECOND_BROKER_URL ? secondBroker : broker).openLink(this.id, options),
+      ...(udp && { udp: udp(this.id) }),
       openPort: async (_at, listener) => channel!.openPort(this.id, listener),
     };
   }
@@ -73,6 +81,7 @@ export class Machine {
     this.exits += 1;
     this.isLocked = false;
     this.world.broker.closeSockets(this.id);
+    this.world.secondBroker.closeSockets(this.id);
     this.world.channel?.closePort(this.id);
   }
 

@@ -1,6 +1,6 @@
 /** SiK radio modules on one shared channel: the ether of `roost ether`, in virtual time and without ptys. */
 
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { type SwarmConfig, serialLink } from '../../../firmware/config/swarm-config.ts';
 import type { Port, PortListener } from '../../../firmware/radio/serial/port.ts';
 import { Ether } from '../../../sim/devices/ether/ether.ts';
 import { makeModule } from '../../../sim/devices/ether/modules/make.ts';
@@ -15,7 +15,7 @@ export class SerialChannel {
   private readonly listeners = new Map<string, PortListener>();
 
   constructor(config: SwarmConfig, members: readonly string[], timeline: Timeline, seed: number) {
-    const { driver: family, baud } = config.links[0]!.serial!;
+    const { driver: family, baud } = serialLink(config.links)!.serial;
     const profile = RADIO_PROFILES.sik;
     this.members = members;
     this.ether = new Ether({

@@ -10,12 +10,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { type SwarmConfig, serialLink } from '../../../firmware/config/swarm-config.ts';
 import {
   type MemberEnd,
   type RunningMember,
   startMember,
 } from '../../../firmware/member/member.ts';
+import type { UdpPlatform } from '../../../firmware/radio/udp-platform.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import {
@@ -40,6 +41,10 @@ export interface SwarmOptions {
   readonly guard?: 'controller' | 'robots';
   /** Uses SiK modules as the radio instead of MQTT. */
   readonly serial?: boolean;
+  /** The value of `radio`, as YAML. A serial link in it must be `SERIAL_RADIO` or differ only in its module. */
+  readonly radio?: string;
+  /** The network of a UDP link, for each new process of a member. */
+  readonly udp?: (id: string, schedule: Schedule) => UdpPlatform;
   /** Makes the pad repeat every frame. */
   readonly repeater?: boolean;
   readonly telemetry?: boolean;
@@ -52,7 +57,7 @@ export interface SwarmOptions {
 /** The fields that a line must have, or a predicate. */
 type LinePattern = Partial<TraceLine> | ((line: TraceLine) => boolean);
 
-const BROKER_URL = 'mqtt://broker.invalid';
+export const BROKER_URL = 'mqtt://broker.invalid';
 const KEY = Buffer.from(Array.from({ length: 32 }, (_, at) => 7 * at)).toString('hex');
 
 /** Runs a scenario, and then checks the whole trace for safety violations and unexpected alarms. */
@@ -71,6 +76,8 @@ export async function withSwarm(
 export class VirtualSwarm implements World {
   readonly schedule = new Schedule();
   readonly broker: MemoryBroker;
+  readonly secondBroker: MemoryBroker;
+  readonly udp: World['udp'];
   readonly channel: SerialChannel | null;
   /** The lines of all members in the order of time. */
   readonly trace: TraceLine[] = [];
@@ -88,7 +95,7 @@ export class VirtualSwarm implements World {
   private readonly timeoutMs: number;
 
   constructor(options: SwarmOptions, folder: string) {
-    const { batteries, guard, serial, speed = 1, seed = SEED, set } = options;
+    const { batteries, guard, udp, speed = 1, seed = SEED, set } = options;
     this.options = options;
     this.robots = batteries.map((_, index) => `r${index + 1}`);
     this.members = guard === 'robots' ? this.robots : [...this.robots, 'p1'];
@@ -97,7 +104,9 @@ export class VirtualSwarm implements World {
     writeFileSync(join(folder, 'swarm.yaml'), swarmFile(options));
     this.config = loadSwarm(join(folder, 'swarm.yaml'), { set, env: {} });
     this.broker = new MemoryBroker(this.schedule, new Chance(seed, 'network'));
-    this.channel = serial
+    this.secondBroker = new MemoryBroker(this.schedule, new Chance(seed, 'second network'));
+    this.udp = udp && ((id) => udp(id, this.schedule));
+    this.channel = serialLink(this.config.links)
       ? new SerialChannel(this.config, this.members, this.schedule, seed)
       : null;
     for (const id of this.members)
@@ -267,7 +276,7 @@ function swarmFile(options: SwarmOptions): string {
     'swarm: virtual',
     'zone: test',
     'key: { file: ./swarm.key }',
-    `radio: ${serial ? SERIAL_RADIO : `{ mqtt: "${BROKER_URL}" }`}`,
+    `radio: ${options.radio ?? (serial ? SERIAL_RADIO : `{ mqtt: "${BROKER_URL}" }`)}`,
     ...(telemetry ? [`telemetry: { mqtt: "${BROKER_URL}" }`] : []),
     'robots:',
     ...robots,
