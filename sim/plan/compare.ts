@@ -1,14 +1,26 @@
-/** Compares the charging policies over the same week: empty batteries, work time and waits. */
-import type { PolicyName } from '../../src/roles/charging/policy.ts';
+/**
+ * Compares charging settings over the same week: empty batteries, work time and waits. A central
+ * dispatcher and the no-waiting limit show how much better any rule could be.
+ */
+import {
+  type ChargingSettings,
+  midpointOf,
+  RECOMMENDED_CHARGING,
+} from '../../src/roles/charging/levels.ts';
+import { POLICY_NAMES, type PolicyName } from '../../src/roles/charging/policy.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
 import { columns } from '../compare/columns.ts';
 import { quantile } from '../compare/statistics.ts';
 import { Run } from '../run/run.ts';
+import { mappingText } from '../scenario/fields.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import type { Failure } from '../world/failure.ts';
+import { bodyModelOf } from '../world/pace.ts';
+import { type DispatchResult, dispatch } from './dispatcher.ts';
+import { type WeekOptions, weekOf, weekWith } from './week.ts';
 
-export interface PolicyRow {
-  readonly policy: PolicyName;
+export interface WeekFigures {
   /** How often a battery ran empty away from a pad. */
   readonly ranEmpty: number;
   /** The share of their time that robots worked: the mean, and the minimum. */
@@ -19,12 +31,62 @@ export interface PolicyRow {
   readonly waitP50Ms: number;
   readonly waitP99Ms: number;
   readonly longestWaitMs: number;
+}
+
+export interface PolicyRow extends WeekFigures {
+  readonly policy: PolicyName;
   /** The violated guarantee with its description, or null. */
   readonly failure: string | null;
 }
 
-/** Runs a week (week.ts), or another scenario of one zone. */
-export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
+/** What the fleet would reach if no robot ever waited or crashed. */
+export interface NoWaitingLimit {
+  readonly workShare: number;
+  /** The share of the pads' time that this would take, including the drives to them. */
+  readonly padLoad: number;
+  readonly hasCapacity: boolean;
+}
+
+export interface PolicyComparison {
+  /** One row for each policy, without top-ups. */
+  readonly rows: readonly PolicyRow[];
+  /** The settings that `roost init` writes. */
+  readonly recommended: PolicyRow & { readonly charging: ChargingSettings };
+  readonly dispatcher: WeekFigures;
+  readonly limit: NoWaitingLimit;
+}
+
+/** The dispatcher may dock this many times as often as `level` without top-ups. */
+export const DOCKING_BUDGET = 1.7;
+/** The levels at which the dispatcher may call a robot. */
+const CALL_LEVELS = [20, 30, 40, 50, 60, 70];
+
+/** `onProgress` receives the number of finished runs and their total. */
+export function comparePolicies(
+  crypto: Crypto,
+  options: WeekOptions,
+  onProgress: (done: number, total: number) => void = () => {},
+): PolicyComparison {
+  const charging = RECOMMENDED_CHARGING;
+  const weeks = [weekWith(charging, options), ...POLICY_NAMES.map((name) => weekOf(name, options))];
+  const [recommended, ...rows] = weeks.map((week, done) => {
+    onProgress(done, weeks.length);
+    return policyRow(crypto, week);
+  });
+  const { visits } = rows.find(({ policy }) => policy === 'level')!;
+  return {
+    rows,
+    recommended: { ...recommended!, charging },
+    dispatcher: dispatcherRow(weeks[0]!, DOCKING_BUDGET * visits),
+    limit: noWaitingLimit(weeks[0]!),
+  };
+}
+
+/** Runs a scenario of one zone to its end. */
+export function ledgerOf(
+  crypto: Crypto,
+  scenario: Scenario,
+): { ledger: FleetLedger; failure: Failure | null } {
   const ledgers: FleetLedger[] = [];
   const run = new Run(scenario, {
     crypto,
@@ -34,13 +96,49 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
     },
   });
   run.advance();
-  const ledger = ledgers[0]!;
-  const { waitsMs, ranEmpty } = ledger;
-  const workShares = ledger.workedMs().map((workedMs) => workedMs / run.nowMs);
-  const { failure } = run;
-  const waits = waitsMs.length > 0 ? waitsMs : [0];
+  return { ledger: ledgers[0]!, failure: run.failure };
+}
+
+/** Runs a week (week.ts), or another scenario of one zone. */
+export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
+  const { ledger, failure } = ledgerOf(crypto, scenario);
+  const { waitsMs, ranEmpty, swarm } = ledger;
+  const workShares = ledger.workedMs().map((workedMs) => workedMs / swarm.schedule.nowMs);
   return {
     policy: scenario.charging.policy ?? 'level',
+    ...figuresOf({ ranEmpty, workShares, waitsMs }),
+    failure: failure && `${failure.promise}: ${failure.what}`,
+  };
+}
+
+/** The dispatcher with the levels that, in hindsight, suit this week best within `maxVisits`. */
+export function dispatcherRow(week: Scenario, maxVisits: number): WeekFigures {
+  const { chargeTo, criticalBelow } = RECOMMENDED_CHARGING;
+  const tried = CALL_LEVELS.flatMap((callBelow) =>
+    [chargeTo, midpointOf({ ...RECOMMENDED_CHARGING, requestBelow: callBelow })].map((giveWayAt) =>
+      figuresOf(dispatch(week, { callBelow, giveWayAt, chargeTo, criticalBelow })),
+    ),
+  );
+  const excess = ({ visits }: WeekFigures): number => Math.max(0, visits - maxVisits);
+  return tried.sort(
+    (a, b) => excess(a) - excess(b) || a.ranEmpty - b.ranEmpty || b.workShare - a.workShare,
+  )[0]!;
+}
+
+/** For a scenario with `bodies`. Each robot works, drives to a pad and charges, without a pause. */
+export function noWaitingLimit(week: Scenario): NoWaitingLimit {
+  const { robots, pads } = week;
+  let padTime = 0;
+  for (let robot = 1; robot <= robots; robot += 1) {
+    const { workMs, chargeMs, driveMs } = bodyModelOf(week, `r${robot}`).pace!;
+    padTime += (chargeMs + driveMs) / (workMs + chargeMs + driveMs);
+  }
+  return { workShare: 1 - padTime / robots, padLoad: padTime / pads, hasCapacity: padTime <= pads };
+}
+
+function figuresOf({ ranEmpty, workShares, waitsMs }: DispatchResult): WeekFigures {
+  const waits = waitsMs.length > 0 ? waitsMs : [0];
+  return {
     ranEmpty,
     workShare: workShares.reduce((sum, share) => sum + share, 0) / workShares.length,
     leastWorkShare: Math.min(...workShares),
@@ -48,7 +146,6 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
     waitP50Ms: quantile(waits, 0.5),
     waitP99Ms: quantile(waits, 0.99),
     longestWaitMs: Math.max(...waits),
-    failure: failure && `${failure.promise}: ${failure.what}`,
   };
 }
 
@@ -65,10 +162,15 @@ const HEAD = [
 
 const MINUTE_MS = 60_000;
 
-/** A table of all policies, with shares in percent and waits in minutes. */
-export function policyTable(rows: readonly PolicyRow[]): string {
-  const cells = rows.map((row) => [
-    row.policy,
+/** A table of all rows, with shares in percent and waits in minutes, and the limit below it. */
+export function policyTable({ rows, recommended, dispatcher, limit }: PolicyComparison): string {
+  const named: (readonly [string, WeekFigures & { readonly failure?: string | null }])[] = [
+    ...rows.map((row) => [row.policy, row] as const),
+    ['init', recommended],
+    ['dispatcher', dispatcher],
+  ];
+  const cells = named.map(([name, row]) => [
+    name,
     row.ranEmpty,
     100 * row.workShare,
     100 * row.leastWorkShare,
@@ -77,8 +179,14 @@ export function policyTable(rows: readonly PolicyRow[]): string {
     row.waitP99Ms / MINUTE_MS,
     row.longestWaitMs / MINUTE_MS,
   ]);
-  const broken = rows.flatMap(({ policy, failure }) =>
-    failure ? [`${policy} broke ${failure}`] : [],
-  );
-  return [columns(HEAD, cells), ...broken].join('\n');
+  const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+  return [
+    columns(HEAD, cells),
+    ...named.flatMap(([name, { failure }]) => (failure ? [`${name} broke ${failure}`] : [])),
+    '',
+    `No-waiting limit: ${percent(limit.workShare)} at work, without the crashes, which cost about 1 point.`,
+    `Pad load at that limit: ${percent(limit.padLoad)}, so there is ${limit.hasCapacity ? '' : 'not '}enough capacity.`,
+    `init: the settings that roost init writes, ${mappingText(Object.entries(recommended.charging))}.`,
+    'dispatcher: a central server that sees every battery, loses no messages and never fails.',
+  ].join('\n');
 }

@@ -1,6 +1,5 @@
 /** Entry point for capacity planning and for comparing charging policies. */
 
-export { type PolicyRow, policyRow, policyTable } from './compare.ts';
+export { comparePolicies, policyTable } from './compare.ts';
 export { assumptionsText, outOfReachText, planText } from './format.ts';
 export { bodiesOf, type DutyProfile, type Plan, planOf } from './plan.ts';
-export { weekOf } from './week.ts';

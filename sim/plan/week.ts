@@ -5,6 +5,7 @@
 
 import type { Timing } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
+import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
 import type { PolicyName } from '../../src/roles/charging/policy.ts';
 import { CALM } from '../air/weather.ts';
 import type { TimedEvent } from '../faults/faults.ts';
@@ -42,7 +43,7 @@ const TIMING: Timing = {
 
 const LOSS = 0.1;
 
-interface WeekOptions {
+export interface WeekOptions {
   readonly seed: number;
   readonly robots: number;
   readonly pads: number;
@@ -58,6 +59,16 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
   const weather = { ...CALM, loss: LOSS };
   const script = [{ do: 'weather', atMs: 0, weather, forMs: null } as const];
   return { ...scenario, script: [...script, ...crashes(scenario, days)] };
+}
+
+/** The same week, bodies and crashes under other charging settings. */
+export function weekWith(charging: ChargingSettings, options: WeekOptions): Scenario {
+  const { policy = 'level', requestBelow, topUpBelow, chargeTo, criticalBelow } = charging;
+  const week = weekOf(policy, options);
+  // The swarm's levels define the bodies' pace, so each robot overrides them instead.
+  const own = { charging: { requestBelow, topUpBelow, chargeTo, criticalBelow } };
+  const robots = memberIds(week).slice(0, week.robots);
+  return { ...week, fleet: Object.fromEntries(robots.map((id) => [id, own])) };
 }
 
 /** A week without faults for the robots of `roost plan`. Their work times vary by 20 %. */

@@ -42,7 +42,7 @@ import type { SwarmOptions } from './swarm-options.ts';
 import { ScheduleFeed, WallClock } from './wall-clock.ts';
 
 /** Body time until a person finds a robot with an empty battery. */
-const RESCUE_MS = 30 * 60_000;
+export const RESCUE_MS = 30 * 60_000;
 
 export class Swarm implements HostEnvironment {
   readonly options: SwarmOptions;

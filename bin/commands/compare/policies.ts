@@ -1,8 +1,7 @@
-/** `roost compare policies`: the same week of a busy fleet under each policy of `charging`. */
+/** `roost compare policies`: the same week of a busy fleet under different charging settings. */
 import { nodeCrypto } from '../../../firmware/index.ts';
-import { type PolicyRow, policyRow, policyTable, weekOf } from '../../../sim/plan/index.ts';
+import { comparePolicies, policyTable } from '../../../sim/plan/index.ts';
 import { MAX_ROBOTS } from '../../../src/protocol/index.ts';
-import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { progressOn } from '../sim/progress.ts';
 
@@ -29,18 +28,16 @@ export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: Po
       EXIT.usage,
     );
   const pads = Math.ceil(robots / ROBOTS_PER_PAD);
-  const rows: PolicyRow[] = [];
   const progress = progressOn(process.stderr);
-  for (const policy of POLICY_NAMES) {
-    progress.show(rows.length, POLICY_NAMES.length, 0);
-    rows.push(policyRow(nodeCrypto, weekOf(policy, { seed, robots, pads, days: DAYS })));
-  }
+  const week = { seed, robots, pads, days: DAYS };
+  const comparison = comparePolicies(nodeCrypto, week, (done, all) => progress.show(done, all, 0));
   progress.end();
-  const text = `A week of ${robots} robots and ${pads === 1 ? 'one pad' : `${pads} pads`}; waits in minutes, work in percent of the time.\n\n${policyTable(rows)}`;
+  const text = `A week of ${robots} robots and ${pads === 1 ? 'one pad' : `${pads} pads`}; waits in minutes, work in percent of the time.\n\n${policyTable(comparison)}`;
   process.stdout.write(
     json
-      ? `${JSON.stringify({ schemaVersion: 1, topic: 'policies', robots, pads, seed, rows })}\n`
+      ? `${JSON.stringify({ schemaVersion: 1, topic: 'policies', robots, pads, seed, ...comparison })}\n`
       : `${text}\n`,
   );
-  if (rows.some(({ failure }) => failure !== null)) process.exitCode = EXIT.promise;
+  const runs = [...comparison.rows, comparison.recommended];
+  if (runs.some(({ failure }) => failure !== null)) process.exitCode = EXIT.promise;
 }

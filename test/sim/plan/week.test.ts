@@ -1,7 +1,7 @@
 /** Three days of a third of the fleet that `roost compare policies` shows for a week. */
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { policyRow, policyTable } from '../../../sim/plan/compare.ts';
+import { policyRow } from '../../../sim/plan/compare.ts';
 import { weekOf } from '../../../sim/plan/week.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
 
@@ -12,7 +12,6 @@ const rowOf = (policy: PolicyName) => policyRow(nodeCrypto, weekOf(policy, FLEET
 test('who asked first is no order for a busy pad: robots run empty in the queue, and by urgency none does', () => {
   const fifo = rowOf('fifo');
   const urgency = rowOf('urgency');
-  console.log(policyTable([fifo, urgency]));
   expect([fifo.failure, urgency.failure]).toEqual([null, null]);
   expect(fifo.ranEmpty).toBeGreaterThan(0);
   expect(urgency.ranEmpty).toBe(0);
