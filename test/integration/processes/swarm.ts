@@ -39,6 +39,8 @@ export interface SwarmOptions {
   readonly key?: string;
   /** What stands in `radio: { serial: ... }` besides the path; the radio is MQTT without it. */
   readonly serial?: string | null;
+  /** The value of `radio`, instead of the swarm's broker or serial channel. */
+  readonly radio?: string | null;
   /** Virtual Arduinos in place of virtual bodies. */
   readonly boards?: BoardsOptions | null;
   /** A lease, three slow beats and an election, many times over, since the machine may be busy. */
@@ -98,6 +100,7 @@ export class Swarm {
       telemetry: false,
       key: './swarm.key',
       serial: null,
+      radio: null,
       boards: null,
       waitTimeoutMs: 20_000,
       pad: '',
@@ -160,7 +163,8 @@ export class Swarm {
   }
 
   private get radio(): string {
-    const { serial } = this.options;
+    const { serial, radio } = this.options;
+    if (radio !== null) return `radio: ${radio}`;
     return serial === null
       ? `radio: { mqtt: "${this.broker.url}" }`
       : `radio: { serial: { ${serial}, path: ./ports/%id } }`;
@@ -452,7 +456,7 @@ export async function withSwarm(
   { timeoutMs = SCENARIO_TIMEOUT_MS, ...options }: SwarmOptions & { readonly timeoutMs?: number },
   scenario: (swarm: Swarm) => Promise<void>,
 ): Promise<void> {
-  const needsBroker = !options.serial || options.telemetry;
+  const needsBroker = !(options.serial || options.radio) || options.telemetry;
   const patient = { timing: defaultTiming(options), waitTimeoutMs: 60_000, ...options };
   const swarm = new Swarm(patient, needsBroker ? await startMosquitto() : null);
   const overdue = Promise.withResolvers<never>();
