@@ -5,6 +5,7 @@
 
 import { resolve } from 'node:path';
 import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
+import { udpWithIdenticalRobots } from '../radio/udp-file-rules.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
@@ -103,6 +104,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const found = [
     ...validateSwarm(value, boards),
     ...addedPads(value, anonymous),
+    ...udpWithIdenticalRobots(value, anonymous),
     ...boards.findings,
     ...pastedSecrets(value, now),
   ];

@@ -12,11 +12,12 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../hardware/program/messages.ts';
 import { OwnRobot, type OwnRobotPorts, type PadMemory } from '../../hardware/program/own-robot.ts';
+import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { ownRobotPorts } from '../body/context.ts';
 import { findMember } from '../config/find-member.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { monotonicClock } from '../platform/clock.ts';
-import type { JoinEnd } from './member.ts';
+import { type JoinEnd, readReport } from './member.ts';
 import type { Robot, SwarmRobot, Turn } from './robot.ts';
 
 /** Starts an `alarm` that describes a misuse of the library, which the bench cannot see itself. */
@@ -85,6 +86,8 @@ class BenchSession {
   private hasDockedLate = false;
   private hasTurnHandler = false;
   private hasStopHandler = false;
+  /** The program has reported `activity` or `need`. Until then, the bench does not show them. */
+  private usesJobKeys = false;
 
   constructor(robot: Robot, socket: Socket, ports: OwnRobotPorts) {
     this.robot = robot;
@@ -115,6 +118,8 @@ class BenchSession {
       ...joined,
       report: (values) => {
         if (values.battery !== undefined) this.battery = values.battery;
+        for (const { what, fix } of readReport(parseRobotReport, values).ignored)
+          this.reportMistake(`${what}; ${fix}`);
         joined.report(values);
       },
       onTurn: (take) => {
@@ -160,7 +165,10 @@ class BenchSession {
   }
 
   private report(): void {
-    const { place, batteryPercent, charging, fault, alarm, leaveMs = null } = this.body.report();
+    const report = this.body.report();
+    const { place, batteryPercent, charging, fault, alarm, leaveMs = null } = report;
+    const { activity = null, needPercent: need = null } = report;
+    this.usesJobKeys ||= activity !== null || need !== null;
     if (place === 'away') this.hasDockedLate = false;
     const isFraction = typeof this.battery === 'number' && this.battery > 0 && this.battery < 1;
     this.write({
@@ -168,6 +176,7 @@ class BenchSession {
       battery: isFraction ? this.battery : batteryPercent,
       fault: place === 'approaching' && !this.hasTurnHandler ? NO_TURN_HANDLER : fault,
       ...{ charging, alarm, leaveMs },
+      ...(this.usesJobKeys && { activity, need }),
     });
   }
 

@@ -2,6 +2,7 @@
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ownRobotPorts } from '../body/context.ts';
+import { createLog } from '../platform/log.ts';
 import { joinBench } from './bench.ts';
 import { type JoinOptions, joinAs, loadIdentity } from './member.ts';
 import { Robot, type SwarmRobot } from './robot.ts';
@@ -18,8 +19,9 @@ export interface JoinRobotOptions extends JoinOptions {
 
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
-  const robot = new Robot(options.getClear);
   const { config, id } = await loadIdentity(options);
+  const log = createLog({ member: id, level: options.logLevel ?? 'info' });
+  const robot = new Robot(options.getClear, (text) => log.warn(text));
   const onBench = await joinBench(robot, config, id);
   if (onBench !== null) return onBench;
   let watch: SilenceWatch | undefined;

@@ -1,6 +1,6 @@
 /** Starts and stops a member inside the program that drives its robot or switches its pad. */
 
-import type { BadField, Reading } from '../../hardware/program/messages.ts';
+import type { BadField, Reading, Report } from '../../hardware/program/messages.ts';
 import type { MakeBody } from '../body/open-body.ts';
 import { configError } from '../config/config-error.ts';
 import { findMember } from '../config/find-member.ts';
@@ -118,10 +118,10 @@ const CLOSED = 'its program has closed it';
 export function readReport<Values>(
   read: (value: unknown) => Reading<Values>,
   given: Values,
-): { values: Values; bad: readonly BadField[] } {
+): Omit<Report<Values>, 'unknown'> {
   const fields = Object.entries(given as object).filter(([, value]) => value !== undefined);
   const reading = read(Object.fromEntries(fields));
-  return reading.issue === undefined ? reading : { values: {} as Values, bad: [] };
+  return reading.issue === undefined ? reading : { values: {} as Values, bad: [], ignored: [] };
 }
 
 /** Called after the valid fields have been applied. A bad sensor value must not crash the program. */

@@ -43,12 +43,16 @@ export interface RobotStop {
 export interface SwarmRobot {
   /**
    * Reports what has changed. Valid fields always count, and a bad one becomes unknown. Throws a
-   * TypeError for a programming error, but not for a sensor value such as NaN.
+   * TypeError for a programming error, but not for a sensor value such as NaN. An invalid `activity`
+   * or `need` is logged, and counts as null.
    */
   report(values: RobotFields): void;
   /** `take` drives to the pad and off it again. When it returns, the robot is clear of the pad. */
   onTurn(take: (turn: Turn) => unknown): void;
-  /** `begin` is called with what the robot should do between turns. */
+  /**
+   * `begin` is called with what the robot should do between turns. After `report({ need })`, start
+   * the job when `begin` gets `work` with `ready`.
+   */
   onTask(begin: (task: RobotTask) => void): void;
   /** Called when the robot must stand still: in a fault, when it parks, or to charge where it has docked by itself. */
   onStop(halt: (stop: RobotStop) => void): void;
@@ -71,6 +75,8 @@ const NO_GET_CLEAR =
 
 export class Robot {
   private readonly getClear: (() => unknown) | undefined;
+  private readonly warn: (text: string) => void;
+  private readonly ignoredKeys = new Set<string>();
   private body: Pick<OwnRobot, 'hear'> | null = null;
   /** Kept for the new body of a member that restarts. */
   private readonly reported = new Reported<RobotFields>();
@@ -90,8 +96,10 @@ export class Robot {
   /** Why the last departure failed. It is an alarm, because a fault would prevent a retry. */
   private leaveError: string | null = null;
 
-  constructor(getClear: (() => unknown) | undefined) {
+  /** `warn` receives one warning for each key whose value is ignored. */
+  constructor(getClear: (() => unknown) | undefined, warn: (text: string) => void = () => {}) {
     this.getClear = getClear;
+    this.warn = warn;
   }
 
   /** Creates the body of a starting member. The robot's state survives restarts of the member. */
@@ -134,7 +142,11 @@ export class Robot {
   }
 
   private report(given: RobotFields): void {
-    const { values, bad } = readReport(parseRobotReport, given);
+    const { values, bad, ignored } = readReport(parseRobotReport, given);
+    for (const { key, what, fix } of ignored) {
+      if (!this.ignoredKeys.has(key)) this.warn(`report: ${what}; ${fix}`);
+      this.ignoredKeys.add(key);
+    }
     const { place, pad = this.ownDockState?.pad ?? null } = values;
     if (this.running === null && place !== undefined) this.ownDockState = { place, pad };
     else if (this.ownDockState !== null) this.ownDockState = { ...this.ownDockState, pad };

@@ -8,7 +8,8 @@ import { plainLine } from '../../src/runtime/plain-text.ts';
 
 /** A command to a robot. */
 export type RobotOrder =
-  | { readonly do: 'work' }
+  /** `ready` repeats the reported `need` once the robot has that charge: its job may start. */
+  | { readonly do: 'work'; readonly ready?: number }
   /** The robot will be called to `pad` after `ahead` other robots. */
   | { readonly do: 'wait'; readonly pad: string; readonly ahead: number }
   | { readonly do: 'approach'; readonly pad: string }
@@ -44,6 +45,13 @@ export interface RobotFields {
   readonly reachMs?: Readonly<Record<string, number>> | null;
   /** The robot's coordinates, used only for the monitor's map. */
   readonly at?: Spot | null;
+  /**
+   * An `idle` robot tops up on a free pad and stays there. A `busy` robot finishes its job first,
+   * unless its battery would become critical. With null, the charging levels alone decide.
+   */
+  readonly activity?: 'idle' | 'busy' | null;
+  /** The charge in percent that the next job needs. A `work` command with `ready` confirms it. */
+  readonly need?: number | null;
 }
 
 /** Meters to the right and up, on the map of the pads. */
@@ -74,6 +82,8 @@ export interface Report<Values> {
   readonly values: Values;
   readonly bad: readonly BadField[];
   readonly unknown: readonly string[];
+  /** Invalid values of keys that older programs may use for their own purposes. They count as null. */
+  readonly ignored: readonly (ReportIssue & { readonly key: string })[];
   readonly issue?: undefined;
 }
 

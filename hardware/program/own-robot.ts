@@ -79,9 +79,9 @@ export class OwnRobot implements Body {
 
   report(): BodyReport {
     const { fault, alarm, leaveMs, reachMs } = this.reported.values;
-    // Measurements of a program that does not answer are not current.
+    // The measurements and the job of a program that does not answer are not current.
     const current = this.lostReason === null ? this.reported.values : {};
-    const { battery = null, charging = null, paused } = current;
+    const { battery = null, charging = null, paused, activity, need } = current;
     const problems = this.reported.problems(this.ports.clock.nowMs());
     const { place } = this.tracker;
     const pad = this.padId === null ? -1 : this.ports.pads.indexOf(this.padId);
@@ -100,6 +100,8 @@ export class OwnRobot implements Body {
       alarm: joinProblems([...problems, this.fractionHint(battery), this.unknownPad(), alarm]),
       ...(reach.length > 0 ? { reachMs: Object.fromEntries(reach) } : {}),
       ...(leaveMs ? { leaveMs } : {}),
+      ...(activity ? { activity } : {}),
+      ...(need ? { needPercent: need } : {}),
     };
   }
 

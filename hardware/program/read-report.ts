@@ -11,6 +11,7 @@ import {
   forLog,
   type PadFields,
   type Reading,
+  type Report,
   type RobotFields,
   truncateText,
 } from './messages.ts';
@@ -20,6 +21,8 @@ interface FieldResult {
   readonly value?: unknown;
   readonly fix?: string;
   readonly isMeasured?: boolean;
+  /** The invalid value gets only a warning, because releases before the key accepted any value. */
+  readonly isIgnored?: boolean;
 }
 
 type Rule = (value: unknown) => FieldResult;
@@ -50,7 +53,7 @@ const pad: Rule = (value) => {
 };
 
 const battery: Rule = (value) => {
-  const percent = toNumber(typeof value === 'string' ? value.trim().replace(/%$/, '') : value);
+  const percent = toPercent(value);
   if (isBetween(percent, PERCENT.min, PERCENT.max) && percent !== PERCENT.errorCode)
     return { value: Math.min(100, Math.max(0, percent)) };
   const fix = 'check the gauge, and write percent (0 to 100), or null if nothing measures it';
@@ -100,6 +103,23 @@ const at: Rule = (value) => {
   return { fix, isMeasured: given.some(isNotFinite) };
 };
 
+const activity: Rule = (value) => {
+  const word = typeof value === 'string' ? value.trim().toLowerCase() : null;
+  if (word === 'idle' || word === 'busy') return { value: word };
+  if (word === '') return { value: null };
+  return { value: null, fix: 'write "idle", "busy" or null', isIgnored: true };
+};
+
+const need: Rule = (value) => {
+  const percent = toPercent(value);
+  if (percent === 0 || isBetween(percent, 1, 100)) return { value: percent || null };
+  return {
+    value: null,
+    fix: 'write percent from 1 to 100 (60, not 0.6), or null',
+    isIgnored: true,
+  };
+};
+
 const optional =
   (rule: Rule): Rule =>
   (value) =>
@@ -115,6 +135,8 @@ const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   leaveMs: optional(leaveMs),
   reachMs: optional(reachMs),
   at: optional(at),
+  activity: optional(activity),
+  need: optional(need),
   ...PROBLEMS,
 };
 const PAD: Readonly<Record<keyof PadFields, Rule>> = { contact: optional(flag), ...PROBLEMS };
@@ -144,23 +166,31 @@ function validate<Values>(
   if (!isObject(report)) return { issue: { what: 'no JSON object', fix } };
   const values: Record<string, unknown> = {};
   const bad: BadField[] = [];
+  const ignored: Report<Values>['ignored'][number][] = [];
   const unknown = Object.keys(report).filter((key) => !Object.hasOwn(rules, key));
   for (const [key, given] of Object.entries(report)) {
     if (!Object.hasOwn(rules, key)) continue;
-    const { value, fix, isMeasured = false } = rules[key]!(given);
+    const { value, fix, isMeasured = false, isIgnored } = rules[key]!(given);
     if (value !== undefined) values[key] = value;
-    if (fix !== undefined)
-      bad.push({ key, what: `${key} is ${forLog(describe(given))}`, fix, isMeasured });
+    if (fix === undefined) continue;
+    const what = `${key} is ${forLog(describe(given))}`;
+    if (isIgnored) ignored.push({ key, what: `${what}, which Roost ignores`, fix });
+    else bad.push({ key, what, fix, isMeasured });
   }
   // Loggers use `at` for a time or a source line.
-  const hasField = Object.keys(values).length > 0 || bad.some(({ key }) => key !== 'at');
+  const hasField =
+    Object.keys(values).length > ignored.length || bad.some(({ key }) => key !== 'at');
   if (unknown.length > 0 && !hasField) return { issue: { what: 'no key of a report', fix } };
-  return { values: values as Values, bad, unknown };
+  return { values: values as Values, bad, unknown, ignored };
 }
 
 function toNumber(value: unknown): number {
   if (typeof value === 'number') return value;
   return typeof value === 'string' && DECIMAL.test(value.trim()) ? Number(value) : Number.NaN;
+}
+
+function toPercent(value: unknown): number {
+  return toNumber(typeof value === 'string' ? value.trim().replace(/%$/, '') : value);
 }
 
 function isNotFinite(value: unknown): boolean {

@@ -51,6 +51,7 @@ export class Session<Order extends { readonly do: string }, Values> {
   private readonly lines: LineReader;
   private readonly timer: Timer;
   private readonly unknownKeys = new Set<string>();
+  private readonly ignoredKeys = new Set<string>();
   /** Checks without an answer since the last poll; null if no answer is pending. */
   private missedChecks: number | null = null;
   private hasReported = false;
@@ -139,6 +140,10 @@ export class Session<Order extends { readonly do: string }, Values> {
     this.markResponsive();
     const { values, bad } = reading;
     for (const field of bad) this.listener.onIssue(field, line);
+    for (const field of reading.ignored) {
+      if (!this.ignoredKeys.has(field.key)) this.listener.onIssue(field, line);
+      this.ignoredKeys.add(field.key);
+    }
     for (const key of reading.unknown) {
       if (this.unknownKeys.has(key) || this.unknownKeys.size === MAX_UNKNOWN_KEYS) continue;
       this.unknownKeys.add(key);

@@ -12,6 +12,7 @@ import type { PadMemory } from '../program/own-robot.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { BatteryReader, type BatteryReading, ChargeDetector, UNREAD } from './battery-reader.ts';
 import type { Ros2Board } from './board.ts';
+import { JOB_TOPICS, JobState } from './job-state.ts';
 import { Nav2Motion, type Request, type Zone } from './motion.ts';
 import {
   actionsOf,
@@ -24,7 +25,7 @@ import {
   type Point,
   positionOf,
 } from './nav2.ts';
-import { type OpenSocket, Rosbridge } from './rosbridge.ts';
+import { type OpenSocket, Rosbridge, type Subscription } from './rosbridge.ts';
 import { openWebSocket } from './web-socket.ts';
 
 interface Ros2Ports {
@@ -36,6 +37,8 @@ interface Ros2Ports {
   readonly onSpot?: ((spot: Spot) => void) | undefined;
   /** Whether rosbridge responds. May repeat a value. */
   readonly onBoard?: ((answers: boolean) => void) | undefined;
+  /** Receives warnings for the operator. */
+  readonly onNotice?: ((text: string) => void) | undefined;
   /** The ids of the pads, in the order of the roster. */
   readonly pads: readonly string[];
   /** Whether the robot may be in a dock. */
@@ -82,6 +85,7 @@ class Ros2Body implements Body {
   private readonly bridge: Rosbridge;
   private readonly batteryReader = new BatteryReader();
   private readonly chargeDetector = new ChargeDetector();
+  private readonly job: JobState;
   private readonly updateTimer: Timer;
   private readonly reportTimer: Timer;
   private readonly batteryTimer: Timer;
@@ -107,6 +111,7 @@ class Ros2Body implements Body {
     this.ports = ports;
     this.undockMs = board.leaveMs;
     this.motion = new Nav2Motion(board, zoneOf(memory.remembered));
+    this.job = new JobState(ports, () => this.update());
     this.updateTimer = makeTimer(() => this.update());
     this.reportTimer = makeTimer(() => this.reports?.deliver((report) => ports.onReport(report)));
     this.batteryTimer = makeTimer(() => this.missBattery());
@@ -118,9 +123,17 @@ class Ros2Body implements Body {
     const hear = (message: unknown) => this.handleBattery(message);
     this.bridge = new Rosbridge({
       ...{ url: board.url, clock, makeTimer, openSocket },
-      topics: new Map([
+      topics: new Map<string, Subscription>([
         [this.named(board.battery), { type: BATTERY_STATE, hear }],
         [this.named(POSE.topic), { type: POSE.type, hear: (message) => this.handlePose(message) }],
+        ...JOB_TOPICS.map(({ key, topic, type }) => {
+          const name = this.named(topic);
+          const hear = (message: unknown): void => {
+            if (this.isOpen) this.job.hear(key, name, message);
+          };
+          // A throttle would drop a change that follows a repetition closely.
+          return [name, { type, hear, isUnthrottled: true }] as const;
+        }),
       ]),
       publishedTopics: new Map([[this.named(COMMAND_TOPIC.topic), COMMAND_TOPIC.type]]),
       onUp: () => this.up(),
@@ -142,7 +155,14 @@ class Ros2Body implements Body {
     const { place, fault, alarm } = this.motion;
     const { batteryPercent, charging, paused } = this.battery;
     const silent = this.isBatterySilent && fault === null ? this.silence() : null;
-    const report = { place, batteryPercent, charging, fault, alarm: alarm ?? silent };
+    const report = {
+      place,
+      batteryPercent,
+      charging,
+      fault,
+      alarm: alarm ?? silent,
+      ...this.job.report(),
+    };
     if (place !== 'docked') return report;
     const pad = this.foundOn;
     return { ...report, ...(paused && { paused }), ...(pad !== null && { pad }) };
@@ -162,6 +182,7 @@ class Ros2Body implements Body {
     if (!this.isOpen) return;
     this.isOpen = false;
     for (const timer of [this.updateTimer, this.reportTimer, this.batteryTimer]) timer.set(null);
+    this.job.reset();
     this.markReady();
     if (this.bridge.isBusy) {
       // rosbridge discards unread messages when a connection closes, so wait for the cancellation.
@@ -186,6 +207,7 @@ class Ros2Body implements Body {
     this.nowStopped?.();
     this.ports.onBoard?.(false);
     this.battery = UNREAD;
+    this.job.reset();
     this.motion.down(reason);
     this.update();
   }

@@ -36,13 +36,20 @@ export type GoalEnd =
   | { readonly status: number; readonly values: unknown }
   | { readonly failure: string };
 
+export interface Subscription {
+  readonly type: string;
+  /** Deliver every message, instead of at most one per second. */
+  readonly isUnthrottled?: boolean;
+  hear(message: unknown): void;
+}
+
 interface RosbridgeOptions {
   readonly url: string;
   readonly openSocket: OpenSocket;
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
   /** The topics to subscribe to, by name. */
-  readonly topics: ReadonlyMap<string, { readonly type: string; hear(message: unknown): void }>;
+  readonly topics: ReadonlyMap<string, Subscription>;
   /** The type of each topic to publish, by name. These topics are latched. */
   readonly publishedTopics: ReadonlyMap<string, string>;
   onUp(): void;
@@ -202,8 +209,10 @@ export class Rosbridge {
     }
     this.isConnected = true;
     this.retry.succeeded();
-    for (const [topic, { type }] of this.options.topics)
-      this.sendMessage({ op: 'subscribe', id: topic, topic, type, throttle_rate: THROTTLE_MS });
+    for (const [topic, { type, isUnthrottled }] of this.options.topics) {
+      const throttleMs = isUnthrottled ? 0 : THROTTLE_MS;
+      this.sendMessage({ op: 'subscribe', id: topic, topic, type, throttle_rate: throttleMs });
+    }
     for (const [topic, type] of this.options.publishedTopics)
       this.sendMessage({ op: 'advertise', id: topic, topic, type, latch: true });
     this.options.onUp();

@@ -19,6 +19,7 @@ const HELP = [
   'stop         motors off, stay',
   'wait         it will be called later: spare the battery',
   'work         nobody wants it on a pad',
+  'ready        work, and the robot has the charge that the program reported as its need',
   'report       say everything anew',
   'quit         the end; Ctrl-C',
 ];
@@ -45,7 +46,7 @@ export async function runManualTest(
     const args = line.trim().split(/\s+/);
     if (args[0] === '') continue;
     if (args[0] === 'quit' || args[0] === 'exit') break;
-    const order = orderOf(args, pads);
+    const order = orderOf(args, pads, trial.state.need ?? null);
     if (args[0] === 'help') for (const row of HELP) say(row);
     else if (typeof order === 'string') {
       say(`! ${order}`);
@@ -59,17 +60,23 @@ export async function runManualTest(
 }
 
 /** Returns the command for the program, or an error message. */
-function orderOf([verb, pad, ...rest]: readonly string[], pads: readonly string[]) {
+function orderOf(
+  [verb, pad, ...rest]: readonly string[],
+  pads: readonly string[],
+  need: number | null,
+): RobotOrder | string {
   const [first] = pads;
   switch (verb) {
     case 'approach':
     case 'wait': {
       const to = pad ?? first!;
       if (!pads.includes(to) || rest.length > 0) return `write ${verb} ${pads.join(' or ')}`;
-      const order: RobotOrder =
-        verb === 'wait' ? { do: verb, pad: to, ahead: 1 } : { do: verb, pad: to };
-      return order;
+      return verb === 'wait' ? { do: verb, pad: to, ahead: 1 } : { do: verb, pad: to };
     }
+    case 'ready':
+      if (pad !== undefined) return 'write ready and nothing else';
+      if (need === null) return 'the program has reported no need, such as {"need":60}';
+      return { do: 'work', ready: need };
     case 'leave':
     case 'stop':
     case 'work':

@@ -1,11 +1,12 @@
 /** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
 import { dataFolder, withKeysHidden } from '../../../firmware/body/index.ts';
-import type {
-  OwnBoardConfig,
-  ProgramBoardConfig,
-  SocketBoardConfig,
-  SwarmConfig,
+import {
+  type OwnBoardConfig,
+  type ProgramBoardConfig,
+  robotCharging,
+  type SocketBoardConfig,
+  type SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { benchLink } from '../../../firmware/library/index.ts';
@@ -37,7 +38,10 @@ interface Options {
 export async function benchProgram(options: Options): Promise<ExitCode> {
   const { id, config, board, check, json, onEnd } = options;
   const { roster } = config;
-  const pads = roster.pads.filter((_, pad) => !isCorridor(roster, pad)).map((pad) => pad.id);
+  const fitting = robotCharging(config, id).pads;
+  const pads = roster.pads
+    .filter((_, pad) => fitting?.includes(pad) ?? !isCorridor(roster, pad))
+    .map((pad) => pad.id);
   const clock = monotonicClock();
   const context = {
     ...(board.kind === 'own' ? libraryConnection(options) : await lineConnection(board, options)),

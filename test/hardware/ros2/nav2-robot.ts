@@ -145,6 +145,12 @@ export class Nav2Robot implements RosGraph {
     this.bridge.publish(this.named('amcl_pose'), msg);
   }
 
+  /** The work program publishes one message on each of the given topics. */
+  publishJob(values: { activity?: string; need?: number }): void {
+    for (const [key, data] of Object.entries(values))
+      this.bridge.publish(this.named(`roost/${key}`), { data });
+  }
+
   end(): void {
     this.breakNav2('crashed');
     this.batteryTimer.set(null);

@@ -28,6 +28,7 @@ export interface Stage extends BodyUnderTest {
   readonly saved: number[];
   /** Where it said that it is. */
   readonly spots: (readonly [number, number])[];
+  readonly notices: string[];
   /** Roost dies: its connections close, and it cancels nothing. */
   kill(): Promise<void>;
 }
@@ -57,6 +58,7 @@ export async function robotOnStage({
   const reports: BodyReport[] = [];
   const saved: number[] = [];
   const spots: (readonly [number, number])[] = [];
+  const notices: string[] = [];
   const sockets: Socket[] = [];
   const opened = openRos2Body(
     { ...BOARD, detectDocking: true, ...board },
@@ -65,6 +67,7 @@ export async function robotOnStage({
       makeTimer,
       onReport: (report) => reports.push(report),
       onSpot: (spot) => spots.push(spot),
+      onNotice: (text) => notices.push(text),
       pads: ['p1', 'p2'],
       memory: {
         remembered,
@@ -93,6 +96,7 @@ export async function robotOnStage({
     reports,
     saved,
     spots,
+    notices,
     nowMs: () => time.nowMs(),
     pass: (ms) => time.pass(ms),
     until: (what, condition) => time.until(what, condition),
