@@ -20,15 +20,14 @@ export function withMixedRules(scenario: Scenario): Scenario {
   const topUpBelow = level(random, charging.requestBelow + 1, charging.chargeTo - 1);
   const topsUp = random.happens(0.85);
   const schedule = Array.from({ length: random.below(4) }, () => windowOf(random));
-  const fleet = Array.from({ length: robots }, (_, index) => [
-    `r${index + 1}`,
-    anonymous ? {} : overridesOf(random, scenario),
-  ]);
+  const fleet = Array.from({ length: anonymous ? 0 : robots }, () => overridesOf(random, scenario))
+    .map((own, index) => [`r${index + 1}`, own] as const)
+    .filter(([, own]) => Object.keys(own).length > 0);
   return {
     startMinute: random.below(MINUTES_PER_WEEK),
     ...(schedule.length > 0 && { schedule }),
     ...(random.happens(0.5) && { jobs: jobsOf(random) }),
-    fleet: Object.fromEntries(fleet.filter(([, own]) => Object.keys(own!).length > 0)),
+    ...(fleet.length > 0 && { fleet: Object.fromEntries(fleet) }),
     ...scenario,
     charging: { policy, ...(topsUp && { topUpBelow }), ...charging },
   };
@@ -60,7 +59,7 @@ function jobsOf(random: Chance): Jobs {
     jobMs: kind === 'idle' ? 0 : minutes(),
     idleMs: kind === 'busy' ? 0 : minutes(),
     reports,
-    ...(random.happens(0.3) && { shift: { from: timeOf(random), to: timeOf(random) } }),
+    ...(random.happens(0.3) && { shift: hoursOf(random) }),
     ...(random.happens(0.3) && { needPercent: level(random, 20, 100) }),
   };
 }
@@ -69,8 +68,7 @@ function windowOf(random: Chance): ScheduleWindow {
   const requestBelow = level(random, 51, 65);
   const days = WEEKDAYS.filter(() => random.happens(0.7));
   return {
-    from: timeOf(random),
-    to: timeOf(random),
+    ...hoursOf(random),
     ...(days.length > 0 && random.happens(0.3) && { days }),
     ...(random.happens(0.5) && { requestBelow }),
     ...(random.happens(0.7) && { topUpBelow: level(random, requestBelow + 1, 90) }),
@@ -78,8 +76,10 @@ function windowOf(random: Chance): ScheduleWindow {
   };
 }
 
-function timeOf(random: Chance): string {
-  return `${String(random.below(24)).padStart(2, '0')}:${random.pick(['00', '20', '45'])}`;
+/** The minutes differ, because a window must not end when it starts. */
+function hoursOf(random: Chance): { from: string; to: string } {
+  const hour = (): string => String(random.below(24)).padStart(2, '0');
+  return { from: `${hour()}:00`, to: `${hour()}:30` };
 }
 
 /** A whole number from `min` to `max`, both included. */

@@ -25,10 +25,11 @@ import { type FaultName, faultsOf, type ScenarioEvent } from '../faults/faults.t
 import { scenarioWith } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Bodies } from '../world/swarm-options.ts';
+import { fleetIn } from './fleet.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { readScript } from './script.ts';
 import { stallsIn } from './stalls.ts';
-import { timingIn, validateScenario } from './validation.ts';
+import { robotLevelPaths, timingIn, validateScenario } from './validation.ts';
 
 /** A command-line setting that overrides the file's. */
 export interface OptionSetting extends Setting {
@@ -53,7 +54,7 @@ export function readScenario(
   const scenario = scenarioOf(source, options);
   const warnings = [
     ...source.suspects,
-    ...locate(chargingFractions(source.value), source, options),
+    ...locate(chargingFractions(source.value, robotLevelPaths(source.value)), source, options),
   ];
   for (const warning of warnings) onWarning(problemText(warning));
   return scenario;
@@ -99,7 +100,10 @@ function applyOption(file: Record<string, unknown>, { path, value }: OptionSetti
 }
 
 function complete(file: ScenarioFile, script: readonly ScenarioEvent[]): Scenario {
-  const { timing, charging, queue, faults, bodies, stalls, for: forText, ...plain } = file;
+  const { starts, leave, jobs, fleet, ...others } = file;
+  const { timing, charging, queue, faults, bodies, stalls, for: forText, ...plain } = others;
+  // The simulated wall clock shows local time, whatever the time zone.
+  const { schedule, timeZone: _, ...levels } = chargingOf(charging);
   const given = Object.entries(plain).filter(([, part]) => part !== undefined);
   const names = (typeof faults === 'string' ? [faults] : (faults ?? [])).filter(
     (name): name is FaultName | 'all' => name !== 'none',
@@ -112,7 +116,9 @@ function complete(file: ScenarioFile, script: readonly ScenarioEvent[]): Scenari
       : { timing: typeof timing === 'string' ? timing : timingIn(timing, file) }),
     ...(stalls === undefined ? {} : { stalls: stallsIn(stalls) }),
     ...(bodies === undefined ? {} : { bodies: bodiesOf(bodies) }),
-    charging: chargingOf(charging),
+    charging: levels,
+    ...(schedule && { schedule }),
+    ...fleetIn({ starts, leave, jobs, fleet }),
     ...(queue?.maxOvertakes === undefined ? {} : { maxOvertakes: queue.maxOvertakes }),
     faults: faultsOf(names),
     script,

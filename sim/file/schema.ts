@@ -10,6 +10,7 @@ import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import * as fields from '../scenario/fields.ts';
 import { LIMITS, PROMISES } from '../scenario/scenario.ts';
 import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';
+import { fleetSettings } from './fleet.ts';
 import { linksSchema } from './links.ts';
 import { stallsSchema } from './stalls.ts';
 
@@ -152,6 +153,7 @@ const settings = {
       examples: [0.001],
     }),
   charging: swarmSchema.shape.charging,
+  ...fleetSettings,
   queue: swarmSchema.shape.queue,
   faults,
   gains: z

@@ -4,7 +4,7 @@
  */
 
 import type * as z from 'zod';
-import type { Finding } from '../../firmware/config/index.ts';
+import type { Finding, Path } from '../../firmware/config/index.ts';
 import {
   timingWith,
   validateCharging,
@@ -23,6 +23,7 @@ import {
   validateScriptOrder,
 } from '../scenario/validation.ts';
 import { undockMsOf } from '../world/pace.ts';
+import { validateFleet } from './fleet.ts';
 import { validateFurtherLinks } from './links.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { validateStalls } from './stalls.ts';
@@ -48,6 +49,7 @@ export function validateScenario(
     const gains = given(value, 'gains', []) ?? [];
     const hidden = given(value, 'hidden', []) ?? [];
     found.push(...validatePadCount(members));
+    found.push(...validateFleet(given(value, 'fleet', []) ?? [], members));
     found.push(...validateScriptMembers(script, members));
     found.push(...validateLinks({ gains, hidden }, members));
   }
@@ -56,8 +58,14 @@ export function validateScenario(
     ...linkFindings(value, script),
     ...stallFindings(value),
     ...validateTiming(value),
-    ...validateCharging(value),
+    ...validateCharging(value, robotLevelPaths(value)),
   ];
+}
+
+/** Where the file has levels of single robots. */
+export function robotLevelPaths(value: unknown): Path[] {
+  const fleet = valueAt(value, ['fleet']);
+  return Array.isArray(fleet) ? fleet.map((_, index) => ['fleet', index, 'charging']) : [];
 }
 
 /** Resolves `timing` to numbers. Missing ones come from the radio's profile. */
@@ -164,8 +172,20 @@ function validateTiming(value: unknown): Finding[] {
   const timing = given(value, 'timing', slowestRadio(radio ?? DEFAULTS.radio, links));
   const members = membersIn(value);
   if (radio === null || speed === null || timing === null || members === null) return [];
-  const undock = { undockMs: undockMsOf(speed, members.corridors ?? 0), path: ['speed'] };
+  const undock = slowestUndock(value, speed, members.corridors ?? 0);
   return validateTimes(timingIn(timing, { radio, links, ...members }), undock);
+}
+
+function slowestUndock(value: unknown, speed: number, corridors: number) {
+  const undock = (leave: string | null | undefined, path: Path) => ({
+    undockMs: undockMsOf(speed, corridors, leave ? parseTime(leave)! : undefined),
+    path: leave ? path : ['speed'],
+  });
+  const own = (given(value, 'fleet', []) ?? []).flatMap(({ leave }, index) =>
+    leave === undefined ? [] : [undock(leave, ['fleet', index, 'leave'])],
+  );
+  const all = [undock(given(value, 'leave', ''), ['leave']), ...own];
+  return all.reduce((slowest, one) => (one.undockMs > slowest.undockMs ? one : slowest));
 }
 
 function findingOf({ path, also, what, fix }: ValidationIssue): Finding {

@@ -90,7 +90,10 @@ function validateUnique(ids: readonly string[], path: ValidationIssue['path']): 
 
 const KINDS = { r: 'robot', p: 'pad', w: 'corridor' } as const;
 
-function validateMention({ path, id, anyPad }: Mention, members: MemberCounts): ValidationIssue[] {
+export function validateMention(
+  { path, id, anyPad }: Mention,
+  members: MemberCounts,
+): ValidationIssue[] {
   const known = memberIds(anyPad ? { ...members, guard: 'controller' } : members);
   if (known.includes(id)) return [];
   const kind = KINDS[id.slice(0, 1) as keyof typeof KINDS];

@@ -5,8 +5,10 @@
  */
 
 import type { StallPattern } from '../../src/radio/profile.ts';
+import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/schedule.ts';
 import { eventText, faultNames } from '../faults/faults.ts';
 import type { Failure } from '../world/failure.ts';
+import type { RobotOverrides } from '../world/fleet.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { stallsOf } from './defaults.ts';
 import { formatExactDuration } from './duration.ts';
@@ -61,7 +63,8 @@ function settings(scenario: Scenario): string[] {
     `speed: ${scenario.speed}`,
     ...(scenario.bodies === null ? [] : [`bodies: ${bodiesText(scenario.bodies)}`]),
     `drift: ${scenario.drift}`,
-    `charging: ${mappingText(Object.entries(charging))}`,
+    `charging: ${flowText({ ...charging, schedule: scenario.schedule })}`,
+    ...fleetLines(scenario),
     `queue: { maxOvertakes: ${scenario.maxOvertakes} }`,
     `faults: ${names.length === 0 ? 'none' : listText(names)}`,
     ...items('gains', gains.map(gainText)),
@@ -69,6 +72,47 @@ function settings(scenario: Scenario): string[] {
     ...items('script', script.map(eventText)),
     ...(expect === null ? [] : [`expect: { promise: ${expect.promise} }`]),
   ];
+}
+
+function fleetLines({ startMinute, fleet, ...common }: Scenario): string[] {
+  const starts = startMinute === undefined ? undefined : timeOfWeekText(startMinute);
+  const shared = Object.entries({ starts, ...bodySettings(common) });
+  const robots = Object.entries(fleet ?? {}).map(([robot, own]) => {
+    const pads = own.pads?.map((pad) => `p${pad + 1}`);
+    return flowText({ robot, charging: own.charging, pads, ...bodySettings(own) });
+  });
+  return [
+    ...shared.flatMap(([key, value]) => (value === undefined ? [] : `${key}: ${flowText(value)}`)),
+    ...items('fleet', robots),
+  ];
+}
+
+function bodySettings({ leaveMs, jobs }: Pick<RobotOverrides, 'leaveMs' | 'jobs'>): object {
+  return {
+    leave: leaveMs === undefined ? undefined : formatExactDuration(leaveMs),
+    jobs: jobs && {
+      work: formatExactDuration(jobs.jobMs),
+      idle: formatExactDuration(jobs.idleMs),
+      shift: jobs.shift,
+      need: jobs.needPercent,
+      report: jobs.reports,
+    },
+  };
+}
+
+function timeOfWeekText(minute: number): string {
+  const parts = [(minute % MINUTES_PER_DAY) / 60, minute % 60];
+  const time = parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':');
+  return `${WEEKDAYS[Math.floor(minute / MINUTES_PER_DAY) % WEEKDAYS.length]} ${time}`;
+}
+
+/** YAML on one line, without undefined values. Times of day are quoted for YAML 1.1 readers. */
+function flowText(value: unknown): string {
+  if (Array.isArray(value)) return listText(value.map(flowText));
+  if (typeof value === 'string' && value.includes(':')) return `"${value}"`;
+  if (typeof value !== 'object' || value === null) return String(value);
+  const given = Object.entries(value).filter(([, part]) => part !== undefined);
+  return mappingText(given.map(([key, part]) => [key, flowText(part)]));
 }
 
 function stallsText(stalls: StallPattern | null): string {

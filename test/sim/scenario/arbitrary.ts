@@ -23,8 +23,10 @@ import {
   validateScriptOrder,
 } from '../../../sim/scenario/validation.ts';
 import { PAUSE_SIGNALS } from '../../../sim/world/defects.ts';
+import type { RobotOverrides } from '../../../sim/world/fleet.ts';
 import { LAN_TIMING, TIMING_PROFILES } from '../../../src/radio/timing.ts';
 import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
+import { MINUTES_PER_WEEK, WEEKDAYS } from '../../../src/roles/charging/schedule.ts';
 
 function between(min: number, max: number): fc.Arbitrary<number> {
   // -0 and 0 are one number to YAML.
@@ -97,6 +99,7 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
     }),
     fc.record({ do: one('drift'), atMs: at, member, rate: between(-LIMITS.drift, LIMITS.drift) }),
     fc.record({ do: one('step'), atMs: at, member, byMs: between(-1e9, 1e9) }),
+    fc.record({ do: one('step-wall-clock'), atMs: at, robot, byMs: between(-1e9, 1e9) }),
     fc.record({ do: one('exhaust', 'back-up'), atMs: at, member }),
     fc.record({ do: one('miss-dock', 'die-on-pad'), atMs: at, robot }),
     fc.record({
@@ -129,6 +132,35 @@ const weather = fc
   })
   // What is late is late by something.
   .map((drawn) => ({ ...drawn, late: drawn.lateMs === 0 ? 0 : drawn.late }));
+
+const hours = fc.record(
+  {
+    from: fc.constantFrom('00:00', '4:30', '22:00'),
+    to: fc.constantFrom('06:00', '24:00'),
+    days: fc.subarray([...WEEKDAYS], { minLength: 1 }),
+  },
+  { requiredKeys: ['from', 'to'] },
+);
+
+/** Short enough for every lease. */
+const leaveMs = between(1, 500);
+
+const jobs = fc.record(
+  {
+    jobMs: fc.oneof(fc.constant(0), spanMs),
+    idleMs: fc.oneof(fc.constant(0), spanMs),
+    reports: fc.boolean(),
+    shift: hours,
+    needPercent: between(0, 100),
+  },
+  { requiredKeys: ['jobMs', 'idleMs', 'reports'] },
+);
+
+function overrides({ pads }: MemberCounts): fc.Arbitrary<RobotOverrides> {
+  const charging = fc.record({ topUpBelow: between(1, 61), chargeTo: between(61, 100) });
+  const fitting = fc.uniqueArray(fc.nat(pads - 1), { minLength: 1 });
+  return fc.record({ charging, pads: fitting, leaveMs, jobs }, { requiredKeys: [] });
+}
 
 const members: fc.Arbitrary<MemberCounts> = fc.record({
   robots: fc.integer({ min: 2, max: LIMITS.robots }),
@@ -220,6 +252,11 @@ function parts(among: MemberCounts): fc.Arbitrary<Partial<Scenario>> {
             criticalBelow,
             ...(policy === null ? {} : { policy }),
           })),
+        startMinute: fc.nat(MINUTES_PER_WEEK - 1),
+        schedule: fc.array(hours.map((window) => ({ ...window, chargeTo: 100 }))),
+        leaveMs,
+        jobs,
+        fleet: fc.dictionary(fc.constantFrom('r1', 'r2'), overrides(among), { minKeys: 1 }),
         maxOvertakes: fc.integer({ min: 0, max: LIMITS.overtakes }),
         faults: fc.subarray([...FAULT_NAMES, 'all' as const]).map(faultsOf),
         hidden: fc.array(fc.uniqueArray(member, { minLength: 2 }), { maxLength: 3 }),

@@ -73,7 +73,7 @@ describe('the happenings of the page', () => {
 const blocks = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, block]) => block!);
 
 test('blocks of YAML are scenarios', () => {
-  expect(blocks).toHaveLength(2);
+  expect(blocks).toHaveLength(3);
   for (const block of blocks) expect(parseScenario(block, 'block').script).not.toEqual([]);
 });
 

@@ -105,7 +105,7 @@ expect: S1
       storm.yaml:23:24: script.5.freeze is text 'robot2'; the robots are called r1, r2 ..., the pads p1, p2 ..., the corridors w1, w2 ...
       storm.yaml:23:41: unknown key 'torn' in script.5; write one of: at, freeze, for
       storm.yaml:24:5: script.6 is text 'crash r2', not a mapping; write for instance - { at: 10s, crash: r2, for: 3s }
-      storm.yaml:25:5: script.7 does not say what happens; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, slow-disk, drift, step, exhaust, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, ignore-leave, ignore-stop, misalign, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, heal, settle, link-down, link-freeze, lose, double, delay, flip, cut, merge
+      storm.yaml:25:5: script.7 does not say what happens; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, slow-disk, drift, step, exhaust, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, ignore-leave, ignore-stop, misalign, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, heal, settle, link-down, link-freeze, step-wall-clock, lose, double, delay, flip, cut, merge
       storm.yaml:26:13: script.8.lose is text 'r2/3'; name a frame as a trace does: sender/boot/sequence, for instance r2/3/17
       storm.yaml:27:7: script.9.at says when, but a frame has its mishap when it is sent; leave out at
       storm.yaml:27:33: script.9.to is text 'all'; the robots are called r1, r2 ..., the pads p1, p2 ..., the corridors w1, w2 ...
@@ -155,7 +155,7 @@ script:
       storm.yaml:11:5: r3 does not hear r1 at all, by hidden; keep one of the two
       storm.yaml:12:19: r3 stands here for the second time; name each member once
       storm.yaml:12:29: hidden.1.1 names r9, and there is no such robot; name one of r1 to r3, or write robots: 9
-      storm.yaml:13:1: unknown key 'colour'; write one of: seed, robots, late, visitors, pads, corridors, guard, anonymous, radio, links, stalls, timing, zones, for, speed, bodies, drift, charging, queue, faults, gains, hidden, expect, script
+      storm.yaml:13:1: unknown key 'colour'; write one of: seed, robots, late, visitors, pads, corridors, guard, anonymous, radio, links, stalls, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, fleet, queue, faults, gains, hidden, expect, script
       storm.yaml:15:22: script.0.crash names p1, which the robots guard: it has no controller; name a robot, or write guard: controller
     "
   `);
@@ -397,4 +397,15 @@ test('who belongs to the swarm, when that makes no sense', () => {
     storm.yaml:1:12: robots that draw their places have no names for travel; leave out either anonymous or travel
     "
   `);
+});
+
+test('mistakes in the fleet are located', () => {
+  const text = `starts: 6am
+jobs: { work: 20, idle: 5m }
+fleet:
+  - { robot: r9, pads: [p2] }
+  - { robot: r1, charging: { chargeTo: 30 } }
+  - { robot: r1, leave: 10m }
+`;
+  expect(complaint(text)).toMatchSnapshot();
 });

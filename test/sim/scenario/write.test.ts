@@ -25,7 +25,7 @@ test('every scenario is read back as it was written', () => {
     { numRuns: 700 },
   );
   // A property of scripts that were all empty would say little.
-  expect(seen.size).toBe(56);
+  expect(seen.size).toBe(57);
 });
 
 const SCRIPT: readonly ScenarioEvent[] = [
@@ -96,7 +96,7 @@ test('it reads well', () => {
     drift: 0.001
     charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 }
     queue: { maxOvertakes: 4 }
-    faults: [all, upkeep, lasting, majority-down, drift-beyond, change-members, travel, router-restart, pad-coverage, most-off, no-contact-sensor, restored-backup, bodies, links]
+    faults: [all, upkeep, lasting, majority-down, drift-beyond, change-members, travel, router-restart, pad-coverage, most-off, no-contact-sensor, restored-backup, bodies, links, charging-rules]
     gains:
       - { from: r1, to: r2, gainDb: -20 }
     hidden:
