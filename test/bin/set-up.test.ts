@@ -55,6 +55,7 @@ describe('init', () => {
         docked     180000 ms without renewal: a docked robot stays through shorter outages
         recovery   185900 ms at most until a pad is free whose robot has died on it
         charging   from below 35 % to 90 %, urgent below 10 %
+        top-up     at or below 60 %, on a pad that no robot needs
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         key        orchard/swarm.key
@@ -107,8 +108,8 @@ describe('init', () => {
       pads:
         - { id: p1, board: virtual, guard: controller }
 
-      # In percent of the battery.
-      charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 }
+      # Battery levels in percent. At topUpBelow a robot may use a free pad, but gives way to a robot at requestBelow.
+      charging: { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 }
 
       # How often a waiting robot may be overtaken by more urgent ones.
       queue: { maxOvertakes: 4 }
@@ -160,6 +161,7 @@ describe('init', () => {
         docked     180000 ms without renewal: a docked robot stays through shorter outages
         recovery   185900 ms at most until a pad is free whose robot has died on it
         charging   from below 35 % to 90 %, urgent below 10 %
+        top-up     at or below 60 %, on a pad that no robot needs
         radio      mqtt://hub:1884
         telemetry  mqtt://hub:1884
         key        swarm.key

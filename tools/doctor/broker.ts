@@ -16,6 +16,7 @@ import { failed, ok, type Row, warn } from './row.ts';
 
 const TIMEOUT_MS = 3000;
 const ROUND_TRIPS = 9;
+const REPEAT_MS = 50;
 /** By then a broker has closed a connection that a second one replaces. */
 const SECOND_MS = 100;
 
@@ -51,6 +52,54 @@ export async function brokerRow(
   return ok(use, detail);
 }
 
+/**
+ * The brokers among `urls` that do not receive a message published at the first. Each must have
+ * passed `brokerRow`.
+ */
+export async function brokersApart(urls: readonly string[], login: BrokerLogin): Promise<string[]> {
+  const nonce = randomBytes(4).toString('hex');
+  const topic = topicOf(login, nonce);
+  const apart = new Set(urls.slice(1));
+  const done = Promise.withResolvers<void>();
+  const connections = await Promise.all(
+    urls.map(async (url, index) => {
+      const address = parseBrokerUrl(url) as BrokerAddress;
+      const ca = readAuthority(
+        isSecure(address) ? login.credentials.caFile : null,
+      ) as Buffer | null;
+      const open = await clientOpener(address);
+      const options = { clientId: `roost-doctor-${nonce}-${index}`, connectTimeout: TIMEOUT_MS };
+      const connection = open(options, { ...login.credentials, ca });
+      const { client } = connection;
+      client.on('error', () => {});
+      client.stream.on('error', () => {});
+      client.on('connect', () => client.subscribe(topic, { qos: 0 }, () => {}));
+      client.on('message', () => {
+        if (apart.delete(url) && apart.size === 0) done.resolve();
+      });
+      return connection;
+    }),
+  );
+  // The message is repeated, because a subscription takes a moment to reach the other nodes.
+  const { client } = connections[0]!;
+  const packet = publishPacket(Buffer.from(topic), Buffer.from('doctor'), false);
+  const repeat = setInterval(() => client.connected && client.stream.write(packet), REPEAT_MS);
+  const timeout = setTimeout(done.resolve, TIMEOUT_MS);
+  await done.promise;
+  clearInterval(repeat);
+  clearTimeout(timeout);
+  for (const connection of connections) {
+    connection.client.end();
+    connection.reset();
+  }
+  return [...apart];
+}
+
+/** The topic contains the user's id, so that the access list can give each user its own. */
+function topicOf({ swarm, id }: BrokerLogin, nonce: string): string {
+  return ['roost', swarm, 'doctor', ...(id === null ? [] : [id]), nonce].join('/');
+}
+
 /** The error and the fix to report if the test times out at this stage. */
 interface Stage {
   readonly problem: string;
@@ -60,9 +109,10 @@ interface Stage {
 /** Connects, subscribes to a private topic, and sends itself a few messages. */
 async function measure(
   address: BrokerAddress,
-  { swarm, id, credentials }: BrokerLogin,
+  login: BrokerLogin,
   ca: Buffer | null,
 ): Promise<Trips> {
+  const { credentials } = login;
   const nonce = randomBytes(4).toString('hex');
   const options = {
     clientId: `roost-doctor-${nonce}`,
@@ -70,8 +120,7 @@ async function measure(
   };
   const open = await clientOpener(address);
   const connection = open(options, { ...credentials, ca });
-  // The topic contains the user's id, so that the access list can give each user its own.
-  const topic = ['roost', swarm, 'doctor', ...(id === null ? [] : [id]), nonce].join('/');
+  const topic = topicOf(login, nonce);
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
     problem: 'does not answer',

@@ -4,7 +4,7 @@
  * is running elsewhere.
  */
 
-import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { type SwarmConfig, serialLink } from '../../firmware/config/index.ts';
 import { nodeCrypto, realTimeline } from '../../firmware/index.ts';
 import { loadStartKeys } from '../../firmware/member/index.ts';
 import { NO_CREDENTIALS } from '../../firmware/mqtt/index.ts';
@@ -46,11 +46,13 @@ export function longestListeningMs({ timing }: SwarmConfig): number {
 
 /** Checks the serial radio of member `id`. Throws ConfigError if the member's key is unreadable. */
 export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
-  const heard = await listen(config, id);
+  const { path } = serialLink(config.links)!.serial;
+  const links = config.links.filter(({ serial }) => serial !== undefined);
+  const heard = await listen({ ...config, links }, id);
   const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
   if (!heard.isUp) {
     const text = heard.linkError ?? 'the module does not answer';
-    if (isDebugPlug(config.links[0]!.serial!.path)) return failed('radio', text, DEBUG_PLUG);
+    if (isDebugPlug(path)) return failed('radio', text, DEBUG_PLUG);
     return failed(
       'radio',
       text,
@@ -66,7 +68,7 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
       "is it another swarm's channel, an old key, or noise? Compare key, zone and channel with those of the others",
     );
   }
-  const conflict = await portConflictOf(config.links[0]!.serial!.path.replaceAll('%id', id));
+  const conflict = await portConflictOf(path.replaceAll('%id', id));
   if (conflict !== null) return warn('radio', 'the module answers, but nobody was heard', conflict);
   return warn(
     'radio',
@@ -75,10 +77,16 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   );
 }
 
-function listen(config: SwarmConfig, id: string): Promise<ListenResult> {
+/** Opens frames with the keys of member `id`. Throws ConfigError. */
+export function codecOf(config: SwarmConfig, id: string): FrameCodec {
   const { swarm, zone, roster } = config;
   const { ring } = loadStartKeys(config, id);
-  const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
+  return new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
+}
+
+function listen(config: SwarmConfig, id: string): Promise<ListenResult> {
+  const { roster } = config;
+  const codec = codecOf(config, id);
   const heard: ListenResult = {
     linkError: null,
     isUp: false,

@@ -20,7 +20,7 @@ export function warn(check: string, detail: string, hint: string): Row {
   return { check, status: 'warn', detail, mend: hint };
 }
 
-/** A problem that stops a member from running. */
+/** A problem that stops a member from running, or one of its connections from working. */
 export function failed(check: string, detail: string, hint: string): Row {
   return { check, status: 'fail', detail, mend: hint };
 }

@@ -19,10 +19,13 @@ import {
   readZones,
   shownPath,
 } from '../../firmware/config/index.ts';
-import { radioBrokerUrl, radioDevice } from '../../firmware/radio/index.ts';
+import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../firmware/radio/index.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { brokerUrlsOf } from '../broker/urls.ts';
+import { udpAddresses } from '../doctor/udp-port.ts';
 import { accessFiles, accessVariables, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
+import { mdnsHostname } from './host-names.ts';
 import { boardKey } from './member-key.ts';
 import {
   type EtcFile,
@@ -52,6 +55,8 @@ export interface Etc {
   readonly digest: string;
   /** The device files that the member needs on its board: serial ports and pins. */
   readonly devices: readonly string[];
+  /** The member's host on the UDP link, and whether any member has a `.local` name. */
+  readonly udp: { readonly host: string; readonly usesMdns: boolean } | null;
 }
 
 interface EtcRequest extends NamedFilesRequest {
@@ -75,8 +80,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
   const configs = stays.map((stay) => stay.config);
   const hasPassword = configs
-    .flatMap(({ links, telemetry }) => [radioBrokerUrl(links[0]!), telemetry?.urls[0]])
-    .map((url) => parseBrokerUrl(url ?? ''))
+    .flatMap((one) => [...brokerUrlsOf(one), ...boardUrls(one)])
+    .map((url) => parseBrokerUrl(url))
     .some((url) => typeof url !== 'string' && url.password !== null);
   const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret: hasPassword }];
   for (const file of [...files, ...accessFiles(config, id)])
@@ -97,12 +102,14 @@ export function etcFilesOf(request: EtcRequest): Etc {
       ...new Set([
         ...stays.flatMap(({ warning }) => warning ?? []),
         ...configs.flatMap(localBrokers),
+        ...configs.flatMap(localUdpAddresses),
         ...program.warnings,
       ]),
     ],
     moved: changes.map(movedText),
     digest,
     devices: [...new Set(configs.flatMap((one) => devicesOf(one, id)))],
+    udp: udpOf(config, id),
   };
 }
 
@@ -226,14 +233,13 @@ function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
 
 /** Warns about a broker at localhost, which on the board means the board itself. */
 function localBrokers({ links, telemetry }: SwarmConfig): string[] {
-  const radio = links[0]!;
-  const local = (url: string | undefined) => {
-    const address = url === undefined ? '' : parseBrokerUrl(url);
-    return typeof address !== 'string' && /^(localhost|127\.|::1$)/.test(address.host);
+  const isLocal = (url: string) => {
+    const address = parseBrokerUrl(url);
+    return typeof address !== 'string' && isLoopbackHost(address.host);
   };
   const named = [
-    ...(local(radio.mqtt) ? ['radio.mqtt'] : []),
-    ...(local(telemetry?.urls[0]) ? ['telemetry.mqtt'] : []),
+    ...(radioBrokerUrls(links).some(isLocal) ? ['radio.mqtt'] : []),
+    ...(telemetry?.urls.some(isLocal) ? ['telemetry.mqtt'] : []),
   ];
   return named.length === 0
     ? []
@@ -243,9 +249,38 @@ function localBrokers({ links, telemetry }: SwarmConfig): string[] {
       ];
 }
 
+function localUdpAddresses(config: SwarmConfig): string[] {
+  const ids = [...udpAddresses(config)].flatMap(([id, { host }]) =>
+    isLoopbackHost(host) ? id : [],
+  );
+  if (ids.length === 0) return [];
+  return [
+    `radio.udp gives ${ids.join(', ')} a loopback address, which no other board can reach; ` +
+      `write udp: "%id.local:7440", or each board's address on the network`,
+  ];
+}
+
+function udpOf(config: SwarmConfig, id: string): Etc['udp'] {
+  const addresses = udpAddresses(config);
+  const own = addresses.get(id);
+  if (own === undefined) return null;
+  const usesMdns = [...addresses.values()].some(({ host }) => mdnsHostname(host) !== null);
+  return { host: own.host, usesMdns };
+}
+
+/** The URLs of smart plugs and of rosbridge. */
+function boardUrls({ boards }: SwarmConfig): string[] {
+  return [...boards.values()].flatMap((board) => {
+    if (board.kind === 'plug') return board.broker ?? [];
+    return board.kind === 'ros2' ? board.url : [];
+  });
+}
+
 function devicesOf(config: SwarmConfig, id: string): string[] {
   const board = boardToFlash(config, id);
   const devices = (bodyOf(board).devices?.(board) ?? []).map(({ path }) => path);
-  const radio = radioDevice(config.links[0]!)?.path.replaceAll('%id', id);
-  return radio === undefined ? devices : [...devices, radio];
+  const radios = config.links.flatMap(
+    (link) => radioDevice(link)?.path.replaceAll('%id', id) ?? [],
+  );
+  return [...devices, ...radios];
 }

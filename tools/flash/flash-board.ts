@@ -17,6 +17,7 @@ import type { Etc } from './etc-files.ts';
 import { checkFacts, checkFit, type Facts, type PreservedSettings } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
+import { warnOfHostNames } from './host-names.ts';
 import { describeProgram, planProgram } from './program/transfer.ts';
 import { etcTar, releaseTar } from './tar-stream.ts';
 import { runTrial } from './trial.ts';
@@ -110,6 +111,7 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   // Do not inherit the monitor or the settings of a different member.
   const etc = request.etcFor(facts.id === id ? facts.kept : NOTHING_PRESERVED);
   await warnOfDevices(request, etc.devices, facts.groups);
+  await warnOfHostNames(request, etc);
   const release = await request.release(facts.arch as Manifest['arch']);
   const before = facts.current?.release ?? null;
   const running = await guard.wire();
@@ -168,6 +170,13 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     need: isOtherWire ? ISOLATED_HEALTH : demandOfOlderGuard(facts, etc),
     formerPid: facts.health.pid,
   });
+  if (health.lostlinks) request.warn(`${id} runs without redundancy: no ${health.lostlinks}`);
+  // A UDP link is up as soon as its port is open, which proves little.
+  if (etc.udp !== null && health.radio === 'up')
+    log(
+      `${id} hears no other member yet. That is expected for the first board; otherwise run ` +
+        shell.manualCommand('sudo -u roost roost doctor'),
+    );
   return { ...base, ...sent, verdict: 'good', deployment, health };
 }
 

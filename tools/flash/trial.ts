@@ -15,6 +15,8 @@ import { lastLogLines } from './journal.ts';
 /** How long to keep polling for the verdict after the trial's time is up. */
 const VERDICT_GRACE_MS = 60_000;
 const ASK_EVERY_MS = 1000;
+const CHANGED_LINK =
+  '\nTo move a running swarm to another link, first flash all members with both links in radio, then remove the old one.';
 
 interface TrialRequest {
   readonly shell: BoardShell;
@@ -54,9 +56,10 @@ export async function runTrial(
   if (verdict.end === 'rolled-back') {
     const lines = await lastLogLines(shell, { role, deployment, formerPid });
     const logTail = lines.length === 0 ? '' : `\nIts log:\n  ${lines.join('\n  ')}`;
+    const hint = verdict.reason.includes('radio is up, not joined') ? CHANGED_LINK : '';
     throw new FlashError(
       'rolled-back',
-      `${shell.shown}: ${rollbackText(release, before, deployment, verdict.reason)}${logTail}`,
+      `${shell.shown}: ${rollbackText(release, before, deployment, verdict.reason)}${hint}${logTail}`,
     );
   }
   throw new FlashError(

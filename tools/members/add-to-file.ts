@@ -21,9 +21,11 @@ import {
 } from '../../firmware/config/index.ts';
 import { ConfigError, commandFor } from '../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
+import { linksIn } from '../../firmware/radio/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
 import { allRobots, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
-import { appendEntry, flowText } from './append-entry.ts';
+import { appendEntry, appendPair, flowText } from './append-entry.ts';
+import { newUdpAddress } from './udp-address.ts';
 
 export interface Newcomer {
   readonly id: string;
@@ -33,6 +35,8 @@ export interface Newcomer {
   /** The board as YAML, instead of the copied one. */
   readonly board?: string | undefined;
   readonly rank?: number | undefined;
+  /** Its `host:port`, if the file lists UDP addresses by member. */
+  readonly address?: string | undefined;
 }
 
 export interface AddedMember {
@@ -43,6 +47,8 @@ export interface AddedMember {
   readonly like: string;
   /** The new entry as one line of YAML, without passwords. */
   readonly entry: string;
+  /** The UDP address that was written, or null. */
+  readonly address: string | null;
   readonly warnings: readonly string[];
 }
 
@@ -61,7 +67,11 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const written = readZones(path).zones[all.indexOf(before)]!.value[key] as Entry[];
   const sibling = siblingOf(path, before, written, newcomer);
   const entry = entryFor(before, written, sibling, newcomer);
-  const text = editedText(path, listPath(path, before, key, all.length), entry);
+  const hasProcess = entry.guard !== 'robots';
+  const given = newcomer.address;
+  const address = newUdpAddress({ path, zones: all, zone: before, id, hasProcess, given });
+  const listed = editedText(path, listPath(path, before, key, all.length), entry);
+  const text = address === null ? listed : withAddress(path, listed, before, id, address);
   const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;
   requireOwnPlug(path, after, id);
   write(path, text);
@@ -73,8 +83,14 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
       .includes(like)
       ? [`the board of ${id} mentions ${like}: check that line, and use %id for a member's own id`]
       : []),
+    ...(role === 'pad' && fitsNoRobot(after) ? [`no robot fits ${id}: add it to their pads`] : []),
   ];
-  return { before, after, like, entry: shown(entry), warnings };
+  return { before, after, like, entry: shown(entry), address, warnings };
+}
+
+/** A new pad is on no robot's list of pads yet. */
+function fitsNoRobot({ roster, charging: { robots = [] } }: SwarmConfig): boolean {
+  return robots.filter(({ pads }) => pads !== undefined).length === allRobots(roster).length;
 }
 
 function shown(entry: Entry): string {
@@ -152,16 +168,19 @@ function entryFor(
     const addedAfter = memberIds(roster).at(-1);
     return { id, addedAfter, board, ...(guard ? { guard } : {}), ...(through ? { through } : {}) };
   }
+  // A robot of the same kind has the same battery and fits the same pads.
+  const { charging, pads } = sibling;
+  const own = { ...(charging ? { charging } : {}), ...(pads ? { pads } : {}) };
   // Continue explicit ranks. A derived rank is a large number that says nothing to the reader.
   const ranks = written.flatMap((robot) => (typeof robot.rank === 'number' ? [robot.rank] : []));
   const next = rank ?? (ranks.length > 0 ? Math.max(...ranks) + 1 : undefined);
-  return { id, ...(next === undefined ? {} : { rank: next }), added: true, board };
+  return { id, ...(next === undefined ? {} : { rank: next }), added: true, board, ...own };
 }
 
 function parseBoard(text: string): unknown {
-  const parsed: Entry = {};
-  applySettings(parsed, [`board=${text}`]);
-  return parsed.board;
+  const entry: Entry = {};
+  applySettings(entry, [`board=${text}`]);
+  return entry.board;
 }
 
 /** Where the zone's list is written. A list that several zones share cannot grow in one of them. */
@@ -190,16 +209,43 @@ function editedText(path: string, list: readonly string[], entry: Entry): string
   const expected = readSource(path).value;
   (valueAt(expected, list) as unknown[]).push(entry);
   // An anchor on the list would carry the new entry to other places as well.
-  if (
-    edited !== null &&
-    isDeepStrictEqual(parseSource(edited.replace(/\r(?!\n)/g, '\n'), path).value, expected)
-  )
-    return mark + edited;
+  if (edited !== null && isDeepStrictEqual(parsed(edited, path), expected)) return mark + edited;
   throw configError(
     path,
     `${list.join('.')} uses a YAML anchor, alias or merge key, so it cannot be edited safely`,
     `write the list out and repeat this command, or append this entry by hand: ${shown(entry)}`,
   );
+}
+
+function withAddress(
+  path: string,
+  text: string,
+  { zone }: SwarmConfig,
+  id: string,
+  address: string,
+): string {
+  const mark = text.startsWith(BOM) ? BOM : '';
+  const body = text.slice(mark.length);
+  const expected = parsed(body, path);
+  const at = [['zones', zone], []].flatMap((root) =>
+    linksIn(valueAt(expected, root)).flatMap((link) =>
+      link.transport.name === 'udp' ? [[...root, ...link.path]] : [],
+    ),
+  )[0];
+  const edited = at === undefined ? null : appendPair(body, at, id, address);
+  if (edited !== null) {
+    Object.assign(valueAt(expected, at!) as Entry, { [id]: address });
+    if (isDeepStrictEqual(parsed(edited, path), expected)) return mark + edited;
+  }
+  throw configError(
+    path,
+    'radio.udp uses a YAML anchor, alias or merge key, so it cannot be edited safely',
+    'write the addresses out and repeat this command',
+  );
+}
+
+function parsed(text: string, path: string): Entry {
+  return parseSource(text.replace(/\r(?!\n)/g, '\n'), path).value;
 }
 
 /** Loads the text from a file next to the original, so that relative paths lead to the same files. */

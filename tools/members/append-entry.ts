@@ -1,38 +1,64 @@
 /**
- * Appends a robot or pad to the text of a swarm file. The new entry is inserted as text, so every
+ * Appends a robot, a pad or an address to the text of a swarm file. The new entry is inserted as text, so every
  * existing character stays as it is.
  */
-import { isMap, isNode, isScalar, isSeq, parseDocument, stringify, type YAMLSeq } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
+import type { Path } from '../../firmware/config/index.ts';
 
 /**
  * Appends `entry` to the list at `path`, in the style of the list's last entry. Returns null if the
  * list is not written at that path but comes from an alias or a merge key.
  */
 export function appendEntry(text: string, path: readonly string[], entry: object): string | null {
-  const list = listAt(text, path);
-  const last = list?.items.at(-1);
-  if (!list || !isNode(last) || !last.range || !list.range) return null;
-  const newline = /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
-  const insert = (at: number, added: string) => text.slice(0, at) + added + text.slice(at);
-  const [start] = last.range;
-  const end = text.slice(0, contentEnd(last)).trimEnd().length;
-  const lineEnd = end + /^[^\r\n]*/.exec(text.slice(end))![0].length;
+  const list = nodeAt(text, path);
+  if (!isSeq(list)) return null;
+  const last = list.items.at(-1);
+  if (!isNode(last) || !last.range || !list.range) return null;
   const flow = flowText(entry);
-  if (list.flow) {
-    const before = text.slice(lineStart(text, start), start);
-    const after = text.slice(end, lineEnd);
-    const isOnOwnLine = before.trim() === '' && /^\s*,?\s*(#.*)?$/.test(after);
-    if (!isOnOwnLine) return insert(end, `, ${flow}`);
-    if (/^\s*,/.test(after)) return insert(lineEnd, `${newline}${before}${flow},`);
-    return `${text.slice(0, end)},${after}${newline}${before}${flow}${text.slice(lineEnd)}`;
-  }
-  const indent = ' '.repeat(list.range[0] - lineStart(text, list.range[0]));
+  if (list.flow) return appendInFlow(text, last.range[0], last, flow);
   const lines =
     isMap(last) && !last.flow
       ? Object.entries(entry).map(([key, value]) => `${key}: ${flowText(value)}`)
       : [flow];
-  const added = lines.map((line, row) => `${newline}${indent}${row === 0 ? '-' : ' '} ${line}`);
-  return insert(lineEnd, added.join(''));
+  const items = lines.map((line, row) => `${row === 0 ? '-' : ' '} ${line}`);
+  return appendInBlock(text, list.range[0], last, items);
+}
+
+/** Appends `key: value` to the mapping at `path`. Returns null like `appendEntry`. */
+export function appendPair(text: string, path: Path, key: string, value: string): string | null {
+  const mapping = nodeAt(text, path);
+  const last = isMap(mapping) ? mapping.items.at(-1) : undefined;
+  if (!isMap(mapping) || !isNode(last?.key) || !last.key.range) return null;
+  const pair = `${flowText(key)}: ${flowText(value)}`;
+  return mapping.flow
+    ? appendInFlow(text, last.key.range[0], last.value, pair)
+    : appendInBlock(text, last.key.range[0], last.value, [pair]);
+}
+
+/** The last item begins at the offset `start`, and ends with the node `last`. */
+function appendInFlow(text: string, start: number, last: unknown, flow: string): string {
+  const { newline, end, lineEnd } = endOf(text, last);
+  const insert = (at: number, added: string) => text.slice(0, at) + added + text.slice(at);
+  const before = text.slice(lineStart(text, start), start);
+  const after = text.slice(end, lineEnd);
+  const isOnOwnLine = before.trim() === '' && /^\s*,?\s*(#.*)?$/.test(after);
+  if (!isOnOwnLine) return insert(end, `, ${flow}`);
+  if (/^\s*,/.test(after)) return insert(lineEnd, `${newline}${before}${flow},`);
+  return `${text.slice(0, end)},${after}${newline}${before}${flow}${text.slice(lineEnd)}`;
+}
+
+/** Adds lines after the node `last`, in the column of the offset `start`. */
+function appendInBlock(text: string, start: number, last: unknown, lines: string[]): string {
+  const { newline, lineEnd } = endOf(text, last);
+  const indent = ' '.repeat(start - lineStart(text, start));
+  const added = lines.map((line) => newline + indent + line).join('');
+  return text.slice(0, lineEnd) + added + text.slice(lineEnd);
+}
+
+function endOf(text: string, node: unknown) {
+  const newline = /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
+  const end = text.slice(0, contentEnd(node)).trimEnd().length;
+  return { newline, end, lineEnd: end + /^[^\r\n]*/.exec(text.slice(end))![0].length };
 }
 
 /** A value as YAML on one line. */
@@ -47,15 +73,16 @@ export function flowText(value: unknown): string {
   return isPlain ? value : JSON.stringify(value);
 }
 
-function listAt(text: string, path: readonly string[]): YAMLSeq | null {
+function nodeAt(text: string, path: Path): unknown {
   // The parser does not take a lone CR for a line break. Replacing it keeps all offsets.
   const normalized = text.replace(/\r(?!\n)/g, '\n');
   let node: unknown = parseDocument(normalized, { uniqueKeys: false }).contents;
   for (const part of path) {
-    if (!isMap(node)) return null;
-    node = node.items.find(({ key }) => isScalar(key) && key.source === part)?.value;
+    if (isSeq(node) && typeof part === 'number') node = node.items[part];
+    else if (!isMap(node)) return null;
+    else node = node.items.find(({ key }) => isScalar(key) && key.source === part)?.value;
   }
-  return isSeq(node) ? node : null;
+  return node;
 }
 
 /** The offset after a node's last value, before any comment that follows it. */

@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { keyPath, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
 import { commandFor, onFile, quoted } from '../../firmware/index.ts';
+import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { memberOf, padOf } from '../../src/protocol/index.ts';
+import { udpAddresses } from '../doctor/udp-port.ts';
 
 export interface Step {
   readonly why: string;
@@ -33,7 +35,7 @@ export function nextSteps(situation: Situation): NextSteps {
   const gateway = config.telemetry?.gateway ?? null;
   const notes = [
     ...(pad === null ? [] : padNotes(situation, pad)),
-    ...(pad === null && !changesTiming
+    ...(pad === null && !changesTiming && config.telemetry !== null
       ? ['The other members keep running, and get the new file with their next update.']
       : []),
     ...(gateway === null
@@ -75,25 +77,42 @@ function robotSteps(situation: Situation): Step[] {
   const add = commandFor('member add', id, onFile(path));
   const start: Step = changesTiming
     ? { why: `${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
-    : {
-        why: `Flash ${id}, which also gives it its key, or start it on this machine.`,
-        commands: [
-          commandFor('flash', id, `--ssh pi@${id}.local${onFile(path)}`),
-          startHere(situation, 'robot'),
-        ],
-      };
+    : startStep(situation);
   const why = `When ${id} is running, let the swarm accept it. It does not charge before that.`;
   if (config.telemetry !== null) return [start, { why, commands: [add] }];
   const telemetry: Step = {
     why: 'The swarm takes commands through telemetry, which is off. Add telemetry: { mqtt: URL } to the file, and flash or restart all members.',
-    commands: [flashAll(path)],
+    commands: [isOnLoopback(situation) ? `roost up${onFile(path)}` : flashAll(path)],
   };
   return [telemetry, { why, commands: [add] }];
+}
+
+/** Over UDP, the robot must run at the address that the file gives it. */
+function startStep(situation: Situation): Step {
+  const { path, config, id } = situation;
+  const here = startHere(situation, 'robot');
+  const host = udpAddresses(config).get(id)?.host;
+  const flash = (at: string) => commandFor('flash', id, `--ssh pi@${at}${onFile(path)}`);
+  if (host === undefined) {
+    const why = `Flash ${id}, which also gives it its key, or start it on this machine.`;
+    return { why, commands: [flash(`${id}.local`), here] };
+  }
+  if (isOnLoopback(situation)) return { why: `Start ${id} on this machine.`, commands: [here] };
+  const why = `Flash ${id}, which also gives it its key. The others look for it at ${host}.`;
+  return { why, commands: [flash(host)] };
+}
+
+function isOnLoopback({ config }: Situation): boolean {
+  return [...udpAddresses(config).values()].some(({ host }) => isLoopbackHost(host));
 }
 
 function padSteps(situation: Situation, pad: number): Step[] {
   const { path, config, id } = situation;
   const hasController = hasProcess(config, pad);
+  if (isOnLoopback(situation)) {
+    const why = 'Restart all members on this machine. They keep their state.';
+    return [{ why, commands: [`roost up${onFile(path)}`] }];
+  }
   const here = hasController ? `${startHere(situation, 'pad')}   # and restart the others` : null;
   return [
     {

@@ -1,6 +1,4 @@
-/**
- * Prepares the brokers that a swarm file names: starts a missing local one, and tests all others.
- */
+/** Prepares the brokers that a swarm file names: starts missing local ones, and tests all others. */
 
 import { connect } from 'node:net';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
@@ -8,35 +6,87 @@ import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { UserError } from '../../firmware/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/index.ts';
-import { radioBrokerUrl } from '../../firmware/radio/index.ts';
+import { radioBrokerUrls } from '../../firmware/radio/index.ts';
+import { brokerUrlsOf } from '../broker/urls.ts';
 import { brokerRow } from '../doctor/broker.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
 
-/** Resolves with the brokers that it started. Rejects with UserError if one cannot be used. */
+interface Broker {
+  readonly url: string;
+  readonly address: BrokerAddress;
+  /** The address is local, and nothing listens there. */
+  readonly isMissing: boolean;
+  /** Why the broker cannot be used, or null. */
+  readonly problem: string | null;
+}
+
+type Report = (text: string) => void;
+
+/**
+ * Resolves with the brokers that it started. Rejects with UserError if the swarm cannot do without
+ * a broker that is down. `needBroker` are the zones in which some member has no other usable link.
+ */
 export async function readyBrokers(
   zones: readonly SwarmConfig[],
-  report: (text: string) => void,
+  needBroker: ReadonlySet<string>,
+  report: Report,
 ): Promise<readonly OwnBroker[]> {
-  const brought: OwnBroker[] = [];
-  const urls = new Map(
-    zones.flatMap((config) =>
-      [radioBrokerUrl(config.links[0]!), config.telemetry?.urls[0]].map(
-        (url) => [url, config] as const,
-      ),
-    ),
-  );
-  for (const [url, config] of urls) {
-    if (url === undefined) continue;
-    const address = parseBrokerUrl(url);
-    if (typeof address !== 'string' && isLoopback(address) && !(await isTaken(address))) {
-      const { host, port, shown } = address;
-      brought.push(await startBroker(host === '::1' ? host : '127.0.0.1', port));
-      report(
-        `no broker is running at ${shown}; started one that only this machine can use, until roost ends`,
-      );
-    } else await checkBroker(url, config, report);
+  const users = new Map(zones.flatMap((zone) => brokerUrlsOf(zone).map((url) => [url, zone])));
+  const tested = await Promise.all([...users].map(([url, zone]) => testBroker(url, zone, report)));
+  const nodeUrls = zones[0]!.telemetry?.urls ?? [];
+  const isNode = ({ url }: Broker) => nodeUrls.includes(url);
+  // A broker that is started here cannot join a running cluster, and would split the telemetry.
+  const hasCluster = tested.some((broker) => isNode(broker) && broker.problem === null);
+  const toStart = tested.filter((broker) => broker.isMissing && !(hasCluster && isNode(broker)));
+  const down = tested.filter((broker) => broker.problem !== null && !toStart.includes(broker));
+  const isAllDown = (urls: readonly string[]) =>
+    urls.length > 0 && urls.every((url) => down.some((broker) => broker.url === url));
+  const isBlind = isAllDown(nodeUrls);
+  for (const { zone, links } of zones) {
+    const urls = radioBrokerUrls(links);
+    // A swarm with redundant links or UDP is built to run without any one broker.
+    const needsTelemetry = links.length === 1 && links[0]!.udp === undefined;
+    const lacking = [
+      ...(needBroker.has(zone) && isAllDown(urls) ? urls : []),
+      ...(needsTelemetry && isBlind ? nodeUrls : []),
+    ];
+    const problems = down.filter(({ url }) => lacking.includes(url)).map(({ problem }) => problem);
+    if (problems.length > 0) throw new UserError(problems.join('\n'), 'unreachable');
   }
-  return brought;
+  for (const { problem } of down) report(`warning: starting without a broker: ${problem}`);
+  if (isBlind) report('warning: nothing can be shown or counted until a telemetry broker is back');
+  const groups = Map.groupBy(toStart, (broker) => (isNode(broker) ? 'cluster' : broker.url));
+  const started: OwnBroker[] = [];
+  for (const group of groups.values()) started.push(await startAt(group, report));
+  return started;
+}
+
+/** One broker serves all the addresses. */
+async function startAt(brokers: readonly Broker[], report: Report): Promise<OwnBroker> {
+  const [first, ...more] = brokers.map(
+    ({ address: { host, port } }) => [host === '::1' ? host : '127.0.0.1', port] as const,
+  );
+  const broker = await startBroker(...first!);
+  for (const endpoint of more) await broker.listen(...endpoint);
+  const shown = brokers.map(({ address }) => address.shown).join(' or ');
+  report(
+    `no broker is running at ${shown}; started one that only this machine can use, until roost ends`,
+  );
+  return broker;
+}
+
+async function testBroker(url: string, config: SwarmConfig, report: Report): Promise<Broker> {
+  const address = parseBrokerUrl(url) as BrokerAddress;
+  if (isLoopback(address) && !(await isTaken(address)))
+    return { url, address, isMissing: true, problem: `nothing listens at ${address.shown}` };
+  const { swarm, broker, timing } = config;
+  const hasUsers = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
+  const credentials = brokerCredentials(config, MONITOR_USER);
+  const login = { swarm, id: hasUsers ? MONITOR_USER : null, credentials };
+  const { status, detail, mend: hint } = await brokerRow('broker', url, login, timing.slotMs);
+  const text = `${detail}; ${hint}`;
+  if (status === 'warn') report(text);
+  return { url, address, isMissing: false, problem: status === 'fail' ? text : null };
 }
 
 /** Only plain MQTT on loopback is started here, because TLS needs a certificate. */
@@ -50,14 +100,4 @@ function isTaken({ host, port }: BrokerAddress): Promise<boolean> {
     socket.once('connect', () => resolve(true));
     socket.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'ECONNREFUSED'));
   }).finally(() => socket.destroy());
-}
-
-async function checkBroker(url: string, config: SwarmConfig, report: (text: string) => void) {
-  const { swarm, broker, timing } = config;
-  const hasUsers = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
-  const credentials = brokerCredentials(config, MONITOR_USER);
-  const asking = { swarm, id: hasUsers ? MONITOR_USER : null, credentials };
-  const { status, detail, mend: hint } = await brokerRow('broker', url, asking, timing.slotMs);
-  if (status === 'fail') throw new UserError(`${detail}; ${hint}`, 'unreachable');
-  if (status === 'warn') report(`${detail}; ${hint}`);
 }

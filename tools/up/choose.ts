@@ -13,10 +13,11 @@ import {
   shownPath,
 } from '../../firmware/config/index.ts';
 import { commandFor, idWithOptions, onFile, pathArgument } from '../../firmware/index.ts';
-import { radioDevice } from '../../firmware/radio/index.ts';
-import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
+import { isLoopbackHost, literalIp, radioDevice } from '../../firmware/radio/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
+import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from '../doctor/udp-port.ts';
+import { whoRuns } from '../doctor/who-runs.ts';
 import type { Launched } from './launch.ts';
 import { runCommandOf } from './run-command.ts';
 
@@ -24,6 +25,10 @@ export interface Choice {
   readonly here: readonly Launched[];
   /** Why each of the others does not start. */
   readonly leftOut: ReadonlyMap<string, string>;
+  /** The members that start without one of their redundant links, by the reason. */
+  readonly lostLinks: ReadonlyMap<string, readonly string[]>;
+  /** The zones in which a member that starts has no usable link other than a broker. */
+  readonly needBroker: ReadonlySet<string>;
 }
 
 interface StartRequest {
@@ -44,6 +49,8 @@ export interface Machine {
   readonly hasPins: boolean;
   /** Describes the process that runs this member, or returns null. */
   whoRuns(state: string, id: string): Promise<string | null>;
+  /** The error code if the UDP port cannot be opened, or null. */
+  udpBindError(loopback: string | null, port: number): Promise<string | null>;
 }
 
 const HERE: Machine = {
@@ -52,15 +59,8 @@ const HERE: Machine = {
   hasPins:
     process.arch.startsWith('arm') &&
     ['/dev/gpiochip0', '/dev/gpiochip4'].some((path) => existsSync(path)),
-  async whoRuns(state, id) {
-    try {
-      await (await acquireIdentity(state, id)).release();
-      return null;
-    } catch (error) {
-      if (!(error instanceof IdentityTaken)) throw error;
-      return error.pid === null ? 'another process' : `process ${error.pid}`;
-    }
-  },
+  whoRuns,
+  udpBindError,
 };
 
 interface Candidate extends Launched {
@@ -91,17 +91,36 @@ export async function chooseMembers(
     request.ids.length === 0
       ? [...all.values()]
       : [...new Set(request.ids)].map((id) => all.get(id) ?? refuse(id, request));
-  const leftOut = new Map(request.ids.length > 0 ? [] : sharing(chosen, request.file));
+  const shared = sharedPorts(chosen, request);
+  const leftOut = new Map<string, string>();
+  const lostLinks = new Map<string, string[]>();
+  const needBroker = new Set<string>();
   for (const candidate of chosen) {
+    const { id, config } = candidate;
     const why = await obstacle(candidate, request, machine);
-    if (why !== null) leftOut.set(candidate.id, why);
+    if (why !== null) {
+      leftOut.set(id, why);
+      continue;
+    }
+    const ports = linkPorts(candidate);
+    const problems: string[] = [];
+    for (const port of ports) {
+      const problem = (await portProblem(port, request, machine)) ?? shared.get(port.path);
+      if (problem !== undefined) problems.push(problem);
+    }
+    const sharedBoard = boardPorts(candidate).find(({ path }) => shared.has(path));
+    if (problems.length === config.links.length) leftOut.set(id, problems.join('; '));
+    else if (sharedBoard) leftOut.set(id, shared.get(sharedBoard.path)!);
+    else {
+      for (const text of problems) lostLinks.set(text, [...(lostLinks.get(text) ?? []), id]);
+      if (problems.length === ports.length) needBroker.add(config.zone);
+    }
   }
-  return { here: chosen.filter(({ id }) => !leftOut.has(id)), leftOut };
+  return { here: chosen.filter(({ id }) => !leftOut.has(id)), leftOut, lostLinks, needBroker };
 }
 
 function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candidate[] {
   const { roster, anonymous, state, links } = config;
-  const radio = links[0]!;
   const options = ['-c', pathArgument(file), ...set.flatMap((text) => ['--set', text])];
   const named = (role: Launched['role'], id: string): Candidate => {
     const args = idWithOptions(id, options);
@@ -122,7 +141,7 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
   const alike = (slot: string, index: number): Candidate => {
     const id = `board-${index + 1}`;
     const folder = join(state, id);
-    const device = radioDevice(radio);
+    const [device] = links.flatMap((link) => radioDevice(link) ?? []);
     const ownDevice =
       device && `${pathText(device.setting)}=${device.path.replaceAll('%id', slot)}`;
     return {
@@ -153,49 +172,62 @@ function refuse(id: string, { zones, file, set }: StartRequest): never {
 
 interface Port {
   readonly what: 'board' | 'radio';
+  /** Identifies the port on this machine. */
   readonly path: string;
   /** The path as the swarm file has it, possibly with `%id`. */
   readonly shown: string;
   /** The roost command that simulates the device. */
-  readonly standIn: string | undefined;
+  readonly standIn?: string | undefined;
+  /** Set for a UDP port. `loopback` is null for all addresses. */
+  readonly udp?: readonly [loopback: string | null, port: number];
 }
 
-/** The devices of the member's body and radio. */
-function portsOf({ id, slot, config }: Candidate): Port[] {
-  const { boards, links, anonymous } = config;
-  const radio = links[0]!;
-  const board = boards.get(slot)!;
-  const ports = (bodyOf(board).devices?.(board) ?? []).map(({ path, standIn }): Port => {
+function boardPorts({ slot, config }: Candidate): Port[] {
+  const board = config.boards.get(slot)!;
+  return (bodyOf(board).devices?.(board) ?? []).map(({ path, standIn }): Port => {
     const shown = path === GPIO_DEVICE ? PINS : path;
     return { what: 'board', path: shown, shown, standIn };
   });
-  const device = radioDevice(radio);
-  if (device !== undefined) {
-    const path = device.path.replaceAll('%id', anonymous ? slot : id);
-    ports.push({ what: 'radio', path, shown: device.path, standIn: device.standIn });
-  }
-  return ports;
+}
+
+/** One port for each link without a broker. */
+function linkPorts({ slot, config }: Candidate): Port[] {
+  const ports = config.links
+    .flatMap((link) => radioDevice(link) ?? [])
+    .map(({ path, standIn }): Port => {
+      return { what: 'radio', path: path.replaceAll('%id', slot), shown: path, standIn };
+    });
+  const address = udpAddresses(config).get(slot);
+  if (address === undefined) return ports;
+  const { host, port } = address;
+  const loopback = isLoopbackHost(host) ? literalIp(host) : null;
+  const shown = udpPortText(loopback, port);
+  return [...ports, { what: 'radio', path: shown, shown, udp: [loopback, port] }];
 }
 
 /**
- * Excludes members that share a port: a file for many machines does not say which member is on this
- * one.
+ * The ports that several members would open, each with an explanation. A file for many machines
+ * does not say which member is on this one, but a user who names members may share devices.
  */
-function sharing(candidates: readonly Candidate[], file: string): [id: string, why: string][] {
-  const users = Map.groupBy(
-    candidates.flatMap((candidate) => portsOf(candidate).map(({ path }) => [path, candidate.id])),
-    ([path]) => path!,
+function sharedPorts(candidates: readonly Candidate[], { file, ids }: StartRequest) {
+  const uses = candidates.flatMap((candidate) =>
+    [...boardPorts(candidate), ...linkPorts(candidate)]
+      .filter(({ udp }) => ids.length === 0 || udp !== undefined)
+      .map(({ path }) => ({ path, id: candidate.id })),
   );
-  return [...users].flatMap(([path, pairs]) => {
-    if (pairs.length === 1) return [];
-    const why = `${path} can be that of one alone; name who is here, as: ${commandFor('up', pairs[0]![1]!, onFile(file))}`;
-    return pairs.map(([, id]): [string, string] => [id!, why]);
-  });
+  const shared = new Map<string, string>();
+  for (const [path, [first, second]] of Map.groupBy(uses, (use) => use.path)) {
+    if (second === undefined) continue;
+    const command = commandFor('up', first!.id, onFile(file));
+    shared.set(path, `only one member can use ${path}; name the one on this machine: ${command}`);
+  }
+  return shared;
 }
 
+/** What keeps the member from starting, apart from its links. */
 async function obstacle(
   candidate: Candidate,
-  { file }: StartRequest,
+  request: StartRequest,
   machine: Machine,
 ): Promise<string | null> {
   const board = candidate.config.boards.get(candidate.slot)!;
@@ -203,16 +235,30 @@ async function obstacle(
   if (problem) return problem.message;
   if (board.kind === 'own' && candidate.config.anonymous)
     return 'joinSwarm needs a fixed id, which identical robots do not have; list the robots by id, or use board: { program: [...] }';
-  for (const { what, path, shown, standIn } of portsOf(candidate)) {
-    if (path === PINS) {
-      if (!machine.hasPins) return 'the board is a Raspberry Pi, and this machine is none';
-    } else if (!machine.exists(path)) {
-      const hint = standIn ? `; without one first type: roost ${standIn}${onFile(file)}` : '';
-      return `nothing is at ${shown}, where the ${what} should be${hint}`;
-    } else if (!machine.mayOpen(path)) {
-      return `this user may not open ${shown}; type: sudo usermod -aG dialout $USER, and log in again`;
-    }
+  for (const port of boardPorts(candidate)) {
+    const why = await portProblem(port, request, machine);
+    if (why !== null) return why;
   }
   const who = await machine.whoRuns(...candidate.lock);
   return who === null ? null : `runs already, as ${who}`;
+}
+
+async function portProblem(
+  { what, path, shown, standIn, udp }: Port,
+  { file }: StartRequest,
+  machine: Machine,
+): Promise<string | null> {
+  if (udp !== undefined) {
+    const code = await machine.udpBindError(...udp);
+    return code && `${udpBindProblem(...udp, code)}; free it, or change the port in radio.udp`;
+  }
+  if (path === PINS)
+    return machine.hasPins ? null : 'the board is a Raspberry Pi, and this machine is none';
+  if (!machine.exists(path)) {
+    const hint = standIn ? `; without one first type: roost ${standIn}${onFile(file)}` : '';
+    return `nothing is at ${shown}, where the ${what} should be${hint}`;
+  }
+  return machine.mayOpen(path)
+    ? null
+    : `this user may not open ${shown}; type: sudo usermod -aG dialout $USER, and log in again`;
 }

@@ -23,6 +23,7 @@ import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { chargingRows } from './charging-rows.ts';
 import { zonesSummary } from './zones-summary.ts';
 
 interface Options {
@@ -79,11 +80,10 @@ function compiled(path: string, set: readonly string[], at: string): string {
  * loads.
  */
 async function loadMember({ links }: SwarmConfig): Promise<void> {
-  const radio = links[0]!;
   if (!process.env.NODE_COMPILE_CACHE) return;
   disableOptimizers();
   await import('../robot/action.ts');
-  await transportOf(radio).load(radio);
+  await Promise.all(links.map((link) => transportOf(link).load(link)));
 }
 
 function print(value: object): void {
@@ -96,6 +96,7 @@ function refusal(file: string, problems: readonly Problem[]): object {
 
 function document(config: SwarmConfig): object {
   const { roster, boards } = config;
+  const links = config.links.map((link) => transportOf(link).toJson(link));
   return {
     schemaVersion: 1,
     ok: true,
@@ -112,7 +113,8 @@ function document(config: SwarmConfig): object {
     timing: { profile: config.timingProfile, ...config.timing },
     leaveMs: config.leaveMs,
     recoveryMs: recoveryMs(config),
-    radio: transportOf(config.links[0]!).toJson(config.links[0]!),
+    radio: links[0],
+    links,
     telemetry: telemetryDocument(config),
     broker: config.broker,
     warnings: warningsOf(config),
@@ -124,7 +126,7 @@ function document(config: SwarmConfig): object {
 }
 
 function summary(config: SwarmConfig): string {
-  const { roster, timing, charging, telemetry } = config;
+  const { roster, timing, telemetry } = config;
   const robots = roster.robots.length;
   const rows: [name: string, text: string][] = [
     ['robots', robotsText(config)],
@@ -146,12 +148,8 @@ function summary(config: SwarmConfig): string {
     ],
     ['docked', dockedText(timing)],
     ['recovery', `${recoveryMs(config)} ms at most until a pad is free whose robot has died on it`],
-    [
-      'charging',
-      `from below ${charging.requestBelow} % to ${charging.chargeTo} %, urgent below ${charging.criticalBelow} %${charging.policy ? `; policy ${charging.policy}` : ''}`,
-    ],
-    ...supervisionRows(config),
-    ['radio', radioText(config)],
+    ...chargingRows(config),
+    ...radioRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
     ...brokerRows(config),
     ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],
@@ -212,19 +210,25 @@ function boardRows({ boards }: SwarmConfig): [name: string, text: string][] {
 function telemetryDocument({ telemetry }: SwarmConfig): object | null {
   if (telemetry === null) return null;
   const { urls, gateway, homeAssistant, vda5050 } = telemetry;
-  const mqtt = urls[0]!;
+  const shown = urls.map(shownUrl);
   return {
-    mqtt: shownUrl(mqtt),
+    mqtt: shown[0],
+    urls: shown,
     ...(gateway === null ? {} : { gateway }),
     ...(homeAssistant ? { homeAssistant } : {}),
     ...(vda5050 === null ? {} : { vda5050 }),
   };
 }
 
-function radioText({ links, relays }: SwarmConfig): string {
-  const radio = links[0]!;
-  const repeated = relays.length > 0 ? `, repeated by ${relays.join(' and ')}` : '';
-  return transportOf(radio).describe(radio) + repeated;
+function radioRows({ links, relays }: SwarmConfig): [name: string, text: string][] {
+  const rows = links.map((link): [string, string] => {
+    const transport = transportOf(link);
+    const isRepeated = transport.isSharedChannel && relays.length > 0;
+    const repeated = isRepeated ? `, repeated by ${relays.join(' and ')}` : '';
+    return ['radio', transport.describe(link) + repeated];
+  });
+  if (links.length === 1) return rows;
+  return [...rows, ['redundancy', `${links.length} links carry every frame, and one is enough`]];
 }
 
 function telemetryText({
@@ -233,9 +237,8 @@ function telemetryText({
   homeAssistant,
   vda5050,
 }: NonNullable<SwarmConfig['telemetry']>): string {
-  const mqtt = urls[0]!;
   return [
-    shownUrl(mqtt),
+    urls.map(shownUrl).join(' or '),
     ...(gateway === null ? [] : [`through ${gateway}`]),
     ...(homeAssistant ? ['announced to Home Assistant'] : []),
     ...(vda5050 === null ? [] : [`with a VDA 5050 ${vda5050} feed`]),
@@ -264,16 +267,6 @@ function leaderText(roster: Roster): string {
   const spare = robots - votes;
   const may = `${spare === 0 ? 'none' : spare} may fail`;
   return `${elected}, so ${may}; without a majority no robot is admitted to ${guarded.join(', ')}`;
-}
-
-function supervisionRows({ charging }: SwarmConfig): [name: string, text: string][] {
-  const { approachMs, settleMs } = charging;
-  const rows: [name: string, text: string][] = [];
-  if (approachMs !== undefined)
-    rows.push(['approach', `${approachMs} ms to reach a pad before a robot is called off`]);
-  if (settleMs !== undefined)
-    rows.push(['settle', `${settleMs} ms until a sudden change of a battery reading counts`]);
-  return rows;
 }
 
 function dockedText(timing: Timing): string {

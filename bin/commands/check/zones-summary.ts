@@ -23,7 +23,7 @@ export function zonesSummary(
     zone,
     idsText(allRobots(roster).filter(({ visitor }) => !visitor)) + visitorsText(roster),
     idsText(roster.pads),
-    radioText(links[0]!),
+    links.map(linkText).join(' + '),
   ]);
   const lines = alignColumns(rows).map((line) => `  ${line}`);
   const warnings = [
@@ -62,7 +62,7 @@ function sharedKeys(zones: readonly SwarmConfig[]): string[] {
   ];
 }
 
-function radioText(radio: LinkConfig): string {
-  const transport = transportOf(radio);
-  return transport.describeBriefly?.(radio) ?? transport.describe(radio);
+function linkText(link: LinkConfig): string {
+  const transport = transportOf(link);
+  return transport.describeBriefly?.(link) ?? transport.describe(link);
 }

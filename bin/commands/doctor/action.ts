@@ -6,18 +6,11 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { configError, findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import { loadSwarm, serialLink, shownPath } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
-import {
-  ADMINISTRATOR_USER,
-  brokerCredentials,
-  MONITOR_USER,
-} from '../../../firmware/mqtt/index.ts';
-import { radioBrokerUrl } from '../../../firmware/radio/index.ts';
-import { memberIds } from '../../../src/protocol/index.ts';
-import { installedMember, runningRow } from '../../../tools/doctor/board/installed.ts';
+import { installedMember, runningMember } from '../../../tools/doctor/board/installed.ts';
 import { boardRows, queryProgram } from '../../../tools/doctor/board/rows.ts';
-import { type BrokerLogin, brokerRow } from '../../../tools/doctor/broker.ts';
+import { type LinkTest, linkRows, NO_MEMBERS } from '../../../tools/doctor/links.ts';
 import {
   architectureRow,
   clockRow,
@@ -26,7 +19,7 @@ import {
   thisMachine,
 } from '../../../tools/doctor/machine.ts';
 import { portsRow } from '../../../tools/doctor/ports.ts';
-import { echoRow, longestListeningMs } from '../../../tools/doctor/radio-echo.ts';
+import { longestListeningMs } from '../../../tools/doctor/radio-echo.ts';
 import { failed, ok, type Row, rowsText, warn } from '../../../tools/doctor/row.ts';
 import { nearestExisting, stateRow } from '../../../tools/doctor/storage.ts';
 import { checkKeys } from '../../../tools/keys/check-keys.ts';
@@ -45,16 +38,14 @@ interface Options {
 const FURTHER = 'If a robot does not charge all the same: docs/run/not-charging.md\n';
 
 const DEFAULT_FILE = 'swarm.yaml';
-/** Broker users that are not members. */
-const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
 /** The locations of an installation on a board (docs/run/board.md). */
 const ROOT = '/';
 const INSTALLED_FILE = '/etc/roost/swarm.yaml';
 const INSTALLED_STATE = '/var/lib/roost';
 
 /**
- * Throws ExitError if a member could not run. A configuration error takes precedence over an
- * unreachable broker.
+ * Throws ExitError if a check fails, even that of a redundant link. A configuration error takes
+ * precedence over an unreachable broker.
  */
 export async function run({ config: given, set, as, json }: Options): Promise<void> {
   const file = given ?? fileHere(set);
@@ -62,10 +53,10 @@ export async function run({ config: given, set, as, json }: Options): Promise<vo
   const id = as ?? here?.id ?? null;
   const onSwarm: SwarmRows =
     file === null
-      ? { settings: null, config: [noFile()], brokers: [] }
+      ? { settings: null, config: [noFile()], links: [] }
       : await swarmRows(file, set, id);
   const onMachine = machineRows(onSwarm.settings, id);
-  const rows = [...onMachine, ...onSwarm.config, ...onSwarm.brokers];
+  const rows = [...onMachine, ...onSwarm.config, ...onSwarm.links];
 
   const isHealthy = rows.every(({ status }) => status !== 'fail');
   if (json) {
@@ -75,10 +66,13 @@ export async function run({ config: given, set, as, json }: Options): Promise<vo
     if (!json && onSwarm.settings !== null) process.stdout.write(FURTHER);
     return;
   }
-  const names = rows.filter(({ status }) => status === 'fail').map(({ check }) => check);
+  const failures = rows.filter(({ status }) => status === 'fail');
+  const names = [...new Set(failures.flatMap(({ check }) => check.split(', ')))].join(', ');
   const isConfig = [...onMachine, ...onSwarm.config].some(({ status }) => status === 'fail');
   throw new ExitError(
-    `a member would not run here: mend ${names.join(', ')}`,
+    onSwarm.isDegraded && !isConfig
+      ? `a member would run here, but without all of its connections: fix ${names}`
+      : `a member would not run here: mend ${names}`,
     isConfig ? EXIT.config : EXIT.unreachable,
   );
 }
@@ -113,7 +107,9 @@ interface SwarmRows {
   /** Null if the swarm file is invalid. */
   readonly settings: SwarmConfig | null;
   readonly config: readonly Row[];
-  readonly brokers: readonly Row[];
+  readonly links: readonly Row[];
+  /** A member would run although one of `links` has failed. */
+  readonly isDegraded?: boolean;
 }
 
 async function swarmRows(
@@ -127,61 +123,25 @@ async function swarmRows(
     const state = file === INSTALLED_FILE ? { ROOST_STATE: INSTALLED_STATE } : {};
     config = loadSwarm(file, { set, env: { ...state, ...process.env }, member });
   } catch (error) {
-    return { settings: null, config: [...problemRows('swarm', error)], brokers: [] };
+    return { settings: null, config: [...problemRows('swarm', error)], links: [] };
   }
   const { slotMs } = config.timing;
   const swarm = ok('swarm', `${shownPath(config.file)} is fit for use`);
   const rows = [swarm, ...keyRows(config), stateRow(config.state, slotMs)];
   try {
-    const reached = [...(await moduleRows(config, as)), ...(await brokerRows(config, as))];
-    return { settings: config, config: rows, brokers: reached };
+    const test = { as, service: runningMember(ROOT) };
+    announceListening(config, test);
+    const { rows: links, isDegraded } = await linkRows(config, test);
+    return { settings: config, config: rows, links, isDegraded };
   } catch (error) {
-    return { settings: config, config: [...rows, ...problemRows('broker', error)], brokers: [] };
+    return { settings: config, config: [...rows, ...problemRows('broker', error)], links: [] };
   }
 }
 
-/** Only one process can open the module. If a member is running, its row reports on the radio. */
-async function moduleRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
-  if (config.links[0]!.serial === undefined) return [];
-  if (as === null) {
-    const hint = 'say which member is here: --as ID';
-    return [warn('radio', 'the module was not tried, since members have ports of their own', hint)];
-  }
-  findMember(config, as);
-  if (runningRow(ROOT) !== null) return [];
-  if (process.stderr.isTTY) {
-    const seconds = Math.ceil(longestListeningMs(config) / 1000);
-    process.stderr.write(`roost: listening to the radio, for ${seconds} s at most\n`);
-  }
-  return [await echoRow(config, as)];
-}
-
-function brokerRows(config: SwarmConfig, as: string | null): Promise<Row[]> {
-  const uses = usesByUrl(config);
-  if (uses.size === 0) return Promise.resolve([]);
-  const login = brokerLogin(config, as);
-  return Promise.all(
-    [...uses].map(([url, names]) => brokerRow(names.join(', '), url, login, config.timing.slotMs)),
-  );
-}
-
-/**
- * Without `as`, logs in as the first member whose password is on this machine. Throws ConfigError.
- */
-function brokerLogin(config: SwarmConfig, as: string | null): BrokerLogin {
-  const { swarm, broker, roster } = config;
-  const ids = [...memberIds(roster), ...NO_MEMBERS];
-  if (as !== null && !ids.includes(as)) {
-    throw configError(`--as ${as}`, 'there is no such member', `name one: ${ids.join(', ')}`);
-  }
-  const isHere = (id: string) => existsSync(broker.passwordFile!.replaceAll('%id', id));
-  const isOwn = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
-  const id = as ?? (broker.passwordFile === null ? null : ids.find(isHere)) ?? ids[0]!;
-  return {
-    swarm,
-    id: as !== null || isOwn ? id : null,
-    credentials: brokerCredentials(config, id),
-  };
+function announceListening(config: SwarmConfig, { as, service }: LinkTest): void {
+  if (!process.stderr.isTTY || !serialLink(config.links) || as === null || service !== null) return;
+  const seconds = Math.ceil(longestListeningMs(config) / 1000);
+  process.stderr.write(`roost: listening to the radio, for ${seconds} s at most\n`);
 }
 
 function keyRows(config: SwarmConfig): Row[] {
@@ -200,16 +160,4 @@ function problemRows(check: string, error: unknown): Row[] {
   return error.problems.map(({ where, what, mend: hint }) =>
     failed(check, `${where}: ${what}`, hint),
   );
-}
-
-/** A broker that serves both radio and telemetry is tested once. */
-function usesByUrl({ links, telemetry }: SwarmConfig): Map<string, string[]> {
-  const radio = links[0]!;
-  const uses = new Map<string, string[]>();
-  const radioUrl = radioBrokerUrl(radio);
-  if (radioUrl !== undefined) uses.set(radioUrl, ['radio']);
-  if (telemetry !== null) {
-    uses.set(telemetry.urls[0]!, [...(uses.get(telemetry.urls[0]!) ?? []), 'telemetry']);
-  }
-  return uses;
 }

@@ -9,7 +9,7 @@ export function addDoctorCommand(program: Command): void {
     .description('check this machine: what would keep a robot or pad from running well')
     .option('-c, --config <file>', 'the swarm file (default: swarm.yaml where there is one)')
     .option('--set <path=value>', 'another value for a setting (repeatable)', collect)
-    .option('--as <id>', 'log in to the broker as this member')
+    .option('--as <id>', 'test the broker login, radio module and UDP port of this member')
     .option('--json', 'print the result as JSON')
     .action(async (options) => {
       await (await import('./action.ts')).run({ set: [], ...options });

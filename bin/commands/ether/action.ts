@@ -4,9 +4,9 @@
  */
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { loadSwarm } from '../../../firmware/config/index.ts';
+import { loadSwarm, serialLink } from '../../../firmware/config/index.ts';
 import { realTimeline } from '../../../firmware/index.ts';
-import type { SerialConfig } from '../../../firmware/radio/index.ts';
+import { type SerialConfig, transportOf } from '../../../firmware/radio/index.ts';
 import {
   type Commands,
   EtherBench,
@@ -90,13 +90,13 @@ export function portsOf(members: readonly string[], path: string): Port[] {
   return ports;
 }
 
-function serialOf(config: SwarmConfig): SerialConfig {
-  const { links } = config;
-  const radio = links[0]!;
-  if (radio.serial !== undefined) return radio.serial;
+function serialOf({ file, links }: SwarmConfig): SerialConfig {
+  const serial = serialLink(links)?.serial;
+  if (serial !== undefined) return serial;
+  const used = [...new Set(links.map((link) => transportOf(link).title))].join(' and ');
   throw new ExitError(
-    `${config.file}: the swarm's radio is ${radio.mqtt}, which needs no ether; for serial radios ` +
-      'write radio: { serial: { driver: transparent, path: /tmp/roost/%id } }',
+    `${file}: the swarm has no serial radio to simulate, only ${used}; set radio to ` +
+      '{ serial: { driver: transparent, path: /tmp/roost/%id } }, or add that to a list of links',
     EXIT.config,
   );
 }

@@ -6,8 +6,7 @@
 
 import { realpathSync } from 'node:fs';
 import { bodyOf } from '../../../firmware/body/index.ts';
-import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
-import { radioDevice } from '../../../firmware/radio/index.ts';
+import { findMember, loadSwarm, serialLink, shownPath } from '../../../firmware/config/index.ts';
 import { OWN_FIRMWARE } from '../../../hardware/link/identity.ts';
 import { type Image, imageOf } from '../../../tools/flash/arduino/image.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
@@ -69,7 +68,7 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   if (id === undefined) return null;
   const config = loadSwarm(file, { set, member: id });
   findMember(config, id);
-  const radio = radioDevice(config.links[0]!)?.path.replaceAll('%id', id);
+  const radio = serialLink(config.links)?.serial.path.replaceAll('%id', id);
   const where = shownPath(config.file);
   if (radio !== undefined && deviceOf(radio) === deviceOf(path)) {
     throw new FlashError(

@@ -115,6 +115,7 @@ async function status(shell: BoardShell, command: FlashCommand, id: string): Pro
         ? 'no member runs'
         : `radio ${health.radio}, store ${health.store}, body ${health.body}`,
     ],
+    ...(health.lostlinks ? [['lost links', health.lostlinks] as [string, string]] : []),
     [
       'board',
       `${arch}, ${freeKib === null ? 'space not known' : `${formatBytes(freeKib * 1024)} free`}`,

@@ -35,7 +35,10 @@ export function addFlashCommand(program: Command): void {
     )
     .option('--monitor', 'the board also runs the monitor')
     .option('--no-monitor', 'the board no longer runs the monitor')
-    .option('--host <name>', 'with --sd: the host name (default: the id)')
+    .option(
+      '--host <name>',
+      'with --sd: the host name (default: the .local name in radio.udp, or the id)',
+    )
     .option('--user <name>', 'with --sd: the user to log in as', 'roost-admin')
     .option(
       '--ssh-key <file>',

@@ -15,6 +15,8 @@ import {
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
+import type { Etc } from '../../../tools/flash/etc-files.ts';
+import { hostnameProblem, mdnsHostname } from '../../../tools/flash/host-names.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
@@ -57,7 +59,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   const card = readCard(folder, command.os);
   const etc = etcOf(command, id);
   const program = planProgram(etc.program, null);
-  const settings = await settingsOf(command, id);
+  const settings = await settingsOf(command, etc);
   const reporter = createFlashReporter();
   const request: CardRequest = {
     id,
@@ -70,6 +72,8 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   const plan = planCard(card, request, command.force === true);
   checkFreeSpace(card, plan);
   for (const warning of etc.warnings) reporter.warn(warning);
+  const misnamed = hostnameProblem(etc, settings.host);
+  if (misnamed !== null) reporter.warn(`${misnamed}; make radio.udp and --host agree`);
   for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
   if (program.version !== null) reporter.log(describeProgram(program, isDry));
@@ -106,9 +110,9 @@ function checkOptions(command: FlashCommand): void {
     );
 }
 
-async function settingsOf(command: FlashCommand, id: string): Promise<CardSettings> {
+async function settingsOf(command: FlashCommand, { id, udp }: Etc): Promise<CardSettings> {
   return {
-    host: checkHost(command.host ?? id.replaceAll('_', '-')),
+    host: checkHost(command.host ?? (mdnsHostname(udp?.host) ?? id).replaceAll('_', '-')),
     user: checkUser(command.user ?? 'roost-admin'),
     sshKeys: readSshKeys(command.sshKey ?? null),
     wifi: await wifiFrom(command),

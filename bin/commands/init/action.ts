@@ -16,7 +16,13 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
-import { type NewSwarm, swarmFileText } from './new-swarm.ts';
+import {
+  BOARD_ADDRESS,
+  isOnOneMachine,
+  LOCAL_BROKER,
+  type NewSwarm,
+  swarmFileText,
+} from './new-swarm.ts';
 import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
@@ -35,7 +41,6 @@ type NewFile = [path: string, write: (path: string) => void];
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
 
-const OPEN_BROKER = 'mqtt://localhost:1883';
 const SECURE_BROKER = 'mqtts://localhost:8883';
 
 export function run({ config, mosquitto, ...options }: Options): void {
@@ -62,7 +67,7 @@ function newSwarm(
   }
   const options: Plan = {
     ...rest,
-    broker: mosquitto === null ? (broker ?? OPEN_BROKER) : secureUrl(broker ?? SECURE_BROKER),
+    broker: mosquitto === null ? (broker ?? null) : secureUrl(broker ?? SECURE_BROKER),
     access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
   };
   const name = swarm ?? nameOf(folder);
@@ -156,15 +161,25 @@ function writeAll(folder: string, files: readonly NewFile[]): void {
   }
 }
 
-function nextCommands(swarmFile: string, { board, speed }: Plan): string {
+function nextCommands(swarmFile: string, plan: Plan): string {
+  const { board, speed, radio } = plan;
   const config = onFile(swarmFile);
   const isSlow = board === 'virtual' && speed === undefined;
+  const start =
+    radio === 'udp' && !isOnOneMachine(plan)
+      ? [
+          'Next, prepare a card for each member. That also sets the hostname by which the others find it:',
+          `  roost flash r1 --sd /media/$USER/bootfs${config}`,
+        ]
+      : [
+          board === 'virtual'
+            ? 'Next, start the swarm:'
+            : 'Next, start the members whose boards are at this machine:',
+          `  roost up${config}`,
+        ];
   return withInvokedCommand(
     [
-      board === 'virtual'
-        ? 'Next, start the swarm:'
-        : 'Next, start the members whose boards are at this machine:',
-      `  roost up${config}`,
+      ...start,
       ...(isSlow
         ? ['Its robots live as slowly as real ones; with --speed 600 they charge at once.']
         : []),
@@ -182,7 +197,12 @@ function programSteps(
   { radio, broker }: Plan,
 ): string {
   const config = onFile(swarmFile);
-  const isLocal = radio === 'mqtt' && /^(?:localhost|127\.|\[::1\])/.test(new URL(broker).hostname);
+  const url = radio === 'udp' ? broker : radio === 'mqtt' ? (broker ?? LOCAL_BROKER) : null;
+  const isLocal = url !== null && /^(?:localhost|127\.|\[::1\])/.test(new URL(url).hostname);
+  const edits = [
+    ...(isLocal ? ['localhost in the swarm file with a broker that the robot can reach'] : []),
+    ...(radio === 'udp' ? [`the UDP addresses with udp: "${BOARD_ADDRESS}"`] : []),
+  ];
   return withInvokedCommand(
     [
       `${main} drives r1. Its robot is simulated until you put your hardware into ${motors}.`,
@@ -191,8 +211,8 @@ function programSteps(
       `  roost bench r1 --check${config}`,
       'Run the swarm on this machine:',
       `  roost up${config}`,
-      isLocal
-        ? 'Replace localhost in the swarm file with a broker that the robot can reach, and deploy:'
+      edits.length > 0
+        ? `Replace ${edits.join(', and ')}, and deploy:`
         : "Deploy the program to the robot's board:",
       `  roost flash r1 --ssh pi@r1.local${config}`,
       '',

@@ -5,10 +5,10 @@ import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
-import { radioBrokerUrl } from '../../../firmware/radio/index.ts';
 import { LOOPBACK_HOSTS } from '../../../tools/broker/mosquitto/configuration.ts';
-import { swarmFileLines } from '../../../tools/broker/mosquitto/readme.ts';
+import { otherBrokerNotes, swarmFileLines } from '../../../tools/broker/mosquitto/readme.ts';
 import { setUpMosquitto } from '../../../tools/broker/mosquitto/set-up.ts';
+import { brokerUrlsOf } from '../../../tools/broker/urls.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
@@ -37,7 +37,7 @@ export function secureUrl(url: string): string {
 
 export function addBroker({ zones, folder, url }: AddBroker): void {
   const config = zones[0]!;
-  const known = [...new Set(zones.flatMap(urlsOf))];
+  const known = [...new Set(zones.flatMap(brokerUrlsOf))];
   const urls = url === null ? known : [secureUrl(url), ...known];
   if (known.length === 0) {
     throw configError(
@@ -60,7 +60,7 @@ export function addBroker({ zones, folder, url }: AddBroker): void {
   const done = written.length === 0 ? 'nothing was missing' : `wrote ${shown.join(', ')}`;
   say(`${shownPath(options.folder)}: ${done}`);
   if (users.length > 0) say(`new users: ${users.join(', ')}`);
-  for (const note of notes) say(note);
+  for (const note of [...notes, ...otherBrokerNotes(options)]) say(note);
   process.stdout.write(nextSteps(options, isAsked(config, options.folder)));
 }
 
@@ -69,7 +69,7 @@ function isAsked(config: SwarmConfig, folder: string): boolean {
   const { passwordFile, caFile } = config.broker;
   const isOurs =
     passwordFile === join(folder, 'passwords', '%id.password') && caFile === join(folder, 'ca.crt');
-  return isOurs && urlsOf(config).every((url) => isSecure(addressOf(url)));
+  return isOurs && brokerUrlsOf(config).every((url) => isSecure(addressOf(url)));
 }
 
 function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: boolean): string {
@@ -84,11 +84,6 @@ function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: bool
     `  less ${folder}/README.txt`,
     '',
   ].join('\n');
-}
-
-function urlsOf({ links, telemetry }: SwarmConfig): string[] {
-  const radio = links[0]!;
-  return [radioBrokerUrl(radio), telemetry?.urls[0]].filter((url) => url !== undefined);
 }
 
 function addressOf(url: string): BrokerAddress {

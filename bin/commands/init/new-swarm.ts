@@ -11,6 +11,8 @@ import {
   selectorOf,
 } from '../../../firmware/config/choices.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
+import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/levels.ts';
+import { flowText } from '../../../tools/members/append-entry.ts';
 import { ownProgramOf } from './own-program.ts';
 
 export interface NewSwarm {
@@ -18,11 +20,11 @@ export interface NewSwarm {
   readonly robots: number;
   readonly pads: number;
   readonly guard: 'controller' | 'robots';
-  /** URL of the broker. */
-  readonly broker: string;
+  /** URL of the broker. Null if none was asked for. */
+  readonly broker: string | null;
   /** The `broker:` line with the members' credentials, or null. */
   readonly access: string | null;
-  /** MQTT, or the kind of serial radio module. */
+  /** MQTT, UDP, or the kind of serial radio module. */
   readonly radio: NewRadio;
   /** What robots and pads run on. */
   readonly board: NewBoard;
@@ -33,19 +35,23 @@ export interface NewSwarm {
 export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program', 'typescript'] as const;
 type NewBoard = (typeof NEW_BOARDS)[number];
 
-type NewRadio = 'mqtt' | ModuleName;
+type NewRadio = 'mqtt' | 'udp' | ModuleName;
 /** In the order of the help text: `plain` is the last resort among the transparent modules. */
 export const NEW_RADIOS: readonly NewRadio[] = [
   'mqtt',
+  'udp',
   ...MODULE_NAMES.filter((name) => isTransparent(name) && name !== 'plain'),
   'plain',
   ...MODULE_NAMES.filter((name) => !isTransparent(name)),
 ];
 
+export const LOCAL_BROKER = 'mqtt://localhost:1883';
+const UDP_PORT = 7440;
+/** The UDP address of members that each have a board of their own. */
+export const BOARD_ADDRESS = `%id.local:${UDP_PORT}`;
+
 export function swarmFileText(plan: NewSwarm): string {
-  const { swarm, robots, pads, guard, broker, access, radio, board, speed } = plan;
-  const gateway = guard === 'robots' ? 'r1' : 'p1';
-  const url = JSON.stringify(broker);
+  const { swarm, robots, pads, guard, access, board, speed } = plan;
   const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
   const own = ownProgramOf(board);
   const robotBoard = (number: number): string => {
@@ -69,7 +75,7 @@ zone: main
 # Whoever has it can speak as any member.
 key: { file: ./swarm.key }
 
-${radio === 'mqtt' ? overBroker(url) : overModules(radio, url, access === null ? null : gateway)}${accessText(access)}
+${linkLines(plan)}${accessText(access)}
 
 # One of ${TIMING_PROFILES.join(', ')};
 # or numbers in place of some of a profile's: { profile: lan, leaseMs: 3000 }.
@@ -84,8 +90,8 @@ ${list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard
 pads:
 ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}`)}
 
-# In percent of the battery.
-charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 }
+# Battery levels in percent. At topUpBelow a robot may use a free pad, but gives way to a robot at requestBelow.
+charging: ${flowText(RECOMMENDED_CHARGING)}
 
 # How often a waiting robot may be overtaken by more urgent ones.
 queue: { maxOvertakes: 4 }
@@ -109,7 +115,7 @@ function timingLines({ radio, board, speed, robots, guard }: NewSwarm): string {
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
   }
-  if (radio === 'mqtt' && board !== 'virtual') return `${WIFI}\ntiming: wifi`;
+  if (isNetwork(radio) && board !== 'virtual') return `${WIFI}\ntiming: wifi`;
   return `timing: ${profileOf(radio)}`;
 }
 
@@ -145,13 +151,65 @@ function boardText(board: NewBoard): string {
   return `{ johnny-five: ${link}, file: ./boards/%id.yaml }`;
 }
 
-function overBroker(url: string): string {
-  return `# How the members hear each other.
-radio: { mqtt: ${url} }
+function isNetwork(radio: NewRadio): radio is 'mqtt' | 'udp' {
+  return radio === 'mqtt' || radio === 'udp';
+}
 
-# Where states and events are published; nowhere without this line. With homeAssistant: true the members announce
+/** The settings `radio` and `telemetry`. */
+function linkLines(plan: NewSwarm): string {
+  const { radio, broker, access, guard } = plan;
+  const url = JSON.stringify(broker ?? LOCAL_BROKER);
+  if (radio === 'mqtt')
+    return `# How the members hear each other.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
+  if (radio === 'udp') return broker === null ? overUdp(plan, url) : overBrokerAndUdp(plan, url);
+  const gateway = guard === 'robots' ? 'r1' : 'p1';
+  return overModules(radio, url, access === null ? null : gateway);
+}
+
+function telemetryLines(url: string): string {
+  return `# Where states and events are published; nowhere without this line. With homeAssistant: true the members announce
 # themselves to Home Assistant, with vda5050: "3.0" robots keep a fleet tool informed.
 telemetry: { mqtt: ${url} }`;
+}
+
+function overUdp(plan: NewSwarm, url: string): string {
+  return `# Members send their frames directly to each other, without a broker.
+${udpNote(plan)}
+radio:
+  ${udpEntry(plan, '    ')}
+
+# Charging needs no broker. roost monitor, roost top and commands such as roost hold need this line.
+# telemetry: { mqtt: ${url} }`;
+}
+
+function overBrokerAndUdp(plan: NewSwarm, url: string): string {
+  return `# Members send every frame both through the broker and directly, so charging continues if either link fails.
+${udpNote(plan)}
+radio:
+  - mqtt: ${url}
+  - ${udpEntry(plan, '      ')}
+
+${telemetryLines(url)}`;
+}
+
+/** Simulated robots run on one machine, where each member needs its own port. */
+export function isOnOneMachine({ board }: Pick<NewSwarm, 'board'>): boolean {
+  return board === 'virtual' || ownProgramOf(board) !== null;
+}
+
+function udpNote(plan: NewSwarm): string {
+  return isOnOneMachine(plan)
+    ? `# These addresses are for one machine. For boards named after their members, write udp: "${BOARD_ADDRESS}".`
+    : "# %id is the member's id, so each board must have that id as its hostname. roost flash --sd sets it.";
+}
+
+function udpEntry(plan: NewSwarm, indent: string): string {
+  if (!isOnOneMachine(plan)) return `udp: "${BOARD_ADDRESS}"`;
+  const ids = (letter: string, length: number) =>
+    Array.from({ length }, (_, index) => `${letter}${index + 1}`);
+  const members = [...ids('r', plan.robots), ...ids('p', plan.guard === 'robots' ? 0 : plan.pads)];
+  const lines = members.map((id, index) => `${indent}${id}: "127.0.0.1:${UDP_PORT + 1 + index}"`);
+  return ['udp:', ...lines].join('\n');
 }
 
 /** `gateway` is the member with a network. If it is null, the telemetry line is commented out. */
@@ -175,6 +233,6 @@ ${access}`;
 }
 
 function profileOf(radio: NewRadio): TimingProfile {
-  if (radio === 'mqtt') return DEFAULT_PROFILE;
+  if (isNetwork(radio)) return DEFAULT_PROFILE;
   return defaultTimingOf(selectorOf(radio))!;
 }

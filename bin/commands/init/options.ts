@@ -11,6 +11,8 @@ Existing files are never overwritten. With -c, --mosquitto adds what is missing,
 
   roost init orchard --speed 600
   roost init orchard --board typescript
+  roost init orchard --radio udp
+  roost init orchard --radio udp --broker mqtt://hub.local:1883
   roost init orchard --mosquitto orchard/broker --broker mqtts://hub.local:8883
   roost init -c swarm.yaml --mosquitto broker`;
 
@@ -38,7 +40,10 @@ export function addInitCommand(program: Command): void {
     )
     .option('--broker <url>', 'the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
     .addOption(
-      new Option('--radio <kind>', 'how members hear each other: a broker, or a radio module')
+      new Option(
+        '--radio <kind>',
+        'how members communicate: through a broker, directly over UDP, or by a radio module; udp with --broker uses both links',
+      )
         .choices(NEW_RADIOS)
         .default('mqtt'),
     )

@@ -29,23 +29,27 @@ interface ChangeMemberCommand {
   readonly pad?: boolean | undefined;
   readonly like?: string | undefined;
   readonly board?: string | undefined;
+  readonly address?: string | undefined;
   /** Timeout in milliseconds. */
   readonly patience: number;
   readonly json?: boolean | undefined;
 }
 
 export async function run(command: ChangeMemberCommand): Promise<void> {
-  const { config: path, set, how, id, rank, pad, like, board } = command;
-  const hasSettings = like !== undefined || board !== undefined;
+  const { config: path, set, how, id, rank, pad, like, board, address } = command;
+  const hasSettings = [like, board, address].some((value) => value !== undefined);
   if (how !== 'add' && (pad || hasSettings))
-    throw new ExitError('--pad, --like and --board apply only to roost member add', EXIT.usage);
+    throw new ExitError(
+      '--pad, --like, --board and --address apply only to roost member add',
+      EXIT.usage,
+    );
   if (pad && rank !== undefined) throw new ExitError('a pad has no rank', EXIT.usage);
   if (how !== 'add') return changeRoster(command);
   const listed = zoneListing(path, set, id);
   if (listed === null) return addNewcomer(command);
   if (hasSettings)
     throw new ExitError(
-      `${id} is already in ${path}: edit its line there, and omit --like and --board`,
+      `${id} is already in ${path}: edit its line there, and omit --like, --board and --address`,
       EXIT.usage,
     );
   if (pad) return repeatPadSteps(listed, command);
@@ -69,8 +73,8 @@ function zoneListing(path: string, set: readonly string[], id: string): SwarmCon
 function addNewcomer(command: ChangeMemberCommand): void {
   const { config: path, set, id, rank, pad, like, board, json } = command;
   const role = pad ? 'pad' : 'robot';
-  const added = addToFile(path, set, { id, role, like, board, rank });
-  const { before, after, entry, warnings } = added;
+  const added = addToFile(path, set, { id, role, like, board, rank, address: command.address });
+  const { before, after, entry, address, warnings } = added;
   const changesTiming = !isDeepStrictEqual(before.timing, after.timing);
   const next = nextSteps({ path, config: after, id, changesTiming });
   if (json) {
@@ -82,14 +86,16 @@ function addNewcomer(command: ChangeMemberCommand): void {
       written: true,
       role,
       zone: after.zone,
+      ...(address === null ? {} : { address }),
       ...next,
       warnings,
     });
     return;
   }
   const source = board === undefined ? `, with the settings of ${added.like}` : '';
+  const udp = address === null ? '' : `Its UDP address is ${address}.\n`;
   process.stdout.write(
-    `Added ${role} ${id} to ${path}${source}:\n  ${entry}\n\n${withInvokedCommand(nextStepsText(next))}`,
+    `Added ${role} ${id} to ${path}${source}:\n  ${entry}\n${udp}\n${withInvokedCommand(nextStepsText(next))}`,
   );
   for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
 }

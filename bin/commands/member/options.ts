@@ -27,6 +27,7 @@ export function addMemberCommand(program: Command): void {
       'with add: copy the settings of this member (default: the last real one)',
     )
     .option('--board <yaml>', 'with add: the board of the new member, as in the swarm file')
+    .option('--address <host:port>', 'with add: its UDP address, if the file lists one per member')
     .option(
       '--patience <time>',
       'how long to wait until most robots agree (default: 30s)',

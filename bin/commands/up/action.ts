@@ -6,7 +6,7 @@ import { bodyOf } from '../../../firmware/body/index.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones, shownPath } from '../../../firmware/config/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
-import { telemetryUrl } from '../../../firmware/telemetry/index.ts';
+import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
@@ -43,12 +43,14 @@ export async function run({
   const checked = checkedZones(file, command.set);
   for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
   const { set, zones, ears } = await withTelemetry(file, checked, command.set);
-  telemetryUrl(zones);
-  const { here, leftOut } = await chooseMembers({ zones, file, set, ids });
+  telemetryUrls(zones);
+  const { here, leftOut, lostLinks, needBroker } = await chooseMembers({ zones, file, set, ids });
   for (const [why, who] of byReason(leftOut)) say(`not started: ${who.join(', ')}: ${why}`);
   if (here.length === 0) throw noMembersError(leftOut, file, zones);
   needMemory(here.length);
-  const brokers = await readyBrokers(zones, say);
+  const brokers = await readyBrokers(zones, needBroker, say);
+  for (const [why, who] of lostLinks)
+    say(`warning: starting ${who.join(', ')} without one of the links: ${why}`);
   const logs = resolve(command.logs ?? join(zones[0]!.state, 'logs'));
   const page = command.http === undefined ? null : await openPage(zones, command.http, 'up');
   const logsNote = `logs: ${shownPath(logs)}`;
@@ -72,9 +74,9 @@ async function withTelemetry(
   if (zones.some(({ telemetry }) => telemetry !== null)) return { set: given, zones, ears: [] };
   const ear = await startBroker('127.0.0.1', 0);
   const [{ roster, links }] = zones as [SwarmConfig];
-  const radio = links[0]!;
   const isMute =
-    transportOf(radio).isSharedChannel && roster.pads.every(({ guard }) => guard === 'robots');
+    links.every((link) => transportOf(link).isSharedChannel) &&
+    roster.pads.every(({ guard }) => guard === 'robots');
   const gateway = isMute ? [`telemetry.gateway=${roster.robots[0]!.id}`] : [];
   const set = [...given, `telemetry.mqtt=${ear.url}`, ...gateway];
   return { set, zones: loadZones(file, { set }), ears: [ear] };

@@ -17,6 +17,7 @@ const PC: Machine = {
   mayOpen: () => true,
   hasPins: false,
   whoRuns: async () => null,
+  udpBindError: async () => null,
 };
 
 async function choose(
@@ -78,7 +79,7 @@ pads: [{ id: p1, board: virtual }]\n`;
   const { ids, leftOut } = await choose(text, { exists });
   expect(ids).toEqual(['p1']);
   expect(normalize(leftOut.r2)).toMatchInlineSnapshot(
-    `"/dev/ttyACM0 can be that of one alone; name who is here, as: roost up r1 -c <scratch>/swarm.yaml"`,
+    `"only one member can use /dev/ttyACM0; name the one on this machine: roost up r1 -c <scratch>/swarm.yaml"`,
   );
   expect((await choose(text, { exists, ids: ['r2'] })).ids).toEqual(['r2']);
 });

@@ -1,8 +1,12 @@
 /** Generates the README of a broker's folder, and the matching lines for the swarm file. */
 
 import { dirname, relative } from 'node:path';
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
+import { readZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { quoted } from '../../../firmware/index.ts';
+import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
+import { radioBrokerUrls } from '../../../firmware/radio/index.ts';
+import { flowText } from '../../members/append-entry.ts';
 
 interface ReadmeOptions {
   readonly config: SwarmConfig;
@@ -12,10 +16,10 @@ interface ReadmeOptions {
 }
 
 /** The lines of the swarm file that connect its members to this broker. */
-export function swarmFileLines({ config, folder, hosts, port }: ReadmeOptions): string[] {
+export function swarmFileLines(options: ReadmeOptions): string[] {
+  const { config, folder, hosts, port } = options;
   const url = JSON.stringify(brokerUrl(hosts[0]!, port));
-  const { links, telemetry, broker } = config;
-  const radio = links[0]!;
+  const { telemetry, broker } = config;
   const gateway = telemetry?.gateway ?? null;
   const more = gateway === null ? '' : `, gateway: ${gateway}`;
   const { homeAssistant, vda5050 } = telemetry ?? {};
@@ -24,9 +28,53 @@ export function swarmFileLines({ config, folder, hosts, port }: ReadmeOptions): 
     ...(vda5050 ? [`, vda5050: "${vda5050}"`] : []),
   ].join('');
   return [
-    ...(radio.mqtt === undefined ? [] : [`radio: { mqtt: ${url} }`]),
+    ...radioLines(options),
     ...(telemetry === null ? [] : [`telemetry: { mqtt: ${url}${more}${feeds} }`]),
     brokerLine(dirname(config.file), folder, broker.user ?? '%id'),
+  ];
+}
+
+/** Links without a broker stay as the file has them. */
+function radioLines(options: ReadmeOptions): string[] {
+  const { file, zone, links } = options.config;
+  const entries = secureRadioUrls(options).map((mqtt) => flowText({ mqtt }));
+  if (entries.length === 0) return [];
+  if (links.length === 1) return [`radio: ${entries[0]}`];
+  const written = readZones(file).zones.find(({ value }) => value.zone === zone)!.value.radio;
+  const lines = links.map(({ mqtt }, index) =>
+    mqtt === undefined ? flowText((written as unknown[])[index]) : entries.shift()!,
+  );
+  return ['radio:', ...lines.map((line) => `  - ${line}`)];
+}
+
+/** The first MQTT link gets this broker. The others keep their hosts, and also use TLS. */
+function secureRadioUrls({ config, hosts, port }: ReadmeOptions): string[] {
+  const urls: string[] = [];
+  for (const url of radioBrokerUrls(config.links)) {
+    const address = parseBrokerUrl(url) as BrokerAddress;
+    const host = urls.length === 0 ? hosts[0]! : address.host;
+    let free = urls.length > 0 && isSecure(address) ? address.port : port;
+    while (urls.includes(brokerUrl(host, free))) free += 1;
+    urls.push(brokerUrl(host, free));
+  }
+  return urls;
+}
+
+/** What the user must know if the swarm has more brokers than this one. */
+export function otherBrokerNotes(options: ReadmeOptions): string[] {
+  const others = secureRadioUrls(options).slice(1);
+  const nodes = options.config.telemetry?.urls.length ?? 0;
+  return [
+    ...others.map(
+      (url) =>
+        `members use the same users and certificate authority at ${url}: install a copy of this folder ` +
+        'there, with that port in the listener line of its mosquitto.conf',
+    ),
+    ...(nodes > 1
+      ? [
+          'telemetry.mqtt lists the nodes of one cluster, but separate Mosquitto brokers share no messages',
+        ]
+      : []),
   ];
 }
 

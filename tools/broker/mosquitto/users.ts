@@ -125,6 +125,7 @@ function memberRights(config: SwarmConfig, member: Member): Right[] {
   return [
     ...radioRights(config),
     ...own.flatMap((one) => telemetryRights(swarm, one)),
+    ...own.flatMap((one) => lastWillRights(config, one)),
     // Even a gateway accepts updates only for itself.
     ...updateRights(config, member),
     ...plugRights(config, member.id),
@@ -134,8 +135,8 @@ function memberRights(config: SwarmConfig, member: Member): Right[] {
 }
 
 function radioRights({ links, swarm, zone }: SwarmConfig): Right[] {
-  const radio = links[0]!;
-  return radio.mqtt === undefined ? [] : [['readwrite', `roost/${swarm}/radio/${zone}`]];
+  const isUsed = links.some(({ mqtt }) => mqtt !== undefined);
+  return isUsed ? [['readwrite', `roost/${swarm}/radio/${zone}`]] : [];
 }
 
 function telemetryRights(swarm: string, { kind, id }: Member): Right[] {
@@ -148,6 +149,16 @@ function telemetryRights(swarm: string, { kind, id }: Member): Right[] {
     ['write', `${base}/cmd/+/reply`],
     ['write', discoveryTopic({ swarm, id })],
     ...(kind === 'robots' ? vdaRights(swarm, id) : []),
+  ];
+}
+
+/** In a cluster, a member watches for a late last will from a node that it has left. */
+function lastWillRights({ swarm, telemetry }: SwarmConfig, { kind, id }: Member): Right[] {
+  if (telemetry === null || telemetry.urls.length === 1) return [];
+  const feeds = kind === 'robots' ? VDA_VERSIONS.map((each) => vdaTopics(each, swarm, id)) : [];
+  return [
+    ['read', `roost/${swarm}/${kind}/${id}/availability`],
+    ...feeds.map(({ connection }): Right => ['read', connection]),
   ];
 }
 

@@ -29,11 +29,27 @@ export function releaseRow(root: string): Row | null {
   return ok('release', `${current}; ${before}`);
 }
 
-/** The running member's own health report. Null if no member is running. */
-export function runningRow(root: string): Row | null {
+export interface RunningMember {
+  readonly id: string;
+  /** The redundant links that the member has lost: `udp`, `serial`, or a broker's URL. */
+  readonly lostLinks: readonly string[];
+  readonly health: Readonly<Record<string, string | undefined>>;
+}
+
+/** What the member on this board reports about itself. Null if no member is running. */
+export function runningMember(root: string): RunningMember | null {
   const health = pairsOf(textOf(root, 'run/roost/health'));
-  const { role = 'member', id, pid, radio, store, body } = health;
+  const { id, pid, lostlinks: lost } = health;
   if (!id || !pid || textOf(root, `proc/${pid}/stat`) === null) return null;
+  return { id, lostLinks: lost ? lost.split(',') : [], health };
+}
+
+/** Null if no member is running. */
+export function runningRow(root: string): Row | null {
+  const member = runningMember(root);
+  if (member === null) return null;
+  const { id, lostLinks } = member;
+  const { role = 'member', radio, store, body } = member.health;
   const who = `${role} ${id} runs`;
   if (store === 'trouble')
     return warn(
@@ -59,6 +75,8 @@ export function runningRow(root: string): Row | null {
       `${who}, and hears nobody`,
       'are others on, with the same key, zone and channel?',
     );
+  if (lostLinks.length > 0)
+    return warn('member', `${who}, and has lost ${lostLinks.join(', ')}`, 'see the radio rows');
   return ok('member', `${who}, hears the others, can save its state, and its board answers`);
 }
 

@@ -1,0 +1,45 @@
+/** The rows of `roost check` that describe when robots charge. */
+
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+
+type Row = [name: string, text: string];
+type Charging = SwarmConfig['charging'];
+
+export function chargingRows({ charging }: SwarmConfig): Row[] {
+  const { requestBelow, chargeTo, criticalBelow, topUpBelow, policy } = charging;
+  const { approachMs, settleMs } = charging;
+  const levels = `from below ${requestBelow} % to ${chargeTo} %, urgent below ${criticalBelow} %`;
+  const rows: Row[] = [['charging', policy ? `${levels}; policy ${policy}` : levels]];
+  if (topUpBelow)
+    rows.push(['top-up', `at or below ${topUpBelow} %, on a pad that no robot needs`]);
+  rows.push(...scheduleRows(charging), ...robotRows(charging));
+  if (approachMs !== undefined)
+    rows.push(['approach', `${approachMs} ms to reach a pad before a robot is called off`]);
+  if (settleMs !== undefined)
+    rows.push(['settle', `${settleMs} ms until a sudden change of a battery reading counts`]);
+  return rows;
+}
+
+function scheduleRows({ schedule = [], timeZone }: Charging): Row[] {
+  const zone = timeZone ?? "each board's time zone";
+  return schedule.map(({ from, to, days, ...levels }) => [
+    'schedule',
+    `${days?.join(', ') ?? 'daily'} ${from} to ${to} (${zone}): ${levelTexts(levels).join(', ')}`,
+  ]);
+}
+
+/** Robots with equal settings share a row. */
+function robotRows({ robots = [] }: Charging): Row[] {
+  const groups = Map.groupBy(robots, ({ id: _, pads, ...levels }) =>
+    [...levelTexts(levels), ...(pads ? [`fits only ${pads.join(', ')}`] : [])].join(', '),
+  );
+  groups.delete('');
+  return [...groups].map(([text, alike]) => [
+    'per robot',
+    `${alike.map(({ id }) => id).join(', ')}: ${text}`,
+  ]);
+}
+
+function levelTexts(levels: object): string[] {
+  return Object.entries(levels).map(([key, percent]) => `${key} ${percent} %`);
+}

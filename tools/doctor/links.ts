@@ -1,0 +1,152 @@
+/** The doctor's rows for a zone's links and telemetry brokers, and its verdict on redundancy. */
+
+import { existsSync } from 'node:fs';
+import type { LinkConfig, SwarmConfig } from '../../firmware/config/index.ts';
+import { configError } from '../../firmware/config/index.ts';
+import {
+  ADMINISTRATOR_USER,
+  brokerCredentials,
+  MONITOR_USER,
+  shownUrl,
+} from '../../firmware/mqtt/index.ts';
+import { radioBrokerUrls } from '../../firmware/radio/index.ts';
+import { memberIds } from '../../src/protocol/index.ts';
+import { plural } from '../../src/runtime/format.ts';
+import { brokerUrlsOf } from '../broker/urls.ts';
+import type { RunningMember } from './board/installed.ts';
+import { type BrokerLogin, brokerRow, brokersApart } from './broker.ts';
+import { echoRow } from './radio-echo.ts';
+import { failed, ok, type Row, warn } from './row.ts';
+import { udpRow } from './udp.ts';
+import { isRunning } from './who-runs.ts';
+
+/** Broker users that are not members. */
+export const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
+
+const SEE_LOG = "the member's log gives the reason: journalctl -u roost-robot -u roost-pad";
+
+export interface LinkTest {
+  /** The member or broker user whose credentials and ports are tested. */
+  readonly as: string | null;
+  /** The member that runs as this board's service. */
+  readonly service: RunningMember | null;
+}
+
+export interface LinkRows {
+  readonly rows: readonly Row[];
+  /** The swarm has redundancy, and a member still has a working link. */
+  readonly isDegraded: boolean;
+}
+
+/** Runs all tests in parallel. Throws ConfigError. */
+export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<LinkRows> {
+  const { links, timing } = config;
+  const ids = [...memberIds(config.roster), ...NO_MEMBERS];
+  if (test.as !== null && !ids.includes(test.as))
+    throw configError(`--as ${test.as}`, 'there is no such member', `name one: ${ids.join(', ')}`);
+  const radioUrls = radioBrokerUrls(links);
+  const nodeUrls = config.telemetry?.urls ?? [];
+  const urls = brokerUrlsOf(config);
+  const login = urls.length === 0 ? null : brokerLogin(config, ids, test.as);
+  // A broker that serves both radio and telemetry is tested once.
+  const brokers = new Map(
+    urls.map((url) => {
+      const uses = [radioUrls.includes(url) && 'radio', nodeUrls.includes(url) && 'telemetry'];
+      return [url, brokerRow(uses.filter(Boolean).join(', '), url, login!, timing.slotMs)];
+    }),
+  );
+  const [radios, nodes] = await Promise.all([
+    Promise.all(links.map((link) => brokers.get(link.mqtt ?? '') ?? directRow(config, link, test))),
+    Promise.all(nodeUrls.map((url) => brokers.get(url)!)),
+  ]);
+  const tested = radios.filter((row) => row !== null);
+  const verdicts = [
+    ...(links.length > 1 ? [linksVerdict(tested)] : []),
+    ...(nodes.length > 1 ? [await clusterVerdict(nodeUrls, nodes, login!)] : []),
+  ];
+  const isUsable = (rows: readonly Row[]) => rows.some(({ status }) => status !== 'fail');
+  return {
+    rows: [...new Set([...tested, ...nodes]), ...verdicts],
+    isDegraded: verdicts.length > 0 && isUsable(tested),
+  };
+}
+
+/** Null if the row of the running member already covers the link. */
+async function directRow(
+  config: SwarmConfig,
+  link: LinkConfig,
+  { as, service }: LinkTest,
+): Promise<Row | null> {
+  const id = as === null || NO_MEMBERS.includes(as) ? null : as;
+  const isOnlyLink = config.links.length === 1;
+  const runs = async (member: string) => member === service?.id || isRunning(config.state, member);
+  if (link.udp !== undefined) {
+    const row = await udpRow(config, { id, isRunning: runs });
+    if (!service?.lostLinks.includes('udp')) return row;
+    return failed('radio', `${row.detail}; ${service.id} has lost this link`, row.mend ?? SEE_LOG);
+  }
+  if (service?.lostLinks.includes('serial'))
+    return failed('radio', `serial: ${service.id} has lost this link`, SEE_LOG);
+  if (id === null) {
+    const hint = 'say which member is here: --as ID';
+    return warn('radio', 'the module was not tried, since members have ports of their own', hint);
+  }
+  // Only one process can open the module.
+  if (isOnlyLink) return service === null ? echoRow(config, id) : null;
+  if (service !== null)
+    return ok('radio', `serial: ${service.id} has the module, and reports no fault`);
+  if (!(await runs(id))) return echoRow(config, id);
+  return warn(
+    'radio',
+    `serial: not tested, because ${id} is running`,
+    `stop ${id} first, or look at roost top`,
+  );
+}
+
+function linksVerdict(rows: readonly Row[]): Row {
+  const count = (status: Row['status']) => rows.filter((row) => row.status === status).length;
+  const left = rows.length - count('fail');
+  const hint = 'see the radio rows above';
+  if (left === 0) return warn('redundancy', `lost: none of the ${rows.length} links works`, hint);
+  if (left < rows.length) {
+    const state = left === 1 ? 'lost' : 'reduced';
+    const failures = plural(count('fail'), 'link');
+    return warn('redundancy', `${state}: ${failures} of ${rows.length} failed`, hint);
+  }
+  if (count('warn') > 0)
+    return warn('redundancy', `not confirmed for ${count('warn')} of ${rows.length} links`, hint);
+  return ok('redundancy', `intact: ${rows.length} links passed their tests`);
+}
+
+/** Each client uses one node, so nodes that share no messages would split the telemetry. */
+async function clusterVerdict(
+  urls: readonly string[],
+  rows: readonly Row[],
+  login: BrokerLogin,
+): Promise<Row> {
+  const up = urls.filter((_, index) => rows[index]!.status !== 'fail');
+  const apart = up.length > 1 ? await brokersApart(up, login) : [];
+  if (apart.length > 0)
+    return warn(
+      'cluster',
+      `a message published at ${shownUrl(up[0]!)} did not reach ${apart.map(shownUrl).join(', ')}`,
+      'telemetry.mqtt must list the nodes of one cluster; check the routes between them',
+    );
+  if (up.length === urls.length)
+    return ok('cluster', `intact: ${urls.length} telemetry nodes share their messages`);
+  const detail = `${urls.length - up.length} of ${urls.length} telemetry nodes failed`;
+  return warn('cluster', detail, 'see the telemetry rows above');
+}
+
+/** Without `as`, logs in as the first of `ids` whose password is on this machine. */
+function brokerLogin(config: SwarmConfig, ids: readonly string[], as: string | null): BrokerLogin {
+  const { swarm, broker } = config;
+  const isHere = (id: string) => existsSync(broker.passwordFile!.replaceAll('%id', id));
+  const isOwn = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
+  const id = as ?? (broker.passwordFile === null ? null : ids.find(isHere)) ?? ids[0]!;
+  return {
+    swarm,
+    id: as !== null || isOwn ? id : null,
+    credentials: brokerCredentials(config, id),
+  };
+}

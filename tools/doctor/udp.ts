@@ -1,0 +1,226 @@
+/**
+ * The doctor's test of a UDP link. Members never answer an unauthenticated datagram, and the doctor
+ * must not speak as a member. So it resolves the names, probes each port with an empty datagram,
+ * which a host rejects if nothing listens, and listens for the heartbeats of the others.
+ */
+
+import { createSocket } from 'node:dgram';
+import { hostname } from 'node:os';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import {
+  isLoopbackHost,
+  type LookUpHosts,
+  literalIp,
+  lookUpHosts,
+  loopbackToListenOn,
+  openUdpSockets,
+  type UdpAddress,
+} from '../../firmware/radio/index.ts';
+import { memberCount, memberId } from '../../src/protocol/index.ts';
+import { formatSeconds } from '../../src/runtime/format.ts';
+import { codecOf } from './radio-echo.ts';
+import { failed, ok, type Row, warn } from './row.ts';
+import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from './udp-port.ts';
+
+/** An absent `.local` name fails after 5 s. */
+const LOOKUP_MS = 6000;
+/** Long enough for a host in Wi-Fi power saving to reject a datagram. */
+const PROBE_MS = 700;
+/** Members send a heartbeat every 2 s, or every 250 ms per member. Two may be lost. */
+const MIN_LISTEN_MS = 6000;
+const LISTEN_MS_PER_MEMBER = 750;
+const MAX_LISTEN_MS = 20_000;
+
+interface UdpTest {
+  /** The member on this machine, if it is known. */
+  readonly id: string | null;
+  isRunning(id: string): Promise<boolean>;
+  /** Tests replace the resolver. */
+  readonly lookUp?: LookUpHosts;
+}
+
+interface Member extends UdpAddress {
+  readonly id: string;
+  readonly ip: string | null;
+}
+
+/** One part of the row. With a fix, it is a warning. */
+interface Finding {
+  readonly text: string;
+  readonly fix?: string;
+}
+
+/** Throws ConfigError if the member's key is unreadable. */
+export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
+  const members = await resolve(udpAddresses(config), test.lookUp ?? lookUpHosts);
+  const self = members.find(({ id }) => id === test.id);
+  const loopbackOf = (member: Member) =>
+    loopbackToListenOn({
+      ...member,
+      peerIps: members.filter((other) => other !== member).map(({ ip }) => ip),
+      hostname: hostname(),
+    });
+  // A member with a loopback address can run only here.
+  const local = members.filter((member) => member === self || isLoopbackHost(member.host));
+  const free: Member[] = [];
+  const running: Member[] = [];
+  for (const member of local) {
+    const code = await udpBindError(loopbackOf(member), member.port);
+    if (code === null) free.push(member);
+    else if (code === 'EADDRINUSE' && (await test.isRunning(member.id))) running.push(member);
+    else
+      return failed(
+        'radio',
+        `${udpBindProblem(loopbackOf(member), member.port, code)}, so ${member.id} cannot listen`,
+        `stop the program that uses the port, or give ${member.id} another port from 1024 up in radio.udp`,
+      );
+  }
+  const remote = members.filter((member) => !local.includes(member));
+  const probes = await Promise.all(remote.map(probe));
+  const withResult = (result: Probe) => remote.filter((_, index) => probes[index] === result);
+  const findings = [...portFindings(free, running), ...peerFindings(withResult)];
+  const senders = [...running, ...withResult('quiet')].filter((member) => member !== self);
+  if (self !== undefined && free.includes(self) && senders.length > 0)
+    findings.push(await listen(config, self, loopbackOf(self), members.length));
+  else if (remote.length > 0 || running.length > 0) findings.push(untested(self, running, local));
+  const detail = `UDP: ${findings.map(({ text }) => text).join('; ')}`;
+  const fixes = findings.flatMap(({ fix }) => fix ?? []);
+  return fixes.length === 0 ? ok('radio', detail) : warn('radio', detail, fixes.join('; '));
+}
+
+function resolve(addresses: Map<string, UdpAddress>, lookUp: LookUpHosts): Promise<Member[]> {
+  const hosts = [...addresses.values()].map(({ host }) => host);
+  const pending = new Set(hosts.filter((host) => literalIp(host) === null));
+  const ips = new Map<string, string | undefined>();
+  const done = Promise.withResolvers<void>();
+  if (pending.size === 0) done.resolve();
+  else {
+    const timeout = setTimeout(done.resolve, LOOKUP_MS);
+    const cancel = lookUp([...pending], (name, [ip]) => {
+      ips.set(name, ip);
+      pending.delete(name);
+      if (pending.size === 0) done.resolve();
+    });
+    void done.promise.then(() => {
+      clearTimeout(timeout);
+      cancel();
+    });
+  }
+  return done.promise.then(() =>
+    [...addresses].map(([id, { host, port }]) => {
+      return { id, host, port, ip: literalIp(host) ?? ips.get(host) ?? null };
+    }),
+  );
+}
+
+/** `quiet` means that the member listens, or that its host is off, or that a firewall drops. */
+type Probe = 'unresolved' | 'no-route' | 'closed' | 'quiet';
+
+function probe({ ip, port }: Member): Promise<Probe> {
+  if (ip === null) return Promise.resolve('unresolved');
+  const socket = createSocket(ip.includes(':') ? 'udp6' : 'udp4');
+  const result = Promise.withResolvers<Probe>();
+  const onError = (error?: NodeJS.ErrnoException | null) => {
+    if (error) result.resolve(error.code === 'ECONNREFUSED' ? 'closed' : 'no-route');
+  };
+  const timeout = setTimeout(result.resolve, PROBE_MS, 'quiet');
+  socket.on('error', onError);
+  // Only a connected socket learns that a datagram was rejected.
+  socket.on('connect', () => socket.send(new Uint8Array(), onError));
+  socket.connect(port, ip);
+  return result.promise.finally(() => {
+    clearTimeout(timeout);
+    socket.close();
+  });
+}
+
+/** Names a few members, and counts the rest. */
+function listed(members: readonly Member[], key: 'id' | 'host' = 'id'): string {
+  const names = members.map((member) => member[key]);
+  return names.length > 6
+    ? `${names.slice(0, 4).join(', ')} and ${names.length - 4} more`
+    : names.join(', ');
+}
+
+function portFindings(free: readonly Member[], running: readonly Member[]): Finding[] {
+  return [
+    ...(free.length === 0 ? [] : [{ text: `the port is free for ${listed(free)}` }]),
+    ...(running.length === 0 ? [] : [{ text: `running and listening: ${listed(running)}` }]),
+  ];
+}
+
+function peerFindings(withResult: (result: Probe) => readonly Member[]): Finding[] {
+  const finding = (result: Probe, make: (members: readonly Member[]) => Finding): Finding[] =>
+    withResult(result).length === 0 ? [] : [make(withResult(result))];
+  return [
+    ...finding('unresolved', (members) => ({
+      text: `cannot resolve ${listed(members, 'host')}`,
+      fix: 'switch those boards on, and check their hostnames (.local names need avahi-daemon and libnss-mdns)',
+    })),
+    ...finding('no-route', (members) => ({
+      text: `no route to ${listed(members)}`,
+      fix: "check this machine's network, and the addresses in radio.udp",
+    })),
+    ...finding('closed', (members) => ({
+      text: `the host answers, but the port is closed for ${listed(members)}`,
+      fix: `start ${listed(members)}, or open the port in the firewall`,
+    })),
+    ...finding('quiet', (members) => ({
+      text: `the address is known, and a probe was not rejected, for ${listed(members)}`,
+    })),
+  ];
+}
+
+/** Says why the doctor could not listen for the other members. */
+function untested(
+  self: Member | undefined,
+  running: readonly Member[],
+  local: readonly Member[],
+): Finding {
+  if (local.length === 0)
+    return {
+      text: 'not tested: the own port, and whether datagrams arrive',
+      fix: "run this on a member's machine, with --as ID",
+    };
+  const why =
+    self !== undefined && !running.includes(self) ? 'no other member is up' : 'the port is in use';
+  return { text: `not tested: whether datagrams arrive, because ${why}` };
+}
+
+async function listen(
+  config: SwarmConfig,
+  { id, port }: Member,
+  loopback: string | null,
+  members: number,
+): Promise<Finding> {
+  const { roster } = config;
+  const codec = codecOf(config, id);
+  const forMs = Math.min(MAX_LISTEN_MS, Math.max(MIN_LISTEN_MS, members * LISTEN_MS_PER_MEMBER));
+  const heard = Promise.withResolvers<string | null>();
+  let rejected = 0;
+  const sockets = await openUdpSockets({
+    ...{ loopback, port, onError() {} },
+    onDatagram(datagram) {
+      if (datagram.length === 0) return;
+      const frame = codec.open(new Uint8Array(datagram));
+      if (typeof frame === 'string') rejected += 1;
+      else if (frame.source < memberCount(roster)) heard.resolve(memberId(roster, frame.source));
+    },
+  }).catch(() => null);
+  if (sockets === null)
+    return { text: `not tested: whether datagrams arrive, as ${id} has started` };
+  const timeout = setTimeout(heard.resolve, forMs, null);
+  const sender = await heard.promise;
+  clearTimeout(timeout);
+  await sockets.close();
+  if (sender !== null) return { text: `a frame from ${sender} arrived` };
+  if (rejected > 0)
+    return {
+      text: "datagrams arrive, but none has this swarm's key",
+      fix: 'compare the key, swarm and zone with those of the others',
+    };
+  return {
+    text: `no frame arrived in ${formatSeconds(forMs, 0)}`,
+    fix: `start another member, allow ${udpPortText(null, port)} in the firewall, and turn off client isolation in the access point`,
+  };
+}

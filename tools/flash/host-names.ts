@@ -1,0 +1,49 @@
+/**
+ * Over UDP, members find each other by name. A name in `.local` works only if the board has that
+ * hostname and every board speaks mDNS. These are only warnings, because a DNS server or a hosts
+ * file may provide the names.
+ */
+
+import type { BoardShell } from './board-shell.ts';
+import type { Etc } from './etc-files.ts';
+
+const SCRIPT = [
+  'uname -n',
+  '[ -S /run/avahi-daemon/socket ] || echo avahi-daemon',
+  'grep -Eqs "^hosts:.*mdns" /etc/nsswitch.conf || echo libnss-mdns',
+].join('\n');
+
+/** The hostname that makes a board answer to `name`. Null if `name` is not an mDNS name. */
+export function mdnsHostname(name: string | undefined): string | null {
+  return /^([^.]+)\.local\.?$/i.exec(name ?? '')?.[1] ?? null;
+}
+
+/** Describes why the others would not find the member on a board with this hostname, or is null. */
+export function hostnameProblem(
+  { id, udp }: Pick<Etc, 'id' | 'udp'>,
+  actual: string,
+): string | null {
+  const wanted = mdnsHostname(udp?.host);
+  if (wanted === null || wanted.toLowerCase() === actual.split('.')[0]!.toLowerCase()) return null;
+  return `the others look for ${id} at ${udp!.host}, but its board has the hostname ${actual}`;
+}
+
+export async function warnOfHostNames(
+  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
+  etc: Pick<Etc, 'id' | 'udp'>,
+): Promise<void> {
+  if (!etc.udp?.usesMdns) return;
+  const { code, stdout } = await shell.run(SCRIPT);
+  if (code !== 0) return;
+  const [hostname = '', ...missing] = stdout.trim().split('\n');
+  const problem = hostnameProblem(etc, hostname);
+  if (problem !== null) {
+    const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.udp.host)}`;
+    warn(`${problem}; change radio.udp, or run ${shell.manualCommand(rename)} and reboot it`);
+  }
+  if (missing.length > 0)
+    warn(
+      `${shell.shown} has no working ${missing.join(' or ')}, which the .local names in radio.udp need; ` +
+        `run ${shell.manualCommand('sudo apt install avahi-daemon libnss-mdns')}, or write IP addresses`,
+    );
+}
