@@ -44,8 +44,11 @@ export interface BodyReport {
  * that is still executing it continues, and one that has refused or given up retries.
  */
 export type BodyCommand =
-  /** Work, away from the pads. */
-  | { readonly do: 'work' }
+  /**
+   * Work, away from the pads. `ready` repeats the reported `needPercent` once the robot has that
+   * charge, or its battery takes no more.
+   */
+  | { readonly do: 'work'; readonly ready?: number }
   /**
    * Save battery until called to the pad, after `ahead` other robots. Waiting near the pad, without
    * blocking it, shortens the handover.
