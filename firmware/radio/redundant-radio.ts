@@ -3,20 +3,24 @@
  * There is no active link and no failover, so two members communicate while they share any link.
  */
 
-import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
 import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
 import type { Radio } from '../../src/runtime/ports.ts';
+import { headerOf } from '../../src/wire/frame.ts';
+import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
 import type { LinkConfig } from '../config/swarm-config.ts';
 import { LinkWatch } from './link-watch.ts';
+import { ScheduledRadio } from './scheduled-radio.ts';
 import type { OpenedRadio, OpenRadioOptions, RadioOpener, SharedChannel } from './transport.ts';
-import { transportOf } from './transports.ts';
+import { radioBrokerUrls, transportOf } from './transports.ts';
 
 /** A stuck serial driver must not keep the process from stopping. */
 const CLOSE_TIMEOUT_MS = 2000;
+/** A broker that repeats a frame this soon is part of a cluster or a bridge. */
+const BRIDGE_DELAY_MS = 1000;
 
 interface Link {
   readonly name: string;
-  readonly opened: OpenedRadio;
+  readonly radio: Radio;
 }
 
 /** `openers` has one entry for each of `options.config.links`. */
@@ -29,7 +33,7 @@ export function openRedundantRadio(
 }
 
 class RedundantRadio implements Radio {
-  readonly serial: SharedChannel | null;
+  readonly serial: (SharedChannel & { readonly radio: ScheduledRadio }) | null;
   readonly watch: LinkWatch | null;
   private readonly options: OpenRadioOptions;
   private readonly links: readonly Link[];
@@ -37,7 +41,8 @@ class RedundantRadio implements Radio {
   private readonly connected: (boolean | undefined)[];
   /** Has one more entry than `links`, for sent frames, so that their echoes are duplicates too. */
   private readonly filter: DuplicateFilter;
-  private readonly schedule: ChannelSchedule | null;
+  /** The brokers forward to each other, so each delivers one copy for every MQTT link. */
+  private areBrokersBridged = false;
   private closing: Promise<void> | null = null;
 
   constructor(openers: readonly RadioOpener[], options: OpenRadioOptions) {
@@ -45,16 +50,19 @@ class RedundantRadio implements Radio {
     const labels = config.links.map(labelOf);
     this.options = options;
     this.connected = openers.map(() => undefined);
-    this.filter = new DuplicateFilter(openers.length + 1);
+    this.filter = new DuplicateFilter(openers.length + 1, (link, frame, ageMs) =>
+      this.isMediumRepeat(link, frame, ageMs),
+    );
     this.watch = redundancy
       ? new LinkWatch({
           ...{ links: labels, timing: config.timing, timeline },
           onChange: (link) => redundancy.onChange(link),
         })
       : null;
+    let shared: RedundantRadio['serial'] = null;
     this.links = openers.map((open, index) => {
       const { name } = labels[index]!;
-      const opened = open({
+      const { radio, serial } = open({
         ...options,
         onNotice: (text) => options.onNotice(`${name}: ${text}`),
         listener: {
@@ -63,27 +71,25 @@ class RedundantRadio implements Radio {
           onLink: (up, reason, isSilence = false) => this.onLink(index, up, reason, isSilence),
         },
       });
-      return { name, opened };
+      if (serial === null) return { name, radio };
+      shared = { ...serial, radio: new ScheduledRadio(serial, options) };
+      return { name, radio: shared.radio };
     });
-    this.serial = this.links.find(({ opened }) => opened.serial)?.opened.serial ?? null;
-    this.schedule =
-      this.serial && new ChannelSchedule(this.serial.profile, config.relays.length > 0);
+    this.serial = shared;
   }
 
   /** A longer frame still travels on the links that can carry it. */
   get mtuBytes(): number {
-    return Math.min(...this.links.map(({ opened }) => opened.radio.mtuBytes));
+    return Math.min(...this.links.map(({ radio }) => radio.mtuBytes));
   }
 
   send(frame: Uint8Array): void {
     if (this.closing) return;
     const { links, filter, options } = this;
-    if (links.some(({ opened }) => frame.length <= opened.radio.mtuBytes))
+    if (links.some(({ radio }) => frame.length <= radio.mtuBytes))
       filter.isFirstCopy(links.length, frame, options.timeline.nowMs);
-    for (const [index, { opened }] of links.entries()) {
-      if (opened.serial === null) opened.radio.send(frame);
-      else if (this.connected[index]) this.sendInTurn(opened.radio, frame);
-    }
+    for (const [index, { radio }] of links.entries())
+      if (radio !== this.serial?.radio || this.connected[index]) radio.send(frame);
   }
 
   close(): Promise<void> {
@@ -91,23 +97,9 @@ class RedundantRadio implements Radio {
     this.watch?.stop();
     this.closing ??= new Promise((resolve) => {
       timeline.at(timeline.nowMs + CLOSE_TIMEOUT_MS, resolve);
-      void Promise.allSettled(this.links.map(({ opened }) => opened.radio.close())).then(() =>
-        resolve(),
-      );
+      void Promise.allSettled(this.links.map(({ radio }) => radio.close())).then(() => resolve());
     });
     return this.closing;
-  }
-
-  private sendInTurn(radio: Radio, frame: Uint8Array): void {
-    const { timeline, onUnsent } = this.options;
-    const { nowMs } = timeline;
-    const atMs = this.schedule!.reserve(frame.length, nowMs);
-    if (atMs === null) onUnsent('stale', frame.length);
-    else if (atMs === nowMs) radio.send(frame);
-    else {
-      const copy = Uint8Array.from(frame);
-      timeline.at(atMs, () => radio.send(copy));
-    }
   }
 
   private onFrame(index: number, frame: Uint8Array): void {
@@ -118,16 +110,29 @@ class RedundantRadio implements Radio {
     const header = redundancy?.authenticate(frame);
     const isFresh = header && this.watch!.delivered(index, header);
     if (!isFirst) return;
-    if (isFresh && this.links[index]!.opened.serial === null)
-      this.schedule?.reserve(frame.length, nowMs);
+    if (isFresh && this.links[index]!.radio !== this.serial?.radio)
+      this.serial?.radio.expect(frame.length);
     listener.onFrame(frame);
+  }
+
+  /** Repeaters and bridged brokers deliver a frame several times on one link, which is no replay. */
+  private isMediumRepeat(index: number, frame: Uint8Array, ageMs: number): boolean {
+    const { links, relays } = this.options.config;
+    const link = links[index];
+    const header = headerOf(frame);
+    // Only the administrator's frames are sent again with identical bytes.
+    if (link === undefined || header === null || header.source === ADMINISTRATOR) return false;
+    if (link.serial !== undefined) return relays.length > 0;
+    if (link.mqtt === undefined) return false;
+    this.areBrokersBridged ||= ageMs < BRIDGE_DELAY_MS && radioBrokerUrls(links).length > 1;
+    return this.areBrokersBridged;
   }
 
   /** The radio is up while any link is connected, and down once all links have failed. */
   private onLink(index: number, up: boolean, reason: string, isSilence: boolean): void {
     const { listener, timeline, onNotice, redundancy } = this.options;
     const { connected } = this;
-    const { name, opened } = this.links[index]!;
+    const { name, radio } = this.links[index]!;
     const wasAnyUp = connected.includes(true);
     if (!up && connected[index]) this.filter.noteDisconnect(index, timeline.nowMs);
     connected[index] = up;
@@ -141,7 +146,7 @@ class RedundantRadio implements Radio {
       onNotice(`${name}: ${reason}`);
       if (wasAnyUp && !connected.includes(true)) listener.onLink(false, 'no link is connected');
     }
-    redundancy?.onConnection(name, up, opened.serial !== null);
+    redundancy?.onConnection(name, up, radio === this.serial?.radio);
   }
 }
 

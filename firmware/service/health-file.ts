@@ -81,7 +81,8 @@ function healthText(health: ServiceHealth): string {
     store,
     body,
     ...(losses && { losses }),
-    ...(lostLinks && { lostLinks }),
+    // Released guards forward only keys in lower case.
+    ...(lostLinks && { lostlinks: lostLinks }),
   })
     .map(([key, value]) => `${key}=${value}\n`)
     .join('');

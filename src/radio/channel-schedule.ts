@@ -33,6 +33,15 @@ export class ChannelSchedule {
     return startMs;
   }
 
+  /**
+   * Returns null if an unscheduled frame may be sent now, or else when to ask again. `fraction` is a
+   * random number in [0, 1), so that waiting members do not all start when the backlog ends.
+   */
+  retryAtMs(nowMs: number, fraction: number): number | null {
+    if (nowMs >= this.freeAtMs) return null;
+    return this.freeAtMs + fraction * BACKLOG_FRAMES * this.durationMs(TYPICAL_BYTES);
+  }
+
   private durationMs(bytes: number): number {
     return (this.isRelayed ? REPEATED_FRAMES : 1) * endToEndMs(this.profile, bytes);
   }

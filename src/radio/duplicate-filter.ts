@@ -13,8 +13,17 @@ const MAX_FRAMES = 4096;
 /** A link that missed many identical retries suppresses at most this many when it takes over. */
 const MAX_OWED = 3;
 
-/** By the frame's bytes: how many copies each link still owes, because others delivered them. */
-type Generation = Map<string, number[]>;
+interface Entry {
+  readonly firstAtMs: number;
+  /** By link: how many copies it still owes, because other links have delivered them. */
+  readonly owed: number[];
+}
+
+/** By the frame's bytes. */
+type Generation = Map<string, Entry>;
+
+/** Whether the medium itself repeated a frame on `link`, `ageMs` after the frame's first copy. */
+type IsMediumRepeat = (link: number, frame: Uint8Array, ageMs: number) => boolean;
 
 /** Recent frames. Two generations expire entries without a timestamp for each. */
 class Recent {
@@ -36,8 +45,10 @@ export class DuplicateFilter {
   private readonly recent: Recent[];
   /** By link: the frames from the time of its last disconnection. */
   private readonly stranded: Generation[][];
+  private readonly isMediumRepeat: IsMediumRepeat;
 
-  constructor(links: number) {
+  constructor(links: number, isMediumRepeat: IsMediumRepeat = () => false) {
+    this.isMediumRepeat = isMediumRepeat;
     this.recent = Array.from({ length: links }, () => new Recent());
     this.stranded = Array.from({ length: links }, () => []);
   }
@@ -46,14 +57,17 @@ export class DuplicateFilter {
   isFirstCopy(link: number, frame: Uint8Array, nowMs: number): boolean {
     for (const recent of this.recent) recent.expire(nowMs);
     const key: string = Reflect.apply(String.fromCharCode, null, frame);
-    const owed = this.find(link, key) ?? new Array<number>(this.recent.length).fill(0);
+    const known = this.find(key);
+    const entry = known ?? { firstAtMs: nowMs, owed: this.recent.map(() => 0) };
+    const { owed } = entry;
     if (owed[link]! > 0) {
       owed[link]! -= 1;
       return false;
     }
+    if (known && this.isMediumRepeat(link, frame, nowMs - known.firstAtMs)) return false;
     for (let other = 0; other < owed.length; other += 1)
       if (other !== link) owed[other] = Math.min(MAX_OWED, owed[other]! + 1);
-    this.recent[link]!.current.set(key, owed);
+    this.recent[link]!.current.set(key, entry);
     return true;
   }
 
@@ -70,11 +84,16 @@ export class DuplicateFilter {
     });
   }
 
-  private find(link: number, key: string): number[] | undefined {
+  private find(key: string): Entry | undefined {
     for (const { current, previous } of this.recent) {
-      const owed = current.get(key) ?? previous.get(key);
-      if (owed !== undefined) return owed;
+      const entry = current.get(key) ?? previous.get(key);
+      if (entry) return entry;
     }
-    return this.stranded[link]!.find((generation) => generation.has(key))?.get(key);
+    for (const generations of this.stranded)
+      for (const generation of generations) {
+        const entry = generation.get(key);
+        if (entry) return entry;
+      }
+    return undefined;
   }
 }

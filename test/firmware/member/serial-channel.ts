@@ -1,33 +1,38 @@
-/** SiK radio modules on one shared channel: the ether of `roost ether`, in virtual time and without ptys. */
+/** Transparent radio modules on one shared channel: the ether of `roost ether`, in virtual time and without ptys. */
 
 import { type SwarmConfig, serialLink } from '../../../firmware/config/swarm-config.ts';
+import { sharedProfile } from '../../../firmware/radio/radio-fit.ts';
 import type { Port, PortListener } from '../../../firmware/radio/serial/port.ts';
 import { Ether } from '../../../sim/devices/ether/ether.ts';
-import { makeModule } from '../../../sim/devices/ether/modules/make.ts';
-import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
+import { makeModule, ptyCommandsOf } from '../../../sim/devices/ether/modules/make.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
 export const SERIAL_RADIO = '{ serial: { driver: transparent, module: sik, path: ./ports/%id } }';
 
 export class SerialChannel {
+  readonly ether: Ether;
+  /** The members whose serial device does not exist. */
+  readonly missing = new Set<string>();
   private readonly members: readonly string[];
-  private readonly ether: Ether;
   private readonly listeners = new Map<string, PortListener>();
 
   constructor(config: SwarmConfig, members: readonly string[], timeline: Timeline, seed: number) {
-    const { driver: family, baud } = serialLink(config.links)!.serial;
-    const profile = RADIO_PROFILES.sik;
+    const { serial } = serialLink(config.links)!;
+    const { driver: family, baud } = serial;
+    const commands = ptyCommandsOf(serial.driver === 'transparent' ? serial.module.kind : 'none');
+    const profile = sharedProfile(config)!;
     this.members = members;
     this.ether = new Ether({
       ...{ profile, family, timeline, seed, stations: members.length },
       makeModule: (ports, station) =>
-        makeModule({ family, commands: 'sik', baud, profile }, ports, station),
+        makeModule({ family, commands, baud, profile }, ports, station),
       toHost: (station, bytes) => this.listeners.get(members[station]!)?.onData(bytes),
     });
     for (const station of members.keys()) this.ether.plug(station);
   }
 
-  openPort(id: string, listener: PortListener): Port {
+  openPort(id: string, listener: PortListener): Port | string {
+    if (this.missing.has(id)) return `there is no port ./ports/${id}`;
     this.listeners.set(id, listener);
     return {
       write: (bytes) => this.ether.onBytesFromHost(this.members.indexOf(id), bytes),

@@ -19,6 +19,7 @@ import {
 import type { UdpPlatform } from '../../../firmware/radio/udp-platform.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
+import type { MemberStatus } from '../../../src/roles/describe.ts';
 import {
   compare,
   type JudgeOptions,
@@ -41,7 +42,7 @@ export interface SwarmOptions {
   readonly guard?: 'controller' | 'robots';
   /** Uses SiK modules as the radio instead of MQTT. */
   readonly serial?: boolean;
-  /** The value of `radio`, as YAML. A serial link in it must be `SERIAL_RADIO` or differ only in its module. */
+  /** The value of `radio`, as YAML. A serial link in it must have the driver `transparent`. */
   readonly radio?: string;
   /** The network of a UDP link, for each new process of a member. */
   readonly udp?: (id: string, schedule: Schedule) => UdpPlatform;
@@ -122,8 +123,15 @@ export class VirtualSwarm implements World {
   }
 
   /** Starts a member from what its disk holds. A virtual body starts away from the pad. */
-  async start(id: string, set: readonly string[] = []): Promise<void> {
+  start(id: string, set: readonly string[] = []): Promise<void> {
+    return this.startOn(id, id, set);
+  }
+
+  /** Starts a member on the machine `id`, which is new unless it has the name of a member. */
+  async startOn(id: string, memberId: string, set: readonly string[] = []): Promise<void> {
     const { options } = this;
+    if (!this.machines.has(id))
+      this.machines.set(id, new Machine(id, this, new Chance(options.seed ?? SEED, id)));
     const config =
       set.length === 0
         ? this.config
@@ -131,7 +139,7 @@ export class VirtualSwarm implements World {
     const record = (message: string) => void this.log.push({ from: id, message });
     const member = await startMember({
       config,
-      self: findMember(config, id),
+      self: findMember(config, memberId),
       platform: this.machine(id).platform(),
       log: { debug() {}, info() {}, warn: record, error: record },
       version: '0.0.0',
@@ -148,6 +156,11 @@ export class VirtualSwarm implements World {
 
   async startAll(): Promise<void> {
     for (const id of this.members) await this.start(id);
+  }
+
+  /** The running member's state, as telemetry publishes it. */
+  status(id: string): MemberStatus {
+    return (this.running.get(id) as RunningMember & { describe(): MemberStatus }).describe();
   }
 
   /** Does what a signal handler does. */
