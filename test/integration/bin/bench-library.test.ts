@@ -6,7 +6,7 @@ import { cpSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { LIBRARY_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
-import { cleanEnvironment, roost } from '../../bin/run-roost.ts';
+import { cleanEnvironment, ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 
@@ -43,6 +43,7 @@ const MISTAKES: Readonly<Record<string, { change: Change; named: readonly string
     named: ['and not 0.61'],
   },
   'an error code for percent': { change: ['battery()', '255'], named: [WORDING.noBattery] },
+  'a fraction for a need': { change: ['900 }', '900, need: 0.6 }'], named: ['need is 0.6'] },
   'a crash': { change: [DRIVE, 'setImmediate(() => turn.drive());'], named: ['TypeError: turn.'] },
   'no turn handler': { change: ['robot.onTurn(', 'void ('], named: ['no turn handler'] },
   'no stop handler': { change: ['robot.onStop(stop);', ''], named: ['no stop handler'] },
@@ -71,6 +72,29 @@ test('the unchanged program passes, and leaves no trace in the state of its memb
   expect([code, JSON.parse(stdout).mistakes]).toEqual([0, []]);
   for (const name of ['r1.bench', 'r1.pad', 'r1.state'])
     expect(lstatSync(join(cwd, 'state', name), { throwIfNoEntry: false })).toBeUndefined();
+});
+
+test('the bench shows a reported job, confirms its need, and offers only the pads that fit', async () => {
+  const job = `robot.report({ activity: 'idle', need: 60 });
+robot.onTask((task) => task.ready === 60 && robot.report({ activity: 'busy', need: null }));
+robot.onStop(`;
+  const cwd = projectWith('jobs', ['robot.onStop(', job]);
+  const set = [
+    'pads=[{ id: p1, board: virtual }, { id: p2, board: virtual }]',
+    'robots.r1.pads=[p2]',
+  ];
+  const args = ['bench', 'r1', ...set.flatMap((setting) => ['--set', setting])];
+  const bench = spawn(ROOST, args, { cwd, env: cleanEnvironment() });
+  onTestFinished(() => void bench.kill('SIGTERM'));
+  let output = '';
+  bench.stdout.on('data', (chunk) => (output += chunk));
+  const shows = (text: string) => until(text, () => output.includes(text), 60_000);
+  await shows('"activity":"idle","need":60');
+  bench.stdin.write('approach p1\nready\n');
+  await shows('write approach p2');
+  await shows('"activity":"busy","need":null');
+  bench.stdin.end();
+  await once(bench, 'exit');
 });
 
 test('without run, the bench tests a program that the user starts', async () => {

@@ -53,6 +53,10 @@ const MISTAKES: Readonly<
     change: ['motors.battery()', 'motors.battery() / 100'],
     named: /battery.* 0\.\d+/,
   },
+  'an unknown activity': {
+    change: ['"leaveMs": 900', '"leaveMs": 900, "activity": "mowing"'],
+    named: /activity is "mowing"/,
+  },
   'a key that is misspelt': {
     change: ['"battery"', '"batery"'],
     named: /batery/,
@@ -103,6 +107,12 @@ const MISTAKES: Readonly<
 
 test('the example as it is does nothing wrong', { timeout: 120_000 }, async () => {
   expect(await mistakesWith('right', ['', ''])).toEqual([]);
+});
+
+test('the example with jobs does nothing wrong', { timeout: 120_000 }, async () => {
+  // The short pause lets the cases meet both an idle robot and one with a need.
+  const jobs = readFileSync(join(EXAMPLES, 'jobs.py'), 'utf8').replace('10, 20', '10, 2');
+  expect(await mistakesWith('jobs', [PROGRAM, jobs])).toEqual([]);
 });
 
 test("Python's repr is accepted in place of JSON", { timeout: 120_000 }, async () => {
