@@ -2,24 +2,52 @@
 import { plural } from '../../src/runtime/format.ts';
 import { columns } from '../compare/columns.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
-import { type Choice, type DutyProfile, MAX_WAIT_SHARE, type Plan, reserveMs } from './plan.ts';
+import type { FleetPlan } from './fleet-plan.ts';
+import {
+  type Choice,
+  type DutyProfile,
+  MAX_WAIT_SHARE,
+  type Plan,
+  reserveMs,
+  type WindowOutlook,
+} from './plan.ts';
 
-export function planText(plan: Plan): string {
+/** One plan for each group of pads, if some robots fit only some pads. */
+export function fleetPlanText(plan: FleetPlan): string {
+  if (plan.groups[0]!.pads === plan.pads) return planText(plan);
+  const verdict = `${plural(plan.pads, 'pad')} will ${plan.isEnough ? '' : 'not '}do for ${plural(plan.robots, 'robot')}`;
+  return [
+    `${verdict}. Some robots fit only some pads, so each group has its own queue.`,
+    ...plan.groups.map(
+      (group) => `${group.padIds.join(', ')} for ${group.robotIds.join(', ')}:\n${planText(group)}`,
+    ),
+  ].join('\n\n');
+}
+
+function planText(plan: Plan): string {
   const { robots, pads, isEnough, busyShare, waitMs, longWaitMs, fewestPads, mostRobots } = plan;
   const verdict = `${plural(pads, 'pad')} will ${isEnough ? '' : 'not '}do for ${plural(robots, 'robot')}`;
   const busy = `${pads === 1 ? 'it' : 'each'} is busy ${percent(busyShare)} of the time`;
+  const noWaits = robots <= pads ? 'no robot ever waits' : 'robots rarely have to stop and wait';
   const waits =
     longWaitMs === 0
-      ? 'no robot ever waits'
+      ? noWaits
       : `a robot waits ${formatRoughDuration(waitMs)} on average, and once in 100 times longer than ${formatRoughDuration(longWaitMs)}`;
   return [
     ...(plan.isInReach ? [] : ['The robots do not reach a pad. If they did:']),
     `${verdict}: ${busy}; ${waits}.`,
     ...(isEnough ? [] : [fixText(robots, fewestPads)]),
     `${plural(pads, 'pad')} ${pads === 1 ? 'is' : 'are'} enough for up to ${plural(mostRobots, 'robot')}${moreText(mostRobots - robots)}.`,
+    ...(plan.windows ?? []).map(windowText),
     '',
     choicesText(plan),
   ].join('\n');
+}
+
+function windowText({ from, to, usualPercent, endPercent, isLongEnough }: WindowOutlook): string {
+  const levels = `from ${Math.round(usualPercent)} % to ${Math.round(endPercent)} %`;
+  const hint = isLongEnough ? '' : ' For more, start the window earlier or add a pad.';
+  return `From ${from} to ${to} the average battery goes ${levels}, if the robots keep working.${hint}`;
 }
 
 function moreText(more: number): string {
@@ -63,12 +91,25 @@ export function outOfReachText(profile: DutyProfile): string {
 }
 
 /** The assumptions of a plan. `distance` is the user's text, if the drive was given that way. */
-export function assumptionsText(profile: DutyProfile, distance: string | null): string {
-  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo } = profile;
+export function assumptionsText(
+  profile: DutyProfile,
+  distance: string | null,
+  ownLevels: readonly string[] = [],
+): string {
+  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, topUpBelow = 0, schedule } = profile;
+  const hours = schedule?.length ? 'outside the windows of the schedule' : 'at any time of the day';
   const way = distance === null ? '' : ` for ${distance}`;
   return [
     `Reckoned with: ${formatRoughDuration(batteryMs)} of work on a full battery (--work), ${formatRoughDuration(chargeMs)} to charge an empty one (--charge),`,
-    `${formatRoughDuration(wayMs)}${way} to the pad (--drive or --distance). Robots ask for a pad at ${requestBelow} % and charge up to ${chargeTo} %, at any time of the day.`,
+    `${formatRoughDuration(wayMs)}${way} to the pad (--drive or --distance). Robots ask for a pad at ${requestBelow} % and charge up to ${chargeTo} %, ${hours}.`,
+    ...(topUpBelow > requestBelow
+      ? [
+          `From ${topUpBelow} % they top up at a free pad. Time in the queue counts as waiting only below ${requestBelow} %.`,
+        ]
+      : []),
+    ...(ownLevels.length > 0
+      ? [`The levels of ${ownLevels.join(', ')} differ, so the plan uses the average levels.`]
+      : []),
     `Pads will do when robots wait for at most ${percent(MAX_WAIT_SHARE)} of their time.`,
   ].join('\n');
 }

@@ -1,5 +1,12 @@
 /** Entry point for capacity planning and for comparing charging policies. */
 
 export { comparePolicies, policyTable } from './compare.ts';
-export { assumptionsText, outOfReachText, planText } from './format.ts';
-export { bodiesOf, type DutyProfile, type Plan, planOf } from './plan.ts';
+export {
+  type FleetPlan,
+  fleetPlanOf,
+  type PlannedPad,
+  type PlannedRobot,
+  withLowestRequest,
+} from './fleet-plan.ts';
+export { assumptionsText, fleetPlanText, outOfReachText } from './format.ts';
+export { bodiesOf, type DutyProfile } from './plan.ts';

@@ -1,5 +1,14 @@
 /** Capacity planning: whether the pads are enough for the robots, and the limits of both. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
+import type { LevelOverrides } from '../../src/roles/charging/levels.ts';
+import {
+  MINUTES_PER_DAY,
+  MINUTES_PER_WEEK,
+  minuteOfDay,
+  minutesUntilChange,
+  overridesAt,
+  type ScheduleWindow,
+} from '../../src/roles/charging/schedule.ts';
 import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { type Outlook, outlookOf } from './queue.ts';
@@ -15,6 +24,18 @@ export interface DutyProfile {
   /** Battery levels in percent at which a robot requests a pad, and leaves it. */
   readonly requestBelow: number;
   readonly chargeTo: number;
+  readonly topUpBelow?: number | undefined;
+  readonly schedule?: readonly ScheduleWindow[] | undefined;
+}
+
+/** What a window of the schedule does to the fleet's mean battery level, while robots work. */
+export interface WindowOutlook {
+  readonly from: string;
+  readonly to: string;
+  readonly usualPercent: number;
+  readonly endPercent: number;
+  /** A longer window would not raise the level further. */
+  readonly isLongEnough: boolean;
 }
 
 /** Identical simulated bodies with this profile, for a scenario with the profile's levels. */
@@ -41,6 +62,8 @@ export interface Plan extends Choice {
   readonly fewestPads: number | null;
   /** The same robots with one more pad; null at a zone's maximum. */
   readonly onePadMore: Choice | null;
+  /** Only with a schedule. */
+  readonly windows?: readonly WindowOutlook[];
 }
 
 /** The largest acceptable share of a robot's time spent waiting. */
@@ -57,6 +80,9 @@ export function planOf(robots: number, pads: number, profile: DutyProfile): Plan
     mostRobots: last(pads, MAX_ROBOTS, (more) => tried(more, pads).isEnough),
     fewestPads: fewest(robots, (some) => tried(robots, some).isEnough),
     onePadMore: pads < MAX_PADS ? tried(robots, pads + 1) : null,
+    ...(profile.schedule && {
+      windows: profile.schedule.map((window) => windowOutlookOf(robots, pads, profile, window)),
+    }),
   };
 }
 
@@ -65,16 +91,107 @@ export function reserveMs({ batteryMs, requestBelow }: DutyProfile): number {
   return (batteryMs * requestBelow) / 100;
 }
 
+/** The mean over the week, with each period of the schedule in its steady state. */
 function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
-  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo } = profile;
-  const used = (chargeTo - requestBelow) / 100;
-  const outlook = outlookOf({
-    robots,
+  const periods = periodsOf(profile).map(({ levels, share }) => ({
+    ...steadyState(robots, pads, levels).outlook,
+    share,
+  }));
+  const mean = (key: keyof Outlook): number =>
+    periods.reduce((sum, period) => sum + period.share * period[key], 0);
+  return {
     pads,
-    workMs: used * batteryMs,
-    visitMs: used * chargeMs + wayMs,
-  });
-  return { pads, ...outlook, isEnough: outlook.waitShare <= MAX_WAIT_SHARE };
+    waitMs: mean('waitMs'),
+    longWaitMs: Math.max(...periods.map(({ longWaitMs }) => longWaitMs)),
+    busyShare: mean('busyShare'),
+    workShare: mean('workShare'),
+    waitShare: mean('waitShare'),
+    isEnough: mean('waitShare') <= MAX_WAIT_SHARE,
+  };
+}
+
+/** The distinct levels of a week, each with its share of the time. */
+function periodsOf(profile: DutyProfile): { levels: DutyProfile; share: number }[] {
+  const { schedule = [] } = profile;
+  const periods = new Map<string, { levels: DutyProfile; share: number }>();
+  for (let minute = 0; minute < MINUTES_PER_WEEK; ) {
+    const left = MINUTES_PER_WEEK - minute;
+    const minutes = Math.min(minutesUntilChange(schedule, minute) ?? left, left);
+    const overrides = overridesAt(schedule, minute);
+    const key = JSON.stringify(overrides);
+    const share = (periods.get(key)?.share ?? 0) + minutes / MINUTES_PER_WEEK;
+    periods.set(key, { levels: withOverrides(profile, overrides ?? {}), share });
+    minute += minutes;
+  }
+  return [...periods.values()];
+}
+
+function withOverrides(profile: DutyProfile, overrides: LevelOverrides): DutyProfile {
+  const {
+    requestBelow = 0,
+    topUpBelow = profile.topUpBelow,
+    chargeTo = profile.chargeTo,
+  } = overrides;
+  const raised = Math.max(profile.requestBelow, requestBelow);
+  return { ...profile, requestBelow: raised, topUpBelow, chargeTo: Math.max(chargeTo, raised + 1) };
+}
+
+/** Bisection steps for the docking level: precise to a tenth of a point. */
+const HALVINGS = 9;
+
+/**
+ * A robot that tops up joins the queue at `topUpBelow`, and works until its turn or until
+ * `requestBelow`. The level at which it docks sets the length of a visit, and so that of the queue.
+ */
+function steadyState(
+  robots: number,
+  pads: number,
+  profile: DutyProfile,
+): { outlook: Outlook; dockPercent: number } {
+  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, topUpBelow = 0 } = profile;
+  const queuesAt = Math.max(requestBelow, Math.min(topUpBelow, chargeTo - 1));
+  const visitMsAt = (percent: number): number => ((chargeTo - percent) / 100) * chargeMs + wayMs;
+  const outlookAt = (percent: number): Outlook =>
+    outlookOf({
+      ...{ robots, pads, visitMs: visitMsAt(percent) },
+      workMs: ((chargeTo - queuesAt) / 100) * batteryMs,
+      slackMs: ((queuesAt - requestBelow) / 100) * batteryMs,
+    });
+  let [low, high] = [requestBelow, queuesAt];
+  for (let halving = 0; halving < HALVINGS && low < high; halving += 1) {
+    const middle = (low + high) / 2;
+    const { workShare, busyShare } = outlookAt(middle);
+    const cycleMs = (visitMsAt(middle) * robots) / pads / busyShare;
+    if (chargeTo - (100 * workShare * cycleMs) / batteryMs > middle) low = middle;
+    else high = middle;
+  }
+  return { outlook: outlookAt(high), dockPercent: high };
+}
+
+/** The fleet's mean battery level before a window of the schedule, and at its end. */
+function windowOutlookOf(
+  robots: number,
+  pads: number,
+  profile: DutyProfile,
+  window: ScheduleWindow,
+): WindowOutlook {
+  const { batteryMs, chargeMs, wayMs } = profile;
+  const levels = withOverrides(profile, window);
+  const usual = steadyState(robots, pads, profile);
+  const usualPercent = (usual.dockPercent + profile.chargeTo) / 2;
+  const steadyPercent = (steadyState(robots, pads, levels).dockPercent + levels.chargeTo) / 2;
+  const minutes =
+    (minuteOfDay(window.to)! - minuteOfDay(window.from)! + MINUTES_PER_DAY) % MINUTES_PER_DAY;
+  const windowMs = (minutes || MINUTES_PER_DAY) * 60_000;
+  // The most that the pads can add, if they are never free and all other robots work.
+  const chargingMs = ((levels.chargeTo - usualPercent) / 100) * chargeMs;
+  const docked = Math.min(pads, robots) / robots;
+  const gainPerMs =
+    (docked * chargingMs) / (chargingMs + wayMs) / chargeMs - (1 - docked) / batteryMs;
+  const reachablePercent = usualPercent + Math.max(0, 100 * gainPerMs * windowMs);
+  const endPercent = chargingMs > 0 ? Math.min(steadyPercent, reachablePercent) : steadyPercent;
+  const { from, to } = window;
+  return { from, to, usualPercent, endPercent, isLongEnough: endPercent >= steadyPercent };
 }
 
 /** The fewest pads that are enough. `isEnough` is monotonic, so a binary search finds them. */

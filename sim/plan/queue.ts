@@ -14,10 +14,12 @@ export interface Fleet {
   readonly workMs: number;
   /** How long one robot occupies a pad. */
   readonly visitMs: number;
+  /** How long a robot continues to work after its request, if the pad is not free. Default: 0. */
+  readonly slackMs?: number;
 }
 
 export interface Outlook {
-  /** The mean wait for a pad. One visit in a hundred waits longer than `longWaitMs`. */
+  /** The mean wait without work. One visit in a hundred waits longer than `longWaitMs`. */
   readonly waitMs: number;
   readonly longWaitMs: number;
   /** The share of the time that a pad is occupied. */
@@ -35,15 +37,16 @@ const HALVINGS = 20;
 /** Smaller probabilities are ignored. */
 const NEVER = 1e-9;
 
-export function outlookOf({ robots, pads, workMs, visitMs }: Fleet): Outlook {
+export function outlookOf({ robots, pads, workMs, visitMs, slackMs = 0 }: Fleet): Outlook {
   const others = robots - 1;
   /** The cycle without waiting. All times below are in visits. */
   const apart = workMs / visitMs + 1;
   const max = Math.max(0, Math.ceil((others + 1 - pads) / pads));
-  const waitIn = (round: number): number => {
+  /** The mean part of a wait that exceeds `beyond`. */
+  const waitIn = (round: number, beyond = 0): number => {
     let sum = 0;
     for (let step = 0.5; step < max * STEPS; step += 1) {
-      const probability = waitsLonger(step / STEPS, others, pads, round);
+      const probability = waitsLonger(beyond + step / STEPS, others, pads, round);
       sum += probability;
       if (probability < NEVER) break;
     }
@@ -56,12 +59,16 @@ export function outlookOf({ robots, pads, workMs, visitMs }: Fleet): Outlook {
   const wait = isLonger(min) ? bisect(min, max, isLonger) : min;
   const round = apart + wait;
   const long = bisect(0, max, (tried) => waitsLonger(tried, others, pads, round) > RARE);
+  // When the pads are saturated, every robot waits this much on top of the random part.
+  const backlog = Math.max(0, wait - waitIn(round));
+  const slack = slackMs / visitMs;
+  const lost = slack <= backlog ? wait - slack : waitIn(round, slack - backlog);
   return {
-    waitMs: wait * visitMs,
-    longWaitMs: (long + Math.max(0, wait - waitIn(round))) * visitMs,
+    waitMs: lost * visitMs,
+    longWaitMs: Math.max(0, long + backlog - slack) * visitMs,
     busyShare: robots / pads / round,
-    workShare: workMs / visitMs / round,
-    waitShare: wait / round,
+    workShare: (workMs / visitMs + (wait - lost)) / round,
+    waitShare: lost / round,
   };
 }
 

@@ -5,7 +5,7 @@
 
 import type { Timing } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
-import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
+import { type ChargingSettings, RECOMMENDED_CHARGING } from '../../src/roles/charging/levels.ts';
 import type { PolicyName } from '../../src/roles/charging/policy.ts';
 import { CALM } from '../air/weather.ts';
 import type { TimedEvent } from '../faults/faults.ts';
@@ -63,9 +63,12 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
 
 /** The same week, bodies and crashes under other charging settings. */
 export function weekWith(charging: ChargingSettings, options: WeekOptions): Scenario {
-  const { policy = 'level', requestBelow, topUpBelow, chargeTo, criticalBelow } = charging;
-  const week = weekOf(policy, options);
-  // The swarm's levels define the bodies' pace, so each robot overrides them instead.
+  return withLevels(weekOf(charging.policy ?? 'level', options), charging);
+}
+
+/** The swarm's levels define the pace of the bodies, so each robot overrides them instead. */
+function withLevels(week: Scenario, levels: ChargingSettings): Scenario {
+  const { requestBelow, topUpBelow, chargeTo, criticalBelow } = levels;
   const own = { charging: { requestBelow, topUpBelow, chargeTo, criticalBelow } };
   const robots = memberIds(week).slice(0, week.robots);
   return { ...week, fleet: Object.fromEntries(robots.map((id) => [id, own])) };
@@ -74,12 +77,32 @@ export function weekWith(charging: ChargingSettings, options: WeekOptions): Scen
 /** A week without faults for the robots of `roost plan`. Their work times vary by 20 %. */
 export function calmWeekOf(profile: DutyProfile, options: WeekOptions): Scenario {
   const { seed, robots, pads, days } = options;
-  const { requestBelow, chargeTo } = profile;
+  const { requestBelow, topUpBelow, chargeTo, schedule } = profile;
   return scenarioWith({
     ...{ seed, robots, pads, speed: 1, timing: TIMING, forMs: days * DAY_MS },
     bodies: { ...bodiesOf(profile), differ: 0.2 },
-    charging: { requestBelow, chargeTo, criticalBelow: LEVELS.criticalBelow },
+    charging: { requestBelow, topUpBelow, chargeTo, criticalBelow: LEVELS.criticalBelow },
+    schedule,
   });
+}
+
+/** Each step adds to the one before: the settings of `roost init`, reported activity, a window. */
+export const SHIFT_RULES = ['before', 'top-ups', 'activity', 'schedule'] as const;
+
+/** A week of the default robots of `roost plan`, with jobs for two thirds of a 16-hour shift. */
+export function shiftWeekOf(rules: (typeof SHIFT_RULES)[number], options: WeekOptions): Scenario {
+  const has = (step: typeof rules): boolean =>
+    SHIFT_RULES.indexOf(rules) >= SHIFT_RULES.indexOf(step);
+  const times = { batteryMs: 8 * HOUR_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
+  const week = calmWeekOf({ ...times, requestBelow: 35, chargeTo: 90 }, options);
+  const shift = { from: '06:00', to: '22:00' };
+  return {
+    ...(has('top-ups') ? withLevels(week, RECOMMENDED_CHARGING) : week),
+    jobs: { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, shift, reports: has('activity') },
+    schedule: has('schedule')
+      ? [{ from: '02:00', to: '06:00', topUpBelow: 95, chargeTo: 100 }]
+      : [],
+  };
 }
 
 /** Downtime after a crash, from an automatic reboot to waiting for a person. */

@@ -3,11 +3,13 @@
 import { existsSync } from 'node:fs';
 import {
   applySettings,
+  type ChargingConfig,
   chargingOf,
   checkAgainst,
   loadZones,
   locate,
   parseSource,
+  robotCharging,
   swarmSchema,
   validateCharging,
 } from '../../../firmware/config/index.ts';
@@ -15,12 +17,15 @@ import { ConfigError } from '../../../firmware/index.ts';
 import {
   assumptionsText,
   type DutyProfile,
+  type FleetPlan,
+  fleetPlanOf,
+  fleetPlanText,
   outOfReachText,
-  type Plan,
-  planOf,
-  planText,
+  type PlannedPad,
+  type PlannedRobot,
+  withLowestRequest,
 } from '../../../sim/plan/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { allRobots, MAX_PADS } from '../../../src/protocol/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -41,11 +46,12 @@ interface PlanCommand {
 
 interface Zone {
   readonly zone: string | null;
-  readonly robots: number;
-  readonly pads: number;
-  readonly charging: { readonly requestBelow: number; readonly chargeTo: number };
+  readonly robots: readonly PlannedRobot[];
+  readonly pads: readonly PlannedPad[];
+  readonly charging: ChargingConfig;
 }
 
+const LEVELS = ['requestBelow', 'topUpBelow', 'chargeTo'] as const;
 const DEFAULT_FILE = 'swarm.yaml';
 const COMMAND_LINE = 'the command line';
 /** Typical of small robots that work among people. Use --drive for other speeds. */
@@ -56,36 +62,59 @@ export function run(command: PlanCommand): void {
   const wayMs = distance
     ? (1000 * distance.metres) / METRES_PER_SECOND
     : (command.drive ?? DUTY_DEFAULTS.wayMs);
-  const made = zonesOf(command).map(({ zone, robots, pads, charging }) => {
-    const { requestBelow, chargeTo } = charging;
-    const dutyCycle: DutyProfile = { batteryMs, chargeMs, wayMs, requestBelow, chargeTo };
-    return { zone, dutyCycle, plan: planOf(robots, pads, dutyCycle) };
+  const made = zonesOf(command).map((zone) => {
+    const { requestBelow, topUpBelow, chargeTo, schedule } = zone.charging;
+    const levels = { requestBelow, chargeTo, topUpBelow, schedule };
+    const profile: DutyProfile = { batteryMs, chargeMs, wayMs, ...levels };
+    return { ...zone, profile, plan: fleetPlanOf(zone, profile) };
+  });
+  const assumptions = made.map(({ profile, robots }) => {
+    const differs = (robot: PlannedRobot): boolean =>
+      LEVELS.some((key) => robot[key] !== profile[key]);
+    return assumptionsText(
+      profile,
+      distance?.typed ?? null,
+      robots.filter(differs).map(({ id }) => id),
+    );
   });
   const text = json
     ? JSON.stringify({ schemaVersion: 1, zones: made.map(jsonOf) })
     : [
         ...made.map(
-          ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${planText(plan)}`,
+          ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${fleetPlanText(plan)}`,
         ),
-        ...new Set(
-          made.map(({ dutyCycle }) => assumptionsText(dutyCycle, distance?.typed ?? null)),
-        ),
+        ...new Set(assumptions),
       ].join('\n\n');
   process.stdout.write(`${text}\n`);
-  for (const { zone, dutyCycle } of made.filter(({ plan }) => !plan.isInReach))
-    say(`warning: ${zone === null ? '' : `zone ${zone}: `}${outOfReachText(dutyCycle)}`);
+  for (const { zone, profile, robots } of made.filter(({ plan }) => !plan.isInReach)) {
+    const warning = outOfReachText(withLowestRequest(profile, robots));
+    say(`warning: ${zone === null ? '' : `zone ${zone}: `}${warning}`);
+  }
 }
 
-function jsonOf({
-  zone,
-  dutyCycle,
-  plan,
-}: {
-  zone: string | null;
-  dutyCycle: DutyProfile;
-  plan: Plan;
-}) {
-  return { zone, ...plan, reckonedWith: dutyCycle };
+function jsonOf({ zone, profile, plan }: Zone & { profile: DutyProfile; plan: FleetPlan }) {
+  return { zone, ...plan, reckonedWith: profile };
+}
+
+/** A zone with the given counts. Robots and pads beyond those of the file have no own settings. */
+function resized(zone: Zone, robotCount = zone.robots.length, padCount = zone.pads.length): Zone {
+  const pads = Array.from(
+    { length: padCount },
+    (_, at) => zone.pads[at] ?? { id: `pad ${at + 1}`, index: MAX_PADS + at },
+  );
+  const added = pads.slice(zone.pads.length).map(({ index }) => index);
+  const robots = Array.from({ length: robotCount }, (_, at): PlannedRobot => {
+    const robot = zone.robots[at] ?? { ...zone.charging, id: `robot ${at + 1}` };
+    if (robot.pads === undefined) return robot;
+    if (pads.some(({ index }) => robot.pads!.includes(index)))
+      return { ...robot, pads: [...robot.pads, ...added] };
+    throw new ExitError(
+      `--pads ${padCount} keeps only ${pads.map(({ id }) => id).join(', ')}, and ${robot.id} fits none of them: ` +
+        'raise --pads, or change its pads in the swarm file',
+      EXIT.usage,
+    );
+  });
+  return { ...zone, robots, pads };
 }
 
 /** Options override the swarm file, which is read only if it is needed. */
@@ -93,7 +122,9 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
   const hasFile = config !== undefined || existsSync(DEFAULT_FILE);
   const wantsFile = config !== undefined || (hasFile && set.length > 0);
   if (!wantsFile && robots !== undefined && pads !== undefined)
-    return [{ zone: null, robots, pads, charging: chargingFrom(set) }];
+    return [
+      resized({ zone: null, robots: [], pads: [], charging: chargingFrom(set) }, robots, pads),
+    ];
   if (!hasFile)
     throw new ExitError(
       `there is no ${DEFAULT_FILE} here that says how many ${robots === undefined ? 'robots' : 'pads'} there are: ` +
@@ -101,12 +132,16 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
       EXIT.usage,
     );
   const zones = loadZones(config ?? DEFAULT_FILE, { set });
-  return zones.map(({ zone, roster, charging }) => ({
-    zone: zones.length === 1 ? null : zone,
-    robots: robots ?? allRobots(roster).length,
-    pads: pads ?? roster.pads.filter(({ corridor }) => !corridor).length,
-    charging,
-  }));
+  return zones.map((file) => {
+    const { roster, charging } = file;
+    const zone = {
+      zone: zones.length === 1 ? null : file.zone,
+      robots: allRobots(roster).map(({ id }) => ({ ...robotCharging(file, id), id })),
+      pads: roster.pads.flatMap(({ id, corridor }, index) => (corridor ? [] : [{ id, index }])),
+      charging,
+    };
+    return resized(zone, robots, pads);
+  });
 }
 
 /** The default battery levels with --set applied, validated as in a swarm file. */

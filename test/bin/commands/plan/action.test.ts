@@ -1,9 +1,11 @@
-/** `roost plan` without a swarm file. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 
 const cwd = scratchFolder();
+const folder = scratchFolder();
 const plan = (options: string) =>
   roostHere(`plan --robots 2 --pads 2 ${options}`.split(' '), { cwd });
 
@@ -44,4 +46,22 @@ test.each([
 ])('--set %s is refused with exit code %i', async (setting, expected) => {
   const { code, stderr } = await plan(`--set ${setting}`);
   expect([code, stderr]).toEqual([expected, expect.stringContaining(`--set ${setting}`)]);
+});
+
+test('a swarm file with top-ups, a schedule and robots that fit only one pad', async () => {
+  const robots = [1, 2, 3].map((at) => `{ id: r${at}, board: virtual, pads: [p2] }`);
+  writeFileSync(
+    join(folder, 'swarm.yaml'),
+    `swarm: farm
+zone: east
+radio: { mqtt: "mqtt://127.0.0.1:1883" }
+key: { file: swarm.key }
+charging: { topUpBelow: 50, schedule: [{ from: "05:00", to: "06:00", topUpBelow: 90, chargeTo: 100 }] }
+robots: [${robots.join(', ')}, { id: r4, board: virtual, charging: { chargeTo: 80 } }]
+pads: [{ id: p1, board: virtual }, { id: p2, board: virtual }]
+`,
+  );
+  expect((await roostHere(['plan'], { cwd: folder })).stdout).toMatchSnapshot();
+  const { code, stderr } = await roostHere(['plan', '--pads', '1'], { cwd: folder });
+  expect([code, stderr]).toEqual([2, expect.stringContaining('r1 fits none')]);
 });

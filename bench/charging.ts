@@ -1,0 +1,120 @@
+/**
+ * Measures what the charging rules gain, in simulated weeks. The figures do not depend on the
+ * machine. "Before" is without top-ups, and "after" is with the settings that `roost init` writes.
+ */
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
+import { columns } from '../sim/compare/columns.ts';
+import {
+  DOCKING_BUDGET,
+  dispatcherRow,
+  ledgerOf,
+  noWaitingLimit,
+  policyRow,
+} from '../sim/plan/compare.ts';
+import { SHIFT_RULES, shiftWeekOf, type WeekOptions, weekOf, weekWith } from '../sim/plan/week.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
+import { progress } from './contenders.ts';
+import { type Figure, figure } from './figures.ts';
+
+const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+const WEEK = { robots: 17, pads: 1, days: 7 };
+
+const SETTINGS = {
+  before: (options: WeekOptions) => weekOf('level', options),
+  after: (options: WeekOptions) => weekWith(RECOMMENDED_CHARGING, options),
+};
+
+function rowOf(week: Scenario) {
+  const row = policyRow(nodeCrypto, week);
+  if (row.failure) throw new Error(`seed ${week.seed}, ${week.robots} robots: ${row.failure}`);
+  return row;
+}
+
+const percent = (share: number): string => (100 * share).toFixed(2);
+
+/** The table of `roost compare policies --robots 17` for ten seeds. */
+export async function policies(): Promise<Figure[]> {
+  const weeks = SEEDS.map((seed) => {
+    const week = SETTINGS.after({ ...WEEK, seed });
+    const before = rowOf(SETTINGS.before({ ...WEEK, seed }));
+    const dispatcher = dispatcherRow(week, DOCKING_BUDGET * before.visits);
+    return { seed, limit: noWaitingLimit(week), before, after: rowOf(week), dispatcher };
+  });
+  const rows = weeks.map(({ seed, limit, before, after, dispatcher }) => [
+    ...[seed, percent(limit.padLoad), percent(limit.workShare)],
+    ...[before, after, dispatcher].map(
+      ({ workShare, ranEmpty, visits }) => `${percent(workShare)} / ${ranEmpty} / ${visits}`,
+    ),
+  ]);
+  const head = ['seed', 'pad load', 'limit', 'level', 'init', 'dispatcher'];
+  progress(`% at work / ran empty / visits\n${columns(head, rows)}`);
+  const feasible = weeks.filter(({ limit }) => limit.hasCapacity);
+  const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
+    figure(`17 robots, enough capacity: ${name}`, unit, feasible.map(value));
+  return [
+    of('at work before', '%', ({ before }) => 100 * before.workShare),
+    of('at work after', '%', ({ after }) => 100 * after.workShare),
+    of(
+      'below the limit',
+      'points',
+      ({ limit, after }) => 100 * (limit.workShare - after.workShare),
+    ),
+    of(
+      'below the dispatcher',
+      'points',
+      (week) => 100 * (week.dispatcher.workShare - week.after.workShare),
+    ),
+    of('ran empty', 'times', ({ after }) => after.ranEmpty),
+    of('dockings, after to before', 'ratio', ({ before, after }) => after.visits / before.visits),
+  ];
+}
+
+const SUSTAINED_WORK_SHARE = 0.9;
+/** Every seed sustains this many robots with either setting. */
+const SMALL_FLEET = 8;
+
+/** The largest fleet on one pad up to which all fleets work 90 % of the time with none empty. */
+export async function fleetSize(): Promise<Figure[]> {
+  return Object.entries(SETTINGS).map(([name, weekFor]) => {
+    const sizes = SEEDS.map((seed) => {
+      const isSustained = (robots: number): boolean => {
+        const { workShare, ranEmpty } = rowOf(weekFor({ ...WEEK, seed, robots }));
+        return workShare >= SUSTAINED_WORK_SHARE && ranEmpty === 0;
+      };
+      let robots = SMALL_FLEET;
+      while (isSustained(robots)) robots += 1;
+      if (robots === SMALL_FLEET) throw new Error(`seed ${seed} fails with ${robots} robots`);
+      return robots - 1;
+    });
+    progress(`${name}, by seed: ${sizes.join(', ')}`);
+    return figure(`robots on one pad at 90 % work, ${name}`, 'robots', sizes);
+  });
+}
+
+/** A week of ten robots with jobs, idle time and a shift, on two pads. */
+export async function shift(): Promise<Figure[]> {
+  return SHIFT_RULES.flatMap((rules) => {
+    const weeks = SEEDS.map((seed) => {
+      const week = shiftWeekOf(rules, { seed, robots: 10, pads: 2, days: 7 });
+      const { ledger, failure } = ledgerOf(nodeCrypto, week);
+      if (failure) throw new Error(`seed ${seed}: ${failure.promise}: ${failure.what}`);
+      return { ...ledger.jobFigures()!, ...ledger.swarm.outcomes.total };
+    });
+    const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
+      figure(`${rules}: ${name}`, unit, weeks.map(value));
+    return [
+      of('jobs done', 'a week', ({ done }) => done),
+      of('jobs interrupted', 'a week', ({ interrupted }) => interrupted),
+      of('dockings', 'a week', ({ dockings }) => dockings),
+      of('ran empty', 'a week', ({ ranEmpty }) => ranEmpty),
+      of(
+        'mean battery at shift start',
+        '%',
+        ({ shiftStartLevels: levels }) =>
+          levels.reduce((sum, level) => sum + level, 0) / levels.length,
+      ),
+      of('lowest battery at shift start', '%', (week) => Math.min(...week.shiftStartLevels)),
+    ];
+  });
+}

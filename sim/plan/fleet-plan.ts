@@ -1,0 +1,128 @@
+/** Capacity planning for a mixed fleet, whose robots have their own levels and fit only some pads. */
+import { MAX_PADS, MAX_ROBOTS, type PadIndex } from '../../src/protocol/index.ts';
+import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
+import { type Choice, type DutyProfile, type Plan, planOf, reserveMs } from './plan.ts';
+
+export interface PlannedRobot extends ChargingSettings {
+  readonly id: string;
+}
+
+export interface PlannedPad {
+  readonly id: string;
+  /** As in `ChargingSettings.pads`. */
+  readonly index: PadIndex;
+}
+
+/** Robots that share some pads when the load is spread as evenly as their fit allows. */
+export interface GroupPlan extends Plan {
+  readonly robotIds: readonly string[];
+  readonly padIds: readonly string[];
+  readonly reckonedWith: DutyProfile;
+}
+
+export interface FleetPlan extends Plan {
+  /** The busiest first. There is only one if the fit of the robots limits nothing. */
+  readonly groups: readonly GroupPlan[];
+}
+
+interface Group {
+  readonly robots: readonly PlannedRobot[];
+  readonly pads: readonly PlannedPad[];
+}
+
+/** `shared` gives the batteries, the drive and the schedule. Each robot must fit some pad. */
+export function fleetPlanOf(fleet: Group, shared: DutyProfile): FleetPlan {
+  const groups = groupsOf(fleet).map(({ robots, pads }): GroupPlan => {
+    const reckonedWith = withMeanLevels(shared, robots);
+    return {
+      ...planOf(robots.length, pads.length, reckonedWith),
+      isInReach: shared.wayMs < reserveMs(withLowestRequest(shared, robots)),
+      robotIds: robots.map(({ id }) => id),
+      padIds: pads.map(({ id }) => id),
+      reckonedWith,
+    };
+  });
+  const { robotIds: _robots, padIds: _pads, reckonedWith: _with, ...first } = groups[0]!;
+  const pads = fleet.pads.length;
+  if (first.pads === pads) return { ...first, groups };
+  const sum = (of: (group: Plan) => number): number =>
+    groups.reduce((total, group) => total + of(group), 0);
+  const fewestPads = sum((group) => group.fewestPads ?? Number.POSITIVE_INFINITY);
+  const relieved = { ...first, ...first.onePadMore };
+  return {
+    robots: fleet.robots.length,
+    isInReach: groups.every(({ isInReach }) => isInReach),
+    ...combine(groups, pads),
+    mostRobots: Math.min(
+      MAX_ROBOTS,
+      sum(({ mostRobots }) => mostRobots),
+    ),
+    fewestPads: fewestPads <= MAX_PADS ? fewestPads : null,
+    onePadMore: pads < MAX_PADS ? combine([relieved, ...groups.slice(1)], pads + 1) : null,
+    groups,
+  };
+}
+
+/** The profile of the robot that has the least charge left for the drive. */
+export function withLowestRequest(
+  profile: DutyProfile,
+  robots: readonly ChargingSettings[],
+): DutyProfile {
+  const { requestBelow, chargeTo } = robots.reduce((a, b) =>
+    b.requestBelow < a.requestBelow ? b : a,
+  );
+  return { ...profile, requestBelow, chargeTo };
+}
+
+/**
+ * Repeatedly splits off the set of pads with the most robots per pad that fit nothing else. Other
+ * robots avoid such a set, because their remaining pads have shorter queues.
+ */
+function groupsOf({ robots, pads }: Group): Group[] {
+  if (robots.length === 0) return [];
+  const masks = robots.map((robot) =>
+    pads.reduce(
+      (mask, { index }, bit) => (robot.pads?.includes(index) === false ? mask : mask | (1 << bit)),
+      0,
+    ),
+  );
+  let busiest = { set: 0, robots: 0, pads: 1 };
+  // A subset is a smaller number than its superset, so it wins a tie.
+  for (let set = 1; set < 1 << pads.length; set += 1) {
+    const confined = masks.filter((mask) => (mask & ~set) === 0).length;
+    const size = pads.filter((_, bit) => set & (1 << bit)).length;
+    if (confined * busiest.pads > busiest.robots * size)
+      busiest = { set, robots: confined, pads: size };
+  }
+  const partOf = (isInside: boolean): Group => ({
+    robots: robots.filter((_, at) => ((masks[at]! & ~busiest.set) === 0) === isInside),
+    pads: pads.filter((_, bit) => ((busiest.set & (1 << bit)) !== 0) === isInside),
+  });
+  return [partOf(true), ...groupsOf(partOf(false))];
+}
+
+function withMeanLevels(profile: DutyProfile, robots: readonly ChargingSettings[]): DutyProfile {
+  const mean = (of: (robot: ChargingSettings) => number): number =>
+    Number((robots.reduce((sum, robot) => sum + of(robot), 0) / robots.length).toPrecision(12));
+  const { topUpBelow: _, ...others } = profile;
+  const requestBelow = mean((robot) => robot.requestBelow);
+  const topUpBelow = mean((robot) => Math.max(robot.topUpBelow ?? 0, robot.requestBelow));
+  const chargeTo = mean((robot) => robot.chargeTo);
+  return { ...others, requestBelow, chargeTo, ...(topUpBelow > requestBelow && { topUpBelow }) };
+}
+
+/** `pads` includes those that no robot fits. */
+function combine(groups: readonly Plan[], pads: number): Choice {
+  const robots = groups.reduce((sum, group) => sum + group.robots, 0);
+  const perRobot = (key: 'waitMs' | 'workShare' | 'waitShare'): number =>
+    groups.reduce((sum, group) => sum + group.robots * group[key], 0) / robots;
+  return {
+    pads,
+    waitMs: perRobot('waitMs'),
+    longWaitMs: Math.max(...groups.map(({ longWaitMs }) => longWaitMs)),
+    busyShare: groups.reduce((sum, group) => sum + group.pads * group.busyShare, 0) / pads,
+    workShare: perRobot('workShare'),
+    waitShare: perRobot('waitShare'),
+    isEnough: groups.every(({ isEnough }) => isEnough),
+  };
+}
