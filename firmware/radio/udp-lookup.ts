@@ -30,7 +30,17 @@ set -f
 for name; do (echo "$name" $(getent ahosts "$name")) & done
 wait`;
 
-export const lookUpHosts: LookUpHosts = (names, onResult) => {
+/** Runs one `dns.lookup` at a time, which leaves the other slot to the names of brokers. */
+let fallbackQueue = Promise.resolve();
+
+type LookUpOne = (name: string) => Promise<readonly { readonly address: string }[]>;
+
+/** A `LookUpHosts`. `fallback` is used on systems without getent. */
+export function lookUpHosts(
+  names: readonly string[],
+  onResult: Parameters<LookUpHosts>[1],
+  fallback: LookUpOne = (name) => lookup(name, { all: true }),
+): () => void {
   const pending = new Set(names);
   let child: ChildProcess | null = null;
 
@@ -55,7 +65,12 @@ export const lookUpHosts: LookUpHosts = (names, onResult) => {
 
   function fallBack(): void {
     stop();
-    for (const name of pending) lookUpInProcess(name, pending, report);
+    for (const name of pending)
+      fallbackQueue = fallbackQueue.then(async () => {
+        if (!pending.has(name)) return;
+        const ips = (await fallback(name).catch(() => [])).map(({ address }) => address);
+        report(name, ips);
+      });
   }
 
   const timeout = setTimeout(failPending, TIMEOUT_MS);
@@ -81,24 +96,6 @@ export const lookUpHosts: LookUpHosts = (names, onResult) => {
     pending.clear();
     stop();
   };
-};
-
-let queue = Promise.resolve();
-
-/** For systems without getent. One lookup at a time leaves the other slot to broker names. */
-function lookUpInProcess(
-  name: string,
-  pending: ReadonlySet<string>,
-  report: (name: string, ips: readonly string[]) => void,
-): void {
-  queue = queue.then(async () => {
-    if (!pending.has(name)) return;
-    const found = await lookup(name, { all: true }).catch(() => []);
-    report(
-      name,
-      found.map(({ address }) => address),
-    );
-  });
 }
 
 /** The distinct unicast addresses among the words. IPv4 comes first, as it is more often routed. */

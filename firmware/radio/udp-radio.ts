@@ -11,10 +11,11 @@ import type { Radio } from '../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../config/swarm-config.ts';
 import type { OpenRadioOptions } from './transport.ts';
 import { formatUdpAddress, type UdpAddress, udpAddressOf } from './udp-address.ts';
+import { heartbeatOf } from './udp-heartbeat.ts';
 import { lookUpHosts } from './udp-lookup.ts';
-import type { MemberFrames, UdpPlatform } from './udp-platform.ts';
+import type { UdpPlatform } from './udp-platform.ts';
 import { loopbackToListenOn, UdpResolver } from './udp-resolver.ts';
-import { HEARTBEAT, isSame, UdpRouting } from './udp-routing.ts';
+import { isSame, UdpRouting } from './udp-routing.ts';
 import { openUdpSockets, type UdpSender, type UdpSockets } from './udp-sockets.ts';
 
 /** No frame on any radio is longer. */
@@ -30,11 +31,6 @@ const SILENCE_MS = 10_000;
 /** How long the member's own name may take to resolve. A hosts file answers much sooner. */
 const OWN_LOOKUP_MS = 3000;
 
-type UdpRadioOptions = OpenRadioOptions & {
-  readonly frames?: MemberFrames;
-  readonly platform?: OpenRadioOptions['platform'] & { readonly udp?: UdpPlatform };
-};
-
 interface Destination extends UdpAddress {
   readonly sender: UdpSender;
   isActive: boolean;
@@ -44,13 +40,13 @@ interface Destination extends UdpAddress {
  * Listens, and retries until closed. Never throws. A tool whose id is not a member's sends from a
  * free port, and hears only the answers that are meant for it.
  */
-export function openUdpRadio(link: LinkConfigs['udp'], options: UdpRadioOptions): Radio {
+export function openUdpRadio(link: LinkConfigs['udp'], options: OpenRadioOptions): Radio {
   return new UdpRadio(link, options);
 }
 
 class UdpRadio implements Radio {
   readonly mtuBytes = MTU_BYTES;
-  private readonly options: UdpRadioOptions;
+  private readonly options: OpenRadioOptions;
   private readonly platform: UdpPlatform;
   /** Null for a tool. */
   private readonly own: UdpAddress | null = null;
@@ -73,12 +69,14 @@ class UdpRadio implements Radio {
   private hasReportedSolitude = false;
   private isClosed = false;
 
-  constructor(link: LinkConfigs['udp'], options: UdpRadioOptions) {
+  constructor(link: LinkConfigs['udp'], options: OpenRadioOptions) {
     const { config, id, timeline, listener, onNotice } = options;
     const { roster } = config;
     this.options = options;
     this.platform = options.platform?.udp ?? {
-      ...{ hostname: hostname(), lookUp: lookUpHosts, openSockets: openUdpSockets },
+      hostname: hostname(),
+      lookUp: lookUpHosts,
+      openSockets: openUdpSockets,
     };
     this.openedAtMs = this.heardAtMs = timeline.nowMs;
     const self = memberOf(roster, id);
@@ -94,6 +92,7 @@ class UdpRadio implements Radio {
       frames: options.frames,
       timeoutMs: MISSED_HEARTBEATS * heartbeatMs(this.addresses.size + 1),
       deliver: (frame) => listener.onFrame(frame),
+      drop: (reason, bytes) => listener.onDrop(reason, bytes),
       send: (frame, to) => this.sockets?.send(frame, to),
       onFresh: (isNewRoute) => this.onFresh(isNewRoute),
     });
@@ -118,8 +117,7 @@ class UdpRadio implements Radio {
     for (const { sender, isActive } of this.destinations)
       if (!sender.send(datagram) && isActive) isDropped = true;
     if (isDropped) this.options.onUnsent('queue-full', frame.length);
-    for (const guest of this.routing.guestsFor(frame, this.options.timeline.nowMs))
-      if (!this.destinations.some((to) => isSame(to, guest))) this.sockets.send(datagram, guest);
+    this.sendToGuests(datagram);
   }
 
   async close(): Promise<void> {
@@ -127,6 +125,11 @@ class UdpRadio implements Radio {
     this.resolver.close();
     await this.transition;
     await this.release();
+  }
+
+  private sendToGuests(datagram: Uint8Array): void {
+    for (const guest of this.routing.guestsFor(datagram, this.options.timeline.nowMs))
+      if (!this.destinations.some((to) => isSame(to, guest))) this.sockets?.send(datagram, guest);
   }
 
   private tick(): void {
@@ -253,7 +256,7 @@ class UdpRadio implements Radio {
     const fix = `check that the others run, and that no firewall blocks port ${this.own?.port}`;
     if (this.sendError) this.report(`${silence}, and sending fails: ${this.sendError.message}`);
     else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
-      this.report(`${silence}; ${fix}`);
+      this.report(`${silence}; ${fix}`, true);
     // The first member of a swarm is alone, which is no fault of the link.
     else if (!this.hasReportedSolitude) onNotice(`${silence}; ${fix}`);
     this.hasReportedSolitude = true;
@@ -264,12 +267,13 @@ class UdpRadio implements Radio {
     const { timeline, frames, platform } = this.options;
     const { nowMs } = timeline;
     if (nowMs < this.heartbeatAtMs && nowMs - this.heardAtMs < MIN_HEARTBEAT_MS) return;
-    const frame = frames!.seal(HEARTBEAT);
+    const random = platform ? platform.random.uint32() / 2 ** 32 : Math.random();
+    const heard = this.routing.heardPeers(nowMs);
+    const frame = frames!.seal(heartbeatOf(heard[Math.floor(random * heard.length)]));
     if (frame === null) return;
-    const active = this.destinations.filter(({ isActive }) => isActive).length;
     // Jitter spreads the heartbeats of members that started together.
-    const jitter = platform ? platform.random.uint32() / 2 ** 32 : Math.random();
-    this.heartbeatAtMs = nowMs + heartbeatMs(active + 1) * (1 - jitter / 2) - TICK_MS / 2;
+    this.heartbeatAtMs = nowMs + heartbeatMs(heard.length + 1) * (1 - random / 2) - TICK_MS / 2;
+    this.sendToGuests(frame);
     let failures = 0;
     const total = this.destinations.length;
     for (const { sender } of this.destinations)
@@ -287,10 +291,10 @@ class UdpRadio implements Radio {
   }
 
   /** `reason` is null for a working link. */
-  private report(reason: string | null): void {
+  private report(reason: string | null, isSilence = false): void {
     if (this.isClosed || reason === this.downReason) return;
     this.downReason = reason;
-    this.options.listener.onLink(reason === null, reason ?? 'connected');
+    this.options.listener.onLink(reason === null, reason ?? 'connected', isSilence);
   }
 }
 

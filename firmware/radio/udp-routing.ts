@@ -3,25 +3,18 @@
  *
  * A fresh frame makes its source address a route to its sender (udp-peer.ts). An authentic frame
  * that cannot be proved fresh, such as the first one after a restart, makes its source a guest. A
- * guest gets only the frames of the handshake, and only briefly. Other datagrams change nothing.
+ * guest gets only the frames of the handshake, and only briefly. A silent peer that another member
+ * introduces is a guest too. Other datagrams change nothing.
  */
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
 import { type ContentKind, kindOf } from '../../src/wire/codec.ts';
-import { type Frame, headerOf } from '../../src/wire/frame.ts';
-import { ADMINISTRATOR, NEWCOMER, type ServiceFrame } from '../../src/wire/service-frames.ts';
-import type { UdpAddress } from './udp-address.ts';
+import { type DropReason, type Frame, headerOf } from '../../src/wire/frame.ts';
+import { ADMINISTRATOR, NEWCOMER } from '../../src/wire/service-frames.ts';
+import { isLoopbackHost, type UdpAddress } from './udp-address.ts';
+import { type Introduction, introductionIn, isHeartbeat } from './udp-heartbeat.ts';
 import { positionOf, UdpPeer } from './udp-peer.ts';
 import type { MemberFrames } from './udp-platform.ts';
-
-/** An empty telemetry report: a fresh, authenticated frame that means nothing else. */
-export const HEARTBEAT: ServiceFrame = {
-  kind: 'report',
-  number: 0,
-  part: 0,
-  parts: 1,
-  bytes: new Uint8Array(),
-};
 
 const GUEST_MS = 5000;
 /** Per sender. More than one, so that a replay does not displace the real guest. */
@@ -42,6 +35,7 @@ interface RoutingOptions {
   /** A peer counts as silent after this time without a fresh frame. */
   readonly timeoutMs: number;
   deliver(frame: Uint8Array): void;
+  drop(reason: DropReason, bytes: number): void;
   send(frame: Uint8Array, to: UdpAddress): void;
   /** A fresh frame arrived. `isNewRoute`: from an address that was not active. */
   onFresh(isNewRoute: boolean): void;
@@ -63,6 +57,14 @@ export class UdpRouting {
     return peer;
   }
 
+  /** The peers that are being heard, each at its oldest active address. */
+  heardPeers(nowMs: number): Introduction[] {
+    return [...this.peers].flatMap(([member, peer]) => {
+      const [address] = peer.activeRoutes(nowMs);
+      return address ? [{ member, address }] : [];
+    });
+  }
+
   /** The guests that get this outgoing frame. */
   guestsFor(frame: Uint8Array, nowMs: number): readonly UdpAddress[] {
     if (this.guests.length === 0) return this.guests;
@@ -72,30 +74,50 @@ export class UdpRouting {
 
   receive(bytes: Uint8Array, from: UdpAddress, nowMs: number): void {
     const { frames, self, deliver } = this.options;
-    const header = headerOf(bytes);
-    if (!frames || header === null || header.source === self || header.source === NEWCOMER) {
-      deliver(bytes);
-      return;
+    if (frames === undefined) deliver(bytes);
+    else if (!this.receiveRoutine(frames, bytes, from, nowMs)) {
+      const frame = frames.open(bytes);
+      if (typeof frame === 'string') this.refuse(bytes, frame, from);
+      else if (frame.source === self || frame.source === NEWCOMER) deliver(bytes);
+      else if (frame.source === ADMINISTRATOR) {
+        if (frame.message.kind === 'key')
+          this.admit(from, ADMINISTRATOR, ['keyed'], nowMs + GUEST_MS);
+        deliver(bytes);
+      } else this.receiveAuthentic(frames, frame, bytes, from, nowMs);
     }
+  }
+
+  /**
+   * Handles an ordinary frame on an active route, and otherwise returns false. The replay guard
+   * vouches for its header afterwards, which saves authenticating each frame twice.
+   */
+  private receiveRoutine(frames: MemberFrames, bytes: Uint8Array, from: UdpAddress, nowMs: number) {
+    const header = headerOf(bytes);
+    const kind = kindIn(bytes);
+    if (header === null || kind === 'report' || kind === 'hello' || kind === 'welcome')
+      return false;
     const peer = this.peers.get(header.source);
     const route = peer?.routeFrom(from.host, from.port);
-    const kind = kindIn(bytes);
-    const isRoutine = kind !== 'report' && kind !== 'hello' && kind !== 'welcome';
-    if (isRoutine && route && peer!.isActive(route, nowMs)) {
-      // The replay guard vouches for the header, which saves authenticating each frame twice.
-      deliver(bytes);
-      const newest = frames.newest(header.source);
-      const position = positionOf(header);
-      if (newest && positionOf(newest) === position && peer!.hear(from, position, nowMs))
-        this.options.onFresh(false);
+    if (!peer || !route || !peer.isActive(route, nowMs)) return false;
+    this.options.deliver(bytes);
+    const newest = frames.newest(header.source);
+    const position = positionOf(header);
+    if (newest && positionOf(newest) === position && peer.hear(from, position, nowMs))
+      this.options.onFresh(false);
+    return true;
+  }
+
+  /**
+   * A member warns of frames with another key or wire version, which it cannot authenticate. It
+   * gets them only from its peers' addresses, so that other hosts cannot raise those alarms.
+   */
+  private refuse(bytes: Uint8Array, reason: DropReason, { host, port }: UdpAddress): void {
+    for (const peer of this.peers.values()) {
+      if (peer.routeFrom(host, port) === undefined) continue;
+      this.options.deliver(bytes);
       return;
     }
-    const frame = frames.open(bytes);
-    if (typeof frame === 'string') deliver(bytes);
-    else if (frame.source === ADMINISTRATOR) {
-      if (kind === 'key') this.admit(from, ADMINISTRATOR, ['keyed'], nowMs);
-      deliver(bytes);
-    } else this.receiveAuthentic(frames, frame, bytes, from, nowMs);
+    this.options.drop(reason, bytes.length);
   }
 
   /** Routes and guests are added before delivery, because the member may answer synchronously. */
@@ -115,12 +137,24 @@ export class UdpRouting {
     const isSilent = peer.activeRoutes(nowMs).length === 0;
     // A HELLO with an old boot number may come from a member that has lost its disk.
     if (isSilent && (newest === null || message.kind === 'hello'))
-      this.admit(from, source, HANDSHAKE, nowMs);
+      this.admit(from, source, HANDSHAKE, nowMs + GUEST_MS);
     // The heartbeat of an unverified peer is delivered, so that the member repeats its HELLO.
-    if (message.kind === 'report' && message.bytes.length === 0 && newest !== null) return;
+    if (newest !== null && isHeartbeat(message)) {
+      if (isFresh) this.meet(introductionIn(message), from, nowMs);
+      return;
+    }
     this.options.deliver(bytes);
     // A WELCOME may just have verified its sender.
     if (!isFresh) this.follow(frames, frame, from, nowMs);
+  }
+
+  /** Sends heartbeats to a silent peer where another member hears it, so that it follows us. */
+  private meet(introduction: Introduction | null, by: UdpAddress, nowMs: number): void {
+    if (introduction === null || introduction.member === this.options.self) return;
+    const { member, address } = introduction;
+    if (isLoopbackHost(address.host) && !isLoopbackHost(by.host)) return;
+    if (this.peer(member).activeRoutes(nowMs).length > 0) return;
+    this.admit(address, member, [...HANDSHAKE, 'report'], nowMs + this.options.timeoutMs);
   }
 
   private follow(frames: MemberFrames, frame: Frame, from: UdpAddress, nowMs: number): boolean {
@@ -144,7 +178,7 @@ export class UdpRouting {
     const routes = this.peer(source).activeRoutes(nowMs);
     const isFromRoute = routes.some((route) => isSame(route, from));
     if (message.kind === 'hello' && !isFromRoute && routes.length > 0) {
-      this.admit(from, source, [], nowMs);
+      this.admit(from, source, [], nowMs + GUEST_MS);
       for (const route of routes) this.options.send(bytes, route);
     }
     if (message.kind !== 'welcome' || !isFromRoute) return;
@@ -154,10 +188,10 @@ export class UdpRouting {
         this.options.send(bytes, guest);
   }
 
-  private admit(from: UdpAddress, source: MemberIndex, kinds: Guest['kinds'], nowMs: number): void {
+  private admit(at: UdpAddress, source: MemberIndex, kinds: Guest['kinds'], untilMs: number): void {
     const others = this.guests.filter((guest) => guest.source !== source);
-    const rivals = this.guests.filter((guest) => guest.source === source && !isSame(guest, from));
-    const guest = { host: from.host, port: from.port, source, kinds, untilMs: nowMs + GUEST_MS };
+    const rivals = this.guests.filter((guest) => guest.source === source && !isSame(guest, at));
+    const guest = { host: at.host, port: at.port, source, kinds, untilMs };
     this.guests = [...others, ...rivals.slice(1 - MAX_GUESTS), guest];
   }
 }

@@ -20,7 +20,10 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
   isSharedChannel: false,
   settings: ({ z }) => ({
     schema: z
-      .union([z.string(), z.record(z.string(), z.string().meta({ examples: ['10.0.0.11:7440'] }))])
+      .union([
+        z.string().meta({ examples: ['%id.local:7440'] }),
+        z.record(z.string(), z.string().meta({ examples: ['r1.local:7440'] })),
+      ])
       .meta({
         description:
           "The host:port of every member, where %id stands for the member's id; or one host:port for each id",
