@@ -33,6 +33,13 @@ function isScheme(text: string): text is BrokerAddress['scheme'] {
 
 /** Returns the address, or an error message that never contains the password. */
 export function parseBrokerUrl(url: string): BrokerAddress | string {
+  const address = parseOne(url);
+  return typeof address === 'string' && /[,; ]\s*(?:mqtts?|wss?):\/\//.test(url)
+    ? 'this is several URLs in one text; write a list: mqtt: [URL, URL] in telemetry, or radio: [{ mqtt: URL }, { mqtt: URL }]'
+    : address;
+}
+
+function parseOne(url: string): BrokerAddress | string {
   const form = 'mqtt://HOST:1883, with mqtts:, ws: or wss: for the other ways';
   if (hasRawPassword(url))
     return 'its user name or password has a /, ? or # in it; write %2F, %3F or %23 in its place';

@@ -58,7 +58,7 @@ export function describeClusterError(urls: readonly string[], reasons: readonly 
     const reason = reasons[node]!;
     return `(${node + 1}) ${reason.includes(shown) ? reason : `${shown}: ${reason}`}`;
   });
-  return `none of the ${urls.length} broker nodes can be used: ${listed.join('. ')}`;
+  return `none of the ${urls.length} broker nodes can be used: ${listed.join(' ')}`;
 }
 
 /** Never throws. With one URL, this is a plain broker link. */

@@ -7,6 +7,6 @@ export { discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { reportTimes } from './reports/times.ts';
-export { telemetryUrl, telemetryUrls } from './telemetry-url.ts';
+export { telemetryUrls } from './telemetry-url.ts';
 export { availabilityTopic, commandTopic, stateTopic, type TopicOwner } from './topics.ts';
 export { serialNumber, vdaOwnerOf, vdaRetainedTopics, vdaTopics } from './vda5050/topics.ts';

@@ -24,7 +24,3 @@ export function telemetryUrls(zones: readonly SwarmConfig[]): readonly string[] 
     'config',
   );
 }
-
-export function telemetryUrl(zones: readonly SwarmConfig[]): string {
-  return telemetryUrls(zones)[0]!;
-}

@@ -66,6 +66,8 @@ export interface Telemetry {
 }
 
 const STATE_EVERY_MS = 30_000;
+/** While a node fails, a cluster may lose retained messages, or store old ones over newer ones. */
+const CLUSTER_STATE_EVERY_MS = 10_000;
 /** The minimum time between two states: fast enough to look live, without flooding. */
 const STATE_GAP_MS = 100;
 const BACKLOG_BYTES = 64 * 1024;
@@ -179,7 +181,8 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     shown = null;
     showState();
   };
-  const stopRefresh = startInterval(timers, refresh, timing.stateEveryMs ?? STATE_EVERY_MS);
+  const { stateEveryMs = isCluster(url) ? CLUSTER_STATE_EVERY_MS : STATE_EVERY_MS } = timing;
+  const stopRefresh = startInterval(timers, refresh, stateEveryMs);
 
   return {
     state(state) {

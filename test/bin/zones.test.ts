@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { zonesSummary } from '../../bin/commands/check/zones-summary.ts';
 import { newKeyText } from '../../firmware/config/key.ts';
 import { loadSwarm, loadZones } from '../../firmware/config/load.ts';
-import { telemetryUrl } from '../../firmware/telemetry/telemetry-url.ts';
+import { telemetryUrls } from '../../firmware/telemetry/telemetry-url.ts';
 import { newFold } from '../../monitor/host/new-fold.ts';
 import { brokerUsers } from '../../tools/broker/mosquitto/users.ts';
 import { etcFilesOf } from '../../tools/flash/etc-files.ts';
@@ -123,8 +123,8 @@ test('the monitor expects the members of all, and needs one broker', () => {
     'telemetry: { mqtt: "mqtt://hub" }',
     'telemetry: { mqtt: "mqtt://%zone" }',
   );
-  expect(() => telemetryUrl(zonesOf(apart))).toThrow('--set zone=NAME');
-  expect(telemetryUrl(zonesOf())).toBe('mqtt://hub');
+  expect(() => telemetryUrls(zonesOf(apart))).toThrow('--set zone=NAME');
+  expect(telemetryUrls(zonesOf())).toEqual(['mqtt://hub']);
 });
 
 test('at the broker each member has the radio of its zone, and the administrator all', () => {

@@ -85,6 +85,8 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const connectionText = (connectionState: string) =>
     JSON.stringify({ ...connectionHeader(), connectionState });
 
+  const sayOnline = () => link.assure(topics.connection, connectionText('ONLINE'));
+
   const showState = () => {
     if (facts === null || !up) return;
     const body = stateMessage(dialect, {
@@ -142,7 +144,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     onUp() {
       up = true;
       log.info(`VDA 5050: connected as ${header.serialNumber}`);
-      link.assure(topics.connection, connectionText('ONLINE'));
+      sayOnline();
       shown = null;
       showState();
     },
@@ -156,7 +158,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
         const message = parseObject(payload);
         const isWill =
           typeof message !== 'string' && message.connectionState === dialect.connectionBroken;
-        if (isWill && !retained) link.assure(topics.connection, connectionText('ONLINE'));
+        if (isWill && !retained) sayOnline();
         return;
       }
       const isOrder = topic === topics.order;
@@ -170,6 +172,8 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const link = openClusterLink(connection, options.platform);
 
   const refresh = () => {
+    // While a node fails, a cluster may lose retained messages.
+    if (up && isCluster(options.url)) sayOnline();
     shown = null;
     showState();
   };

@@ -92,6 +92,18 @@ test('what is so no more is gone, and what is not known is not told', async () =
   expect(text).toContain(`roost_member_frames_sent_total{kind="enter",${LABELS}} 3`);
 });
 
+test('each of several links has a gauge', async () => {
+  const links = () => [
+    { name: 'udp', transport: 'udp', up: true, reason: null },
+    { name: 'serial', transport: 'serial', up: false, reason: 'unplugged' },
+  ];
+  const lines = await (await open({ links })).lines();
+  expect(lines.filter((line) => line.startsWith('roost_member_link_up'))).toEqual([
+    `roost_member_link_up{link="udp",${LABELS}} 1`,
+    `roost_member_link_up{link="serial",${LABELS}} 0`,
+  ]);
+});
+
 test('nothing else is served', async () => {
   const { url } = await open();
   for (const path of ['/', '/metrics/', '/etc/passwd'])

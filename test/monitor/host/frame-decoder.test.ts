@@ -18,10 +18,10 @@ import { scratchFolder } from '../../support/scratch.ts';
 const folder = scratchFolder();
 const URL = 'mqtt://127.0.0.1:1883';
 
-function swarm(telemetry = URL) {
+function swarm(telemetry = URL, radio = `{ mqtt: "${URL}" }`) {
   const file = join(folder, 'swarm.yaml');
   const lines = [
-    ...['swarm: orchard', 'zone: east', 'key: { file: ./swarm.key }', `radio: { mqtt: "${URL}" }`],
+    ...['swarm: orchard', 'zone: east', 'key: { file: ./swarm.key }', `radio: ${radio}`],
     ...[`telemetry: { mqtt: "${telemetry}" }`, 'timing: lan'],
     'robots: [{ id: r1, rank: 1, board: virtual }, { id: r2, rank: 2, board: virtual }]',
     'pads: [{ id: p1, board: virtual, guard: controller }]',
@@ -50,6 +50,16 @@ describe('an ear at the radio topic', () => {
     expect(ear.decode(frame(2, admit))).toEqual({ from: 'p1', kind: 'admit', to: 'r2', pad: 'p1' });
     const hold: Message = { kind: 'hold', pad: 0, fence, asking: [1] };
     expect(ear.decode(frame(0, hold))).toEqual({ from: 'r1', kind: 'hold', to: null, pad: 'p1' });
+  });
+
+  it('reads whichever link is on the telemetry broker, and reports copies from other brokers', () => {
+    const other = '{ mqtt: "mqtt://127.0.0.2" }';
+    const decoder = frameDecoder(swarm(URL, `[${other}, { mqtt: "mqtt://127.0.0.1" }]`), () => 0);
+    const { decode } = decoder as FrameDecoder;
+    const copies = [2, 2, 0, 2].map((source) => decode(frame(source, admit)));
+    expect(copies).toMatchObject([{ from: 'p1' }, 'copy', { from: 'r1' }, 'copy']);
+    const udp = swarm(URL, '{ udp: "%id.local:7440" }');
+    expect(frameDecoder(udp, () => 0)).toBe('the radio is no topic of a broker');
   });
 
   it('takes nothing that is not authentic', () => {
