@@ -19,7 +19,7 @@ export const NPM: BundleKind = {
     ...ASSETS,
     'LICENSE',
     'firmware/system/debian/',
-    ...['basics', 'palette'].map((name) => `sim/report/page/${name}.css`),
+    ...['basics', 'fleet', 'palette'].map((name) => `sim/report/page/${name}.css`),
     ...['colours', 'transcript', 'viewer'].map((name) => `viewer/${name}.css`),
     ...['comparison', 'space-time'].map((name) => `sim/compare/report/${name}.css`),
   ],

@@ -33,7 +33,7 @@ export interface BuiltReport {
 
 export function buildModel(input: ReportInput): BuiltReport {
   const { robots, pads, records, failure } = input;
-  const participants = participantsOf(robots, pads, records);
+  const participants = participantsOf(robots, pads, records, input.ids);
   const whole = wholeOf(records, input);
   const table = framesOf(records);
   const transcript = transcriptOf(records, participants, table.refs);

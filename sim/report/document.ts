@@ -47,7 +47,8 @@ export function palette(): string {
   return colours.replace(DARK, '@media (prefers-color-scheme: dark) { :root $1 }');
 }
 
-function pageFile(name: string): string {
+/** Reads one of the report's style sheets. */
+export function pageFile(name: string): string {
   return readFileSync(new URL(`./page/${name}`, import.meta.url), 'utf8');
 }
 

@@ -1,4 +1,4 @@
-/** The header of a report: verdict, outcomes, explanation, repeat command and faults. */
+/** The text of a report: verdict and outcomes at the top, and the cards above the diagram. */
 import { formatCount, formatSeconds, plural } from '../../src/runtime/format.ts';
 import { describeCauses, formatShare, outcomeWarning } from '../campaign/outcomes.ts';
 import type { BuiltReport } from './build-model.ts';
@@ -14,13 +14,25 @@ function secondsOf(ms: number): string {
   return formatSeconds(ms, 3);
 }
 
-export function headHtml(input: ReportInput, built: BuiltReport): string {
-  const { title, failure, left } = input;
+export function headHtml(input: ReportInput): string {
+  const { title, failure, notChecked } = input;
+  const caveats = notChecked.map(
+    ({ promise, why }) =>
+      `<p class="note"><strong>Not checked:</strong> ${escapeHtml(`${promise}, ${why}`)}.</p>`,
+  );
   return `<header>
 <p class="eyebrow">Roost simulator: report of a run</p>
 <h1>${verdictHtml(input)} <span class="title">${escapeHtml(title)}</span></h1>
 ${outcomesHtml(input)}
-${failure ? failureHtml(failure) : '<p class="broke">Nothing that the protocol promises was broken in this run.</p>'}
+${failure ? failureHtml(failure) : '<p>Nothing that the protocol promises was broken in this run.</p>'}
+${caveats.join('')}
+</header>`;
+}
+
+export function protocolHtml(input: ReportInput, built: BuiltReport): string {
+  const { failure, left, excerpt } = input;
+  return `<h2 class="protocol">The protocol, message by message</h2>
+${excerpt === null ? '' : `<p class="aside">${escapeHtml(excerpt)}</p>`}
 ${leftOutHtml(left)}
 <div class="cards">
 <section class="card" aria-labelledby="repeat">
@@ -30,29 +42,29 @@ ${leftOutHtml(left)}
 ${figuresHtml(input)}
 </section>
 ${failure ? storyHtml(built, failure.atMs) : ''}
-${faultsHtml(built, left.allBeforeMs > 0)}
-</div>
-</header>`;
+${faultsHtml(built, left.allBeforeMs > 0 || excerpt !== null)}
+</div>`;
 }
 
-function verdictHtml({ failure, outcomes }: ReportInput): string {
+function verdictHtml({ failure, outcomes, fleet }: ReportInput): string {
   if (failure)
     return `<span class="verdict broken">${failure.promise === 'crash' ? 'The code failed' : `Broken: ${escapeHtml(failure.promise)}`}</span>`;
-  return outcomeWarning(outcomes) === null
+  return outcomeWarning(outcomes) === null && fleet.problems.length === 0
     ? '<span class="verdict kept">All promises kept</span>'
     : '<span class="verdict poor">Poor outcome</span>';
 }
 
-function outcomesHtml({ outcomes: figures, workShare }: ReportInput): string {
+function outcomesHtml({ outcomes: figures, workShare, fleet }: ReportInput): string {
   const { dockings, chargesCompleted, chargesInterrupted, ranEmpty } = figures.outcomes;
   const tile = (label: string, value: number | string, isPoor = false): string =>
     `<div${isPoor ? ' class="poor"' : ''}><dt>${label}</dt><dd>${value.toLocaleString('en')}</dd></div>`;
   const tiles = [
+    workShare === null ? '' : tile('Time at work', formatShare(workShare)),
+    ...fleet.figures.map(([label, value]) => tile(label[0]!.toUpperCase() + label.slice(1), value)),
     tile('Dockings', dockings),
     tile('Charges completed', chargesCompleted, chargesCompleted === 0),
     tile('Charges interrupted', chargesInterrupted, chargesInterrupted > 0),
     tile('Robots ran empty', ranEmpty, ranEmpty > 0),
-    workShare === null ? '' : tile('Time at work', formatShare(workShare)),
   ];
   const causes = describeCauses(figures).map(
     ([cause, count]) => `<li><b>${formatCount(count)}</b> interrupted: ${escapeHtml(cause)}</li>`,
@@ -85,7 +97,7 @@ function leftOutHtml({ framesBeforeMs, allBeforeMs }: LeftOut): string {
 function figuresHtml({ commit, robots, pads, records, summary, scenario }: ReportInput): string {
   const figures: [string, string | number][] = [
     ['Commit', commit ?? 'unknown'],
-    ['Members', `${robots.length} robots, ${plural(pads.length, 'pad')}`],
+    ['Members', `${plural(robots.length, 'robot')}, ${plural(pads.length, 'pad')}`],
     ['Records', records.length],
     ...Object.entries(summary),
   ];
@@ -93,7 +105,9 @@ function figuresHtml({ commit, robots, pads, records, summary, scenario }: Repor
     ([name, value]) =>
       `<div><dt>${escapeHtml(name)}</dt><dd>${escapeHtml(String(value))}</dd></div>`,
   );
-  return `<dl class="figures">${rows.join('')}</dl>
+  const list = `<dl class="figures">${rows.join('')}</dl>`;
+  if (scenario === null) return list;
+  return `${list}
 <details><summary>The scenario</summary>
 <pre id="scenario" tabindex="0">${escapeHtml(scenario)}</pre>
 <button type="button" data-copy="scenario">Copy the scenario</button></details>`;

@@ -1,6 +1,8 @@
 /** The input of a report: the trace of one run and its metadata. */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { PadFigures } from '../campaign/fleet.ts';
 import type { OutcomeFigures } from '../campaign/outcomes.ts';
+import type { ZoneHistory } from '../history/history.ts';
 import type { Failure } from '../world/failure.ts';
 import type { LeftOut } from './kept.ts';
 
@@ -10,11 +12,12 @@ export interface ReportInput {
   readonly commit: string | null;
   /** Repeats this run. */
   readonly command: string;
-  /** The scenario as YAML. */
-  readonly scenario: string;
-  /** Ids in roster order, because messages name members by index. */
+  /** The scenario as YAML; null for the run of a swarm file. */
+  readonly scenario: string | null;
   readonly robots: readonly string[];
   readonly pads: readonly string[];
+  /** Ids by roster index, as messages name members. Default: the robots, then the pads. */
+  readonly ids?: readonly string[];
   /** All members' records and those of the world (`from: "world"`), in order of time. */
   readonly records: readonly TraceRecord[];
   readonly failure: Failure | null;
@@ -25,4 +28,29 @@ export interface ReportInput {
   readonly left: LeftOut;
   /** Figures to show. */
   readonly summary: Readonly<Record<string, string | number>>;
+  readonly fleet: FleetInput;
+  /** Guarantees that this run could not have violated, with the reason. */
+  readonly notChecked: readonly { readonly promise: string; readonly why: string }[];
+  /** Explains which part of the run the records cover; null if they run to its end. */
+  readonly excerpt: string | null;
+}
+
+/** Texts are in lower case and have no full stop, as in the terminal. */
+export interface FleetInput {
+  readonly zones: readonly ZoneHistory[];
+  readonly pads: readonly PadFigures[];
+  /** The minute of the week at the start; null if the time of day does not matter. */
+  readonly startMinute: number | null;
+  /** Figures in addition to the outcomes, such as the time spent waiting. */
+  readonly figures: readonly (readonly [label: string, value: string])[];
+  readonly assumptions: readonly string[];
+  /** Empty if the outcome is fine. */
+  readonly problems: readonly string[];
+  readonly advice: readonly {
+    readonly change: string;
+    readonly effect: string;
+    readonly command: string;
+  }[];
+  /** How the advice was found, or why there is none. */
+  readonly adviceNote: string;
 }

@@ -17,6 +17,7 @@ export function participantsOf(
   robots: readonly string[],
   pads: readonly string[],
   records: readonly TraceRecord[],
+  ids: readonly string[] = [...robots, ...pads],
 ): Participants {
   const seen = new Set<string>();
   for (const record of records) {
@@ -32,7 +33,7 @@ export function participantsOf(
     robots,
     pads,
     members,
-    nameOf: (index) => robots[index] ?? pads[index - robots.length] ?? `#${index}`,
+    nameOf: (index) => ids[index] ?? `#${index}`,
     indexOf: (name) => (name === null ? -1 : (indices.get(name) ?? -1)),
   };
 }

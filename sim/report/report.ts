@@ -1,7 +1,8 @@
-/** Renders the HTML report of a simulated run: what happened, when, and between which members. */
+/** Renders the HTML report of a simulated run: the outcome for the fleet, then the protocol. */
 import { type BuiltReport, buildModel } from './build-model.ts';
-import { documentOf, viewerFile } from './document.ts';
-import { headHtml, storyTextHtml, timeButton } from './head.ts';
+import { documentOf, pageFile, viewerFile } from './document.ts';
+import { adviceHtml, assumptionsHtml, zonesHtml } from './fleet.ts';
+import { headHtml, protocolHtml, storyTextHtml, timeButton } from './head.ts';
 import { embeddedJson } from './html.ts';
 import type { ReportInput } from './input.ts';
 import { pageScript } from './script.ts';
@@ -17,17 +18,27 @@ export function renderReport(input: ReportInput): string {
   const built = buildModel(input);
   const { leftOut } = built.transcript;
   const body = `<a class="skip" href="#lines">To the transcript</a>
-${headHtml(input, built)}
+${headHtml(input)}
+<main>
+<div class="overview">
+${adviceHtml(input.fleet)}
+${zonesHtml(input.fleet)}
+${assumptionsHtml(input.fleet)}
+</div>
+${protocolHtml(input, built)}
 <noscript><p class="note">The picture and the transcript need JavaScript, which is switched off. The table below has the main happenings.</p></noscript>
-<main id="board"></main>
+<div id="board"></div>
 ${tableHtml(built)}
+</main>
 <footer><p>Times are virtual: seconds since the start of the run.${
     leftOut === 0 ? '' : ` ${leftOut} records that only a replay needs are not shown.`
   }</p></footer>
 <script type="application/json" id="model">${embeddedJson(built.model)}</script>`;
   return documentOf({
     title: input.title,
-    style: [viewerFile('viewer.css'), viewerFile('transcript.css')].join('\n'),
+    style: [pageFile('fleet.css'), viewerFile('viewer.css'), viewerFile('transcript.css')].join(
+      '\n',
+    ),
     script: pageScript(),
     body,
   });

@@ -1,21 +1,32 @@
 /** `roost sim`: runs the real protocol code over simulated radios and checks its invariants. */
+import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { dirname } from 'node:path';
 import type { MixedPart, Summary } from '../../../sim/campaign/index.ts';
-import { type Shard, seedsOf } from '../../../sim/campaign/index.ts';
+import { outcomeWarning, type Shard, seedsOf } from '../../../sim/campaign/index.ts';
 import { ALL_FAULTS } from '../../../sim/faults/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+import { advise, NO_ADVICE } from './advice/advise.ts';
 import { runCampaign } from './campaign.ts';
 import { commitOf } from './commit.ts';
 import { mergeFiles } from './merge.ts';
 import type { Outputs } from './one-run.ts';
-import { planOf, repeatCommand } from './plan.ts';
-import { progressOn } from './progress.ts';
-import { type SeedTask, scenarioOf } from './run-seed.ts';
+import { figuresOf, type Overview } from './overview.ts';
+import { type Plan, planOf, repeatCommand } from './plan.ts';
+import { type Progress, progressOn } from './progress.ts';
+import {
+  type PartResult,
+  runParts,
+  type SeedTask,
+  scenarioOf,
+  summarizeParts,
+} from './run-seed.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
 import { failureText, type SummaryOptions, summaryText } from './summary-text.ts';
 
 interface SimCommand extends ScenarioFlags, Outputs {
-  /** Path of a scenario file. */
+  /** Path of a scenario file or swarm file. */
   readonly scenario?: string;
   readonly shard?: Shard;
   readonly threads?: number;
@@ -32,26 +43,41 @@ export async function run(command: SimCommand): Promise<void> {
     return;
   }
   const path = command.scenario ?? null;
-  const { scenario, seeds: range } = planOf(path, command);
-  const task: SeedTask = {
-    scenario,
-    given: command.seeds === undefined || path !== null ? null : givenParts(command),
-    commit: commitOf(import.meta.dirname),
-    command: commandOf(path, command),
-  };
+  const plan = planOf(path, command);
+  const { scenario, seeds: range, assumptions } = plan;
+  checkOutputs(command, plan);
   const seeds = seedsOf(range.from, range.to, command.shard ?? { index: 1, count: 1 });
   if (seeds.length === 0)
     throw new ExitError(
       `there are fewer seeds than shards: ${range.from}..${range.to}`,
       EXIT.usage,
     );
+  const hasFile = path !== null || command.config !== undefined;
+  if (assumptions && !hasFile && command.robots === undefined && existsSync('swarm.yaml'))
+    say('these are not the robots of swarm.yaml; to simulate those, add -c swarm.yaml');
+  const isMixed = command.seeds !== undefined && !hasFile && !assumptions;
+  const keepsHistory =
+    seeds.length === 1 && (assumptions !== undefined || command.report !== undefined);
+  const task: SeedTask = {
+    scenario,
+    zones: plan.swarm?.zones,
+    historyMs: keepsHistory ? scenario.forMs : undefined,
+    given: isMixed ? givenParts(command) : null,
+    commit: commitOf(import.meta.dirname),
+    command: commandOf(path, command, isMixed),
+  };
   const progress = progressOn(process.stderr);
   let failures = 0;
+  let parts: readonly PartResult[] = [];
   const summary = await runCampaign({
     task,
     seeds,
     threads: command.threads ?? availableParallelism(),
     withinMs: command.within ?? null,
+    onProgress: (share) => progress.step('simulating', share),
+    onParts: (all) => {
+      parts = all;
+    },
     onSeed: (one, done) => {
       failures += one.failures.length;
       progress.end();
@@ -60,49 +86,115 @@ export async function run(command: SimCommand): Promise<void> {
       progress.show(done, seeds.length, failures);
     },
   });
+  const histories = parts.flatMap((part) => part.histories);
+  // The default robots overload their pad on purpose, so they get advice only if charging fails.
+  const isJudged = assumptions !== undefined || (outcomeWarning(summary) !== null && !isMixed);
+  const advice =
+    isJudged && histories.length > 0 && failures === 0
+      ? advise({
+          path,
+          flags: command,
+          plan,
+          histories,
+          deliveries: summary.deliveries,
+          onProgress: progress.step,
+        })
+      : NO_ADVICE;
+  const overview = { assumptions: assumptions ?? [], figures: figuresOf(histories), ...advice };
+  if ((command.trace ?? command.report ?? command.shrink) !== undefined) {
+    const seed = summary.failures[0]?.seed ?? (seeds.length === 1 ? seeds[0] : undefined);
+    const messages =
+      seed === undefined
+        ? ['no run failed, so there is none to show; name one with --seed']
+        : await show(command, { task, seed, summary, parts, overview, progress });
+    progress.end();
+    for (const line of messages) process.stderr.write(`roost: ${line}\n`);
+  }
   progress.end();
-  const wanted = command.trace ?? command.report ?? command.shrink;
-  if (wanted !== undefined) await show(command, task, summary, seeds);
   const allFaults = ALL_FAULTS.every((fault) => scenario.faults.includes(fault));
-  const speed = task.given === null ? scenario.speed : command.speed;
-  printSummary(summary, { allFaults, speed }, command.json ?? false);
+  const speed = isMixed ? command.speed : scenario.speed;
+  const about = { allFaults, speed, ...(assumptions && { overview }) };
+  printSummary(summary, about, command.json ?? false);
 }
 
-/** Writes the trace, report or shrunk scenario of the first failed run, or of the only run. */
-async function show(
-  command: SimCommand,
-  task: SeedTask,
-  summary: Summary,
-  seeds: readonly number[],
-): Promise<void> {
-  const seed = summary.failures[0]?.seed ?? (seeds.length === 1 ? seeds[0] : undefined);
-  if (seed === undefined) {
-    process.stderr.write('roost: no run failed, so there is none to show; name one with --seed\n');
-    return;
-  }
-  const about = {
-    commit: task.commit,
-    command: task.command.replaceAll('{seed}', String(seed)),
+/** Refuses early, because a run may take a while. */
+function checkOutputs({ trace, report, shrink }: Outputs, { swarm }: Plan): void {
+  if (shrink !== undefined && swarm)
+    throw new ExitError(
+      "--shrink writes a scenario file, which cannot describe a swarm file's members; use --report or --trace instead",
+      EXIT.usage,
+    );
+  if (swarm)
+    for (const path of [trace, report])
+      if (path !== undefined && !existsSync(dirname(path)))
+        throw new ExitError(
+          `cannot write ${path}: create the folder ${dirname(path)} first`,
+          EXIT.usage,
+        );
+}
+
+interface ShownRun {
+  readonly task: SeedTask;
+  readonly seed: number;
+  /** Of all seeds. */
+  readonly summary: Summary;
+  /** Empty if the campaign had several seeds. */
+  readonly parts: readonly PartResult[];
+  readonly overview: Overview;
+  readonly progress: Progress;
+}
+
+/** Writes the trace, report or shrunk scenario of one run. Returns messages for the user. */
+async function show(command: SimCommand, shown: ShownRun): Promise<string[]> {
+  const { task, seed, overview, progress } = shown;
+  const onProgress = (share: number) => progress.step('recording', share);
+  const failedAtMs = shown.summary.failures[0]?.at;
+  // A failed run ends early, so its charts need a finer resolution.
+  const historyMs = task.zones && task.zones.length > 1 ? task.scenario.forMs : failedAtMs;
+  const parts =
+    failedAtMs === undefined ? shown.parts : runParts({ ...task, historyMs }, seed, onProgress);
+  const summary = summarizeParts(task, seed, parts);
+  const zone = Math.max(
+    0,
+    parts.findIndex(({ result }) => result.failure?.atMs === (failedAtMs ?? -1)),
+  );
+  const scenario = scenarioOf(task, seed, zone);
+  const zones = parts.flatMap((part) => part.histories);
+  const hasClock = scenario.startMinute ?? scenario.schedule ?? scenario.jobs?.shift;
+  const fleet = {
+    ...overview,
+    zones,
+    figures: figuresOf(zones),
+    pads: summary.pads,
+    startMinute:
+      hasClock !== undefined && scenario.speed === 1 ? (scenario.startMinute ?? 0) : null,
   };
+  const about = { commit: task.commit, command: task.command.replaceAll('{seed}', String(seed)) };
+  const isExcerpt = overview.assumptions.length > 0 && failedAtMs === undefined;
   const { showRun } = await import('./one-run.ts');
-  for (const line of showRun(scenarioOf(task, seed), command, about))
-    process.stderr.write(`roost: ${line}\n`);
+  return showRun(scenario, command, about, { summary, fleet, isExcerpt, onProgress });
 }
 
 function printSummary(summary: Summary, about: SummaryOptions, json: boolean): void {
-  process.stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary, about));
+  process.stdout.write(
+    json ? `${JSON.stringify(jsonOf(summary, about))}\n` : summaryText(summary, about),
+  );
   process.exitCode = summary.failures.length > 0 ? EXIT.promise : EXIT.done;
+}
+
+function jsonOf(summary: Summary, { overview }: SummaryOptions): object {
+  if (!overview) return summary;
+  const { assumptions, problems, advice } = overview;
+  return { ...summary, schemaVersion: 1, assumptions, problems, advice };
 }
 
 /**
  * The command that repeats a run. A campaign's run is repeated with `--seeds`, because there the
  * seed also chooses the settings that were not given.
  */
-function commandOf(path: string | null, command: SimCommand): string {
+function commandOf(path: string | null, command: SimCommand, isMixed: boolean): string {
   const template = repeatCommand(path, command, 0);
-  const seed =
-    command.seeds === undefined || path !== null ? '--seed {seed}' : '--seeds {seed}..{seed}';
-  return template.replace('--seed 0', seed);
+  return template.replace('--seed 0', isMixed ? '--seeds {seed}..{seed}' : '--seed {seed}');
 }
 
 function givenParts(command: SimCommand): MixedPart[] {

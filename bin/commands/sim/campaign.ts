@@ -4,7 +4,15 @@
  */
 import { Worker } from 'node:worker_threads';
 import { emptySummary, mergeSummaries, type Summary } from '../../../sim/campaign/index.ts';
-import { type PartResult, runSeed, type SeedTask, scenarioOf, summarizeParts } from './run-seed.ts';
+import {
+  type OnProgress,
+  type PartResult,
+  runParts,
+  runSeed,
+  type SeedTask,
+  scenarioOf,
+  summarizeParts,
+} from './run-seed.ts';
 import type { Job } from './worker.ts';
 
 interface CampaignOptions {
@@ -15,6 +23,9 @@ interface CampaignOptions {
   /** No new seed is started after this time. */
   readonly withinMs: number | null;
   readonly onSeed: (summary: Summary, done: number) => void;
+  /** Both are called only if there is a single seed. */
+  readonly onProgress?: OnProgress;
+  readonly onParts?: (parts: readonly PartResult[]) => void;
 }
 
 /** Returns the merged summary. Rejects if a thread dies. A run that throws only fails its seed. */
@@ -32,11 +43,13 @@ export async function runCampaign(options: CampaignOptions): Promise<Summary> {
     onSeed(summary, done);
   };
   const [first] = seeds;
-  if (threads > 1 && seeds.length === 1 && scenarioOf(task, first!).zones > 1) {
-    note(await runZones(task, first!, threads));
+  if (seeds.length === 1) {
+    const parts = await runZones(options, first!);
+    options.onParts?.(parts);
+    note(summarizeParts(task, first!, parts));
     return total;
   }
-  if (threads === 1 || seeds.length === 1) {
+  if (threads === 1) {
     for (let seed = next(); seed !== null; seed = next()) note(runSeed(task, seed));
     return total;
   }
@@ -49,19 +62,24 @@ export async function runCampaign(options: CampaignOptions): Promise<Summary> {
 }
 
 /**
- * Zones are independent, so they run in parallel. A failure must stop all zones at the same
- * simulated time, so a failed run is repeated in one thread.
+ * Zones are independent, so they run in parallel. A failure must stop all zones of a scenario at
+ * the same simulated time, so such a run is repeated in one thread.
  */
-async function runZones(task: SeedTask, seed: number, threads: number): Promise<Summary> {
-  const { zones } = scenarioOf(task, seed);
+async function runZones(
+  { task, threads, onProgress }: CampaignOptions,
+  seed: number,
+): Promise<PartResult[]> {
+  const zones = task.zones?.length ?? scenarioOf(task, seed).zones;
+  if (threads === 1 || zones === 1) return runParts(task, seed, onProgress);
   const parts: PartResult[] = [];
   const waiting = Array.from({ length: zones }, (_, zone): Job => ({ seed, zone }));
   const job = (): Job | null => waiting.shift() ?? null;
   await inThreads(task, Math.min(threads, zones), job, (done: PartResult, { zone }) => {
     parts[zone!] = done;
+    onProgress?.(Object.keys(parts).length / zones);
   });
   const failed = parts.some(({ result }) => result.failure !== null);
-  return failed ? runSeed(task, seed) : summarizeParts(task, seed, parts);
+  return failed && !task.zones ? runParts(task, seed, onProgress) : parts;
 }
 
 async function inThreads<Result>(

@@ -2,26 +2,22 @@
 
 import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
 import { nodeCrypto, pathArgument, version } from '../../../firmware/index.ts';
-import {
-  FleetLedger,
-  fleetFigures,
-  fleetWorkShare,
-  outcomeFigures,
-  outcomeWarning,
-  shrink,
-} from '../../../sim/campaign/index.ts';
+import { outcomeWarning, type Summary, shrink } from '../../../sim/campaign/index.ts';
 import type { Scenario } from '../../../sim/index.ts';
-import { KeptRecords, renderReport } from '../../../sim/report/index.ts';
+import { type FleetInput, KeptRecords, renderReport } from '../../../sim/report/index.ts';
 import { Recording, Run } from '../../../sim/run/index.ts';
 import {
   failureComment,
+  formatRoughDuration,
   memberIds,
   padAndCorridorIds,
   scenarioText,
 } from '../../../sim/scenario/index.ts';
-import { formatSeconds } from '../../../src/runtime/format.ts';
+import { allRobots, memberIds as rosterIds } from '../../../src/protocol/index.ts';
+import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { quoted } from '../../terminal/shell.ts';
+import { advance, type OnProgress } from './run-seed.ts';
 
 export interface Outputs {
   readonly trace?: string;
@@ -35,29 +31,88 @@ interface RunOrigin {
   readonly command: string;
 }
 
-/** Writes the requested outputs, and returns messages for the user. */
-export function showRun(scenario: Scenario, outputs: Outputs, about: RunOrigin): string[] {
+/** What the campaign has found out about the run. */
+interface Findings {
+  readonly summary: Summary;
+  readonly fleet: FleetInput;
+  /** The report's diagram shows only the start of the run, unless a guarantee is violated. */
+  readonly isExcerpt: boolean;
+  readonly onProgress: OnProgress;
+}
+
+/** A diagram of an excerpt needs fewer records than one that must explain a failure. */
+const EXCERPT_RECORDS = 20_000;
+const MINUTE_MS = 60_000;
+const MAX_EXCERPT_MS = 6 * 60 * MINUTE_MS;
+
+/** Writes the requested outputs for one zone's scenario, and returns messages for the user. */
+export function showRun(
+  scenario: Scenario,
+  outputs: Outputs,
+  about: RunOrigin,
+  findings: Findings,
+): string[] {
   const messages: string[] = [];
-  const { failure, ...recorded } = record(scenario, outputs);
-  if (outputs.trace !== undefined) messages.push(`the trace is in ${outputs.trace}`);
+  const { summary, fleet, isExcerpt, onProgress } = findings;
+  const excerptMs = isExcerpt ? excerptEndMs(scenario, fleet) : null;
+  const { failure, ...recorded } = record(scenario, outputs, excerptMs, onProgress);
+  const isZoned = scenario.roster !== undefined && fleet.zones.length > 1;
+  if (outputs.trace !== undefined)
+    messages.push(
+      `the trace${isZoned ? ` of zone ${scenario.zone}` : ''} is in ${outputs.trace}${isZoned ? '; --set zone=NAME selects another zone' : ''}`,
+    );
   if (outputs.report !== undefined) {
     const verdict = failure
       ? `${failure.promise} broken at ${formatSeconds(failure.atMs, 3)}`
-      : (outcomeWarning(recorded.outcomes) ?? 'all promises kept');
+      : (outcomeWarning(summary) ?? 'all promises kept');
+    const size = `${plural(summary.robots.length, 'robot')} and ${plural(summary.pads.length, 'pad')}`;
     const html = renderReport({
-      title: `seed ${scenario.seed}: ${verdict}`,
+      title: isExcerpt
+        ? `${size} for ${formatRoughDuration(scenario.forMs)}`
+        : `seed ${scenario.seed}: ${verdict}`,
       ...about,
-      scenario: scenarioText(scenario),
-      robots: memberIds({ ...scenario, corridors: 0, guard: 'robots' }),
-      pads: padAndCorridorIds(scenario),
+      ...membersOf(scenario),
+      scenario: scenario.roster ? null : scenarioText(scenario),
       failure,
       ...recorded,
+      outcomes: summary,
+      workShare: summary.workShare,
+      notChecked: summary.notChecked,
+      summary: {
+        entries: summary.entries,
+        'frames heard': summary.deliveries,
+        'trace hash': summary.traceHash!,
+      },
+      fleet,
+      excerpt:
+        excerptMs === null
+          ? null
+          : `The diagram shows the first ${formatRoughDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. --trace records the whole run.`,
     });
     writeFileSync(outputs.report, html);
     messages.push(`the report is in ${outputs.report}; open it in a browser`);
   }
   if (outputs.shrink !== undefined) messages.push(writeShrunk(scenario, outputs.shrink, about));
   return messages;
+}
+
+function membersOf(scenario: Scenario) {
+  const { roster } = scenario;
+  if (!roster)
+    return {
+      robots: memberIds({ ...scenario, corridors: 0, guard: 'robots' }),
+      pads: padAndCorridorIds(scenario),
+    };
+  const [robots, pads] = [allRobots(roster), roster.pads].map((all) => all.map(({ id }) => id));
+  return { robots: robots!, pads: pads!, ids: rosterIds(roster) };
+}
+
+/** Shortly after the first robot has docked. Null if the run ends before that. */
+function excerptEndMs({ forMs, zone, speed }: Scenario, { zones }: FleetInput): number | null {
+  const { robots } = zones.find((history) => history.zone === zone) ?? zones[0]!;
+  const dockedMs = Math.min(...robots.map(({ charging }) => charging[0]?.[0] ?? forMs));
+  const endMs = Math.min(dockedMs + MINUTE_MS / speed, MAX_EXCERPT_MS / speed);
+  return endMs < forMs ? endMs : null;
 }
 
 function writeShrunk(scenario: Scenario, path: string, { commit, command }: RunOrigin): string {
@@ -74,35 +129,36 @@ function writeShrunk(scenario: Scenario, path: string, { commit, command }: RunO
   );
 }
 
-function record(scenario: Scenario, outputs: Outputs) {
-  const kept = new KeptRecords();
+/** Only the first zone is recorded, because all zones of a scenario use the same member ids. */
+function record(
+  scenario: Scenario,
+  outputs: Outputs,
+  excerptMs: number | null,
+  onProgress: OnProgress,
+) {
+  const kept = excerptMs === null ? new KeptRecords() : new KeptRecords(EXCERPT_RECORDS);
   const file = outputs.trace === undefined ? null : openLines(outputs.trace);
+  const keptUntilMs = excerptMs ?? scenario.forMs;
   let recording: Recording | null = null;
-  const ledgers: FleetLedger[] = [];
   const sink = (made: TraceRecord): void => {
     file?.write(made);
-    if (outputs.report !== undefined) kept.add(made);
+    if (outputs.report !== undefined && made.mono <= keptUntilMs) kept.add(made);
   };
   const run = new Run(scenario, {
     crypto: nodeCrypto,
     traceFrames: true,
     version,
     observe: (swarm) => {
-      const ledger = new FleetLedger(swarm);
-      ledgers.push(ledger);
-      // Only the first zone is recorded, because all zones use the same member ids.
-      if (recording) return [ledger];
+      if (recording) return [];
       recording = new Recording(swarm, sink);
-      return [ledger, recording];
+      return [recording];
     },
   });
-  run.advance();
-  const { failure, outcomes, entries, deliveries, traceHash } = run.result();
-  const workShare = fleetWorkShare(fleetFigures(ledgers));
+  advance(run, file ? scenario.forMs : keptUntilMs, onProgress);
+  const { failure } = run;
   if (failure) (recording as Recording | null)?.onBroken(failure.promise, failure.what);
   file?.end();
-  const summary = { entries, 'frames heard': deliveries, 'trace hash': traceHash };
-  return { failure, outcomes: outcomeFigures(outcomes), workShare, ...kept.end(), summary };
+  return { failure, ...kept.end() };
 }
 
 /** Buffers lines, because a run produces thousands per second. */

@@ -1,8 +1,10 @@
 /**
- * Combines a scenario file and command-line options into the runs to perform. Both are validated
- * together, which catches a script that names a robot removed by `--robots`.
+ * Combines a swarm file or scenario file with the command-line options into the runs to perform.
+ * Both are validated together, which catches a script that names a robot removed by `--robots`.
  */
 
+import { statSync } from 'node:fs';
+import { applySettings, readSource, valueAt } from '../../../firmware/config/index.ts';
 import { ConfigError, pathArgument } from '../../../firmware/index.ts';
 import { faultNames } from '../../../sim/faults/index.ts';
 import { type OptionSetting, parseScenario, readScenario } from '../../../sim/file/index.ts';
@@ -11,39 +13,145 @@ import { formatExactDuration } from '../../../sim/scenario/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
+import { paced } from './pacing.ts';
+import { robotAssumptions, robotOptionsOf, withRobots } from './robots.ts';
 import type { ScenarioFlags, SeedRange } from './scenario-options.ts';
+import { isSwarmFile, swarmZones } from './swarm-file.ts';
 
 export interface Plan {
-  /** The scenario with the first seed. */
+  /** The scenario with the first seed. For a swarm file, that of its first zone. */
   readonly scenario: Scenario;
   readonly seeds: SeedRange;
+  /** Present if the robots are real ones: those of a swarm file, or of options such as --work. */
+  readonly assumptions?: readonly string[];
+  /** Present for a swarm file. The lists are by zone. */
+  readonly swarm?: { readonly zones: readonly Scenario[]; readonly radios: readonly unknown[] };
 }
 
+type Warn = (text: string) => void;
+
+/** Real robots are simulated for a day, unless a file or an option says otherwise. */
+const REAL_DEFAULTS = { speed: 1, for: '24h' } as const;
+
 /**
- * Applies the options to the scenario at `path`, or to the default scenario if `path` is null.
- * Throws a ConfigError (exit code 3) for the file, and an ExitError (2) if only options are wrong.
+ * Applies the options to the swarm file or scenario that `path` or -c names, or else to the default
+ * scenario. Throws a ConfigError (exit code 3) for the file, and an ExitError (2) if only options
+ * are wrong.
  */
-export function planOf(path: string | null, flags: ScenarioFlags): Plan {
-  const settings = settingsOf(flags);
-  const scenario = readWith(path, settings);
-  return { scenario, seeds: flags.seeds ?? { from: scenario.seed, to: scenario.seed } };
+export function planOf(
+  path: string | null,
+  flags: ScenarioFlags,
+  warn: Warn = (text) => say(`warning: ${text}`),
+): Plan {
+  const { config } = flags;
+  if (path !== null && config !== undefined)
+    throw new ExitError(`name one file, not both ${path} and -c ${config}`, EXIT.usage);
+  const file = config ?? path;
+  const written = config === undefined ? peek(path) : readSource(config).value;
+  const isSwarm = file !== null && isSwarmFile(written);
+  if (config !== undefined && !isSwarm)
+    warn(`${config} has no setting swarm, so it is read as a scenario, which needs no -c`);
+  const plan = isSwarm ? swarmPlan(file, flags, warn) : scenarioPlan(file, written, flags, warn);
+  const { seed } = plan.scenario;
+  return { ...plan, seeds: flags.seeds ?? { from: seed, to: seed } };
+}
+
+/** Empty if the file is invalid, which its reader reports, or is a pipe that can be read only once. */
+function peek(path: string | null): Readonly<Record<string, unknown>> {
+  try {
+    return path !== null && statSync(path).isFile() ? readSource(path).value : {};
+  } catch {
+    return {};
+  }
+}
+
+function swarmPlan(path: string, flags: ScenarioFlags, warn: Warn): Omit<Plan, 'seeds'> {
+  const options = settingsOf(flags).filter(({ path }) => RUN_SETTINGS.includes(path[0]));
+  const base = readWith(null, [...defaultsFor({}), ...options], warn);
+  const found = swarmZones(path, flags, base);
+  for (const warning of new Set(found.flatMap(({ warnings }) => warnings))) warn(warning);
+  const made = found.map(({ scenario, assumptions, hasOwnBeat }) => {
+    const zone = withPacing(withRobots(scenario, flags), hasOwnBeat);
+    return { ...zone, assumptions: [...assumptions, ...zone.assumptions] };
+  });
+  const zones = made.map(({ scenario }) => scenario);
+  const assumptions = [
+    ...zones.flatMap((scenario) => robotAssumptions(scenario, flags)),
+    ...made.flatMap((zone) => zone.assumptions),
+  ];
+  return {
+    scenario: zones[0]!,
+    assumptions: [...new Set(assumptions)],
+    swarm: { zones, radios: found.map(({ radio }) => radio) },
+  };
+}
+
+/** The scenario settings that a swarm file does not have. */
+const RUN_SETTINGS: readonly string[] = ['seed', 'for', 'faults', 'radio', 'stalls'];
+
+function scenarioPlan(
+  path: string | null,
+  written: Readonly<Record<string, unknown>>,
+  flags: ScenarioFlags,
+  warn: Warn,
+): Omit<Plan, 'seeds'> {
+  const settings = [...settingsOf(flags), ...overridesOf(flags)];
+  if (robotOptionsOf(flags).length === 0) return { scenario: readWith(path, settings, warn) };
+  const real = withRobots(readWith(path, [...defaultsFor(written), ...settings], warn), flags);
+  const hasOwnBeat = path !== null || settings.some((setting) => setting.path[1] === 'beatMs');
+  const { scenario, assumptions } = withPacing(real, hasOwnBeat || real.speed !== 1);
+  return { scenario, assumptions: [...robotAssumptions(scenario, flags), ...assumptions] };
+}
+
+function withPacing(scenario: Scenario, isExact: boolean) {
+  const slowed = isExact ? null : paced(scenario);
+  return { scenario: slowed?.scenario ?? scenario, assumptions: slowed ? [slowed.assumption] : [] };
+}
+
+function defaultsFor(written: Readonly<Record<string, unknown>>): OptionSetting[] {
+  return (['speed', 'for'] as const)
+    .filter((key) => !(key in written))
+    .map((key) => settingOf([key], key, REAL_DEFAULTS[key]));
+}
+
+/** Converts --set for a scenario. */
+function overridesOf({ set = [] }: ScenarioFlags): OptionSetting[] {
+  return set.map((text) => {
+    const file = {};
+    const setting = applySettings(file, [text])[0]!;
+    if (setting.path.length > 2)
+      throw new ExitError(
+        `${setting.option}: for a scenario, a path has at most two parts, as in charging.chargeTo=80; ` +
+          'to change a swarm file, name it with -c',
+        EXIT.usage,
+      );
+    return { ...setting, value: valueAt(file, setting.path) } as OptionSetting;
+  });
 }
 
 /** The command that repeats the run of one seed. */
 export function repeatCommand(path: string | null, flags: ScenarioFlags, seed: number): string {
   const { seeds: _, ...others } = flags;
-  const options = settingsOf({ ...others, seed }).map(({ option }) => option);
-  return ['roost sim', ...(path === null ? [] : [quoted(pathArgument(path))]), ...options].join(
-    ' ',
-  );
+  const { config, set = [] } = flags;
+  return [
+    'roost sim',
+    ...(path === null ? [] : [quoted(pathArgument(path))]),
+    ...(config === undefined ? [] : [`-c ${quoted(pathArgument(config))}`]),
+    ...settingsOf({ ...others, seed }).map(({ option }) => option),
+    ...robotOptionsOf(flags),
+    ...set.map((text) => `--set ${quoted(withoutCredentials(text))}`),
+  ].join(' ');
 }
 
-function readWith(path: string | null, settings: readonly OptionSetting[]): Scenario {
+/** The simulator never connects to a broker, so a URL works as well without its user and password. */
+function withoutCredentials(text: string): string {
+  return text.replace(/(:\/\/)(?:(?!:\/\/).)*@/gs, '$1').replace(/\b[0-9a-f]{64}\b/gi, '...');
+}
+
+function readWith(path: string | null, settings: readonly OptionSetting[], warn: Warn): Scenario {
   try {
     // Without a file, the options apply to an empty scenario.
-    return path === null
-      ? parseScenario('{}', '', settings)
-      : readScenario(path, settings, (text) => say(`warning: ${text}`));
+    return path === null ? parseScenario('{}', '', settings) : readScenario(path, settings, warn);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const { problems, message } = error;

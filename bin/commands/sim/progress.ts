@@ -2,27 +2,37 @@
 const WIDTH = 24;
 const MINUTE_MS = 60_000;
 
-interface Progress {
+export interface Progress {
   show(done: number, total: number, failures: number): void;
+  /** Shows the share of one long step that is done. */
+  step(label: string, share: number): void;
   /** Clears the line. */
   end(): void;
 }
 
 export function progressOn(stream: NodeJS.WriteStream): Progress {
-  if (!stream.isTTY) return { show() {}, end() {} };
+  if (!stream.isTTY) return { show() {}, step() {}, end() {} };
   const startMs = performance.now();
   return {
     show(done, total, failures) {
-      const filled = Math.round((WIDTH * done) / total);
-      const bar = '#'.repeat(filled) + '.'.repeat(WIDTH - filled);
       const broken = failures === 0 ? '' : `, ${failures} failed`;
       const leftMs = ((performance.now() - startMs) / done) * (total - done);
-      stream.write(`\r[${bar}] ${done} of ${total} runs${broken}${leftText(leftMs)}\x1b[K`);
+      stream.write(
+        `\r[${barOf(done / total)}] ${done} of ${total} runs${broken}${leftText(leftMs)}\x1b[K`,
+      );
+    },
+    step(label, share) {
+      stream.write(`\r[${barOf(share)}] ${label}: ${Math.floor(100 * share)} %\x1b[K`);
     },
     end() {
       stream.write('\r\x1b[K');
     },
   };
+}
+
+function barOf(share: number): string {
+  const filled = Math.round(WIDTH * share);
+  return '#'.repeat(filled) + '.'.repeat(WIDTH - filled);
 }
 
 /** Empty until the first run has finished. */

@@ -12,6 +12,7 @@ import {
   type UncheckedGuarantee,
   uncheckedIn,
 } from '../../../sim/campaign/index.ts';
+import { HistoryRecorder, type ZoneHistory } from '../../../sim/history/index.ts';
 import type { Scenario } from '../../../sim/index.ts';
 import { combineResults, Run, type RunResult } from '../../../sim/run/index.ts';
 import type { Swarm } from '../../../sim/world/index.ts';
@@ -19,6 +20,10 @@ import type { Swarm } from '../../../sim/world/index.ts';
 /** What all runs of a campaign share. It must be plain data, because it is sent to workers. */
 export interface SeedTask {
   readonly scenario: Scenario;
+  /** The zones of a swarm file, which replace `scenario`. */
+  readonly zones?: readonly Scenario[] | undefined;
+  /** Record each zone's history, at a resolution that suits a run of this length. */
+  readonly historyMs?: number | undefined;
   /** Settings that the seed must not vary. Null if the seed only drives the random source. */
   readonly given: readonly MixedPart[] | null;
   readonly commit: string | null;
@@ -26,7 +31,9 @@ export interface SeedTask {
   readonly command: string;
 }
 
-export function scenarioOf({ scenario, given }: SeedTask, seed: number): Scenario {
+/** `zone` matters only for a swarm file, which has a scenario for each zone. */
+export function scenarioOf({ scenario, zones, given }: SeedTask, seed: number, zone = 0): Scenario {
+  if (zones) return { ...zones[zone]!, seed };
   return given === null ? { ...scenario, seed } : mixScenario(scenario, seed, new Set(given));
 }
 
@@ -36,34 +43,71 @@ export interface PartResult {
   readonly cpuSeconds: number;
   readonly fleet: FleetFigures;
   readonly notChecked: readonly UncheckedGuarantee[];
+  /** By zone; empty unless the task keeps them. */
+  readonly histories: readonly ZoneHistory[];
 }
 
 export function runSeed(task: SeedTask, seed: number): Summary {
-  return summarizeParts(task, seed, [runPart(task, seed, null)]);
+  return summarizeParts(task, seed, runParts(task, seed));
 }
 
-/** Runs one zone, or all zones if `zone` is null. */
-export function runPart(task: SeedTask, seed: number, zone: number | null): PartResult {
+/** Receives the share of a run that is done. */
+export type OnProgress = (share: number) => void;
+
+/** Runs all zones in this thread. */
+export function runParts(task: SeedTask, seed: number, onProgress?: OnProgress): PartResult[] {
+  const { zones } = task;
+  if (!zones) return [runPart(task, seed, null, onProgress)];
+  return zones.map((_, zone) =>
+    runPart(task, seed, zone, onProgress && ((share) => onProgress((zone + share) / zones.length))),
+  );
+}
+
+const PROGRESS_STEPS = 200;
+
+/** Advances a run to `untilMs`, in steps if its progress is shown. */
+export function advance(run: Run, untilMs: number, onProgress?: OnProgress): void {
+  // With several zones, steps would change how far the others run after one has failed.
+  if (onProgress && run.zones.length === 1)
+    for (let step = 1; step < PROGRESS_STEPS; step += 1) {
+      run.advance((untilMs * step) / PROGRESS_STEPS);
+      onProgress(step / PROGRESS_STEPS);
+    }
+  run.advance(untilMs);
+}
+
+/** Runs one zone, or all zones of a scenario if `zone` is null. */
+export function runPart(
+  task: SeedTask,
+  seed: number,
+  zone: number | null,
+  onProgress?: OnProgress,
+): PartResult {
+  const scenario = scenarioOf(task, seed, zone ?? 0);
+  const recorders: HistoryRecorder[] = [];
   const before = process.threadCpuUsage();
   const ledgers: FleetLedger[] = [];
-  const peaces: RecoveryCounter[] = [];
+  const recoveries: RecoveryCounter[] = [];
   const options = {
     crypto: nodeCrypto,
     observe: (swarm: Swarm) => {
       const watching = [new FleetLedger(swarm), new RecoveryCounter()] as const;
       ledgers.push(watching[0]);
-      peaces.push(watching[1]);
-      return watching;
+      recoveries.push(watching[1]);
+      if (task.historyMs === undefined) return watching;
+      recorders.push(new HistoryRecorder(swarm, task.historyMs));
+      return [...watching, recorders.at(-1)!];
     },
   };
-  const run = new Run(scenarioOf(task, seed), options, zone);
-  run.advance();
+  const run = new Run(scenario, options, task.zones ? null : zone);
+  advance(run, scenario.forMs, onProgress);
   const { user, system } = process.threadCpuUsage(before);
   return {
     result: run.result(),
     cpuSeconds: (user + system) / 1e6,
     fleet: fleetFigures(ledgers),
-    notChecked: uncheckedIn(run, peaces),
+    notChecked: uncheckedIn(run, recoveries),
+    histories: recorders.map((recorder) => recorder.end()),
   };
 }
 

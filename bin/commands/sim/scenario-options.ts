@@ -15,7 +15,8 @@ import {
 } from '../../../sim/index.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 import { durationAmbiguity, parseDuration } from '../../../src/runtime/duration.ts';
-import { duration, positiveNumber, wholeNumber } from '../../arguments.ts';
+import { collect, duration, positiveNumber, wholeNumber } from '../../arguments.ts';
+import { addRobotOptions, type RobotFlags } from './robot-options.ts';
 
 /** An inclusive range of seeds. */
 export interface SeedRange {
@@ -24,7 +25,9 @@ export interface SeedRange {
 }
 
 /** The options as commander passes them. Options that were not given are missing. */
-export interface ScenarioFlags {
+export interface ScenarioFlags extends RobotFlags {
+  readonly config?: string;
+  readonly set?: readonly string[];
   readonly seed?: number;
   readonly seeds?: SeedRange;
   readonly robots?: number;
@@ -51,7 +54,10 @@ export interface ScenarioFlags {
 
 /** Adds the options that produce `ScenarioFlags`. */
 export function addScenarioOptions(command: Command): Command {
-  return command
+  command
+    .option('-c, --config <file>', 'simulate the swarm of this swarm file')
+    .option('--set <path=value>', 'override a setting of the file (repeatable)', collect);
+  return addRobotOptions(command)
     .option(
       '--seed <number>',
       'decides everything that is random: the same number repeats the run',
@@ -102,7 +108,11 @@ export function addScenarioOptions(command: Command): Command {
       duration('90s or 3min'),
     )
     .option('--zones <number>', 'how many swarms side by side', wholeNumber(1, LIMITS.zones))
-    .option('--for <time>', 'how long the run is, in simulated time', duration('10min, 24h or 7d'))
+    .option(
+      '--for <time>',
+      'length of the run in simulated time (default: 10min; 24h with -c or --work)',
+      duration('10min, 24h or 7d'),
+    )
     .option('--speed <factor>', 'how many times faster than real ones the robots live', speed)
     .option('--faults <list>', 'faults mixed at random: all, none, or names as crash,loss', faults);
 }

@@ -13,6 +13,7 @@ import { SOMETIMES, verdictOf } from '../../../sim/checks/index.ts';
 import { formatExactDuration } from '../../../sim/scenario/index.ts';
 import { formatCount, formatSeconds } from '../../../src/runtime/format.ts';
 import { fleetLines } from './fleet-text.ts';
+import { adviceLines, assumptionLines, type Overview } from './overview.ts';
 
 /** From this many runs on, a campaign is expected to have visited the rare states. */
 const CAMPAIGN_RUNS = 100;
@@ -42,13 +43,20 @@ export interface SummaryOptions {
   readonly allFaults: boolean;
   /** Speed-up of the simulated bodies. Missing if each run chose its own. */
   readonly speed?: number | undefined;
+  /** Only for real robots. */
+  readonly overview?: Overview;
 }
 
-export function summaryText(summary: Summary, { allFaults, speed = 1 }: SummaryOptions): string {
+export function summaryText(
+  summary: Summary,
+  { allFaults, speed = 1, overview }: SummaryOptions,
+): string {
   const { seeds, entries, framesPerEntry, deliveries } = summary;
   const { cpuSeconds, simulatedSeconds, traceHash, worstResumptionMs } = summary;
   const lines = [
     ...outcomeLines(summary),
+    ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
+    ...(overview ? adviceLines(overview) : []),
     '',
     `${countOf(seeds, 'run')} of ${formatExactDuration(Math.round((1000 * simulatedSeconds) / seeds))}` +
       `${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
@@ -63,6 +71,7 @@ export function summaryText(summary: Summary, { allFaults, speed = 1 }: SummaryO
   if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed));
   lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
   if (allFaults && seeds >= CAMPAIGN_RUNS) lines.push(...rareStates(summary));
+  if (overview) lines.push(...assumptionLines(overview));
   return `${lines.join('\n')}\n`;
 }
 

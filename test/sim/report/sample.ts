@@ -144,6 +144,12 @@ export function brokenInput(parts: Partial<ReportInput> = {}): ReportInput {
     workShare: 0.5,
     left: { framesBeforeMs: 0, allBeforeMs: 0 },
     summary: { Entries: 2, 'Frames per entry': 4.5 },
+    fleet: {
+      ...{ zones: [], pads: [], startMinute: null, figures: [], assumptions: [] },
+      ...{ problems: [], advice: [], adviceNote: '' },
+    },
+    notChecked: [],
+    excerpt: null,
     ...parts,
   };
 }

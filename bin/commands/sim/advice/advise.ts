@@ -1,0 +1,194 @@
+/**
+ * Finds the changes that improve a poor outcome. Quick estimates select the size of each change.
+ * A change is advised only after a full run with it, which its printed command repeats exactly.
+ */
+import { ConfigError } from '../../../../firmware/index.ts';
+import type { ZoneHistory } from '../../../../sim/history/index.ts';
+import type { Scenario } from '../../../../sim/index.ts';
+import { ExitError } from '../../../errors.ts';
+import { rough } from '../pacing.ts';
+import { type Plan, planOf, repeatCommand } from '../plan.ts';
+import { runPart } from '../run-seed.ts';
+import type { ScenarioFlags } from '../scenario-options.ts';
+import { describeEffect, isBetter, type Measures, measure, problemsIn } from './problems.ts';
+import { type Change, type Remedy, remediesFor } from './remedies.ts';
+
+export interface Advice {
+  /** Empty if the outcome is fine. */
+  readonly problems: readonly string[];
+  readonly advice: readonly {
+    readonly change: string;
+    readonly effect: string;
+    /** Simulates the swarm with the change. */
+    readonly command: string;
+  }[];
+  /** How the advice was found, or why there is none. */
+  readonly adviceNote: string;
+}
+
+export const NO_ADVICE: Advice = { problems: [], advice: [], adviceNote: '' };
+
+interface Question {
+  readonly path: string | null;
+  readonly flags: ScenarioFlags;
+  readonly plan: Plan;
+  /** By zone. */
+  readonly histories: readonly ZoneHistory[];
+  /** The size of the run, in frames heard. */
+  readonly deliveries: number;
+  readonly onProgress: (label: string, share: number) => void;
+}
+
+const MAX_ADVICE = 3;
+/** A run of this many deliveries takes about as long as a user wants to wait for all advice. */
+const MAX_DELIVERIES = 20_000_000;
+const MAX_LISTED_ZONES = 5;
+
+export function advise(question: Question): Advice {
+  const zones = question.histories
+    .map((history, index) => ({ index, name: history.zone, before: measure(history) }))
+    .filter(({ before }) => problemsIn(before).length > 0)
+    .sort(
+      (a, b) => b.before.ranEmpty - a.before.ranEmpty || a.before.workShare - b.before.workShare,
+    );
+  const [worst] = zones;
+  if (!worst) return NO_ADVICE;
+  const isZoned = question.histories.length > 1;
+  const problems = zones
+    .slice(0, MAX_LISTED_ZONES)
+    .flatMap(({ name, before }) =>
+      problemsIn(before).map(
+        ({ describe }) => `${isZoned ? `in zone ${name}, ` : ''}${describe(before)}`,
+      ),
+    );
+  if (zones.length > MAX_LISTED_ZONES)
+    problems.push(`the outcome is poor in ${zones.length} zones in all`);
+  // The zones of a scenario are all alike, and only the first can run alone.
+  const zone = question.plan.swarm
+    ? worst
+    : { index: 0, name: 'z1', before: measure(question.histories[0]!) };
+  const found = new Search(question, zone.index, zone.before).run();
+  const scope = isZoned ? `; this applies to zone ${zone.name}` : '';
+  return { problems, advice: found.advice, adviceNote: found.adviceNote + scope };
+}
+
+interface Trial {
+  readonly change: Change;
+  readonly flags: ScenarioFlags;
+  readonly scenario: Scenario;
+}
+
+class Search {
+  private readonly question: Question;
+  private readonly before: Measures;
+  private readonly scenario: Scenario;
+  /** The user's options, narrowed to one zone. */
+  private readonly flags: ScenarioFlags;
+  private readonly remedies: readonly Remedy[];
+
+  constructor(question: Question, zone: number, before: Measures) {
+    const { plan, flags, histories } = question;
+    this.question = question;
+    this.before = before;
+    this.scenario = plan.swarm?.zones[zone] ?? { ...plan.scenario, zones: 1 };
+    const alone = plan.swarm
+      ? { set: [...(flags.set ?? []), `zone=${this.scenario.zone}`] }
+      : { zones: 1 };
+    this.flags = histories.length > 1 ? { ...flags, ...alone } : flags;
+    const causes = problemsIn(before).map(({ cause }) => cause);
+    this.remedies = remediesFor({
+      scenario: this.scenario,
+      hasFixedBattery:
+        plan.swarm !== undefined || (flags.work !== undefined && flags.charge !== undefined),
+      radio: plan.swarm?.radios[zone],
+    }).filter(({ cause }) => causes.includes(cause));
+  }
+
+  run(): Omit<Advice, 'problems'> {
+    const { before, question, remedies } = this;
+    const affordable = Math.floor(
+      (MAX_DELIVERIES * question.histories.length) / (1 + question.deliveries),
+    );
+    const wanted = Math.max(1, Math.min(MAX_ADVICE, affordable));
+    const advice: Advice['advice'][number][] = [];
+    for (const { change, flags, scenario } of this.candidates()) {
+      if (advice.length === wanted) break;
+      const after = this.simulate(scenario, 'checking the advice');
+      if (!after || !isBetter(before, after)) continue;
+      const command = repeatCommand(question.path, flags, scenario.seed);
+      advice.push({ change: change.text, effect: describeEffect(before, after), command });
+    }
+    if (advice.length > 0)
+      return { advice, adviceNote: 'each change was simulated on its own, with the same seed' };
+    const tried = remedies.map(({ name }) => name).join(', ');
+    const adviceNote = tried
+      ? `none of these changes helped clearly on its own: ${tried}`
+      : 'no setting or additional pad can improve this';
+    return { advice, adviceNote };
+  }
+
+  /** Changes to the network come first, then those that leave the fewest problems. */
+  private candidates(): Trial[] {
+    const trialsOf = (cause: Remedy['cause']) =>
+      this.remedies
+        .filter((remedy) => remedy.cause === cause)
+        .map(({ steps }) => steps.flatMap((change) => this.trialOf(change) ?? []));
+    const capacity = trialsOf('capacity');
+    const base = capacity.length === 0 ? null : this.estimate(this.scenario);
+    const sized = base ? capacity.flatMap((trials) => this.bestOf(trials, base) ?? []) : [];
+    sized.sort((a, b) => problemsIn(a.after).length - problemsIn(b.after).length);
+    return [...trialsOf('network').flat(), ...sized];
+  }
+
+  /** The smallest step that solves all problems, or else the largest. Null if it is no improvement. */
+  private bestOf(trials: readonly Trial[], base: Measures): (Trial & { after: Measures }) | null {
+    const estimates = new Map<number, Measures | null>();
+    const at = (step: number): Measures | null => {
+      if (!estimates.has(step)) estimates.set(step, this.estimate(trials[step]!.scenario));
+      return estimates.get(step)!;
+    };
+    const isEnough = (step: number): boolean => {
+      const after = at(step);
+      return after !== null && problemsIn(after).length === 0;
+    };
+    if (trials.length === 0) return null;
+    let [low, high] = [0, trials.length - 1];
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      if (isEnough(middle)) high = middle;
+      else low = middle + 1;
+    }
+    const after = at(low);
+    // The run had a problem that its estimate lacks, so it is a borderline case.
+    const helps = after && (problemsIn(base).length === 0 ? isEnough(low) : isBetter(base, after));
+    return helps ? { ...trials[low]!, after } : null;
+  }
+
+  /** Null if the change contradicts other settings. */
+  private trialOf(change: Change): Trial | null {
+    const { pads, set = [] } = change;
+    const flags = {
+      ...this.flags,
+      ...(pads && { pads }),
+      set: [...(this.flags.set ?? []), ...set],
+    };
+    try {
+      return { change, flags, scenario: planOf(this.question.path, flags, () => {}).scenario };
+    } catch (error) {
+      if (error instanceof ConfigError || error instanceof ExitError) return null;
+      throw error;
+    }
+  }
+
+  private estimate(scenario: Scenario): Measures | null {
+    return this.simulate(rough(scenario), 'looking for advice');
+  }
+
+  /** Null if the run violates a guarantee, and so ends early. */
+  private simulate(scenario: Scenario, label: string): Measures | null {
+    const task = { scenario, given: null, commit: null, command: '', historyMs: scenario.forMs };
+    const onProgress = (share: number) => this.question.onProgress(label, share);
+    const { result, histories } = runPart(task, scenario.seed, null, onProgress);
+    return result.failure ? null : measure(histories[0]!);
+  }
+}

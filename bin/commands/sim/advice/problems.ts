@@ -1,0 +1,112 @@
+/** Measures how well a zone served its robots, and names what was poor. */
+import { formatShare } from '../../../../sim/campaign/index.ts';
+import type { ZoneHistory } from '../../../../sim/history/index.ts';
+import { formatCount, plural } from '../../../../src/runtime/format.ts';
+
+export interface Measures {
+  readonly ranEmpty: number;
+  /** Robots whose battery reached `criticalBelow`. */
+  readonly critical: number;
+  /** Shares of all robots' time. */
+  readonly waitShare: number;
+  readonly workShare: number;
+  readonly leasesLost: number;
+  readonly dockings: number;
+}
+
+export function measure({ robots, endMs }: ZoneHistory): Measures {
+  const sum = (of: (robot: ZoneHistory['robots'][number]) => number): number =>
+    robots.reduce((total, robot) => total + of(robot), 0);
+  const totalMs = Math.max(1, robots.length * endMs);
+  return {
+    ranEmpty: sum(({ ranEmpty }) => ranEmpty),
+    critical: sum(({ lowestBattery, levels }) => Number(lowestBattery <= levels.criticalBelow)),
+    waitShare: sum(({ waitingMs }) => waitingMs) / totalMs,
+    workShare: sum(({ workedMs }) => workedMs) / totalMs,
+    leasesLost: sum(({ leasesLost }) => leasesLost),
+    dockings: sum(({ dockings }) => dockings),
+  };
+}
+
+export interface Problem {
+  /** Decides which remedies are worth trying. */
+  readonly cause: 'capacity' | 'network';
+  /** Lower is better. */
+  size(measures: Measures): number;
+  isPoor(measures: Measures): boolean;
+  describe(measures: Measures): string;
+  compare(before: Measures, after: Measures): string;
+}
+
+/** As in `roost plan`. */
+const MAX_WAIT_SHARE = 0.05;
+/** An occasional lost lease costs little. */
+const MAX_LOST_PER_DOCKING = 0.1;
+
+function times(count: number): string {
+  return count === 1 ? 'once' : `${formatCount(count)} times`;
+}
+
+function insteadOf(after: number, before: number): string {
+  return `${formatCount(after)} instead of ${formatCount(before)}`;
+}
+
+const PROBLEMS: readonly Problem[] = [
+  {
+    cause: 'capacity',
+    size: ({ ranEmpty }) => ranEmpty,
+    isPoor: ({ ranEmpty }) => ranEmpty > 0,
+    describe: ({ ranEmpty }) => `a battery ran empty ${times(ranEmpty)}`,
+    compare: (before, after) => `empty batteries ${insteadOf(after.ranEmpty, before.ranEmpty)}`,
+  },
+  {
+    cause: 'capacity',
+    size: ({ critical }) => critical,
+    isPoor: ({ critical, ranEmpty }) => critical > 0 && ranEmpty === 0,
+    describe: ({ critical }) => `${plural(critical, 'robot')} reached the critical battery level`,
+    compare: (before, after) =>
+      `robots at the critical level ${insteadOf(after.critical, before.critical)}`,
+  },
+  {
+    cause: 'capacity',
+    size: ({ waitShare }) => waitShare,
+    isPoor: ({ waitShare }) => waitShare > MAX_WAIT_SHARE,
+    describe: ({ waitShare }) =>
+      `robots spent ${formatShare(waitShare)} of their time waiting for a pad`,
+    compare: (before, after) =>
+      `time waiting ${formatShare(after.waitShare)} instead of ${formatShare(before.waitShare)}`,
+  },
+  {
+    cause: 'network',
+    size: ({ leasesLost }) => leasesLost,
+    isPoor: ({ leasesLost, dockings }) => leasesLost > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
+    describe: ({ leasesLost }) =>
+      `a robot gave up a charge or a trip to a pad ${times(leasesLost)} because its lease was not renewed in time`,
+    compare: (before, after) => `lost leases ${insteadOf(after.leasesLost, before.leasesLost)}`,
+  },
+];
+
+export function problemsIn(measures: Measures): Problem[] {
+  return PROBLEMS.filter(({ isPoor }) => isPoor(measures));
+}
+
+/** A smaller gain could be the luck of one seed. */
+const CLEAR_GAIN = 2 / 3;
+const WORK_TOLERANCE = 0.005;
+
+/** Whether a change clearly reduces a problem, without making the outcome worse in another way. */
+export function isBetter(before: Measures, after: Measures): boolean {
+  const problems = problemsIn(before);
+  const isReduced = problems.some(({ size }) => size(after) <= CLEAR_GAIN * size(before));
+  const isWorse = problemsIn(after).some(({ size }) => size(after) > size(before));
+  // A robot that ran empty gets a fresh battery, which adds work time that no pad provided.
+  const keepsWork =
+    after.workShare >= before.workShare - WORK_TOLERANCE ||
+    (before.ranEmpty > 0 && after.ranEmpty === 0);
+  return isReduced && !isWorse && keepsWork;
+}
+
+export function describeEffect(before: Measures, after: Measures): string {
+  const work = `time at work ${formatShare(after.workShare)} instead of ${formatShare(before.workShare)}`;
+  return [...problemsIn(before).map(({ compare }) => compare(before, after)), work].join(', ');
+}

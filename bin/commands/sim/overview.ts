@@ -1,0 +1,53 @@
+/** What a run of real robots reports in addition to its summary: figures, advice and assumptions. */
+import { formatShare } from '../../../sim/campaign/index.ts';
+import type { ZoneHistory } from '../../../sim/history/index.ts';
+import { formatCount } from '../../../src/runtime/format.ts';
+import { withInvokedCommand } from '../../terminal/shell.ts';
+import type { Advice } from './advice/advise.ts';
+
+type Figure = readonly [label: string, value: string];
+
+export interface Overview extends Advice {
+  readonly figures: readonly Figure[];
+  readonly assumptions: readonly string[];
+}
+
+/** Empty without histories, which only a single run has. */
+export function figuresOf(zones: readonly ZoneHistory[]): Figure[] {
+  const sum = (of: (zone: ZoneHistory) => number[]): number =>
+    zones.flatMap(of).reduce((total, value) => total + value, 0);
+  const totalMs = sum(({ robots, endMs }) => [robots.length * endMs]);
+  if (totalMs === 0) return [];
+  const waitingMs = sum(({ robots }) => robots.map((robot) => robot.waitingMs));
+  const figures: Figure[] = [['time waiting', formatShare(waitingMs / totalMs)]];
+  if (zones.some(({ jobs }) => jobs))
+    figures.push(
+      ['jobs done', formatCount(sum(({ jobs }) => [jobs?.done ?? 0]))],
+      ['jobs interrupted', formatCount(sum(({ jobs }) => [jobs?.interrupted ?? 0]))],
+    );
+  const levels = zones.flatMap(({ shiftStartLevels }) => shiftStartLevels);
+  if (levels.length > 0)
+    figures.push([
+      'mean at shift start',
+      `${Math.round(sum((zone) => [...zone.shiftStartLevels]) / levels.length)} %`,
+    ]);
+  return figures;
+}
+
+export function adviceLines({ problems, advice, adviceNote }: Advice): string[] {
+  if (problems.length === 0) return [];
+  return [
+    '',
+    ...problems.map((problem) => `problem: ${problem}`),
+    ...advice.flatMap(({ change, effect, command }) => [
+      `advice: ${change}`,
+      `  result: ${effect}`,
+      `  repeat: ${withInvokedCommand(command)}`,
+    ]),
+    adviceNote,
+  ];
+}
+
+export function assumptionLines({ assumptions }: Overview): string[] {
+  return ['', 'the simulation assumes:', ...assumptions.map((text) => `- ${text}`)];
+}

@@ -1,0 +1,62 @@
+/** The options that describe real robots: their battery, their jobs and the time of day. */
+
+import { type Command, InvalidArgumentError } from 'commander';
+import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../../src/roles/charging/schedule.ts';
+import { duration } from '../../arguments.ts';
+
+/** Durations are in milliseconds. */
+export interface RobotFlags {
+  readonly work?: number;
+  readonly charge?: number;
+  readonly drive?: number;
+  readonly job?: number;
+  readonly idle?: number;
+  readonly shift?: { readonly from: string; readonly to: string };
+  readonly start?: { readonly typed: string; readonly minuteOfWeek: number };
+}
+
+export function addRobotOptions(command: Command): Command {
+  return command
+    .option(
+      '--work <time>',
+      'how long a robot works on a full battery (default: 8h)',
+      duration('8h or "8 hours"'),
+    )
+    .option(
+      '--charge <time>',
+      'how long an empty battery takes to charge (default: 90min)',
+      duration('45min or 1h30m'),
+    )
+    .option(
+      '--drive <time>',
+      'how long a robot drives to the pad (default: 1min)',
+      duration('30s or 2min'),
+    )
+    .option('--job <time>', 'robots do jobs of this mean length', duration('20min'))
+    .option('--idle <time>', 'mean idle time between two jobs (default: none)', duration('10min'))
+    .option('--shift <from-to>', 'jobs start only in these hours, as 06:00-22:00', shift)
+    .option(
+      '--start <time>',
+      'when the run starts, as 05:00 or "fri 05:00" (default: mon 00:00)',
+      start,
+    );
+}
+
+function shift(text: string): NonNullable<RobotFlags['shift']> {
+  const [from = '', to = '', ...rest] = text.split('-').map((part) => part.trim());
+  if (rest.length === 0 && minuteOfDay(from) !== null && minuteOfDay(to) !== null)
+    return { from, to };
+  throw new InvalidArgumentError('Write two times of day, for instance 06:00-22:00.');
+}
+
+function start(text: string): NonNullable<RobotFlags['start']> {
+  const [, name = 'mon', time = ''] =
+    /^(?:([a-z]+) +)?(\S+)$/.exec(text.trim().toLowerCase()) ?? [];
+  const day = (WEEKDAYS as readonly string[]).indexOf(name);
+  const minute = minuteOfDay(time);
+  if (day >= 0 && minute !== null)
+    return { typed: text, minuteOfWeek: day * MINUTES_PER_DAY + minute };
+  throw new InvalidArgumentError(
+    `Write a time of day with an optional day (${WEEKDAYS.join(', ')}), for instance 05:00 or "fri 05:00".`,
+  );
+}

@@ -1,0 +1,89 @@
+/** Applies the options of robot-options.ts to a scenario, and states what they assume. */
+
+import type { Scenario } from '../../../sim/index.ts';
+import { bodiesOf } from '../../../sim/plan/index.ts';
+import { formatExactDuration, formatRoughDuration } from '../../../sim/scenario/index.ts';
+import { formatPercent } from '../../../src/runtime/format.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { quoted } from '../../terminal/shell.ts';
+import { DUTY_DEFAULTS } from '../plan/options.ts';
+import type { RobotFlags } from './robot-options.ts';
+
+const DURATIONS = ['work', 'charge', 'drive', 'job', 'idle'] as const;
+
+/** The robot options that were given, as they are typed. */
+export function robotOptionsOf(flags: RobotFlags): string[] {
+  const { shift, start } = flags;
+  return [
+    ...DURATIONS.flatMap((name) => {
+      const ms = flags[name];
+      return ms === undefined ? [] : [`--${name} ${formatExactDuration(ms)}`];
+    }),
+    ...(shift ? [`--shift ${shift.from}-${shift.to}`] : []),
+    ...(start ? [`--start ${quoted(start.typed)}`] : []),
+  ];
+}
+
+/** Options override the scenario's own bodies and jobs. Throws an ExitError (2). */
+export function withRobots(scenario: Scenario, flags: RobotFlags): Scenario {
+  const { work, charge, drive, start } = flags;
+  const given = bodiesOf({
+    ...scenario.charging,
+    batteryMs: work ?? DUTY_DEFAULTS.batteryMs,
+    chargeMs: charge ?? DUTY_DEFAULTS.chargeMs,
+    wayMs: drive ?? DUTY_DEFAULTS.wayMs,
+  });
+  const jobs = jobsOf(scenario, flags);
+  return {
+    ...scenario,
+    bodies: {
+      ...(scenario.bodies ?? given),
+      ...(work !== undefined && { workMs: given.workMs }),
+      ...(charge !== undefined && { chargeMs: given.chargeMs }),
+      ...(drive !== undefined && { driveMs: given.driveMs }),
+    },
+    ...(jobs && { jobs }),
+    ...(start && { startMinute: start.minuteOfWeek }),
+  };
+}
+
+function jobsOf({ jobs }: Scenario, { job, idle, shift }: RobotFlags): Scenario['jobs'] {
+  const jobMs = job ?? jobs?.jobMs;
+  if (jobMs !== undefined)
+    return {
+      reports: true,
+      ...jobs,
+      jobMs,
+      idleMs: idle ?? jobs?.idleMs ?? 0,
+      ...(shift && { shift }),
+    };
+  if (idle === undefined && shift === undefined) return undefined;
+  throw new ExitError(
+    `--${shift ? 'shift' : 'idle'} applies to robots with jobs; add the length of a job, for instance --job 20min`,
+    EXIT.usage,
+  );
+}
+
+/** `scenario` must come from `withRobots`. */
+export function robotAssumptions(
+  { bodies, charging, jobs, schedule }: Scenario,
+  flags: RobotFlags,
+): string[] {
+  const { workMs, chargeMs, driveMs, restShare, differ } = bodies!;
+  const fullMs = (ms: number): string =>
+    formatRoughDuration((100 * ms) / (charging.chargeTo - charging.requestBelow));
+  const start = flags.start ? `at ${flags.start.typed}` : 'on Monday at 00:00';
+  return [
+    `${differ === 0 ? 'every' : 'an average'} robot works ${fullMs(workMs)} on a full battery (--work), ` +
+      `charges from empty to full in ${fullMs(chargeMs)} (--charge) and drives ${formatRoughDuration(driveMs)} to a pad (--drive)`,
+    `batteries start at random levels and charge at a constant rate; a robot at rest draws ${formatPercent(restShare)} of its working power`,
+    jobs
+      ? `jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle) on average` +
+        `${jobs.shift ? `, from ${jobs.shift.from} to ${jobs.shift.to} (--shift)` : ''}; ` +
+        `programs ${jobs.reports ? 'report' : 'do not report'} idle and busy`
+      : 'robots always have work, and report neither idle nor busy (--job, --idle)',
+    ...(flags.start || schedule?.length || jobs?.shift
+      ? [`the run starts ${start} (--start)`]
+      : []),
+  ];
+}

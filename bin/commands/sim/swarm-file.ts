@@ -1,0 +1,259 @@
+/** Converts a swarm file to one scenario for each of its zones. It reads no key and no state. */
+
+import {
+  applySettings,
+  isMapping,
+  loadZones,
+  readZones,
+  robotCharging,
+  type SwarmConfig,
+  serialLink,
+  timingWith,
+} from '../../../firmware/config/index.ts';
+import { radioWarnings } from '../../../firmware/radio/index.ts';
+import type { RadioName, Scenario } from '../../../sim/index.ts';
+import { formatRoughDuration } from '../../../sim/scenario/index.ts';
+import {
+  allRobots,
+  MAX_PADS,
+  type PadEntry,
+  type Roster,
+  type Timing,
+} from '../../../src/protocol/index.ts';
+import { sharersOf } from '../../../src/radio/timing.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import type { ScenarioFlags } from './scenario-options.ts';
+
+export interface SwarmZone {
+  readonly scenario: Scenario;
+  /** What the simulation leaves out or simplifies. */
+  readonly assumptions: readonly string[];
+  readonly warnings: readonly string[];
+  /** The file or --set gives `timing.beatMs`. */
+  readonly hasOwnBeat: boolean;
+  /** The setting `radio` as written. */
+  readonly radio: unknown;
+}
+
+/** Scenario options that would contradict the file, and what to use instead. */
+const REFUSED = {
+  corridors: 'list the corridors in the file',
+  guard: 'use --set pads.0.guard=robots or --set pads.0.guard=controller',
+  anonymous: 'write a number of robots in the file, or use --set robots=12',
+  zones: 'all zones of the file run, and --set zone=NAME selects one',
+  speed: 'its robots run at their real speed, which --work, --charge and --drive describe',
+} as const;
+
+/** A scenario file has none of these keys, and no mapping in `radio`, `robots` or `pads`. */
+export function isSwarmFile(file: Readonly<Record<string, unknown>>): boolean {
+  const hasMembers = ['radio', 'robots', 'pads', 'zones'].some((key) =>
+    [file[key]].flat().some(isMapping),
+  );
+  return 'swarm' in file || 'key' in file || hasMembers;
+}
+
+/**
+ * `base` has the settings that do not come from the file: seed, duration, faults and stalls. Throws
+ * a ConfigError for the file, and an ExitError (2) for an option that does not apply.
+ */
+export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): SwarmZone[] {
+  for (const [name, instead] of Object.entries(REFUSED))
+    if (name in flags) refuse(`--${name} does not apply to a swarm file: ${instead}`);
+  const { timing, dockedLease } = flags;
+  const set = [
+    ...(timing === undefined ? [] : [`timing.profile=${timing}`]),
+    ...(dockedLease === undefined ? [] : [`timing.dockedLeaseMs=${Math.round(dockedLease)}`]),
+    ...(flags.set ?? []),
+  ];
+  const configs = loadZones(path, { set });
+  const written = readZones(path, { set });
+  return configs.map((config, index) => {
+    const { value } = written.zones[index]!;
+    applySettings(value, written.set);
+    const given: Partial<Timing> = isMapping(value.timing) ? value.timing : {};
+    const roster = rosterOf(config, flags);
+    const scenario: Scenario = {
+      ...base,
+      ...membersOf(config, roster),
+      ...linksOf(config, flags.radio),
+      ...chargingOf(config, roster),
+      ...timingOf(config, roster, given),
+      zone: config.zone,
+      speed: 1,
+      maxOvertakes: config.queue.maxOvertakes,
+    };
+    validateFaults(scenario);
+    return {
+      scenario,
+      assumptions: assumptionsOf(config, scenario),
+      warnings: [...(config.warnings ?? []), ...radioWarnings(config)],
+      hasOwnBeat: given.beatMs !== undefined,
+      radio: value.radio,
+    };
+  });
+}
+
+function refuse(message: string): never {
+  throw new ExitError(message, EXIT.usage);
+}
+
+/** The swarm after all its additions, with the numbers of robots and pads that the options ask for. */
+function rosterOf({ roster }: SwarmConfig, flags: ScenarioFlags): Roster {
+  const ids = new Set([...allRobots(roster), ...roster.pads].map(({ id }) => id));
+  const nextId = (after: string): string => {
+    const stem = after.replace(/\d+$/, '');
+    let number = Number(after.slice(stem.length) || 1);
+    while (ids.has(`${stem}${number}`) || `${stem}${number}` === `${after}1`) number += 1;
+    ids.add(`${stem}${number}`);
+    return `${stem}${number}`;
+  };
+  const robots = allRobots(roster)
+    .map(({ out: _, ...robot }) => robot)
+    .slice(0, flags.robots);
+  while (robots.length < (flags.robots ?? 0)) {
+    const rank = Math.max(...robots.map((robot) => robot.rank)) + 1;
+    robots.push({ id: nextId(robots.at(-1)!.id), rank });
+  }
+  const entries = roster.pads.map(({ addedAt: _, ...pad }): PadEntry => pad);
+  const pads = entries.filter(({ corridor }) => !corridor).slice(0, flags.pads);
+  while (pads.length < (flags.pads ?? 0))
+    pads.push({ ...pads.at(-1)!, id: nextId(pads.at(-1)!.id) });
+  const corridors = entries.filter(({ id }) => pads.some(({ through }) => through?.includes(id)));
+  if (pads.length + corridors.length > MAX_PADS)
+    refuse(`--pads ${pads.length}: a zone has at most ${MAX_PADS} pads and corridors together`);
+  const visitors = robots.filter(({ visitor }) => visitor);
+  return {
+    robots: robots.filter(({ visitor }) => !visitor),
+    pads: [...pads, ...corridors],
+    ...(visitors.length > 0 && { later: visitors }),
+  };
+}
+
+function membersOf({ anonymous }: SwarmConfig, roster: Roster): Partial<Scenario> {
+  const corridors = roster.pads.filter(({ corridor }) => corridor).length;
+  return {
+    roster,
+    anonymous,
+    robots: allRobots(roster).length,
+    late: 0,
+    visitors: roster.later?.length ?? 0,
+    pads: roster.pads.length - corridors,
+    corridors,
+    guard: sharersOf(roster).passive ? 'robots' : 'controller',
+  };
+}
+
+/** Network links come first, because the stall options apply to the scenario's `radio`. */
+function linksOf(config: SwarmConfig, asked: RadioName | undefined): Partial<Scenario> {
+  const networks = config.links.filter(({ serial }) => serial === undefined);
+  const serial = serialLink(config.links) ? [config.timingProfile] : [];
+  const isNetwork = asked === 'lan' || asked === 'wifi';
+  if (isNetwork && networks.length === 0)
+    refuse(
+      `--radio ${asked} applies to MQTT and UDP links, and this swarm has only a serial radio`,
+    );
+  if (asked !== undefined && !isNetwork && asked !== serial[0])
+    refuse(
+      `--radio ${asked}: with a swarm file, --radio is lan or wifi, for its MQTT and UDP links; ` +
+        'to try a serial radio, name it under radio in the file',
+    );
+  const [radio, ...links] = [
+    ...networks.map((): RadioName => (isNetwork ? asked : 'lan')),
+    ...serial,
+  ];
+  return { radio: radio!, ...(links.length > 0 && { links }) };
+}
+
+function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
+  const { schedule, timeZone: _, robots = [], ...charging } = config.charging;
+  const isNew = ({ id }: PadEntry) => !config.roster.pads.some((pad) => pad.id === id);
+  const fleet = allRobots(roster).flatMap(({ id }, position) => {
+    const own = robots.find((robot) => robot.id === id);
+    if (!own) return [];
+    const { requestBelow, topUpBelow, chargeTo, criticalBelow } = robotCharging(config, id);
+    const pads = roster.pads.flatMap((pad, index) =>
+      own.pads?.includes(pad.id) || isNew(pad) ? [index] : [],
+    );
+    if (own.pads && pads.length === 0)
+      refuse(
+        `with so few pads ${id} fits none, because it needs ${own.pads.join(' or ')}; raise --pads`,
+      );
+    const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow };
+    return [[`r${position + 1}`, { charging: levels, ...(own.pads && { pads }) }] as const];
+  });
+  return {
+    charging,
+    ...(schedule && { schedule }),
+    ...(fleet.length > 0 && { fleet: Object.fromEntries(fleet) }),
+  };
+}
+
+/**
+ * Derives the timing again, because it depends on the number of robots, and because the default
+ * docked lease of `config` is shortened for fast virtual robots.
+ */
+function timingOf(config: SwarmConfig, roster: Roster, given: Partial<Timing>): Partial<Scenario> {
+  const { timingProfile: profile, leaveMs, relays } = config;
+  const more = allRobots(roster).length - allRobots(config.roster).length;
+  const robots = Math.max(1, config.roster.robots.length + more);
+  const sharers = { ...sharersOf(roster), robots, relayed: relays.length > 0 };
+  const { timing } = timingWith({ ...given, profile }, sharers, leaveMs);
+  return { timing, drift: timing.drift, leaveMs };
+}
+
+function validateFaults({ faults, visitors }: Scenario): void {
+  if (faults.includes('change-members'))
+    refuse(
+      '--faults change-members needs robots that are not members yet; use it without a swarm file',
+    );
+  if (faults.includes('travel') && visitors === 0)
+    refuse('--faults travel needs a robot with visitor: true in every zone that runs');
+}
+
+function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
+  const { boards, roster, relays, links, charging, leaveMs } = config;
+  const { radio, links: others = [], stalls } = scenario;
+  const kinds = allRobots(roster).map(({ id }) => boards.get(id)!);
+  const when = (condition: unknown, text: string): string[] => (condition ? [text] : []);
+  const newPads = scenario.roster!.pads.filter(({ id }) => !boards.has(id));
+  return [
+    `programs, boards and the speed and battery of virtual robots are not used; ` +
+      `every robot clears a pad in ${formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest in the file' : ''}`,
+    ...when(radio === 'lan', 'the network never stalls (--radio wifi adds stalls)'),
+    ...when(
+      stalls,
+      `each member's Wi-Fi stalls for ${formatRoughDuration(stalls?.minMs ?? 0)} to ${formatRoughDuration(stalls?.maxMs ?? 0)} ` +
+        `about every ${formatRoughDuration(stalls?.everyMs ?? 0)} (--stall-for, --stall-every)`,
+    ),
+    ...when(
+      links.some(({ mqtt }) => mqtt) && !scenario.faults.includes('links'),
+      'brokers never fail (--faults links adds outages)',
+    ),
+    ...when(
+      others.length > 0,
+      'links fail independently, which two links over one Wi-Fi network do not',
+    ),
+    ...when(
+      serialLink(links),
+      `the serial radio has the air time and duty cycle of the profile ${config.timingProfile}, whatever its module's settings, and all members are in range`,
+    ),
+    ...when(relays.length > 0, `pads with relay: true do not repeat frames: ${relays.join(', ')}`),
+    ...when(config.places.length > 0, 'every pad is equally far away, whatever its place'),
+    ...when(
+      roster.later?.some(({ out }) => out),
+      'robots with added: true are members from the start',
+    ),
+    ...when(
+      scenario.visitors > 0 && !scenario.faults.includes('travel'),
+      'a visitor spends the whole run in each zone that lists it',
+    ),
+    ...when(
+      newPads.length > 0,
+      'pads that --pads adds are like the last one in the file, and fit every robot',
+    ),
+    ...when(
+      charging.timeZone,
+      `times of day are in ${charging.timeZone}, without daylight saving changes`,
+    ),
+  ];
+}

@@ -1,0 +1,181 @@
+/**
+ * The SVG charts of a zone's history. Shapes stretch to the width of the page, and text is placed
+ * by percentages so that it keeps its size on a phone.
+ */
+import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/schedule.ts';
+import type { PadHistory, Point, RobotHistory, Spans, ZoneHistory } from '../history/history.ts';
+import { formatExactDuration } from '../scenario/duration.ts';
+import { escapeHtml } from './html.ts';
+
+/** The width of the coordinate system. Its height is 100. */
+const WIDTH = 2000;
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+const ROUNDING = 1e-6;
+const MAX_TICKS = 6;
+const TICK_STEPS_MS = [
+  ...[1, 2, 5, 10, 20, 50, 100, 200, 500],
+  ...[1, 2, 5, 10, 20, 30].flatMap((count) => [count * 1000, count * MINUTE_MS]),
+  ...[1, 2, 3, 4, 6, 12].map((count) => count * HOUR_MS),
+  ...[1, 2, 7, 14, 28, 91, 364].map((count) => count * DAY_MS),
+].sort((a, b) => a - b);
+
+export class Charts {
+  private readonly history: ZoneHistory;
+  private readonly startMinute: number | null;
+  private readonly ticksMs: readonly number[];
+
+  /** With `startMinute`, the minute of the week at the start, the axis shows the time of day. */
+  constructor(history: ZoneHistory, startMinute: number | null) {
+    this.history = history;
+    this.startMinute = startMinute;
+    const { endMs } = history;
+    const stepMs = TICK_STEPS_MS.find((ms) => endMs / ms <= MAX_TICKS) ?? endMs;
+    this.ticksMs = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
+  }
+
+  /** A time axis. A `brief` one fits a small chart. */
+  axis(brief = false): string {
+    const { ticksMs } = this;
+    const every = brief ? Math.ceil(ticksMs.length / 3) : 1;
+    const labels = ticksMs.flatMap((atMs, index) => {
+      if (index % every !== 0) return [];
+      const share = atMs / this.history.endMs;
+      const anchor = index === 0 ? 'start' : share > 0.95 ? 'end' : 'middle';
+      return `<text x="${percent(share)}" y="13" text-anchor="${anchor}">${this.timeText(atMs)}</text>`;
+    });
+    return `<svg class="axis" aria-hidden="true">${labels.join('')}</svg>`;
+  }
+
+  /** One robot's battery, with its levels, charges, waits and incidents. */
+  battery(robot: RobotHistory, label: string): string {
+    const shapes = [
+      this.bands('window', this.history.windows),
+      this.bands('charging', robot.charging),
+      this.bands('waiting', robot.waiting),
+      levelLines(robot.levels),
+      this.curve(robot.battery),
+    ];
+    return this.chart('battery', label, shapes, levelLabels(robot.levels) + this.marks(robot));
+  }
+
+  /** All robots in one chart. Levels are marked only if all robots share them. */
+  batteries(label: string): string {
+    const { robots, windows } = this.history;
+    const { levels } = robots[0]!;
+    const isShared = new Set(robots.map((robot) => JSON.stringify(robot.levels))).size === 1;
+    const shapes = [
+      this.bands('window', windows),
+      ...robots.map(({ battery }) => this.curve(battery)),
+      isShared ? levelLines(levels) : '',
+    ];
+    const labels = isShared ? levelLabels(levels) : scaleLabel(100, '100') + scaleLabel(0, '0');
+    const marks = robots.map((robot) => this.marks(robot)).join('');
+    return this.chart('battery all', label, shapes, labels + marks);
+  }
+
+  pad({ charging, reserved }: PadHistory, label: string): string {
+    const shapes = [this.bands('reserved', reserved), this.bands('docked', charging)];
+    return this.chart('lane', label, shapes, '');
+  }
+
+  queue(label: string): string {
+    const { intervalMs, means } = this.history.queue;
+    const top = Math.max(1, Math.ceil(Math.max(...means) - ROUNDING));
+    const heights = means.map((mean) => Math.round((100 * mean) / top));
+    const steps = heights.map((height, interval) =>
+      height === (heights[interval - 1] ?? 0)
+        ? ''
+        : `H${this.x(interval * intervalMs)}V${100 - height}`,
+    );
+    const area = `<path class="queued" d="M0 100${steps.join('')}H${WIDTH}V100z"/>`;
+    return this.chart('queue', label, [area], scaleLabel(100, String(top)) + scaleLabel(0, '0'));
+  }
+
+  private chart(name: string, label: string, shapes: readonly string[], overlay: string): string {
+    const grid = this.ticksMs.map((atMs) => `M${this.x(atMs)} 0v100`).join('');
+    return (
+      `<svg class="chart ${name}" role="img" aria-label="${escapeHtml(label)}">` +
+      `<svg viewBox="0 0 ${WIDTH} 100" preserveAspectRatio="none">` +
+      `<path class="grid" d="${grid}"/>${shapes.join('')}</svg>${overlay}</svg>`
+    );
+  }
+
+  private curve(points: readonly Point[]): string {
+    const path = points.map(([atMs, level]) => `${this.x(atMs)} ${100 - level}`).join(' ');
+    return path === '' ? '' : `<path class="curve" d="M${path}"/>`;
+  }
+
+  private bands(name: string, spans: Spans): string {
+    const boxes = spans.map(([fromMs, toMs]) => {
+      const width = this.x(toMs) - this.x(fromMs);
+      return width === 0 ? '' : `M${this.x(fromMs)} 0h${width}v100h-${width}z`;
+    });
+    return spans.length === 0 ? '' : `<path class="${name}" d="${boxes.join('')}"/>`;
+  }
+
+  private marks({ interruptions, emptyAtMs }: RobotHistory): string {
+    const mark = (name: string, [atMs, level]: Point): string =>
+      `<circle class="${name}" cx="${percent(atMs / this.history.endMs)}" cy="${100 - level}%" r="4"/>`;
+    return [
+      ...interruptions.map((point) => mark('interrupted', point)),
+      ...emptyAtMs.map((atMs) => mark('empty', [atMs, 0])),
+    ].join('');
+  }
+
+  private x(atMs: number): number {
+    return Math.round(WIDTH * Math.min(1, atMs / this.history.endMs));
+  }
+
+  private timeText(atMs: number): string {
+    if (this.startMinute === null) {
+      const isDays = this.history.endMs > 3 * DAY_MS && atMs % DAY_MS === 0;
+      if (atMs === 0) return '0';
+      if (isDays) return `${atMs / DAY_MS} d`;
+      return formatExactDuration(atMs).replace(/[a-z]+/, (unit) =>
+        unit === 'm' ? ' min' : ` ${unit}`,
+      );
+    }
+    const minute = Math.floor(this.startMinute + atMs / MINUTE_MS);
+    const day = WEEKDAYS[Math.floor(minute / MINUTES_PER_DAY) % WEEKDAYS.length]!;
+    const parts = [Math.floor(minute / 60) % 24, minute % 60];
+    const time = parts.map((part) => String(part).padStart(2, '0')).join(':');
+    // On a phone there is room for the day or the time, but not for both.
+    const isDay =
+      this.history.endMs > 3 * DAY_MS || (this.history.endMs > DAY_MS && time === '00:00');
+    return isDay ? day[0]!.toUpperCase() + day.slice(1) : time;
+  }
+}
+
+function levelsOf(levels: RobotHistory['levels']): [name: string, level: number][] {
+  return Object.entries(levels).filter((entry): entry is [string, number] => entry[1] !== null);
+}
+
+function levelLines(levels: RobotHistory['levels']): string {
+  return levelsOf(levels)
+    .map(([name, level]) => `<path class="level ${name}" d="M0 ${100 - level}H${WIDTH}"/>`)
+    .join('');
+}
+
+/** In percent. A level that is closer than this to the one above it gets no label. */
+const LABEL_GAP = 13;
+
+function levelLabels(levels: RobotHistory['levels']): string {
+  const sorted = levelsOf(levels).sort(([, a], [, b]) => b - a);
+  let previous = Number.POSITIVE_INFINITY;
+  const labels = sorted.map(([, level]) => {
+    if (previous - level < LABEL_GAP) return '';
+    previous = level;
+    return scaleLabel(level, String(level));
+  });
+  return labels.join('');
+}
+
+function scaleLabel(level: number, text: string): string {
+  return `<text x="-5" y="${100 - level}%" dy="4" text-anchor="end">${text}</text>`;
+}
+
+function percent(share: number): string {
+  return `${Number((100 * share).toFixed(2))}%`;
+}
