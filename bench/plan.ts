@@ -1,15 +1,15 @@
 /**
- * Measures the error of `roost plan` against the simulator: ten fleets, each simulated three times
+ * Measures the error of `roost plan` against the simulator: several fleets, each simulated three times
  * for a week without faults. It prints one row per fleet; the figures cover all fleets.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
-import { FleetLedger } from '../sim/campaign/ledger.ts';
 import { columns } from '../sim/compare/columns.ts';
 import { quantile } from '../sim/compare/statistics.ts';
+import { ledgerOf } from '../sim/plan/compare.ts';
 import { type DutyProfile, planOf } from '../sim/plan/plan.ts';
 import { calmWeekOf } from '../sim/plan/week.ts';
-import { Run } from '../sim/run/run.ts';
 import { formatRoughDuration } from '../sim/scenario/duration.ts';
+import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -23,6 +23,19 @@ const USUAL = { batteryMs: 8 * HOUR_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_
 const FAR = { ...USUAL, wayMs: 10 * MINUTE_MS };
 const QUICK = { ...USUAL, batteryMs: 3 * HOUR_MS, chargeMs: 45 * MINUTE_MS };
 
+const TOP_UP = { ...USUAL, ...RECOMMENDED_CHARGING };
+const NIGHT = {
+  ...TOP_UP,
+  schedule: [{ from: '02:00', to: '06:00', topUpBelow: 90, chargeTo: 100 }],
+};
+
+const KINDS = new Map<DutyProfile, string>([
+  [FAR, ', far away'],
+  [QUICK, ', small batteries'],
+  [TOP_UP, ', top-ups'],
+  [NIGHT, ', top-ups and a schedule'],
+]);
+
 const FLEETS: readonly (readonly [robots: number, pads: number, life: DutyProfile])[] = [
   [3, 1, USUAL],
   [5, 1, USUAL],
@@ -34,6 +47,12 @@ const FLEETS: readonly (readonly [robots: number, pads: number, life: DutyProfil
   [20, 4, USUAL],
   [8, 2, FAR],
   [8, 2, QUICK],
+  [3, 1, TOP_UP],
+  [5, 1, TOP_UP],
+  [6, 1, TOP_UP],
+  [7, 1, TOP_UP],
+  [12, 2, TOP_UP],
+  [10, 2, NIGHT],
 ];
 
 interface Week {
@@ -75,7 +94,7 @@ export async function plan(): Promise<Figure[]> {
 }
 
 function fleetName(robots: number, pads: number, profile: DutyProfile): string {
-  const kind = profile === FAR ? ', far away' : profile === QUICK ? ', small batteries' : '';
+  const kind = KINDS.get(profile) ?? '';
   return `${robots} robots, ${pads} ${pads === 1 ? 'pad' : 'pads'}${kind}`;
 }
 
@@ -83,17 +102,9 @@ function weeks(robots: number, pads: number, profile: DutyProfile): Week {
   const waitsMs: number[] = [];
   let [busyMs, workedMs] = [0, 0];
   for (const seed of SEEDS) {
-    const ledgers: FleetLedger[] = [];
-    const run = new Run(calmWeekOf(profile, { seed, robots, pads, days: DAYS }), {
-      crypto: nodeCrypto,
-      observe: (swarm) => {
-        ledgers.push(new FleetLedger(swarm));
-        return ledgers;
-      },
-    });
-    run.advance();
-    if (run.failure) throw new Error(`${run.failure.promise}: ${run.failure.what}`);
-    const ledger = ledgers[0]!;
+    const week = calmWeekOf(profile, { seed, robots, pads, days: DAYS });
+    const { ledger, failure } = ledgerOf(nodeCrypto, week);
+    if (failure) throw new Error(`${failure.promise}: ${failure.what}`);
     waitsMs.push(...ledger.waitsMs);
     busyMs += sum(ledger.busyMs());
     workedMs += sum(ledger.workedMs());

@@ -6,6 +6,7 @@ import { FaultInjector } from '../../../sim/faults/injector.ts';
 import type { RadioName } from '../../../sim/scenario/scenario.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { TraceDigest } from '../../../sim/world/digest.ts';
+import type { SwarmOptions } from '../../../sim/world/swarm-options.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { timingOf } from '../../../src/radio/timing.ts';
 import { makeStage } from '../stage.ts';
@@ -13,7 +14,11 @@ import { makeStage } from '../stage.ts';
 const STRIKES_COUNT = 30;
 
 /** What a swarm did and heard under these kinds of faults; nothing heals it. */
-function deedsUnder(faults: readonly FaultName[], radio: RadioName = 'lan', visitors = 0): string {
+function deedsUnder(
+  faults: readonly FaultName[],
+  radio: RadioName = 'lan',
+  more: Partial<SwarmOptions> = {},
+): string {
   const timing = timingOf(radio, { robots: 5, passive: false, relayed: false });
   const stage = makeStage({
     seed: 5,
@@ -21,7 +26,7 @@ function deedsUnder(faults: readonly FaultName[], radio: RadioName = 'lan', visi
     timing,
     drift: timing.drift,
     speed: radio === 'lan' ? 600 : 60,
-    visitors,
+    ...more,
   });
   const { swarm, schedule } = stage;
   const digest = new TraceDigest(schedule);
@@ -39,14 +44,26 @@ function deedsUnder(faults: readonly FaultName[], radio: RadioName = 'lan', visi
 }
 
 /** Tested with others than a calm swarm on a network. */
-const APART: readonly FaultName[] = ['duty-cycle', 'power-loss', 'travel', 'no-contact-sensor'];
+const APART: readonly FaultName[] = [
+  'duty-cycle',
+  'power-loss',
+  'travel',
+  'no-contact-sensor',
+  'charging-rules',
+];
 
 test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s', (fault) => {
   expect(deedsUnder([fault])).not.toBe(deedsUnder([]));
 });
 
 test('travel, where there are visitors', () => {
-  expect(deedsUnder(['travel'], 'lan', 2)).not.toBe(deedsUnder([], 'lan', 2));
+  const more = { visitors: 2 };
+  expect(deedsUnder(['travel'], 'lan', more)).not.toBe(deedsUnder([], 'lan', more));
+});
+
+test('charging-rules, where there is a schedule', () => {
+  const more = { schedule: [{ from: '00:00', to: '12:00', requestBelow: 60, chargeTo: 100 }] };
+  expect(deedsUnder(['charging-rules'], 'lan', more)).not.toBe(deedsUnder([], 'lan', more));
 });
 
 test('power-loss, where something is written: beside crashes', () => {

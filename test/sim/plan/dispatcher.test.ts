@@ -1,0 +1,40 @@
+/** The baseline must be strong, and must obey the same physics as a swarm. */
+import { expect, test } from 'vitest';
+import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
+import { dispatch } from '../../../sim/plan/dispatcher.ts';
+import { weekOf } from '../../../sim/plan/week.ts';
+
+const RULE = { callBelow: 50, giveWayAt: 70, chargeTo: 90, criticalBelow: 10 };
+const weekWith = (robots: number, pads: number, seed = 1) =>
+  weekOf('level', { seed, robots, pads, days: 7 });
+const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
+
+test('without crashes it reaches the no-waiting limit, and crashes cost it about a point', () => {
+  const week = weekWith(17, 1);
+  const { workShare, hasCapacity } = noWaitingLimit(week);
+  const calm = mean(dispatch({ ...week, script: [] }, RULE).workShares);
+  expect(hasCapacity).toBe(true);
+  expect(Math.abs(workShare - calm)).toBeLessThan(0.003);
+  expect(calm - mean(dispatch(week, RULE).workShares)).toBeCloseTo(0.01, 2);
+});
+
+test('it cannot exceed the capacity of a pad', () => {
+  const week = weekWith(25, 1);
+  const limit = noWaitingLimit(week);
+  const { ranEmpty, workShares } = dispatch(week, RULE);
+  expect(limit.hasCapacity).toBe(false);
+  expect(ranEmpty).toBeGreaterThan(0);
+  expect(mean(workShares)).toBeLessThan(limit.workShare - 0.03);
+});
+
+test.each([2, 3, 4, 5])('it never sends two robots onto one of several pads: seed %i', (seed) => {
+  expect(dispatch(weekWith(36, 2, seed), RULE).waitsMs.length).toBeGreaterThan(500);
+});
+
+test('a smaller docking budget makes it call robots later', () => {
+  const week = weekOf('level', { seed: 1, robots: 17, pads: 1, days: 3 });
+  const free = dispatcherRow(week, Number.POSITIVE_INFINITY);
+  const tight = dispatcherRow(week, free.visits - 1);
+  expect(tight.visits).toBeLessThan(free.visits);
+  expect(tight.workShare).toBeLessThan(free.workShare);
+});
