@@ -18,7 +18,7 @@ import { type BrokerLogin, brokerRow, brokersApart } from './broker.ts';
 import { echoRow } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 import { udpRow } from './udp.ts';
-import { isRunning } from './who-runs.ts';
+import { type MemberProcess, whoRuns } from './who-runs.ts';
 
 /** Broker users that are not members. */
 export const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
@@ -61,7 +61,7 @@ export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<Lin
   ]);
   const tested = radios.filter((row) => row !== null);
   const verdicts = [
-    ...(links.length > 1 ? [linksVerdict(tested)] : []),
+    ...(links.length > 1 ? [linksVerdict(links, tested)] : []),
     ...(nodes.length > 1 ? [await clusterVerdict(nodeUrls, nodes, login!)] : []),
   ];
   const isUsable = (rows: readonly Row[]) => rows.some(({ status }) => status !== 'fail');
@@ -79,9 +79,13 @@ async function directRow(
 ): Promise<Row | null> {
   const id = as === null || NO_MEMBERS.includes(as) ? null : as;
   const isOnlyLink = config.links.length === 1;
-  const runs = async (member: string) => member === service?.id || isRunning(config.state, member);
+  const processOf = async (member: string): Promise<MemberProcess | null> => {
+    if (member === service?.id) return { pid: Number(service.health.pid) };
+    // The doctor creates no state folder, and its row `state` reports one that is unusable.
+    return existsSync(config.state) ? whoRuns(config.state, member).catch(() => null) : null;
+  };
   if (link.udp !== undefined) {
-    const row = await udpRow(config, { id, isRunning: runs });
+    const row = await udpRow(config, { id, processOf });
     if (!service?.lostLinks.includes('udp')) return row;
     return failed('radio', `${row.detail}; ${service.id} has lost this link`, row.mend ?? SEE_LOG);
   }
@@ -95,7 +99,7 @@ async function directRow(
   if (isOnlyLink) return service === null ? echoRow(config, id) : null;
   if (service !== null)
     return ok('radio', `serial: ${service.id} has the module, and reports no fault`);
-  if (!(await runs(id))) return echoRow(config, id);
+  if ((await processOf(id)) === null) return echoRow(config, id);
   return warn(
     'radio',
     `serial: not tested, because ${id} is running`,
@@ -103,18 +107,22 @@ async function directRow(
   );
 }
 
-function linksVerdict(rows: readonly Row[]): Row {
-  const count = (status: Row['status']) => rows.filter((row) => row.status === status).length;
-  const left = rows.length - count('fail');
+/** `rows` has one row for each link. */
+function linksVerdict(links: readonly LinkConfig[], rows: readonly Row[]): Row {
+  const left = rows.filter(({ status }) => status !== 'fail').length;
   const hint = 'see the radio rows above';
   if (left === 0) return warn('redundancy', `lost: none of the ${rows.length} links works`, hint);
   if (left < rows.length) {
     const state = left === 1 ? 'lost' : 'reduced';
-    const failures = plural(count('fail'), 'link');
+    const failures = plural(rows.length - left, 'link');
     return warn('redundancy', `${state}: ${failures} of ${rows.length} failed`, hint);
   }
-  if (count('warn') > 0)
-    return warn('redundancy', `not confirmed for ${count('warn')} of ${rows.length} links`, hint);
+  // A broker with a warning is slow, but it has delivered messages.
+  const doubts = rows.filter(
+    ({ status }, at) => status === 'warn' && links[at]!.mqtt === undefined,
+  );
+  if (doubts.length > 0)
+    return warn('redundancy', `not confirmed for ${doubts.length} of ${rows.length} links`, hint);
   return ok('redundancy', `intact: ${rows.length} links passed their tests`);
 }
 

@@ -5,6 +5,7 @@
  */
 
 import { createSocket } from 'node:dgram';
+import { existsSync, readdirSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import {
@@ -18,9 +19,11 @@ import {
 } from '../../firmware/radio/index.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
 import { formatSeconds } from '../../src/runtime/format.ts';
+import { textOf } from './board/files.ts';
 import { codecOf } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from './udp-port.ts';
+import type { MemberProcess } from './who-runs.ts';
 
 /** An absent `.local` name fails after 5 s. */
 const LOOKUP_MS = 6000;
@@ -34,7 +37,8 @@ const MAX_LISTEN_MS = 20_000;
 interface UdpTest {
   /** The member on this machine, if it is known. */
   readonly id: string | null;
-  isRunning(id: string): Promise<boolean>;
+  /** The member's process on this machine, or null. */
+  processOf(id: string): Promise<MemberProcess | null>;
   /** Tests replace the resolver. */
   readonly lookUp?: LookUpHosts;
 }
@@ -67,7 +71,8 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   for (const member of local) {
     const code = await udpBindError(loopbackOf(member), member.port);
     if (code === null) free.push(member);
-    else if (code === 'EADDRINUSE' && (await test.isRunning(member.id))) running.push(member);
+    else if (code === 'EADDRINUSE' && isHeldBy(await test.processOf(member.id), member.port))
+      running.push(member);
     else
       return failed(
         'radio',
@@ -86,6 +91,27 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   const detail = `UDP: ${findings.map(({ text }) => text).join('; ')}`;
   const fixes = findings.flatMap(({ fix }) => fix ?? []);
   return fixes.length === 0 ? ok('radio', detail) : warn('radio', detail, fixes.join('; '));
+}
+
+/**
+ * A member keeps running while another program has its port, so this compares their sockets. If
+ * /proc does not show them, a running member is assumed to have the port.
+ */
+function isHeldBy(member: MemberProcess | null, port: number): boolean {
+  if (member === null) return false;
+  const suffix = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
+  try {
+    const sockets = ['udp', 'udp6']
+      .flatMap((table) => textOf('/', `proc/${member.pid}/net/${table}`)?.split('\n') ?? [])
+      .map((row) => row.trim().split(/ +/))
+      .filter(([, address]) => address?.endsWith(suffix))
+      .map((fields) => `socket:[${fields[9]}]`);
+    const folder = `/proc/${member.pid}/fd`;
+    const files = readdirSync(folder).map((fd) => `${folder}/${fd}`);
+    return files.some((file) => existsSync(file) && sockets.includes(readlinkSync(file)));
+  } catch {
+    return true;
+  }
 }
 
 function resolve(addresses: Map<string, UdpAddress>, lookUp: LookUpHosts): Promise<Member[]> {

@@ -70,7 +70,7 @@ async function startAt(brokers: readonly Broker[], report: Report): Promise<OwnB
   for (const endpoint of more) await broker.listen(...endpoint);
   const shown = brokers.map(({ address }) => address.shown).join(' or ');
   report(
-    `no broker is running at ${shown}; started one that only this machine can use, until roost ends`,
+    `no broker is running at ${shown}; started one that only this machine can use, until this command ends`,
   );
   return broker;
 }

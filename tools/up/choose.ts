@@ -59,7 +59,10 @@ const HERE: Machine = {
   hasPins:
     process.arch.startsWith('arm') &&
     ['/dev/gpiochip0', '/dev/gpiochip4'].some((path) => existsSync(path)),
-  whoRuns,
+  async whoRuns(state, id) {
+    const running = await whoRuns(state, id);
+    return running && (running.pid === null ? 'another process' : `process ${running.pid}`);
+  },
   udpBindError,
 };
 

@@ -14,7 +14,7 @@ export interface Summary {
   readonly entriesByRobot: Record<string, number>;
   readonly waitP50Ms: number | null;
   readonly waitMaxMs: number | null;
-  /** How often two robots held one pad at once. Null with a gateway, which may lose events. */
+  /** How often two robots held one pad at once. Null if events may be missing, as with a gateway. */
   readonly overlaps: number | null;
   readonly leaders: number;
   readonly tokens: number;

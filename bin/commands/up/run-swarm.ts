@@ -66,8 +66,10 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
 
   const robots = members.filter(({ role }) => role === 'robot').map(({ id }) => id);
   const tally = new Tally(zones, robots);
+  let hasEvents = false;
   const watch = watchSwarm(zones, 'up', {
     onEvent(event) {
+      hasEvents = true;
       tally.event(event);
       if (isDrawn || json) return;
       const line = plainLine(event, watch.view().pads[String(event.pad)]);
@@ -105,11 +107,14 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   screen?.close();
   if (isDrawn) for (const text of news.slice(-MAX_NEWS)) say(text);
   const summary = tally.summary((performance.now() - startedMs) / 1000);
+  const isBlind = !hasEvents && !watch.view().broker.up;
+  if (isBlind) say('warning: no telemetry was received, so the summary counts nothing');
   say('stopping; robots leave their pads first (Ctrl-C stops them at once)');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => supervisor.hurry());
   await supervisor.stop();
   await watch.link.close();
-  return { ...summary, restarts: Object.fromEntries(supervisor.restarts) };
+  const overlaps = isBlind ? null : summary.overlaps;
+  return { ...summary, overlaps, restarts: Object.fromEntries(supervisor.restarts) };
 }
 
 /** Prints the summary and exits. `more` appears only in the JSON output. */

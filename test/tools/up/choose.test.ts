@@ -26,8 +26,17 @@ async function choose(
 ) {
   writeFileSync(file, text);
   const asked = { zones: loadZones(file, { env: {} }), file, set: ['queue.maxOvertakes=3'], ids };
-  const { here, leftOut } = await chooseMembers(asked, { ...PC, ...machine });
-  return { here, ids: here.map(({ id }) => id), leftOut: Object.fromEntries(leftOut) };
+  const { here, leftOut, lostLinks, needBroker } = await chooseMembers(asked, {
+    ...PC,
+    ...machine,
+  });
+  return {
+    here,
+    lostLinks: [...lostLinks],
+    needsBroker: needBroker.size > 0,
+    ids: here.map(({ id }) => id),
+    leftOut: Object.fromEntries(leftOut),
+  };
 }
 
 test('virtual members live anywhere, and pads of bare contacts have none', async () => {
@@ -131,4 +140,35 @@ pads: [{ id: "%zone-p1", board: virtual }]\nzones:\n  east:\n  west:\n`;
     'west-p1',
     'west-r1',
   ]);
+});
+
+const SERIAL = '{ serial: { driver: transparent, path: /ports/%id } }';
+const LOOPBACK = '{ udp: { r1: "127.0.0.1:7441", p1: "127.0.0.1:7442" } }';
+
+function withRadio(radio: string): string {
+  const members = 'robots: [{ id: r1, board: virtual }]\npads: [{ id: p1, board: virtual }]\n';
+  return ONE_ZONE.replace(/radio: .*/, `radio: ${radio}`) + members;
+}
+
+test('a member starts while one of its links is usable', async () => {
+  const lostLinks = [[expect.stringContaining('nothing is at /ports/%id'), ['r1', 'p1']]];
+  const ids = ['r1', 'p1'];
+  const withBroker = withRadio(`[{ mqtt: "mqtt://localhost" }, ${SERIAL}]`);
+  expect(await choose(withBroker)).toMatchObject({ ids, lostLinks, needsBroker: true });
+  const plugged = await choose(withBroker, { exists: () => true });
+  expect(plugged).toMatchObject({ ids, lostLinks: [], needsBroker: false });
+  const withUdp = withRadio(`[${SERIAL}, ${LOOPBACK}]`);
+  expect(await choose(withUdp)).toMatchObject({ ids, lostLinks, needsBroker: false });
+  const udpBindError = async (_: unknown, port: number) => (port === 7442 ? 'EADDRINUSE' : null);
+  expect(await choose(withUdp, { udpBindError })).toMatchObject({
+    ids: ['r1'],
+    leftOut: { p1: expect.stringMatching(/nothing is at .*127.0.0.1:7442 is in use/) },
+  });
+});
+
+test('only one member can use the UDP port of a swarm of boards', async () => {
+  const text = withRadio('{ udp: "%id.local:7440" }');
+  expect((await choose(text)).leftOut.r1).toContain('only one member can use UDP port 7440');
+  expect((await choose(text, { ids: ['r1', 'p1'] })).ids).toEqual([]);
+  expect((await choose(text, { ids: ['p1'] })).ids).toEqual(['p1']);
 });

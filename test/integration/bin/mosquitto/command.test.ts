@@ -132,3 +132,47 @@ describe('what is refused', () => {
     );
   });
 });
+
+describe('a list of links', () => {
+  const radioRight = 'topic readwrite roost/orchard/radio/main';
+
+  test('--radio udp uses both links', async () => {
+    const { stdout } = await init(...BROKER, '--radio', 'udp');
+    expect(stdout).not.toContain('Write these lines');
+    const { links } = JSON.parse((await here('check', '--json')).stdout);
+    expect(links).toMatchObject([{ mqtt: 'mqtts://localhost:8883' }, { udp: {} }]);
+    expect(read('broker/roost.acl')).toContain(radioRight);
+  });
+
+  test('keeps its other links, and every broker gets TLS', async () => {
+    await init();
+    const radio =
+      'radio: [{ udp: "%id.local:7440" }, { mqtt: "mqtt://hub" }, { mqtt: "mqtt://me:secret@spare" }, { mqtt: "mqtt://hub:1884" }]';
+    writeFileSync(path('swarm.yaml'), read('swarm.yaml').replace(/^radio: .*/m, radio));
+    const { stdout, stderr } = await here('init', '-c', 'swarm.yaml', ...BROKER);
+    expect(stdout.split('Start')[0]).toMatchInlineSnapshot(`
+      "Write these lines into swarm.yaml, in place of those that are there:
+        radio:
+          - { udp: "%id.local:7440" }
+          - { mqtt: "mqtts://hub:8883" }
+          - { mqtt: "mqtts://spare:8883" }
+          - { mqtt: "mqtts://hub:8884" }
+        telemetry: { mqtt: "mqtts://hub:8883" }
+        broker: { user: "%id", passwordFile: "./broker/passwords/%id.password", caFile: "./broker/ca.crt" }
+      "
+    `);
+    expect(stderr).toContain('at mqtts://spare:8883: install a copy');
+    expect(stdout + stderr + read('broker/README.txt')).not.toContain('secret');
+    expect(read('broker/roost.acl')).toContain(radioRight);
+  });
+
+  test('over UDP alone, members get only telemetry rights', () => {
+    const lastWill = 'topic read roost/orchard/robots/r1/availability';
+    setUp({
+      radio: '{ udp: "%id.local:7440" }',
+      telemetry: '{ mqtt: ["mqtts://a", "mqtts://b"] }',
+    });
+    expect(read('broker/roost.acl')).not.toContain(radioRight);
+    expect(read('broker/roost.acl')).toContain(lastWill);
+  });
+});
