@@ -1,20 +1,27 @@
 /**
  * L4: charges finish. No outage that the docked lease covers interrupts a charge. A robot whose
- * lease was not renewed requests the pad again. Once faults stop, no robot is interrupted three
+ * lease was not renewed requests the pad again, unless it was only topping up or has a job. Once faults stop, no robot is interrupted three
  * times in a row.
  */
 
-import { dockedLeaseOf, renewAfterMs } from '../../src/protocol/index.ts';
+import {
+  dockedLeaseOf,
+  isCorridor,
+  type Message,
+  renewAfterMs,
+  useOfAttempt,
+} from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { reconnectMs } from '../faults/site.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
+import { isBusy, mayWithdraw } from './optional-charges.ts';
 
 const MAX_INTERRUPTIONS = 3;
 /** Events that never disturb a docked robot, and those that do not if its pad has a controller. */
-const HARMLESS = ['heal', 'settle', 'back-up', 'lead', 'remove-sensor'];
+const HARMLESS = ['heal', 'settle', 'back-up', 'lead', 'remove-sensor', 'step-wall-clock'];
 const HARMLESS_WITH_CONTROLLER = ['pad-coverage', 'switch-off', 'travel'];
 
 export class ChargeCompletion implements Check {
@@ -33,6 +40,8 @@ export class ChargeCompletion implements Check {
   private readonly covered = new Set<Host>();
   /** Robots that must request a pad again within the current step. */
   private readonly resuming = new Set<Host>();
+  /** Robots whose last ENTER announced a top-up or standby, which need not be resumed. */
+  private readonly toppingUp = new Set<Host>();
 
   /** `undisturbed`: the run has no faults, so all robots are watched. */
   constructor(swarm: Swarm, undisturbed: boolean, faultsAreNoted: boolean) {
@@ -82,6 +91,12 @@ export class ChargeCompletion implements Check {
     this.dockedAtMs.set(host, this.swarm.schedule.nowMs);
   }
 
+  onSay(host: Host, message: Message): void {
+    if (message.kind !== 'enter' || isCorridor(this.swarm.roster, message.pad)) return;
+    if (useOfAttempt(message.attempt) === 'charge') this.toppingUp.delete(host);
+    else this.toppingUp.add(host);
+  }
+
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.forget(host);
     if (event.event === 'stop' || (event.event === 'body' && event.phase === 'requesting'))
@@ -123,6 +138,8 @@ export class ChargeCompletion implements Check {
     this.swarm.schedule.after(0, () => {
       if (!this.resuming.delete(host)) return;
       const { held, battery, phase } = host.role!.describe();
+      const isOptional = this.toppingUp.has(host) && mayWithdraw(host, this.swarm.options);
+      if (isOptional || isBusy(host)) return;
       if (!held && battery !== null && phase === 'working')
         this.swarm.fail('L4', `${host.name} does not resume its interrupted charge`);
     });

@@ -5,10 +5,17 @@
  */
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import { MIN_SPEED_FACTOR } from '../world/pace.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
+import {
+  hasChargingRules,
+  longestChargeShare,
+  longestDeferralMs,
+  mayWithdraw,
+} from './optional-charges.ts';
 import { controllerDelayMs } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
 
@@ -21,8 +28,8 @@ export class EventualAdmission implements Check {
   private heals = 0;
   private entries = 0;
   private handOverMs = 0;
-  /** Watched robots with a pending request, and since when. */
-  private readonly waiting = new Map<Host, number>();
+  /** Watched robots with a pending request. */
+  private readonly waiting = new Map<Host, { isWithdrawn: boolean }>();
   /** Whether every request of this robot must be served within the bound. */
   private watched: (host: Host) => boolean;
 
@@ -60,12 +67,30 @@ export class EventualAdmission implements Check {
     )
       this.wait(host);
     if (event.event === 'roster') this.forget(event.who);
+    if (event.event === 'body' && event.phase === 'working') this.withdraw(host);
+    // A robot that was docked at the heal may stand by, and so never ask again.
+    if (event.event === 'renew' && this.mayStandBy(host)) this.noteServed(host);
     if (!this.isServed(event)) return;
     this.waiting.delete(host);
     this.entries += 1;
+    this.noteServed(host);
+  }
+
+  private noteServed(host: Host): void {
     if (this.done) return;
     this.unserved.delete(host);
     this.done = this.unserved.size === 0;
+  }
+
+  private mayStandBy(host: Host): boolean {
+    return hasChargingRules(this.swarm.options) && robotBodyOf(host)?.dockState === 'docked';
+  }
+
+  private withdraw(host: Host): void {
+    const request = this.waiting.get(host);
+    if (!request || !mayWithdraw(host, this.swarm.options)) return;
+    request.isWithdrawn = true;
+    this.waiting.delete(host);
   }
 
   /** With corridors, an admitted robot may still be waiting for them. */
@@ -91,12 +116,13 @@ export class EventualAdmission implements Check {
     if (this.waiting.has(host)) return;
     const { schedule } = this.swarm;
     const { entries } = this;
-    const sinceMs = schedule.nowMs;
-    this.waiting.set(host, sinceMs);
+    const request = { isWithdrawn: false };
+    this.waiting.set(host, request);
     const boundMs = servedWithinMs(this.swarm, this.handOverMs);
     const within = `${boundMs.toFixed(0)} ms`;
     schedule.after(boundMs, () => {
-      if (this.waiting.get(host) === sinceMs)
+      if (request.isWithdrawn) return;
+      if (this.waiting.get(host) === request)
         this.swarm.fail('L1', `${host.name} asked, and was not admitted within ${within}`);
       // The robot's battery may have run empty, but some robot must have been admitted.
       else if (entries === this.entries)
@@ -122,13 +148,19 @@ const FROM_EMPTY = 2;
 const REPAIR_LEASES = 20;
 
 /**
- * The bound for serving all robots: recovery, then one visit per robot and per allowed overtake
+ * The bound for serving all robots: recovery, the work that a busy robot may do first, then one visit per robot and per allowed overtake
  * (L2). `handOverMs` is the extra time per visit without a leader.
  */
 export function servedWithinMs({ options }: Swarm, handOverMs = 0): number {
   const { speed, timing, robots, maxOvertakes, bodies } = options;
   const bodyMs = bodies ? FROM_EMPTY * (bodies.chargeMs + bodies.driveMs) : VISIT_MS;
-  const visitMs = bodyMs / (MIN_SPEED_FACTOR * speed) + timing.leaseMs + handOverMs;
+  const visitMs =
+    (bodyMs * longestChargeShare(options)) / (MIN_SPEED_FACTOR * speed) +
+    timing.leaseMs +
+    handOverMs;
   const visits = robots + maxOvertakes;
-  return (REPAIR_LEASES - 1) * timing.leaseMs + dockedLeaseOf(timing) + visits * visitMs;
+  const deferralMs = longestDeferralMs(options) / (MIN_SPEED_FACTOR * speed);
+  return (
+    (REPAIR_LEASES - 1) * timing.leaseMs + dockedLeaseOf(timing) + visits * visitMs + deferralMs
+  );
 }

@@ -54,7 +54,10 @@ export class PadUtilization implements Check {
       const forMs = nowMs - (this.sinceMs[pad] ?? nowMs);
       this.worstMs = Math.max(this.worstMs, forMs);
       if (forMs > boundMs)
-        swarm.fail('L3', `p${pad + 1} was wanted, and stood free for ${boundMs.toFixed(0)} ms`);
+        swarm.fail(
+          'L3',
+          `${swarm.roster.pads[pad]!.id} was wanted, and stood free for ${boundMs.toFixed(0)} ms`,
+        );
     }
     swarm.schedule.after(swarm.options.timing.beatMs, () => this.poll());
   }

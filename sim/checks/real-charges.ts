@@ -70,10 +70,9 @@ export class RealCharges implements Check {
   }
 
   onReport(host: Host): void {
-    const { schedule, options } = this.swarm;
+    const { schedule } = this.swarm;
     const { onPad, batteryPercent, defects } = robotBodyOf(host)!;
-    if (onPad !== null && batteryPercent! >= midpointOf(options.charging))
-      this.uncharged.delete(host);
+    if (onPad !== null && batteryPercent! >= midpointOf(host.charging)) this.uncharged.delete(host);
     if (defects.pause === null || defects.pause === 'silent') this.pausedAtMs.delete(host);
     else if (!this.pausedAtMs.has(host)) this.pausedAtMs.set(host, schedule.nowMs);
     if (this.misreads(host)) this.misled.add(host);
@@ -111,8 +110,8 @@ export class RealCharges implements Check {
 
   private noteDeparture(host: Host): void {
     const { batteryPercent } = robotBodyOf(host)!;
-    const { chargeTo, policy = 'level' } = this.swarm.options.charging;
-    const hasEnough = batteryPercent! > midpointOf(this.swarm.options.charging);
+    const { chargeTo, policy = 'level' } = host.charging;
+    const hasEnough = batteryPercent! > midpointOf(host.charging);
     const mayGiveWay = hasEnough && this.swarm.robots.some(isWaiting);
     const isComplete = batteryPercent! >= chargeTo - 1 || mayGiveWay || policy !== 'level';
     if (this.isPaused(host) && !isComplete && !this.misled.has(host)) this.leftPaused.add(host);
@@ -123,7 +122,7 @@ export class RealCharges implements Check {
     const percent = robotBodyOf(host)!.batteryPercent!;
     if (wasPaused)
       swarm.fail('L6', `${host.name} counts a paused charge as completed at ${percent} %`);
-    const count = percent <= swarm.options.charging.requestBelow ? (hops.get(host) ?? 0) + 1 : 0;
+    const count = percent <= host.charging.requestBelow ? (hops.get(host) ?? 0) + 1 : 0;
     hops.set(host, count);
     if (count >= MAX_HOPS)
       swarm.fail('L6', `${host.name} left the pad ${count} times in a row with a low battery`);

@@ -11,11 +11,13 @@ import {
   RECONNECT_BEATS,
   type Timing,
 } from '../../src/protocol/index.ts';
+import type { BodyReport } from '../../src/roles/body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
+import { isBusy } from './optional-charges.ts';
 import { repeatGapMs } from './role-pauses.ts';
 
 export class Resumption implements Check {
@@ -25,6 +27,9 @@ export class Resumption implements Check {
   private readonly swarm: Swarm;
   private sinceMs: number | null = null;
   private extraMs = 0;
+  private servable: readonly Host[] = [];
+  /** Robots that have been busy since the deadline began, and so need not have asked. */
+  private readonly deferring = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -32,7 +37,12 @@ export class Resumption implements Check {
 
   onHeal(servable: readonly Host[]): void {
     this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
+    this.servable = servable;
     if (servable.length > 0) this.await();
+  }
+
+  onReport(host: Host, { activity }: BodyReport): void {
+    if (activity === 'busy') this.deferring.add(host);
   }
 
   /** Lasting faults have a longer bound (sim/checks/pad-utilization.ts). */
@@ -54,9 +64,12 @@ export class Resumption implements Check {
     const sinceMs = schedule.nowMs;
     this.sinceMs = sinceMs;
     const boundMs = resumesWithinMs(options.timing, options.robots) + this.extraMs;
+    this.deferring.clear();
+    for (const host of this.servable) if (isBusy(host)) this.deferring.add(host);
     schedule.after(boundMs, () => {
-      if (this.sinceMs === sinceMs)
-        this.swarm.fail('L3', `nobody was admitted within ${boundMs.toFixed(0)} ms of the heal`);
+      if (this.sinceMs !== sinceMs) return;
+      if (this.servable.every((host) => this.deferring.has(host))) this.await();
+      else this.swarm.fail('L3', `nobody was admitted within ${boundMs.toFixed(0)} ms of the heal`);
     });
   }
 

@@ -49,12 +49,12 @@ export class StopHolds implements Check {
   onReport(host: Host, { fault, batteryPercent, alarm }: BodyReport): void {
     const known = this.known.get(host);
     if (!known) return;
-    const { schedule, options } = this.swarm;
+    const { schedule } = this.swarm;
     // A slow process reads the report that much later.
     const since = (isSo: boolean, sinceMs: number | null): number | null =>
       isSo ? (sinceMs ?? schedule.nowMs + host.slowMs) : null;
     const percent = robotBodyOf(host)!.batteryPercent!;
-    const isCritical = percent <= options.charging.criticalBelow && batteryPercent === percent;
+    const isCritical = percent <= host.charging.criticalBelow && batteryPercent === percent;
     const isUnknown = batteryPercent === null && (known.hasSeenLevel || alarm !== null);
     known.hasSeenLevel ||= batteryPercent !== null;
     known.faultSinceMs = since(fault !== null, known.faultSinceMs);

@@ -7,7 +7,13 @@
  */
 import type { Context } from './context.ts';
 import { type Fence, isSame } from './fence.ts';
-import { type Admit, DOCKED_ATTEMPTS, type Refuse } from './message.ts';
+import {
+  type Admit,
+  attemptWithUse,
+  DOCKED_ATTEMPTS,
+  type PadUse,
+  type Refuse,
+} from './message.ts';
 import { acceptorCount, admissionQuorum, type MemberIndex, type PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { timerKey } from './timers.ts';
@@ -50,6 +56,7 @@ export class Entry {
   private readonly released: Fence | null;
   private attempts: Attempt[] = [];
   private lastAttempt = 0;
+  private use: PadUse = 'charge';
   /** Attempts since the last one that a quorum admitted. */
   private unanswered = 0;
   /** The entry was revoked or the robot was removed from the roster, so renewals have stopped. */
@@ -98,15 +105,20 @@ export class Entry {
   }
 
   /**
-   * Switches to the docked lease. Asks immediately if that lease is longer or the token is void.
+   * Switches to the docked lease. Asks immediately if that lease is longer, the token is void, or
+   * the use of the pad has changed.
    */
-  dock(): void {
+  dock(use: PadUse = 'charge'): void {
     const { timing } = this.context;
-    if (this.docked || this.untilMs === null || timing.dockedLeaseMs === undefined) return;
-    this.docked = true;
-    this.lastAttempt += DOCKED_ATTEMPTS;
-    if (this.mayRenew && (this.orphaned || dockedLeaseOf(timing) > timing.leaseMs))
-      this.sendEnter();
+    if (this.untilMs === null) return;
+    let isNews = use !== this.use;
+    this.use = use;
+    if (!this.docked && timing.dockedLeaseMs !== undefined) {
+      this.docked = true;
+      this.lastAttempt += DOCKED_ATTEMPTS;
+      isNews ||= this.orphaned || dockedLeaseOf(timing) > timing.leaseMs;
+    }
+    if (this.mayRenew && isNews) this.sendEnter();
   }
 
   /** Brings a scheduled ENTER forward to `atMs`. */
@@ -122,8 +134,9 @@ export class Entry {
     const { timing, now } = context;
     this.lastAttempt += 1;
     this.unanswered += 1;
+    const attempt = attemptWithUse(this.lastAttempt, this.use);
     this.attempts.push({
-      number: this.lastAttempt,
+      number: attempt,
       sentAtMs: now,
       admittedBy: [],
       refusals: new Map(),
@@ -134,7 +147,7 @@ export class Entry {
       kind: 'enter',
       pad,
       fence: this.fence,
-      attempt: this.lastAttempt,
+      attempt,
       released: this.released,
       ...this.rosterField(),
     });

@@ -25,6 +25,7 @@ export { Member } from './member.ts';
 export {
   type Admit,
   type Change,
+  countOfAttempt,
   DOCKED_ATTEMPTS,
   type Enter,
   type Hello,
@@ -34,11 +35,13 @@ export {
   type Message,
   type MessageKind,
   type PadKnowledge,
+  type PadUse,
   type Refuse,
   type RefuseReason,
   type Request,
   type RosterState,
   type TokenPass,
+  useOfAttempt,
   type WelcomeAnswer,
 } from './message.ts';
 export type { PadFacts } from './pad.ts';

@@ -78,7 +78,9 @@ function renewRequests({ pads }: Layers): void {
 }
 
 /** A read-only view of the member's state. */
-type MemberFacts = Readonly<Pick<Context, 'self' | 'roster' | 'version' | 'votes' | 'durable'>>;
+type MemberFacts = Readonly<
+  Pick<Context, 'self' | 'roster' | 'version' | 'votes' | 'durable' | 'timing'>
+>;
 
 export class Member {
   /**
@@ -223,7 +225,7 @@ export class Member {
         pads[input.pad]?.turn.cancel();
         break;
       case 'docked':
-        pads[input.pad]?.turn.entry?.dock();
+        pads[input.pad]?.turn.entry?.dock(input.use);
         break;
       case 'leave':
         pads[input.pad]?.turn.leave(input.reason ?? 'done', input.resumes);

@@ -106,6 +106,28 @@ export interface Stuck {
  */
 export const DOCKED_ATTEMPTS = 2 ** 30;
 
+/**
+ * Why a docked robot is on the pad. One that tops up gives way to a waiting robot soon, and one
+ * that stands by, fully charged, gives way immediately.
+ */
+const PAD_USES = ['charge', 'top-up', 'standby'] as const;
+export type PadUse = (typeof PAD_USES)[number];
+/** The use is a hint in two bits of the attempt number, which older releases only repeat. */
+const USE_ATTEMPTS = 2 ** 28;
+
+export function attemptWithUse(attempt: number, use: PadUse): number {
+  return attempt + PAD_USES.indexOf(use) * USE_ATTEMPTS;
+}
+
+export function useOfAttempt(attempt: number): PadUse {
+  return PAD_USES[Math.floor((attempt % DOCKED_ATTEMPTS) / USE_ATTEMPTS)] ?? 'charge';
+}
+
+/** The position of an attempt within its entry, without the marks for docking and use. */
+export function countOfAttempt(attempt: number): number {
+  return attempt % USE_ATTEMPTS;
+}
+
 export interface Enter {
   readonly kind: 'enter';
   readonly pad: PadIndex;

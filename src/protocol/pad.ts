@@ -17,13 +17,16 @@ import type { PadTimer } from './timers.ts';
 import { Turn } from './turn.ts';
 import { View } from './view.ts';
 
+/** A holder that leaves this many REQUESTs of a robot unanswered may not hear that robot. */
+const UNHEARD_REQUESTS = 3;
+
 /** Why the pad needs a new token. */
 type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
 
 /** The read-only state of a pad that is visible outside the protocol. */
 export interface PadFacts {
   readonly index: PadIndex;
-  readonly view: Readonly<Pick<View, 'fence' | 'holder' | 'queue' | 'inside' | 'docked'>>;
+  readonly view: Readonly<Pick<View, 'fence' | 'holder' | 'queue' | 'inside' | 'docked' | 'use'>>;
   /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
   /** The current lease and occupant; null unless this member is one of the pad's acceptors. */
@@ -95,6 +98,7 @@ export class Pad implements PadFacts {
         turn.proceed();
         turn.handleRequest(from);
         if (acceptor) this.services.turnAway(this.index, from);
+        if (view.requestCountOf(from) >= UNHEARD_REQUESTS) this.endStandby(from);
         return null;
       case 'token':
         token.noteArrival(from, message.fence);
@@ -121,11 +125,13 @@ export class Pad implements PadFacts {
         return this.handleStuck(message);
       case 'enter':
         view.noteEnter(from, message.fence);
+        view.noteUse(message.fence, message.attempt);
         token.noteArrival(from, message.fence);
         // A controller with a new disk admits no token until it has an epoch of its own.
         if (acceptor?.mayAdmit && this.lastResort)
           this.noteIssued(this.lastResort.handleEnter(from, message.fence, acceptor));
         acceptor?.handleEnter(from, boot, message);
+        this.endStandby(from);
         return null;
       case 'admit':
         view.noteAdmit(message);
@@ -163,6 +169,17 @@ export class Pad implements PadFacts {
     if (message.kind !== 'refuse') return null;
     if (message.reason === 'released') this.noteEpoch(message.highest.epoch);
     return this.noteReleased(message);
+  }
+
+  /**
+   * A robot on standby leaves only when it knows that the pad is needed. It may not hear the robot
+   * that is `asking`, and it cannot know that a controller is draining, so the acceptor tells it.
+   */
+  private endStandby(asking: MemberIndex): void {
+    const { acceptor, view, services, index, service, context } = this;
+    const robot = acceptor?.lease?.robot;
+    if (robot === undefined || robot === context.self || view.use !== 'standby') return;
+    if (robot !== asking || service === 'draining') services.dismiss(index, robot);
   }
 
   /** Handles a revocation: the entry's request counts as served, and its token is void. */

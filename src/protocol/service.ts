@@ -14,7 +14,7 @@
 import type { Context } from './context.ts';
 import type { Closures, Durable, Guests } from './durable.ts';
 import { compareFences, NO_FENCE, next } from './fence.ts';
-import type { ClosedPads } from './message.ts';
+import type { ClosedPads, Refuse } from './message.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Service } from './step.ts';
 
@@ -116,8 +116,21 @@ export class Services {
    */
   turnAway(pad: PadIndex, robot: MemberIndex): void {
     const refusal = this.refusalOf(pad, robot);
-    if (!refusal || this.isShared) return;
-    // The robot has no entry yet, so the refusal names none.
+    if (refusal && !this.isShared) this.refuseUnasked(pad, robot, refusal);
+  }
+
+  /** Asks a robot on standby to leave. Its lease stays valid. */
+  dismiss(pad: PadIndex, robot: MemberIndex): void {
+    const waitMs = TURNED_AWAY_BEATS * this.context.timing.beatMs;
+    this.refuseUnasked(pad, robot, { reason: 'draining', waitMs });
+  }
+
+  private refuseUnasked(
+    pad: PadIndex,
+    robot: MemberIndex,
+    refusal: Pick<Refuse, 'reason' | 'waitMs'>,
+  ): void {
+    // The refusal answers no ENTER, so it names no entry.
     const entry = { fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
     this.context.sendDurable({ kind: 'refuse', pad, robot, ...entry, ...refusal });
   }

@@ -7,7 +7,7 @@
 import type { RosterChange } from './changes.ts';
 import type { Durable } from './durable.ts';
 import type { Fence } from './fence.ts';
-import type { Hello, Message, RefuseReason } from './message.ts';
+import type { Hello, Message, PadUse, RefuseReason } from './message.ts';
 import type { Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 
@@ -34,8 +34,8 @@ export type MemberInput =
   | { readonly type: 'want'; readonly pad: PadIndex; readonly urgency: Urgency }
   /** The pad is no longer wanted. Also ends an entry that has not been admitted yet. */
   | { readonly type: 'cancel'; readonly pad: PadIndex }
-  /** The body stands on the pad, so the robot needs the docked lease. */
-  | { readonly type: 'docked'; readonly pad: PadIndex }
+  /** The body stands on the pad, so the robot needs the docked lease. Repeated when `use` changes. */
+  | { readonly type: 'docked'; readonly pad: PadIndex; readonly use?: PadUse }
   /** The body is clear of the pad. `resumes`: it will return, and keeps its turn if possible. */
   | {
       readonly type: 'leave';

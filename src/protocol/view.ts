@@ -7,7 +7,15 @@
  */
 import type { Context } from './context.ts';
 import { compareFences, type Fence, isNewer, isSame, NO_FENCE } from './fence.ts';
-import type { Admit, PadKnowledge, Refuse, RefuseReason, TokenPass } from './message.ts';
+import {
+  type Admit,
+  type PadKnowledge,
+  type PadUse,
+  type Refuse,
+  type RefuseReason,
+  type TokenPass,
+  useOfAttempt,
+} from './message.ts';
 import {
   bootOf,
   incarnationOf,
@@ -82,6 +90,8 @@ export class View {
   silence = NO_SILENCE;
   /** The docked lease. Tracked separately from the token, because it survives a newer token. */
   private lease: Docked | null = null;
+  /** The use that an entry last announced. */
+  private announced: { readonly fence: Fence; readonly use: PadUse } | null = null;
   /** How many REQUESTs each robot has sent since a holder last named it. */
   private requestCounts: ReadonlyMap<MemberIndex, number> = NO_REQUEST_COUNTS;
   /**
@@ -128,6 +138,23 @@ export class View {
     return docked !== null && isSame(docked.fence, fence);
   }
 
+  /** Why the occupant is on the pad; null if the pad appears to be free. */
+  get use(): PadUse | null {
+    const fence = this.docked?.fence ?? this.inside;
+    if (fence === null) return null;
+    return this.announced && isSame(this.announced.fence, fence) ? this.announced.use : 'charge';
+  }
+
+  /** Records the use that an attempt of an ENTER or ADMIT announces. */
+  noteUse(fence: Fence, attempt: number): void {
+    const use = useOfAttempt(attempt);
+    const { announced } = this;
+    const before = announced && isSame(announced.fence, fence) ? announced.use : 'charge';
+    if (use === before) return;
+    this.announced = { fence, use };
+    this.noteChange();
+  }
+
   /** Records a lease that an acceptor has granted. */
   noteLease(robot: MemberIndex, fence: Fence, leaseMs: number): void {
     const { now, timing } = this.context;
@@ -166,6 +193,11 @@ export class View {
     const count = (this.requestCounts.get(robot) ?? 0) + 1;
     this.requestCounts = new Map(this.requestCounts).set(robot, count);
     return count;
+  }
+
+  /** How many REQUESTs the robot has sent since a holder last named it. */
+  requestCountOf(robot: MemberIndex): number {
+    return this.requestCounts.get(robot) ?? 0;
   }
 
   /** Resets the request counts of robots that a holder has named or that have entered. */
@@ -209,7 +241,8 @@ export class View {
     this.noteInside(fence);
   }
 
-  noteAdmit({ robot, fence, leaseMs }: Admit): void {
+  noteAdmit({ robot, fence, attempt, leaseMs }: Admit): void {
+    this.noteUse(fence, attempt);
     this.observe(fence, robot);
     this.noteLease(robot, fence, leaseMs);
     this.noteInside(fence);

@@ -113,7 +113,7 @@ export interface OrderedRobot extends OrderedPad {
     readonly isAtPad: boolean;
     acknowledgeFault(): void;
   };
-  readonly battery: { readonly whyNotCharge: string | null };
+  readonly battery: { readonly whyNotCharge: string | null; insist(): void };
   /** Leaves the pad, or aborts the approach. */
   readonly leave: () => void;
 }
@@ -142,8 +142,10 @@ function charge({ orders, motion, battery }: OrderedRobot): Answer {
   if (orders.stopping !== null) return 'the robot is stopping';
   if (motion.phase === 'fault') return `the robot has a fault: ${motion.report.fault}`;
   const reason = battery.whyNotCharge;
-  if (reason === null) orders.commanded = !motion.isAtPad;
-  return reason;
+  if (reason !== null) return reason;
+  orders.commanded = !motion.isAtPad;
+  if (motion.isAtPad) battery.insist();
+  return null;
 }
 
 function leavePad({ motion, leave }: OrderedRobot): Answer {

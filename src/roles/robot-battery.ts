@@ -2,15 +2,7 @@
  * The robot role's view of its battery. Combines the latest report, the planner's estimates and the
  * pads' queues into charging decisions and battery alarms.
  */
-import {
-  isCorridor,
-  type LeaveReason,
-  type Member,
-  memberId,
-  type PadFacts,
-  type PadIndex,
-  type Urgency,
-} from '../protocol/index.ts';
+import type { LeaveReason, Member, PadIndex, Urgency } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
 import type { QueueDemand } from './charging/charge-verdict.ts';
@@ -21,16 +13,20 @@ import {
   type ChargingSettings,
   isCritical,
   isGaugeLost,
+  type LevelOverrides,
   SETTLE_MS,
+  type Targets,
+  targetsOf,
   urgencyOf,
 } from './charging/levels.ts';
-import { choosePad, type PadOffer, weightOf } from './charging/pad-selection.ts';
 import { MAX_URGENCY, type Need, POLICIES, type Policy } from './charging/policy.ts';
+import { lacksCharge, type RequestReason, requestReason } from './charging/request-timing.ts';
+import { TurnRecord } from './charging/turn-record.ts';
 import type { RobotAlarms } from './robot-alarms.ts';
 import type { Phase } from './role.ts';
 
-/** A second request is worth its frames only if it gains this many queue positions. */
-const MIN_POSITIONS_GAINED = 2;
+/** The robot charges this far beyond a stated need, because undocking uses some. */
+const NEED_MARGIN = 2;
 /** A rise of this much without charging shows that the request was caused by a dip. */
 const RECOVERED_PERCENT = 5;
 /** A gauge that sags under every load would otherwise keep the robot from ever charging. */
@@ -41,7 +37,9 @@ const FROZEN_PERCENT = 30;
 const FROZEN_SETTLES = { min: 200, max: 4800 } as const;
 
 export class RobotBattery implements Need {
+  readonly levels: ChargingSettings;
   readonly planner: ChargePlanner;
+  readonly turn = new TurnRecord();
   /** The level is so low that the robot must park. */
   isCritical = false;
   /** When the gauge will count as frozen unless it moves; infinite for never. */
@@ -50,7 +48,7 @@ export class RobotBattery implements Need {
   private askedAtPercent = 0;
   private withdrawals = 0;
   private readonly gauge: Gauge;
-  private readonly levels: ChargingSettings;
+  private targets: Targets;
   private readonly alarms: RobotAlarms;
   private readonly policy: Policy;
   private report: BodyReport;
@@ -58,6 +56,7 @@ export class RobotBattery implements Need {
   constructor(levels: ChargingSettings, alarms: RobotAlarms, gauge: Gauge, report: BodyReport) {
     this.gauge = gauge;
     this.levels = levels;
+    this.targets = targetsOf(levels, null);
     this.policy = POLICIES[levels.policy ?? 'level'];
     this.alarms = alarms;
     this.planner = new ChargePlanner(levels);
@@ -80,7 +79,45 @@ export class RobotBattery implements Need {
   }
 
   get isFull(): boolean {
-    return (this.percent ?? 0) >= this.levels.chargeTo && !this.gauge.bias.isAboutToFall;
+    const goal = Math.max(this.targets.chargeTo, this.needGoal);
+    return (this.percent ?? 0) >= goal && !this.gauge.bias.isAboutToFall;
+  }
+
+  private get needGoal(): number {
+    const { needPercent } = this.report;
+    return needPercent === undefined ? 0 : Math.min(needPercent + NEED_MARGIN, 100);
+  }
+
+  get isBusy(): boolean {
+    return this.report.activity === 'busy';
+  }
+
+  /** The program needs the robot, which is only on its way to a top-up. */
+  get isCalledOff(): boolean {
+    const { turn, percent, needGoal } = this;
+    return turn.isTopUp && turn.isCalled && this.isAboveRequestLevel && percent! >= needGoal;
+  }
+
+  /** The stated need once it is met; otherwise undefined. */
+  get ready(): number | undefined {
+    const { percent, report, turn } = this;
+    const isMet = percent !== null && !lacksCharge(percent, report.needPercent, turn.lastVisit);
+    return isMet ? report.needPercent : undefined;
+  }
+
+  /** Applies the schedule's current overrides. */
+  override(overrides: LevelOverrides | null): void {
+    const { targets: before, turn } = this;
+    this.targets = targetsOf(this.levels, overrides);
+    const { topUpBelow, chargeTo } = this.targets;
+    if (turn.lastVisit && (topUpBelow > before.topUpBelow || chargeTo > before.chargeTo))
+      turn.lastVisit = { ...turn.lastVisit, isOutdated: true };
+  }
+
+  /** An operator wants a full charge from the visit in progress. */
+  insist(): void {
+    this.turn.purpose = 'ordered';
+    this.turn.observe(this.report);
   }
 
   /** The level is above `requestBelow`, so the robot need not save energy. */
@@ -123,7 +160,9 @@ export class RobotBattery implements Need {
   observe(report: BodyReport, activity: Activity, pad: PadIndex | null, nowMs: number): void {
     this.report = report;
     const isLifted = activity !== 'resting' && this.gauge.bias.isMoving(nowMs);
-    this.planner.observe(report, isLifted ? null : activity, nowMs);
+    // The trickle on standby says nothing about the charge rate.
+    this.planner.observe(report, isLifted || this.turn.isOnStandby ? null : activity, nowMs);
+    this.turn.observe(report);
     this.isCritical = isCritical(report.batteryPercent, this.levels, this.isCritical);
     if (!this.isCritical) this.alarms.recovered();
     this.alarms.noteBody(report);
@@ -136,7 +175,8 @@ export class RobotBattery implements Need {
   watchGauge(isWorking: boolean, nowMs: number): void {
     const { gauge, planner, percent } = this;
     const { settleMs = SETTLE_MS } = this.levels;
-    const isWatched = isWorking && percent !== null && settleMs > 0;
+    const isWatched =
+      isWorking && this.report.activity !== 'idle' && percent !== null && settleMs > 0;
     this.workingSinceMs = isWatched ? (this.workingSinceMs ?? nowMs) : null;
     const usualMs = Math.max(
       FROZEN_PERCENT / (planner.drawPerMs ?? 0),
@@ -155,52 +195,32 @@ export class RobotBattery implements Need {
 
   /** Whether to withdraw the request because the level has recovered without charging. */
   shouldWithdraw({ lines }: Member): boolean {
-    const { percent, askedAtPercent, withdrawals, planner } = this;
+    const { percent, askedAtPercent, withdrawals } = this;
     if ((percent ?? 0) < askedAtPercent + RECOVERED_PERCENT || withdrawals >= MAX_WITHDRAWALS)
       return false;
-    if (planner.shouldRequest(percent, lines.maxAhead)) return false;
+    const reason = this.reasonToRequest(lines.maxAhead, true);
+    if (reason !== null && reason !== 'top-up') return false;
     this.withdrawals += 1;
     return true;
   }
 
-  /**
-   * The pad to request; null if none is needed or all are in backoff. With `resumes`, a pad is
-   * needed at any level.
-   */
-  padToRequest(member: Member, nowMs: number, resumes: boolean): PadIndex | null {
-    const { planner, percent } = this;
-    if (resumes) return this.bestPad(member, (each) => planner.isBackingOff(each, nowMs));
-    // If there is time even for the longest queue, skip the search for the shortest.
-    if (!planner.mayRequest(percent) || !planner.shouldRequest(percent, member.lines.maxAhead))
-      return null;
-    const pad = this.bestPad(member, (each) => planner.isBackingOff(each, nowMs));
-    if (pad === null) return null;
-    return planner.shouldRequest(percent, member.lines.ahead(pad)) ? pad : null;
-  }
-
-  /**
-   * The best pad to wait for, a faulty one only as a last resort. Null if all pads are excluded.
-   */
-  bestPad(member: Member, avoids: (pad: PadIndex) => boolean): PadIndex | null {
-    const { roster } = member.facts;
-    const pads = member.pads
-      .map(({ index }) => index)
-      .filter((pad) => !isCorridor(roster, pad) && !avoids(pad) && !member.isTurnedAway(pad));
-    if (pads.length <= 1) return pads[0] ?? null;
-    const working = pads.filter((pad) => !member.isOutOfOrder(pad));
-    const offers = (working.length > 0 ? working : pads).map((pad) => this.offer(member, pad));
-    return choosePad(offers, this.planner.visitMs);
-  }
-
-  private offer({ facts, lines }: Member, pad: PadIndex): PadOffer {
-    const { roster, self } = facts;
-    const ahead = lines.ahead(pad);
-    return {
-      pad,
-      ahead,
-      wayMs: this.planner.wayMs(pad, ahead, this.report.reachMs?.[pad]),
-      weight: weightOf(memberId(roster, self), roster.pads[pad]!.id),
-    };
+  /** Why to request a pad at which `ahead` robots come first; null for no reason. */
+  reasonToRequest(ahead: number, isQueued = false): RequestReason | null {
+    const { percent, levels, targets, planner, turn } = this;
+    if (percent === null) return null;
+    const { activity, needPercent } = this.report;
+    const forecast = planner.forecast(percent, ahead);
+    const { lastVisit } = turn;
+    return requestReason({
+      percent,
+      levels,
+      targets,
+      activity,
+      needPercent,
+      forecast,
+      lastVisit,
+      isQueued,
+    });
   }
 
   /** Whether the robot is next at `pad` and must move closer now to arrive in time. */
@@ -221,40 +241,18 @@ export class RobotBattery implements Need {
     );
   }
 
-  /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
-  betterPad(member: Member, pad: PadIndex, nowMs: number): PadIndex | null {
-    const ahead = member.lines.before(pad) - MIN_POSITIONS_GAINED;
-    // Only the first robot that gains switches. Those behind it re-evaluate after its request.
-    const gains = ({ index }: PadFacts) => index !== pad && member.lines.ahead(index) === ahead;
-    if (ahead < 0 || !member.pads.some(gains)) return null;
-    const other = this.bestPad(
-      member,
-      (each) => each === pad || this.planner.isBackingOff(each, nowMs),
-    );
-    if (other === null || member.isOutOfOrder(other)) return null;
-    return member.lines.ahead(other) === ahead ? other : null;
-  }
-
-  /** Whether to give up on `pad`: it refuses this robot, or it is faulty and another pad works. */
-  shouldMove(member: Member, pad: PadIndex, nowMs: number): boolean {
-    if (member.isTurnedAway(pad)) return true;
-    if (!member.isOutOfOrder(pad)) return false;
-    const other = this.bestPad(member, (each) => this.planner.isBackingOff(each, nowMs));
-    return other !== null && !member.isOutOfOrder(other);
-  }
-
   /** Why the docked robot should leave; null while it should stay. */
-  reasonToLeave(member: Member, pad: PadIndex, nowMs: number): LeaveReason | null {
-    const { planner, percent, gauge } = this;
+  reasonToLeave(member: Member, pad: PadIndex, isHeld: boolean, nowMs: number): LeaveReason | null {
+    const { planner, percent, gauge, turn, needGoal: needPercent } = this;
+    const { isTopUp, isCalled } = turn;
     planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
-    const verdict = planner.verdict(
-      percent,
-      this.queueDemand(member, pad),
-      nowMs,
-      gauge.isSaturated,
-    );
-    if (verdict === 'stay') return null;
-    if (verdict === 'full' || verdict === 'flat' || verdict === 'give-way') return 'done';
+    const own = { percent, isSaturated: gauge.isSaturated, isTopUp, isCalled, needPercent };
+    const verdict = planner.verdict({ ...own, ...this.queueDemand(member, pad) }, nowMs);
+    const isIdle = this.report.activity === 'idle';
+    turn.noteVerdict(verdict, isIdle && !isHeld && !isPadNeeded(member, pad));
+    if (turn.isOnStandby) planner.chargeEnds(nowMs);
+    if (verdict === 'stay' || turn.isOnStandby) return null;
+    if (verdict !== 'paused' && verdict !== 'no-charge' && verdict !== 'no-gain') return 'done';
     planner.noteStall(pad, verdict, nowMs);
     if (verdict === 'paused') return 'paused';
     this.alarms.chargeStalled(member.padId(pad), verdict);
@@ -262,11 +260,14 @@ export class RobotBattery implements Need {
   }
 
   private queueDemand(member: Member, pad: PadIndex): QueueDemand {
+    const { levels, targets, policy, needGoal } = this;
     const waiting = member.lines.waitingAt(pad);
     const urgentWaits = waiting.some(({ urgency }) => urgency === MAX_URGENCY);
-    const queueDemand = { urgentWaits, isWanted: waiting.length > 0 };
-    if (!this.policy.looksAhead) return queueDemand;
-    return { ...queueDemand, goal: targetPercent(this.levels, waiting.length) };
+    const isWanted = waiting.length > 0;
+    // A schedule cannot extend a charge while another robot waits.
+    const limit = policy.looksAhead ? targetPercent(levels, waiting.length) : levels.chargeTo;
+    const goal = isWanted ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
+    return { urgentWaits, isWanted, goal: Math.max(goal, needGoal) };
   }
 
   /** Raises the parked alarm if the battery is critical. `what` says what the robot does next. */
@@ -275,14 +276,23 @@ export class RobotBattery implements Need {
   }
 }
 
+/** Whether another robot or an operator needs the pad that this robot is docked at. */
+function isPadNeeded(member: Member, pad: PadIndex): boolean {
+  const { view, service } = member.pads[pad]!;
+  // The holder of a newer token sends no REQUEST.
+  const isEntering = view.inside !== null && view.holder !== member.facts.self;
+  const isClosing = service !== 'open' || member.isTurnedAway(pad);
+  return isEntering || isClosing || member.lines.waitingAt(pad).length > 0;
+}
+
 /** Classifies the battery's load. `driven` is the last command sent to the body. */
 export function activityOf(
-  { place, charging }: BodyReport,
+  { place, charging, activity }: BodyReport,
   phase: Phase,
   driven: BodyCommand['do'],
 ): Activity {
   if (place === 'docked') return phase === 'charging' && charging !== false ? 'charging' : null;
   if (place !== 'away') return null;
-  if (driven === 'work') return 'working';
+  if (driven === 'work') return activity === 'idle' ? null : 'working';
   return driven === 'wait' || phase === 'parked' ? 'resting' : null;
 }

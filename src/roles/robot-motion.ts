@@ -124,9 +124,11 @@ export class RobotMotion {
   }
 
   /** A working body moves away from the pads without a separate `leave`. */
-  work(): void {
+  work(ready?: number): void {
+    const { driven } = this;
     this.isNew = false;
-    if (this.driven.do !== 'work') this.drive({ do: 'work' });
+    if (driven.do !== 'work' || driven.ready !== ready)
+      this.drive(ready === undefined ? { do: 'work' } : { do: 'work', ready });
   }
 
   /** Tells the body that its turn at `pad` comes after `ahead` other robots. */

@@ -3,7 +3,7 @@
  * pad without a lease, and announces its departure only once it is clear. It does not assume that
  * the body obeys its commands.
  */
-import type { LeaveReason, PadIndex } from '../protocol/index.ts';
+import type { LeaveReason, PadIndex, PadUse } from '../protocol/index.ts';
 import { PadRequest, type RequestParts } from './pad-request.ts';
 import type { RobotAlarms } from './robot-alarms.ts';
 import type { RoleOutput } from './role.ts';
@@ -41,6 +41,7 @@ export class RobotStateMachine {
   private mustLeave = false;
   /** The reason for the departure in progress. */
   private reason: LeaveReason = 'done';
+  private announcedUse: PadUse = 'charge';
   /** The body is moving or docked without a command, and will be told to leave at `untilMs`. */
   private stray: { readonly isDocked: boolean; readonly untilMs: number } | null = null;
 
@@ -83,6 +84,7 @@ export class RobotStateMachine {
     this.mustLeave = false;
     this.reason = 'done';
     motion.turnBegins();
+    battery.turn.begin(this.request.purpose, motion.report);
     battery.planner.turnBegins(this.nowMs, motion.driven.do === 'work', isDocked);
     if (!this.isWaiting) return;
     if (!isDocked) motion.approach(this.pad!);
@@ -100,7 +102,8 @@ export class RobotStateMachine {
   exited(): void {
     const { motion, battery } = this.parts;
     this.inside = false;
-    battery.planner.turnEnds(motion.report.batteryPercent, this.nowMs);
+    battery.planner.turnEnds(this.nowMs);
+    battery.turn.end(motion.report);
     this.leave('not-renewed');
   }
 
@@ -109,7 +112,7 @@ export class RobotStateMachine {
     const { motion, battery } = this.parts;
     if (this.stray) return this.stray.untilMs;
     if (motion.phase === 'charging') return battery.planner.verdictDueMs;
-    if (motion.isFree) return battery.planner.nextTryMs(this.nowMs);
+    if (motion.isFree) return this.request.dueMs(this.nowMs);
     const moveMs = this.isWaiting ? null : motion.deadline.dueMs;
     return motion.clearAtMs(this.nowMs) ?? moveMs;
   }
@@ -118,7 +121,8 @@ export class RobotStateMachine {
   get dependsOnTime(): boolean {
     const { motion, orders, battery, member } = this.parts;
     const isIdle = (motion.isFree || this.isWaiting) && orders.stopping === null;
-    return !isIdle || this.dueMs !== null || battery.dependsOnTime(member, this.pad, this.nowMs);
+    if (!isIdle || this.dueMs !== null || this.request.watchesPads) return true;
+    return battery.dependsOnTime(member, this.pad, this.nowMs);
   }
 
   /** Runs the current phase, and any that follow from it, until the phase is stable. */
@@ -188,8 +192,9 @@ export class RobotStateMachine {
     else if (occupancy.pad !== pad) this.giveUpDocking(true);
     else if (motion.phase === 'approaching') this.arrive();
     else {
-      const reason = battery.reasonToLeave(member, pad, this.nowMs);
+      const reason = battery.reasonToLeave(member, pad, orders.held, this.nowMs);
       if (reason !== null) this.leave(reason);
+      else if (battery.turn.use !== this.announcedUse) this.announceUse();
     }
   }
 
@@ -198,6 +203,7 @@ export class RobotStateMachine {
     const { motion, member, alarms, battery } = this.parts;
     const pad = this.pad!;
     if (member.isOccupied(pad)) this.leave('pad-occupied');
+    else if (battery.isCalledOff) this.leave('done');
     else if (motion.phase === 'charging') this.slip();
     else if (motion.hasMissed) this.missed();
     else if (motion.deadline.isOver(this.nowMs)) {
@@ -314,13 +320,19 @@ export class RobotStateMachine {
   }
 
   private arrive(): void {
-    const { motion, battery, alarms, orders, submit } = this.parts;
+    const { motion, battery, alarms, orders } = this.parts;
     alarms.docked();
     alarms.blocksNothing();
     battery.planner.docked(motion.report, this.pad!, this.nowMs);
     motion.docked(this.nowMs);
     orders.resumes = false;
-    submit({ type: 'docked', pad: this.pad! });
+    this.announceUse();
+  }
+
+  private announceUse(): void {
+    const { use } = this.parts.battery.turn;
+    this.announcedUse = use;
+    this.parts.submit({ type: 'docked', pad: this.pad!, use });
   }
 
   /** Leaves the pad, or aborts the approach. */
@@ -332,16 +344,19 @@ export class RobotStateMachine {
     motion.leave(this.nowMs);
   }
 
-  /** A visit resumes if an external or transient cause ended it, or if charging had begun. */
+  /** A needed visit resumes if an external or transient cause ended it, or if it had begun. */
   private endVisit(reason: LeaveReason): void {
     const { orders, battery } = this.parts;
     const hadBegun = orders.resumes || battery.planner.hasGained;
     this.reason = reason;
-    orders.resumes = RESUMED.has(reason) || (!PLANNED.has(reason) && hadBegun);
+    const isCutShort = RESUMED.has(reason) || (!PLANNED.has(reason) && hadBegun);
+    orders.resumes = isCutShort && !battery.turn.isTopUp;
     battery.planner.undocked();
   }
 
   private left(): void {
+    // The command to work says whether this visit has met the program's need.
+    this.parts.battery.turn.end(this.parts.motion.report);
     this.workOrPark();
     this.release();
   }
@@ -354,7 +369,8 @@ export class RobotStateMachine {
     this.reason = 'done';
     motion.cleared();
     const mayAsk = motion.isFree && !orders.keepOff && !battery.isUnknown && !battery.isFull;
-    const resumes = inside && mayAsk && (reason === 'not-renewed' || reason === 'pad-occupied');
+    const isInterrupted = reason === 'not-renewed' || reason === 'pad-occupied';
+    const resumes = inside && mayAsk && isInterrupted && !battery.turn.isTopUp && !battery.isBusy;
     if (inside && pad !== null) submit({ type: 'leave', pad, reason, resumes });
     if (motion.isFree) request.begin(this.nowMs, resumes ? pad : null);
   }
@@ -365,7 +381,7 @@ export class RobotStateMachine {
     const phase = battery.isCritical || battery.isUnknown ? 'parked' : 'working';
     if (motion.phase !== phase) motion.enterPhase(phase);
     if (phase === 'parked') motion.park();
-    else motion.work();
+    else motion.work(battery.ready);
   }
 
   /** Continues without a request for a pad. */

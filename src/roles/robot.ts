@@ -143,6 +143,9 @@ export class Robot implements Role {
         if (input.now) this.machine.finish();
         break;
       case 'levels':
+        this.submit({ type: 'tick' });
+        this.battery.override(input.levels);
+        break;
       case 'pad-body':
         break;
       default:

@@ -17,10 +17,10 @@ import {
   recordPadSuccess,
 } from './back-off.ts';
 import {
+  type ChargeState,
   type ChargeVerdict,
   chargeVerdict,
   givesUpAtMs,
-  type QueueDemand,
   stallTimeoutsMs,
 } from './charge-verdict.ts';
 import {
@@ -41,9 +41,9 @@ import {
   typicalMs,
   UNKNOWN_DURATION,
 } from './duration-estimate.ts';
-import { type ChargingSettings, midpointOf } from './levels.ts';
+import type { ChargingSettings } from './levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
-import { expectedWaitMs, shouldRequestPad, visitMs } from './request-timing.ts';
+import { expectedWaitMs, type Forecast, visitMs } from './request-timing.ts';
 import {
   beginVisit,
   excludeInterval,
@@ -88,7 +88,6 @@ export class ChargePlanner {
   private tripStartMs: number | null = null;
   private cameFromWork = false;
   private turnSinceMs: number | null = null;
-  private percentAtDeparture: number | null = null;
   private idleness = NEVER_IDLE;
   /** When the pad's controller was last found unreachable; null while it responds. */
   private unreachableAtMs: number | null = null;
@@ -133,13 +132,17 @@ export class ChargePlanner {
     this.unreachableAtMs = null;
   }
 
-  /** The turn is over, and the pad is free for other robots. */
-  turnEnds(percent: number | null, nowMs: number): void {
+  /** The robot no longer needs the pad. Time on standby does not count as part of the visit. */
+  chargeEnds(nowMs: number): void {
     if (this.turnSinceMs !== null && this.tripStartMs === null)
       this.turns = addDuration(this.turns, nowMs - this.turnSinceMs);
     this.turnSinceMs = null;
+  }
+
+  /** The turn is over, and the pad is free for other robots. */
+  turnEnds(nowMs: number): void {
+    this.chargeEnds(nowMs);
     this.tripStartMs = null;
-    this.percentAtDeparture = percent;
     this.idleness = decayIdleness(this.idleness);
   }
 
@@ -159,21 +162,15 @@ export class ChargePlanner {
     return visitMs(learnedMs, gainPerMs(consumption), longestMs(this.travel), levels);
   }
 
-  /** Above the midpoint the robot never requests a pad, however long the queues are. */
-  mayRequest(percent: number | null): boolean {
-    return percent !== null && percent <= midpointOf(this.levels);
-  }
-
-  /** Whether to request a pad now, with `ahead` robots before this one. */
-  shouldRequest(percent: number | null, ahead: number): boolean {
-    if (percent === null) return false;
-    const travelMs = longestMs(this.travel);
-    const forecast = {
+  /** What to expect if the robot requests a pad now, with `ahead` robots before it. */
+  forecast(percent: number, ahead: number): Forecast {
+    const draw = this.drawPerMs;
+    return {
       criticalMs: untilCriticalMs(this.consumption, percent, this.levels),
       waitMs: expectedWaitMs(ahead, this.visitMs),
-      travelMs,
+      travelMs: longestMs(this.travel),
+      percentMs: draw === null || draw <= 0 ? null : 1 / draw,
     };
-    return shouldRequestPad(percent, this.levels, forecast, this.percentAtDeparture);
   }
 
   /**
@@ -236,17 +233,15 @@ export class ChargePlanner {
 
   /** Decides whether to stay on the pad, and updates `verdictDueMs`. */
   verdict(
-    percent: number | null,
-    others: QueueDemand,
+    state: Omit<ChargeState, 'visit' | 'levels' | 'gainPerMs'>,
     nowMs: number,
-    isSaturated = false,
   ): ChargeVerdict {
     const { visit, levels } = this;
     if (!visit) return 'stay';
     const gain = gainPerMs(this.consumption);
-    const onPad = { percent, visit, levels, gainPerMs: gain, isSaturated, ...others };
+    const onPad = { ...state, visit, levels, gainPerMs: gain };
     const dueMs = givesUpAtMs(onPad);
-    this.verdictDueMs = Number.isFinite(dueMs) ? dueMs : null;
+    this.verdictDueMs = Number.isFinite(dueMs) && dueMs > nowMs ? dueMs : null;
     return chargeVerdict(onPad, nowMs);
   }
 

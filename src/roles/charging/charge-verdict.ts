@@ -12,8 +12,12 @@ export type ChargeVerdict =
   | 'full'
   /** The level is sufficient and has stopped rising. */
   | 'flat'
-  /** The level is sufficient, and another robot is about to run empty. */
+  /** The level is sufficient, and another robot needs the pad more. */
   | 'give-way'
+  /** The level is sufficient, and the robot's program has a job for it. */
+  | 'called'
+  /** A top-up has not started, which is normal for a battery that is almost full. */
+  | 'refused'
   /** Charging stopped early, through no fault of the pad. */
   | 'paused'
   /** The pad delivers no charge. */
@@ -29,6 +33,12 @@ export interface ChargeState extends QueueDemand {
   readonly gainPerMs: number | null;
   /** The gauge is at its maximum and shows no further charge. */
   readonly isSaturated?: boolean;
+  /** The robot did not need this visit. */
+  readonly isTopUp?: boolean;
+  /** The program has stopped being idle, or has become busy, during this turn. */
+  readonly isCalled?: boolean;
+  /** The robot leaves below this level only for a robot that is about to run empty. */
+  readonly needPercent?: number;
 }
 
 /** Demand from the robots that are waiting for this pad. */
@@ -41,18 +51,42 @@ export interface QueueDemand {
   readonly goal?: number;
 }
 
+/** A docking is worth its wear once it has gained this many percent. */
+const WORTHWHILE_PERCENT = 5;
+
 export function chargeVerdict(state: ChargeState, nowMs: number): ChargeVerdict {
-  const { percent, visit, levels, urgentWaits, goal = levels.chargeTo } = state;
+  const { percent, visit, levels, isTopUp, goal = levels.chargeTo } = state;
   if (percent !== null && percent >= goal) return 'full';
   const hasEnough = percent !== null && percent > midpointOf(levels);
-  if (hasEnough && urgentWaits) return visit.isPaused ? 'paused' : 'give-way';
+  const early = percent === null ? null : earlyVerdict(state, percent, hasEnough);
+  if (early !== null) return early;
   if (nowMs < givesUpAtMs(state)) return 'stay';
+  // Beyond `chargeTo`, a battery that stops charging is full.
+  if (hasEnough && (visit.maxPercent ?? 0) >= levels.chargeTo) return 'flat';
   if (visit.isPaused) return 'paused';
   if (state.isSaturated) return 'full';
   const hasGained = gainOf(visit) >= PROOF_PERCENT;
   if (hasEnough && (hasGained || visit.flowed)) return 'flat';
+  if (hasEnough && isTopUp) return 'refused';
   if (visit.flowed && visit.dryAtMs === null) return 'no-gain';
   return hasGained ? 'paused' : 'no-charge';
+}
+
+/** Why the robot leaves before its goal although charging makes progress; null if it stays. */
+function earlyVerdict(
+  state: ChargeState,
+  percent: number,
+  hasEnough: boolean,
+): ChargeVerdict | null {
+  const { visit, levels, urgentWaits, isWanted, isTopUp, isCalled, needPercent = 0 } = state;
+  const isWorthwhile = gainOf(visit) >= WORTHWHILE_PERCENT;
+  const lacksCharge = percent < needPercent;
+  const isOptional = isTopUp === true && percent > levels.requestBelow && !lacksCharge;
+  // A robot that lacks charge for its job asks again at once, so each of its visits must gain some.
+  if (hasEnough && urgentWaits && (isWorthwhile || !lacksCharge))
+    return visit.isPaused ? 'paused' : 'give-way';
+  if (isOptional && isWanted && (isWorthwhile || urgentWaits)) return 'give-way';
+  return isCalled && (isOptional || (hasEnough && !lacksCharge)) ? 'called' : null;
 }
 
 /**

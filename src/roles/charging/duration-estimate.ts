@@ -61,7 +61,8 @@ export class OverheardTurns {
   observe(pads: readonly PadFacts[], nowMs: number): void {
     for (const { index: pad, view } of pads) {
       const turn = this.turns[pad];
-      const { inside } = view;
+      // A robot on standby leaves as soon as another one asks, so its turn counts as over.
+      const inside = view.use === 'standby' ? null : view.inside;
       if (turn === undefined) this.turns[pad] = null;
       else if (turn && !(inside && isSame(inside, turn.fence))) {
         this.estimate = addDuration(this.estimate, nowMs - turn.sinceMs);

@@ -46,6 +46,27 @@ export function midpointOf({ requestBelow, chargeTo }: ChargingSettings): number
   return (requestBelow + chargeTo) / 2;
 }
 
+/** The levels that a schedule can change. Whether a robot needs a pad never depends on them. */
+export interface Targets {
+  /** At or below this level the robot tops up; 0 for never. */
+  readonly topUpBelow: number;
+  readonly chargeTo: number;
+}
+
+/** A top-up that starts closer than this to `chargeTo` would end as soon as it has begun. */
+const MIN_TOP_UP_PERCENT = 5;
+
+/**
+ * Applies a schedule's overrides so that a wrong clock costs only efficiency: a window's
+ * `requestBelow` only adds top-ups, and its `chargeTo` still allows half a normal charge.
+ */
+export function targetsOf(levels: ChargingSettings, overrides: LevelOverrides | null): Targets {
+  const { requestBelow = 0, topUpBelow = levels.topUpBelow ?? 0 } = overrides ?? {};
+  const chargeTo = Math.max(overrides?.chargeTo ?? levels.chargeTo, midpointOf(levels));
+  const level = Math.max(topUpBelow, requestBelow);
+  return { topUpBelow: Math.max(0, Math.min(level, chargeTo - MIN_TOP_UP_PERCENT)), chargeTo };
+}
+
 /**
  * Maps the range from `requestBelow` down to `criticalBelow` to four urgency classes. A robot with
  * an unknown level is not urgent: it requests a pad only on an operator's command.

@@ -1,6 +1,8 @@
 /** What a robot has learned of one visit counts in the next: how long turns take, which pads are dead, where it left. */
 import { describe, expect, it } from 'vitest';
 import { ChargePlanner } from '../../../../src/roles/charging/charge-planner.ts';
+import { targetsOf } from '../../../../src/roles/charging/levels.ts';
+import { type LastVisit, requestReason } from '../../../../src/roles/charging/request-timing.ts';
 import { activityOf } from '../../../../src/roles/robot-battery.ts';
 import { AWAY } from '../stage.ts';
 
@@ -11,6 +13,7 @@ const MINUTE_MS = 60_000;
 class Days {
   readonly planner = new ChargePlanner(LEVELS);
   nowMs = 0;
+  private lastVisit: LastVisit | null = null;
 
   work(from: number, to: number): this {
     for (let percent = from; percent >= to; percent -= 1)
@@ -28,8 +31,16 @@ class Days {
         this.look(percent, 'charging', chargeMinutes * MINUTE_MS, true);
     }
     this.planner.undocked();
-    this.planner.turnEnds(to, this.nowMs);
+    this.planner.turnEnds(this.nowMs);
+    this.lastVisit = { percent: to, isComplete: docks, metPercent: 0 };
     return this;
+  }
+
+  asks(percent: number, ahead: number): boolean {
+    const { planner, lastVisit } = this;
+    const forecast = planner.forecast(percent, ahead);
+    const settings = { levels: LEVELS, targets: targetsOf(LEVELS, null) };
+    return requestReason({ ...settings, percent, forecast, lastVisit, isQueued: false }) !== null;
   }
 
   look(
@@ -47,25 +58,24 @@ describe('asking early', () => {
   it('rests on the turns that it had', () => {
     // Half an hour each: with two ahead, some 40 minutes at one percent each are not enough.
     const days = new Days().work(90, 35).turn(35, 90, 0.5);
-    expect(days.planner.shouldRequest(50, 2)).toBe(true);
-    expect(days.planner.shouldRequest(50, 0)).toBe(false);
-    expect(days.planner.shouldRequest(null, 2)).toBe(false);
+    expect(days.asks(50, 2)).toBe(true);
+    expect(days.asks(50, 0)).toBe(false);
     // And short turns on short ones.
     const short = new Days().work(90, 35).turn(35, 90, 0.05);
-    expect(short.planner.shouldRequest(50, 2)).toBe(false);
+    expect(short.asks(50, 2)).toBe(false);
   });
 
   it('does not take a turn without docking for a short visit', () => {
     const days = new Days().work(90, 35).turn(35, 90, 0.5);
     for (let turn = 0; turn < 20; turn += 1) days.turn(50, 50, 0, false);
     days.turn(35, 90, 0.5);
-    expect(days.planner.shouldRequest(50, 2)).toBe(true);
+    expect(days.asks(50, 2)).toBe(true);
   });
 
   it('waits until some of what it got is used up', () => {
     const days = new Days().work(90, 35).turn(35, 90, 0.5).turn(35, 60, 0.5);
-    expect(days.planner.shouldRequest(58, 4)).toBe(false);
-    expect(days.planner.shouldRequest(55, 4)).toBe(true);
+    expect(days.asks(58, 4)).toBe(false);
+    expect(days.asks(55, 4)).toBe(true);
   });
 });
 

@@ -1,50 +1,68 @@
 /** When a robot asks: at its level always, and earlier only where it would otherwise come too late. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { targetsOf } from '../../../../src/roles/charging/levels.ts';
 import {
   expectedWaitMs,
   type Forecast,
-  shouldRequestPad,
+  requestReason,
+  type Situation,
   visitMs,
 } from '../../../../src/roles/charging/request-timing.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 const MINUTE_MS = 60_000;
-const UNKNOWN: Forecast = { criticalMs: null, waitMs: null, travelMs: null };
+const UNKNOWN: Forecast = { criticalMs: null, waitMs: null, travelMs: null, percentMs: null };
 
 /** In minutes. */
 const forecast = (critical: number, wait: number, travel: number): Forecast => ({
   criticalMs: critical * MINUTE_MS,
   waitMs: wait * MINUTE_MS,
   travelMs: travel * MINUTE_MS,
+  percentMs: MINUTE_MS,
 });
 const LATE = forecast(50, 40, 1);
 const IN_TIME = forecast(60, 40, 1);
+
+function reasonAt(percent: number, parts: Partial<Situation> = {}) {
+  const usual = { levels: LEVELS, targets: targetsOf(LEVELS, null), forecast: UNKNOWN };
+  return requestReason({ ...usual, percent, lastVisit: null, isQueued: false, ...parts });
+}
+
+const leftAt = (percent: number, isComplete = true, metPercent = 0) => ({
+  percent,
+  isComplete,
+  metPercent,
+});
+
+function asks(percent: number, forecast: Forecast, left: number | null): boolean {
+  return reasonAt(percent, { forecast, lastVisit: left === null ? null : leftAt(left) }) !== null;
+}
 
 describe('a robot asks', () => {
   it.each([35, 34.9, 10, 0])(
     'at %d %%, whatever it foresees, and on leaving a pad too',
     (percent) => {
-      expect(shouldRequestPad(percent, LEVELS, UNKNOWN, null)).toBe(true);
-      expect(shouldRequestPad(percent, LEVELS, forecast(1e6, 0, 0), percent)).toBe(true);
+      expect(asks(percent, UNKNOWN, null)).toBe(true);
+      expect(asks(percent, forecast(1e6, 0, 0), percent)).toBe(true);
     },
   );
 
   it('before that, when it would be critical before its turn comes', () => {
-    expect(shouldRequestPad(36, LEVELS, LATE, null)).toBe(true);
-    expect(shouldRequestPad(62.5, LEVELS, LATE, null)).toBe(true);
-    expect(shouldRequestPad(50, LEVELS, IN_TIME, null)).toBe(false);
+    expect(asks(36, LATE, null)).toBe(true);
+    expect(asks(62.5, LATE, null)).toBe(true);
+    expect(asks(50, IN_TIME, null)).toBe(false);
   });
 
   it('with a quarter of the time to spare, the way included', () => {
-    expect(shouldRequestPad(50, LEVELS, forecast(51.24, 40, 1), null)).toBe(true);
-    expect(shouldRequestPad(50, LEVELS, forecast(51.26, 40, 1), null)).toBe(false);
+    expect(asks(50, forecast(51.24, 40, 1), null)).toBe(true);
+    expect(asks(50, forecast(51.26, 40, 1), null)).toBe(false);
     // Nobody waits, but it is far.
-    expect(shouldRequestPad(50, LEVELS, forecast(12, 0, 10), null)).toBe(true);
+    expect(asks(50, forecast(12, 0, 10), null)).toBe(true);
   });
 
   it('never above the middle between asking and leaving', () => {
-    expect(shouldRequestPad(62.6, LEVELS, forecast(0, 1e6, 1e6), null)).toBe(false);
+    expect(asks(62.6, forecast(0, 1e6, 1e6), null)).toBe(false);
   });
 
   it.each([
@@ -52,13 +70,13 @@ describe('a robot asks', () => {
     ['how long others take', { ...LATE, waitMs: null }],
     ['how far it is', { ...LATE, travelMs: null }],
   ])('not early while it does not know %s', (_, unknown) => {
-    expect(shouldRequestPad(50, LEVELS, unknown, null)).toBe(false);
+    expect(asks(50, unknown, null)).toBe(false);
   });
 
   it('not early again before it has used some of what it has got', () => {
-    expect(shouldRequestPad(62, LEVELS, LATE, 63)).toBe(false);
-    expect(shouldRequestPad(58, LEVELS, LATE, 63)).toBe(true);
-    expect(shouldRequestPad(58.1, LEVELS, LATE, 63)).toBe(false);
+    expect(asks(62, LATE, 63)).toBe(false);
+    expect(asks(58, LATE, 63)).toBe(true);
+    expect(asks(58.1, LATE, 63)).toBe(false);
   });
 
   it('the sooner, the longer the queue: more robots before it never make it wait', () => {
@@ -71,9 +89,9 @@ describe('a robot asks', () => {
         amount,
         amount,
         (percent, criticalMs, waitMs, travelMs, more) => {
-          const now = shouldRequestPad(percent, LEVELS, { criticalMs, waitMs, travelMs }, null);
-          const longer = { criticalMs, waitMs: waitMs + more, travelMs };
-          expect(now && !shouldRequestPad(percent, LEVELS, longer, null)).toBe(false);
+          const now = asks(percent, { ...LATE, criticalMs, waitMs, travelMs }, null);
+          const longer = { ...LATE, criticalMs, waitMs: waitMs + more, travelMs };
+          expect(now && !asks(percent, longer, null)).toBe(false);
         },
       ),
     );

@@ -1,0 +1,92 @@
+/**
+ * What a robot remembers of its current turn and of the last one: why it came, whether its program
+ * has called it back, and how the visit ended.
+ */
+import type { PadUse } from '../../protocol/index.ts';
+import type { BodyReport } from '../body.ts';
+import type { ChargeVerdict } from './charge-verdict.ts';
+import { type LastVisit, TOP_UP_PERCENT } from './request-timing.ts';
+
+/** `ordered`: an operator has sent the robot, so its program cannot call it back. */
+export type Purpose = 'needed' | 'top-up' | 'ordered';
+
+/** Limits the delay of the next top-up to about 50 minutes by default (top-up-timer.ts). */
+const MAX_SHORT_TOP_UPS = 5;
+
+export class TurnRecord {
+  purpose: Purpose = 'needed';
+  /** The robot is charged, and stays on the pad only because it is idle. */
+  isOnStandby = false;
+  /** The program has stopped being idle, or has become busy, during this turn. */
+  isCalled = false;
+  lastVisit: LastVisit | null = null;
+  /** Recent top-ups that gained too little to be worth a docking, less the visits that were. */
+  shortTopUps = 0;
+  private verdict: ChargeVerdict = 'stay';
+  private wasIdle = false;
+  private wasAvailable = false;
+  private firstPercent = 0;
+  private metPercent = 0;
+  private isOpen = false;
+
+  get isTopUp(): boolean {
+    return this.purpose === 'top-up';
+  }
+
+  /** What the robot announces to the others while it is docked. */
+  get use(): PadUse {
+    if (this.isOnStandby) return 'standby';
+    return this.isTopUp ? 'top-up' : 'charge';
+  }
+
+  /** The visit has reached its target, or the battery takes no more. */
+  private get isComplete(): boolean {
+    return this.verdict === 'full' || this.verdict === 'flat' || this.verdict === 'refused';
+  }
+
+  begin(purpose: Purpose, report: BodyReport): void {
+    this.purpose = purpose;
+    this.isOnStandby = false;
+    this.verdict = 'stay';
+    this.wasIdle = false;
+    this.wasAvailable = purpose === 'top-up';
+    this.firstPercent = report.batteryPercent ?? 0;
+    this.metPercent = 0;
+    this.isOpen = true;
+    this.observe(report);
+  }
+
+  observe({ activity, batteryPercent, needPercent = 0 }: BodyReport): void {
+    this.wasIdle ||= activity === 'idle';
+    this.wasAvailable ||= activity !== 'busy';
+    const hasJob = activity === 'busy' ? this.wasAvailable : activity !== 'idle' && this.wasIdle;
+    this.isCalled = hasJob && this.purpose !== 'ordered';
+    if ((batteryPercent ?? 0) >= needPercent)
+      this.metPercent = Math.max(this.metPercent, needPercent);
+  }
+
+  /** `mayStandBy`: neither the robot nor the pad is needed. */
+  noteVerdict(verdict: ChargeVerdict, mayStandBy: boolean): void {
+    this.verdict = verdict;
+    this.isOnStandby = mayStandBy && this.isComplete;
+    if (this.isOnStandby) this.purpose = 'top-up';
+  }
+
+  /** The robot has left the pad, or has lost its turn. */
+  end({ batteryPercent: percent, needPercent = 0 }: BodyReport): void {
+    if (!this.isOpen) return;
+    const { verdict, isComplete } = this;
+    const met = Math.max(this.metPercent, verdict === 'full' ? needPercent : 0);
+    const metPercent = verdict === 'flat' ? 100 : met;
+    this.lastVisit = percent === null ? null : { percent, isComplete, metPercent };
+    this.isOpen = false;
+    this.isOnStandby = false;
+    if (isComplete || (percent ?? 0) - this.firstPercent >= TOP_UP_PERCENT)
+      this.shortTopUps = Math.max(0, this.shortTopUps - 1);
+    else if (this.isTopUp) this.noteShortTopUp();
+  }
+
+  noteShortTopUp(): void {
+    this.shortTopUps = Math.min(this.shortTopUps + 1, MAX_SHORT_TOP_UPS);
+  }
+}

@@ -1,0 +1,120 @@
+/** Chooses among the pads that a robot fits, from what it has overheard of their queues. */
+import {
+  isCorridor,
+  type Member,
+  memberId,
+  type PadIndex,
+  type PadUse,
+} from '../protocol/index.ts';
+import type { BodyReport } from './body.ts';
+import type { ChargePlanner } from './charging/charge-planner.ts';
+import type { ChargingSettings } from './charging/levels.ts';
+import { choosePad, type PadOffer, weightOf } from './charging/pad-selection.ts';
+
+/** A second request is worth its frames only if it gains this many queue positions. */
+const MIN_POSITIONS_GAINED = 2;
+/** The wait for an occupant that gives way, in visits. A free pad is still the better choice. */
+const GIVING_WAY: Readonly<Record<PadUse, number>> = { charge: 0, 'top-up': 0.4, standby: 0.2 };
+
+export class PadChoice {
+  private readonly member: Member;
+  private readonly planner: ChargePlanner;
+  private readonly levels: ChargingSettings;
+  private readonly report: () => BodyReport;
+
+  constructor(
+    member: Member,
+    planner: ChargePlanner,
+    levels: ChargingSettings,
+    report: () => BodyReport,
+  ) {
+    this.member = member;
+    this.planner = planner;
+    this.levels = levels;
+    this.report = report;
+  }
+
+  fits(pad: PadIndex): boolean {
+    return !isCorridor(this.member.facts.roster, pad) && (this.levels.pads?.includes(pad) ?? true);
+  }
+
+  /** How many robots would charge before this one. An occupant that gives way does not count. */
+  ahead(pad: PadIndex): number {
+    return Math.max(0, this.member.lines.ahead(pad) - (this.givesWay(pad) ? 1 : 0));
+  }
+
+  private givesWay(pad: PadIndex): boolean {
+    return (this.member.pads[pad]!.view.use ?? 'charge') !== 'charge';
+  }
+
+  /** Whether the robot could use the pad now, and no robot is charging there. */
+  isSpare(pad: PadIndex, nowMs: number): boolean {
+    const { member, planner } = this;
+    if (!this.fits(pad) || member.isOutOfOrder(pad) || member.isTurnedAway(pad)) return false;
+    const { use } = member.pads[pad]!.view;
+    return (use === null || use === 'standby') && !planner.isBackingOff(pad, nowMs);
+  }
+
+  /** The best pad that the robot is not avoiding after a failed turn. */
+  bestNow(nowMs: number): PadIndex | null {
+    return this.best((pad) => this.planner.isBackingOff(pad, nowMs));
+  }
+
+  /**
+   * The best pad to wait for, a faulty one only as a last resort. Null if all pads are excluded.
+   */
+  best(avoids: (pad: PadIndex) => boolean): PadIndex | null {
+    const { member } = this;
+    const pads = member.pads
+      .map(({ index }) => index)
+      .filter((pad) => this.fits(pad) && !avoids(pad) && !member.isTurnedAway(pad));
+    if (pads.length <= 1) return pads[0] ?? null;
+    const working = pads.filter((pad) => !member.isOutOfOrder(pad));
+    const offers = (working.length > 0 ? working : pads).map((pad) => this.offer(pad));
+    return choosePad(offers, this.planner.visitMs);
+  }
+
+  private offer(pad: PadIndex): PadOffer {
+    const { roster, self } = this.member.facts;
+    const ahead = this.ahead(pad);
+    return {
+      pad,
+      ahead: ahead + GIVING_WAY[this.member.pads[pad]!.view.use ?? 'charge'],
+      wayMs: this.planner.wayMs(pad, ahead, this.report().reachMs?.[pad]),
+      weight: weightOf(memberId(roster, self), roster.pads[pad]!.id),
+    };
+  }
+
+  /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
+  better(pad: PadIndex, nowMs: number): PadIndex | null {
+    const { member, planner } = this;
+    const before = member.lines.before(pad) - (this.givesWay(pad) ? 1 : 0);
+    // Only the first robot that gains switches. Those behind it re-evaluate after its request.
+    const gains = (other: PadIndex): boolean =>
+      other !== pad &&
+      (this.ahead(other) === before - MIN_POSITIONS_GAINED ||
+        // A robot that needs a pad must not wait while another pad is used for a top-up.
+        (before === 1 && this.ahead(other) === 0 && this.givesWay(other)));
+    if (!member.pads.some(({ index }) => gains(index))) return null;
+    const other = this.best((each) => each === pad || planner.isBackingOff(each, nowMs));
+    return other !== null && !member.isOutOfOrder(other) && gains(other) ? other : null;
+  }
+
+  /** Whether to give up on `pad`: it refuses this robot, or it is faulty and another pad works. */
+  shouldMove(pad: PadIndex, nowMs: number): boolean {
+    const { member } = this;
+    if (member.isTurnedAway(pad)) return true;
+    if (!member.isOutOfOrder(pad)) return false;
+    const other = this.bestNow(nowMs);
+    return other !== null && !member.isOutOfOrder(other);
+  }
+
+  /** Whether a top-up that is queued at `pad` would delay a robot that has asked later. */
+  holdsUpOthers(pad: PadIndex): boolean {
+    const { member } = this;
+    const { lines } = member;
+    const others = lines.waitingAt(pad).length;
+    const isTaken = this.ahead(pad) > others || member.isOutOfOrder(pad);
+    return isTaken && lines.position(pad) <= others;
+  }
+}
