@@ -72,8 +72,8 @@ function missingBrokers(swarm: unknown): Finding[] {
   return membersAt(swarm, 'pads').flatMap(({ member, path }) => {
     const board = valueAt(member, ['board']);
     if (!isMapping(board) || !('plug' in board) || 'broker' in board) return [];
-    const what = 'the radio of this swarm has no broker, over which the plug could be switched';
-    const hint = 'add the one of the plug, for instance broker: mqtt://localhost:1883';
+    const what = 'a smart plug needs an MQTT broker, and radio has no MQTT link';
+    const hint = "add the plug's broker to its board, for instance broker: mqtt://localhost:1883";
     return [
       { path: [...path, 'board', 'plug'], also: links.map((link) => link.path), what, mend: hint },
     ];

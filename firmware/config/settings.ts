@@ -32,7 +32,11 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       );
       continue;
     }
-    const yaml = readYaml(split[2]!, { allowsUnknownTags: true });
+    // YAML reserves a leading %, but values such as %id.local:7440 are common.
+    const typed = split[2]!.trim();
+    const yaml = readYaml(typed.startsWith('%') ? JSON.stringify(typed) : split[2]!, {
+      allowsUnknownTags: true,
+    });
     if (Array.isArray(yaml)) {
       const [{ what, mend: hint }] = yaml as [Cause];
       refuse(what.replace(/^this is not/, 'the value is not'), hint);
@@ -47,8 +51,7 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       what: yaml.suspect.what,
       mend: yaml.suspect.mend,
     };
-    if (path !== null)
-      settings.push({ path, option, typed: split[2]!.trim(), ...(suspect && { suspect }) });
+    if (path !== null) settings.push({ path, option, typed, ...(suspect && { suspect }) });
   }
   if (problems.length > 0) throw new ConfigError('the command line', problems);
   return settings;

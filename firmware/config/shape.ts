@@ -164,6 +164,12 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
     return { path, what: `${is}, without a unit`, mend: exampleOf(path, context) };
   }
   const what = `${is}, not ${TYPE_LABELS[expected] ?? expected}`;
+  if (Array.isArray(value) && path[0] === 'radio' && path.at(-1) === 'mqtt')
+    return {
+      path,
+      what,
+      mend: 'list one link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
+    };
   const meant = meantBy(value, expected);
   if (meant !== null) return { path, what, mend: `write ${path.at(-1)}: ${meant}` };
   const isWord = typeof value === 'number' || typeof value === 'boolean';

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { RELEASES } from '../../released/releases.ts';
+import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import type { TraceLine } from './judge.ts';
@@ -58,6 +59,25 @@ async function freezeDocked(swarm: Swarm, robot: string): Promise<void> {
     swarm.thaw(robot);
   }
 }
+
+test.concurrent.each(RELEASES)(
+  'a member of $name that knows only the second of two brokers shares the swarm',
+  async (release) => {
+    const former = programOf(release);
+    await withSwarm({ name: `links-${release.name}`, robots: 3, launch }, async (swarm) => {
+      const first = await startMosquitto();
+      swarm.defer(() => first.dispose());
+      const radio = `radio=[{ mqtt: "${first.url}" }, { mqtt: "${swarm.broker.url}" }]`;
+      for (const id of swarm.members) swarm.start(id, { set: id === 'r3' ? [] : [radio] });
+      await swarm.entries(2, swarm.busy, 0);
+      expect(swarm.judge()).toEqual([]);
+    });
+
+    function launch(id: string, args: readonly string[]) {
+      return (id === 'r3' ? former : roost)(id, args);
+    }
+  },
+);
 
 const CASES = RELEASES.flatMap((release) =>
   (['controller', 'robots'] as const).map((guard) => ({ name: release.name, release, guard })),

@@ -15,6 +15,7 @@ export interface ScriptedRobot<Line> {
   send(command: string): Promise<Answer & Line>;
   /** Everything that it told so far. */
   lines(): readonly Line[];
+  readonly process: RunningProcess;
   dispose(): Promise<void>;
 }
 
@@ -51,5 +52,5 @@ export async function startScripted<Line>(
     await dispose();
     throw error;
   });
-  return { send, lines, dispose };
+  return { send, lines, process: child, dispose };
 }

@@ -174,7 +174,7 @@ test('a plug needs a broker, and a radio without one is none', () => {
   });
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
-    swarm.yaml:8:33: the radio of this swarm has no broker, over which the plug could be switched; add the one of the plug, for instance broker: mqtt://localhost:1883
+    swarm.yaml:8:33: a smart plug needs an MQTT broker, and radio has no MQTT link; add the plug's broker to its board, for instance broker: mqtt://localhost:1883
     "
   `);
 });

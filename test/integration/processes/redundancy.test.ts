@@ -1,0 +1,136 @@
+/** Real processes with two links, of which one is killed, frozen or misconfigured. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { ROOST } from '../../bin/run-roost.ts';
+import { freePort } from '../../support/free-port.ts';
+import { startMosquitto } from '../../support/mosquitto.ts';
+import { ALARM } from './alarm-patterns.ts';
+import { brokerLink, SERIAL_LINK, serialLink, udpLink } from './breakable-links.ts';
+import type { TraceLine } from './judge.ts';
+import { killAll, run } from './run.ts';
+import { monoMs, roost, type Swarm, withSwarm } from './swarm.ts';
+
+const LEASE_MS = 8000;
+const LEASES = `leaseMs: ${LEASE_MS}, dockedLeaseMs: ${LEASE_MS}`;
+/** A charge takes longer than the lease, and another robot is always waiting. */
+const CHARGING = { robots: 3, speed: 180, battery: () => 34, traceFrames: true };
+
+const SETUPS = {
+  'two brokers': brokerLink,
+  'a broker and UDP': udpLink,
+  'a broker and a serial radio': serialLink,
+};
+
+const CASES = Object.entries(SETUPS).flatMap(([setup, open]) =>
+  [0, 1].map((index) => ({ setup, open, index, which: ['first', 'second'][index] })),
+);
+
+/** Starts an outage during a charge, and returns once it has outlasted the lease and a hand-over. */
+async function chargesThrough(swarm: Swarm, fail: () => unknown): Promise<void> {
+  const isCharging = ({ event, phase }: TraceLine) => event === 'body' && phase === 'charging';
+  await swarm.line('a robot charges', isCharging);
+  const since = swarm.mark();
+  await fail();
+  const failedMs = monoMs();
+  const isLater = ({ event, mono }: TraceLine) => event === 'enter' && mono > failedMs;
+  await swarm.line('the next robot enters', isLater, since);
+  const isRenewal = ({ event, mono }: TraceLine) => event === 'renew' && mono > failedMs + LEASE_MS;
+  await swarm.line('a lease is renewed after the outage has outlasted it', isRenewal, since);
+}
+
+test.concurrent.each(CASES)(
+  'with $setup, no charge is interrupted when the $which link is frozen or killed',
+  async ({ open, index }) => {
+    const isSerial = open === serialLink;
+    const profile = isSerial ? 'hc12' : 'lan, slotMs: 150, retryMs: 400, beatMs: 800';
+    const options = {
+      ...CHARGING,
+      name: `redundancy-${open.name}-${index}`,
+      timing: `{ profile: ${profile}, ${LEASES} }`,
+      // Each member gets its links from --set. Only `roost ether` uses this entry.
+      radio: `[{ mqtt: "mqtt://127.0.0.1:${await freePort()}" }${isSerial ? `, ${SERIAL_LINK}` : ''}]`,
+    };
+    await withSwarm(options, async (swarm) => {
+      const links = [await brokerLink(swarm), await open(swarm)];
+      const link = links[index]!;
+      for (const id of swarm.members)
+        swarm.start(id, { set: [`radio=[${links.map((one) => one.entry(id)).join(', ')}]`] });
+      const allConnected = (id: string) =>
+        links.every(({ name }) => swarm.process(id).log().includes(`${name} is connected`));
+      await swarm.until('all links connect', () => swarm.members.every(allConnected));
+
+      await chargesThrough(swarm, () => link.freeze());
+      const thawed = swarm.mark();
+      link.thaw();
+      await chargesThrough(swarm, () => link.kill());
+      const warning = `redundancy lost: ${link.name} is down`;
+      await swarm.until('the pad warns', () => swarm.process('p1').log().includes(warning));
+
+      const lines = swarm.lines();
+      expect(lines.filter(({ event, reason }) => event === 'exit' && reason !== 'done')).toEqual(
+        [],
+      );
+      expect(lines.slice(thawed).filter(({ reason }) => reason === 'replayed')).toEqual([]);
+      expect(swarm.members.filter((id) => !swarm.process(id).isAlive())).toEqual([]);
+      expect(swarm.judge({ robots: [], expectedAlarms: [ALARM.runsLow] })).toEqual([]);
+    });
+  },
+);
+
+test.concurrent('a refused password, a missing device and a frozen broker stop no charge, key rotation or shutdown', async () => {
+  const options = { name: 'redundancy-broken', robots: 2, key: './%id.key' };
+  const timing = '{ profile: hc12, leaseMs: 6000 }';
+  await withSwarm({ ...options, timing }, async (swarm) => {
+    const secured = await startMosquitto({ users: { roost: 'right' } });
+    swarm.defer(() => secured.dispose());
+    const frozen = await brokerLink(swarm);
+    frozen.freeze();
+    const refused = `{ mqtt: "${secured.url.replace('//', '//roost:mistyped@')}" }`;
+    const working = `{ mqtt: "${swarm.broker.url}" }`;
+    const radio = `radio: [${frozen.entry('')}, ${refused}, ${SERIAL_LINK}, ${working}]`;
+    writeFileSync(swarm.file, readFileSync(swarm.file, 'utf8').replace(/^radio: .*$/m, radio));
+    const administrator = async (...args: string[]) => {
+      const command = run('administrator', ['env', '-C', swarm.folder, ROOST, ...args]);
+      expect((await command.ended).code, command.log()).toBe(0);
+    };
+    await administrator('keygen', '--master');
+    for (const id of swarm.members) await administrator('join', id, '--out', `${id}.key`);
+
+    swarm.startAll();
+    await swarm.entries(1, swarm.busy, 0);
+    await administrator('rotate');
+    await swarm.entries(1);
+    const pad = swarm.process('p1');
+    await swarm.until('the pad warns', () =>
+      /redundancy lost: .* and serial are down/.test(pad.log()),
+    );
+    expect(pad.log()).not.toContain('mistyped');
+    expect(swarm.judge()).toEqual([]);
+
+    for (const id of swarm.members) swarm.process(id).signal('SIGTERM');
+    for (const id of swarm.members) expect((await swarm.process(id).ended).code).toBe(0);
+  });
+});
+
+test.concurrent('identical robots claim their slots while the first broker is dead', async () => {
+  await withSwarm({ name: 'redundancy-slots', robots: 2 }, async (swarm) => {
+    const dead = `{ mqtt: "mqtt://127.0.0.1:${await freePort()}" }`;
+    const set = [
+      `radio=[${dead}, { mqtt: "${swarm.broker.url}" }]`,
+      'robots={ count: 2, board: { virtual: { speed: 6000 } } }',
+    ];
+    swarm.start('p1', { set });
+    for (const board of ['a', 'b']) {
+      const options = [...set, `state=./${board}`].flatMap((one) => ['--set', one]);
+      const robot = roost(board, ['robot', '-c', swarm.file, ...options]);
+      swarm.defer(() => killAll([robot]));
+    }
+    for (const id of ['robot-1', 'robot-2'])
+      await swarm.line(
+        `${id} is admitted`,
+        (line) => line.event === 'admit' && line.robot === id,
+        0,
+      );
+  });
+});
