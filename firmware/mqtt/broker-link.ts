@@ -82,6 +82,8 @@ export const MAX_RETRY_MS = 5000;
 export const SETTLED_MS = 5000;
 const LEAVE_MS = 500;
 const MANY_CUT_SHORT = 3;
+/** Other links and timers get a turn after this many messages, so that a flood cannot delay them. */
+const MESSAGES_PER_TURN = 128;
 
 interface Connection extends ClientConnection {
   upSinceMs: number | null;
@@ -168,6 +170,12 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
     client.on('message', (topic, payload, packet) => {
       if (!mine.over) options.onMessage(topic, plain(payload), packet.retain);
     });
+    let handled = 0;
+    client.handleMessage = (_packet, next) => {
+      handled += 1;
+      if (handled % MESSAGES_PER_TURN === 0) setImmediate(next);
+      else next();
+    };
     client.on('connect', () => {
       if (topics.length === 0) up();
       else {
