@@ -69,6 +69,11 @@ export function describeBrokerError(
   return `the connection to ${at.shown} failed: ${message}`;
 }
 
+/** Whether the message from `describeBrokerError` is about a broker that runs, but is not ready. */
+export function isBrokerBusy(message: string): boolean {
+  return /(closed|cut) the connection$/.test(message) || message.endsWith(REFUSALS[3]!);
+}
+
 function notTrusted({ shown }: BrokerAddress, caFile: string | null): string {
   return caFile === null
     ? `this machine does not trust the certificate of ${shown}; name its authority as broker: { caFile: ./ca.crt }`

@@ -7,6 +7,7 @@
  */
 
 import { systemTimers, type Timers } from '../platform/timer.ts';
+import { isBrokerBusy } from './broker-errors.ts';
 import {
   type BrokerLink,
   type BrokerLinkOptions,
@@ -29,7 +30,10 @@ export interface ClusterLinkOptions extends Omit<BrokerLinkOptions, 'url' | 'onU
 }
 
 export interface ClusterLink extends BrokerLink {
-  /** Resolves unless the link is looking for a node and has yet to try some. Never rejects. */
+  /**
+   * Resolves when a node has accepted the connection, or when a command should give up: all nodes
+   * have failed, and any election has had time to end. Resolves immediately for a single broker.
+   */
   triedAllNodes(): Promise<void>;
 }
 
@@ -47,18 +51,11 @@ interface Attempt {
 const KEEPALIVE_SECONDS = 5;
 /** A node that takes longer is skipped. It gets the full timeout if no other node accepts. */
 const QUICK_TIMEOUT_MS = 2000;
+/** The surviving nodes may turn clients away while they elect a leader. NATS takes 4 to 9 s. */
+const ELECTION_MS = 15_000;
 
 export function isCluster(url: BrokerUrls): boolean {
   return typeof url !== 'string' && url.length > 1;
-}
-
-/** The error for a cluster in which every node has failed. `reasons` has one for each URL. */
-export function describeClusterError(urls: readonly string[], reasons: readonly string[]): string {
-  const listed = urls.map(shownUrl).map((shown, node) => {
-    const reason = reasons[node]!;
-    return `(${node + 1}) ${reason.includes(shown) ? reason : `${shown}: ${reason}`}`;
-  });
-  return `none of the ${urls.length} broker nodes can be used: ${listed.join(' ')}`;
 }
 
 /** Never throws. With one URL, this is a plain broker link. */
@@ -96,6 +93,7 @@ class MovingLink implements ClusterLink {
   private readonly reasons: string[] = [];
   private lastReason: string | null = null;
   private search = Promise.withResolvers<void>();
+  private searchStartMs = performance.now();
 
   constructor(
     urls: readonly string[],
@@ -174,14 +172,17 @@ class MovingLink implements ClusterLink {
       this.connect(next);
       return;
     }
-    this.search.resolve();
-    this.retry(describeClusterError(this.urls, this.reasons));
+    const isElecting =
+      this.reasons.some(isBrokerBusy) && performance.now() - this.searchStartMs < ELECTION_MS;
+    if (!isElecting) this.search.resolve();
+    this.retry(describeFailures(this.urls, this.reasons));
   }
 
   private onLost(node: number, reason: string): void {
     void this.disconnect();
     this.firstNode = (node + 1) % this.urls.length;
     this.search = Promise.withResolvers();
+    this.searchStartMs = performance.now();
     this.retry(`${reason}; trying the other nodes`);
   }
 
@@ -209,4 +210,14 @@ class MovingLink implements ClusterLink {
     if (timer !== null) this.timers.clearTimeout(timer);
     await link?.close();
   }
+}
+
+/** `reasons` has one entry for each URL. */
+function describeFailures(urls: readonly string[], reasons: readonly string[]): string {
+  const listed = urls.map(shownUrl).map((shown, node) => {
+    const reason = reasons[node]!;
+    return `(${node + 1}) ${reason.includes(shown) ? reason : `${shown}: ${reason}`}`;
+  });
+  const sentences = listed.join('. ').replaceAll('?. ', '? ');
+  return `none of the ${urls.length} broker nodes can be used: ${sentences}`;
 }

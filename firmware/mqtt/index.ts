@@ -15,7 +15,6 @@ export { type BrokerAddress, isSecure, shownUrl } from './broker-url.ts';
 export {
   type BrokerUrls,
   type ClusterLink,
-  describeClusterError,
   openClusterLink,
 } from './cluster-link.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';

@@ -90,7 +90,7 @@ function lostRedundancy({ id: zone, members }: ZoneFacts): Condition[] {
     const isCutOff = alarm.endsWith('all links are down');
     const effect = isCutOff
       ? 'A member without a link takes no part in charging.'
-      : 'Charging continues over the other links.';
+      : 'Charging continues while another link works.';
     return {
       ...NO_SUBJECT,
       zone,

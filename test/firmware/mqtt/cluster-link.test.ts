@@ -50,7 +50,7 @@ test('names every node without secrets, once, and keeps trying with a bounded ba
   vi.advanceTimersByTime(3_600_000);
   expect(reports).toMatchInlineSnapshot(`
     [
-      "none of the 3 broker nodes can be used: (1) no broker listens at mqtt://a:1883 (2) mqtt://b:1883 does not answer; is it an MQTT broker, and is the network up? (3) no broker listens at mqtt://c:1883",
+      "none of the 3 broker nodes can be used: (1) no broker listens at mqtt://a:1883; start it, or mend the address. (2) mqtt://b:1883 does not answer; is it an MQTT broker, and is the network up? (3) no broker listens at mqtt://c:1883; start it, or mend the address",
     ]
   `);
   // A round has four attempts and takes 7 s, and the pause is 2.5 to 5 s.
@@ -59,6 +59,14 @@ test('names every node without secrets, once, and keeps trying with a bounded ba
   behaviour.c = 1;
   vi.advanceTimersByTime(12_100);
   expect(reports.at(-1)).toBe('up mqtt://c:1883');
+});
+
+test('commands wait for an election while nodes turn clients away, but not forever', async () => {
+  const { hasTriedAll } = cluster({ a: 'refuses', b: 'busy', c: 'busy' });
+  vi.advanceTimersByTime(14_900);
+  expect(await hasTriedAll()).toBe(false);
+  vi.advanceTimersByTime(5200);
+  expect(await hasTriedAll()).toBe(true);
 });
 
 test('moves on after a lost connection, stays there, and resends nothing', async () => {
@@ -107,5 +115,5 @@ test('one URL is a plain broker link with its own timing and messages', async ()
   vi.advanceTimersByTime(60_000);
   expect(connections).toMatchObject([{ isOpen: true }]);
   expect(connections[0]!.options.timing).toBeUndefined();
-  expect(reports).toEqual(['no broker listens at mqtt://a:1883']);
+  expect(reports).toEqual([expect.stringMatching(/^no broker listens at mqtt:..a:1883/)]);
 });

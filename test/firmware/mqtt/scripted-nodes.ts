@@ -1,13 +1,16 @@
 /** Broker nodes whose behaviour a test sets, behind the `openLink` port, with vitest's fake timers. */
 
 import { onTestFinished, vi } from 'vitest';
+import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import type { BrokerLinkOptions, OpenLink } from '../../../firmware/mqtt/broker-link.ts';
-import { shownUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 
 export const URLS = ['a', 'b', 'c'].map((node) => `mqtt://user:secret@${node}`);
 
+const REFUSED = { code: 'ECONNREFUSED' };
+
 /** A number is the time after which the node accepts. */
-export type Behaviour = number | 'refuses' | 'frozen';
+export type Behaviour = number | 'refuses' | 'busy' | 'frozen';
 
 interface Connection {
   readonly node: string;
@@ -19,7 +22,7 @@ interface Connection {
 }
 
 export function scriptedNodes(behaviour: Record<string, Behaviour>) {
-  vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date'] });
+  vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const connections: Connection[] = [];
   const text = (bytes: Uint8Array) => Buffer.from(bytes).toString();
@@ -29,13 +32,15 @@ export function scriptedNodes(behaviour: Record<string, Behaviour>) {
     const connection: Connection = { node, atMs: Date.now(), options, published: [], isOpen: true };
     connections.push(connection);
     const how = behaviour[node] ?? 1;
+    const address = parseBrokerUrl(options.url) as BrokerAddress;
     let isUp = false;
     const answer = () => {
-      isUp = how !== 'refuses';
+      isUp = typeof how === 'number';
       if (isUp) options.onUp();
-      else options.onDown(`no broker listens at ${shownUrl(options.url)}`);
+      else options.onDown(describeBrokerError(address, how === 'busy' ? undefined : REFUSED, null));
     };
-    const timer = how === 'frozen' ? undefined : setTimeout(answer, how === 'refuses' ? 1 : how);
+    const timer =
+      how === 'frozen' ? undefined : setTimeout(answer, typeof how === 'number' ? how : 1);
     const assure = (topic: string, payload: string) => {
       if (isUp) connection.published.push([topic, payload]);
       return isUp;

@@ -8,9 +8,10 @@ import type { BrokerCredentials, BrokerUrls } from '../../../firmware/mqtt/index
 import {
   clientOpener,
   describeBrokerError,
-  describeClusterError,
   isSecure,
+  openClusterLink,
   readAuthority,
+  shownUrl,
 } from '../../../firmware/mqtt/index.ts';
 import type { RetainedMessage } from './leftovers.ts';
 
@@ -47,25 +48,9 @@ const BATCH = 100;
 /** Return code of SUBACK (MQTT 3.1.1, section 3.9.3). */
 const REFUSED = 0x80;
 
-/**
- * Connects to the first node that accepts. Throws UserError if none does. So do the methods, if the
- * connection is lost.
- */
+/** Throws UserError if the broker is unreachable. So do the methods, if the connection is lost. */
 export async function openCleanBroker(options: CleanOptions): Promise<CleanBroker> {
-  const urls = [options.url].flat();
-  const reasons: string[] = [];
-  for (const url of urls) {
-    try {
-      return await connectTo(url, options);
-    } catch (error) {
-      if (urls.length === 1 || !(error instanceof UserError)) throw error;
-      reasons.push(error.message);
-    }
-  }
-  throw new UserError(describeClusterError(urls, reasons), 'unreachable');
-}
-
-async function connectTo(url: string, options: CleanOptions): Promise<CleanBroker> {
+  const url = await workingNode(options);
   const { credentials, quietMs = QUIET_MS, timeoutMs = TIMEOUT_MS } = options;
   const address = parseBrokerUrl(url);
   if (typeof address === 'string') throw new UserError(address, 'config');
@@ -162,6 +147,28 @@ async function connectTo(url: string, options: CleanOptions): Promise<CleanBroke
       });
     });
   }
+}
+
+/** The URL of a cluster's first node that accepts a connection, or of the only broker. */
+async function workingNode({ url, credentials }: CleanOptions): Promise<string> {
+  const urls = [url].flat();
+  if (urls.length === 1) return urls[0]!;
+  let found: string | undefined;
+  let error = '';
+  const link = openClusterLink({
+    ...{ url, credentials, clientName: 'roost-clean', topics: [], backlogBytes: 0 },
+    onUp(node) {
+      found = urls.find((one) => shownUrl(one) === node);
+    },
+    onDown(reason) {
+      error = reason;
+    },
+    onMessage() {},
+  });
+  await link.triedAllNodes();
+  await link.close();
+  if (found === undefined) throw new UserError(error, 'unreachable');
+  return found;
 }
 
 /**

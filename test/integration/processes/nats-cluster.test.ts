@@ -1,0 +1,105 @@
+/** Real members on a real three-node NATS cluster: the radio uses all nodes, telemetry one at a time. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { EXIT } from '../../../bin/errors.ts';
+import type { MemberView, SwarmView } from '../../../monitor/view/view.ts';
+import { type Outcome, roost } from '../../bin/run-roost.ts';
+import { type NatsNode, startNatsCluster } from '../../support/nats-cluster.ts';
+import { ALARM } from './alarm-patterns.ts';
+import { startMonitor } from './monitored.ts';
+import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
+
+/** A pause of the radio as long as a JetStream election would end a lease. */
+const TIMING = PATIENT.replace('}', ', dockedLeaseMs: 6000 }');
+
+function useCluster(swarm: Swarm, nodes: readonly NatsNode[]): void {
+  const radio = JSON.stringify(nodes.map(({ url }) => ({ mqtt: url })));
+  const telemetry = JSON.stringify({ mqtt: nodes.map(({ url }) => url) });
+  const text = readFileSync(swarm.file, 'utf8');
+  writeFileSync(
+    swarm.file,
+    text.replace(/^radio: .*$/m, `radio: ${radio}\ntelemetry: ${telemetry}`),
+  );
+}
+
+function membersOf({ robots, pads }: SwarmView): MemberView[] {
+  return [...Object.values(robots), ...Object.values(pads)];
+}
+
+/** Whether each member has reported since `sinceMs` that its link to the node is up, or down. */
+function showsLink(view: SwarmView, { url }: NatsNode, isUp: boolean, sinceMs: number): boolean {
+  const isShown = ({ online, heardAtMs, links = [] }: MemberView) =>
+    online === true &&
+    (heardAtMs ?? 0) > sinceMs &&
+    links.some(({ name, up }) => name === url && up === isUp);
+  return view.broker.up && membersOf(view).every(isShown);
+}
+
+test('charging continues and monitoring recovers when any one NATS node is killed', async () => {
+  const { nodes, dispose } = await startNatsCluster();
+  onTestFinished(dispose);
+  const options = { name: 'nats', robots: 3, tireless: ['r3'], speed: 2000, timing: TIMING };
+  await withSwarm(options, async (swarm) => {
+    useCluster(swarm, nodes);
+    swarm.startAll();
+    const monitor = await startMonitor(swarm);
+    const view = async () => (await (await fetch(`${monitor}/api/state`)).json()) as SwarmView;
+    const monitorShows = (node: NatsNode, isUp: boolean) => {
+      const sinceMs = Date.now();
+      const what = `the monitor shows that ${node.name} is ${isUp ? 'up' : 'down'}`;
+      return swarm.until(what, async () => showsLink(await view(), node, isUp, sinceMs));
+    };
+    const command = async (...args: string[]) => {
+      let outcome!: Outcome;
+      // NATS accepts no new session during an election. Then the command has sent nothing.
+      await swarm.until(`roost ${args[0]} reaches the swarm`, async () => {
+        outcome = await roost([...args, '-c', swarm.file]);
+        return outcome.code !== EXIT.unreachable;
+      });
+      expect(outcome.code, outcome.stderr).toBe(0);
+      return outcome.stdout;
+    };
+    const leader = async () => {
+      const name = await nodes[0]!.leaderName();
+      return nodes.find((node) => node.name === name);
+    };
+
+    for (const node of nodes) await monitorShows(node, true);
+    let dead: NatsNode | undefined;
+    let hasKilledLeader = false;
+    let rounds = 0;
+    // One of the three rounds kills the JetStream leader, unless load has moved the leadership.
+    for (; rounds < nodes.length || !hasKilledLeader; rounds += 1) {
+      await dead?.start();
+      await swarm.someoneInside();
+      const leading = await leader();
+      dead = nodes[rounds] ?? leading ?? nodes[0]!;
+      hasKilledLeader ||= dead === leading;
+      await dead.kill();
+      await Promise.all([swarm.entries(1), monitorShows(dead, false)]);
+      await command('hold', 'r3');
+      await swarm.until('r3 is on hold', async () => (await view()).robots.r3!.held);
+      await command('resume', 'r3');
+    }
+
+    const warning = `p1, r1, r2, r3: redundancy reduced: ${dead!.url} is down`;
+    const warns = ({ alarms }: SwarmView) => alarms.some(({ text }) => text === warning);
+    await swarm.until('the monitor warns', async () => warns(await view()));
+    // A command sees retained messages, which the cluster stores a moment after delivering them.
+    await swarm.until('top warns', async () => warns(JSON.parse(await command('top', '--json'))));
+    for (const { id, health } of membersOf(await view()))
+      expect(health.dropped, id).not.toHaveProperty('replayed');
+    expect(
+      swarm
+        .process('r3')
+        .log()
+        .match(/asked to hold/g),
+    ).toHaveLength(rounds);
+
+    expect(JSON.parse(await command('shutdown', '--json'))).toMatchObject({ absent: [], left: {} });
+    expect(await command('clean', '--all')).toContain('cleared roost/processes/robots/r1/state');
+    expect(swarm.lines().filter(({ reason }) => reason === 'lease-over')).toEqual([]);
+    expect(swarm.judge({ expectedAlarms: [ALARM.noMajority] })).toEqual([]);
+  });
+});
