@@ -2,7 +2,6 @@
 
 import type { Platform } from '../../../firmware/member/platform.ts';
 import type { Timers } from '../../../firmware/platform/timer.ts';
-import type { UdpPlatform } from '../../../firmware/radio/udp-platform.ts';
 import type { Disk } from '../../../firmware/store/disk.ts';
 import { IdentityTaken } from '../../../firmware/store/identity-lock.ts';
 import type { Chance } from '../../../sim/world/chance.ts';
@@ -17,7 +16,6 @@ export interface World {
   readonly broker: MemoryBroker;
   /** The broker at `SECOND_BROKER_URL`. Every other URL leads to `broker`. */
   readonly secondBroker: MemoryBroker;
-  readonly udp?: ((id: string) => UdpPlatform) | undefined;
   readonly channel: SerialChannel | null;
   readonly trace: TraceLine[];
 }
@@ -48,7 +46,7 @@ export class Machine {
 
   /** The platform of a new process. */
   platform(): Platform {
-    const { schedule, broker, secondBroker, udp, channel, trace } = this.world;
+    const { schedule, broker, secondBroker, channel, trace } = this.world;
     const timers = this.timers();
     return {
       clock: { nowMs: () => schedule.nowMs, monoMs: () => schedule.nowMs },
@@ -71,7 +69,6 @@ export class Machine {
       }),
       openLink: (options) =>
         (options.url === SECOND_BROKER_URL ? secondBroker : broker).openLink(this.id, options),
-      ...(udp && { udp: udp(this.id) }),
       openPort: async (_at, listener) => channel!.openPort(this.id, listener),
     };
   }

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { headerOf } from '../../../src/wire/frame.ts';
 import { ALARM } from '../../integration/processes/alarm-patterns.ts';
+import { PORT, UdpNetwork } from '../radio/udp-network.ts';
 import { SECOND_BROKER_URL } from './machine.ts';
 import type { MemoryBroker } from './memory-broker.ts';
 import { Operator, topicOf } from './operator.ts';
@@ -79,7 +80,7 @@ describe('two brokers', () => {
   });
 
   test('a member that knows only one broker shares the swarm, and raises no alarm as the leader', async () => {
-    await withSwarm({ ...TWO_BROKERS, batteries: [30, 31, 32], speed: 60 }, async (swarm) => {
+    await withSwarm({ ...TWO_BROKERS, speed: 60 }, async (swarm) => {
       for (const id of ['r1', 'r2', 'p1']) await swarm.start(id);
       await swarm.start('r3', [`radio=${FIRST}`]);
       await swarm.leads('r3');
@@ -232,7 +233,7 @@ describe('the redundancy alarm', () => {
   });
 
   test('is raised by a broker that is connected but carries only echoes and noise', async () => {
-    await withSwarm({ ...QUIET, radio: `[${FIRST}, ${SECOND}]` }, async (swarm) => {
+    await withSwarm(QUIET, async (swarm) => {
       const noise = tap(swarm.secondBroker);
       for (const id of ['r2', 'r3', 'p1']) await swarm.start(id, [`radio=${FIRST}`]);
       await swarm.start('r1');
@@ -288,6 +289,47 @@ describe('the redundancy alarm', () => {
       swarm.broker.setRoute(['p1'], 'cut');
       await swarm.run(20 * SECOND_MS);
       expect(swarm.status('p1').alarm).toBe('redundancy lost: all links are down');
+    });
+  });
+});
+
+describe('a broker with UDP', () => {
+  const WITH_UDP = { ...TWO_BROKERS, radio: `[${FIRST}, { udp: "%id.test:${PORT}" }]` };
+
+  test.each(['broker', 'udp'])('charging continues when the %s link falls silent', async (link) => {
+    await withSwarm({ ...WITH_UDP, speed: 10 }, async (swarm) => {
+      const network = new UdpNetwork(swarm);
+      await chargesThrough(swarm, () => {
+        if (link === 'udp') network.loss = 1;
+        else swarm.broker.setRoute(swarm.members, 'blackhole');
+      });
+      const name = link === 'udp' ? link : `${BROKER_URL}:1883`;
+      expect(alarms(swarm)).toEqual(each(swarm.members, `redundancy lost: ${name} is down`));
+      network.loss = 0;
+      swarm.broker.setRoute(swarm.members, 'up');
+      await swarm.run(20 * SECOND_MS);
+      expect(alarms(swarm)).toEqual(each(swarm.members, null));
+    });
+  });
+
+  test('peers that are switched off and on again raise no alarm', async () => {
+    await withSwarm({ ...WITH_UDP, ...IDLE, expectedAlarms: [ALARM.noMajority] }, async (swarm) => {
+      new UdpNetwork(swarm);
+      await swarm.startAll();
+      await swarm.run(MINUTE_MS);
+      for (const id of ['r2', 'r3', 'p1']) swarm.crash(id);
+      await swarm.run(5 * MINUTE_MS);
+      for (const id of ['r2', 'r3', 'p1']) await swarm.start(id);
+      await swarm.run(MINUTE_MS);
+      expect(warnings(swarm)).toEqual([]);
+    });
+  });
+
+  test('names that never resolve delay no charge, and raise the alarm', async () => {
+    await withSwarm({ ...WITH_UDP, speed: 30 }, async (swarm) => {
+      new UdpNetwork(swarm).names.clear();
+      await chargesThrough(swarm, () => {});
+      expect(alarms(swarm)).toEqual(each(swarm.members, 'redundancy lost: udp is down'));
     });
   });
 });

@@ -16,7 +16,6 @@ import {
   type RunningMember,
   startMember,
 } from '../../../firmware/member/member.ts';
-import type { UdpPlatform } from '../../../firmware/radio/udp-platform.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import type { MemberStatus } from '../../../src/roles/describe.ts';
@@ -44,8 +43,6 @@ export interface SwarmOptions {
   readonly serial?: boolean;
   /** The value of `radio`, as YAML. A serial link in it must have the driver `transparent`. */
   readonly radio?: string;
-  /** The network of a UDP link, for each new process of a member. */
-  readonly udp?: (id: string, schedule: Schedule) => UdpPlatform;
   /** Makes the pad repeat every frame. */
   readonly repeater?: boolean;
   readonly telemetry?: boolean;
@@ -78,7 +75,6 @@ export class VirtualSwarm implements World {
   readonly schedule = new Schedule();
   readonly broker: MemoryBroker;
   readonly secondBroker: MemoryBroker;
-  readonly udp: World['udp'];
   readonly channel: SerialChannel | null;
   /** The lines of all members in the order of time. */
   readonly trace: TraceLine[] = [];
@@ -96,7 +92,7 @@ export class VirtualSwarm implements World {
   private readonly timeoutMs: number;
 
   constructor(options: SwarmOptions, folder: string) {
-    const { batteries, guard, udp, speed = 1, seed = SEED, set } = options;
+    const { batteries, guard, speed = 1, seed = SEED, set } = options;
     this.options = options;
     this.robots = batteries.map((_, index) => `r${index + 1}`);
     this.members = guard === 'robots' ? this.robots : [...this.robots, 'p1'];
@@ -106,7 +102,6 @@ export class VirtualSwarm implements World {
     this.config = loadSwarm(join(folder, 'swarm.yaml'), { set, env: {} });
     this.broker = new MemoryBroker(this.schedule, new Chance(seed, 'network'));
     this.secondBroker = new MemoryBroker(this.schedule, new Chance(seed, 'second network'));
-    this.udp = udp && ((id) => udp(id, this.schedule));
     this.channel = serialLink(this.config.links)
       ? new SerialChannel(this.config, this.members, this.schedule, seed)
       : null;

@@ -46,6 +46,18 @@ function service(watchdog = true) {
   };
 }
 
+test('the health file lists lost links while the radio stays joined', () => {
+  const { service: member, health } = service(false);
+  member.setLink(true);
+  member.heard();
+  member.running();
+  member.setLostLinks(['udp', 'serial']);
+  expect(health()).toMatchObject({ radio: 'joined', lostlinks: 'udp,serial' });
+  member.setLostLinks([]);
+  expect(health()).not.toHaveProperty('lostlinks');
+  member.close();
+});
+
 describe('a member as a service', () => {
   beforeEach(
     () =>
