@@ -3,6 +3,7 @@
  * station sends every frame on all links and receives the first copy.
  */
 
+import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
 import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
 import type { RadioProfile, SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
@@ -22,6 +23,8 @@ interface NetworkOptions {
   /** The frame arrived on no link. `to` is null if it was not sent at all. */
   readonly onLost: (from: number, to: number | null, bytes: Uint8Array, reason: string) => void;
 }
+
+type Transmitter = Pick<TransmitQueue, 'send'>;
 
 interface Link {
   readonly air: Air;
@@ -44,6 +47,8 @@ export class Network {
   private readonly shared: { readonly air: Air; readonly profile: SharedProfile } | undefined;
   /** By station; empty with a single link. */
   private readonly filters: DuplicateFilter[];
+  /** By station, if there is a shared channel besides other links. */
+  private readonly schedules: ChannelSchedule[] = [];
   /** By receiver and frame: on how many links the frame was lost. */
   private readonly losses = new Map<string, number>();
 
@@ -89,18 +94,29 @@ export class Network {
   }
 
   /** Creates a station's real transmit queue for the shared channel. Null if there is none. */
-  makeTransmitQueue(station: number, timeline: Timeline): TransmitQueue | null {
+  makeTransmitQueue(station: number, timeline: Timeline): Transmitter | null {
     if (!this.shared) return null;
     const { air, profile } = this.shared;
-    return new TransmitQueue({
+    const queue = new TransmitQueue({
       ...{ profile, timeline, completion: 'computed' },
       put: (bytes) => air.send(station, bytes),
       onUnsent: (bytes, reason) => this.lose(station, null, bytes, reason),
     });
+    if (this.links.length === 1) return queue;
+    const schedule = new ChannelSchedule(profile, false);
+    this.schedules[station] = schedule;
+    return {
+      send: (bytes) => {
+        const atMs = schedule.reserve(bytes.length, timeline.nowMs);
+        if (atMs === null) this.lose(station, null, bytes, 'stale');
+        else if (atMs === timeline.nowMs) queue.send(bytes);
+        else timeline.at(atMs, () => queue.send(bytes));
+      },
+    };
   }
 
   /** Sends on all links. The frame for the shared channel passes through `queue`, if given. */
-  send(from: number, bytes: Uint8Array, queue: Pick<TransmitQueue, 'send'> | null): void {
+  send(from: number, bytes: Uint8Array, queue: Transmitter | null): void {
     for (const air of this.airs) {
       if (queue && air === this.shared?.air) queue.send(bytes);
       else air.send(from, bytes);
@@ -146,12 +162,15 @@ export class Network {
   }
 
   private hear(index: number, to: number, bytes: Uint8Array, transmission: Transmission): void {
-    const { outages, freezes, held } = this.links[index]!;
+    const { air, outages, freezes, held } = this.links[index]!;
+    const { timeline, onHear } = this.options;
     const { from } = transmission;
     if (freezes > 0) held.push(() => this.hear(index, to, bytes, transmission));
     else if (outages[from]! > 0 || outages[to]! > 0) this.lose(from, to, bytes, 'cut');
-    else if (this.filters[to]?.isFirstCopy(index, bytes, this.options.timeline.nowMs) ?? true)
-      this.options.onHear(to, bytes, transmission);
+    else if (this.filters[to]?.isFirstCopy(index, bytes, timeline.nowMs) ?? true) {
+      if (air !== this.shared?.air) this.schedules[to]?.reserve(bytes.length, timeline.nowMs);
+      onHear(to, bytes, transmission);
+    }
   }
 
   private lose(from: number, to: number | null, bytes: Uint8Array, reason: string): void {

@@ -41,6 +41,12 @@ describe.each(['link-down', 'link-freeze'])('%s in the middle of a charge', (fau
   });
 });
 
+test('a robot that has only the serial link charges beside members that have both', () => {
+  const script = 'script: [{ at: 1s, link-down: 1, of: r1 }]';
+  const { chargesCompleted, ranEmpty } = outcomesOf(`links: [hc12]\n${script}`);
+  expect([chargesCompleted > 5, ranEmpty]).toEqual([true, 0]);
+});
+
 test('members that lose different links cannot reach each other', () => {
   const script = '[{ at: 1s, link-down: 1, of: r1 }, { at: 1s, link-down: 2, of: r2, for: 5s }]';
   const one = new Run(parse(`links: [lan]\nfor: 3s\nscript: ${script}`), { crypto });
