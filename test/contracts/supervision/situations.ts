@@ -24,7 +24,8 @@ export type Situation =
   | 'bad field'
   | 'garbage'
   | 'announced pause'
-  | 'pause with an alarm';
+  | 'pause with an alarm'
+  | 'reports its job';
 
 const NOT_PARSED = 'Its reports are typed objects that no adapter parses.';
 
@@ -35,6 +36,7 @@ export const CANNOT_EXPRESS: Readonly<Record<BodyKind, Partial<Record<Situation,
     'silent gauge': 'The level is computed, so it is never stale.',
     'bad field': NOT_PARSED,
     garbage: NOT_PARSED,
+    'reports its job': 'It has no program that a test could control.',
   },
   Arduino: {
     'never arrives': 'The body ends each approach after drive.approachMs, which makes it a miss.',
@@ -47,6 +49,7 @@ export const CANNOT_EXPRESS: Readonly<Record<BodyKind, Partial<Record<Situation,
     garbage: 'Noise on the line needs the emulated chip: see test/hardware/robot/mishaps.ts.',
     'announced pause': 'No pin reports the state of the BMS.',
     'pause with an alarm': 'No pin reports the state of the BMS.',
+    'reports its job': 'It has no program.',
   },
   program: {},
   library: {

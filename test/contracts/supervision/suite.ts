@@ -6,6 +6,7 @@
 import { describe, test } from 'vitest';
 import { DEADLINES } from './rules/deadlines.ts';
 import { DESIRED_STATE } from './rules/desired-state.ts';
+import { JOBS } from './rules/jobs.ts';
 import { PAUSES } from './rules/pauses.ts';
 import { PRESENCE } from './rules/presence.ts';
 import { READINGS } from './rules/readings.ts';
@@ -22,6 +23,7 @@ const RULES: Readonly<Record<string, readonly Scenario[]>> = {
   'no decision rests on one reading': READINGS,
   'valid fields of a report count': REPORTS,
   'a pause is not a finished charge': PAUSES,
+  'robots charge between jobs': JOBS,
 };
 
 const LOG_LINES = 30;

@@ -67,8 +67,19 @@ export interface Truth {
   readonly percent: number;
 }
 
+export interface Job {
+  readonly activity: 'idle' | 'busy' | null;
+  readonly need: number | null;
+}
+
 export interface World {
   readonly body: Body;
+  /** The work program, in a world that can express 'reports its job'. */
+  readonly program?: {
+    report(job: Job): void;
+    /** `ready` of the last `work` or `wait` that the program has received. */
+    ready(): number | undefined;
+  };
   truth(): Truth;
   /** Whether the pad under the robot has power. */
   setPower(on: boolean): void;

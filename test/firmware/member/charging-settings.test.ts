@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { validateIncarnation, validateInput } from '../../../sim/replay/shapes.ts';
-import { withSwarm } from './virtual-swarm.ts';
+import { MINUTE_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 
@@ -21,6 +21,41 @@ test.each<[string, string[], object]>([
       ...LEVELS,
       ...times,
     });
+  });
+});
+
+/** The battery level at which r1 next leaves the pad. */
+async function nextChargeEndsAt(swarm: VirtualSwarm): Promise<unknown> {
+  return (await swarm.line({ event: 'body', from: 'r1', phase: 'leaving' })).battery;
+}
+
+test('the schedule applies from the wall clock, also after a restart', async () => {
+  // The wall clock starts at midnight UTC. One cycle of work and charge takes about 3 minutes.
+  const set = [
+    'charging.timeZone=Europe/Berlin',
+    'charging.schedule=[{ from: "01:00", to: "01:10", chargeTo: 100 }]',
+  ];
+  await withSwarm({ batteries: [36], speed: 40, set }, async (swarm) => {
+    await swarm.startAll();
+    expect(await nextChargeEndsAt(swarm)).toBe(100);
+    swarm.stop('r1', 'SIGTERM');
+    await swarm.stopped('r1');
+    await swarm.start('r1');
+    expect(await nextChargeEndsAt(swarm)).toBe(100);
+    await swarm.run(10 * MINUTE_MS);
+    expect(await nextChargeEndsAt(swarm)).toBe(90);
+  });
+});
+
+test('one robot restarts with other charging settings, and stays a member', async () => {
+  await withSwarm({ batteries: [36, 80], speed: 100 }, async (swarm) => {
+    await swarm.startAll();
+    expect(await nextChargeEndsAt(swarm)).toBe(90);
+    swarm.stop('r1', 'SIGTERM');
+    await swarm.stopped('r1');
+    await swarm.start('r1', ['robots.r1.charging.chargeTo=70', 'robots.r1.pads=[p1]']);
+    expect(await nextChargeEndsAt(swarm)).toBe(70);
+    expect(swarm.log).toEqual([]);
   });
 });
 

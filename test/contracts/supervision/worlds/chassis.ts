@@ -1,5 +1,6 @@
 /** The physical robot that a user's program drives: a base with a dock sensor, and a battery with a gauge. */
 
+import type { RobotTask } from '../../../../firmware/library/robot.ts';
 import type { RobotFields } from '../../../../hardware/program/messages.ts';
 import type { PadIndex } from '../../../../src/protocol/index.ts';
 import type { DockState } from '../../../../src/roles/body.ts';
@@ -10,6 +11,7 @@ import {
   type Defects,
   FAULT_TEXT,
   gaugeReading,
+  type Job,
   NO_DEFECTS,
   PAUSE_TEXT,
   sensedDockState,
@@ -37,6 +39,8 @@ export class Chassis {
   private isDriving = false;
   private isWorking = false;
   private hasPower = false;
+  private job: Job | null = null;
+  private ready: number | undefined;
 
   constructor(options: WorldOptions) {
     const { time, percent } = options;
@@ -65,6 +69,13 @@ export class Chassis {
         this.standAt(pad === null ? 'away' : 'docked');
       },
       driveTo: (pad) => this.approach(pad),
+      program: {
+        report: (job) => {
+          this.job = job;
+          this.change();
+        },
+        ready: () => this.ready,
+      },
     };
   }
 
@@ -85,6 +96,7 @@ export class Chassis {
       ...(situations.includes('names its pad') &&
         place === 'docked' && { pad: pads[this.target]! }),
       ...(situations.includes('states its travel time') && { reachMs }),
+      ...this.job,
     };
   }
 
@@ -95,8 +107,9 @@ export class Chassis {
   }
 
   /** Works, or waits near the pads. */
-  setTask(task: 'work' | 'wait'): void {
-    this.isWorking = task === 'work';
+  setTask(task: RobotTask): void {
+    this.isWorking = task.do === 'work';
+    this.ready = task.do === 'work' ? task.ready : undefined;
     this.change();
   }
 

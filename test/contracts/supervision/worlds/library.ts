@@ -38,7 +38,7 @@ class Program {
     const { chassis } = this;
     chassis.onChange = () => this.report(robot);
     this.report(robot);
-    robot.onTask((task) => chassis.setTask(task.do));
+    robot.onTask((task) => chassis.setTask(task));
     robot.onStop(() => chassis.stop());
     robot.onTurn((turn) => this.takeTurn(turn));
   }

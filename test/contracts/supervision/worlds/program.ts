@@ -60,7 +60,7 @@ function runProgram(chassis: Chassis, socket: Socket, { time, pads }: WorldOptio
     switch (order.do) {
       case 'work':
       case 'wait':
-        return chassis.setTask(order.do);
+        return chassis.setTask(order);
       case 'approach':
         return chassis.approach(pads.indexOf(order.pad));
       case 'leave':

@@ -7,9 +7,11 @@ import type { PadIndex } from '../../../../src/protocol/index.ts';
 import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import { Nav2Robot } from '../../../hardware/ros2/nav2-robot.ts';
 import { BOARD } from '../../../hardware/ros2/stage.ts';
+import { SECOND_MS } from '../time.ts';
 import {
   type Defects,
   gaugeReading,
+  type Job,
   NO_DEFECTS,
   OFF_PAD_MEMORY,
   type OpenWorld,
@@ -40,6 +42,17 @@ class Ros2World implements World {
   private readonly battery: Battery;
   private defects = NO_DEFECTS;
   private target: PadIndex = 0;
+  private readonly jobTimer: Timer;
+  private job: Job | null = null;
+
+  readonly program = {
+    report: (job: Job): void => {
+      this.job = job;
+      this.jobTimer.set(this.options.time.nowMs());
+    },
+    ready: (): number | undefined =>
+      JSON.parse(this.robot.heard.get('/roost')?.at(-1) ?? '{}').ready,
+  };
 
   constructor(options: WorldOptions) {
     const { time, percent, pads } = options;
@@ -52,6 +65,10 @@ class Ros2World implements World {
         fire();
       });
     this.robot = new Nav2Robot({ clock: time, makeTimer, batteryPercent: percent, docks: pads });
+    this.jobTimer = makeTimer(() => {
+      this.robot.publishJob({ activity: this.job?.activity ?? '', need: this.job?.need ?? 0 });
+      this.jobTimer.set(time.nowMs() + SECOND_MS);
+    });
     this.setPower(false);
     this.update();
   }
