@@ -19,6 +19,9 @@ type JobKey = (typeof JOB_TOPICS)[number]['key'];
 /** Outlasts many lost messages of a program that publishes every second. */
 export const JOB_STATE_EXPIRES_MS = 15_000;
 
+/** A new job changes both topics. Acting on the first alone would undock a robot that needs more. */
+const PAIRING_MS = 250;
+
 interface JobStatePorts {
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
@@ -28,14 +31,20 @@ interface JobStatePorts {
 
 export class JobState {
   private readonly ports: JobStatePorts;
-  private readonly onChange: () => void;
+  private readonly pairingTimer: Timer;
   private readonly timers: Readonly<Record<JobKey, Timer>>;
   private readonly warned = new Set<JobKey>();
   private values: Pick<RobotFields, JobKey> = {};
+  /** Values that have arrived and do not count yet. */
+  private pending: Pick<RobotFields, JobKey> | null = null;
 
   constructor(ports: JobStatePorts, onChange: () => void) {
     this.ports = ports;
-    this.onChange = onChange;
+    this.pairingTimer = ports.makeTimer(() => {
+      this.values = { ...this.values, ...this.pending };
+      this.pending = null;
+      onChange();
+    });
     const expiry = (key: JobKey): Timer => ports.makeTimer(() => this.set(key, null));
     this.timers = { activity: expiry('activity'), need: expiry('need') };
   }
@@ -61,11 +70,15 @@ export class JobState {
   /** Forgets both values without calling `onChange`. */
   reset(): void {
     this.values = {};
-    for (const timer of Object.values(this.timers)) timer.set(null);
+    this.pending = null;
+    for (const timer of [this.pairingTimer, ...Object.values(this.timers)]) timer.set(null);
   }
 
   private set(key: JobKey, value: RobotFields[JobKey]): void {
-    this.values = { ...this.values, [key]: value };
-    this.onChange();
+    if (this.pending === null) {
+      if ((this.values[key] ?? null) === value) return;
+      this.pairingTimer.set(this.ports.clock.nowMs() + PAIRING_MS);
+    }
+    this.pending = { ...this.pending, [key]: value };
   }
 }

@@ -77,7 +77,7 @@ export interface World {
   /** The work program, in a world that can express 'reports its job'. */
   readonly program?: {
     report(job: Job): void;
-    /** `ready` of the last `work` or `wait` that the program has received. */
+    /** The `ready` that the program has received, unless a `wait` or `stop` has followed. */
     ready(): number | undefined;
   };
   truth(): Truth;

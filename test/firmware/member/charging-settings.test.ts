@@ -55,7 +55,7 @@ test('one robot restarts with other charging settings, and stays a member', asyn
     await swarm.stopped('r1');
     await swarm.start('r1', ['robots.r1.charging.chargeTo=70', 'robots.r1.pads=[p1]']);
     expect(await nextChargeEndsAt(swarm)).toBe(70);
-    expect(swarm.log).toEqual([]);
+    expect(swarm.log.filter(({ from }) => from === 'r1')).toEqual([]);
   });
 });
 

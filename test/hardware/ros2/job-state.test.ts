@@ -9,10 +9,10 @@ const jobOf = ({ reports }: Stage) => [reports.at(-1)?.activity, reports.at(-1)?
 test.each(['', '/r3'])('both topics are read in the namespace "%s"', async (namespace) => {
   const stage = await openStage({ namespace, board: { namespace } });
   stage.robot.publishJob({ activity: 'busy', need: Math.fround(60.1) });
-  await stage.pass(10);
+  await stage.pass(500);
   expect(jobOf(stage)).toEqual(['busy', 60.1]);
   stage.robot.publishJob({ activity: '', need: 0 });
-  await stage.pass(10);
+  await stage.pass(500);
   expect(jobOf(stage)).toEqual([undefined, undefined]);
 });
 
@@ -30,13 +30,13 @@ test('each value expires unless it is repeated', async () => {
 test('the values are forgotten when rosbridge restarts, and read again afterwards', async () => {
   const stage = await openStage();
   stage.robot.publishJob({ activity: 'idle', need: 60 });
-  await stage.pass(10);
+  await stage.pass(500);
   stage.robot.cut();
   await stage.pass(5000);
   expect(stage.body.report().fault).toBeNull();
   expect(jobOf(stage)).toEqual([undefined, undefined]);
   stage.robot.publishJob({ activity: 'idle' });
-  await stage.pass(10);
+  await stage.pass(500);
   expect(jobOf(stage)).toEqual(['idle', undefined]);
 });
 
@@ -51,4 +51,17 @@ test('an invalid value counts as none, with one warning per topic', async () => 
     expect.stringMatching(/^on \/roost\/activity, .*"on"/),
     expect.stringMatching(/^on \/roost\/need, .*0\.5/),
   ]);
+});
+
+test('a change of both topics reaches the role as one report', async () => {
+  const stage = await openStage();
+  stage.robot.publishJob({ activity: 'idle', need: 0 });
+  await stage.pass(500);
+  const since = stage.reports.length;
+  stage.robot.publishJob({ activity: '' });
+  await stage.pass(50);
+  stage.robot.publishJob({ need: 60 });
+  await stage.pass(500);
+  expect(jobOf(stage)).toEqual([undefined, 60]);
+  expect(stage.reports.slice(since).filter((one) => !one.activity && !one.needPercent)).toEqual([]);
 });

@@ -124,8 +124,51 @@ const SCENARIOS: readonly Scenario[] = [
       await isReady(swarm, 60, MINUTE_MS);
     },
   },
+  {
+    title: 'a job that arrives during a top-up waits for its charge, without a second docking',
+    percent: 50,
+    async run(swarm) {
+      const { r1 } = swarm;
+      report(swarm, IDLE);
+      await charges(swarm, r1, 5 * MINUTE_MS);
+      report(swarm, waitingFor(65));
+      await isReady(swarm, 65, 30 * MINUTE_MS);
+      expect(r1.truth.percent).toBeGreaterThan(64);
+      expect(r1.dockingsMs).toHaveLength(1);
+    },
+  },
+  {
+    title: 'the next job with the same need is confirmed only after another charge',
+    percent: 82,
+    async run(swarm) {
+      const { r1 } = swarm;
+      report(swarm, waitingFor(80));
+      await isReady(swarm, 80, 10 * SECOND_MS);
+      report(swarm, BUSY);
+      await swarm.until('the job is done', 20 * MINUTE_MS, () => r1.truth.percent < 77);
+      report(swarm, waitingFor(80));
+      await isReady(swarm, 80, 15 * MINUTE_MS);
+      expect(r1.truth.percent).toBeGreaterThan(79);
+    },
+  },
+  {
+    title: 'a need is confirmed again after a fault',
+    needs: ['fault'],
+    percent: 70,
+    async run(swarm) {
+      const { r1 } = swarm;
+      report(swarm, waitingFor(60));
+      await isReady(swarm, 60, 10 * SECOND_MS);
+      await r1.injectFor(30 * SECOND_MS, { hasFault: true });
+      await works(swarm);
+      await isReady(swarm, 60, MINUTE_MS);
+    },
+  },
 ];
 
 export const JOBS = SCENARIOS.map(
-  ({ needs = [], ...scenario }): Scenario => ({ ...scenario, needs: [...needs, 'reports its job'] }),
+  ({ needs = [], ...scenario }): Scenario => ({
+    ...scenario,
+    needs: [...needs, 'reports its job'],
+  }),
 );

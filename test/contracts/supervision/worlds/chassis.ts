@@ -128,6 +128,7 @@ export class Chassis {
   }
 
   stop(): void {
+    this.ready = undefined;
     this.standAt(this.isOnContacts ? 'docked' : this.place);
   }
 
