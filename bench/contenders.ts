@@ -1,5 +1,6 @@
 /** Starts benchmark swarms: robots that move instantly, and a real pad controller. */
 
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../test/integration/processes/run.ts';
 import {
@@ -9,6 +10,7 @@ import {
   type SwarmOptions,
 } from '../test/integration/processes/swarm.ts';
 import { startMosquitto } from '../test/support/mosquitto.ts';
+import { loopbackAddresses } from '../test/support/udp-ports.ts';
 
 const CONTENDER = join(import.meta.dirname, 'contender.ts');
 
@@ -24,12 +26,29 @@ export async function withContenders<Result>(
   options: SwarmOptions,
   measure: (swarm: Swarm) => Promise<Result>,
 ): Promise<Result> {
-  const swarm = new Swarm({ ...options, launch: contender(mode) }, await startMosquitto());
+  const swarm = new Swarm(
+    { ...options, launch: contender(mode) },
+    options.radio ? null : await startMosquitto(),
+  );
   try {
     return await measure(swarm);
   } finally {
     await swarm.dispose();
   }
+}
+
+/** The value of `radio` for robots r1 to `r<robots>` and the pad p1, over UDP on loopback. */
+export async function udpRadioOf(robots: number): Promise<string> {
+  const ids = Array.from({ length: robots }, (_, index) => `r${index + 1}`);
+  return JSON.stringify({ udp: await loopbackAddresses([...ids, 'p1']) });
+}
+
+/** The CPU time that all threads of a process have used so far. */
+export function cpuMs(pid: number): number {
+  const tasks = `/proc/${pid}/task`;
+  const nanoseconds = (task: string) =>
+    Number.parseInt(readFileSync(`${tasks}/${task}/schedstat`, 'utf8'), 10);
+  return readdirSync(tasks).reduce((sum, task) => sum + nanoseconds(task), 0) / 1e6;
 }
 
 export function progress(text: string): void {

@@ -1,6 +1,5 @@
 /** Measures an idle swarm: a robot's CPU time, and frames per leader heartbeat. */
 
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadKey } from '../firmware/config/key.ts';
 import { loadSwarm } from '../firmware/config/load.ts';
@@ -8,13 +7,11 @@ import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { openMqttRadio } from '../firmware/radio/mqtt-radio.ts';
 import { FrameCodec } from '../src/wire/frame.ts';
 import type { Swarm } from '../test/integration/processes/swarm.ts';
-import { progress, withContenders } from './contenders.ts';
+import { cpuMs, progress, withContenders } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
 const RUNS = 3;
 const MEASURED_MS = 8000;
-/** Of /proc: 100 a second on every Linux that Node runs on. */
-const TICK_MS = 10;
 
 export async function idle(): Promise<Figure[]> {
   const figures: Figure[] = [];
@@ -63,13 +60,6 @@ async function settle(swarm: Swarm): Promise<void> {
   }
   // Until the slow beat has begun, and the runtime has compiled what it will.
   await sleep(5000);
-}
-
-/** Processor time of a process so far. */
-function cpuMs(pid: number): number {
-  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
 }
 
 interface Ear {

@@ -31,7 +31,8 @@ interface RobotWithoutTime extends RunningMember {
 /** Ends the process when the robot has stopped. */
 export async function startInstantRobot(options: RobotOptions): Promise<RobotWithoutTime> {
   const { id, file, set = [], trace = null, eager = false } = options;
-  const config = loadSwarm(file, { set });
+  // The battery jumps between full and empty, which the gauge filter would delay and distrust.
+  const config = loadSwarm(file, { set: ['charging.settleMs=0', ...set] });
   const say = (message: string) => process.stderr.write(`${message}\n`);
   let become: (next: Partial<BodyReport>) => void = () => {};
   const member = await startMember({

@@ -12,19 +12,34 @@ import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 import { type Column, comparison, markdown } from './locks/comparison.ts';
 import { GUARANTEES } from './locks/guarantees.ts';
-import { type Measured, measure, warmUp } from './locks/measure.ts';
+import {
+  type HandOvers,
+  type Measured,
+  measure,
+  measureHandOvers,
+  warmUp,
+} from './locks/measure.ts';
 import type { Servers } from './locks/servers.ts';
-import { CLUSTERS, SYSTEMS, type System } from './locks/systems.ts';
+import { CLUSTERS, QUEUES, SYSTEMS, type System } from './locks/systems.ts';
 
 const ROUNDS = 5;
+const UDP_ROUNDS = 3;
 
-type Quantity = readonly [
+type Quantity<Turn> = readonly [
   name: string,
   unit: string,
-  of: (turn: Measured) => number | readonly number[],
+  of: (turn: Turn) => number | readonly number[],
 ];
 
-const QUANTITIES: readonly Quantity[] = [
+const HAND_OVER: readonly Quantity<HandOvers>[] = [
+  ['hand-over, median', 'ms', ({ busy }) => busy.medianMs],
+  ['hand-over, p99', 'ms', ({ busy }) => busy.p99Ms],
+  ['entries', '1/s', ({ busy }) => busy.entriesPerSecond],
+  ['sections of 20 ms: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
+  ['sections of 20 ms: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
+];
+
+const QUANTITIES: readonly Quantity<Measured>[] = [
   ['hand-over, median', 'ms', ({ busy }) => busy.medianMs],
   ['hand-over, p99', 'ms', ({ busy }) => busy.p99Ms],
   ['entries', '1/s', ({ busy }) => busy.entriesPerSecond],
@@ -39,41 +54,60 @@ const QUANTITIES: readonly Quantity[] = [
 ];
 
 export async function locks(): Promise<Figure[]> {
+  const columns = await compare([...SYSTEMS, ...CLUSTERS], ROUNDS, measure, QUANTITIES);
+  const [ours, ...baselines] = columns.slice(0, SYSTEMS.length);
+  const clusters = columns.slice(SYSTEMS.length);
+  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...baselines])}`);
+  progress(`the same beside clusters\n${comparison([ours!, ...clusters])}`);
+  progress(`what each promises (docs/algorithms/locks.md)\n${markdown(GUARANTEES)}`);
+  return figuresOf(columns);
+}
+
+/** A shorter comparison of the hand-over alone, with Roost over UDP. */
+export async function udpHandOver(): Promise<Figure[]> {
+  const [ours, ...baselines] = await compare(QUEUES, UDP_ROUNDS, measureHandOvers, HAND_OVER);
+  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...baselines])}`);
+  return figuresOf([ours!, ...baselines]);
+}
+
+async function compare<Turn extends HandOvers>(
+  systems: readonly System[],
+  rounds: number,
+  measureTurn: (client: string, servers: Servers) => Promise<Turn>,
+  quantities: readonly Quantity<Turn>[],
+): Promise<Column[]> {
   execFileSync(join(import.meta.dirname, 'locks/provision'), { stdio: 'inherit' });
-  const all = [...SYSTEMS, ...CLUSTERS];
-  const turns = new Map<System, Measured[]>(all.map((system) => [system, []]));
+  const turns = new Map<System, Turn[]>(systems.map((system) => [system, []]));
   const running = new Map<System, Servers>();
   try {
-    for (const system of all) {
+    for (const system of systems) {
       const servers = await system.start();
       running.set(system, servers);
       if (system.warmUpMs) await warmUp(system.client, servers, system.warmUpMs);
     }
-    for (let round = 1; round <= ROUNDS; round += 1)
-      for (const system of all) {
-        const turn = await measure(system.client, running.get(system)!);
+    for (let round = 1; round <= rounds; round += 1)
+      for (const system of systems) {
+        const turn = await measureTurn(system.client, running.get(system)!);
         turns.get(system)!.push(turn);
         const { medianMs, entriesPerSecond } = turn.busy;
         progress(
-          `locks ${round}/${ROUNDS}, ${system.name}: hand-over ${medianMs.toFixed(2)} ms, ` +
+          `locks ${round}/${rounds}, ${system.name}: hand-over ${medianMs.toFixed(2)} ms, ` +
             `${entriesPerSecond.toFixed(0)} entries/s`,
         );
       }
   } finally {
     await Promise.all([...running.values()].map((servers) => servers.dispose()));
   }
-  const column = (system: System): Column => ({
+  return systems.map((system) => ({
     system: system.name,
-    figures: QUANTITIES.map(([name, unit, of]) =>
+    figures: quantities.map(([name, unit, of]) =>
       figure(name, unit, turns.get(system)!.flatMap(of)),
     ),
-  });
-  const [ours, ...baselines] = SYSTEMS.map(column);
-  const clusters = CLUSTERS.map(column);
-  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...baselines])}`);
-  progress(`the same beside clusters\n${comparison([ours!, ...clusters])}`);
-  progress(`what each promises (docs/algorithms/locks.md)\n${markdown(GUARANTEES)}`);
-  return [ours!, ...baselines, ...clusters].flatMap(({ system, figures }) =>
+  }));
+}
+
+function figuresOf(columns: readonly Column[]): Figure[] {
+  return columns.flatMap(({ system, figures }) =>
     figures.map((one) => ({ ...one, name: `locks, ${system}: ${one.name}` })),
   );
 }

@@ -29,11 +29,13 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   page: async () => (await import('./page.ts')).page(),
   monitor: async () => (await import('./monitor.ts')).monitor(),
   firmware: async () => (await import('./firmware.ts')).firmware(),
+  'link-cpu': async () => (await import('./link-cpu.ts')).linkCpu(),
   locks: async () => (await import('./locks.ts')).locks(),
+  'udp-hand-over': async () => (await import('./locks.ts')).udpHandOver(),
 };
 
-/** It installs servers of others, so it runs only when it is asked for by name. */
-const BY_NAME = 'locks';
+/** These install other servers, so they run only when they are named. */
+const BY_NAME = ['locks', 'udp-hand-over'];
 
 const { values } = parseArgs({
   options: {
@@ -45,7 +47,7 @@ const { values } = parseArgs({
 const { beside } = values;
 const names =
   values.only ??
-  (beside === undefined ? Object.keys(BENCHES).filter((name) => name !== BY_NAME) : []);
+  (beside === undefined ? Object.keys(BENCHES).filter((name) => !BY_NAME.includes(name)) : []);
 const unknown = names.filter((name) => !Object.hasOwn(BENCHES, name));
 if (unknown.length > 0) {
   const known = Object.keys(BENCHES).join(', ');

@@ -38,7 +38,7 @@ export const GUARANTEES: readonly (readonly string[])[] = [
   ],
   [
     'goes on as long as there are',
-    'a majority of the robots, the pad, and a broker or radios',
+    'a majority of the robots, the pad, and one working link',
     'a majority of the servers',
     'a majority of the servers',
     'a majority of the servers',
@@ -52,7 +52,7 @@ export const GUARANTEES: readonly (readonly string[])[] = [
   ],
   [
     'needs',
-    'a broker that decides nothing, or radios alone',
+    'a network or radios; a broker is optional',
     '5 servers',
     '3 servers or more',
     '3 servers or more',

@@ -11,6 +11,7 @@ import { Swarm } from '../../test/integration/processes/swarm.ts';
 import { freePort } from '../../test/support/free-port.ts';
 import { accepts, startMosquitto } from '../../test/support/mosquitto.ts';
 import { until } from '../../test/support/until.ts';
+import { udpRadioOf } from '../contenders.ts';
 
 export interface Servers {
   /** What a client has to know to find them. */
@@ -33,6 +34,13 @@ export async function startRoost(robots: number): Promise<Servers> {
     ports: [swarm.broker.port],
     dispose: () => swarm.dispose(),
   };
+}
+
+/** The same without a broker. */
+export async function startRoostOverUdp(robots: number): Promise<Servers> {
+  const swarm = new Swarm({ name: 'locks', robots, radio: await udpRadioOf(robots) }, null);
+  swarm.start('p1');
+  return { address: swarm.file, ports: [], dispose: () => swarm.dispose() };
 }
 
 /** Masters that know nothing of each other, as Redlock wants them. */

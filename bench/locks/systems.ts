@@ -1,7 +1,14 @@
 /** The compared systems, Roost first. Each is started as its documentation recommends. */
 
 import { CLIENTS } from './measure.ts';
-import { type Servers, startEtcd, startRedis, startRoost, startZookeeper } from './servers.ts';
+import {
+  type Servers,
+  startEtcd,
+  startRedis,
+  startRoost,
+  startRoostOverUdp,
+  startZookeeper,
+} from './servers.ts';
 
 export interface System {
   readonly name: string;
@@ -23,6 +30,14 @@ export const SYSTEMS: readonly System[] = [
   { name: 'one Redis, quick', client: 'redlock-quick', start: () => startRedis(1) },
   { name: 'etcd', client: 'etcd', start: () => startEtcd(1) },
   { name: 'ZooKeeper', client: 'zookeeper', start: () => startZookeeper(1), warmUpMs: JAVA_MS },
+];
+
+/** Roost without a broker, and the systems with a queue that it is compared with. */
+export const QUEUES: readonly System[] = [
+  { name: 'Roost, UDP', client: 'roost', start: () => startRoostOverUdp(CLIENTS) },
+  ...SYSTEMS.filter(({ client }) => ['roost', 'etcd', 'zookeeper'].includes(client)).map(
+    (system) => (system.client === 'roost' ? { ...system, name: 'Roost, MQTT' } : system),
+  ),
 ];
 
 /** In production etcd and ZooKeeper are three servers or more. */

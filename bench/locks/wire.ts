@@ -7,6 +7,7 @@ import { execFileSync } from 'node:child_process';
 
 /** Since the connections were opened that are there now. */
 export function wireBytes(ports: readonly number[]): number {
+  if (ports.length === 0) return 0;
   const filter = ports.map((port) => `sport = :${port}`).join(' or ');
   const shown = execFileSync('ss', ['-tinH', 'state', 'established', `( ${filter} )`]);
   return bytesShown(shown.toString());

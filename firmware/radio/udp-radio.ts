@@ -11,12 +11,13 @@ import type { Radio } from '../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../config/swarm-config.ts';
 import type { OpenRadioOptions } from './transport.ts';
 import { formatUdpAddress, type UdpAddress, udpAddressOf } from './udp-address.ts';
+import { UdpFanOut } from './udp-fan-out.ts';
 import { heartbeatOf } from './udp-heartbeat.ts';
 import { lookUpHosts } from './udp-lookup.ts';
 import type { UdpPlatform } from './udp-platform.ts';
 import { loopbackToListenOn, UdpResolver } from './udp-resolver.ts';
-import { isSame, UdpRouting } from './udp-routing.ts';
-import { openUdpSockets, type UdpSender, type UdpSockets } from './udp-sockets.ts';
+import { UdpRouting } from './udp-routing.ts';
+import { openUdpSockets, type UdpSockets } from './udp-sockets.ts';
 
 /** No frame on any radio is longer. */
 const MTU_BYTES = 260;
@@ -30,11 +31,6 @@ const MISSED_HEARTBEATS = 3;
 const SILENCE_MS = 10_000;
 /** How long the member's own name may take to resolve. A hosts file answers much sooner. */
 const OWN_LOOKUP_MS = 3000;
-
-interface Destination extends UdpAddress {
-  readonly sender: UdpSender;
-  isActive: boolean;
-}
 
 /**
  * Listens, and retries until closed. Never throws. A tool whose id is not a member's sends from a
@@ -56,11 +52,11 @@ class UdpRadio implements Radio {
   private readonly routing: UdpRouting;
   private readonly openedAtMs: number;
   private sockets: UdpSockets | null = null;
+  private fanOut: UdpFanOut | null = null;
   /** The loopback address of `sockets`, or null for all addresses. */
   private loopback: string | null = null;
   /** Pending while sockets are being opened or closed. */
   private transition: Promise<void> | null = null;
-  private destinations: Destination[] = [];
   /** The reason for being down that was reported last, or null while the link is up. */
   private downReason: string | null = '';
   private heardAtMs: number;
@@ -110,14 +106,12 @@ class UdpRadio implements Radio {
   }
 
   send(frame: Uint8Array): void {
-    if (this.sockets === null || frame.length > MTU_BYTES) return;
-    // A copy, because the kernel may take the datagram later.
-    const datagram = Buffer.from(frame);
-    let isDropped = false;
-    for (const { sender, isActive } of this.destinations)
-      if (!sender.send(datagram) && isActive) isDropped = true;
-    if (isDropped) this.options.onUnsent('queue-full', frame.length);
-    this.sendToGuests(datagram);
+    if (frame.length > MTU_BYTES) return;
+    // A copy, because the frame may be sent after this call.
+    this.fanOut?.send(
+      Buffer.from(frame),
+      this.routing.guestsFor(frame, this.options.timeline.nowMs),
+    );
   }
 
   async close(): Promise<void> {
@@ -127,15 +121,16 @@ class UdpRadio implements Radio {
     await this.release();
   }
 
-  private sendToGuests(datagram: Uint8Array): void {
-    for (const guest of this.routing.guestsFor(datagram, this.options.timeline.nowMs))
-      if (!this.destinations.some((to) => isSame(to, guest))) this.sockets?.send(datagram, guest);
-  }
-
   private tick(): void {
     if (this.isClosed) return;
     const { timeline } = this.options;
-    timeline.at(timeline.nowMs + TICK_MS, () => this.tick());
+    const dueMs = timeline.nowMs + TICK_MS;
+    timeline.at(dueMs, () => {
+      // The time that this process was frozen is not silence of the network.
+      if (this.downReason === null)
+        this.heardAtMs = Math.min(this.heardAtMs + timeline.nowMs - dueMs, timeline.nowMs);
+      this.tick();
+    });
     this.resolver.poll();
     this.update();
     if (this.sockets === null || this.options.frames === undefined) return;
@@ -191,36 +186,26 @@ class UdpRadio implements Radio {
       this.report(bindFailure(error as NodeJS.ErrnoException, loopback, port));
       return;
     }
+    const { config, frames, timeline, onUnsent } = this.options;
+    this.fanOut = new UdpFanOut(this.sockets, {
+      ...{ roster: config.roster, frames, timeline },
+      onOverflow: (bytes) => onUnsent('queue-full', bytes),
+    });
     this.loopback = loopback;
-    this.heardAtMs = this.options.timeline.nowMs;
+    this.heardAtMs = timeline.nowMs;
     this.updateDestinations();
     this.report(null);
   }
 
   private async release(): Promise<void> {
     const { sockets } = this;
-    this.sockets = null;
-    this.destinations = [];
+    this.fanOut?.flush();
+    this.sockets = this.fanOut = null;
     await sockets?.close();
   }
 
   private updateDestinations(): void {
-    const { sockets, destinations: before } = this;
-    if (sockets === null) return;
-    const { nowMs } = this.options.timeline;
-    const unused = new Map(before.map((to) => [formatUdpAddress(to), to]));
-    const wanted = new Map<string, Destination>();
-    for (const peer of this.routing.peers.values())
-      for (const route of peer.destinations(nowMs)) {
-        const { host, port } = route;
-        const key = formatUdpAddress(route);
-        const isActive = peer.isActive(route, nowMs) || wanted.get(key)?.isActive === true;
-        const sender = (wanted.get(key) ?? unused.get(key))?.sender ?? sockets.sender(route);
-        wanted.set(key, { host, port, sender, isActive });
-        unused.delete(key);
-      }
-    for (const { sender } of unused.values()) sender.close();
-    this.destinations = [...wanted.values()];
+    this.fanOut?.setTargets(this.routing.targets(this.options.timeline.nowMs));
   }
 
   private receive(datagram: Uint8Array, from: UdpAddress): void {
@@ -251,15 +236,17 @@ class UdpRadio implements Radio {
   private watchSilence(): void {
     const { timeline, frames, onNotice } = this.options;
     if (this.addresses.size === 0 || timeline.nowMs - this.heardAtMs < SILENCE_MS) return;
-    if (this.downReason !== null) return;
     const silence = `no member heard over UDP for ${SILENCE_MS / 1000} s`;
-    const fix = `check that the others run, and that no firewall blocks port ${this.own?.port}`;
+    const advice = `${silence}; check that the others run, and that no firewall blocks port ${this.own?.port}`;
     if (this.sendError) this.report(`${silence}, and sending fails: ${this.sendError.message}`);
     else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
-      this.report(`${silence}; ${fix}`, true);
-    // The first member of a swarm is alone, which is no fault of the link.
-    else if (!this.hasReportedSolitude) onNotice(`${silence}; ${fix}`);
-    this.hasReportedSolitude = true;
+      this.report(advice, true);
+    else {
+      // The first member of a swarm is alone, which is no fault of the link.
+      this.report(null);
+      if (!this.hasReportedSolitude) onNotice(advice);
+      this.hasReportedSolitude = true;
+    }
   }
 
   /** A member that hears nothing may have a new address, so it announces itself at every tick. */
@@ -273,21 +260,11 @@ class UdpRadio implements Radio {
     if (frame === null) return;
     // Jitter spreads the heartbeats of members that started together.
     this.heartbeatAtMs = nowMs + heartbeatMs(heard.length + 1) * (1 - random / 2) - TICK_MS / 2;
-    this.sendToGuests(frame);
-    let failures = 0;
-    const total = this.destinations.length;
-    for (const { sender } of this.destinations)
-      sender.send(frame, (error) => {
-        if (error) failures += 1;
-        if (failures === total) this.sendError = error;
-        else if (!error) this.onSendWorks();
-      });
-  }
-
-  private onSendWorks(): void {
-    if (this.sendError === null) return;
-    this.sendError = null;
-    this.resolver.retrySoon();
+    this.fanOut?.probe(frame, this.routing.guestsFor(frame, nowMs), (error) => {
+      // The network has just come up, so names that failed may resolve now.
+      if (this.sendError && !error) this.resolver.retrySoon();
+      this.sendError = error;
+    });
   }
 
   /** `reason` is null for a working link. */

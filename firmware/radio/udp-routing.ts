@@ -43,7 +43,7 @@ interface RoutingOptions {
 
 export class UdpRouting {
   /** Includes members that were added after the swarm file was read. */
-  readonly peers = new Map<MemberIndex, UdpPeer>();
+  private readonly peers = new Map<MemberIndex, UdpPeer>();
   private readonly options: RoutingOptions;
   private guests: Guest[] = [];
 
@@ -55,6 +55,20 @@ export class UdpRouting {
     const peer = this.peers.get(member) ?? new UdpPeer(this.options.timeoutMs);
     this.peers.set(member, peer);
     return peer;
+  }
+
+  /** The addresses that get every frame. */
+  targets(nowMs: number) {
+    return [...this.peers].flatMap(([member, peer]) =>
+      peer.destinations(nowMs).map((route) => {
+        return {
+          host: route.host,
+          port: route.port,
+          member,
+          isActive: peer.isActive(route, nowMs),
+        };
+      }),
+    );
   }
 
   /** The peers that are being heard, each at its oldest active address. */
@@ -196,10 +210,10 @@ export class UdpRouting {
   }
 }
 
-function kindIn(frame: Uint8Array): ContentKind | null {
+export function kindIn(frame: Uint8Array): ContentKind | null {
   return kindOf(frame[0]! & 0x3f);
 }
 
-export function isSame(one: UdpAddress, other: UdpAddress): boolean {
+function isSame(one: UdpAddress, other: UdpAddress): boolean {
   return one.port === other.port && one.host === other.host;
 }

@@ -1,0 +1,136 @@
+/**
+ * Sends each frame to all destinations of a UDP link, in the order that suits a hand-over.
+ *
+ * A hand-over is TOKEN, ENTER and ADMIT, and only one member waits for each of them. That member
+ * gets its copy immediately. The other copies follow a moment later, so that they do not compete
+ * with the answer for the CPU or the air. Every destination gets the frames in their original order.
+ */
+
+import { controllerOf, type MemberIndex, type Roster } from '../../src/protocol/index.ts';
+import type { Timeline } from '../../src/radio/timeline.ts';
+import { formatUdpAddress, type UdpAddress } from './udp-address.ts';
+import type { MemberFrames } from './udp-platform.ts';
+import { kindIn } from './udp-routing.ts';
+import type { UdpSender, UdpSockets } from './udp-sockets.ts';
+
+/** Far below the shortest slot of any timing profile. */
+const DEFER_MS = 2;
+
+export interface Target extends UdpAddress {
+  readonly member: MemberIndex;
+  /** The member is being heard at this address. */
+  readonly isActive: boolean;
+}
+
+interface Destination extends Target {
+  readonly sender: UdpSender;
+  /** How many of the queued frames it has been sent. */
+  sent: number;
+}
+
+interface FanOutOptions {
+  readonly roster: Roster;
+  readonly frames: MemberFrames | undefined;
+  readonly timeline: Timeline;
+  /** A frame was not sent to a member that is being heard, because its send buffer is full. */
+  onOverflow(bytes: number): void;
+}
+
+export class UdpFanOut {
+  private readonly sockets: UdpSockets;
+  private readonly options: FanOutOptions;
+  /** By address. */
+  private destinations = new Map<string, Destination>();
+  private queue: Uint8Array[] = [];
+  private isFlushScheduled = false;
+
+  constructor(sockets: UdpSockets, options: FanOutOptions) {
+    this.sockets = sockets;
+    this.options = options;
+  }
+
+  setTargets(targets: readonly Target[]): void {
+    this.flush();
+    const before = this.destinations;
+    this.destinations = new Map();
+    for (const target of targets) {
+      const key = formatUdpAddress(target);
+      const same = this.destinations.get(key);
+      // A silent member's old address may now belong to another member.
+      if (same?.isActive) continue;
+      const sender = (same ?? before.get(key))?.sender ?? this.sockets.sender(target);
+      this.destinations.set(key, { ...target, sender, sent: 0 });
+    }
+    for (const [key, { sender }] of before) if (!this.destinations.has(key)) sender.close();
+  }
+
+  /** `guests` get the frame too. The frame must not be changed afterwards. */
+  send(frame: Uint8Array, guests: readonly UdpAddress[]): void {
+    this.queue.push(frame);
+    const addressee = this.addresseeOf(frame);
+    if (addressee === null) this.flush();
+    else {
+      for (const to of this.destinations.values()) if (to.member === addressee) this.catchUp(to);
+      this.scheduleFlush();
+    }
+    this.sendToGuests(frame, guests);
+  }
+
+  /** Like `send`. Calls `onResult` with an error if every send fails, and null if one succeeds. */
+  probe(frame: Uint8Array, guests: readonly UdpAddress[], onResult: (error: Error | null) => void) {
+    this.flush();
+    let remaining = this.destinations.size;
+    for (const { sender } of this.destinations.values())
+      sender.send(frame, (error) => {
+        if (error) remaining -= 1;
+        if (!error || remaining === 0) onResult(error);
+      });
+    this.sendToGuests(frame, guests);
+  }
+
+  flush(): void {
+    if (this.queue.length === 0) return;
+    for (const to of this.destinations.values()) {
+      this.catchUp(to);
+      to.sent = 0;
+    }
+    this.queue = [];
+  }
+
+  private catchUp(to: Destination): void {
+    for (; to.sent < this.queue.length; to.sent += 1) {
+      const frame = this.queue[to.sent]!;
+      if (!to.sender.send(frame) && to.isActive) this.options.onOverflow(frame.length);
+    }
+  }
+
+  private scheduleFlush(): void {
+    if (this.isFlushScheduled) return;
+    this.isFlushScheduled = true;
+    const { timeline } = this.options;
+    timeline.at(timeline.nowMs + DEFER_MS, () => {
+      this.isFlushScheduled = false;
+      this.flush();
+    });
+  }
+
+  private sendToGuests(frame: Uint8Array, guests: readonly UdpAddress[]): void {
+    for (const guest of guests)
+      if (!this.destinations.has(formatUdpAddress(guest))) this.sockets.send(frame, guest);
+  }
+
+  /** The only member that waits for this frame, or null if there may be several. */
+  private addresseeOf(bytes: Uint8Array): MemberIndex | null {
+    const { frames, roster } = this.options;
+    const kind = kindIn(bytes);
+    if (kind !== 'token' && kind !== 'enter' && kind !== 'admit') return null;
+    const frame = frames?.open(bytes);
+    if (typeof frame !== 'object') return null;
+    const { message } = frame;
+    if (message.kind === 'token') return message.to;
+    if (message.kind === 'admit') return message.robot;
+    const isControlled =
+      message.kind === 'enter' && roster.pads[message.pad]?.guard === 'controller';
+    return isControlled ? controllerOf(roster, message.pad) : null;
+  }
+}
