@@ -78,6 +78,7 @@ const levelOverrides = z.object({
 const padReport = z.object({
   contact: z.boolean().nullable(),
   byPower: z.boolean().optional(),
+  isNoLoad: z.boolean().optional(),
   fault: z.string().nullable(),
   alarm: z.string().nullable().default(null),
 });

@@ -76,6 +76,8 @@ export interface PadReport {
   readonly fault: string | null;
   /** A human-readable problem that needs an operator but leaves the pad safe, or null. */
   readonly alarm: string | null;
+  /** The alarm says only that no current flows, which is normal under a full battery. */
+  readonly isNoLoad?: boolean | undefined;
 }
 
 export type PadCommand =

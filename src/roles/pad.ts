@@ -77,6 +77,7 @@ export class PadController implements Role {
   /** The time of the current or most recent step. */
   private nowMs = 0;
   private readonly alarms = new PadAlarms();
+  private expectsLoad = true;
   private stopped = false;
   private outputs: RoleOutput[] = [];
 
@@ -233,8 +234,14 @@ export class PadController implements Role {
   }
 
   private updateAlarms(): void {
+    let { report } = this;
     // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
-    const report = this.wakeUntilMs === null ? this.report : { ...this.report, contact: null };
+    if (this.wakeUntilMs !== null) report = { ...report, contact: null };
+    // A robot that tops up or stands by may be too full to draw current.
+    // The body's alarm may outlast the lease by a moment, so the last use still counts then.
+    const { use } = this.member.pads[this.pad]!.view;
+    if (use !== null) this.expectsLoad = use === 'charge';
+    if (report.isNoLoad && !this.expectsLoad) report = { ...report, alarm: null };
     const reason = this.alarms.update(report, this.lease?.robot ?? null, this.nowMs);
     if (reason !== null) this.outputs.push({ do: 'event', event: { event: 'alarm', reason } });
   }
