@@ -51,7 +51,9 @@ export interface PolicyComparison {
   /** One row for each policy, without top-ups. */
   readonly rows: readonly PolicyRow[];
   /** The settings that `roost init` writes. */
-  readonly recommended: PolicyRow & { readonly charging: ChargingSettings };
+  readonly recommended: PolicyRow & {
+    readonly charging: Pick<ChargingSettings, keyof typeof RECOMMENDED_CHARGING>;
+  };
   readonly dispatcher: WeekFigures;
   readonly limit: NoWaitingLimit;
 }
@@ -113,10 +115,10 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
 
 /** The dispatcher with the levels that, in hindsight, suit this week best within `maxVisits`. */
 export function dispatcherRow(week: Scenario, maxVisits: number): WeekFigures {
-  const { chargeTo, criticalBelow } = RECOMMENDED_CHARGING;
+  const { chargeTo } = RECOMMENDED_CHARGING;
   const tried = CALL_LEVELS.flatMap((callBelow) =>
     [chargeTo, midpointOf({ ...RECOMMENDED_CHARGING, requestBelow: callBelow })].map((giveWayAt) =>
-      figuresOf(dispatch(week, { callBelow, giveWayAt, chargeTo, criticalBelow })),
+      figuresOf(dispatch(week, { ...RECOMMENDED_CHARGING, callBelow, giveWayAt })),
     ),
   );
   const excess = ({ visits }: WeekFigures): number => Math.max(0, visits - maxVisits);

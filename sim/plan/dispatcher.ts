@@ -15,7 +15,8 @@ import { Schedule } from '../world/schedule.ts';
 import { RESCUE_MS } from '../world/swarm.ts';
 
 /** Levels in percent. */
-export interface DispatchRule extends Pick<ChargingSettings, 'chargeTo' | 'criticalBelow'> {
+export interface DispatchRule
+  extends Pick<ChargingSettings, 'requestBelow' | 'chargeTo' | 'criticalBelow'> {
   /** A free pad is given to a robot at or below this level. */
   readonly callBelow: number;
   /** From this level a docked robot makes room for one that is about to park. */
@@ -26,7 +27,7 @@ export interface DispatchResult {
   readonly ranEmpty: number;
   /** By robot. */
   readonly workShares: readonly number[];
-  /** For every visit, the time from `callBelow` until the call. */
+  /** For every visit, the time from `requestBelow` until the call; 0 if the call came first. */
   readonly waitsMs: readonly number[];
 }
 
@@ -40,7 +41,7 @@ interface Robot {
   pad: Pad | null;
   /** The level at which the robot leaves its pad. */
   target: number;
-  eligibleSinceMs: number | null;
+  lowSinceMs: number | null;
   isParked: boolean;
   isDown: boolean;
   isEmpty: boolean;
@@ -112,7 +113,7 @@ class Dispatcher {
     };
     const robot: Robot = {
       ...{ body: new RobotBody(owner, model), workMs: model.pace!.workMs / this.span },
-      ...{ pad: null, target: 0, eligibleSinceMs: null },
+      ...{ pad: null, target: 0, lowSinceMs: null },
       ...{ isParked: false, isDown: false, isEmpty: false },
     };
     return robot;
@@ -158,8 +159,8 @@ class Dispatcher {
     if (place === 'docked' && percent >= robot.target) body.command({ do: 'leave' });
     // The report may predate a call, so the model decides whether the robot has left.
     if (robot.pad && body.report().place === 'away') this.release(robot);
-    if (robot.pad === null && percent <= this.rule.callBelow)
-      robot.eligibleSinceMs ??= this.schedule.nowMs;
+    if (robot.pad === null && percent <= this.rule.requestBelow)
+      robot.lowSinceMs ??= this.schedule.nowMs;
     if (robot.pad === null && percent <= this.rule.criticalBelow && !robot.isParked) {
       robot.isParked = true;
       body.command({ do: 'stop' });
@@ -171,7 +172,7 @@ class Dispatcher {
   private rescue(robot: Robot): void {
     this.ranEmpty += 1;
     robot.isEmpty = true;
-    robot.eligibleSinceMs = null;
+    robot.lowSinceMs = null;
     this.halt(robot);
     this.schedule.after(RESCUE_MS, () => {
       robot.body.carryAway(this.rule.chargeTo);
@@ -198,7 +199,7 @@ class Dispatcher {
   private mostUrgent(): Robot | null {
     let best: Robot | null = null;
     for (const robot of this.robots) {
-      if (robot.eligibleSinceMs === null || robot.isDown) continue;
+      if (robot.pad || robot.isDown || robot.body.batteryPercent! > this.rule.callBelow) continue;
       if (best === null || this.untilEmptyMs(robot) < this.untilEmptyMs(best)) best = robot;
     }
     return best;
@@ -222,11 +223,12 @@ class Dispatcher {
   }
 
   private call(robot: Robot, pad: Pad): void {
-    this.waitsMs.push(this.schedule.nowMs - robot.eligibleSinceMs!);
+    const { nowMs } = this.schedule;
+    this.waitsMs.push(nowMs - (robot.lowSinceMs ?? nowMs));
     pad.robots.push(robot);
     robot.pad = pad;
     robot.target = this.rule.chargeTo;
-    robot.eligibleSinceMs = null;
+    robot.lowSinceMs = null;
     robot.isParked = false;
     robot.body.command({ do: 'approach', pad: pad.index });
   }

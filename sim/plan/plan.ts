@@ -1,6 +1,6 @@
 /** Capacity planning: whether the pads are enough for the robots, and the limits of both. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
-import type { LevelOverrides } from '../../src/roles/charging/levels.ts';
+import { type LevelOverrides, targetsOf } from '../../src/roles/charging/levels.ts';
 import {
   MINUTES_PER_DAY,
   MINUTES_PER_WEEK,
@@ -120,20 +120,14 @@ function periodsOf(profile: DutyProfile): { levels: DutyProfile; share: number }
     const overrides = overridesAt(schedule, minute);
     const key = JSON.stringify(overrides);
     const share = (periods.get(key)?.share ?? 0) + minutes / MINUTES_PER_WEEK;
-    periods.set(key, { levels: withOverrides(profile, overrides ?? {}), share });
+    periods.set(key, { levels: withOverrides(profile, overrides), share });
     minute += minutes;
   }
   return [...periods.values()];
 }
 
-function withOverrides(profile: DutyProfile, overrides: LevelOverrides): DutyProfile {
-  const {
-    requestBelow = 0,
-    topUpBelow = profile.topUpBelow,
-    chargeTo = profile.chargeTo,
-  } = overrides;
-  const raised = Math.max(profile.requestBelow, requestBelow);
-  return { ...profile, requestBelow: raised, topUpBelow, chargeTo: Math.max(chargeTo, raised + 1) };
+function withOverrides(profile: DutyProfile, overrides: LevelOverrides | null): DutyProfile {
+  return { ...profile, ...targetsOf({ ...profile, criticalBelow: 0 }, overrides) };
 }
 
 /** Bisection steps for the docking level: precise to a tenth of a point. */
@@ -149,7 +143,7 @@ function steadyState(
   profile: DutyProfile,
 ): { outlook: Outlook; dockPercent: number } {
   const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, topUpBelow = 0 } = profile;
-  const queuesAt = Math.max(requestBelow, Math.min(topUpBelow, chargeTo - 1));
+  const queuesAt = Math.max(requestBelow, topUpBelow);
   const visitMsAt = (percent: number): number => ((chargeTo - percent) / 100) * chargeMs + wayMs;
   const outlookAt = (percent: number): Outlook =>
     outlookOf({
@@ -177,7 +171,7 @@ function windowOutlookOf(
 ): WindowOutlook {
   const { batteryMs, chargeMs, wayMs } = profile;
   const levels = withOverrides(profile, window);
-  const usual = steadyState(robots, pads, profile);
+  const usual = steadyState(robots, pads, withOverrides(profile, null));
   const usualPercent = (usual.dockPercent + profile.chargeTo) / 2;
   const steadyPercent = (steadyState(robots, pads, levels).dockPercent + levels.chargeTo) / 2;
   const minutes =

@@ -61,8 +61,8 @@ test('travel, where there are visitors', () => {
   expect(deedsUnder(['travel'], 'lan', more)).not.toBe(deedsUnder([], 'lan', more));
 });
 
-test('charging-rules, where there is a schedule', () => {
-  const more = { schedule: [{ from: '00:00', to: '12:00', requestBelow: 60, chargeTo: 100 }] };
+test('charging-rules, where there is a schedule and the pad has time for it', () => {
+  const more = { robots: 2, schedule: [{ from: '00:00', to: '12:00', chargeTo: 100 }] };
   expect(deedsUnder(['charging-rules'], 'lan', more)).not.toBe(deedsUnder([], 'lan', more));
 });
 

@@ -5,6 +5,8 @@ import { EXPERIMENTS } from '../../../../sim/compare/experiments/experiments.ts'
 import { PROFILE_NAMES, TOPICS } from '../../../../sim/compare/names.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { STRIKES } from '../../../../sim/compare/rows.ts';
+import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/levels.ts';
+import { POLICY_NAMES } from '../../../../src/roles/charging/policy.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 
@@ -32,6 +34,16 @@ test('as JSON: a row for each algorithm', async () => {
   for (const name of ['bytesPerEntry', 'clientDelayMs', 'syncDelayMs', 'waitP50Ms', 'waitP99Ms'])
     expect(last[name]).toBeGreaterThan(0);
   expect(rows[0].liveUnder).not.toContain('crash');
+}, 180_000);
+
+test('policies: a row for each policy, and apart from them init, the dispatcher and the limit', async () => {
+  const { code, stdout } = await roostHere(['compare', 'policies', '--robots', '2', '--json']);
+  const { rows, recommended, dispatcher, limit } = JSON.parse(stdout);
+  expect([code, rows.map(({ policy }: { policy: string }) => policy)]).toEqual([0, POLICY_NAMES]);
+  expect(recommended.charging).toEqual(RECOMMENDED_CHARGING);
+  expect(limit.hasCapacity).toBe(true);
+  for (const { workShare } of [...rows, recommended, dispatcher])
+    expect(workShare).toBeLessThan(limit.workShare);
 }, 180_000);
 
 test('pictures go into a folder, and a report into a file', async () => {
