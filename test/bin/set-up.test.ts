@@ -39,6 +39,8 @@ describe('init', () => {
       To look at the file, and at this machine:
         roost check -c orchard/swarm.yaml
         roost doctor -c orchard/swarm.yaml
+      Simulate a day of this swarm:
+        roost sim -c orchard/swarm.yaml --report day.html
       roost: wrote orchard/swarm.yaml, orchard/swarm.schema.json, orchard/swarm.key, orchard/.gitignore
       exit 0
       "
@@ -144,6 +146,8 @@ describe('init', () => {
       To look at the file, and at this machine:
         roost check
         roost doctor
+      Simulate a day of this swarm:
+        roost sim -c swarm.yaml --report day.html
       roost: wrote swarm.yaml, swarm.schema.json, swarm.key, .gitignore
       exit 0
       "

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import type { LinkConfig, SwarmConfig } from '../../firmware/config/index.ts';
-import { configError } from '../../firmware/config/index.ts';
+import { configError, IDENTICAL_ID } from '../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_USER,
   brokerCredentials,
@@ -42,6 +42,7 @@ export interface LinkRows {
 export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<LinkRows> {
   const { links, timing } = config;
   const ids = [...memberIds(config.roster), ...NO_MEMBERS];
+  if (config.anonymous) ids.push(IDENTICAL_ID);
   if (test.as !== null && !ids.includes(test.as))
     throw configError(`--as ${test.as}`, 'there is no such member', `name one: ${ids.join(', ')}`);
   const radioUrls = radioBrokerUrls(links);

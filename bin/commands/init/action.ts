@@ -186,9 +186,15 @@ function nextCommands(swarmFile: string, plan: Plan): string {
       'To look at the file, and at this machine:',
       `  roost check${config}`,
       `  roost doctor${config}`,
+      ...simulationStep(config),
       '',
     ].join('\n'),
   );
+}
+
+function simulationStep(config: string): string[] {
+  const file = config === '' ? ' -c swarm.yaml' : config;
+  return ['Simulate a day of this swarm:', `  roost sim${file} --report day.html`];
 }
 
 function programSteps(
@@ -211,6 +217,7 @@ function programSteps(
       `  roost bench r1 --check${config}`,
       'Run the swarm on this machine:',
       `  roost up${config}`,
+      ...simulationStep(config),
       edits.length > 0
         ? `Replace ${edits.join(', and ')}, and deploy:`
         : "Deploy the program to the robot's board:",

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import type { Guard } from '../../../tools/flash/guard.ts';
 import { warnOfHostNames } from '../../../tools/flash/host-names.ts';
+import { runTrial } from '../../../tools/flash/trial.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm, loopbackUdp } from '../link-swarm.ts';
@@ -52,15 +54,30 @@ test('the board needs the port of a serial link in a list', () => {
   expect(etcOf([HUB, { serial }]).devices).toEqual(['/dev/ttyUSB0']);
 });
 
+function shellSaying(stdout: string): BoardShell {
+  return {
+    shown: 'the board',
+    manualCommand: (command) => command,
+    run: async () => ({ code: 0, stdout, stderr: '', isCut: false }),
+    close: async () => {},
+  };
+}
+
+test('a board that is alone on a new link is told to use both links first', async () => {
+  const guard = {
+    try: async () => ({ isCut: false }),
+    result: async () => ({ end: 'rolled-back', reason: 'radio is up, not joined' }),
+  } as unknown as Guard;
+  const trial = runTrial({ shell: shellSaying(''), id: 'r1', waitMs: 0, log() {} }, guard, {
+    ...{ release: 'a', deployment: 2, before: 'a', role: 'robot', need: null, formerPid: '7' },
+  });
+  await expect(trial).rejects.toThrow('first flash all members with both links');
+});
+
 describe('host names', () => {
   async function warnings(radio: unknown, stdout: string): Promise<string[]> {
     const lines: string[] = [];
-    const shell: BoardShell = {
-      shown: 'the board',
-      manualCommand: (command) => command,
-      run: async () => ({ code: 0, stdout, stderr: '', isCut: false }),
-      close: async () => {},
-    };
+    const shell = shellSaying(stdout);
     await warnOfHostNames({ shell, warn: (line) => lines.push(line) }, etcOf(radio));
     return lines;
   }
