@@ -5,7 +5,7 @@
 
 export { parseBoard, readBoardFile } from './board-file.ts';
 export { boardSchemaJson } from './board-schema.ts';
-export type { ChargingConfig, RobotChargingConfig } from './charging-config.ts';
+export type { ChargingConfig } from './charging-config.ts';
 export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
 export { configError, type Problem, problemText } from './config-error.ts';

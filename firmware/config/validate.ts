@@ -20,8 +20,6 @@ import { validateCharging, validateRobotPads } from './validate-charging.ts';
 import { validateCorridors } from './validate-corridors.ts';
 import { validateRadio } from './validate-radio.ts';
 
-export { chargingFractions } from './validate-charging.ts';
-
 export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   return [
     ...sameIds(value),
