@@ -188,4 +188,17 @@ describe('frames', () => {
     ]);
     expect(stage.hub.view().hub.dropped).toEqual({ 'strange-frame': 1 });
   });
+
+  it('that another link has delivered are neither recorded nor counted as invalid', async () => {
+    const radio = {
+      topic: 'roost/orchard/radio/east',
+      zone: 'east',
+      decode: () => 'copy' as const,
+    };
+    const stage = new HubStage({ radios: [radio] });
+    stage.hear('radio/east', 'abc');
+    await stage.wait(1000);
+    expect(stage.hub.queries!.around(ALL, 'east').frames).toEqual([]);
+    expect(stage.hub.view().hub.dropped).toEqual({});
+  });
 });

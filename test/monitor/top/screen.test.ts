@@ -143,6 +143,12 @@ describe('the screen', () => {
     );
   });
 
+  test('the effect of a broker outage on charging is in the second line', () => {
+    const effect = 'Charging continues without the broker.';
+    const broker = { up: false, sinceMs: NOW_MS, reason: 'no broker listens', effect };
+    expect(text(view({ broker }), {}, { height: 6 }).split('\n')[2]).toBe(` ${effect}`);
+  });
+
   test('a note stands below the title', () => {
     const lines = text(view(), {}, { height: 6, note: 'http://127.0.0.1:8080/' }).split('\n');
     expect(lines[2]).toBe(' http://127.0.0.1:8080/');
