@@ -2,11 +2,7 @@
  * Compares charging settings over the same week: empty batteries, work time and waits. A central
  * dispatcher and the no-waiting limit show how much better any rule could be.
  */
-import {
-  type ChargingSettings,
-  midpointOf,
-  RECOMMENDED_CHARGING,
-} from '../../src/roles/charging/levels.ts';
+import { midpointOf, RECOMMENDED_CHARGING } from '../../src/roles/charging/levels.ts';
 import { POLICY_NAMES, type PolicyName } from '../../src/roles/charging/policy.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
@@ -52,7 +48,7 @@ export interface PolicyComparison {
   readonly rows: readonly PolicyRow[];
   /** The settings that `roost init` writes. */
   readonly recommended: PolicyRow & {
-    readonly charging: Pick<ChargingSettings, keyof typeof RECOMMENDED_CHARGING>;
+    readonly charging: Readonly<Record<keyof typeof RECOMMENDED_CHARGING, number>>;
   };
   readonly dispatcher: WeekFigures;
   readonly limit: NoWaitingLimit;
