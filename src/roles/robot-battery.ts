@@ -17,6 +17,7 @@ import {
   SETTLE_MS,
   type Targets,
   targetsOf,
+  topsUp,
   urgencyOf,
 } from './charging/levels.ts';
 import { MAX_URGENCY, type Need, POLICIES, type Policy } from './charging/policy.ts';
@@ -148,7 +149,8 @@ export class RobotBattery implements Need {
   /** Whether a waiting robot should repeat its request, whose last urgency was `announced`. */
   isMoreUrgentThan(announced: Urgency): boolean {
     const { urgency } = this;
-    return urgency > announced && (this.policy.looksAhead || urgency === MAX_URGENCY);
+    const announcesAll = this.policy.looksAhead || topsUp(this.levels);
+    return urgency > announced && (announcesAll || urgency === MAX_URGENCY);
   }
 
   /** Learns the duration of other robots' turns from the member's view of the pads. */
@@ -225,7 +227,8 @@ export class RobotBattery implements Need {
 
   /** Whether the robot is next at `pad` and must move closer now to arrive in time. */
   shouldComeNear({ lines }: Member, pad: PadIndex, nowMs: number): boolean {
-    if (lines.before(pad) !== 1) return false;
+    // With top-ups, visits vary too much in length to predict the end of one.
+    if (topsUp(this.levels) || lines.before(pad) !== 1) return false;
     return this.planner.shouldComeNear(pad, this.report.reachMs?.[pad], nowMs);
   }
 

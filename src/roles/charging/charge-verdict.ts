@@ -85,7 +85,8 @@ function earlyVerdict(
   // A robot that lacks charge for its job asks again at once, so each of its visits must gain some.
   if (hasEnough && urgentWaits && (isWorthwhile || !lacksCharge))
     return visit.isPaused ? 'paused' : 'give-way';
-  if (isOptional && isWanted && (isWorthwhile || urgentWaits)) return 'give-way';
+  // A top-up that ended below the midpoint would soon be followed by a needed charge.
+  if (isOptional && (urgentWaits || (isWanted && isWorthwhile && hasEnough))) return 'give-way';
   return isCalled && (isOptional || (hasEnough && !lacksCharge)) ? 'called' : null;
 }
 

@@ -30,10 +30,13 @@ export interface LevelOverrides {
   readonly chargeTo?: number | undefined;
 }
 
-/** The settings that `roost init` writes. */
+/**
+ * The settings that `roost init` writes. Robots look for a spare pad from `topUpBelow` on, so they
+ * can afford to keep working down to a lower `requestBelow` than robots that do not top up.
+ */
 export const RECOMMENDED_CHARGING = {
-  requestBelow: 35,
-  topUpBelow: 60,
+  requestBelow: 20,
+  topUpBelow: 50,
   chargeTo: 90,
   criticalBelow: 10,
 } as const satisfies ChargingSettings;
@@ -44,6 +47,11 @@ export const SETTLE_MS = 3000;
 /** The level after half a normal charge: not full, but enough to work for a while. */
 export function midpointOf({ requestBelow, chargeTo }: ChargingSettings): number {
   return (requestBelow + chargeTo) / 2;
+}
+
+/** Whether the robot tops up while it works, whatever the time of day. */
+export function topsUp({ topUpBelow = 0, requestBelow }: ChargingSettings): boolean {
+  return topUpBelow > requestBelow;
 }
 
 /** The levels that a schedule can change. Whether a robot needs a pad never depends on them. */
@@ -67,15 +75,22 @@ export function targetsOf(levels: ChargingSettings, overrides: LevelOverrides | 
   return { topUpBelow: Math.max(0, Math.min(level, chargeTo - MIN_TOP_UP_PERCENT)), chargeTo };
 }
 
+/** A robot this close to `requestBelow` is about to stop working. */
+const ABOUT_TO_WAIT_PERCENT = 2;
+
 /**
  * Maps the range from `requestBelow` down to `criticalBelow` to four urgency classes. A robot with
- * an unknown level is not urgent: it requests a pad only on an operator's command.
+ * an unknown level is not urgent: it requests a pad only on an operator's command. Where robots top
+ * up, class 0 is left to those that keep working while they wait.
  */
 export function urgencyOf(percent: number | null, levels: ChargingSettings): Urgency {
   const { requestBelow, criticalBelow } = levels;
   const share = ((percent ?? requestBelow) - criticalBelow) / (requestBelow - criticalBelow);
   if (share <= 0) return MAX_URGENCY;
-  return share > 2 / 3 ? 0 : share > 1 / 3 ? 1 : 2;
+  if (share <= 2 / 3) return share > 1 / 3 ? 1 : 2;
+  return topsUp(levels) && percent !== null && percent <= requestBelow + ABOUT_TO_WAIT_PERCENT
+    ? 1
+    : 0;
 }
 
 /** Hysteresis: a parked robot's battery recovers slightly, which does not make it fit to work. */
