@@ -1,52 +1,98 @@
-/** The transport contract for lists of links, on real brokers. */
+/** The transport contract for lists of links, on real brokers and sockets. */
 
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
-import type { LinkConfig, SwarmConfig } from '../../../../firmware/config/swarm-config.ts';
+import { loadSwarm } from '../../../../firmware/config/load.ts';
+import type { LinkConfig } from '../../../../firmware/config/swarm-config.ts';
+import { systemPlatform } from '../../../../firmware/member/platform.ts';
 import { NO_CREDENTIALS } from '../../../../firmware/mqtt/broker-url.ts';
 import { publishPacket } from '../../../../firmware/mqtt/publish-packet.ts';
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import { loadRadio } from '../../../../firmware/radio/open-radio.ts';
+import type { UdpPlatform } from '../../../../firmware/radio/udp-platform.ts';
 import { type Air, allUp, radioContract, stationOn } from '../../../contracts/radio.ts';
+import { withLines } from '../../../firmware/config/complaint.ts';
+import { breakableUdp } from '../../../firmware/radio/breakable-udp.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../../support/mosquitto.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { loopbackAddresses } from '../../../support/udp-ports.ts';
 import { until } from '../../../support/until.ts';
 
-/** The medium fails when all of `brokers` do. The links in `broken` never work. */
-async function airOf(brokers: readonly Mosquitto[], broken: readonly LinkConfig[]): Promise<Air> {
-  const links = [...broken, ...brokers.map(({ url }) => ({ mqtt: url }))];
-  const config = { swarm: 's', zone: 'z', links, relays: [] } as unknown as SwarmConfig;
+/** One link of a list, with what it takes to make it fail. */
+interface Medium {
+  readonly link: LinkConfig;
+  readonly udp?: UdpPlatform;
+  fail?(): Promise<void>;
+  restore?(): Promise<void>;
+  dispose?(): Promise<void>;
+}
+
+const IDS = ['r1', 'r2', 'p1'];
+const folder = scratchFolder();
+
+function brokerMedium(broker: Mosquitto): Medium {
+  return {
+    link: { mqtt: broker.url },
+    fail: () => broker.kill(),
+    restore: () => broker.restart(),
+    dispose: () => broker.dispose(),
+  };
+}
+
+const liveBroker = async () => brokerMedium(await startMosquitto());
+const deadBroker = async () => ({ link: { mqtt: `mqtt://127.0.0.1:${await freePort()}` } });
+const liveUdp = async () => ({ link: { udp: await loopbackAddresses(IDS) }, ...breakableUdp() });
+
+async function deadUdp(): Promise<Medium> {
+  const { link, udp, fail } = await liveUdp();
+  await fail();
+  return { link, udp };
+}
+
+/** The air fails when all of its media do. */
+async function airOf(...media: readonly Medium[]): Promise<Air> {
+  const file = join(mkdtempSync(join(folder, 'air-')), 'swarm.yaml');
+  const radio = `radio: ${JSON.stringify(media.map(({ link }) => link))}`;
+  writeFileSync(file, withLines({ radio }));
+  const config = loadSwarm(file, { env: {} });
   const open = await loadRadio(config);
   const timeline = realTimeline();
-  const all = async (act: (broker: Mosquitto) => Promise<void>) => {
-    await Promise.all(brokers.map(act));
+  const udp = media.find((medium) => medium.udp)?.udp;
+  const platform = { ...systemPlatform(), ...(udp && { udp }) };
+  const all = async (action: 'fail' | 'restore' | 'dispose') => {
+    await Promise.all(media.map((medium) => medium[action]?.()));
   };
+  let stations = 0;
   return {
     open: (listener) =>
       open({
-        ...{ config, id: 'r1', credentials: NO_CREDENTIALS, listener, timeline },
-        ...{ onNotice() {}, onUnsent() {} },
+        ...{ config, id: IDS[stations++ % IDS.length]!, credentials: NO_CREDENTIALS },
+        ...{ listener, timeline, platform, onNotice() {}, onUnsent() {} },
       }).radio,
-    fail: () => all((broker) => broker.kill()),
-    restore: () => all((broker) => broker.restart()),
+    fail: () => all('fail'),
+    restore: () => all('restore'),
     dispose() {
       timeline.close();
-      return all((broker) => broker.dispose());
+      return all('dispose');
     },
   };
 }
 
-radioContract('a list of two brokers', async () =>
-  airOf([await startMosquitto(), await startMosquitto()], []),
-);
-
-radioContract('a list whose first broker is dead', async () =>
-  airOf([await startMosquitto()], [{ mqtt: `mqtt://127.0.0.1:${await freePort()}` }]),
-);
+for (const [name, first, second] of [
+  ['two brokers', liveBroker, liveBroker],
+  ['a dead broker and a live one', deadBroker, liveBroker],
+  ['a broker and UDP', liveBroker, liveUdp],
+  ['a dead broker and UDP', deadBroker, liveUdp],
+  ['dead UDP and a broker', deadUdp, liveBroker],
+] as const)
+  radioContract(`a list of ${name}`, async () => airOf(await first(), await second()));
 
 test('a flood on one broker leaves the event loop to the other links', async () => {
   const flooded = await startMosquitto();
-  const air = await airOf([flooded], [{ mqtt: `mqtt://127.0.0.1:${await freePort()}` }]);
+  const air = await airOf(await deadBroker(), brokerMedium(flooded));
   onTestFinished(() => air.dispose());
   let [total, inThisTurn, mostInOneTurn] = [0, 0, 0];
   const onFrame = () => {
@@ -61,7 +107,7 @@ test('a flood on one broker leaves the event loop to the other links', async () 
   onTestFinished(() => client.endAsync(true));
   await allUp(station);
 
-  const topic = Buffer.from('roost/s/radio/z');
+  const topic = Buffer.from('roost/orchard/radio/east');
   const packets = Array.from({ length: 900 }, (_, at) =>
     publishPacket(topic, Uint8Array.of(at >> 8, at & 255), false),
   );
