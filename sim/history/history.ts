@@ -29,6 +29,8 @@ export interface RobotHistory {
   readonly interruptions: readonly Point[];
   /** Charges and trips to a pad that ended because the lease was not renewed. */
   readonly leasesLost: number;
+  /** Trips to a pad that exceeded the approach timeout. */
+  readonly tripsTimedOut: number;
   readonly ranEmpty: number;
   /** When the battery ran empty, for the first such events. */
   readonly emptyAtMs: readonly number[];

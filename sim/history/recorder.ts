@@ -38,6 +38,7 @@ class RobotTrack {
     dockings: 0,
     chargesInterrupted: 0,
     leasesLost: 0,
+    tripsTimedOut: 0,
     ranEmpty: 0,
   };
 }
@@ -90,8 +91,9 @@ export class HistoryRecorder implements Observer {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
-    if (event.reason === 'not-renewed' || event.reason === 'lease-over')
-      this.tracks.get(host)!.totals.leasesLost += 1;
+    const { totals } = this.tracks.get(host)!;
+    if (event.reason === 'not-renewed' || event.reason === 'lease-over') totals.leasesLost += 1;
+    if (event.reason === 'timed-out') totals.tripsTimedOut += 1;
   }
 
   onChargeEnd(host: Host, cause: Interruption | null): void {

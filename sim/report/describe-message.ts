@@ -1,6 +1,7 @@
 /** Describes the content of a protocol message in a phrase that follows its kind. */
 import {
   type Change,
+  countOfAttempt,
   DOCKED_ATTEMPTS,
   type Fence,
   isControllerFence,
@@ -8,6 +9,7 @@ import {
   type LeaseReport,
   type Message,
   NO_FENCE,
+  useOfAttempt,
 } from '../../src/protocol/index.ts';
 import { formatUrgency } from '../../viewer/describe-event.ts';
 import type { Participants } from './participants.ts';
@@ -106,8 +108,12 @@ function describeIssuer(fence: Fence): string {
 }
 
 function describeAttempt(attempt: number): string {
-  if (attempt < DOCKED_ATTEMPTS) return `attempt ${attempt}`;
-  return `attempt ${attempt - DOCKED_ATTEMPTS} (docked)`;
+  const use = useOfAttempt(attempt);
+  const notes = [
+    ...(attempt >= DOCKED_ATTEMPTS ? ['docked'] : []),
+    ...(use === 'charge' ? [] : [use]),
+  ];
+  return `attempt ${countOfAttempt(attempt)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
 }
 
 /** From here on a duration is easier to read in seconds. */

@@ -79,7 +79,7 @@ ${batteries.join('\n')}${axis}
 ${legend([key('docked', 'robot docked'), key('reserved', 'robot driving to or from the pad')])}
 ${pads.join('\n')}${axis}
 <h2>Waiting for a pad${suffix}</h2>
-${row('Robots waiting', waitFacts(history), (label) => charts.queue(label))}${axis}
+${row('Robots stopped', waitFacts(history), (label) => charts.queue(label))}${axis}
 ${isLarge ? robotGrid(history, charts, suffix) : ''}
 </section>`;
 }
@@ -137,7 +137,7 @@ function waitFacts({ robots, endMs }: ZoneHistory): string[] {
 }
 
 function waitText(longestMs: number): string {
-  return longestMs === 0 ? 'no wait' : `longest wait ${formatRoughDuration(longestMs)}`;
+  return longestMs < 50 ? 'never stopped' : `longest stop ${formatRoughDuration(longestMs)}`;
 }
 
 function batteryLegend({ robots, windows }: ZoneHistory, hasBands: boolean): string {
@@ -149,7 +149,7 @@ function batteryLegend({ robots, windows }: ZoneHistory, hasBands: boolean): str
   const isShared = new Set(robots.map((robot) => JSON.stringify(robot.levels))).size === 1;
   return legend([
     ...(hasBands || isShared ? levels : []),
-    ...(hasBands ? [key('charging', 'docked'), key('waiting', 'waiting')] : []),
+    ...(hasBands ? [key('charging', 'docked'), key('waiting', 'stopped, waiting for a pad')] : []),
     ...(windows.length === 0 ? [] : [key('window', 'schedule window')]),
     ...some((robot) => robot.chargesInterrupted > 0, key('interrupted', 'charge interrupted')),
     ...some((robot) => robot.emptyAtMs.length > 0, key('empty', 'ran empty')),

@@ -89,18 +89,25 @@ export async function run(command: SimCommand): Promise<void> {
   const histories = parts.flatMap((part) => part.histories);
   // The default robots overload their pad on purpose, so they get advice only if charging fails.
   const isJudged = assumptions !== undefined || (outcomeWarning(summary) !== null && !isMixed);
+  const isCutShort = assumptions !== undefined && summary.failures[0]?.promise === 'L4';
   const advice =
-    isJudged && histories.length > 0 && failures === 0
+    isJudged && histories.length > 0 && (failures === 0 || isCutShort)
       ? advise({
           path,
           flags: command,
           plan,
           histories,
+          isCutShort,
           deliveries: summary.deliveries,
           onProgress: progress.step,
         })
       : NO_ADVICE;
-  const overview = { assumptions: assumptions ?? [], figures: figuresOf(histories), ...advice };
+  const overview = {
+    assumptions: assumptions ?? [],
+    zones: histories,
+    figures: figuresOf(histories),
+    ...advice,
+  };
   if ((command.trace ?? command.report ?? command.shrink) !== undefined) {
     const seed = summary.failures[0]?.seed ?? (seeds.length === 1 ? seeds[0] : undefined);
     const messages =

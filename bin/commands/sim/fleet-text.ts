@@ -1,16 +1,34 @@
 /** Formats the results per robot and pad: all of a small swarm, and the worst of a large one. */
 import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/index.ts';
 import { columns, quantile } from '../../../sim/compare/index.ts';
+import type { ZoneHistory } from '../../../sim/history/index.ts';
 import { formatRoughDuration } from '../../../sim/scenario/index.ts';
 
 /** With more robots or pads than this, only the worst are listed. */
 const SHOWN = 12;
 const WORST = 5;
 
-const HEAD = ['robot', 'longest wait', 'lowest battery', 'at work'];
-
-/** `speed` is the speed-up of the simulated bodies. */
-export function fleetLines({ robots, pads }: FleetFigures, speed: number): string[] {
+/**
+ * `speed` is the speed-up of the simulated bodies. With `histories`, the table shows how long a
+ * robot stood still instead of how long it was queued, because a queued robot may keep working.
+ */
+export function fleetLines(
+  figures: FleetFigures,
+  speed: number,
+  histories: readonly ZoneHistory[] = [],
+): string[] {
+  const { pads } = figures;
+  const robots = figures.robots.map((robot) => {
+    const history = histories.find(({ zone }) => zone === robot.zone);
+    const { longestWaitMs } = history?.robots.find(({ id }) => id === robot.id) ?? robot;
+    return { ...robot, longestWaitMs };
+  });
+  const head = [
+    'robot',
+    histories.length > 0 ? 'longest stop' : 'longest wait',
+    'lowest battery',
+    'at work',
+  ];
   if (robots.length === 0) return [];
   const isZoned = new Set(robots.map(({ zone }) => zone)).size > 1;
   const nameOf = ({ zone, id }: RobotFigures | PadFigures): string =>
@@ -19,7 +37,7 @@ export function fleetLines({ robots, pads }: FleetFigures, speed: number): strin
   if (rows.length < robots.length) rows.push(medianOf(robots));
   return [
     '',
-    ...columns(HEAD, rows).split('\n'),
+    ...columns(head, rows).split('\n'),
     padsLine(pads, nameOf),
     ...(speed === 1
       ? []

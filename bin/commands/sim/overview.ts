@@ -8,6 +8,8 @@ import type { Advice } from './advice/advise.ts';
 type Figure = readonly [label: string, value: string];
 
 export interface Overview extends Advice {
+  /** Empty unless there is a single run. */
+  readonly zones: readonly ZoneHistory[];
   readonly figures: readonly Figure[];
   readonly assumptions: readonly string[];
 }
@@ -28,7 +30,7 @@ export function figuresOf(zones: readonly ZoneHistory[]): Figure[] {
   const levels = zones.flatMap(({ shiftStartLevels }) => shiftStartLevels);
   if (levels.length > 0)
     figures.push([
-      'mean at shift start',
+      'level at shift start',
       `${Math.round(sum((zone) => [...zone.shiftStartLevels]) / levels.length)} %`,
     ]);
   return figures;

@@ -4,44 +4,57 @@
  */
 import type { Scenario } from '../../../sim/index.ts';
 import { formatRoughDuration, timingNumbers } from '../../../sim/scenario/index.ts';
+import { renewAfterMs } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { withDockedLease } from '../../../src/radio/timing.ts';
 
-/** In deliveries of a frame. A run of this size takes some ten seconds. */
-const BUDGET = 12_000_000;
-/** Sending a frame costs as much as this many deliveries. */
-const DELIVERIES_PER_SEND = 16;
-/** A smaller saving is not worth an inexact timing. */
-const MIN_FACTOR = 3;
-const MAX_BEAT_MS = 6000;
+/** Costs are in deliveries of a frame, each of which takes about a microsecond. */
+const MAX_EXACT_COST = 20_000_000;
+const PACED_COST = 6_000_000;
+const SEND_COST = 16;
+const PACED_BEATS_MS = [1000, 2000, 5000, 10_000, 20_000, 30_000];
+const ROUGH_BEAT_MS = 60_000;
 const BEATS_PER_LEASE = 5;
-const ROUGH_BEAT_MS = 30_000;
 
 /**
  * A large run with slower heartbeats, and the statement of that change. Null if the run is small,
- * or if the timing matters: with faults, or on a shared radio channel.
+ * or if the timing matters: with faults, on a shared channel, or if stalls can outlast a lease.
  */
 export function paced(scenario: Scenario): { scenario: Scenario; assumption: string } | null {
-  const { radio, links = [], faults, stalls, robots, pads, forMs } = scenario;
-  const isShared = [radio, ...links].some((name) => RADIO_PROFILES[name].medium === 'shared');
-  if (faults.length > 0 || isShared) return null;
+  const { radio, links = [], faults, stalls, leaveMs = 0 } = scenario;
   const timing = timingNumbers(scenario);
-  const frames = (forMs / timing.beatMs) * (1 + pads) * (1 + links.length);
-  const factor = Math.ceil((frames * (DELIVERIES_PER_SEND + robots + pads)) / BUDGET);
-  // The lease decides which stalls a robot survives, so it stays as it is if there are any.
-  const maxMs = Math.min(MAX_BEAT_MS, stalls ? timing.leaseMs / BEATS_PER_LEASE : MAX_BEAT_MS);
-  const beatMs = Math.min(factor * timing.beatMs, Math.floor(maxMs));
-  if (beatMs < MIN_FACTOR * timing.beatMs) return null;
-  const slowed = withBeat(scenario, beatMs);
-  const { leaseMs } = timingNumbers(slowed);
+  const isShared = [radio, ...links].some((name) => RADIO_PROFILES[name].medium === 'shared');
+  // A stall of the robot may be followed by one of its pad.
+  const spareMs = timing.leaseMs - renewAfterMs(timing.leaseMs, timing) - leaveMs;
+  const isTight = stalls !== null && 2 * stalls.maxMs > spareMs;
+  if (faults.length > 0 || isShared || isTight || costOf(scenario) <= MAX_EXACT_COST) return null;
+  const choices = PACED_BEATS_MS.filter((ms) => ms > timing.beatMs).map((ms) =>
+    withBeat(scenario, ms),
+  );
+  const slowed = choices.find((choice) => costOf(choice) <= PACED_COST) ?? choices.at(-1);
+  if (!slowed) return null;
+  const { beatMs, leaseMs } = timingNumbers(slowed);
   const lease =
     leaseMs === timing.leaseMs ? '' : ` and leases last ${formatRoughDuration(leaseMs)}`;
   return {
     scenario: slowed,
     assumption:
-      `to keep the run short, heartbeats are ${formatRoughDuration(beatMs)} apart${lease}, which adds seconds to a hand-over ` +
+      `to keep the run short, heartbeats are ${formatRoughDuration(beatMs)} apart${lease}, which can delay a hand-over ` +
       `(--set timing.beatMs=${timing.beatMs} runs the exact timing)`,
   };
+}
+
+/** Each robot that holds a pad answers every heartbeat, and renews its lease with two frames. */
+function costOf(scenario: Scenario): number {
+  const { robots, pads, links = [], forMs } = scenario;
+  const { workMs, chargeMs } = scenario.bodies!;
+  const timing = withDockedLease(timingNumbers(scenario));
+  const holders = Math.min(pads, (robots * chargeMs) / (workMs + chargeMs));
+  const renewalFrames = scenario.guard === 'robots' ? robots : 2;
+  const framesPerMs =
+    (1 + holders) / timing.beatMs +
+    (holders * renewalFrames) / renewAfterMs(timing.dockedLeaseMs, timing);
+  return forMs * framesPerMs * (1 + links.length) * (SEND_COST + robots + pads);
 }
 
 /** The same robots and pads on a perfect network: a quick estimate of what the pads can do. */

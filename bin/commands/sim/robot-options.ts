@@ -33,7 +33,7 @@ export function addRobotOptions(command: Command): Command {
       duration('30s or 2min'),
     )
     .option('--job <time>', 'robots do jobs of this mean length', duration('20min'))
-    .option('--idle <time>', 'mean idle time between two jobs (default: none)', duration('10min'))
+    .option('--idle <time>', 'mean idle time between two jobs (default: 1min)', duration('10min'))
     .option('--shift <from-to>', 'jobs start only in these hours, as 06:00-22:00', shift)
     .option(
       '--start <time>',

@@ -9,6 +9,7 @@ import { quoted } from '../../terminal/shell.ts';
 import { DUTY_DEFAULTS } from '../plan/options.ts';
 import type { RobotFlags } from './robot-options.ts';
 
+const DEFAULT_IDLE_MS = 60_000;
 const DURATIONS = ['work', 'charge', 'drive', 'job', 'idle'] as const;
 
 /** The robot options that were given, as they are typed. */
@@ -54,7 +55,7 @@ function jobsOf({ jobs }: Scenario, { job, idle, shift }: RobotFlags): Scenario[
       reports: true,
       ...jobs,
       jobMs,
-      idleMs: idle ?? jobs?.idleMs ?? 0,
+      idleMs: idle ?? jobs?.idleMs ?? DEFAULT_IDLE_MS,
       ...(shift && { shift }),
     };
   if (idle === undefined && shift === undefined) return undefined;

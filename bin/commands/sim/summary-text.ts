@@ -68,7 +68,7 @@ export function summaryText(
       `after faults stopped, the next robot was admitted within ${formatSeconds(worstResumptionMs, 3)}`,
     );
   if (traceHash !== null) lines.push(`trace hash ${traceHash}`);
-  if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed));
+  if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed, overview?.zones));
   lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
   if (allFaults && seeds >= CAMPAIGN_RUNS) lines.push(...rareStates(summary));
   if (overview) lines.push(...assumptionLines(overview));

@@ -217,8 +217,8 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
   const when = (condition: unknown, text: string): string[] => (condition ? [text] : []);
   const newPads = scenario.roster!.pads.filter(({ id }) => !boards.has(id));
   return [
-    `programs, boards and the speed and battery of virtual robots are not used; ` +
-      `every robot clears a pad in ${formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest in the file' : ''}`,
+    `no program or board runs, and the speed and battery of virtual robots are ignored; ` +
+      `every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest in the file' : ''}`,
     ...when(radio === 'lan', 'the network never stalls (--radio wifi adds stalls)'),
     ...when(
       stalls,

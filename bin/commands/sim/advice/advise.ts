@@ -5,12 +5,20 @@
 import { ConfigError } from '../../../../firmware/index.ts';
 import type { ZoneHistory } from '../../../../sim/history/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
+import { plural } from '../../../../src/runtime/format.ts';
 import { ExitError } from '../../../errors.ts';
 import { rough } from '../pacing.ts';
 import { type Plan, planOf, repeatCommand } from '../plan.ts';
 import { runPart } from '../run-seed.ts';
 import type { ScenarioFlags } from '../scenario-options.ts';
-import { describeEffect, isBetter, type Measures, measure, problemsIn } from './problems.ts';
+import {
+  describeEffect,
+  isBetter,
+  isNearBest,
+  type Measures,
+  measure,
+  problemsIn,
+} from './problems.ts';
 import { type Change, type Remedy, remediesFor } from './remedies.ts';
 
 export interface Advice {
@@ -34,6 +42,8 @@ interface Question {
   readonly plan: Plan;
   /** By zone. */
   readonly histories: readonly ZoneHistory[];
+  /** The run ended early, because L4 was violated: charges kept being interrupted. */
+  readonly isCutShort: boolean;
   /** The size of the run, in frames heard. */
   readonly deliveries: number;
   readonly onProgress: (label: string, share: number) => void;
@@ -95,17 +105,18 @@ class Search {
       ? { set: [...(flags.set ?? []), `zone=${this.scenario.zone}`] }
       : { zones: 1 };
     this.flags = histories.length > 1 ? { ...flags, ...alone } : flags;
-    const causes = problemsIn(before).map(({ cause }) => cause);
+    const causes = question.isCutShort ? ['network'] : problemsIn(before).map(({ cause }) => cause);
     this.remedies = remediesFor({
       scenario: this.scenario,
       hasFixedBattery:
         plan.swarm !== undefined || (flags.work !== undefined && flags.charge !== undefined),
+      history: histories[zone]!,
       radio: plan.swarm?.radios[zone],
     }).filter(({ cause }) => causes.includes(cause));
   }
 
   run(): Omit<Advice, 'problems'> {
-    const { before, question, remedies } = this;
+    const { question, remedies } = this;
     const affordable = Math.floor(
       (MAX_DELIVERIES * question.histories.length) / (1 + question.deliveries),
     );
@@ -114,17 +125,30 @@ class Search {
     for (const { change, flags, scenario } of this.candidates()) {
       if (advice.length === wanted) break;
       const after = this.simulate(scenario, 'checking the advice');
-      if (!after || !isBetter(before, after)) continue;
+      const effect = after && this.effectOf(after);
+      if (!effect) continue;
       const command = repeatCommand(question.path, flags, scenario.seed);
-      advice.push({ change: change.text, effect: describeEffect(before, after), command });
+      advice.push({ change: change.text, effect, command });
     }
     if (advice.length > 0)
       return { advice, adviceNote: 'each change was simulated on its own, with the same seed' };
     const tried = remedies.map(({ name }) => name).join(', ');
     const adviceNote = tried
       ? `none of these changes helped clearly on its own: ${tried}`
-      : 'no setting or additional pad can improve this';
+      : 'roost knows no setting that would improve this';
     return { advice, adviceNote };
+  }
+
+  /** Null if the change is no improvement. */
+  private effectOf(after: Measures): string | null {
+    const { before } = this;
+    if (!this.question.isCutShort)
+      return isBetter(before, after) ? describeEffect(before, after) : null;
+    // The runs differ in length, so their totals cannot be compared.
+    const isFixed = problemsIn(after).every(({ cause }) => cause !== 'network');
+    return isFixed
+      ? `the run keeps every promise to its end, with ${plural(after.leasesLost, 'lost lease')}`
+      : null;
   }
 
   /** Changes to the network come first, then those that leave the fewest problems. */
@@ -140,38 +164,30 @@ class Search {
     return [...trialsOf('network').flat(), ...sized];
   }
 
-  /** The smallest step that solves all problems, or else the largest. Null if it is no improvement. */
+  /** The smallest step that does about as well as the largest. Null if it is no improvement. */
   private bestOf(trials: readonly Trial[], base: Measures): (Trial & { after: Measures }) | null {
-    const estimates = new Map<number, Measures | null>();
-    const at = (step: number): Measures | null => {
-      if (!estimates.has(step)) estimates.set(step, this.estimate(trials[step]!.scenario));
-      return estimates.get(step)!;
-    };
-    const isEnough = (step: number): boolean => {
-      const after = at(step);
-      return after !== null && problemsIn(after).length === 0;
-    };
-    if (trials.length === 0) return null;
     let [low, high] = [0, trials.length - 1];
+    const best = high < 0 ? null : this.estimate(trials[high]!.scenario);
+    // If the estimate lacks the run's problems, the case is borderline and the full run decides.
+    if (!best || (problemsIn(base).length > 0 && !isBetter(base, best))) return null;
+    let after = best;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if (isEnough(middle)) high = middle;
+      const found = this.estimate(trials[middle]!.scenario);
+      if (found && isNearBest(this.before, found, best)) [high, after] = [middle, found];
       else low = middle + 1;
     }
-    const after = at(low);
-    // The run had a problem that its estimate lacks, so it is a borderline case.
-    const helps = after && (problemsIn(base).length === 0 ? isEnough(low) : isBetter(base, after));
-    return helps ? { ...trials[low]!, after } : null;
+    return { ...trials[high]!, after };
   }
 
   /** Null if the change contradicts other settings. */
   private trialOf(change: Change): Trial | null {
     const { pads, set = [] } = change;
-    const flags = {
-      ...this.flags,
-      ...(pads && { pads }),
-      set: [...(this.flags.set ?? []), ...set],
-    };
+    const paths = set.map((text) => text.slice(0, text.indexOf('=') + 1));
+    const kept = (this.flags.set ?? []).filter(
+      (text) => !paths.some((path) => text.startsWith(path)),
+    );
+    const flags = { ...this.flags, ...(pads && { pads }), set: [...kept, ...set] };
     try {
       return { change, flags, scenario: planOf(this.question.path, flags, () => {}).scenario };
     } catch (error) {

@@ -7,10 +7,13 @@ export interface Measures {
   readonly ranEmpty: number;
   /** Robots whose battery reached `criticalBelow`. */
   readonly critical: number;
+  /** How far all batteries stayed above `criticalBelow`, in points. */
+  readonly reserve: number;
   /** Shares of all robots' time. */
   readonly waitShare: number;
   readonly workShare: number;
   readonly leasesLost: number;
+  readonly tripsTimedOut: number;
   readonly dockings: number;
 }
 
@@ -21,9 +24,11 @@ export function measure({ robots, endMs }: ZoneHistory): Measures {
   return {
     ranEmpty: sum(({ ranEmpty }) => ranEmpty),
     critical: sum(({ lowestBattery, levels }) => Number(lowestBattery <= levels.criticalBelow)),
+    reserve: Math.min(...robots.map((robot) => robot.lowestBattery - robot.levels.criticalBelow)),
     waitShare: sum(({ waitingMs }) => waitingMs) / totalMs,
     workShare: sum(({ workedMs }) => workedMs) / totalMs,
     leasesLost: sum(({ leasesLost }) => leasesLost),
+    tripsTimedOut: sum(({ tripsTimedOut }) => tripsTimedOut),
     dockings: sum(({ dockings }) => dockings),
   };
 }
@@ -40,7 +45,7 @@ export interface Problem {
 
 /** As in `roost plan`. */
 const MAX_WAIT_SHARE = 0.05;
-/** An occasional lost lease costs little. */
+/** An occasional lost lease or trip costs little. */
 const MAX_LOST_PER_DOCKING = 0.1;
 
 function times(count: number): string {
@@ -77,6 +82,16 @@ const PROBLEMS: readonly Problem[] = [
       `time waiting ${formatShare(after.waitShare)} instead of ${formatShare(before.waitShare)}`,
   },
   {
+    cause: 'capacity',
+    size: ({ tripsTimedOut }) => tripsTimedOut,
+    isPoor: ({ tripsTimedOut, dockings }) =>
+      tripsTimedOut > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
+    describe: ({ tripsTimedOut }) =>
+      `a robot turned back ${times(tripsTimedOut)} because its trip to a pad timed out`,
+    compare: (before, after) =>
+      `trips timed out ${insteadOf(after.tripsTimedOut, before.tripsTimedOut)}`,
+  },
+  {
     cause: 'network',
     size: ({ leasesLost }) => leasesLost,
     isPoor: ({ leasesLost, dockings }) => leasesLost > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
@@ -90,23 +105,42 @@ export function problemsIn(measures: Measures): Problem[] {
   return PROBLEMS.filter(({ isPoor }) => isPoor(measures));
 }
 
+/** In points of the battery. An estimate that comes closer than this to critical is too tight. */
+const MIN_RESERVE = 3;
+
+const NEARLY = 1.1;
+
+/** Whether a smaller change does about as well as the largest of its kind, which gives `best`. */
+export function isNearBest(before: Measures, after: Measures, best: Measures): boolean {
+  const hasReserve = before.reserve > 0 || after.reserve >= Math.min(MIN_RESERVE, best.reserve);
+  return (
+    hasReserve &&
+    problemsIn(after).every(
+      ({ isPoor, size }) => isPoor(best) && size(after) <= NEARLY * size(best),
+    )
+  );
+}
+
 /** A smaller gain could be the luck of one seed. */
 const CLEAR_GAIN = 2 / 3;
-const WORK_TOLERANCE = 0.005;
+const WORK_TOLERANCE = 0.01;
 
 /** Whether a change clearly reduces a problem, without making the outcome worse in another way. */
 export function isBetter(before: Measures, after: Measures): boolean {
+  // Time at work is no guide here: a robot that ran empty gets a fresh battery without a pad.
+  if (before.ranEmpty > 0 && after.ranEmpty === 0) return true;
   const problems = problemsIn(before);
   const isReduced = problems.some(({ size }) => size(after) <= CLEAR_GAIN * size(before));
-  const isWorse = problemsIn(after).some(({ size }) => size(after) > size(before));
-  // A robot that ran empty gets a fresh battery, which adds work time that no pad provided.
-  const keepsWork =
-    after.workShare >= before.workShare - WORK_TOLERANCE ||
-    (before.ranEmpty > 0 && after.ranEmpty === 0);
-  return isReduced && !isWorse && keepsWork;
+  const isWorse =
+    after.ranEmpty > before.ranEmpty ||
+    after.workShare < before.workShare - WORK_TOLERANCE ||
+    problemsIn(after).some((problem) => !problems.includes(problem));
+  return isReduced && !isWorse;
 }
 
+/** Names every problem, whether the change solves it, leaves it or causes it. */
 export function describeEffect(before: Measures, after: Measures): string {
+  const problems = PROBLEMS.filter(({ isPoor }) => isPoor(before) || isPoor(after));
   const work = `time at work ${formatShare(after.workShare)} instead of ${formatShare(before.workShare)}`;
-  return [...problemsIn(before).map(({ compare }) => compare(before, after)), work].join(', ');
+  return [...problems.map(({ compare }) => compare(before, after)), work].join(', ');
 }

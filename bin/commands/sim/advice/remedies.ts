@@ -1,10 +1,11 @@
 /** The changes that may improve a poor outcome, as options of `roost sim`. */
+import type { Spans, ZoneHistory } from '../../../../sim/history/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
 import { formatRoughDuration, timingNumbers } from '../../../../sim/scenario/index.ts';
 import { allRobots, MAX_PADS } from '../../../../src/protocol/index.ts';
 import { WIFI_TIMING, withDockedLease } from '../../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/levels.ts';
-import type { Problem } from './problems.ts';
+import { measure, type Problem } from './problems.ts';
 
 export interface Change {
   readonly text: string;
@@ -24,26 +25,44 @@ export interface Subject {
   readonly scenario: Scenario;
   /** --work or a swarm file defines the battery. Otherwise new levels would also change its size. */
   readonly hasFixedBattery: boolean;
+  readonly history: ZoneHistory;
   /** The setting `radio` of a swarm file, as written. */
   readonly radio: unknown;
 }
 
 /** In order of preference: settings come before hardware. */
 export function remediesFor(subject: Subject): Remedy[] {
-  const { scenario, hasFixedBattery } = subject;
+  const { scenario, hasFixedBattery, history } = subject;
+  const levelsMatter = !isSaturated(history) || measure(history).critical > 0;
+  const approach = measure(history).tripsTimedOut > 0 ? approachTimeout(scenario) : null;
   const remedies: Remedy[] = [
     { cause: 'network', name: 'longer leases', steps: longerLeases(scenario) },
     { cause: 'network', name: 'a second link', steps: secondLink(subject) },
-    { cause: 'capacity', name: 'top-ups', steps: topUps(scenario) },
+    {
+      cause: 'capacity',
+      name: 'a longer approachMs',
+      steps: approach ? [setting(approach, 'so that robots have time to reach a pad')] : [],
+    },
+    { cause: 'capacity', name: 'top-ups', steps: levelsMatter ? topUps(scenario) : [] },
     {
       cause: 'capacity',
       name: 'a higher requestBelow',
-      steps: hasFixedBattery ? earlierRequests(scenario) : [],
+      steps: levelsMatter && hasFixedBattery ? earlierRequests(scenario, approach) : [],
     },
     { cause: 'capacity', name: 'robots that fit every pad', steps: fitAllPads(scenario) },
     { cause: 'capacity', name: 'more pads', steps: morePads(scenario) },
   ];
   return remedies.filter(({ steps }) => steps.length > 0);
+}
+
+const SATURATED_SHARE = 0.97;
+
+/** Pads that are always in use deliver the same charge at any levels. */
+function isSaturated({ pads, endMs }: ZoneHistory): boolean {
+  const lengthOf = (spans: Spans) => spans.reduce((sum, [fromMs, toMs]) => sum + toMs - fromMs, 0);
+  return pads.every(
+    ({ charging, reserved }) => lengthOf([...charging, ...reserved]) >= SATURATED_SHARE * endMs,
+  );
 }
 
 function setting(values: Readonly<Record<string, number>>, purpose: string): Change {
@@ -96,7 +115,17 @@ function topUps({ charging }: Scenario): Change[] {
   return [setting({ 'charging.topUpBelow': level }, 'so that robots use a pad while it is free')];
 }
 
-function earlierRequests({ charging }: Scenario): Change[] {
+/** Twice the drive. Null if the timeout is that long already. */
+function approachTimeout({ bodies, charging, speed }: Scenario): Record<string, number> | null {
+  const approachMs = Math.ceil((2 * (bodies?.driveMs ?? 0)) / speed);
+  return approachMs > (charging.approachMs ?? 0) ? { 'charging.approachMs': approachMs } : null;
+}
+
+/** Asking earlier is of no use while trips time out, so `approach` is part of each step. */
+function earlierRequests(
+  { charging }: Scenario,
+  approach: Record<string, number> | null,
+): Change[] {
   const { requestBelow, topUpBelow, chargeTo } = charging;
   return [15, 30, 45]
     .map((more) => requestBelow + more)
@@ -105,7 +134,7 @@ function earlierRequests({ charging }: Scenario): Change[] {
       // The top-up level must stay above the request level.
       const topUp = topUpBelow !== undefined &&
         topUpBelow <= level && { 'charging.topUpBelow': level + 10 };
-      const values = { 'charging.requestBelow': level, ...topUp };
+      const values = { 'charging.requestBelow': level, ...topUp, ...approach };
       return setting(values, 'so that robots ask for a pad with more charge left');
     });
 }
