@@ -9,7 +9,7 @@
 import type { UdpAddress } from './udp-address.ts';
 
 /** The configured address, the one that the peer moved to, and spares for reflected frames. */
-const MAX_ROUTES = 4;
+export const MAX_ROUTES = 4;
 const NEVER = Number.NEGATIVE_INFINITY;
 
 export interface Route extends UdpAddress {
@@ -43,6 +43,12 @@ export class UdpPeer {
 
   routeFrom(host: string, port: number): Route | undefined {
     return this.routes.find((route) => route.port === port && route.host === host);
+  }
+
+  /** The index of the route from this address, or null unless it is one of several. */
+  indexAmongRoutes({ host, port }: UdpAddress): number | null {
+    const route = this.routes.length > 1 ? this.routeFrom(host, port) : undefined;
+    return route ? this.routes.indexOf(route) : null;
   }
 
   isActive(route: Route, nowMs: number): boolean {

@@ -8,12 +8,13 @@
  */
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
+import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
 import { type ContentKind, kindOf } from '../../src/wire/codec.ts';
 import { type DropReason, type Frame, headerOf } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR, NEWCOMER } from '../../src/wire/service-frames.ts';
 import { isLoopbackHost, type UdpAddress } from './udp-address.ts';
 import { type Introduction, introductionIn, isHeartbeat } from './udp-heartbeat.ts';
-import { positionOf, UdpPeer } from './udp-peer.ts';
+import { MAX_ROUTES, positionOf, UdpPeer } from './udp-peer.ts';
 import type { MemberFrames } from './udp-platform.ts';
 
 const GUEST_MS = 5000;
@@ -45,6 +46,7 @@ export class UdpRouting {
   /** Includes members that were added after the swarm file was read. */
   private readonly peers = new Map<MemberIndex, UdpPeer>();
   private readonly options: RoutingOptions;
+  private readonly filter = new DuplicateFilter(MAX_ROUTES);
   private guests: Guest[] = [];
 
   constructor(options: RoutingOptions) {
@@ -113,7 +115,7 @@ export class UdpRouting {
     const peer = this.peers.get(header.source);
     const route = peer?.routeFrom(from.host, from.port);
     if (!peer || !route || !peer.isActive(route, nowMs)) return false;
-    this.options.deliver(bytes);
+    this.deliverOnce(peer, bytes, from, nowMs);
     const newest = frames.newest(header.source);
     const position = positionOf(header);
     if (newest && positionOf(newest) === position && peer.hear(from, position, nowMs))
@@ -157,9 +159,17 @@ export class UdpRouting {
       if (isFresh) this.meet(introductionIn(message), from, nowMs);
       return;
     }
-    this.options.deliver(bytes);
+    // Each HELLO is answered, because its source may have become a guest just now.
+    if (message.kind === 'hello') this.options.deliver(bytes);
+    else this.deliverOnce(peer, bytes, from, nowMs);
     // A WELCOME may just have verified its sender.
     if (!isFresh) this.follow(frames, frame, from, nowMs);
+  }
+
+  /** A peer with two interfaces, or with IPv4 and IPv6, may send each frame over both routes. */
+  private deliverOnce(peer: UdpPeer, bytes: Uint8Array, from: UdpAddress, nowMs: number): void {
+    const route = peer.indexAmongRoutes(from);
+    if (route === null || this.filter.isFirstCopy(route, bytes, nowMs)) this.options.deliver(bytes);
   }
 
   /** Sends heartbeats to a silent peer where another member hears it, so that it follows us. */
