@@ -2,8 +2,8 @@
  * `--set path=value`: overrides one setting of the file from the command line.
  *
  * The value is YAML, as in the file. A member may be selected by id instead of by index
- * (`robots.r1.rank=3`), and a link in a list by its transport (`radio.mqtt=URL`). A short form is expanded if the path requires it (`timing: lan` becomes
- * `timing: { profile: lan }`).
+ * (`robots.r1.rank=3`), and a link in a list by its transport (`radio.mqtt=URL`). A short form is
+ * expanded if the path requires it (`timing: lan` becomes `timing: { profile: lan }`).
  */
 
 import { boardMapping } from '../body/bodies.ts';
@@ -32,9 +32,10 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       );
       continue;
     }
-    // YAML reserves a leading %, but values such as %id.local:7440 are common.
+    // UDP addresses such as %id.local:7440 and [fd00::1]:7440 are not valid YAML without quotes.
     const typed = split[2]!.trim();
-    const yaml = readYaml(typed.startsWith('%') ? JSON.stringify(typed) : split[2]!, {
+    const isAddress = /^(%|\[[^\]\s]+\]:\d+$)/.test(typed);
+    const yaml = readYaml(isAddress ? JSON.stringify(typed) : split[2]!, {
       allowsUnknownTags: true,
     });
     if (Array.isArray(yaml)) {

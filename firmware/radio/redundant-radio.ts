@@ -64,7 +64,7 @@ class RedundantRadio implements Radio {
       const { name } = labels[index]!;
       const { radio, serial } = open({
         ...options,
-        onNotice: (text) => options.onNotice(`${name}: ${text}`),
+        onNotice: (text) => options.onNotice(withName(name, text)),
         listener: {
           onFrame: (frame) => this.onFrame(index, frame),
           onDrop: (reason, bytes) => options.listener.onDrop(reason, bytes),
@@ -141,13 +141,18 @@ class RedundantRadio implements Radio {
     if (up) {
       if (!wasAnyUp) listener.onLink(true, reason);
     } else if (connected.every((each) => each === false))
-      listener.onLink(false, `${name}: ${reason}`);
+      listener.onLink(false, withName(name, reason));
     else {
-      onNotice(`${name}: ${reason}`);
+      onNotice(withName(name, reason));
       if (wasAnyUp && !connected.includes(true)) listener.onLink(false, 'no link is connected');
     }
     redundancy?.onConnection(name, up, radio === this.serial?.radio);
   }
+}
+
+/** A broker's errors usually contain its URL already. */
+function withName(name: string, text: string): string {
+  return name.includes('://') && text.includes(name) ? text : `${name}: ${text}`;
 }
 
 /** A link is named after its transport, or after its broker if there may be several. */

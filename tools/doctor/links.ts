@@ -86,7 +86,12 @@ async function directRow(
     return existsSync(config.state) ? whoRuns(config.state, member).catch(() => null) : null;
   };
   if (link.udp !== undefined) {
-    const row = await udpRow(config, { id, processOf });
+    // Another link hides a blocked port, and only a service reports its lost links here.
+    const row = await udpRow(config, {
+      id,
+      processOf,
+      mustListen: !isOnlyLink && service === null,
+    });
     if (!service?.lostLinks.includes('udp')) return row;
     return failed('radio', `${row.detail}; ${service.id} has lost this link`, row.mend ?? SEE_LOG);
   }

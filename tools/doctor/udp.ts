@@ -39,6 +39,8 @@ interface UdpTest {
   readonly id: string | null;
   /** The member's process on this machine, or null. */
   processOf(id: string): Promise<MemberProcess | null>;
+  /** Warn if a running member keeps the doctor from listening. */
+  readonly mustListen?: boolean;
   /** Tests replace the resolver. */
   readonly lookUp?: LookUpHosts;
 }
@@ -87,7 +89,8 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   const senders = [...running, ...withResult('quiet')].filter((member) => member !== self);
   if (self !== undefined && free.includes(self) && senders.length > 0)
     findings.push(await listen(config, self, loopbackOf(self), members.length));
-  else if (remote.length > 0 || running.length > 0) findings.push(untested(self, running, local));
+  else if (remote.length > 0 || running.length > 0)
+    findings.push(untested(self, running, local, test));
   const detail = `UDP: ${findings.map(({ text }) => text).join('; ')}`;
   const fixes = findings.flatMap(({ fix }) => fix ?? []);
   return fixes.length === 0 ? ok('radio', detail) : warn('radio', detail, fixes.join('; '));
@@ -202,15 +205,19 @@ function untested(
   self: Member | undefined,
   running: readonly Member[],
   local: readonly Member[],
+  { mustListen }: UdpTest,
 ): Finding {
   if (local.length === 0)
     return {
       text: 'not tested: the own port, and whether datagrams arrive',
       fix: "run this on a member's machine, with --as ID",
     };
-  const why =
-    self !== undefined && !running.includes(self) ? 'no other member is up' : 'the port is in use';
-  return { text: `not tested: whether datagrams arrive, because ${why}` };
+  const text = 'not tested: whether datagrams arrive, because';
+  if (self !== undefined && !running.includes(self))
+    return { text: `${text} no other member is up` };
+  const id = (self ?? running[0])?.id ?? 'ID';
+  const fix = `look at roost top, or stop ${id} and run this with --as ${id}`;
+  return { text: `${text} the port is in use`, ...(mustListen && { fix }) };
 }
 
 async function listen(

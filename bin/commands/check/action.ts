@@ -220,7 +220,7 @@ function telemetryDocument({ telemetry }: SwarmConfig): object | null {
   };
 }
 
-function radioRows({ links, relays }: SwarmConfig): [name: string, text: string][] {
+function radioRows({ links, relays, boards }: SwarmConfig): [name: string, text: string][] {
   const rows = links.map((link): [string, string] => {
     const transport = transportOf(link);
     const isRepeated = transport.isSharedChannel && relays.length > 0;
@@ -228,7 +228,11 @@ function radioRows({ links, relays }: SwarmConfig): [name: string, text: string]
     return ['radio', transport.describe(link) + repeated];
   });
   if (links.length === 1) return rows;
-  return [...rows, ['redundancy', `${links.length} links carry every frame, and one is enough`]];
+  const plugs = [...boards].flatMap(([id, { kind }]) => (kind === 'plug' ? [id] : []));
+  const except =
+    plugs.length === 0 ? '' : `, but smart plugs (${plugs.join(', ')}) need their broker`;
+  const text = `${links.length} links carry every frame, and one is enough${except}`;
+  return [...rows, ['redundancy', text]];
 }
 
 function telemetryText({

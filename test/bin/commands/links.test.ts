@@ -80,6 +80,12 @@ describe('check', () => {
     expect(text.stdout + json.stdout).not.toContain('secret');
   });
 
+  test('promises no redundancy for a smart plug', async () => {
+    const pads = [{ id: 'p1', board: { plug: 'shelly', topic: 'barn' } }];
+    const { stdout } = await linkSwarm(scratch, [HUB, UDP], { pads }).roost('check');
+    expect(stdout).toContain('one is enough, but smart plugs (p1) need their broker');
+  });
+
   test('describes the links of each zone', async () => {
     const { roost } = linkSwarm(scratch, HUB, {
       zone: undefined,

@@ -98,6 +98,12 @@ describe('--set', () => {
     expect(load(list(A, B), `radio.1.mqtt=${url}`).links[1]).toEqual({ mqtt: url });
   });
 
+  test('takes an IPv6 address without quotes', () => {
+    const udp = { r1: '[::1]:7441', r2: '[::1]:7442', p1: '[::1]:7443' };
+    const { links } = load(list(A, JSON.stringify({ udp })), 'radio.udp.r1=[::1]:9000');
+    expect(links[1]).toEqual({ udp: { ...udp, r1: '[::1]:9000' } });
+  });
+
   test('takes a value that begins with %id without quotes', () => {
     const udp = '%id.invalid:9000';
     expect(load(list(A, UDP), `radio.udp=${udp}`).links[1]).toEqual({ udp });

@@ -25,6 +25,7 @@ async function open() {
   const config = loadSwarm(file, { env: {} });
   const timeline = new Schedule();
   const listener = { onFrame: vi.fn(), onDrop: vi.fn(), onLink: vi.fn() };
+  const onNotice = vi.fn();
   const brokers: BrokerLinkOptions[] = [];
   const link = { publish: vi.fn(() => true), assure: () => true, close: vi.fn(async () => {}) };
   const openLink = (options: BrokerLinkOptions) => {
@@ -34,9 +35,9 @@ async function open() {
   const { radio } = (await loadRadio(config))({
     ...{ config, id: 'r1', credentials: NO_CREDENTIALS, listener, timeline },
     platform: { random: new Chance(1, 'radio'), openLink, openPort: () => new Promise(() => {}) },
-    ...{ onNotice() {}, onUnsent() {} },
+    ...{ onNotice, onUnsent() {} },
   });
-  return { radio, listener, brokers, link, timeline };
+  return { radio, listener, brokers, link, timeline, onNotice };
 }
 
 test('the radio is up from its first link to its last', async () => {
@@ -51,6 +52,15 @@ test('the radio is up from its first link to its last', async () => {
   expect(reported()).toEqual([true]);
   a.onDown('gone');
   expect(reported()).toEqual([true, false]);
+});
+
+test.each([
+  ['it is gone', 'mqtt://a.invalid:1883: it is gone'],
+  ['no broker listens at mqtt://a.invalid:1883', 'no broker listens at mqtt://a.invalid:1883'],
+])('the notice for "%s" names its link once', async (reason, notice) => {
+  const { brokers, onNotice } = await open();
+  brokers[0]!.onDown(reason);
+  expect(onNotice.mock.calls).toEqual([[notice]]);
 });
 
 test('the MTU is the smallest, and a longer frame travels on the links that can carry it', async () => {

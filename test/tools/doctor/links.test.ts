@@ -3,6 +3,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { heartbeatOf } from '../../../firmware/radio/udp-heartbeat.ts';
 import type { LookUpHosts } from '../../../firmware/radio/udp-lookup.ts';
+import { acquireIdentity } from '../../../firmware/store/index.ts';
 import { linkRows } from '../../../tools/doctor/links.ts';
 import { codecOf } from '../../../tools/doctor/radio-echo.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
@@ -66,6 +67,17 @@ describe('a list of links', () => {
     const tested = await doctor(radio, {}, '--as', 'r1');
     expect(tested.checks).toEqual(['radio', 'radio fails', 'redundancy']);
     expect((await doctor(radio)).verdict).toMatch(/^not confirmed/);
+  });
+
+  test('does not confirm a UDP link whose port a running member has', async () => {
+    const { link, ports } = await loopbackUdp();
+    const config = linkSwarm(scratch, [{ mqtt: (await broker()).url }, link]).config();
+    const identity = await acquireIdentity(config.state, 'r1');
+    onTestFinished(() => identity.release());
+    await holdUdpPort(ports.r1);
+    const { rows } = await linkRows(config, { as: 'r1', service: null });
+    expect(rows.at(-2)!.mend).toContain('stop r1 and run this with --as r1');
+    expect(rows.at(-1)!.detail).toMatch(/^not confirmed/);
   });
 
   test.each(['udp', 'serial'])('fails %s if the running member has lost it', async (name) => {
