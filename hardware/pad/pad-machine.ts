@@ -295,7 +295,12 @@ export class PadMachine {
       this.outputs.push({ do: 'led', pattern });
     }
     const contact = this.options.hasContact ? this.contact : null;
-    const report: PadReport = { contact, fault, alarm: this.underText };
+    const report: PadReport = {
+      contact,
+      fault,
+      alarm: this.underText,
+      ...(this.underText !== null && { isNoLoad: true }),
+    };
     const { lastReport } = this;
     if (
       contact === lastReport.contact &&

@@ -139,7 +139,8 @@ class PlugPad implements PadBody {
   report(): PadReport {
     const { fault } = this;
     const isWanted = this.untilMs !== null && fault === null;
-    const rest = { fault, alarm: this.alarm() };
+    const alarm = this.alarm();
+    const rest = { fault, alarm, ...(alarm === NO_LOAD && { isNoLoad: true }) };
     return isWanted && (this.draws || this.isAssumedOccupied)
       ? { contact: true, byPower: true, ...rest }
       : { contact: null, ...rest };

@@ -2,11 +2,21 @@
  * When the charging rules let a robot do without a pad. The liveness checks excuse only these
  * cases, and judge them by the true battery and program rather than by what the role says.
  */
+import type { BodyReport } from '../../src/roles/body.ts';
 import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { profileOf } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
+
+/** Asking the body for its real report would advance it, and so change the run. */
+const NO_REPORT: BodyReport = {
+  place: 'away',
+  batteryPercent: null,
+  charging: null,
+  fault: null,
+  alarm: null,
+};
 
 /** Whether any robot may top up, stand by or defer a charge. */
 export function hasChargingRules({ charging, schedule, jobs, fleet }: SwarmOptions): boolean {
@@ -15,12 +25,12 @@ export function hasChargingRules({ charging, schedule, jobs, fleet }: SwarmOptio
 
 /** The robot's program reports a job, which it may finish first. */
 export function isBusy(host: Host): boolean {
-  return robotBodyOf(host)?.report().activity === 'busy';
+  return robotBodyOf(host)?.jobs?.extend(NO_REPORT).activity === 'busy';
 }
 
 /** The robot may withdraw a request: it has a job, or it did not need the pad. */
 export function mayWithdraw(host: Host, options: SwarmOptions): boolean {
-  const percent = robotBodyOf(host)?.report().batteryPercent ?? 0;
+  const percent = robotBodyOf(host)?.batteryPercent ?? 0;
   return isBusy(host) || (hasChargingRules(options) && percent > host.charging.requestBelow);
 }
 

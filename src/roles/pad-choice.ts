@@ -40,7 +40,15 @@ export class PadChoice {
 
   /** How many robots would charge before this one. An occupant that gives way does not count. */
   ahead(pad: PadIndex): number {
-    return Math.max(0, this.member.lines.ahead(pad) - (this.givesWay(pad) ? 1 : 0));
+    return this.givesWay(pad) ? this.waiting(pad) : this.member.lines.ahead(pad);
+  }
+
+  /** How many other robots wait for the pad. The occupant's request is open too, but is served. */
+  waiting(pad: PadIndex): number {
+    const { lines, pads } = this.member;
+    const { docked, inside, holder } = pads[pad]!.view;
+    const occupant = docked?.robot ?? (inside ? holder : null);
+    return lines.waitingAt(pad).filter(({ robot }) => robot !== occupant).length;
   }
 
   private givesWay(pad: PadIndex): boolean {
@@ -112,9 +120,9 @@ export class PadChoice {
   /** Whether a top-up that is queued at `pad` would delay a robot that has asked later. */
   holdsUpOthers(pad: PadIndex): boolean {
     const { member } = this;
-    const { lines } = member;
-    const others = lines.waitingAt(pad).length;
-    const isTaken = this.ahead(pad) > others || member.isOutOfOrder(pad);
-    return isTaken && lines.position(pad) <= others;
+    const { use, holder } = member.pads[pad]!.view;
+    const isTaken = use === 'charge' && holder !== member.facts.self;
+    const isSlow = isTaken || use === 'top-up' || member.isOutOfOrder(pad);
+    return isSlow && member.lines.position(pad) <= this.waiting(pad);
   }
 }

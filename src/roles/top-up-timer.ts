@@ -1,6 +1,6 @@
 /**
  * Decides which robot gets a pad that no robot needs, without any frame. Every robot that could top
- * up waits one slot per percent of its battery. The emptiest robot therefore asks first, and the
+ * up waits a moment per percent of its battery. The emptiest robot therefore asks first, and the
  * others overhear that the pad is taken. Top-ups thus stay out of the queue, where they would delay
  * needed charges and displace each other.
  */
@@ -12,6 +12,8 @@ import type { RobotBattery } from './robot-battery.ts';
 
 /** Each top-up that was cut short multiplies the time for which the next one must be wanted. */
 const SHORT_TOP_UP_FACTOR = 4;
+/** The shortest delay per percent, as a fraction of `settleMs`: a LAN's slot is too tight. */
+const MIN_STEP_SHARE = 1 / 30;
 /** Requests for a free pad that stay open for this many leases were served unheard. */
 const STALE_LEASES = 2;
 
@@ -46,7 +48,7 @@ export class TopUpTimer {
       else if (!spareSinceMs.has(pad)) spareSinceMs.set(pad, nowMs);
     const readyMs = this.wantedSinceMs + settleMs * SHORT_TOP_UP_FACTOR ** battery.turn.shortTopUps;
     const dueMsOf = (pad: PadIndex): number => {
-      const isAskedFor = member.lines.waitingAt(pad).length > 0;
+      const isAskedFor = choice.waiting(pad) > 0;
       const staleMs = isAskedFor ? STALE_LEASES * member.facts.timing.leaseMs : 0;
       const sinceMs = spareSinceMs.get(pad) ?? Number.POSITIVE_INFINITY;
       return Math.max(sinceMs + staleMs, readyMs) + this.delayMs;
@@ -70,6 +72,7 @@ export class TopUpTimer {
     const { percent, levels } = this.battery;
     // Separates robots whose gauges agree.
     const fraction = weightOf(memberId(roster, self), `${percent}`) / 2 ** 32;
-    return (Math.max(0, (percent ?? 0) - levels.requestBelow) + fraction) * timing.slotMs;
+    const stepMs = Math.max(timing.slotMs, MIN_STEP_SHARE * (levels.settleMs ?? SETTLE_MS));
+    return (Math.max(0, (percent ?? 0) - levels.requestBelow) + fraction) * stepMs;
   }
 }

@@ -111,7 +111,7 @@ describe('init', () => {
         - { id: p1, board: virtual, guard: controller }
 
       # Battery levels in percent. At topUpBelow a robot may use a free pad, but gives way to a robot at requestBelow.
-      charging: { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 }
+      charging: { requestBelow: 18, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 }
 
       # How often a waiting robot may be overtaken by more urgent ones.
       queue: { maxOvertakes: 4 }

@@ -35,7 +35,7 @@ export interface LevelOverrides {
  * can afford to keep working down to a lower `requestBelow` than robots that do not top up.
  */
 export const RECOMMENDED_CHARGING = {
-  requestBelow: 20,
+  requestBelow: 18,
   topUpBelow: 50,
   chargeTo: 90,
   criticalBelow: 10,

@@ -97,9 +97,9 @@ function reasonWhileBusy(situation: Situation): RequestReason | null {
   const spare = percent - Math.min(criticalBelow + reserve, requestBelow);
   if (spare <= 0) return 'low';
   const { percentMs, waitMs, travelMs } = forecast;
-  // Behind other robots, an unknown wait may be too long.
+  // Behind other robots an unknown wait may be too long, so the robot spends only half its margin.
   if (waitMs === null || percentMs === null)
-    return waitMs !== 0 && percent <= requestBelow ? 'early' : null;
+    return waitMs !== 0 && spare <= requestBelow - percent ? 'early' : null;
   const isLate = spare * percentMs < MARGIN * (waitMs + (travelMs ?? 0));
   return isLate && (percent <= requestBelow || mayAskEarly(situation)) ? 'early' : null;
 }
