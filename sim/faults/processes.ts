@@ -110,9 +110,9 @@ function powerLoss(context: FaultContext<Injected>): void {
 export function mayLoseDisk({ effects }: FaultContext, host: Host): boolean {
   const { members, options, robots: all } = effects.swarm;
   if (options.anonymous && host.isRobot) {
-    // Each lost disk uses up a slot permanently.
+    // Each lost disk uses up a slot permanently, and the roster of a swarm file has none to spare.
     const lost = all.reduce((sum, { lostDisks }) => sum + lostDisks, 0);
-    return lost < spareSlots(all.length);
+    return !options.roster && lost < spareSlots(all.length);
   }
   const { robots } = members;
   if (!host.isRobot || host.disk.lost || !robots.includes(host)) return true;
