@@ -71,10 +71,10 @@ export async function policies(): Promise<Figure[]> {
 }
 
 const SUSTAINED_WORK_SHARE = 0.9;
-/** Every seed sustains this many robots with either setting. */
-const SMALL_FLEET = 8;
+/** The search starts at this size, and adds or removes one robot at a time. */
+const FIRST_SIZE = 15;
 
-/** The largest fleet on one pad up to which all fleets work 90 % of the time with none empty. */
+/** The largest fleet on one pad that works 90 % of the time, with no battery empty. */
 export async function fleetSize(): Promise<Figure[]> {
   return Object.entries(SETTINGS).map(([name, weekFor]) => {
     const sizes = SEEDS.map((seed) => {
@@ -82,10 +82,12 @@ export async function fleetSize(): Promise<Figure[]> {
         const { workShare, ranEmpty } = rowOf(weekFor({ ...WEEK, seed, robots }));
         return workShare >= SUSTAINED_WORK_SHARE && ranEmpty === 0;
       };
-      let robots = SMALL_FLEET;
-      while (isSustained(robots)) robots += 1;
-      if (robots === SMALL_FLEET) throw new Error(`seed ${seed} fails with ${robots} robots`);
-      return robots - 1;
+      let robots = FIRST_SIZE;
+      if (isSustained(robots)) while (isSustained(robots + 1)) robots += 1;
+      else
+        do robots -= 1;
+        while (robots > 0 && !isSustained(robots));
+      return robots;
     });
     progress(`${name}, by seed: ${sizes.join(', ')}`);
     return figure(`robots on one pad at 90 % work, ${name}`, 'robots', sizes);
