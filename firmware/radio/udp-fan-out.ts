@@ -4,6 +4,9 @@
  * A hand-over is TOKEN, ENTER and ADMIT, and only one member waits for each of them. That member
  * gets its copy immediately. The other copies follow a moment later, so that they do not compete
  * with the answer for the CPU or the air. Every destination gets the frames in their original order.
+ *
+ * WELCOME goes only to the members that it answers. All members answer each HELLO, so copies for
+ * everybody would make the traffic of a starting swarm grow with the cube of its size.
  */
 
 import { controllerOf, type MemberIndex, type Roster } from '../../src/protocol/index.ts';
@@ -26,6 +29,13 @@ interface Destination extends Target {
   readonly sender: UdpSender;
   /** How many of the queued frames it has been sent. */
   sent: number;
+}
+
+interface Recipients {
+  /** The members that wait for the frame. */
+  readonly first: readonly MemberIndex[];
+  /** No other member gets it. */
+  readonly isPrivate?: boolean;
 }
 
 interface FanOutOptions {
@@ -66,12 +76,16 @@ export class UdpFanOut {
 
   /** `guests` get the frame too. The frame must not be changed afterwards. */
   send(frame: Uint8Array, guests: readonly UdpAddress[]): void {
-    this.queue.push(frame);
-    const addressee = this.addresseeOf(frame);
-    if (addressee === null) this.flush();
+    const { first, isPrivate } = this.recipientsOf(frame) ?? {};
+    if (!isPrivate) this.queue.push(frame);
+    if (first === undefined) this.flush();
     else {
-      for (const to of this.destinations.values()) if (to.member === addressee) this.catchUp(to);
-      this.scheduleFlush();
+      for (const to of this.destinations.values()) {
+        if (!first.includes(to.member)) continue;
+        this.catchUp(to);
+        if (isPrivate) this.transmit(frame, to);
+      }
+      if (!isPrivate) this.scheduleFlush();
     }
     this.sendToGuests(frame, guests);
   }
@@ -98,10 +112,11 @@ export class UdpFanOut {
   }
 
   private catchUp(to: Destination): void {
-    for (; to.sent < this.queue.length; to.sent += 1) {
-      const frame = this.queue[to.sent]!;
-      if (!to.sender.send(frame) && to.isActive) this.options.onOverflow(frame.length);
-    }
+    for (; to.sent < this.queue.length; to.sent += 1) this.transmit(this.queue[to.sent]!, to);
+  }
+
+  private transmit(frame: Uint8Array, to: Destination): void {
+    if (!to.sender.send(frame) && to.isActive) this.options.onOverflow(frame.length);
   }
 
   private scheduleFlush(): void {
@@ -119,18 +134,29 @@ export class UdpFanOut {
       if (!this.destinations.has(formatUdpAddress(guest))) this.sockets.send(frame, guest);
   }
 
-  /** The only member that waits for this frame, or null if there may be several. */
-  private addresseeOf(bytes: Uint8Array): MemberIndex | null {
+  /** Null if all members get the frame immediately. */
+  private recipientsOf(bytes: Uint8Array): Recipients | null {
     const { frames, roster } = this.options;
     const kind = kindIn(bytes);
-    if (kind !== 'token' && kind !== 'enter' && kind !== 'admit') return null;
+    if (kind !== 'token' && kind !== 'enter' && kind !== 'admit' && kind !== 'welcome') return null;
     const frame = frames?.open(bytes);
     if (typeof frame !== 'object') return null;
-    const { message } = frame;
-    if (message.kind === 'token') return message.to;
-    if (message.kind === 'admit') return message.robot;
-    const isControlled =
-      message.kind === 'enter' && roster.pads[message.pad]?.guard === 'controller';
-    return isControlled ? controllerOf(roster, message.pad) : null;
+    const { message, source } = frame;
+    switch (message.kind) {
+      case 'token':
+        return { first: [message.to] };
+      case 'admit':
+        return { first: [message.robot] };
+      case 'enter':
+        if (roster.pads[message.pad]?.guard !== 'controller') return null;
+        return { first: [controllerOf(roster, message.pad)] };
+      case 'welcome': {
+        const first = message.answers.map(({ to }) => to);
+        // Peers pass on an answer to a duplicate identity (udp-routing.ts).
+        return first.includes(source) ? null : { first, isPrivate: true };
+      }
+      default:
+        return null;
+    }
   }
 }

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { Chance } from '../../../sim/world/chance.ts';
 import { kindOf } from '../../../src/wire/codec.ts';
+import { headerOf } from '../../../src/wire/frame.ts';
 import { ALARM } from '../../integration/processes/alarm-patterns.ts';
 import { SEED } from '../../support/seed.ts';
 import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from '../member/virtual-swarm.ts';
@@ -52,6 +53,34 @@ describe('a swarm over UDP', () => {
       await swarm.eachEnters();
       expect(swarm.lines({ event: 'exit' }).map(({ reason }) => reason)).toEqual(['done']);
       expect(logOf(swarm, 'p1')).not.toContain('no member heard');
+    });
+  });
+
+  test('sends a WELCOME only to the members that it answers', async () => {
+    await withRunning({}, async (swarm, network) => {
+      const sinceMs = swarm.nowMs;
+      swarm.crash('r1');
+      await swarm.start('r1');
+      await swarm.eachEnters();
+      const welcomes = network.sent.filter(
+        (one) => one.atMs >= sinceMs && kindIn(one) === 'welcome',
+      );
+      expect(new Set(welcomes.map(({ to }) => to.host))).toEqual(new Set(['10.0.0.1']));
+    });
+  });
+
+  test('sends ENTER to the pad first, and keeps the order of frames for every member', async () => {
+    await withRunning({}, async (_, network) => {
+      const ofR1 = network.sent.filter(({ from }) => from.host === '10.0.0.1');
+      const [first, ...copies] = ofR1.filter((one) => kindIn(one) === 'enter');
+      expect(first!.to.host).toBe('10.0.0.4');
+      expect(copies.filter(({ bytes }) => bytes === first!.bytes)).toHaveLength(2);
+      for (const host of ['10.0.0.2', '10.0.0.3', '10.0.0.4']) {
+        const sequences = ofR1.flatMap(({ to, bytes }) =>
+          to.host === host ? [headerOf(bytes)!.sequence] : [],
+        );
+        expect(sequences).toEqual(sequences.toSorted((a, b) => a - b));
+      }
     });
   });
 
