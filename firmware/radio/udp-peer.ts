@@ -45,10 +45,14 @@ export class UdpPeer {
     return this.routes.find((route) => route.port === port && route.host === host);
   }
 
-  /** The index of the route from this address, or null unless it is one of several. */
-  indexAmongRoutes({ host, port }: UdpAddress): number | null {
-    const route = this.routes.length > 1 ? this.routeFrom(host, port) : undefined;
-    return route ? this.routes.indexOf(route) : null;
+  get hasSeveralRoutes(): boolean {
+    return this.routes.length > 1;
+  }
+
+  /** The index of the route from this address, or `MAX_ROUTES` if there is none. */
+  routeIndex({ host, port }: UdpAddress): number {
+    const route = this.routeFrom(host, port);
+    return route ? this.routes.indexOf(route) : MAX_ROUTES;
   }
 
   isActive(route: Route, nowMs: number): boolean {

@@ -46,7 +46,8 @@ export class UdpRouting {
   /** Includes members that were added after the swarm file was read. */
   private readonly peers = new Map<MemberIndex, UdpPeer>();
   private readonly options: RoutingOptions;
-  private readonly filter = new DuplicateFilter(MAX_ROUTES);
+  /** Its links are the routes of a frame's sender, and one for all other addresses. */
+  private readonly filter = new DuplicateFilter(MAX_ROUTES + 1);
   private guests: Guest[] = [];
 
   constructor(options: RoutingOptions) {
@@ -168,8 +169,10 @@ export class UdpRouting {
 
   /** A peer with two interfaces, or with IPv4 and IPv6, may send each frame over both routes. */
   private deliverOnce(peer: UdpPeer, bytes: Uint8Array, from: UdpAddress, nowMs: number): void {
-    const route = peer.indexAmongRoutes(from);
-    if (route === null || this.filter.isFirstCopy(route, bytes, nowMs)) this.options.deliver(bytes);
+    const route = peer.routeIndex(from);
+    // A WELCOME arrives before the routes are learned.
+    const mayBeCopy = kindIn(bytes) === 'welcome' || (route < MAX_ROUTES && peer.hasSeveralRoutes);
+    if (!mayBeCopy || this.filter.isFirstCopy(route, bytes, nowMs)) this.options.deliver(bytes);
   }
 
   /** Sends heartbeats to a silent peer where another member hears it, so that it follows us. */

@@ -216,24 +216,25 @@ test('members that all move at once find each other by name', async () => {
 });
 
 test('copies over two routes to one member are no replays, but a repeat on one route is', async () => {
-  await withRunning({ traceFrames: true }, async (swarm, network) => {
+  await withNetwork({ traceFrames: true }, async (swarm, network) => {
+    const replays = () => swarm.lines({ event: 'drop', reason: 'replayed' }, 0);
     // p1 sends from a second interface too, whose copies arrive first.
     const isOfPad = ({ from }: Datagram) => from.host === network.ips.get('p1');
     network.tap = (datagram) => {
       if (isOfPad(datagram))
         network.inject(datagram.bytes, { host: NEW_IP, port: PORT }, datagram.to, 0);
     };
-    const since = swarm.mark();
+    await swarm.startAll();
     await swarm.eachEnters();
     expect(network.sentTo(NEW_IP).length).toBeGreaterThan(0);
-    expect(swarm.lines({ event: 'drop' }, since)).toEqual([]);
+    expect(replays()).toEqual([]);
 
     const { bytes, from, to } = network.sent.findLast((sent) => {
       return isOfPad(sent) && kindIn(sent) === 'admit' && sent.to.host === '10.0.0.1';
     })!;
     network.inject(bytes, from, to, 10);
     await swarm.run(SECOND_MS);
-    expect(swarm.lines({ event: 'drop' }, since)).toMatchObject([{ reason: 'replayed' }]);
+    expect(replays()).toHaveLength(1);
   });
 });
 

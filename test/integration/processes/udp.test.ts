@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
 import { loopbackAddresses } from '../../support/udp-ports.ts';
+import { judge } from './judge.ts';
 import { withSwarm } from './swarm.ts';
 
 const MEMBERS = ['r1', 'r2', 'r3', 'p1'];
@@ -83,7 +84,11 @@ test('a robot that the running members do not know is added, and a copy of it st
     const { code, stderr } = await roost(['member', 'add', 'r4', '-c', swarm.file]);
     expect(code, stderr).toBe(0);
     await swarm.entries(1, ['r4']);
-    expect(swarm.judge()).toEqual([]);
+    // r4 may lead by now, and the others know it only by its index.
+    const lines = swarm
+      .lines()
+      .map((one) => (one.leader === '#4' ? { ...one, leader: 'r4' } : one));
+    expect(judge(lines, { robots: swarm.busy })).toEqual([]);
 
     const state = join(swarm.folder, 'copied-state');
     cpSync(join(swarm.folder, 'state/r4.state'), join(state, 'r4.state'));
