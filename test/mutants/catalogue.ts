@@ -5,6 +5,7 @@
  */
 import { ADMISSION } from './catalogue/admission.ts';
 import { BODY } from './catalogue/body.ts';
+import { CHARGING_RULES } from './catalogue/charging-rules.ts';
 import { WAY } from './catalogue/corridors.ts';
 import { DOCKED } from './catalogue/docked.ts';
 import { FEW_ROBOTS } from './catalogue/few-robots.ts';
@@ -38,4 +39,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...FEW_ROBOTS,
   ...RECOVERY,
   ...SUPERVISION,
+  ...CHARGING_RULES,
 ];

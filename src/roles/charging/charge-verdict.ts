@@ -52,7 +52,7 @@ export interface QueueDemand {
 }
 
 /** A docking is worth its wear once it has gained this many percent. */
-const WORTHWHILE_PERCENT = 5;
+export const WORTHWHILE_PERCENT = 5;
 
 export function chargeVerdict(state: ChargeState, nowMs: number): ChargeVerdict {
   const { percent, visit, levels, isTopUp, goal = levels.chargeTo } = state;

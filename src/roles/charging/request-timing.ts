@@ -56,7 +56,7 @@ const MARGIN = 1.25;
  */
 const USED_SINCE_VISIT = 5;
 /** Contacts wear, so a top-up should have room for this many percent. */
-export const TOP_UP_PERCENT = 10;
+const TOP_UP_PERCENT = 10;
 /** A busy robot gives up its job this many percent above `criticalBelow`. */
 const BUSY_RESERVE = 3;
 /** Hysteresis: a battery recovers slightly once the job has stopped. */

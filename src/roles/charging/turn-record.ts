@@ -4,8 +4,8 @@
  */
 import type { PadUse } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
-import type { ChargeVerdict } from './charge-verdict.ts';
-import { type LastVisit, TOP_UP_PERCENT } from './request-timing.ts';
+import { type ChargeVerdict, WORTHWHILE_PERCENT } from './charge-verdict.ts';
+import type { LastVisit } from './request-timing.ts';
 
 /** `ordered`: an operator has sent the robot, so its program cannot call it back. */
 export type Purpose = 'needed' | 'top-up' | 'ordered';
@@ -81,7 +81,7 @@ export class TurnRecord {
     this.lastVisit = percent === null ? null : { percent, isComplete, metPercent };
     this.isOpen = false;
     this.isOnStandby = false;
-    if (isComplete || (percent ?? 0) - this.firstPercent >= TOP_UP_PERCENT)
+    if (isComplete || (percent ?? 0) - this.firstPercent >= WORTHWHILE_PERCENT)
       this.shortTopUps = Math.max(0, this.shortTopUps - 1);
     else if (this.isTopUp) this.noteShortTopUp();
   }

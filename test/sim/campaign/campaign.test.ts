@@ -41,3 +41,21 @@ test(`${SEEDS.length} seeds break no guarantee, and visit every rare state`, asy
   expect(summary.entries).toBeGreaterThan(summary.seeds);
   expect(missedStates(summary)).toEqual([]);
 });
+
+test('15 seeds with mixed charging rules break no guarantee', async () => {
+  const commit = commitOf(ROOT);
+  const summary = await runCampaign({
+    task: {
+      scenario: scenarioWith({ faults: [...ALL_FAULTS, 'charging-rules'] }),
+      given: [],
+      commit,
+      command: 'bin/roost sim --seeds {seed}..{seed} --faults all,charging-rules',
+    },
+    seeds: SEEDS.slice(0, 15),
+    threads: 2,
+    withinMs: null,
+    onSeed: () => {},
+  });
+  expect(summary.failures.map((failure) => failureText(failure, commit))).toEqual([]);
+  expect(summary.seeds).toBe(15);
+});

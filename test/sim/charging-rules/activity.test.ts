@@ -126,6 +126,18 @@ describe('an idle robot', () => {
     ]);
   });
 
+  it('keeps topping up in pauses that gain a few percent each', () => {
+    const { run, a } = openSite();
+    a.setLevel(40);
+    for (let job = 0; job < 7; job += 1) {
+      a.report(IDLE);
+      run(9);
+      a.report(BUSY);
+      run(15);
+    }
+    expect([a.dockings, a.percent > 65]).toEqual([7, true]);
+  });
+
   it('stops docking in pauses that are too short to gain much', () => {
     const { run, a } = openSite();
     a.setLevel(70);

@@ -34,6 +34,22 @@ function without(lines: readonly string[], index: number): string[] {
 afterEach(() => vi.restoreAllMocks());
 
 describe('the trace of a storm', () => {
+  it('replays with top-ups, pad fit, jobs and a schedule', () => {
+    const lines = traceOf(3, 24_000, {
+      pads: 2,
+      charging: { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 },
+      fleet: { r1: { pads: [1] } },
+      jobs: { jobMs: 1_200_000, idleMs: 1_200_000, reports: true, needPercent: 55 },
+      schedule: [{ from: '01:00', to: '03:00', topUpBelow: 95, chargeTo: 100 }],
+    });
+    for (const key of ['"levels":{', '"activity":"idle"', '"ready":55'])
+      expect(
+        lines.some((line) => line.includes(key)),
+        key,
+      ).toBe(true);
+    expect(replay(lines).differences).toEqual([]);
+  });
+
   it.each([6, 18, 21, 22, 45])('is done again to the last output, seed %i', (seed) => {
     const lines = traceOf(seed);
     const { lives, steps, outputs, differences, members } = replay(lines);

@@ -1,6 +1,7 @@
 /** A pad controller: power only under a live lease and on contact, an alarm for strangers. */
 import { describe, expect, it } from 'vitest';
 import { type Message, quarantineMs } from '../../../src/protocol/index.ts';
+import { attemptWithUse } from '../../../src/protocol/message.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor } from './stage.ts';
@@ -151,6 +152,17 @@ describe('a pad with a fault', () => {
 });
 
 describe('an alarm of its board', () => {
+  it.each([
+    ['charge', true, 1],
+    ['top-up', true, 0],
+    ['standby', true, 0],
+    ['standby', false, 1],
+  ] as const)('during a %s, about no current: %s, is raised %d times', (use, isNoLoad, times) => {
+    const pad = ready(false).hear(0, enter(10, attemptWithUse(1, use)));
+    pad.step({ type: 'pad-body', report: { contact: true, fault: null, alarm: 'look', isNoLoad } });
+    expect(pad.take(/alarm/)).toHaveLength(times);
+  });
+
   it('is told once, and shown, and keeps nobody off', () => {
     const pad = ready(false).step(contact(false, null, 'the feedback contact bounces'));
     pad.step(contact(false, null, 'the feedback contact bounces')).hear(0, enter(10));

@@ -1,0 +1,37 @@
+/** Rules that keep optional charging from starving a robot (docs/run/charging.md). */
+import type { Mutant } from '../mutant.ts';
+
+const ACTIVITY = 'test/sim/charging-rules/activity.test.ts';
+
+export const CHARGING_RULES: readonly Mutant[] = [
+  {
+    name: 'standby-ignores-requests',
+    rule: 'a robot on standby leaves when the pad is needed',
+    endangers: 'L1',
+    file: 'src/roles/robot-battery.ts',
+    find: ' && !isPadNeeded(member, pad)',
+    replace: '',
+    hunt: null,
+    test: [ACTIVITY, 'leaves for a robot that needs the pad'],
+  },
+  {
+    name: 'standby-is-never-dismissed',
+    rule: 'an acceptor ends the standby of a robot that does not hear a request',
+    endangers: 'L1',
+    file: 'src/protocol/pad.ts',
+    find: "robot !== asking || service === 'draining'",
+    replace: "service === 'draining'",
+    hunt: null,
+    test: [ACTIVITY, 'leaves for a robot that it cannot hear'],
+  },
+  {
+    name: 'busy-never-asks',
+    rule: 'a busy robot charges before it becomes critical',
+    endangers: 'L1',
+    file: 'src/roles/charging/request-timing.ts',
+    find: 'return reasonWhileBusy(situation);',
+    replace: 'return null;',
+    hunt: null,
+    test: [ACTIVITY, 'that is always busy'],
+  },
+];
