@@ -21,6 +21,8 @@ interface LinkWatchOptions {
 
 /** A link is silent after missing this many frames in a row, which random loss hardly does. */
 const SILENT_FRAMES = 8;
+/** Fewer are enough if the link itself has heard nothing, not even heartbeats. */
+const CONFIRMING_FRAMES = 2;
 /** A link is lost after this many seconds of failure, which outlasts a start or a reconnect. */
 const LOST_SECONDS = 10;
 /** Each relapse doubles the time that a link must work before it counts as recovered. */
@@ -99,6 +101,12 @@ export class LinkWatch {
     link.error = error;
     link.missed = 0;
     this.scheduleTick();
+  }
+
+  /** The link hears nothing. That is its fault only if other links go on delivering frames. */
+  noteSilence(index: number): void {
+    const link = this.links[index]!;
+    link.missed = Math.max(link.missed, SILENT_FRAMES - CONFIRMING_FRAMES);
   }
 
   /** Records a peer's authentic frame. Returns false if the link has delivered a newer one. */

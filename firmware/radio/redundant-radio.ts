@@ -136,8 +136,8 @@ class RedundantRadio implements Radio {
     const wasAnyUp = connected.includes(true);
     if (!up && connected[index]) this.filter.noteDisconnect(index, timeline.nowMs);
     connected[index] = up;
-    // Silence is no evidence against a link. The watch compares it with the other links instead.
-    if (!isSilence) this.watch?.setConnection(index, up ? null : reason);
+    if (isSilence) this.watch?.noteSilence(index);
+    else this.watch?.setConnection(index, up ? null : reason);
     if (up) {
       if (!wasAnyUp) listener.onLink(true, reason);
     } else if (connected.every((each) => each === false))

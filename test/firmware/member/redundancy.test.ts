@@ -325,6 +325,19 @@ describe('a broker with UDP', () => {
     });
   });
 
+  test('blocked UDP is noticed sooner than a slow radio sends eight heartbeats', async () => {
+    const radio = `[{ udp: "%id.test:${PORT}" }, ${HC12}]`;
+    await withSwarm({ ...IDLE, radio }, async (swarm) => {
+      const network = new UdpNetwork(swarm);
+      await swarm.startAll();
+      await swarm.run(5 * MINUTE_MS);
+      network.loss = 1;
+      await swarm.run(45 * SECOND_MS);
+      const followers = swarm.members.filter((id) => id !== swarm.leader());
+      expect(alarms(swarm, followers)).toEqual(each(followers, 'redundancy lost: udp is down'));
+    });
+  });
+
   test('names that never resolve delay no charge, and raise the alarm', async () => {
     await withSwarm({ ...WITH_UDP, speed: 30 }, async (swarm) => {
       new UdpNetwork(swarm).names.clear();
