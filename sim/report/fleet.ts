@@ -11,6 +11,8 @@ const MAX_ROWS = 6;
 /** A larger zone shows this many robots, and folds the others away. */
 const SHOWN_ROBOTS = 8;
 const MAX_ZONES = 4;
+/** A shorter wait would be shown as 0 s. */
+const MIN_WAIT_MS = 50;
 
 export function adviceHtml({ problems, advice, adviceNote }: FleetInput): string {
   if (problems.length === 0) return '';
@@ -32,7 +34,10 @@ ${items.length === 0 ? '' : `<ol>${items.join('')}</ol>`}
 
 export function assumptionsHtml({ assumptions }: FleetInput): string {
   if (assumptions.length === 0) return '';
-  const items = assumptions.map((text) => `<li>${escapeHtml(sentence(text))}</li>`);
+  const items = assumptions.map(
+    (text) =>
+      `<li>${escapeHtml(sentence(text)).replace(/(?<=[( ])--[a-z-]+/g, '<code>$&</code>')}</li>`,
+  );
   return `<section class="card assumptions" aria-labelledby="assumptions">
 <h2 id="assumptions">What the simulation assumes</h2>
 <ul>${items.join('')}</ul>
@@ -71,6 +76,9 @@ function zoneHtml(history: ZoneHistory, fleet: FleetInput): string {
     return row(pad.id, facts, (label) => charts.pad(pad, label), 'lane-row');
   });
   const axis = `<div class="row"><div></div>${charts.axis()}</div>`;
+  const waits = robots.some(({ longestWaitMs }) => longestWaitMs >= MIN_WAIT_MS)
+    ? row('Robots stopped', waitFacts(history), (label) => charts.queue(label)) + axis
+    : '<p>No robot had to stop and wait for a pad.</p>';
   return `<section class="card fleet">
 <h2>Battery levels${suffix} (%)</h2>
 ${batteryLegend(history, !isLarge)}
@@ -79,7 +87,7 @@ ${batteries.join('\n')}${axis}
 ${legend([key('docked', 'robot docked'), key('reserved', 'robot driving to or from the pad')])}
 ${pads.join('\n')}${axis}
 <h2>Waiting for a pad${suffix}</h2>
-${row('Robots stopped', waitFacts(history), (label) => charts.queue(label))}${axis}
+${waits}
 ${isLarge ? robotGrid(history, charts, suffix) : ''}
 </section>`;
 }
@@ -137,16 +145,19 @@ function waitFacts({ robots, endMs }: ZoneHistory): string[] {
 }
 
 function waitText(longestMs: number): string {
-  return longestMs < 50 ? 'never stopped' : `longest stop ${formatRoughDuration(longestMs)}`;
+  return longestMs < MIN_WAIT_MS ? 'no waiting' : `longest stop ${formatRoughDuration(longestMs)}`;
 }
 
 function batteryLegend({ robots, windows }: ZoneHistory, hasBands: boolean): string {
   const some = (test: (robot: RobotHistory) => boolean, html: string) =>
     robots.some(test) ? [html] : [];
-  const levels = (['chargeTo', 'topUpBelow', 'requestBelow', 'criticalBelow'] as const).flatMap(
-    (name) => some((robot) => robot.levels[name] !== null, key(`line ${name}`, name)),
-  );
   const isShared = new Set(robots.map((robot) => JSON.stringify(robot.levels))).size === 1;
+  const levels = (['chargeTo', 'topUpBelow', 'requestBelow', 'criticalBelow'] as const).flatMap(
+    (name) => {
+      const text = isShared ? `${name} ${robots[0]!.levels[name]}` : name;
+      return some((robot) => robot.levels[name] !== null, key(`line ${name}`, text));
+    },
+  );
   return legend([
     ...(hasBands || isShared ? levels : []),
     ...(hasBands ? [key('charging', 'docked'), key('waiting', 'stopped, waiting for a pad')] : []),

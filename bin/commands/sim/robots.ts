@@ -77,7 +77,7 @@ export function robotAssumptions(
   return [
     `${differ === 0 ? 'every' : 'an average'} robot works ${fullMs(workMs)} on a full battery (--work), ` +
       `charges from empty to full in ${fullMs(chargeMs)} (--charge) and drives ${formatRoughDuration(driveMs)} to a pad (--drive)`,
-    `batteries start at random levels and charge at a constant rate; a robot at rest draws ${formatPercent(restShare)} of its working power`,
+    `batteries start at random levels and charge at a constant rate; a robot at rest draws ${formatPercent(restShare)} of its working power, and an empty one gets a fresh battery after 30 min`,
     jobs
       ? `jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle) on average` +
         `${jobs.shift ? `, from ${jobs.shift.from} to ${jobs.shift.to} (--shift)` : ''}; ` +

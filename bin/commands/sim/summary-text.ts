@@ -71,6 +71,8 @@ export function summaryText(
   if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed, overview?.zones));
   lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
   if (allFaults && seeds >= CAMPAIGN_RUNS) lines.push(...rareStates(summary));
+  if (overview && seeds > 1)
+    lines.push('for waiting times and advice, run a single seed with --seed');
   if (overview) lines.push(...assumptionLines(overview));
   return `${lines.join('\n')}\n`;
 }

@@ -237,6 +237,10 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
       serialLink(links),
       `the serial radio has the air time and duty cycle of the profile ${config.timingProfile}, whatever its module's settings, and all members are in range`,
     ),
+    ...when(
+      config.anonymous && scenario.faults.length > 0,
+      'identical robots never lose their disks, because all places are in use',
+    ),
     ...when(relays.length > 0, `pads with relay: true do not repeat frames: ${relays.join(', ')}`),
     ...when(config.places.length > 0, 'every pad is equally far away, whatever its place'),
     ...when(

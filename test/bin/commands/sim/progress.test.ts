@@ -36,3 +36,10 @@ test('nobody knows it before the first run has ended', () => {
 test('programs read no progress', () => {
   expect(shown(false, 2000, 25)).toBe('');
 });
+
+test('a single long run shows its share', () => {
+  const written: string[] = [];
+  const stream = { isTTY: true, write: (text: string) => written.push(text) };
+  progressOn(stream as unknown as NodeJS.WriteStream).step('simulating', 0.5);
+  expect(visible(written.join(''))).toBe('[############............] simulating: 50 %');
+});

@@ -283,6 +283,15 @@ test('--seeds and --faults keep the members of the file', async () => {
   ]);
 });
 
+test('faults spare the disks of identical robots, which have no free place', async () => {
+  writeSwarm(folder, 'alike.yaml', { robots: 6, timing: 'lan' });
+  const robot = '--work 10min --charge 2min --drive 5s';
+  const { failures } = await json(
+    `alike.yaml --seeds 1..4 --threads 1 --faults all --for 40min ${robot}`,
+  );
+  expect(failures).toEqual([]);
+});
+
 test('a scenario given with -c runs as it does without', async () => {
   writeFileSync(join(folder, 'calm.yaml'), 'robots: 2\nfor: 30s');
   const { stdout, stderr } = await roost('sim --json -c calm.yaml');
