@@ -173,9 +173,9 @@ export function policyTable({ rows, recommended, dispatcher, limit }: PolicyComp
     100 * row.workShare,
     100 * row.leastWorkShare,
     row.visits,
-    row.waitP50Ms / MINUTE_MS,
-    row.waitP99Ms / MINUTE_MS,
-    row.longestWaitMs / MINUTE_MS,
+    ...[row.waitP50Ms, row.waitP99Ms, row.longestWaitMs].map((ms) =>
+      Number((ms / MINUTE_MS).toFixed(1)),
+    ),
   ]);
   const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
   return [
