@@ -57,6 +57,7 @@ export const readState = read.fields<MemberState>({
   fault: read.orNull(read.text),
   alarm: read.orNull(read.text),
   held: read.flag,
+  standby: read.flag,
   waiting: read.orNull(waiting),
   waking: read.flag,
   boot: read.count,

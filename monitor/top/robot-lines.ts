@@ -35,7 +35,8 @@ export function robotLine(
   paint: Paint,
 ): string {
   const silent = silence(robot, nowMs);
-  const phase = silent === null ? phaseLabel(robot.phase) : 'silent';
+  const label = robot.standby ? 'on standby' : phaseLabel(robot.phase);
+  const phase = silent === null ? label : 'silent';
   const name: Part = ['plain', ` ${truncate(robot.id, nameCells).padEnd(nameCells)} `];
   const phasePart: Part = [
     silent === null ? (PHASE_TONES[robot.phase ?? ''] ?? 'plain') : 'bad',

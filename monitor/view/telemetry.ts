@@ -58,6 +58,7 @@ export interface MemberState {
   readonly fault?: string | null;
   readonly alarm?: string | null;
   readonly held?: boolean;
+  readonly standby?: boolean;
   readonly waiting?: WaitReport | null;
   readonly waking?: boolean;
   readonly boot?: number;

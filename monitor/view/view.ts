@@ -81,6 +81,8 @@ export interface RobotView extends MemberView {
   readonly place: string | null;
   readonly charging: boolean | null;
   readonly held: boolean;
+  /** Present while the robot is charged, and stays docked only because it is idle. */
+  readonly standby?: true;
   /** False if the robot was removed from the swarm or has not been added yet. */
   readonly member: boolean;
   /** The pad that the robot reports being on. */

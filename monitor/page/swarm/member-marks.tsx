@@ -34,6 +34,7 @@ export function MemberMarks({ member, store }: Props) {
       {standing === 'joining' && <span class="mark">joining</span>}
       {standing === 'outsider' && <span class="mark">has lost its memory</span>}
       {'waking' in member && member.waking && <span class="mark warn">waking a flat robot</span>}
+      {'standby' in member && <span class="mark">on standby</span>}
       {'held' in member && member.held && <span class="mark">kept off the pads</span>}
       {'service' in member && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>

@@ -61,6 +61,7 @@ export interface RobotFacts extends MemberFacts {
   place: string | null;
   charging: boolean | null;
   held: boolean;
+  standby: boolean;
   member: boolean;
   stay: Stay | null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
@@ -80,8 +81,8 @@ export interface Stay {
   readonly sinceMs: number;
   /** The robot's clock at the first report; null if that clock is no longer comparable. */
   mono: number | null;
-  /** The `enter` event was seen, so the stay's full length can be measured. */
-  readonly isWhole: boolean;
+  /** The `enter` event was seen, and the stay's length has yet to be recorded. */
+  isWhole: boolean;
   /** The end of the robot's lease, on the hub's clock; null if not reported. */
   untilMs: number | null;
   /** The length of the last lease; 0 if not reported. */
@@ -207,6 +208,7 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     place: null,
     charging: null,
     held: false,
+    standby: false,
     member: true,
     stay: null,
     lastPad: null,

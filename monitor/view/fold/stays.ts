@@ -72,7 +72,12 @@ export function endStay(registry: Registry, robot: RobotFacts, endMs: number | n
   if (!pad) return;
   pad.guests.delete(robot.id);
   registry.dirtyPads.add(pad);
-  if (endMs === null || !stay.isWhole) return;
+  if (endMs !== null) recordLength(pad, stay, endMs);
+}
+
+function recordLength(pad: PadFacts, stay: Stay, endMs: number): void {
+  if (!stay.isWhole) return;
+  stay.isWhole = false;
   pad.staysMs.push(Math.max(0, endMs - stay.sinceMs));
   if (pad.staysMs.length > MAX_STAYS) pad.staysMs.shift();
 }
@@ -95,6 +100,9 @@ export function stayByState(
   }
   // A gateway repeats the last state that it has, however old.
   else if (stay?.confirmedAtMs != null && robot.via === null) stay.confirmedAtMs = atMs;
+  // Hours on standby say nothing about how long a robot makes others wait.
+  const standsBy = robot.standby && robot.stay && registry.pads.get(robot.stay.pad);
+  if (standsBy) recordLength(standsBy, robot.stay!, atMs);
   const own = stay || hasLeft ? null : padByState(robot);
   const pad = own ? registry.pads.get(own.pad) : undefined;
   if (!own || !pad) return;

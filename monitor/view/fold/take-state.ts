@@ -161,7 +161,7 @@ function takeRobot(
   atMs: number,
 ): void {
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
-  Object.assign(robot, { place, charging, held });
+  Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
   takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);

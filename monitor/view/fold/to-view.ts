@@ -44,6 +44,7 @@ export function toRobotView(robot: RobotFacts): RobotView {
     place,
     charging,
     held,
+    ...(robot.standby && phase === 'charging' && { standby: true }),
     member,
     pad: stay?.pad ?? null,
     wait,

@@ -77,7 +77,7 @@ export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitV
       place: queued.has(id) ? at + 1 : null,
       sinceMs: ask?.sinceMs ?? (robot && isAsking(robot) ? robot.phaseSinceMs : null),
       urgency: ask?.urgency ?? null,
-      expectedMs: obstacleOf(robot, pad) ? null : expectedMs(pad, at, nowMs),
+      expectedMs: obstacleOf(robot, pad) ? null : expectedMs(registry, pad, at, nowMs),
     };
   });
 }
@@ -113,11 +113,18 @@ function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
 }
 
 /** The expected time until `ahead` robots have been served; null if unknown. */
-function expectedMs(pad: PadFacts, ahead: number, nowMs: number): number | null {
+function expectedMs(
+  registry: Registry,
+  pad: PadFacts,
+  ahead: number,
+  nowMs: number,
+): number | null {
   const stayMs = median(pad.staysMs);
   const admitsNobody = pad.online === false || pad.fault !== null || pad.service === 'held';
   if (stayMs === null || admitsNobody || pad.waking || pad.lost.length > 0) return null;
-  const restMs = pad.occupant ? restOf(pad.staysMs, nowMs - pad.occupant.sinceMs) : 0;
+  const { occupant } = pad;
+  const isCharging = occupant && !registry.robots.get(occupant.robot)?.standby;
+  const restMs = isCharging ? restOf(pad.staysMs, nowMs - occupant.sinceMs) : 0;
   return restMs === null ? null : Math.round(restMs + ahead * stayMs);
 }
 

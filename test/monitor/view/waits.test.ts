@@ -69,6 +69,20 @@ test('the expected wait is the rest of the present stay, and a usual stay for ea
   expect(stage.view.robots.r3?.wait).toBeNull();
 });
 
+test('time on standby neither lengthens the usual stay nor delays the next robot', () => {
+  const stage = five();
+  stage.at(10).enter('r1', 'p1', [1, 1], 1000);
+  stage.at(40).state('r1', { phase: 'charging', standby: true });
+  expect(stage.view.robots.r1?.standby).toBe(true);
+  stage.at(900).state('r1', { phase: 'charging', standby: true });
+  for (const id of ['r2', 'r3']) stage.event(id, 'request', { pad: 'p1', urgency: 0 });
+  const waits = () => stage.view.pads.p1?.queue.map(({ expectedMs }) => expectedMs);
+  expect(waits()).toEqual([0, 30_000]);
+  stage.event('r1', 'exit', { pad: 'p1', fence: [1, 1], reason: 'done' });
+  stage.at(910).state('r1', { phase: 'working' });
+  expect([waits(), stage.view.robots.r1?.standby]).toEqual([[0, 30_000], undefined]);
+});
+
 test('a stay of which nobody saw the beginning or the end tells nothing about the next ones', () => {
   const stage = five().at(1);
   heard(stage, 'r1', [1, 1], 'r1', [], { phase: 'charging', occupied: true });
