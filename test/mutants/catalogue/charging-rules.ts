@@ -22,7 +22,7 @@ export const CHARGING_RULES: readonly Mutant[] = [
     find: "robot !== asking || service === 'draining'",
     replace: "service === 'draining'",
     hunt: null,
-    test: [ACTIVITY, 'leaves for a robot that it cannot hear'],
+    test: [ACTIVITY, 'only the controller hears'],
   },
   {
     name: 'busy-never-asks',

@@ -55,6 +55,15 @@ describe('an idle robot', () => {
     expect([a.pad, a.dockings, alarms]).toEqual([0, 1, []]);
   });
 
+  it('leaves when only the controller hears the robot that needs the pad', () => {
+    const { swarm, run, a, b, c } = standingBy();
+    c.host.crash('off', false);
+    swarm.air.setLink(b.host.station, a.host.station, false);
+    b.setLevel(30);
+    run(60);
+    expect([a.pad, b.dockings]).toEqual([null, 1]);
+  });
+
   it.each([BUSY, {}])('leaves at once when its program reports %o', (status) => {
     const { run, a } = standingBy();
     a.report(status);

@@ -1,7 +1,6 @@
 /** A pad controller: power only under a live lease and on contact, an alarm for strangers. */
 import { describe, expect, it } from 'vitest';
 import { type Message, quarantineMs } from '../../../src/protocol/index.ts';
-import { attemptWithUse } from '../../../src/protocol/message.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor } from './stage.ts';
@@ -158,7 +157,10 @@ describe('an alarm of its board', () => {
     ['standby', true, 0],
     ['standby', false, 1],
   ] as const)('during a %s, about no current: %s, is raised %d times', (use, isNoLoad, times) => {
-    const pad = ready(false).hear(0, enter(10, attemptWithUse(1, use)));
+    const pad = ready(false).hear(
+      0,
+      enter(10, 1 + { charge: 0, 'top-up': 2 ** 28, standby: 2 ** 29 }[use]),
+    );
     pad.step({ type: 'pad-body', report: { contact: true, fault: null, alarm: 'look', isNoLoad } });
     expect(pad.take(/alarm/)).toHaveLength(times);
   });
