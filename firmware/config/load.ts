@@ -5,7 +5,7 @@
 
 import { resolve } from 'node:path';
 import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
-import { udpWithIdenticalRobots } from '../radio/udp-file-rules.ts';
+import { udpWithIdenticalRobots } from '../radio/udp/file-rules.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';

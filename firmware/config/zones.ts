@@ -6,7 +6,7 @@
  * becomes a `Source` that remembers where its settings are written.
  */
 
-import { keepOwnUdpAddresses } from '../radio/udp-file-rules.ts';
+import { keepOwnUdpAddresses } from '../radio/udp/file-rules.ts';
 import { ConfigError, configError } from './config-error.ts';
 import { type Finding, locate, withCause } from './finding.ts';
 import { expandIds } from './id-range.ts';

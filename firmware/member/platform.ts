@@ -7,7 +7,7 @@ import { systemRandom } from '../platform/random.ts';
 import { systemTimers, type Timers } from '../platform/timer.ts';
 import type { OpenPort } from '../radio/serial/port.ts';
 import { openSerialPort } from '../radio/serial/serialport-port.ts';
-import type { UdpPlatform } from '../radio/udp-platform.ts';
+import type { UdpPlatform } from '../radio/udp/platform.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 import { acquireIdentity, type Identity } from '../store/identity-lock.ts';
 import { openTrace } from './trace.ts';

@@ -20,7 +20,7 @@ export {
   parseUdpAddress,
   type UdpAddress,
   udpAddressOf,
-} from './udp-address.ts';
-export { type LookUpHosts, lookUpHosts } from './udp-lookup.ts';
-export { loopbackToListenOn } from './udp-resolver.ts';
-export { openUdpSockets } from './udp-sockets.ts';
+} from './udp/address.ts';
+export { type LookUpHosts, lookUpHosts } from './udp/lookup.ts';
+export { loopbackToListenOn } from './udp/resolver.ts';
+export { openUdpSockets } from './udp/sockets.ts';

@@ -21,7 +21,7 @@ import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { LinkStatus } from './link-status.ts';
 import type { LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
-import type { MemberFrames } from './udp-platform.ts';
+import type { MemberFrames } from './udp/platform.ts';
 
 /** `Config` is a resolved link of the transport, as declared in `LinkConfigs`. */
 export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {

@@ -2,7 +2,7 @@
 
 import type { LinkConfigs } from '../config/swarm-config.ts';
 import type { Transport } from './transport.ts';
-import { udpWarnings, validateUdp } from './udp-validation.ts';
+import { udpWarnings, validateUdp } from './udp/validation.ts';
 
 /** One `host:port` with `%id` in it, or the `host:port` of each member by its id. */
 export type UdpAddresses = string | Readonly<Record<string, string>>;
@@ -42,7 +42,7 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
   describeBriefly: ({ udp }) => (typeof udp === 'string' ? `UDP at ${udp}` : 'UDP'),
   toJson: ({ udp }) => ({ udp }),
   async load(link) {
-    const { openUdpRadio } = await import('./udp-radio.ts');
+    const { openUdpRadio } = await import('./udp/radio.ts');
     return (options) => ({ radio: openUdpRadio(link, options), serial: null });
   },
 };

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { headerOf } from '../../../src/wire/frame.ts';
 import { ALARM } from '../../integration/processes/alarm-patterns.ts';
-import { PORT, UdpNetwork } from '../radio/udp-network.ts';
+import { PORT, UdpNetwork } from '../radio/udp/network.ts';
 import { SECOND_BROKER_URL } from './machine.ts';
 import type { MemoryBroker } from './memory-broker.ts';
 import { Operator, topicOf } from './operator.ts';

@@ -1,8 +1,8 @@
 /** The doctor's rows for lists of links, UDP and clusters, with real sockets on loopback. */
 
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { heartbeatOf } from '../../../firmware/radio/udp-heartbeat.ts';
-import type { LookUpHosts } from '../../../firmware/radio/udp-lookup.ts';
+import { heartbeatOf } from '../../../firmware/radio/udp/heartbeat.ts';
+import type { LookUpHosts } from '../../../firmware/radio/udp/lookup.ts';
 import { acquireIdentity } from '../../../firmware/store/index.ts';
 import { linkRows } from '../../../tools/doctor/links.ts';
 import { codecOf } from '../../../tools/doctor/radio-echo.ts';

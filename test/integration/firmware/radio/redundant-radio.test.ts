@@ -11,7 +11,7 @@ import { NO_CREDENTIALS } from '../../../../firmware/mqtt/broker-url.ts';
 import { publishPacket } from '../../../../firmware/mqtt/publish-packet.ts';
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import { loadRadio } from '../../../../firmware/radio/open-radio.ts';
-import type { UdpPlatform } from '../../../../firmware/radio/udp-platform.ts';
+import type { UdpPlatform } from '../../../../firmware/radio/udp/platform.ts';
 import { type Air, allUp, radioContract, stationOn } from '../../../contracts/radio.ts';
 import { withLines } from '../../../firmware/config/complaint.ts';
 import { breakableUdp } from '../../../firmware/radio/breakable-udp.ts';

@@ -2,16 +2,16 @@
 
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { systemPlatform } from '../../../firmware/member/platform.ts';
-import { NO_CREDENTIALS } from '../../../firmware/mqtt/broker-url.ts';
-import { realTimeline } from '../../../firmware/platform/timeline.ts';
-import { openUdpRadio } from '../../../firmware/radio/udp-radio.ts';
-import { type Air, radioContract } from '../../contracts/radio.ts';
-import { scratchFolder } from '../../support/scratch.ts';
-import { loopbackAddresses } from '../../support/udp-ports.ts';
-import { withLines } from '../config/complaint.ts';
-import { breakableUdp } from './breakable-udp.ts';
+import { loadSwarm } from '../../../../firmware/config/load.ts';
+import { systemPlatform } from '../../../../firmware/member/platform.ts';
+import { NO_CREDENTIALS } from '../../../../firmware/mqtt/broker-url.ts';
+import { realTimeline } from '../../../../firmware/platform/timeline.ts';
+import { openUdpRadio } from '../../../../firmware/radio/udp/radio.ts';
+import { type Air, radioContract } from '../../../contracts/radio.ts';
+import { loopbackAddresses } from '../../../support/ports.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { withLines } from '../../config/complaint.ts';
+import { breakableUdp } from '../breakable-udp.ts';
 
 const IDS = ['r1', 'r2', 'p1'];
 const folder = scratchFolder();

@@ -1,11 +1,11 @@
 /** An IP network and a name server in virtual time, for the members of a `VirtualSwarm`. */
 
-import type { UdpAddress } from '../../../firmware/radio/udp-address.ts';
-import type { UdpPlatform } from '../../../firmware/radio/udp-platform.ts';
-import type { UdpSocketOptions } from '../../../firmware/radio/udp-sockets.ts';
-import { Chance } from '../../../sim/world/chance.ts';
-import { SEED } from '../../support/seed.ts';
-import type { VirtualSwarm } from '../member/virtual-swarm.ts';
+import type { UdpAddress } from '../../../../firmware/radio/udp/address.ts';
+import type { UdpPlatform } from '../../../../firmware/radio/udp/platform.ts';
+import type { UdpSocketOptions } from '../../../../firmware/radio/udp/sockets.ts';
+import { Chance } from '../../../../sim/world/chance.ts';
+import { SEED } from '../../../support/seed.ts';
+import type { VirtualSwarm } from '../../member/virtual-swarm.ts';
 
 export const PORT = 7440;
 /** As long as Avahi takes to give up on a name. */

@@ -1,7 +1,7 @@
 /** Keeps the addresses of a UDP link's host names up to date, in the background. */
 
-import { isLoopbackHost, literalIp } from './udp-address.ts';
-import type { LookUpHosts } from './udp-lookup.ts';
+import { isLoopbackHost, literalIp } from './address.ts';
+import type { LookUpHosts } from './lookup.ts';
 
 /** Avahi serves 50 clients at once, and other programs need some of them. */
 const MAX_LOOKUPS = 32;

@@ -1,9 +1,9 @@
 /** Validates the addresses of a UDP link against the members of the swarm file. */
 
-import { NAME_PATTERN } from '../../src/protocol/index.ts';
-import type { Finding } from '../config/finding.ts';
-import { nearest, suggestion } from '../config/nearest.ts';
-import { describe, isMapping, type Path, pathText, valueAt } from '../config/path.ts';
+import { NAME_PATTERN } from '../../../src/protocol/index.ts';
+import type { Finding } from '../../config/finding.ts';
+import { nearest, suggestion } from '../../config/nearest.ts';
+import { describe, isMapping, type Path, pathText, valueAt } from '../../config/path.ts';
 import {
   EXAMPLE_PORT,
   formatUdpAddress,
@@ -11,7 +11,7 @@ import {
   literalIp,
   parseUdpAddress,
   type UdpAddress,
-} from './udp-address.ts';
+} from './address.ts';
 
 /** A member's address, and the setting that it comes from. */
 interface Entry extends UdpAddress {

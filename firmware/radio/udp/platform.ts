@@ -1,10 +1,10 @@
 /** What a UDP link takes from its member and its machine. */
 
-import type { MemberIndex } from '../../src/protocol/index.ts';
-import type { DropReason, Frame } from '../../src/wire/frame.ts';
-import type { ServiceFrame } from '../../src/wire/service-frames.ts';
-import type { LookUpHosts } from './udp-lookup.ts';
-import type { UdpSocketOptions, UdpSockets } from './udp-sockets.ts';
+import type { MemberIndex } from '../../../src/protocol/index.ts';
+import type { DropReason, Frame } from '../../../src/wire/frame.ts';
+import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
+import type { LookUpHosts } from './lookup.ts';
+import type { UdpSocketOptions, UdpSockets } from './sockets.ts';
 
 /** A member's keys and replay guard, with which a link verifies where its peers are. */
 export interface MemberFrames {

@@ -1,9 +1,9 @@
 /** Rules for a UDP link that need more of the swarm file than one zone's list of members. */
 
-import type { Finding } from '../config/finding.ts';
-import { isMapping } from '../config/path.ts';
-import { linksIn, type WrittenLink } from './transports.ts';
-import { membersIn } from './udp-validation.ts';
+import type { Finding } from '../../config/finding.ts';
+import { isMapping } from '../../config/path.ts';
+import { linksIn, type WrittenLink } from '../transports.ts';
+import { membersIn } from './validation.ts';
 
 function udpLinksIn(swarm: unknown): WrittenLink[] {
   return linksIn(swarm).filter(({ transport }) => transport.name === 'udp');

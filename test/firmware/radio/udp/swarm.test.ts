@@ -1,13 +1,13 @@
 // Assembled members over UDP, in virtual time and with default settings.
 
 import { describe, expect, test } from 'vitest';
-import { Chance } from '../../../sim/world/chance.ts';
-import { kindOf } from '../../../src/wire/codec.ts';
-import { headerOf } from '../../../src/wire/frame.ts';
-import { ALARM } from '../../integration/processes/alarm-patterns.ts';
-import { SEED } from '../../support/seed.ts';
-import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from '../member/virtual-swarm.ts';
-import { type Datagram, PORT, UdpNetwork } from './udp-network.ts';
+import { Chance } from '../../../../sim/world/chance.ts';
+import { kindOf } from '../../../../src/wire/codec.ts';
+import { headerOf } from '../../../../src/wire/frame.ts';
+import { ALARM } from '../../../integration/processes/alarm-patterns.ts';
+import { SEED } from '../../../support/seed.ts';
+import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from '../../member/virtual-swarm.ts';
+import { type Datagram, PORT, UdpNetwork } from './network.ts';
 
 const UDP = `{ udp: "%id.test:${PORT}" }`;
 const OUTSIDER = { host: '10.0.0.66', port: PORT };

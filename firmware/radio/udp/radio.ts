@@ -6,18 +6,24 @@
  */
 
 import { hostname } from 'node:os';
-import { isRobot, type MemberIndex, memberIds, memberOf, padOf } from '../../src/protocol/index.ts';
-import type { Radio } from '../../src/runtime/ports.ts';
-import type { LinkConfigs } from '../config/swarm-config.ts';
-import type { OpenRadioOptions } from './transport.ts';
-import { formatUdpAddress, type UdpAddress, udpAddressOf } from './udp-address.ts';
-import { UdpFanOut } from './udp-fan-out.ts';
-import { heartbeatOf } from './udp-heartbeat.ts';
-import { lookUpHosts } from './udp-lookup.ts';
-import type { UdpPlatform } from './udp-platform.ts';
-import { loopbackToListenOn, UdpResolver } from './udp-resolver.ts';
-import { UdpRouting } from './udp-routing.ts';
-import { openUdpSockets, type UdpSockets } from './udp-sockets.ts';
+import {
+  isRobot,
+  type MemberIndex,
+  memberIds,
+  memberOf,
+  padOf,
+} from '../../../src/protocol/index.ts';
+import type { Radio } from '../../../src/runtime/ports.ts';
+import type { LinkConfigs } from '../../config/swarm-config.ts';
+import type { OpenRadioOptions } from '../transport.ts';
+import { formatUdpAddress, type UdpAddress, udpAddressOf } from './address.ts';
+import { UdpFanOut } from './fan-out.ts';
+import { heartbeatOf } from './heartbeat.ts';
+import { lookUpHosts } from './lookup.ts';
+import type { UdpPlatform } from './platform.ts';
+import { loopbackToListenOn, UdpResolver } from './resolver.ts';
+import { UdpRouting } from './routing.ts';
+import { openUdpSockets, type UdpSockets } from './sockets.ts';
 
 /** No frame on any radio is longer. */
 const MTU_BYTES = 260;

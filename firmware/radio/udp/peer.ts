@@ -6,7 +6,7 @@
  * not substituted: an address is used for as long as the peer's current frames come from it.
  */
 
-import type { UdpAddress } from './udp-address.ts';
+import type { UdpAddress } from './address.ts';
 
 /** The configured address, the one that the peer moved to, and spares for reflected frames. */
 export const MAX_ROUTES = 4;

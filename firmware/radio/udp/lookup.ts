@@ -10,7 +10,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { unicastIp } from './udp-address.ts';
+import { unicastIp } from './address.ts';
 
 /**
  * Calls `onResult` once for each name, asynchronously and as soon as that name is done. A failure

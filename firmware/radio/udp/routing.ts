@@ -1,21 +1,21 @@
 /**
  * Learns from incoming datagrams where the peers of a UDP link are (docs/run/udp.md).
  *
- * A fresh frame makes its source address a route to its sender (udp-peer.ts). An authentic frame
+ * A fresh frame makes its source address a route to its sender (peer.ts). An authentic frame
  * that cannot be proved fresh, such as the first one after a restart, makes its source a guest. A
  * guest gets only the frames of the handshake, and only briefly. A silent peer that another member
  * introduces is a guest too. Other datagrams change nothing.
  */
 
-import type { MemberIndex } from '../../src/protocol/index.ts';
-import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
-import { type ContentKind, kindOf } from '../../src/wire/codec.ts';
-import { type DropReason, type Frame, headerOf } from '../../src/wire/frame.ts';
-import { ADMINISTRATOR, NEWCOMER } from '../../src/wire/service-frames.ts';
-import { isLoopbackHost, type UdpAddress } from './udp-address.ts';
-import { type Introduction, introductionIn, isHeartbeat } from './udp-heartbeat.ts';
-import { MAX_ROUTES, positionOf, UdpPeer } from './udp-peer.ts';
-import type { MemberFrames } from './udp-platform.ts';
+import type { MemberIndex } from '../../../src/protocol/index.ts';
+import { DuplicateFilter } from '../../../src/radio/duplicate-filter.ts';
+import { type ContentKind, kindOf } from '../../../src/wire/codec.ts';
+import { type DropReason, type Frame, headerOf } from '../../../src/wire/frame.ts';
+import { ADMINISTRATOR, NEWCOMER } from '../../../src/wire/service-frames.ts';
+import { isLoopbackHost, type UdpAddress } from './address.ts';
+import { type Introduction, introductionIn, isHeartbeat } from './heartbeat.ts';
+import { MAX_ROUTES, positionOf, UdpPeer } from './peer.ts';
+import type { MemberFrames } from './platform.ts';
 
 const GUEST_MS = 5000;
 /** Per sender. More than one, so that a replay does not displace the real guest. */

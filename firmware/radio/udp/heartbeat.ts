@@ -5,11 +5,11 @@
  * moved know only each other's old addresses, and need such an introduction.
  */
 
-import type { MemberIndex } from '../../src/protocol/index.ts';
-import type { Content } from '../../src/wire/codec.ts';
-import { MAX_SEQUENCE } from '../../src/wire/frame.ts';
-import type { Report } from '../../src/wire/service-frames.ts';
-import { formatUdpAddress, literalIp, parseUdpAddress, type UdpAddress } from './udp-address.ts';
+import type { MemberIndex } from '../../../src/protocol/index.ts';
+import type { Content } from '../../../src/wire/codec.ts';
+import { MAX_SEQUENCE } from '../../../src/wire/frame.ts';
+import type { Report } from '../../../src/wire/service-frames.ts';
+import { formatUdpAddress, literalIp, parseUdpAddress, type UdpAddress } from './address.ts';
 
 const NUMBER = MAX_SEQUENCE + 1;
 

@@ -5,9 +5,9 @@ import {
   isLoopbackHost,
   parseUdpAddress,
   udpAddressOf,
-} from '../../../firmware/radio/udp-address.ts';
-import { Chance } from '../../../sim/world/chance.ts';
-import { SEED } from '../../support/seed.ts';
+} from '../../../../firmware/radio/udp/address.ts';
+import { Chance } from '../../../../sim/world/chance.ts';
+import { SEED } from '../../../support/seed.ts';
 
 describe('a UDP address', () => {
   test.each([

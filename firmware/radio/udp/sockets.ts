@@ -8,7 +8,7 @@
  */
 
 import { createSocket, type Socket } from 'node:dgram';
-import { formatUdpAddress, type UdpAddress } from './udp-address.ts';
+import { formatUdpAddress, type UdpAddress } from './address.ts';
 
 /** Holds a few dozen frames. Anything queued behind them would arrive too late. */
 const SEND_BUFFER_BYTES = 16_384;

@@ -1,11 +1,11 @@
 import { chmodSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { lookUpHosts } from '../../../firmware/radio/udp-lookup.ts';
-import { loopbackToListenOn, UdpResolver } from '../../../firmware/radio/udp-resolver.ts';
-import { Schedule } from '../../../sim/world/schedule.ts';
-import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
+import { lookUpHosts } from '../../../../firmware/radio/udp/lookup.ts';
+import { loopbackToListenOn, UdpResolver } from '../../../../firmware/radio/udp/resolver.ts';
+import { Schedule } from '../../../../sim/world/schedule.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { until } from '../../../support/until.ts';
 
 /** Known names take 10 ms, and others 5 s. The resolver is polled every second, as by the link. */
 function resolverOf(hosts: readonly string[], known: Record<string, string[]>) {

@@ -1,7 +1,7 @@
 /** Parses and classifies the `host:port` addresses of the UDP transport. */
 
 import { isIPv4, isIPv6, SocketAddress } from 'node:net';
-import type { LinkConfigs } from '../config/swarm-config.ts';
+import type { LinkConfigs } from '../../config/swarm-config.ts';
 
 export const EXAMPLE_PORT = 7440;
 

@@ -9,12 +9,12 @@
  * everybody would make the traffic of a starting swarm grow with the cube of its size.
  */
 
-import { controllerOf, type MemberIndex, type Roster } from '../../src/protocol/index.ts';
-import type { Timeline } from '../../src/radio/timeline.ts';
-import { formatUdpAddress, type UdpAddress } from './udp-address.ts';
-import type { MemberFrames } from './udp-platform.ts';
-import { kindIn } from './udp-routing.ts';
-import type { UdpSender, UdpSockets } from './udp-sockets.ts';
+import { controllerOf, type MemberIndex, type Roster } from '../../../src/protocol/index.ts';
+import type { Timeline } from '../../../src/radio/timeline.ts';
+import { formatUdpAddress, type UdpAddress } from './address.ts';
+import type { MemberFrames } from './platform.ts';
+import { kindIn } from './routing.ts';
+import type { UdpSender, UdpSockets } from './sockets.ts';
 
 /** Far below the shortest slot of any timing profile. */
 const DEFER_MS = 2;
@@ -152,7 +152,7 @@ export class UdpFanOut {
         return { first: [controllerOf(roster, message.pad)] };
       case 'welcome': {
         const first = message.answers.map(({ to }) => to);
-        // Peers pass on an answer to a duplicate identity (udp-routing.ts).
+        // Peers pass on an answer to a duplicate identity (routing.ts).
         return first.includes(source) ? null : { first, isPrivate: true };
       }
       default:

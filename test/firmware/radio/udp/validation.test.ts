@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadZones } from '../../../firmware/config/load.ts';
-import { complaints, withLines } from '../config/complaint.ts';
+import { loadZones } from '../../../../firmware/config/load.ts';
+import { complaints, withLines } from '../../config/complaint.ts';
 
 const { about, complaint, folder } = complaints();
 
