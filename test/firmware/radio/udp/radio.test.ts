@@ -8,8 +8,8 @@ import { NO_CREDENTIALS } from '../../../../firmware/mqtt/broker-url.ts';
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import { openUdpRadio } from '../../../../firmware/radio/udp/radio.ts';
 import { type Air, radioContract } from '../../../contracts/radio.ts';
-import { loopbackAddresses } from '../../../support/ports.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
+import { loopbackAddresses } from '../../../support/udp-ports.ts';
 import { withLines } from '../../config/complaint.ts';
 import { breakableUdp } from '../breakable-udp.ts';
 
