@@ -27,9 +27,11 @@ const POLL_MS = 250;
 export async function livePromises(expected: readonly string[]): Promise<Set<string>> {
   const folder = mkdtempSync(join(tmpdir(), 'roost-promised-'));
   const broker = await openBroker();
+  // Link metrics exist only with a second link.
+  const spare = await startBroker('127.0.0.1', 0);
   const config = join(folder, 'swarm.yaml');
   writeNewKey(join(folder, 'swarm.key'));
-  writeFileSync(config, swarmText(broker.url));
+  writeFileSync(config, swarmText(broker.url, spare.url));
   const swarm = loadSwarm(config, { set: [] });
   const log = { debug() {}, info: (text: string) => void said.push(text), warn() {}, error() {} };
   const said: string[] = [];
@@ -79,16 +81,16 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
     for (const member of members) member.stop('all is seen');
     await Promise.all(ends);
     await hub.close();
-    await broker.close();
+    await Promise.all([broker.close(), spare.close()]);
     rmSync(folder, { recursive: true });
   }
 }
 
-const swarmText = (url: string) => `swarm: promised
+const swarmText = (url: string, spareUrl: string) => `swarm: promised
 zone: main
 key: { file: ./swarm.key }
 timing: lan
-radio: { mqtt: "${url}" }
+radio: [{ mqtt: "${url}" }, { mqtt: "${spareUrl}" }]
 telemetry: { mqtt: "${url}", homeAssistant: true, vda5050: "3.0" }
 robots:
   - { id: r1, rank: 1, board: { virtual: { speed: 6000, battery: 20 } } }
