@@ -59,7 +59,8 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
     const deadlineMs = performance.now() + TIMEOUT_MS;
     for (;;) {
       await broker.publish('roost/promised/robots/r1/cmd/hold', '{"transaction":"a"}');
-      // An invalid state gives the hub's counter of dropped messages a sample.
+      // Invalid messages give the counters of dropped messages a sample.
+      await broker.publish('roost/promised/radio/main', 'invalid');
       await broker.publish('roost/promised/robots/r1/state', 'invalid');
       await sleep(POLL_MS);
       const routes = await routesOf(hub.url, seen.size === 0);
