@@ -111,7 +111,9 @@ export class PadRequest {
     const { motion, orders, battery, member, occupancy } = this.parts;
     const { pad } = occupancy;
     if (pad === null || motion.report.place !== 'docked' || orders.stopping !== null) return null;
-    if (battery.isUnknown || battery.isFull || member.isTurnedAway(pad)) return null;
+    // Many robots return to their dock when they are idle, and may then stand by there.
+    const wantsPad = !battery.isFull || motion.report.activity === 'idle';
+    if (battery.isUnknown || !wantsPad || member.isTurnedAway(pad)) return null;
     if (!this.choice.fits(pad)) return null;
     return battery.planner.isBackingOff(pad, nowMs) ? null : pad;
   }

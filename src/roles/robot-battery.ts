@@ -247,12 +247,15 @@ export class RobotBattery implements Need {
   /** Why the docked robot should leave; null while it should stay. */
   reasonToLeave(member: Member, pad: PadIndex, isHeld: boolean, nowMs: number): LeaveReason | null {
     const { planner, percent, gauge, turn, needGoal: needPercent } = this;
-    const { isTopUp, isCalled } = turn;
+    const { isTopUp, isCalled, reachedPercent } = turn;
     planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
     const own = { percent, isSaturated: gauge.isSaturated, isTopUp, isCalled, needPercent };
-    const verdict = planner.verdict({ ...own, ...this.queueDemand(member, pad) }, nowMs);
+    const verdict = planner.verdict(
+      { ...own, reachedPercent, ...this.queueDemand(member, pad) },
+      nowMs,
+    );
     const isIdle = this.report.activity === 'idle';
-    turn.noteVerdict(verdict, isIdle && !isHeld && !isPadNeeded(member, pad));
+    turn.noteVerdict(verdict, percent, isIdle && !isHeld && !isPadNeeded(member, pad));
     if (turn.isOnStandby) planner.chargeEnds(nowMs);
     if (verdict === 'stay' || turn.isOnStandby) return null;
     if (verdict !== 'paused' && verdict !== 'no-charge' && verdict !== 'no-gain') return 'done';

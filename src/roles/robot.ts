@@ -119,7 +119,8 @@ export class Robot implements Role {
     const own = { phase, battery, place, charging, fault, alarm, held: this.orders.held };
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
-    return { ...own, ...(waiting && { waiting }), ...describeMember(this.member) };
+    const standby = phase === 'charging' && this.battery.turn.isOnStandby && { standby: true };
+    return { ...own, ...standby, ...(waiting && { waiting }), ...describeMember(this.member) };
   }
 
   step(input: RoleInput, nowMs: number): readonly RoleOutput[] {

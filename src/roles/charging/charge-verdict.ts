@@ -33,6 +33,8 @@ export interface ChargeState extends QueueDemand {
   readonly gainPerMs: number | null;
   /** The gauge is at its maximum and shows no further charge. */
   readonly isSaturated?: boolean;
+  /** The level to which pads are known to charge this battery. */
+  readonly reachedPercent?: number;
   /** The robot did not need this visit. */
   readonly isTopUp?: boolean;
   /** The program has stopped being idle, or has become busy, during this turn. */
@@ -54,6 +56,9 @@ export interface QueueDemand {
 /** A docking is worth its wear once it has gained this many percent. */
 export const WORTHWHILE_PERCENT = 5;
 
+/** A battery that is more than this far below a level that it has reached on a pad is not full. */
+export const FULL_WITHIN_PERCENT = 10;
+
 export function chargeVerdict(state: ChargeState, nowMs: number): ChargeVerdict {
   const { percent, visit, levels, isTopUp, goal = levels.chargeTo } = state;
   if (percent !== null && percent >= goal) return 'full';
@@ -61,13 +66,17 @@ export function chargeVerdict(state: ChargeState, nowMs: number): ChargeVerdict 
   const early = percent === null ? null : earlyVerdict(state, percent, hasEnough);
   if (early !== null) return early;
   if (nowMs < givesUpAtMs(state)) return 'stay';
+  const isFarBelow = (level: number | null = null): boolean =>
+    (percent ?? 0) < (level ?? 0) - FULL_WITHIN_PERCENT;
+  // A battery that drains during standby is on a pad that has stopped charging it.
+  const mayBeFull = hasEnough && !(isTopUp && isFarBelow(visit.maxPercent));
   // Beyond `chargeTo`, a battery that stops charging is full.
-  if (hasEnough && (visit.maxPercent ?? 0) >= levels.chargeTo) return 'flat';
+  if (mayBeFull && (visit.maxPercent ?? 0) >= levels.chargeTo) return 'flat';
   if (visit.isPaused) return 'paused';
   if (state.isSaturated) return 'full';
   const hasGained = gainOf(visit) >= PROOF_PERCENT;
-  if (hasEnough && (hasGained || visit.flowed)) return 'flat';
-  if (hasEnough && isTopUp) return 'refused';
+  if (mayBeFull && (hasGained || visit.flowed)) return 'flat';
+  if (mayBeFull && isTopUp && !isFarBelow(state.reachedPercent)) return 'refused';
   if (visit.flowed && visit.dryAtMs === null) return 'no-gain';
   return hasGained ? 'paused' : 'no-charge';
 }

@@ -4,7 +4,7 @@
  */
 import type { PadUse } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
-import { type ChargeVerdict, WORTHWHILE_PERCENT } from './charge-verdict.ts';
+import { type ChargeVerdict, FULL_WITHIN_PERCENT, WORTHWHILE_PERCENT } from './charge-verdict.ts';
 import type { LastVisit } from './request-timing.ts';
 
 /** `ordered`: an operator has sent the robot, so its program cannot call it back. */
@@ -22,6 +22,8 @@ export class TurnRecord {
   lastVisit: LastVisit | null = null;
   /** Recent top-ups that gained too little to be worth a docking, less the visits that were. */
   shortTopUps = 0;
+  /** The highest level that a pad has charged to, since the battery last stopped at a lower one. */
+  reachedPercent = 0;
   private verdict: ChargeVerdict = 'stay';
   private wasIdle = false;
   private wasAvailable = false;
@@ -66,7 +68,9 @@ export class TurnRecord {
   }
 
   /** `mayStandBy`: neither the robot nor the pad is needed. */
-  noteVerdict(verdict: ChargeVerdict, mayStandBy: boolean): void {
+  noteVerdict(verdict: ChargeVerdict, percent: number | null, mayStandBy: boolean): void {
+    if ((percent ?? 0) > this.firstPercent)
+      this.reachedPercent = Math.max(this.reachedPercent, percent!);
     this.verdict = verdict;
     this.isOnStandby = mayStandBy && this.isComplete;
     if (this.isOnStandby) this.purpose = 'top-up';
@@ -77,7 +81,12 @@ export class TurnRecord {
     if (!this.isOpen) return;
     const { verdict, isComplete } = this;
     const met = Math.max(this.metPercent, verdict === 'full' ? needPercent : 0);
-    const metPercent = verdict === 'flat' ? 100 : met;
+    // A charge that stalls far below the usual level may be the pad's fault, so it takes a second one
+    // to show that the battery is full.
+    const isFull =
+      verdict === 'flat' && (percent ?? 0) >= this.reachedPercent - FULL_WITHIN_PERCENT;
+    const metPercent = isFull ? 100 : met;
+    if (verdict === 'flat') this.reachedPercent = percent ?? 0;
     this.lastVisit = percent === null ? null : { percent, isComplete, metPercent };
     this.isOpen = false;
     this.isOnStandby = false;
