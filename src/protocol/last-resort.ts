@@ -8,7 +8,7 @@
 import type { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';
 import { CONTROLLER_COUNTERS, type Fence, isSame, NO_FENCE } from './fence.ts';
-import type { TokenPass } from './message.ts';
+import type { Enter, TokenPass } from './message.ts';
 import { incarnationOf } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 import { lastServedToSend } from './token.ts';
@@ -82,10 +82,10 @@ export class LastResort {
    * Handles ENTER, which shows that a token is in use. If holders or the leader keep skipping a
    * robot that they cannot hear, issues a token to that robot between two turns and returns it.
    */
-  handleEnter(from: MemberIndex, fence: Fence, acceptor: Acceptor): TokenPass | null {
+  handleEnter(from: MemberIndex, enter: Enter, acceptor: Acceptor): TokenPass | null {
     const { requesters, context, view } = this;
     requesters.delete(from);
-    this.countBlockedTurn(from, fence, acceptor);
+    this.countBlockedTurn(from, enter, acceptor);
     this.offer = null;
     if (requesters.size === 0) return null;
     this.activeAtMs = context.now;
@@ -97,9 +97,11 @@ export class LastResort {
     return this.issue(acceptor, [passedOver, ...others.map(({ robot }) => robot)]);
   }
 
-  private countBlockedTurn(robot: MemberIndex, fence: Fence, { lease }: Acceptor): void {
+  private countBlockedTurn(robot: MemberIndex, { fence, released }: Enter, { lease }: Acceptor): void {
     const before = this.blocked.get(robot);
-    if (!lease || lease.robot === robot) this.blocked.delete(robot);
+    // An ENTER that overtakes its TOKEN ends the previous lease itself.
+    const isFree = !lease || (released !== null && isSame(released, lease.fence));
+    if (isFree || lease.robot === robot) this.blocked.delete(robot);
     else if (!before || !isSame(before.fence, fence))
       this.blocked.set(robot, { fence, turns: (before?.turns ?? 0) + 1 });
   }

@@ -129,7 +129,7 @@ export class Pad implements PadFacts {
         token.noteArrival(from, message.fence);
         // A controller with a new disk admits no token until it has an epoch of its own.
         if (acceptor?.mayAdmit && this.lastResort)
-          this.noteIssued(this.lastResort.handleEnter(from, message.fence, acceptor));
+          this.noteIssued(this.lastResort.handleEnter(from, message, acceptor));
         acceptor?.handleEnter(from, boot, message);
         this.endStandby(from);
         return null;

@@ -75,3 +75,17 @@ it("and a robot takes no token from another pad's controller", () => {
   });
   expect(taken).toEqual([1, 0]);
 });
+
+it('never while robots take turns and each ENTER overtakes the TOKEN before it', () => {
+  const pad = Actor.ready(PAD);
+  for (let turn = 1; turn <= 12; turn += 1) {
+    const robot = turn % 3;
+    const released = turn === 1 ? null : fence(5, 2 * turn - 2);
+    pad.hear(robot, { kind: 'enter', pad: 0, fence: fence(5, 2 * turn), attempt: 1, released });
+    // The robot asks again, and its release sometimes arrives before the next ENTER.
+    pad.hear(robot, { kind: 'request', pad: 0, epoch: 5, n: turn + 1, urgency: 0 });
+    if (turn % 10 === 0) pad.hear(robot, { kind: 'exit', pad: 0, fence: fence(5, 2 * turn) });
+  }
+  expect(pad.messages('token')).toEqual([]);
+  expect(pad.pad().acceptor!.lease!.fence).toEqual(fence(5, 24));
+});
