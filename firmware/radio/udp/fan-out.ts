@@ -138,6 +138,8 @@ export class UdpFanOut {
   private recipientsOf(bytes: Uint8Array): Recipients | null {
     const { frames, roster } = this.options;
     const kind = kindIn(bytes);
+    // A robot that has just passed the token asks again, and no member waits for that request.
+    if (kind === 'request' && this.queue.length > 0) return { first: [] };
     if (kind !== 'token' && kind !== 'enter' && kind !== 'admit' && kind !== 'welcome') return null;
     const frame = frames?.open(bytes);
     if (typeof frame !== 'object') return null;
