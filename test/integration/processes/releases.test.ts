@@ -1,9 +1,10 @@
 /** Members of a former release and of this one share a pad, whoever leads, and go on with what the other has stored. */
 
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { useOfAttempt } from '../../../src/protocol/index.ts';
 import { RELEASES } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -138,6 +139,46 @@ test.concurrent.each(CASES)(
     });
   },
 );
+
+test.concurrent.each(CASES)(
+  'a robot on standby gives way to a robot of $name, with guard: $guard',
+  async ({ release, guard }) => {
+    const former = programOf(release);
+    const launch: Launch = (id, args) => (id === 'r1' ? roost : former)(id, args);
+    const options = {
+      name: 'standby',
+      robots: 3,
+      guard,
+      tireless: ['r2', 'r3'],
+      traceFrames: true,
+    };
+    await withSwarm({ ...options, timing: 'lan', launch }, async (swarm) => {
+      const at = (name: string): string => join(swarm.folder, name);
+      const motors = readFileSync(join(import.meta.dirname, '../../../examples/motors.py'), 'utf8');
+      writeFileSync(at('motors.py'), motors.replace('else -2', 'else 0'));
+      cpSync(join(import.meta.dirname, 'own/job_file.py'), at('job_file.py'));
+      writeFileSync(at('job.json'), '{ "activity": "idle" }');
+      const board = 'robots.r1.board={ program: [python3, ./job_file.py], leaveMs: 900 }';
+      swarm.start('r1', { set: [board, 'charging.settleMs=0'] });
+      swarm.startAll(swarm.members.filter((id) => id !== 'r1'));
+
+      // The released acceptors admit attempts that are marked with the use of the pad.
+      for (const use of ['top-up', 'standby'])
+        await swarm.line(`r1 is admitted for ${use}`, (line) => isAdmitFor(line, use), 0);
+      const since = swarm.mark();
+      await swarm.kill('r2');
+      swarm.start('r2', { set: ['robots.r2.board={ virtual: { speed: 200, battery: 30 } }'] });
+      await swarm.entries(1, ['r2'], since);
+      expect(swarm.judge({ robots: ['r1', 'r2'] })).toEqual([]);
+    });
+  },
+);
+
+function isAdmitFor(line: TraceLine, use: string): boolean {
+  const { sender, message } = line as { sender?: string; message?: { attempt: number } };
+  const isFromPeer = line.from === 'r1' && line.event === 'rx' && sender !== 'r1';
+  return isFromPeer && line.kind === 'admit' && useOfAttempt(message!.attempt) === use;
+}
 
 test.concurrent('a robot whose state a later version wrote says so and stops, and the others go on', async () => {
   await withSwarm({ name: 'later-state', robots: 4 }, async (swarm) => {
