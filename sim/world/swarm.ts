@@ -38,8 +38,9 @@ import { bodyModelOf, undockMsOf, withSettleTime } from './pace.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
+import { ScheduleFeed } from './schedule-feed.ts';
 import type { SwarmOptions } from './swarm-options.ts';
-import { ScheduleFeed, WallClock } from './wall-clock.ts';
+import { WallClock } from './wall-clock.ts';
 
 /** Body time until a person finds a robot with an empty battery. */
 export const RESCUE_MS = 30 * 60_000;

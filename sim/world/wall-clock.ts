@@ -1,11 +1,4 @@
-/** The time of the week in a run, and the schedule that each robot derives from its own clock. */
-import {
-  minutesUntilChange,
-  overridesAt,
-  type ScheduleWindow,
-} from '../../src/roles/charging/schedule.ts';
-import type { Host } from './host.ts';
-import type { Observer } from './observer.ts';
+/** The time of the week in a run. */
 
 const MINUTE_MS = 60_000;
 /** Timers fire this much late, so that rounding never puts them before the edge of a window. */
@@ -30,47 +23,5 @@ export class WallClock {
   afterMs(minutes: number | null): number {
     if (minutes === null) return Number.POSITIVE_INFINITY;
     return (minutes * MINUTE_MS) / this.speed + EPSILON_MS;
-  }
-}
-
-/** Passes the schedule's levels to each robot's role, as the firmware does. */
-export class ScheduleFeed implements Observer {
-  private readonly windows: readonly ScheduleWindow[];
-  private readonly clock: WallClock;
-  /** How far each robot's wall clock is ahead, in minutes. */
-  private readonly errors = new Map<Host, number>();
-  /** Identifies each robot's pending timer. */
-  private readonly timers = new Map<Host, number>();
-
-  constructor(windows: readonly ScheduleWindow[], clock: WallClock) {
-    this.windows = windows;
-    this.clock = clock;
-  }
-
-  onStart(host: Host): void {
-    this.feedAfter(host, 0);
-  }
-
-  /** Makes a robot's wall clock jump by `byMs` of body time. The error outlasts restarts. */
-  step(host: Host, byMs: number): void {
-    this.errors.set(host, (this.errors.get(host) ?? 0) + byMs / MINUTE_MS);
-    this.feedAfter(host, 0);
-  }
-
-  private feedAfter(host: Host, delayMs: number): void {
-    if (!host.isRobot || this.windows.length === 0 || !Number.isFinite(delayMs)) return;
-    const timer = (this.timers.get(host) ?? 0) + 1;
-    this.timers.set(host, timer);
-    host.schedule.after(delayMs, () => {
-      if (this.timers.get(host) === timer) this.feed(host);
-    });
-  }
-
-  private feed(host: Host): void {
-    const { windows, clock } = this;
-    const minute = clock.minuteAt(host.nowMs) + (this.errors.get(host) ?? 0);
-    const levels = overridesAt(windows, minute);
-    host.act(host.incarnation, () => host.driver?.feed({ type: 'levels', levels }));
-    this.feedAfter(host, clock.afterMs(minutesUntilChange(windows, minute)));
   }
 }

@@ -97,7 +97,11 @@ export class LastResort {
     return this.issue(acceptor, [passedOver, ...others.map(({ robot }) => robot)]);
   }
 
-  private countBlockedTurn(robot: MemberIndex, { fence, released }: Enter, { lease }: Acceptor): void {
+  private countBlockedTurn(
+    robot: MemberIndex,
+    { fence, released }: Enter,
+    { lease }: Acceptor,
+  ): void {
     const before = this.blocked.get(robot);
     // An ENTER that overtakes its TOKEN ends the previous lease itself.
     const isFree = !lease || (released !== null && isSame(released, lease.fence));

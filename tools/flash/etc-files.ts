@@ -25,7 +25,7 @@ import { brokerUrlsOf } from '../broker/urls.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 import { accessFiles, accessVariables, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
-import { mdnsHostname } from './host-names.ts';
+import { mdnsHostname, type UdpHost } from './host-names.ts';
 import { boardKey } from './member-key.ts';
 import {
   type EtcFile,
@@ -38,8 +38,7 @@ import { type Program, programOf } from './program-files.ts';
 const MEMBER_ENV = 'member.env';
 const SWARM_FILE = 'swarm.yaml';
 
-export interface Etc {
-  readonly id: string;
+export interface Etc extends UdpHost {
   readonly role: 'robot' | 'pad';
   /** Sorted by path, followed by `member.env`. */
   readonly files: readonly EtcFile[];
@@ -55,8 +54,6 @@ export interface Etc {
   readonly digest: string;
   /** The device files that the member needs on its board: serial ports and pins. */
   readonly devices: readonly string[];
-  /** The member's host on the UDP link, and whether any member has a `.local` name. */
-  readonly udp: { readonly host: string; readonly usesMdns: boolean } | null;
 }
 
 interface EtcRequest extends NamedFilesRequest {

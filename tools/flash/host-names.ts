@@ -5,7 +5,12 @@
  */
 
 import type { BoardShell } from './board-shell.ts';
-import type { Etc } from './etc-files.ts';
+
+export interface UdpHost {
+  readonly id: string;
+  /** The member's host on the UDP link, and whether any member has a `.local` name. */
+  readonly udp: { readonly host: string; readonly usesMdns: boolean } | null;
+}
 
 const SCRIPT = [
   'uname -n',
@@ -19,10 +24,7 @@ export function mdnsHostname(name: string | undefined): string | null {
 }
 
 /** Describes why the others would not find the member on a board with this hostname, or is null. */
-export function hostnameProblem(
-  { id, udp }: Pick<Etc, 'id' | 'udp'>,
-  actual: string,
-): string | null {
+export function hostnameProblem({ id, udp }: UdpHost, actual: string): string | null {
   const wanted = mdnsHostname(udp?.host);
   if (wanted === null || wanted.toLowerCase() === actual.split('.')[0]!.toLowerCase()) return null;
   return `the others look for ${id} at ${udp!.host}, but its board has the hostname ${actual}`;
@@ -30,7 +32,7 @@ export function hostnameProblem(
 
 export async function warnOfHostNames(
   { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
-  etc: Pick<Etc, 'id' | 'udp'>,
+  etc: UdpHost,
 ): Promise<void> {
   if (!etc.udp?.usesMdns) return;
   const { code, stdout } = await shell.run(SCRIPT);

@@ -29,7 +29,7 @@ import { allRobots, MAX_PADS } from '../../../src/protocol/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { DUTY_DEFAULTS } from './options.ts';
+import { DUTY_DEFAULTS } from './duty-defaults.ts';
 
 interface PlanCommand {
   readonly robots?: number;

@@ -3,11 +3,7 @@
 import { type Command, Option } from 'commander';
 import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { collect, distance, duration, wholeNumber } from '../../arguments.ts';
-
-const HOUR_MS = 3_600_000;
-
-/** The defaults of --work, --charge and --drive, which `roost sim` shares. */
-export const DUTY_DEFAULTS = { batteryMs: 8 * HOUR_MS, chargeMs: 1.5 * HOUR_MS, wayMs: 60_000 };
+import { DUTY_DEFAULTS } from './duty-defaults.ts';
 
 const HELP = `
 How many robots and pads there are, a swarm file can say as well.

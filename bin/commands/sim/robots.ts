@@ -6,7 +6,7 @@ import { formatExactDuration, formatRoughDuration } from '../../../sim/scenario/
 import { formatPercent } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
-import { DUTY_DEFAULTS } from '../plan/options.ts';
+import { DUTY_DEFAULTS } from '../plan/duty-defaults.ts';
 import type { RobotFlags } from './robot-options.ts';
 
 const DEFAULT_IDLE_MS = 60_000;

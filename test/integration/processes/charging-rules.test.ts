@@ -34,7 +34,9 @@ test.concurrent('a Python program tops up while idle, leaves for a job, and give
     cpSync(PROGRAM, at('job_file.py'));
     writeFileSync(at('tasks.ndjson'), '');
     report({ activity: 'idle' });
-    swarm.start('r1', { set: ['robots.r1.board={ program: [python3, ./job_file.py], leaveMs: 900 }'] });
+    swarm.start('r1', {
+      set: ['robots.r1.board={ program: [python3, ./job_file.py], leaveMs: 900 }'],
+    });
     swarm.startAll(['r2', 'r3', 'p1']);
 
     // The battery starts at 50 %, above requestBelow, and is full after 2.5 s on the pad.
