@@ -61,7 +61,7 @@ async function freezeDocked(swarm: Swarm, robot: string): Promise<void> {
   }
 }
 
-test.concurrent.each(RELEASES)(
+test.each(RELEASES)(
   'a member of $name that knows only the second of two brokers shares the swarm',
   async (release) => {
     const former = programOf(release);
@@ -140,7 +140,7 @@ test.concurrent.each(CASES)(
   },
 );
 
-test.concurrent.each(CASES)(
+test.each(CASES)(
   'a robot on standby gives way to a robot of $name, with guard: $guard',
   async ({ release, guard }) => {
     const former = programOf(release);
