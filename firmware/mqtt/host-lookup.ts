@@ -5,7 +5,7 @@
  * therefore share one lookup per name, and use the previous answer while a lookup is slow.
  */
 
-import { type LookupAddress, type LookupOptions, lookup as systemLookup } from 'node:dns';
+import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 
 type Answer = Parameters<Parameters<LookupFunction>[2]>;
@@ -21,6 +21,9 @@ type Resolver = (
 
 /** Well below the shortest connect timeout. */
 const SLOW_LOOKUP_MS = 500;
+
+/** Reads `dns.lookup` at each call, as Node's own sockets do, so that a program can replace it. */
+const systemLookup: Resolver = (name, options, done) => dns.lookup(name, options, done);
 
 export function sharedLookup(resolver: Resolver = systemLookup): LookupFunction {
   const waiting = new Map<string, Set<(...answer: Answer) => void>>();
