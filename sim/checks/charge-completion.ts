@@ -1,7 +1,7 @@
 /**
  * L4: charges finish. No outage that the docked lease covers interrupts a charge. A robot whose
- * lease was not renewed requests the pad again, unless it was only topping up or has a job. Once faults stop, no robot is interrupted three
- * times in a row.
+ * lease was not renewed requests the pad again, unless it is full, was only topping up or has a job.
+ * Once faults stop, no robot is interrupted three times in a row.
  */
 
 import {
@@ -140,7 +140,9 @@ export class ChargeCompletion implements Check {
       const { held, battery, phase } = host.role!.describe();
       const isOptional = this.toppingUp.has(host) && mayWithdraw(host, this.swarm.options);
       if (isOptional || isBusy(host)) return;
-      if (!held && battery !== null && phase === 'working')
+      // A slow robot may finish its charge while it is leaving.
+      const isUnfinished = battery !== null && battery < host.charging.chargeTo;
+      if (!held && isUnfinished && phase === 'working')
         this.swarm.fail('L4', `${host.name} does not resume its interrupted charge`);
     });
   }

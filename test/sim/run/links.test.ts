@@ -102,7 +102,8 @@ test('a run that is written as a script has the same faults on each link', () =>
   expect(run(written, { crypto }).traceHash).toBe(first.traceHash);
 });
 
-test.each([1, 2, 3, 4, 5, 6])(
+// In seed 168 a slow robot fills its battery while it is leaving, and need not resume its charge.
+test.each([1, 2, 3, 4, 5, 6, 168])(
   'seed %i keeps every guarantee with two links and all faults',
   (seed) => {
     const base = scenarioWith({
