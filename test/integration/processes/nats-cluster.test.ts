@@ -50,12 +50,15 @@ test('charging continues and monitoring recovers when any one NATS node is kille
       const what = `the monitor shows that ${node.name} is ${isUp ? 'up' : 'down'}`;
       return swarm.until(what, async () => showsLink(await view(), node, isUp, sinceMs));
     };
+    /** How many `hold` commands were sent without a reply. Each may or may not have arrived. */
+    let unansweredHolds = 0;
     const command = async (...args: string[]) => {
       let outcome!: Outcome;
-      // NATS accepts no new session during an election. Then the command has sent nothing.
+      // During an election NATS accepts no new session, and may stall the existing ones.
       await swarm.until(`roost ${args[0]} reaches the swarm`, async () => {
         outcome = await roost([...args, '-c', swarm.file]);
-        return outcome.code !== EXIT.unreachable;
+        if (outcome.code === EXIT.timeout && args[0] === 'hold') unansweredHolds += 1;
+        return outcome.code !== EXIT.unreachable && outcome.code !== EXIT.timeout;
       });
       expect(outcome.code, outcome.stderr).toBe(0);
       return outcome.stdout;
@@ -90,12 +93,10 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     await swarm.until('top warns', async () => warns(JSON.parse(await command('top', '--json'))));
     for (const { id, health } of membersOf(await view()))
       expect(health.dropped, id).not.toHaveProperty('replayed');
-    expect(
-      swarm
-        .process('r3')
-        .log()
-        .match(/asked to hold/g),
-    ).toHaveLength(rounds);
+    // No command is executed twice.
+    const holds = swarm.process('r3').log().split('asked to hold').length - 1;
+    expect(holds).toBeGreaterThanOrEqual(rounds);
+    expect(holds).toBeLessThanOrEqual(rounds + unansweredHolds);
 
     expect(JSON.parse(await command('shutdown', '--json'))).toMatchObject({ absent: [], left: {} });
     expect(await command('clean', '--all')).toContain('cleared roost/processes/robots/r1/state');
