@@ -52,7 +52,8 @@ describe('init', () => {
         lease      30000 ms without renewal, 800 of them to leave the pad in; clocks may drift by 0.001
         docked     180000 ms without renewal: a docked robot stays through shorter outages
         recovery   185900 ms at most until a pad is free whose robot has died on it
-        charging   from below 35 % to 90 %, urgent below 10 %
+        charging   from below 18 % to 90 %, urgent below 10 %
+        top-up     at or below 50 %, on a pad that no robot needs
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         key        orchard/swarm.key
@@ -78,7 +79,8 @@ describe('init', () => {
         lease      30000 ms without renewal, 800 of them to leave the pad in; clocks may drift by 0.001
         docked     180000 ms without renewal: a docked robot stays through shorter outages
         recovery   185900 ms at most until a pad is free whose robot has died on it
-        charging   from below 35 % to 90 %, urgent below 10 %
+        charging   from below 18 % to 90 %, urgent below 10 %
+        top-up     at or below 50 %, on a pad that no robot needs
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         key        swarm.key
