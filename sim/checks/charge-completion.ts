@@ -141,7 +141,7 @@ export class ChargeCompletion implements Check {
       const isOptional = this.toppingUp.has(host) && mayWithdraw(host, this.swarm.options);
       if (isOptional || isBusy(host)) return;
       // A slow robot may finish its charge while it is leaving.
-      const isUnfinished = battery !== null && battery < host.charging.chargeTo;
+      const isUnfinished = typeof battery === 'number' && battery < host.charging.chargeTo;
       if (!held && isUnfinished && phase === 'working')
         this.swarm.fail('L4', `${host.name} does not resume its interrupted charge`);
     });
