@@ -10,7 +10,8 @@ import { startMosquitto } from '../test/support/mosquitto.ts';
 import { cpuMs, progress, udpRadioOf } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
-const SIZES = [5, 64];
+/** A zone of 64 processes does not settle over UDP on two cores (docs/run/udp.md). */
+const SIZES = [5, 16];
 const RUNS = 3;
 const SETTLE_MS = 10_000;
 const MEASURED_MS = 5000;
@@ -35,11 +36,13 @@ async function measure(robots: number, link: string): Promise<Figure[]> {
   const shares: number[] = [];
   const rates: number[] = [];
   try {
-    // One after another, as separate boards would not compete for the CPU while they start.
+    // Separate boards start in parallel. Here each process waits, frozen, until all have loaded.
     for (const id of swarm.members.toReversed()) {
       swarm.start(id);
       await swarm.line(`${id} runs`, ({ from }) => from === id, 0);
+      await swarm.freeze(id);
     }
+    for (const id of swarm.members) swarm.thaw(id);
     await swarm.line('a robot charges', ({ phase }) => phase === 'charging', 0);
     await sleep(SETTLE_MS);
     const usedMs = () => swarm.robots.reduce((sum, id) => sum + cpuMs(swarm.process(id).pid), 0);
