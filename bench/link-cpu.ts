@@ -1,6 +1,6 @@
 /**
- * Measures a robot's CPU use over UDP and over MQTT, in swarms of real processes with default
- * settings. One robot charges, a quarter of the robots want to, and the others work.
+ * Measures a robot's CPU use over UDP and over MQTT, in swarms of real processes.
+ * One robot charges, a quarter of the robots want to, and the others work.
  */
 
 import { readFileSync } from 'node:fs';
