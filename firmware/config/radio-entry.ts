@@ -33,6 +33,7 @@ const linkSchema = z
   .meta({ examples: [{ mqtt: 'mqtt://localhost:1883' }], minProperties: 1, maxProperties: 1 });
 
 export const radioSchema = z.union([linkSchema, z.array(linkSchema).min(1).max(MAX_LINKS)]).meta({
+  type: ['object', 'array'],
   description: 'The link over which members communicate, or a list of redundant links',
   examples: [{ mqtt: 'mqtt://localhost:1883' }],
 });

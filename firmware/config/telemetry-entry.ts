@@ -22,6 +22,7 @@ const nodeUrls = z
 export const telemetrySchema = z
   .strictObject({
     mqtt: z.union([brokerUrl('URL of the broker'), nodeUrls]).meta({
+      type: ['string', 'array'],
       description:
         'URL of the MQTT broker for states and events, or a list of URLs for the nodes of one cluster',
       examples: ['mqtt://localhost:1883'],
