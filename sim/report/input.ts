@@ -49,6 +49,7 @@ export interface FleetInput {
   readonly advice: readonly {
     readonly change: string;
     readonly effect: string;
+    /** Simulates the swarm with the change. */
     readonly command: string;
   }[];
   /** How the advice was found, or why there is none. */

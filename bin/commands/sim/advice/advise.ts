@@ -5,6 +5,7 @@
 import { ConfigError } from '../../../../firmware/index.ts';
 import type { ZoneHistory } from '../../../../sim/history/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
+import type { FleetInput } from '../../../../sim/report/index.ts';
 import { plural } from '../../../../src/runtime/format.ts';
 import { ExitError } from '../../../errors.ts';
 import { rough } from '../pacing.ts';
@@ -21,18 +22,7 @@ import {
 } from './problems.ts';
 import { type Change, type Remedy, remediesFor } from './remedies.ts';
 
-export interface Advice {
-  /** Empty if the outcome is fine. */
-  readonly problems: readonly string[];
-  readonly advice: readonly {
-    readonly change: string;
-    readonly effect: string;
-    /** Simulates the swarm with the change. */
-    readonly command: string;
-  }[];
-  /** How the advice was found, or why there is none. */
-  readonly adviceNote: string;
-}
+export type Advice = Pick<FleetInput, 'problems' | 'advice' | 'adviceNote'>;
 
 export const NO_ADVICE: Advice = { problems: [], advice: [], adviceNote: '' };
 
