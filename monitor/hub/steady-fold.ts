@@ -6,8 +6,9 @@
  * output, including those before a step, are shifted to the current wall clock. After a step the
  * whole view is sent again.
  */
+import type { SwarmFold } from '../view/fold.ts';
 import type { Telemetry } from '../view/telemetry.ts';
-import type { HubView, SwarmView } from '../view/view.ts';
+import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
 import type { FoldPort } from './ports.ts';
 
@@ -15,7 +16,7 @@ import type { FoldPort } from './ports.ts';
 const STEP_MS = 500;
 
 export class SteadyFold implements FoldPort {
-  private readonly fold: FoldPort;
+  private readonly fold: SwarmFold;
   private readonly monoMs: () => number;
   private last: { readonly wallMs: number; readonly monoMs: number } | null = null;
   /** The sum of all steps: how far the wall clock is ahead of the inner fold's time. */
@@ -23,7 +24,7 @@ export class SteadyFold implements FoldPort {
   private hasStepped = false;
 
   /** `monoMs` must keep running while the machine sleeps, or sleep would look like a step. */
-  constructor(fold: FoldPort, monoMs: () => number) {
+  constructor(fold: SwarmFold, monoMs: () => number) {
     this.fold = fold;
     this.monoMs = monoMs;
   }
@@ -50,6 +51,10 @@ export class SteadyFold implements FoldPort {
 
   view(): SwarmView {
     return this.shown(this.fold.view());
+  }
+
+  allAlarms(): readonly AlarmView[] {
+    return this.shown(this.fold.allAlarms());
   }
 
   changes(): ReturnType<FoldPort['changes']> {

@@ -7,8 +7,11 @@ type Records<Record_> = Readonly<Record<string, Record_>>;
 
 /** Does not modify `view`. Unchanged records keep their identity. */
 export function applyDelta(view: SwarmView, delta: Changes): SwarmView {
+  const { omittedAlarms: _, ...rest } = view;
+  const { omittedAlarms } = delta.alarms ? delta : view;
   return {
-    ...view,
+    ...rest,
+    ...(omittedAlarms !== undefined && { omittedAlarms }),
     atMs: delta.atMs,
     broker: delta.broker ?? view.broker,
     zones: replaced(view.zones, delta.zones),

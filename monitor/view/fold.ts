@@ -64,6 +64,8 @@ type Changes = Omit<Delta, 'type' | 'seq'>;
 const EVALUATE_MS = 250;
 const REFRESH_MS = 1000;
 const LEADER_GRACE_MS = 10_000;
+/** A longer list would be resent to every client on each change, and not be read. */
+const MAX_LISTED_ALARMS = 300;
 
 export class SwarmFold {
   private readonly options: FoldOptions;
@@ -80,6 +82,7 @@ export class SwarmFold {
   private hub: HubView;
   private shownFigures: FiguresView;
   private alarms: readonly AlarmView[] = [];
+  private listed: Pick<SwarmView, 'alarms' | 'omittedAlarms'> = { alarms: [] };
   private readonly robotViews = new Map<string, SwarmView['robots'][string]>();
   private readonly padViews = new Map<string, SwarmView['pads'][string]>();
   private readonly zoneViews = new Map<string, SwarmView['zones'][string]>();
@@ -202,10 +205,15 @@ export class SwarmFold {
       zones: Object.fromEntries(this.zoneViews),
       robots: Object.fromEntries(this.robotViews),
       pads: Object.fromEntries(this.padViews),
-      alarms: this.alarms,
+      ...this.listed,
       figures: this.shownFigures,
       hub: this.hub,
     };
+  }
+
+  /** Every raised alarm, including those that the view omits. The same array until one changes. */
+  allAlarms(): readonly AlarmView[] {
+    return this.alarms;
   }
 
   /** What has changed since the last call, or null for nothing. */
@@ -217,7 +225,7 @@ export class SwarmFold {
     if (unpublished.robots.size > 0) changes.robots = picked(unpublished.robots, this.robotViews);
     if (unpublished.pads.size > 0) changes.pads = picked(unpublished.pads, this.padViews);
     if (changed.has('broker')) changes.broker = this.broker;
-    if (changed.has('alarms')) changes.alarms = this.alarms;
+    if (changed.has('alarms')) Object.assign(changes, this.listed);
     if (changed.has('figures')) changes.figures = this.shownFigures;
     if (changed.has('hub')) changes.hub = this.hub;
     for (const set of [unpublished.zones, unpublished.robots, unpublished.pads, changed])
@@ -269,6 +277,7 @@ export class SwarmFold {
     };
     if (this.board.update(conditionsOf(context), nowMs, !broker.up)) {
       this.alarms = this.board.alarms();
+      this.listed = capped(this.alarms);
       this.changed.add('alarms');
     }
   }
@@ -294,6 +303,16 @@ export class SwarmFold {
     renew(pads, unpublished.pads, this.padViews, (id) => registry.pads.get(id), toPadView);
     renew(zones, unpublished.zones, this.zoneViews, (id) => registry.zones.get(id), toZoneView);
   }
+}
+
+/** Omits consequences before causes, so that one large outage cannot hide another problem. */
+function capped(all: readonly AlarmView[]): Pick<SwarmView, 'alarms' | 'omittedAlarms'> {
+  if (all.length <= MAX_LISTED_ALARMS) return { alarms: all };
+  let room = MAX_LISTED_ALARMS - all.filter(({ causedBy }) => causedBy === undefined).length;
+  const alarms = all
+    .filter(({ causedBy }) => causedBy === undefined || room-- > 0)
+    .slice(0, MAX_LISTED_ALARMS);
+  return { alarms, omittedAlarms: all.length - alarms.length };
 }
 
 /** Whether this is a retained state, of unknown age. */

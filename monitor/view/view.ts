@@ -17,8 +17,10 @@ export interface SwarmView {
   readonly zones: Readonly<Record<string, ZoneView>>;
   readonly robots: Readonly<Record<string, RobotView>>;
   readonly pads: Readonly<Record<string, PadView>>;
-  /** The most severe first, then the oldest. */
+  /** Causes by severity, then by age. Each cause is followed by its consequences. */
   readonly alarms: readonly AlarmView[];
+  /** How many raised alarms did not fit into `alarms`. Absent if the list is complete. */
+  readonly omittedAlarms?: number;
   readonly figures: FiguresView;
   readonly hub: HubView;
 }
@@ -196,6 +198,10 @@ export interface AlarmView {
   readonly text: string;
   /** The suggested fix. */
   readonly mend: string;
+  /** The id of the alarm that explains this one. That alarm is listed, and has no cause itself. */
+  readonly causedBy?: string;
+  /** Consequences that are not alarms themselves, as sentences without a final full stop. */
+  readonly effects?: readonly string[];
 }
 
 /** Statistics over the last ten minutes, unless noted otherwise. */
@@ -203,8 +209,11 @@ export interface FiguresView {
   readonly entries: number;
   /** Since the hub's start. */
   readonly entriesInAll: number;
+  /** Waits that have not ended yet can raise these quantiles, but never lower them. */
   readonly waitP50Ms: number | null;
   readonly waitP99Ms: number | null;
+  /** Present while robots are waiting: how many, and when the longest known wait began. */
+  readonly waiting?: { readonly robots: number; readonly sinceMs: number | null };
   /** Protocol frames per entry, including heartbeats and renewals. */
   readonly framesPerEntry: number | null;
   /** Each frame kind's share of the bytes sent, from 0 to 1. */

@@ -36,6 +36,8 @@ export interface Delta {
   readonly robots?: Readonly<Record<string, RobotView | null>>;
   readonly pads?: Readonly<Record<string, PadView | null>>;
   readonly alarms?: readonly AlarmView[];
+  /** Sent with `alarms`, unless that list is complete. */
+  readonly omittedAlarms?: number;
   readonly figures?: FiguresView;
   readonly hub?: HubView;
 }

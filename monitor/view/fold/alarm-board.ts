@@ -19,8 +19,6 @@ interface Raised {
   holdMs: number;
 }
 
-/** A longer list would be resent to every client on each change, and not be read. */
-const MAX_SHOWN = 300;
 const MAX_KEPT = 20_000;
 
 export class AlarmBoard {
@@ -48,7 +46,7 @@ export class AlarmBoard {
     return changed;
   }
 
-  /** The most severe first, then the oldest, up to `MAX_SHOWN`. */
+  /** The most severe first, then the oldest. */
   alarms(): AlarmView[] {
     const all = [...this.raised.values()].map(({ alarm }) => alarm);
     all.sort(
@@ -57,7 +55,7 @@ export class AlarmBoard {
         one.sinceMs - other.sinceMs ||
         (one.id < other.id ? -1 : 1),
     );
-    return all.slice(0, MAX_SHOWN);
+    return all;
   }
 
   private see(condition: Condition, nowMs: number): boolean {
