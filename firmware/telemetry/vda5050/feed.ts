@@ -27,6 +27,8 @@ export interface VdaFeedOptions extends Pick<ClusterLinkOptions, 'url' | 'creden
   readonly swarm: string;
   /** The id of a robot. Pads have no feed. */
   readonly id: string;
+  /** The setting `telemetry.vda5050SerialNumber`. */
+  readonly serialTemplate?: string | undefined;
   /** Executes a command. A throw or a rejection is answered as an error. */
   readonly onCommand: (verb: 'charge' | 'release') => CommandOutcome | Promise<CommandOutcome>;
   readonly log: { info(message: string): void; warn(message: string): void };
@@ -57,12 +59,16 @@ const utf8 = new TextEncoder();
 
 /** Connects, and reconnects until closed. Never throws. Events are not part of this feed. */
 export function createVdaFeed(options: VdaFeedOptions): Telemetry {
-  const { version, swarm, id, log, wallMs, timing = {} } = options;
+  const { version, swarm, id, serialTemplate, log, wallMs, timing = {} } = options;
   const { timers = systemTimers } = options.platform ?? {};
   const dialect = dialectOf(version);
-  const topics = vdaTopics(version, swarm, id);
+  const topics = vdaTopics(version, swarm, id, serialTemplate);
   const stateTopic = utf8.encode(topics.state);
-  const header = { version: dialect.version, serialNumber: serialNumber(swarm, id), wallMs };
+  const header = {
+    version: dialect.version,
+    serialNumber: serialNumber(swarm, id, serialTemplate),
+    wallMs,
+  };
   const connectionHeader = headerSource(header);
   const stateHeader = headerSource(header);
 

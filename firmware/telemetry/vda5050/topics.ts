@@ -8,12 +8,12 @@ import { dialectOf } from './dialect.ts';
 
 export const MANUFACTURER = 'roost';
 
-/**
- * The standard allows letters, digits and `_ . : -`. Swarm and member names contain no dot, so the
- * serial number is unique across the swarms on a broker.
- */
-export function serialNumber(swarm: string, id: string): string {
-  return `${swarm}.${id}`;
+/** Swarm and member names contain no dot, so this is unique across the swarms on a broker. */
+const DEFAULT_TEMPLATE = '%swarm.%id';
+
+/** `template` is the setting `telemetry.vda5050SerialNumber`, here and below. */
+export function serialNumber(swarm: string, id: string, template = DEFAULT_TEMPLATE): string {
+  return template.replace(/%swarm|%id/g, (name) => (name === '%id' ? id : swarm));
 }
 
 interface VdaTopics {
@@ -27,9 +27,14 @@ interface VdaTopics {
   readonly order: string;
 }
 
-export function vdaTopics(version: VdaVersion, swarm: string, id: string): VdaTopics {
+export function vdaTopics(
+  version: VdaVersion,
+  swarm: string,
+  id: string,
+  template?: string,
+): VdaTopics {
   const { topicRoot } = dialectOf(version);
-  const base = `${topicRoot}/${MANUFACTURER}/${serialNumber(swarm, id)}`;
+  const base = `${topicRoot}/${MANUFACTURER}/${serialNumber(swarm, id, template)}`;
   return {
     connection: `${base}/connection`,
     state: `${base}/state`,
@@ -38,7 +43,10 @@ export function vdaTopics(version: VdaVersion, swarm: string, id: string): VdaTo
   };
 }
 
-/** The robot that a topic belongs to, in any version. Null if it is not one of Roost's topics. */
+/**
+ * The robot that a topic with the default serial number belongs to, in any version; otherwise null.
+ * A custom serial number may be another swarm's, so compare those with `vdaRetainedTopics`.
+ */
 export function vdaOwnerOf(topic: string): { swarm: string; id: string } | null {
   for (const version of VDA_VERSIONS) {
     const root = `${dialectOf(version).topicRoot}/${MANUFACTURER}/`;
@@ -51,7 +59,13 @@ export function vdaOwnerOf(topic: string): { swarm: string; id: string } | null 
   return null;
 }
 
-/** All topics on which a robot may have left a retained message, in any version. */
-export function vdaRetainedTopics(swarm: string, id: string): string[] {
-  return VDA_VERSIONS.map((version) => vdaTopics(version, swarm, id).connection);
+/**
+ * All topics on which a robot may have left a retained message: in any version, and with the
+ * default serial number from before a template was set.
+ */
+export function vdaRetainedTopics(swarm: string, id: string, template?: string): string[] {
+  const topics = [template, DEFAULT_TEMPLATE].flatMap((each) =>
+    VDA_VERSIONS.map((version) => vdaTopics(version, swarm, id, each).connection),
+  );
+  return [...new Set(topics)];
 }
