@@ -44,6 +44,13 @@ export interface BrokerLinkOptions {
   readonly isOnly?: boolean;
   readonly topics: readonly string[];
   /**
+   * Topics that wildcards in `topics` cover. Their retained messages are requested by name if the
+   * wildcards do not deliver them, as on RabbitMQ.
+   */
+  readonly retainedTopics?: readonly string[];
+  /** From `newProbeTopic`. Lets the link detect a broker that silently drops large messages. */
+  readonly probeTopic?: string | undefined;
+  /**
    * Published as retained when the broker loses this client. A function is called for each
    * connection.
    */
@@ -56,6 +63,8 @@ export interface BrokerLinkOptions {
   /** May be called before the first `onUp`. The same reason is not reported twice in a row. */
   onDown(reason: string): void;
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
+  /** Reports a limit of the broker that leaves the link up. */
+  onWarning?(message: string): void;
 }
 
 export interface BrokerLink {

@@ -18,4 +18,5 @@ export {
   openClusterLink,
 } from './cluster-link.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';
+export { newProbeTopic } from './probe.ts';
 export { publishPacket } from './publish-packet.ts';

@@ -1,0 +1,24 @@
+/** The topics from which the view of a swarm is built. */
+
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { allRobots } from '../../src/protocol/index.ts';
+import { acknowledgementTopic } from '../ingest/topic.ts';
+
+/**
+ * The retained topics of the swarm file's members, for a link's `retainedTopics`. Availability comes
+ * first, because it matters most.
+ */
+export function retainedTopicsOf(zones: readonly SwarmConfig[]): string[] {
+  const { swarm } = zones[0]!;
+  const robots = new Set(zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)));
+  const pads = zones
+    .flatMap(({ roster }) => roster.pads)
+    .filter(({ guard }) => guard === 'controller')
+    .map(({ id }) => id);
+  const members = [...[...robots].map((id) => `robots/${id}`), ...pads.map((id) => `pads/${id}`)];
+  return [
+    ...members.map((member) => `roost/${swarm}/${member}/availability`),
+    ...members.map((member) => `roost/${swarm}/${member}/state`),
+    ...[...robots, ...pads].map((id) => acknowledgementTopic(swarm, id)),
+  ];
+}
