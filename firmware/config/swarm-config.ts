@@ -180,6 +180,8 @@ export interface TelemetryConfig {
   readonly homeAssistant: boolean;
   /** Robots publish a status feed of this version; null: none. */
   readonly vda5050: VdaVersion | null;
+  /** The template of VDA 5050 serial numbers, if the file sets one. */
+  readonly vda5050SerialNumber?: string;
 }
 
 /** The members' broker credentials. `%id` stands for the member's id (mqtt/broker-access.ts). */

@@ -41,6 +41,7 @@ interface Health {
   readonly version: string;
   readonly messages: number;
   readonly dropped: Readonly<Record<string, number>>;
+  readonly lost: number;
   readonly usage: Usage;
   readonly history: HistoryStatus | null;
   readonly atMs: number;

@@ -8,6 +8,7 @@
 
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
+import { LostEvents } from '../ingest/lost-events.ts';
 import { acknowledgementTopic } from '../ingest/topic.ts';
 import type { MemberView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
@@ -65,6 +66,7 @@ export class Hub {
   private readonly recorder: Recorder;
   private readonly commander: Commander;
   private readonly meter: UsageMeter;
+  private readonly lost: LostEvents;
   private readonly stops: (() => void)[] = [];
   /** By topic. */
   private readonly radios: ReadonlyMap<string, FrameDecoder>;
@@ -88,6 +90,7 @@ export class Hub {
       () => ports.usage(),
       () => ports.wallMs(),
     );
+    this.lost = new LostEvents((text) => options.log.warn(text));
     this.commander = new Commander({
       swarm,
       ports,
@@ -208,6 +211,7 @@ export class Hub {
     }
     const telemetry = ingest.take(topic, payload, retained);
     if (telemetry === null) return;
+    this.lost.take(telemetry);
     const atMs = this.wallMs();
     fold.take(telemetry, atMs);
     this.recorder.take(telemetry, atMs);
@@ -247,14 +251,16 @@ export class Hub {
     if (changes === null) return;
     const { atMs, hub: _, ...ofSwarm } = changes;
     if (Object.keys(ofSwarm).length > 0) this.isStateDirty = true;
-    if (changes.alarms) history?.updateAlarms(changes.alarms, atMs);
+    if (changes.alarms) history?.updateAlarms(fold.allAlarms(), atMs);
     this.live.changed(changes);
   }
 
   private onSecond(): void {
     const nowMs = this.wallMs();
     const { fold } = this.options;
-    fold.setHub({ messages: this.messages, dropped: { ...this.dropped } });
+    this.lost.tick();
+    const counts = { messages: this.messages, dropped: { ...this.dropped }, lost: this.lost.total };
+    fold.setHub(counts);
     this.meter.sample();
     this.live.tick(nowMs);
     if (!this.broker.up) return;
@@ -278,7 +284,7 @@ export class Hub {
   private publishHealth(): void {
     const { name, version, history } = this.options;
     const text = healthText({
-      ...{ name, version, messages: this.messages, dropped: this.dropped },
+      ...{ name, version, messages: this.messages, dropped: this.dropped, lost: this.lost.total },
       usage: this.meter.latest,
       history: history?.status() ?? null,
       atMs: this.wallMs(),
@@ -302,6 +308,7 @@ export class Hub {
   }
 
   private onDown(reason: string): void {
+    this.lost.noteOutage();
     this.broker = { up: false, reason };
     this.options.log.warn(reason);
     this.options.fold.setBroker(false, reason, this.wallMs());

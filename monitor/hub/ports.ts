@@ -1,7 +1,7 @@
 /** The hub's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
 
 import type { Telemetry } from '../view/telemetry.ts';
-import type { HubView, SwarmView } from '../view/view.ts';
+import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
 import type { Delta, HistoryFrame } from '../view/wire.ts';
 
 export interface HubLink {
@@ -48,6 +48,8 @@ export interface FoldPort {
   setHub(hub: Partial<HubView>): void;
   tick(atMs: number): void;
   view(): SwarmView;
+  /** All raised alarms. The list in the view is capped. */
+  allAlarms(): readonly AlarmView[];
   changes(): Omit<Delta, 'type' | 'seq'> | null;
 }
 

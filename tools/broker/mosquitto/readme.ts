@@ -22,10 +22,11 @@ export function swarmFileLines(options: ReadmeOptions): string[] {
   const { telemetry, broker } = config;
   const gateway = telemetry?.gateway ?? null;
   const more = gateway === null ? '' : `, gateway: ${gateway}`;
-  const { homeAssistant, vda5050 } = telemetry ?? {};
+  const { homeAssistant, vda5050, vda5050SerialNumber } = telemetry ?? {};
   const feeds = [
     ...(homeAssistant ? [', homeAssistant: true'] : []),
     ...(vda5050 ? [`, vda5050: "${vda5050}"`] : []),
+    ...(vda5050SerialNumber ? [`, vda5050SerialNumber: "${vda5050SerialNumber}"`] : []),
   ].join('');
   return [
     ...radioLines(options),

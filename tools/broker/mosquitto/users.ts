@@ -124,7 +124,7 @@ function memberRights(config: SwarmConfig, member: Member): Right[] {
   const own = [member, ...asWhom.filter(({ id }) => id !== member.id)];
   return [
     ...radioRights(config),
-    ...own.flatMap((one) => telemetryRights(swarm, one)),
+    ...own.flatMap((one) => telemetryRights(config, one)),
     ...own.flatMap((one) => lastWillRights(config, one)),
     // Even a gateway accepts updates only for itself.
     ...updateRights(config, member),
@@ -139,7 +139,7 @@ function radioRights({ links, swarm, zone }: SwarmConfig): Right[] {
   return isUsed ? [['readwrite', `roost/${swarm}/radio/${zone}`]] : [];
 }
 
-function telemetryRights(swarm: string, { kind, id }: Member): Right[] {
+function telemetryRights({ swarm, telemetry }: SwarmConfig, { kind, id }: Member): Right[] {
   const base = `roost/${swarm}/${kind}/${id}`;
   return [
     ['write', `${base}/availability`],
@@ -148,14 +148,17 @@ function telemetryRights(swarm: string, { kind, id }: Member): Right[] {
     ['read', `${base}/cmd/+`],
     ['write', `${base}/cmd/+/reply`],
     ['write', discoveryTopic({ swarm, id })],
-    ...(kind === 'robots' ? vdaRights(swarm, id) : []),
+    ...(kind === 'robots' ? vdaRights(swarm, id, telemetry?.vda5050SerialNumber) : []),
   ];
 }
 
 /** In a cluster, a member watches for a late last will from a node that it has left. */
 function lastWillRights({ swarm, telemetry }: SwarmConfig, { kind, id }: Member): Right[] {
   if (telemetry === null || telemetry.urls.length === 1) return [];
-  const feeds = kind === 'robots' ? VDA_VERSIONS.map((each) => vdaTopics(each, swarm, id)) : [];
+  const feeds =
+    kind === 'robots'
+      ? VDA_VERSIONS.map((each) => vdaTopics(each, swarm, id, telemetry.vda5050SerialNumber))
+      : [];
   return [
     ['read', `roost/${swarm}/${kind}/${id}/availability`],
     ...feeds.map(({ connection }): Right => ['read', connection]),
@@ -172,9 +175,14 @@ function updateRights({ update, swarm }: SwarmConfig, { kind, id }: Member): Rig
   ];
 }
 
-function vdaRights(swarm: string, id: string): Right[] {
+function vdaRights(swarm: string, id: string, serialTemplate?: string): Right[] {
   return VDA_VERSIONS.flatMap((version): Right[] => {
-    const { connection, state, instantActions, order } = vdaTopics(version, swarm, id);
+    const { connection, state, instantActions, order } = vdaTopics(
+      version,
+      swarm,
+      id,
+      serialTemplate,
+    );
     return [
       ['write', connection],
       ['write', state],
