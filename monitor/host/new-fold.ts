@@ -22,8 +22,11 @@ const LEADER_GRACE_BEATS = 4;
 const PPM = 1e6;
 
 /** `zones` are all zones of the swarm. The members in the swarm file are always tracked. */
-export function newFold(zones: readonly SwarmConfig[]): { ingest: Ingest; fold: SteadyFold } {
-  const options = foldOptions(zones, Date.now());
+export function newFold(
+  zones: readonly SwarmConfig[],
+  { isSnapshot = false } = {},
+): { ingest: Ingest; fold: SteadyFold } {
+  const options = { ...foldOptions(zones, Date.now()), isSnapshot };
   const expected = options.expected.map(({ id }) => id);
   const ingest = new Ingest({ swarm: options.swarm, expected });
   const clock = monotonicClock();

@@ -54,6 +54,8 @@ export interface FoldOptions {
   readonly brokerOutageEffect?: string;
   /** The zones whose members can keep charging without their telemetry connection. */
   readonly outlastTelemetry?: ReadonlySet<string>;
+  /** The view is read only once, so offline members get no time to reconnect. */
+  readonly isSnapshot?: boolean;
 }
 
 type Changes = Omit<Delta, 'type' | 'seq'>;

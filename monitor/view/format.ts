@@ -2,16 +2,17 @@
 
 // The page may not import `src` itself.
 export { errorMessage, plural } from '../../src/runtime/format.ts';
-export { waitText } from '../../src/runtime/reason-text.ts';
+export { exitText, waitText } from '../../src/runtime/reason-text.ts';
 
-/** `45 s`, `3:20`, `2 h 05`, `3 d 4 h`. */
+/** `45 s`, `3 min 20 s`, `12 min`, `2 h 05 min`, `3 d 4 h`. */
 export function formatDuration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return `${minutes}:${two(seconds % 60)}`;
+  if (minutes < 10 && seconds % 60 > 0) return `${minutes} min ${two(seconds % 60)} s`;
+  if (minutes < 60) return `${minutes} min`;
   const hours = Math.floor(minutes / 60);
-  if (hours < 48) return `${hours} h ${two(minutes % 60)}`;
+  if (hours < 48) return `${hours} h ${two(minutes % 60)} min`;
   return `${Math.floor(hours / 24)} d ${hours % 24} h`;
 }
 
@@ -20,22 +21,31 @@ function two(value: number): string {
 }
 
 const PHASES: Readonly<Record<string, string>> = {
-  working: 'at work',
-  requesting: 'asks',
-  waiting: 'waits',
-  approaching: 'drives in',
-  charging: 'charges',
-  leaving: 'drives off',
-  parked: 'parked',
-  fault: 'fault',
-  free: 'free',
-  leased: 'taken',
-  held: 'out of service',
-  draining: 'closing',
+  working: 'Working',
+  requesting: 'Requesting',
+  waiting: 'Waiting',
+  approaching: 'Docking',
+  charging: 'Charging',
+  leaving: 'Undocking',
+  parked: 'Parked',
+  fault: 'Fault',
+  free: 'Free',
+  leased: 'Occupied',
+  held: 'Out of service',
+  draining: 'Draining',
 };
 
 /** The display label for a robot's phase or a pad's state. */
 export function phaseLabel(phase: string | null): string {
-  if (phase === null) return 'not known';
+  if (phase === null) return 'Unknown';
   return Object.hasOwn(PHASES, phase) ? PHASES[phase]! : phase;
+}
+
+const MAX_NAMED = 4;
+
+/** `r1`, `r1 and r2`, `r1, r2, r3, r4 and 5 more`. */
+export function formatList(names: readonly string[]): string {
+  const more = names.length > MAX_NAMED ? [`${names.length - MAX_NAMED} more`] : [];
+  const parts = [...names.slice(0, MAX_NAMED), ...more];
+  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 }

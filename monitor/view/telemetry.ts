@@ -59,6 +59,8 @@ export interface MemberState {
   readonly alarm?: string | null;
   readonly held?: boolean;
   readonly standby?: boolean;
+  /** The robot is in a queue, but keeps working. */
+  readonly working?: boolean;
   readonly waiting?: WaitReport | null;
   readonly waking?: boolean;
   readonly boot?: number;

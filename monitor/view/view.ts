@@ -49,8 +49,13 @@ export interface ZoneView {
 export interface MemberView {
   readonly id: string;
   readonly zone: string | null;
-  /** From the availability topic; null before the first message. */
+  /** From the availability topic or a live message. Null before the first, and with `no-data`. */
   readonly online: boolean | null;
+  /**
+   * Present while the availability topic cannot be trusted. `no-data`: it says online, but the last
+   * state is too old. `gateway`: it says offline only because the member's gateway went offline.
+   */
+  readonly unknown?: 'no-data' | 'gateway';
   /** When `online` last changed. */
   readonly onlineSinceMs: number | null;
   /** The time of the last state that was not retained. */
@@ -85,6 +90,8 @@ export interface RobotView extends MemberView {
   readonly held: boolean;
   /** Present while the robot is charged, and stays docked only because it is idle. */
   readonly standby?: true;
+  /** Present while the robot is in a queue but keeps working. */
+  readonly working?: true;
   /** False if the robot was removed from the swarm or has not been added yet. */
   readonly member: boolean;
   /** The pad that the robot reports being on. */
