@@ -3,10 +3,12 @@
  */
 
 export type { CommandReply } from './command.ts';
-export { discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
+export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
+export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { reportTimes } from './reports/times.ts';
+export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';
 export { availabilityTopic, commandTopic, stateTopic, type TopicOwner } from './topics.ts';
 export { serialNumber, vdaOwnerOf, vdaRetainedTopics, vdaTopics } from './vda5050/topics.ts';

@@ -18,6 +18,7 @@ import {
 } from '../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
+import { STATE_REFRESH_MS, StatePublisher } from './state-publisher.ts';
 import { memberTopic } from './topics.ts';
 
 export type TelemetryPlatform = Pick<Platform, 'wallMs' | 'timers' | 'random' | 'openLink'>;
@@ -57,7 +58,7 @@ export interface TelemetryExtension {
 }
 
 export interface Telemetry {
-  /** Publishes a retained state. Of several calls in quick succession only the last is sent. */
+  /** Sets the retained state. How soon it is published depends on what has changed. */
   state(state: object): void;
   /** Publishes an event, unless the link is down or congested. */
   event(event: object): void;
@@ -65,11 +66,8 @@ export interface Telemetry {
   close(): Promise<void>;
 }
 
-const STATE_EVERY_MS = 30_000;
 /** While a node fails, a cluster may lose retained messages, or store old ones over newer ones. */
-const CLUSTER_STATE_EVERY_MS = 10_000;
-/** The minimum time between two states: fast enough to look live, without flooding. */
-const STATE_GAP_MS = 100;
+const CLUSTER_REFRESH_MS = 10_000;
 const BACKLOG_BYTES = 64 * 1024;
 const MAX_COMMANDS_AT_ONCE = 16;
 
@@ -86,10 +84,8 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
   const availability = `${base}/availability`;
   const availabilityTopic = utf8.encode(availability);
 
-  // States are kept as JSON without their clocks, so that an unchanged one is recognized.
-  let newest: string | null = null;
-  let shown: string | null = null;
-  let gap: unknown = null;
+  const { stateEveryMs } = timing;
+  const refreshMs = stateEveryMs ?? (isCluster(url) ? CLUSTER_REFRESH_MS : STATE_REFRESH_MS);
   let commandsUnderWay = 0;
   let closed = false;
 
@@ -99,18 +95,17 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       ? state
       : JSON.stringify({ ...JSON.parse(state), ...JSON.parse(moment) });
   };
-  const showState = () => {
-    if (newest === null || newest === shown) return;
-    if (link.publish(stateTopic, utf8.encode(atThisMoment(newest)), true)) shown = newest;
-  };
-  const showStateSoon = () => {
-    gap ??= timers.setTimeout(() => {
-      gap = null;
-      showState();
-      // Retry if the link is congested. If it is down, `onUp` sends the state.
-      if (shown !== newest && up) showStateSoon();
-    }, STATE_GAP_MS);
-  };
+  const states = new StatePublisher({
+    id,
+    timers,
+    preferredRefreshMs: refreshMs,
+    refreshMs: stateEveryMs,
+    isUp: () => up,
+    send(state) {
+      const payload = utf8.encode(atThisMoment(state));
+      return link.publish(stateTopic, payload, true) ? stateTopic.length + payload.length : null;
+    },
+  });
 
   const reply = (verb: string, outcome: CommandOutcome, transaction: string | null) => {
     const text = JSON.stringify(replyOf(outcome, transaction));
@@ -154,10 +149,8 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     onUp(node) {
       up = true;
       log.info(node === null ? 'telemetry: connected' : `telemetry: connected to ${node}`);
-      sayOnline();
       // The broker may have lost what it retained.
-      shown = null;
-      showState();
+      restoreRetained();
       for (const companion of companions) companion.onUp(publish);
     },
     onDown(reason) {
@@ -168,28 +161,27 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       if (topic.startsWith(commands)) {
         void command(topic.slice(commands.length), payload, retained);
       } else if (topic === availability) {
-        if (!closed && Buffer.from(payload).toString() === 'offline' && !retained) refresh();
+        const isLateWill = !retained && Buffer.from(payload).toString() === 'offline';
+        if (isLateWill && !closed) restoreRetained();
       } else for (const companion of companions) companion.onMessage(topic, payload, retained);
     },
   };
   const link: BrokerLink = openClusterLink(connection, options.platform);
 
-  const sayOnline = () => link.publish(availabilityTopic, utf8.encode('online'), true);
-  const refresh = () => {
-    // A duplicate process or a late last will may have published `offline`.
-    if (up) sayOnline();
-    shown = null;
-    showState();
+  const sayOnline = () => {
+    if (up) link.publish(availabilityTopic, utf8.encode('online'), true);
   };
-  const { stateEveryMs = isCluster(url) ? CLUSTER_STATE_EVERY_MS : STATE_EVERY_MS } = timing;
-  const stopRefresh = startInterval(timers, refresh, stateEveryMs);
+  const restoreRetained = () => {
+    sayOnline();
+    states.publish();
+  };
+  // A duplicate process or a late last will may have published `offline`.
+  const stopRefresh = startInterval(timers, sayOnline, refreshMs);
 
   return {
     state(state) {
       const text = textOf(state, log);
-      if (closed || text === null) return;
-      newest = text;
-      if (newest !== shown) showStateSoon();
+      if (!closed && text !== null) states.update(state, text);
     },
     event(event) {
       const text = textOf(event, log);
@@ -200,8 +192,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       closed = true;
       stopRefresh();
       for (const companion of companions) companion.close();
-      if (gap !== null) timers.clearTimeout(gap);
-      showState();
+      states.close();
       link.publish(availabilityTopic, utf8.encode('offline'), true);
       await link.close();
     },

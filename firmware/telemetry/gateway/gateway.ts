@@ -187,7 +187,7 @@ export class Gateway {
 
   private createProxy(from: MemberIndex): MemberProxy {
     const { linkTiming, log, open = createTelemetry, times, roster, swarm } = this.options;
-    const { timeline, url } = this.options;
+    const { clock, timeline, url } = this.options;
     const id = memberId(roster, from);
     log.info(`gateway: speaks for ${id}`);
     return new MemberProxy({
@@ -204,6 +204,8 @@ export class Gateway {
           swarm,
           kind: isRobot(roster, from) ? 'robots' : 'pads',
           id,
+          // No `mono`: it would order a relayed state after events that are newer.
+          moment: () => ({ t: clock.wallMs() }),
           onCommand: (command) => {
             // Sender and reason are too long for the radio, so the gateway logs them.
             log.warn(`gateway: ${id} is ${describeCommand(command)}`);

@@ -7,6 +7,7 @@
  */
 import { endToEndMs, frameAirMs, type SharedProfile } from '../../../src/radio/profile.ts';
 import { REPORT_FRAME_BYTES, reportShareOf } from '../../../src/radio/transmit.ts';
+import { STATE_REFRESH_MS } from '../state-publisher.ts';
 
 export interface ReportTimes {
   /** The mean time between two full pieces of one member. */
@@ -29,8 +30,6 @@ const MEAN_SPREAD = 1.25;
 const STATE_PIECES = 2;
 const COUNTS_PIECES = 5;
 const SOONEST_STATE_MS = 100;
-/** The same as for the MQTT state topic, if the radio can carry it. */
-const STATE_EVERY_MS = 30_000;
 const COUNTS_EVERY_MS = 300_000;
 /** A command and its reply, each queued behind another member's frame. */
 const EXCHANGE_FRAMES = 4;
@@ -49,7 +48,7 @@ export function reportTimes(
   const copies = hasRepeater ? 2 : 1;
   const pieceMs = copies * frameAirMs(profile, REPORT_FRAME_BYTES);
   const pieceEveryMs = (MEAN_SPREAD * pieceMs) / reportShareOf(members);
-  const stateEveryMs = Math.max(STATE_EVERY_MS, 4 * STATE_PIECES * pieceEveryMs);
+  const stateEveryMs = Math.max(STATE_REFRESH_MS, 4 * STATE_PIECES * pieceEveryMs);
   return {
     pieceEveryMs,
     reportEveryMs: Math.max(SOONEST_STATE_MS, 2 * STATE_PIECES * pieceEveryMs),
