@@ -16,6 +16,7 @@ import type {
   SeriesName,
   TimelineAnswer,
 } from '../view/wire.ts';
+import { type ChargeFilter, type ChargesAnswer, charges } from './charges.ts';
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
 
@@ -93,6 +94,15 @@ export class Queries {
 
   series(span: Span, name: SeriesName, members: readonly string[]): SeriesAnswer {
     return series(this.statements, span, name, members);
+  }
+
+  /** The charges that began in the span: counts by pad, and a list of the newest. */
+  charges(span: Span, filter: ChargeFilter = {}): ChargesAnswer {
+    const ongoing = this.all(
+      'SELECT id FROM stays WHERE until_ms IS NULL AND lease_ms >= ?',
+      this.wallMs(),
+    ).map(({ id }) => id as number);
+    return { schemaVersion: 1, ...span, ...charges(this.statements, span, filter, ongoing) };
   }
 
   /** The newest first. */

@@ -27,7 +27,8 @@ CREATE INDEX IF NOT EXISTS frames_at ON frames (at_ms);
 -- lease_ms: when the last lease that was told of ends; a robot that dies says no exit.
 CREATE TABLE IF NOT EXISTS stays (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, lease_ms INTEGER, zone TEXT,
-  pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER);
+  pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER,
+  seen_ms INTEGER, reason TEXT, standby INTEGER, battery_before INTEGER, battery_after INTEGER);
 CREATE INDEX IF NOT EXISTS stays_at ON stays (at_ms);
 
 CREATE TABLE IF NOT EXISTS marks (
@@ -79,6 +80,9 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
   return database.prepare(`PRAGMA table_info(${table})`).all() as unknown as Column[];
 }
 
+/** What the files of earlier releases lack. Adding these is routine, and is not reported. */
+const ADDED_LATER = /^stays\.(?:seen_ms|reason|standby|battery_before|battery_after)$/;
+
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {
   const whole = new DatabaseSync(':memory:');
@@ -98,5 +102,5 @@ export function addMissing(database: DatabaseSync): readonly string[] {
   }
   database.exec(`${SCHEMA} PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT;`);
   whole.close();
-  return added;
+  return added.filter((name) => !ADDED_LATER.test(name));
 }

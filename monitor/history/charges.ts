@@ -1,0 +1,93 @@
+/** Queries for charges: the stays on pads, with their outcomes and battery levels. */
+
+import type { Statements } from './rows.ts';
+
+/**
+ * `completed`: the robot left as planned, or was already charged and on standby. `interrupted`: it
+ * left for another reason, or died on the pad. `unknown`: the monitor missed the end.
+ */
+export type ChargeOutcome = 'completed' | 'interrupted' | 'unknown' | 'ongoing';
+
+export interface HistoryCharge {
+  readonly pad: string;
+  readonly robot: string;
+  /** When the robot was admitted, or when the monitor first saw it on the pad. */
+  readonly fromMs: number;
+  /** Null while ongoing. If the robot reported no end, the last time it was heard on the pad. */
+  readonly untilMs: number | null;
+  /** Percentages, or null if not known. While ongoing, `batteryAfter` is the latest level. */
+  readonly batteryBefore: number | null;
+  readonly batteryAfter: number | null;
+  readonly outcome: ChargeOutcome;
+  /**
+   * The reason of the robot's `exit` event. Without that event: `offline` or `restarted` if the
+   * robot died on the pad, `lease-over` if it stopped renewing its lease, and otherwise null.
+   */
+  readonly reason: string | null;
+}
+
+export type ChargeCounts = Readonly<Record<ChargeOutcome, number>>;
+
+/** The charges that began in the range. */
+export interface ChargesAnswer {
+  readonly schemaVersion: 1;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** By pad. Counts cover the whole range even if the list is truncated. */
+  readonly pads: Readonly<Record<string, ChargeCounts>>;
+  /** Newest first. */
+  readonly charges: readonly HistoryCharge[];
+  readonly truncated: boolean;
+}
+
+export interface ChargeFilter {
+  readonly pad?: string | null;
+  readonly robot?: string | null;
+}
+
+const MAX_CHARGES = 200;
+
+/** `:ongoing` is a JSON array of row ids. */
+const OUTCOME = `CASE WHEN id IN (SELECT value FROM json_each(:ongoing)) THEN 'ongoing'
+  WHEN reason = 'done' OR standby THEN 'completed'
+  WHEN reason IS NULL THEN 'unknown' ELSE 'interrupted' END`;
+
+export function charges(
+  statements: Statements,
+  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
+  { pad = null, robot = null }: ChargeFilter,
+  ongoing: readonly number[],
+): Pick<ChargesAnswer, 'pads' | 'charges' | 'truncated'> {
+  // A condition is omitted rather than made optional, so that SQLite can use its index.
+  const where = `at_ms BETWEEN :fromMs AND :toMs AND reason IS NOT 'called-off'
+    ${pad === null ? '' : 'AND pad = :pad'} ${robot === null ? '' : 'AND robot = :robot'}`;
+  const values = {
+    ...{ fromMs, toMs, ongoing: JSON.stringify(ongoing) },
+    ...(pad !== null && { pad }),
+    ...(robot !== null && { robot }),
+  };
+  const counted = statements
+    .of(
+      `SELECT pad, ${OUTCOME} AS outcome, count(*) AS count FROM stays WHERE ${where} GROUP BY +pad, outcome`,
+    )
+    .all(values) as { pad: string; outcome: ChargeOutcome; count: number }[];
+  const pads = new Map<string, ChargeCounts>();
+  for (const row of counted) {
+    const counts = pads.get(row.pad) ?? { completed: 0, interrupted: 0, unknown: 0, ongoing: 0 };
+    pads.set(row.pad, { ...counts, [row.outcome]: row.count });
+  }
+  const rows = statements
+    .of(
+      `SELECT pad, robot, at_ms AS fromMs, coalesce(seen_ms, until_ms, lease_ms, at_ms) AS untilMs,
+         battery_before AS batteryBefore, battery_after AS batteryAfter, ${OUTCOME} AS outcome, reason
+       FROM stays WHERE ${where} ORDER BY at_ms DESC LIMIT ${MAX_CHARGES + 1}`,
+    )
+    .all(values) as unknown as HistoryCharge[];
+  return {
+    pads: Object.fromEntries(pads),
+    charges: rows
+      .slice(0, MAX_CHARGES)
+      .map((row) => ({ ...row, untilMs: row.outcome === 'ongoing' ? null : row.untilMs })),
+    truncated: rows.length > MAX_CHARGES,
+  };
+}
