@@ -110,6 +110,7 @@ export class SwarmFold {
       startedAtMs,
       messages: 0,
       dropped: {},
+      lost: 0,
       historyBytes: null,
       historySinceMs: null,
     };

@@ -235,6 +235,8 @@ export interface HubView {
   readonly messages: number;
   /** Counts of dropped messages, by reason. */
   readonly dropped: Readonly<Record<string, number>>;
+  /** Events that members sent and that never arrived. Absent in the views of older releases. */
+  readonly lost?: number;
   readonly historyBytes: number | null;
   readonly historySinceMs: number | null;
 }
