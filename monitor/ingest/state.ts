@@ -58,6 +58,7 @@ export const readState = read.fields<MemberState>({
   alarm: read.orNull(read.text),
   held: read.flag,
   standby: read.flag,
+  working: read.flag,
   waiting: read.orNull(waiting),
   waking: read.flag,
   boot: read.count,

@@ -33,6 +33,7 @@ export class Metrics {
   private readonly events: Counter<'event'>;
   private readonly dropped: Counter<'reason'>;
   private readonly messages: Counter;
+  private readonly lost: Counter;
   private readonly cpu: Counter;
 
   constructor(swarm: string, source: MetricsSource) {
@@ -68,6 +69,10 @@ export class Metrics {
     });
     this.messages = new Counter({
       ...{ name: 'roost_hub_messages_total', help: 'Messages that the hub got' },
+      registers,
+    });
+    this.lost = new Counter({
+      ...{ name: 'roost_hub_lost_total', help: 'Events that never reached the monitor' },
       registers,
     });
     this.cpu = new Counter({
@@ -131,6 +136,8 @@ export class Metrics {
     }
     this.messages.reset();
     this.messages.inc(view.hub.messages);
+    this.lost.reset();
+    this.lost.inc(view.hub.lost ?? 0);
     this.cpu.reset();
     this.cpu.inc(cpuMs / 1000);
     return { type: this.registry.contentType, text: await this.registry.metrics() };

@@ -125,9 +125,11 @@ describe('counters and histograms', () => {
     const dropped = { malformed: 4 };
     of.view = { ...of.view, hub: { ...of.view.hub, messages: 10, dropped } };
     expect((await read()).value('roost_hub_dropped_total', { reason: 'malformed' })).toBe(4);
-    of.view = { ...of.view, hub: { ...of.view.hub, messages: 12 } };
+    of.view = { ...of.view, hub: { ...of.view.hub, messages: 12, lost: 5 } };
     const again = await read();
     expect(again.value('roost_hub_messages_total')).toBe(12);
+    expect(again.value('roost_hub_lost_total')).toBe(5);
+    expect((await read()).value('roost_hub_lost_total')).toBe(5);
     expect(again.value('roost_hub_dropped_total', { reason: 'malformed' })).toBe(4);
   });
 });
