@@ -10,8 +10,7 @@ import { startMosquitto } from '../test/support/mosquitto.ts';
 import { cpuMs, progress, udpRadioOf } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
-/** A zone of 64 processes does not settle over UDP on two cores (docs/run/udp.md). */
-const SIZES = [5, 16];
+const SIZES = [5, 64];
 const RUNS = 3;
 const SETTLE_MS = 10_000;
 const MEASURED_MS = 5000;

@@ -4,7 +4,7 @@
  */
 
 import { resolve } from 'node:path';
-import { sharersOf, withDockedLease } from '../../src/radio/timing.ts';
+import { withDockedLease } from '../../src/radio/timing.ts';
 import { udpWithIdenticalRobots } from '../radio/udp/file-rules.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
@@ -15,6 +15,7 @@ import {
   DEFAULT_MAX_OVERTAKES,
   slowestSpeed,
   timingWith,
+  zoneSharers,
 } from './defaults.ts';
 import { type Finding, locate, suspectsOf, withCause, withoutReported } from './finding.ts';
 import { frozen } from './frozen.ts';
@@ -168,9 +169,10 @@ function complete(
   const given = typeof file.timing === 'string' ? { profile: file.timing } : file.timing;
   const roster = rosterOf(file);
   const repeaters = file.pads.flatMap(({ id, relay }) => (relay ? [id] : []));
+  const links = resolveLinks(file, find);
   const { timing, profile } = timingWith(
     { ...given, profile: given?.profile ?? defaultProfileIn(file) },
-    { ...sharersOf(roster), relayed: repeaters.length > 0 },
+    zoneSharers({ roster, relays: repeaters, links }),
     leaveMs,
   );
   const noBoards = (file.corridors ?? []).map(({ id }): [string, BoardConfig] => [
@@ -188,7 +190,7 @@ function complete(
     swarm: file.swarm,
     zone: file.zone,
     key: keyOf(file.key, find, env),
-    links: resolveLinks(file, find),
+    links,
     telemetry: resolveTelemetry(file),
     broker: brokerOf(file.broker, find),
     update: file.update ?? null,

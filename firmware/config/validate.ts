@@ -8,6 +8,7 @@
 import { MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
 import { type Sharers, TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { BODIES } from '../body/bodies.ts';
+import { linksIn } from '../radio/transports.ts';
 import type { SwarmBoards } from './boards.ts';
 import { validateBroker } from './broker-entry.ts';
 import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
@@ -184,7 +185,13 @@ function sharersIn(value: unknown): Sharers {
     membersOf(value, 'pads').some(({ member }) => member.guard === 'robots') ||
     membersOf(value, 'corridors').some(({ member }) => member.guard !== 'controller');
   const relayed = membersOf(value, 'pads').some(({ member }) => member.relay === true);
-  return { robots: membersOf(value, 'robots').length, passive, relayed };
+  const robots = membersOf(value, 'robots').length;
+  if (!linksIn(value).some(({ transport }) => transport.name === 'udp'))
+    return { robots, passive, relayed };
+  const controllers =
+    membersOf(value, 'pads').filter(({ member }) => member.guard !== 'robots').length +
+    membersOf(value, 'corridors').filter(({ member }) => member.guard === 'controller').length;
+  return { robots, passive, relayed, unicastPeers: robots + controllers - 1 };
 }
 
 /** Contradictions within `timing`. */

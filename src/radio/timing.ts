@@ -13,10 +13,12 @@ export interface Sharers {
   readonly passive: boolean;
   /** A repeater resends each frame, and all members stay silent meanwhile. */
   readonly relayed: boolean;
+  /** With a unicast link, the number of members that each get their own copy of a frame. */
+  readonly unicastPeers?: number;
 }
 
 /** The properties that follow from the roster. */
-export function sharersOf({ robots, pads }: Roster): Omit<Sharers, 'relayed'> {
+export function sharersOf({ robots, pads }: Roster): Pick<Sharers, 'robots' | 'passive'> {
   return { robots: robots.length, passive: pads.some(({ guard }) => guard === 'robots') };
 }
 
@@ -100,11 +102,42 @@ export const TIMING_PROFILES = [
 
 export type TimingProfile = (typeof TIMING_PROFILES)[number];
 
+/**
+ * The time allowed for one datagram: twice the 0.5 ms that it is assumed to take between two Wi-Fi
+ * stations, so that a round of answers leaves room for other frames.
+ */
+const DATAGRAM_MS = 1;
+
 /** The timing of a named profile for a swarm. */
 export function timingOf(profile: TimingProfile, sharers: Sharers): Timing {
-  if (profile === 'lan') return LAN_TIMING;
-  if (profile === 'wifi') return WIFI_TIMING;
-  return timingOfRadio(RADIO_PROFILES[profile], sharers);
+  if (profile === 'lan') return withUnicast(LAN_TIMING, sharers);
+  if (profile === 'wifi') return withUnicast(WIFI_TIMING, sharers);
+  return withUnicast(timingOfRadio(RADIO_PROFILES[profile], sharers), sharers);
+}
+
+/**
+ * The copies of a frame occupy the network as one long frame occupies a shared channel. Unless the
+ * timing allows for that, answers arrive after their timeouts, and the retries keep it overloaded.
+ */
+function withUnicast(timing: Timing, sharers: Sharers): Timing {
+  const { unicastPeers } = sharers;
+  if (!unicastPeers) return timing;
+  const direct = { ...sharers, relayed: false };
+  const { beatMs, slotMs, retryMs, staggerMs, stableMs } = shared(
+    unicastPeers * DATAGRAM_MS,
+    direct,
+  );
+  // All members need the same lease, so it must not change when a robot is added.
+  const { leaseMs } = shared(sharers.robots * DATAGRAM_MS, direct);
+  return {
+    ...timing,
+    beatMs: Math.max(timing.beatMs, beatMs),
+    slotMs: Math.max(timing.slotMs, slotMs),
+    retryMs: Math.max(timing.retryMs, retryMs),
+    staggerMs: Math.max(timing.staggerMs, staggerMs),
+    stableMs: Math.max(timing.stableMs, stableMs),
+    leaseMs: Math.max(timing.leaseMs, leaseMs),
+  };
 }
 
 /** The timing of any radio profile for a swarm. */

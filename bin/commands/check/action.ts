@@ -2,7 +2,12 @@
 
 import { bodyOf } from '../../../firmware/body/index.ts';
 import type { Problem, SwarmConfig } from '../../../firmware/config/index.ts';
-import { compileSwarm, shownPath, slowestSpeed } from '../../../firmware/config/index.ts';
+import {
+  compileSwarm,
+  shownPath,
+  slowestSpeed,
+  zoneSharers,
+} from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../../firmware/member/index.ts';
 import { shownUrl } from '../../../firmware/mqtt/index.ts';
@@ -17,7 +22,7 @@ import {
   type Roster,
   type Timing,
 } from '../../../src/protocol/index.ts';
-import { sharersOf, timingOf, withDockedLease } from '../../../src/radio/timing.ts';
+import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { alignColumns } from '../../../src/runtime/format.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
@@ -295,9 +300,8 @@ function recoveryMs({ timing, roster }: SwarmConfig): number {
 }
 
 function timingName(config: SwarmConfig): string {
-  const { timing, timingProfile, roster, relays } = config;
-  const sharers = { ...sharersOf(roster), relayed: relays.length > 0 };
-  const usual = withDockedLease(timingOf(timingProfile, sharers), slowestSpeed(config));
+  const { timing, timingProfile } = config;
+  const usual = withDockedLease(timingOf(timingProfile, zoneSharers(config)), slowestSpeed(config));
   const profile: Readonly<Record<string, number>> = { ...usual };
   const isChanged = Object.entries(timing).some(([key, value]) => profile[key] !== value);
   return isChanged ? `${timingProfile} with changes` : timingProfile;

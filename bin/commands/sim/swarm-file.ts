@@ -9,6 +9,7 @@ import {
   type SwarmConfig,
   serialLink,
   timingWith,
+  zoneSharers,
 } from '../../../firmware/config/index.ts';
 import { radioWarnings } from '../../../firmware/radio/index.ts';
 import type { RadioName, Scenario } from '../../../sim/index.ts';
@@ -193,10 +194,10 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
  * docked lease of `config` is shortened for fast virtual robots.
  */
 function timingOf(config: SwarmConfig, roster: Roster, given: Partial<Timing>): Partial<Scenario> {
-  const { timingProfile: profile, leaveMs, relays } = config;
+  const { timingProfile: profile, leaveMs } = config;
   const more = allRobots(roster).length - allRobots(config.roster).length;
   const robots = Math.max(1, config.roster.robots.length + more);
-  const sharers = { ...sharersOf(roster), robots, relayed: relays.length > 0 };
+  const sharers = { ...zoneSharers({ ...config, roster }), robots };
   const { timing } = timingWith({ ...given, profile }, sharers, leaveMs);
   return { timing, drift: timing.drift, leaveMs };
 }

@@ -31,6 +31,8 @@ const TICK_MS = 1000;
 /** The heartbeat interval grows with the swarm, so that each member receives a few per second. */
 const HEARTBEAT_MS_PER_MEMBER = 250;
 const MIN_HEARTBEAT_MS = 2000;
+/** Limited, because after an outage all members announce themselves at this rate together. */
+const ALONE_SPEEDUP = 4;
 /** A peer is silent after this many heartbeat intervals. */
 const MISSED_HEARTBEATS = 3;
 /** The link is down after this time without a fresh frame from any peer. */
@@ -66,7 +68,8 @@ class UdpRadio implements Radio {
   /** The reason for being down that was reported last, or null while the link is up. */
   private downReason: string | null = '';
   private heardAtMs: number;
-  private heartbeatAtMs = 0;
+  /** When the last heartbeat was sent, and the share of the interval until the next one. */
+  private heartbeat: { readonly atMs: number; readonly share: number };
   private sendError: Error | null = null;
   private hasReportedSolitude = false;
   private isClosed = false;
@@ -81,6 +84,7 @@ class UdpRadio implements Radio {
       openSockets: openUdpSockets,
     };
     this.openedAtMs = this.heardAtMs = timeline.nowMs;
+    this.heartbeat = { atMs: timeline.nowMs, share: 1 };
     const self = memberOf(roster, id);
     for (const [member, name] of memberIds(roster).entries()) {
       const runs =
@@ -255,17 +259,28 @@ class UdpRadio implements Radio {
     }
   }
 
-  /** A member that hears nothing may have a new address, so it announces itself at every tick. */
+  /**
+   * A member that hears nothing may have a new address, so it announces itself more often.
+   * Unverified peers count too, or the heartbeats of a starting swarm would crowd out its handshake.
+   */
   private sendHeartbeat(): void {
     const { timeline, frames, platform } = this.options;
     const { nowMs } = timeline;
-    if (nowMs < this.heartbeatAtMs && nowMs - this.heardAtMs < MIN_HEARTBEAT_MS) return;
-    const random = platform ? platform.random.uint32() / 2 ** 32 : Math.random();
     const heard = this.routing.heardPeers(nowMs);
+    const unverified = this.routing.countUnverified(nowMs);
+    const aloneAtMs = this.heardAtMs + MIN_HEARTBEAT_MS;
+    const isAlone = unverified === 0 && nowMs >= aloneAtMs;
+    const intervalMs = isAlone
+      ? heartbeatMs(1 + this.addresses.size) / ALONE_SPEEDUP
+      : heartbeatMs(1 + heard.length + unverified);
+    // Members notice a silence at the same moment, and must not all break it at that moment.
+    const fromMs = isAlone ? Math.max(this.heartbeat.atMs, aloneAtMs) : this.heartbeat.atMs;
+    if (nowMs < fromMs + intervalMs * this.heartbeat.share - TICK_MS / 2) return;
+    const random = platform ? platform.random.uint32() / 2 ** 32 : Math.random();
     const frame = frames!.seal(heartbeatOf(heard[Math.floor(random * heard.length)]));
     if (frame === null) return;
     // Jitter spreads the heartbeats of members that started together.
-    this.heartbeatAtMs = nowMs + heartbeatMs(heard.length + 1) * (1 - random / 2) - TICK_MS / 2;
+    this.heartbeat = { atMs: nowMs, share: 1 - random / 2 };
     this.fanOut?.probe(frame, this.routing.guestsFor(frame, nowMs), (error) => {
       // The network has just come up, so names that failed may resolve now.
       if (this.sendError && !error) this.resolver.retrySoon();

@@ -82,6 +82,16 @@ export class UdpRouting {
     });
   }
 
+  /** The number of peers that have just sent an authentic frame, but are not being heard yet. */
+  countUnverified(nowMs: number): number {
+    const sources = this.guests
+      .filter(({ kinds, untilMs }) => kinds === HANDSHAKE && untilMs > nowMs)
+      .map(({ source }) => source);
+    return [...new Set(sources)].filter(
+      (source) => this.peer(source).activeRoutes(nowMs).length === 0,
+    ).length;
+  }
+
   /** The guests that get this outgoing frame. */
   guestsFor(frame: Uint8Array, nowMs: number): readonly UdpAddress[] {
     if (this.guests.length === 0) return this.guests;

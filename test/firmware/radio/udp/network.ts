@@ -11,6 +11,9 @@ export const PORT = 7440;
 /** As long as Avahi takes to give up on a name. */
 const FAILED_LOOKUP_MS = 5000;
 
+/** A congested access point drops what would wait longer than this. */
+const MAX_QUEUE_MS = 2000;
+
 export interface Datagram {
   readonly bytes: Uint8Array;
   readonly from: UdpAddress;
@@ -27,8 +30,13 @@ export class UdpNetwork {
   readonly sent: Datagram[] = [];
   loss = 0;
   delayMs = 1;
+  /** How many datagrams of all members the network carries in a second. */
+  capacity = Number.POSITIVE_INFINITY;
+  /** The datagrams that were dropped because the queue was full. */
+  overflows = 0;
   /** Sees each datagram as it is sent. */
   tap: (datagram: Datagram) => void = () => {};
+  private busyUntilMs = 0;
   private readonly swarm: VirtualSwarm;
   private readonly random = new Chance(SEED, 'udp');
   private readonly sockets = new Map<string, UdpSocketOptions>();
@@ -71,6 +79,15 @@ export class UdpNetwork {
     });
   }
 
+  private enqueue({ bytes, from, to, atMs }: Datagram): void {
+    const waitMs = Math.max(0, this.busyUntilMs - atMs);
+    if (waitMs > MAX_QUEUE_MS) this.overflows += 1;
+    else {
+      this.busyUntilMs = atMs + waitMs + 1000 / this.capacity;
+      this.inject(bytes, from, to, waitMs + this.delayMs);
+    }
+  }
+
   private platform(id: string, after: (ms: number, act: () => void) => void): UdpPlatform {
     return {
       hostname: id,
@@ -91,7 +108,7 @@ export class UdpNetwork {
           const datagram = { bytes, from, to: { host, port }, atMs: this.swarm.nowMs };
           this.sent.push(datagram);
           this.tap(datagram);
-          if (!this.random.happens(this.loss)) this.inject(bytes, from, datagram.to);
+          if (!this.random.happens(this.loss)) this.enqueue(datagram);
           return null;
         };
         return {
