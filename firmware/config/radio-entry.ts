@@ -1,6 +1,7 @@
 /** The key `radio` of the swarm file, assembled from the records of all transports. */
 
 import * as z from 'zod';
+import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import { serialSettings } from '../radio/serial-settings.ts';
 import { linksIn, TRANSPORTS, type WrittenLink } from '../radio/transports.ts';
@@ -13,8 +14,6 @@ import type { LinkConfig } from './swarm-config.ts';
 const SETTINGS = new Map(
   TRANSPORTS.map(({ name, settings }) => [name, settings({ z, brokerUrl, serialSettings })]),
 );
-
-const MAX_LINKS = 4;
 
 const linkSchema = z
   .strictObject(

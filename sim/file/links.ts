@@ -2,9 +2,9 @@
 
 import * as z from 'zod';
 import type { Finding } from '../../firmware/config/index.ts';
+import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import type { ScenarioEvent } from '../faults/faults.ts';
-import { MAX_LINKS } from '../scenario/fields.ts';
 import { isSharedRadio, type RadioName } from '../scenario/scenario.ts';
 
 export const linksSchema = z

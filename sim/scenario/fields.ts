@@ -3,6 +3,7 @@
  * error hint and its conversion. Events (../faults/kind.ts) are composed of fields, which drive
  * parsing, formatting and validation.
  */
+import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';
 import type { Weather } from '../air/weather.ts';
 import { formatExactDuration } from './duration.ts';
@@ -11,9 +12,6 @@ import { formatExactDuration } from './duration.ts';
 export const MAX_DRIFT = 0.5;
 /** The most frames that one `replay` event sends. */
 export const MAX_REPLAYS = 1000;
-
-/** The most links of a swarm, including its first. */
-export const MAX_LINKS = 4;
 
 export interface ScriptField<Property extends string | null = string | null, Value = unknown> {
   /** The event property that holds the value; null for a field that carries no information. */

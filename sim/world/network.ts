@@ -4,7 +4,7 @@
  */
 
 import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
-import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
+import { DuplicateFilter, frameKey } from '../../src/radio/duplicate-filter.ts';
 import type { RadioProfile, SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { TransmitQueue } from '../../src/radio/transmit.ts';
@@ -180,7 +180,7 @@ export class Network {
       return;
     }
     if (losses.size > MAX_PARTLY_LOST) losses.clear();
-    const frame: string = Reflect.apply(String.fromCharCode, null, bytes);
+    const frame = frameKey(bytes);
     for (const receiver of to === null ? this.filters.keys() : [to]) {
       const key = `${receiver} ${frame}`;
       const count = (losses.get(key) ?? 0) + 1;

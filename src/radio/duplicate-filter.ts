@@ -6,6 +6,9 @@
  * senders retry with identical bytes, and because the replay guard must see and report real replays.
  */
 
+/** The most links that a member may have. */
+export const MAX_LINKS = 4;
+
 /** Longer than a frozen connection survives its keepalive, and than any radio holds a frame. */
 const RETENTION_MS = 30_000;
 /** Bounds the memory under a flood. A forgotten frame only reaches the replay guard twice. */
@@ -56,7 +59,7 @@ export class DuplicateFilter {
   /** Records a frame that arrived on `link`. Returns false if another link has delivered it. */
   isFirstCopy(link: number, frame: Uint8Array, nowMs: number): boolean {
     for (const recent of this.recent) recent.expire(nowMs);
-    const key: string = Reflect.apply(String.fromCharCode, null, frame);
+    const key = frameKey(frame);
     const known = this.find(key);
     const entry = known ?? { firstAtMs: nowMs, owed: this.recent.map(() => 0) };
     const { owed } = entry;
@@ -96,4 +99,9 @@ export class DuplicateFilter {
       }
     return undefined;
   }
+}
+
+/** A frame's bytes as the key of a map. */
+export function frameKey(frame: Uint8Array): string {
+  return Reflect.apply(String.fromCharCode, null, frame);
 }
