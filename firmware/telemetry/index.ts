@@ -5,6 +5,11 @@
 export type { CommandReply } from './command.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
+export {
+  PROBLEM_REFRESH_MS,
+  problemSensorDiscovery,
+  problemSensorTopics,
+} from './home-assistant/problem-sensor.ts';
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { reportTimes } from './reports/times.ts';
