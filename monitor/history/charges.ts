@@ -57,12 +57,16 @@ export function charges(
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
   { pad = null, robot = null }: ChargeFilter,
   ongoing: readonly number[],
+  corridors: ReadonlySet<string>,
 ): Pick<ChargesAnswer, 'pads' | 'charges' | 'truncated'> {
   // A condition is omitted rather than made optional, so that SQLite can use its index.
   const where = `at_ms BETWEEN :fromMs AND :toMs AND reason IS NOT 'called-off'
+    AND pad NOT IN (SELECT value FROM json_each(:corridors))
     ${pad === null ? '' : 'AND pad = :pad'} ${robot === null ? '' : 'AND robot = :robot'}`;
   const values = {
     ...{ fromMs, toMs, ongoing: JSON.stringify(ongoing) },
+    // Earlier releases stored the stays in corridors with the charges.
+    corridors: JSON.stringify([...corridors]),
     ...(pad !== null && { pad }),
     ...(robot !== null && { robot }),
   };

@@ -3,29 +3,37 @@
  * is full or the file breaks, the hub continues without a history, warns, and retries.
  */
 
-import type { DatabaseSync } from 'node:sqlite';
 import { errorMessage } from '../../src/runtime/format.ts';
+import type { MemberState } from '../view/telemetry.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';
 import type { HistoryCommand, HistoryEvent, HistoryFrame, HistoryMark } from '../view/wire.ts';
+import { AlarmRecorder } from './alarms.ts';
+import { HistoryClock } from './clock.ts';
 import {
   damageOf,
   isDiskFull,
-  LOG_BYTES,
   type OpenedFile,
   openFallback,
   openFile,
+  RESERVED_BYTES,
 } from './open.ts';
 import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
+import { TABLES, type Table } from './schema.ts';
 import { StayRecorder } from './stays.ts';
-import { oldestMs, trimStep, usedBytes } from './trim.ts';
+import { expireStep, oldestMs, shrinkStep, usedBytes, vacuumStep } from './trim.ts';
 
 export interface HistoryOptions {
   /** `:memory:` keeps the history in memory only. */
   readonly path: string;
-  readonly keepMs: number;
+  /** The age limit for all rows. With null, only events and frames have one. */
+  readonly keepMs: number | null;
   readonly maxBytes: number;
   readonly wallMs: () => number;
+  /** Reveals steps of the wall clock. The default mistakes a suspended machine for such a step. */
+  readonly monoMs?: () => number;
+  /** The ids of the corridors. A stay in a corridor is not a charge. */
+  readonly corridors?: ReadonlySet<string>;
   /** Receives warnings for the operator. */
   onWarning(text: string): void;
 }
@@ -42,73 +50,88 @@ export interface HistoryStatus {
 /** Several flush intervals' worth of rows from 2,000 busy robots. */
 const MAX_WAITING_ROWS = 20_000;
 const TRY_AGAIN_MS = 30_000;
+const SHORT_LIVED: readonly Table[] = ['events', 'frames'];
+const SHORT_LIVED_MS = 7 * 86_400_000;
 /** Trimming keeps the file below `maxBytes`. At this multiple of it, SQLite refuses to write. */
 const HARD_LIMIT_FACTOR = 1.25;
+
+const INSERTS = {
+  events: insertInto('events', 'zone, member, event, pad, what'),
+  frames: insertInto('frames', 'zone, member, kind, receiver, pad, bytes'),
+  marks: insertInto('marks', 'zone, what, member, pad, epoch, text'),
+  samples: insertInto('samples', 'member, battery'),
+  figures: insertInto('figures', 'wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share'),
+  commands: insertInto('commands', 'asked_by, verb, member, reason, outcome, error'),
+};
+
+function insertInto(table: Table, columns: string): string {
+  return `INSERT INTO ${table} (id, at_ms, ${columns}) VALUES (?, ?, ${columns.replace(/\w+/g, '?')})`;
+}
 
 export class History {
   private readonly options: HistoryOptions;
   private readonly rows = new RowQueue(MAX_WAITING_ROWS);
-  private readonly stays = new StayRecorder(this.rows);
+  private readonly clock: HistoryClock;
+  private readonly stays: StayRecorder;
   private readonly samples = new SampleThrottle();
-  private readonly alarms = new AlarmRecorder(this.rows);
+  private readonly alarms: AlarmRecorder;
   private file!: OpenedFile['database'];
   private statements!: Statements;
   private writeError: string | null = null;
   private failedAtMs = 0;
   /** True while an empty in-memory database replaces a file that cannot be opened. */
   private isFallback = false;
-  private lastEvent = 0;
-  private lastCommand = 0;
   queries!: Queries;
 
   /** Throws the system's error if the file cannot be opened, unless the disk is merely full. */
   constructor(options: HistoryOptions) {
     this.options = options;
+    const { wallMs, monoMs = () => performance.now(), corridors = new Set() } = options;
+    this.clock = new HistoryClock(this.rows, wallMs, monoMs);
+    this.stays = new StayRecorder(this.rows, corridors);
+    this.alarms = new AlarmRecorder(this.rows, this.clock);
     try {
       this.open();
     } catch (error) {
       if (!isDiskFull(error)) throw error;
       this.useFallback();
-      this.fail(error, options.wallMs());
+      this.fail(error);
     }
   }
 
   /** Event ids are consecutive, also across restarts of the hub. */
   event(event: Omit<HistoryEvent, 'id'>, zone: string | null): HistoryEvent {
-    this.lastEvent += 1;
     const { atMs, from, pad, what } = event;
-    const numbered = { id: this.lastEvent, ...event };
-    this.rows.add(
-      'INSERT INTO events (id, at_ms, zone, member, event, pad, what) VALUES (?, ?, ?, ?, ?, ?, ?)',
-      ...[numbered.id, atMs, zone, from, event.event, pad, JSON.stringify(what)],
-    );
-    this.stays.take(numbered, zone);
+    const id = this.insert('events', atMs, zone, from, event.event, pad, JSON.stringify(what));
+    const numbered = { id, ...event };
+    this.stays.event(numbered, zone, this.clock.runningAt(atMs));
     const mark = markOf(numbered);
     if (mark) this.mark(mark, zone);
     return numbered;
   }
 
   frame({ atMs, zone, from, kind, to, pad, bytes }: HistoryFrame): void {
-    this.rows.add(
-      'INSERT INTO frames (at_ms, zone, member, kind, receiver, pad, bytes) VALUES (?, ?, ?, ?, ?, ?, ?)',
-      ...[atMs, zone, from, kind, to, pad, bytes],
-    );
+    this.insert('frames', atMs, zone, from, kind, to, pad, bytes);
   }
 
   mark({ atMs, what, from, pad, epoch, text }: HistoryMark, zone: string | null): void {
-    this.rows.add(
-      'INSERT INTO marks (at_ms, zone, what, member, pad, epoch, text) VALUES (?, ?, ?, ?, ?, ?, ?)',
-      ...[atMs, zone, what, from, pad, epoch, text],
-    );
+    this.insert('marks', atMs, zone, what, from, pad, epoch, text);
+  }
+
+  /** Takes a robot's live state. */
+  state(robot: string, state: MemberState, atMs: number): void {
+    this.stays.state(robot, state, this.clock.runningAt(atMs));
+    if (typeof state.battery === 'number') this.battery(robot, state.battery, atMs);
+  }
+
+  /** The broker has just lost its connection to the robot. */
+  offline(robot: string, atMs: number): void {
+    this.stays.offline(robot, this.clock.runningAt(atMs));
   }
 
   battery(robot: string, percent: number, atMs: number): void {
     const whole = Math.round(percent);
-    if (!this.samples.shouldRecord(robot, whole, atMs)) return;
-    this.rows.add(
-      'INSERT INTO samples (at_ms, member, battery) VALUES (?, ?, ?)',
-      ...[atMs, robot, whole],
-    );
+    if (this.samples.shouldRecord(robot, whole, atMs)) this.insert('samples', atMs, robot, whole);
   }
 
   /** Takes all active alarms. Starts and ends are found by comparing with the previous call. */
@@ -117,20 +140,12 @@ export class History {
   }
 
   figures({ waitP50Ms, waitP99Ms, framesPerEntry, radioShare }: FiguresView, atMs: number): void {
-    this.rows.add(
-      'INSERT INTO figures (at_ms, wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share) VALUES (?, ?, ?, ?, ?)',
-      ...[atMs, waitP50Ms, waitP99Ms, framesPerEntry, JSON.stringify(radioShare)],
-    );
+    this.insert('figures', atMs, waitP50Ms, waitP99Ms, framesPerEntry, JSON.stringify(radioShare));
   }
 
   /** Returns the command's number, with which its outcome is recorded later. */
   command({ atMs, by, verb, member, reason, outcome, error }: HistoryCommand): number {
-    this.lastCommand += 1;
-    this.rows.add(
-      'INSERT INTO commands (id, at_ms, asked_by, verb, member, reason, outcome, error) VALUES (?, ?, ?, ?, ?, ?, ?, ?)',
-      ...[this.lastCommand, atMs, by, verb, member, reason, outcome, error],
-    );
-    return this.lastCommand;
+    return this.insert('commands', atMs, by, verb, member, reason, outcome, error);
   }
 
   commandEnded(number: number, outcome: HistoryCommand['outcome'], error: string | null): void {
@@ -142,54 +157,71 @@ export class History {
 
   /** Writes the queued rows. Call about every half second. Never throws. */
   flush(): void {
-    const nowMs = this.options.wallMs();
-    // The absolute difference keeps a clock that was set back from delaying the retry.
-    if (this.writeError !== null && Math.abs(nowMs - this.failedAtMs) < TRY_AGAIN_MS) {
-      this.rows.drop();
+    const { clock, rows } = this;
+    const nowMs = clock.read();
+    this.stays.settle();
+    if (this.writeError !== null && nowMs - this.failedAtMs < TRY_AGAIN_MS) {
+      rows.drop();
       return;
     }
-    this.stays.settle(nowMs);
     try {
       if (this.isFallback) this.open();
-      this.rows.writeTo(this.file, this.statements);
-      if (this.writeError !== null) this.options.onWarning('the history is written again');
+      const { statements } = this;
+      if (!rows.isEmpty || clock.hasUnsavedPeriods) {
+        rows.writeTo(statements, () => clock.save(statements));
+        clock.saved();
+      }
+      clock.correctStep(statements);
+      if (this.writeError !== null) this.options.onWarning('the history is being written again');
       this.writeError = null;
     } catch (error) {
-      this.fail(error, nowMs);
+      this.fail(error);
     }
   }
 
-  /** Does one small trimming step, and returns whether more remain. Never throws. */
+  /** Does one small step of deleting or correcting rows. True while more remain. Never throws. */
   trim(): boolean {
-    const nowMs = this.options.wallMs();
+    const { statements, clock } = this;
     const { keepMs, maxBytes } = this.options;
     try {
-      const bounds = { beforeMs: nowMs - keepMs, maxBytes: Math.max(0, maxBytes - LOG_BYTES) };
-      return trimStep(this.file, bounds);
+      const expiry = clock.expiry(keepMs ?? SHORT_LIVED_MS);
+      let more = false;
+      for (const table of keepMs === null ? SHORT_LIVED : TABLES)
+        more = expireStep(statements, table, expiry) || more;
+      more = shrinkStep(statements, Math.max(0, maxBytes - RESERVED_BYTES)) || more;
+      vacuumStep(this.file);
+      return clock.correctStep(statements) || more;
     } catch (error) {
-      this.fail(error, nowMs);
+      this.fail(error);
       return false;
     }
   }
 
   status(): HistoryStatus {
-    const { writeError } = this;
+    const { statements, writeError: trouble } = this;
     const { lost } = this.rows;
     try {
-      return {
-        bytes: usedBytes(this.file),
-        sinceMs: oldestMs(this.file),
-        lost,
-        trouble: writeError,
-      };
+      const sinceMs = oldestMs(statements, this.floorMs());
+      return { bytes: usedBytes(statements), sinceMs, lost, trouble };
     } catch {
-      return { bytes: 0, sinceMs: null, lost, trouble: writeError };
+      return { bytes: 0, sinceMs: null, lost, trouble };
     }
   }
 
   close(): void {
     this.flush();
     this.file.close();
+  }
+
+  private insert(table: keyof typeof INSERTS, ...values: (string | number | null)[]): number {
+    this.clock.read();
+    return this.rows.insert(table, INSERTS[table], ...values);
+  }
+
+  /** Rows beyond the age limit are hidden immediately, but deleted only once their age is certain. */
+  private floorMs(): number {
+    const { keepMs, wallMs } = this.options;
+    return keepMs === null ? Number.MIN_SAFE_INTEGER : wallMs() - keepMs;
   }
 
   /** `damage` describes a known defect of the file. */
@@ -209,13 +241,18 @@ export class History {
   private use(database: OpenedFile['database']): void {
     this.file = database;
     this.statements = new Statements(database);
-    this.queries = new Queries(this.statements, this.options.wallMs);
-    this.lastEvent = Math.max(this.lastEvent, highest(database, 'events'));
-    this.lastCommand = Math.max(this.lastCommand, highest(database, 'commands'));
-    this.alarms.begin(database);
+    const { statements, clock, stays } = this;
+    const { wallMs, corridors = new Set() } = this.options;
+    this.queries = new Queries(statements, {
+      ...{ wallMs, corridors, floorMs: () => this.floorMs() },
+      ongoing: () => stays.ongoing(clock.read()),
+    });
+    this.rows.continueAfter(clock.begin(database));
+    this.alarms.begin(statements);
+    stays.begin(statements, wallMs(), clock.read());
   }
 
-  private fail(error: unknown, nowMs: number): void {
+  private fail(error: unknown): void {
     const { path, onWarning } = this.options;
     const damage = damageOf(error);
     if (damage !== null) {
@@ -230,19 +267,12 @@ export class History {
       }
     }
     const why = errorMessage(error);
-    const text = `the history cannot be written: ${why}; make room at ${path} (it is tried again every 30 s)`;
+    const text = `cannot write the history: ${why}. Free up disk space for ${path}; retrying every 30 s`;
     if (this.writeError === null) onWarning(text);
     this.writeError = text;
-    this.failedAtMs = nowMs;
+    this.failedAtMs = this.clock.read();
     this.rows.drop();
   }
-}
-
-function highest(database: OpenedFile['database'], table: 'events' | 'commands'): number {
-  const { top } = database.prepare(`SELECT max(id) AS top FROM ${table}`).get() as {
-    top: number | null;
-  };
-  return top ?? 0;
 }
 
 /**
@@ -270,41 +300,6 @@ function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | n
     }
     default:
       return null;
-  }
-}
-
-const INSERT_ALARM =
-  'INSERT INTO alarms (at_ms, alarm, kind, severity, zone, member, pad, text, mend) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)';
-const END_ALARM = 'UPDATE alarms SET until_ms = ? WHERE alarm = ? AND until_ms IS NULL';
-
-/** Records one row per alarm, by comparing successive lists of active alarms. */
-class AlarmRecorder {
-  private readonly rows: RowQueue;
-  private active: ReadonlySet<string> = new Set();
-
-  constructor(rows: RowQueue) {
-    this.rows = rows;
-  }
-
-  /** Closes alarms that a previous hub process left open, at the last time that process wrote. */
-  begin(database: DatabaseSync): void {
-    database.exec(
-      `UPDATE alarms SET until_ms = max(at_ms, coalesce((SELECT max(at_ms) FROM figures), at_ms))
-       WHERE until_ms IS NULL`,
-    );
-    this.active = new Set();
-  }
-
-  take(alarms: readonly AlarmView[], atMs: number): void {
-    const now = new Set<string>();
-    for (const alarm of alarms) {
-      now.add(alarm.id);
-      if (this.active.has(alarm.id)) continue;
-      const { id, kind, severity, sinceMs, zone, member, pad, text, mend } = alarm;
-      this.rows.add(INSERT_ALARM, sinceMs, id, kind, severity, zone, member, pad, text, mend);
-    }
-    for (const id of this.active) if (!now.has(id)) this.rows.add(END_ALARM, atMs, id);
-    this.active = now;
   }
 }
 

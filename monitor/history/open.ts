@@ -5,7 +5,7 @@
  */
 
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { rescue } from './rescue.ts';
 import { addMissing, SCHEMA_VERSION } from './schema.ts';
@@ -18,8 +18,10 @@ export interface OpenedFile {
 
 export const IN_MEMORY = ':memory:';
 const PAGE_BYTES = 4096;
-/** SQLite's write-ahead log is truncated to this size after each checkpoint. */
-export const LOG_BYTES = 4 * 1024 * 1024;
+/** SQLite checkpoints its write-ahead log at this size, and truncates it to this size. */
+const LOG_BYTES = 2 * 1024 * 1024;
+/** The part of the size limit that is set aside for the log and for growth between two trims. */
+export const RESERVED_BYTES = 2 * LOG_BYTES;
 /** Suffixes of the files that make up an SQLite database. */
 const FILE_SUFFIXES = ['', '-wal', '-shm'] as const;
 
@@ -76,13 +78,23 @@ export class ForeignFileError extends Error {
   }
 }
 
-/** Renames the database's files and returns the new path. */
+/** Limits the renamed copies, which would otherwise fill a failing SD card. */
+const MAX_BACKUPS = 3;
+
+/** Renames the database's files, deletes the oldest such copies, and returns the new path. */
 function moveToBackup(path: string, wallMs: number): string {
-  const backupPath = `${path}.aside-${wallMs}`;
+  const prefix = `${basename(path)}.aside-`;
+  const stamps = readdirSync(dirname(path))
+    .filter((name) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)))
+    .map((name) => Number(name.slice(prefix.length)))
+    .sort((one, other) => one - other);
+  // The new copy must sort last even if the clock is behind, or it would be the next one deleted.
+  const backupPath = `${path}.aside-${Math.max(wallMs, (stamps.at(-1) ?? 0) + 1)}`;
   for (const end of FILE_SUFFIXES) {
     if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${backupPath}${end}`);
+    for (const stamp of stamps.slice(0, 1 - MAX_BACKUPS))
+      rmSync(`${path}.aside-${stamp}${end}`, { force: true });
   }
-  removeOldest(path);
   return backupPath;
 }
 
@@ -96,6 +108,7 @@ function openAndMigrate(path: string, maxBytes: number): OpenedFile {
     // auto_vacuum must be set before the first table exists, or the file never shrinks.
     database.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL;`);
     database.exec(`PRAGMA journal_mode = WAL; PRAGMA journal_size_limit = ${LOG_BYTES};
+      PRAGMA wal_autocheckpoint = ${LOG_BYTES / PAGE_BYTES};
       PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;`);
     const version = pragma(database, 'user_version') as number;
     if (version > SCHEMA_VERSION)
@@ -116,17 +129,6 @@ function openAndMigrate(path: string, maxBytes: number): OpenedFile {
     database.close();
     throw error;
   }
-}
-
-/** Limits the renamed copies, which would otherwise fill a failing SD card. */
-const MAX_BACKUPS = 3;
-
-function removeOldest(path: string): void {
-  const folder = dirname(path);
-  const begin = `${basename(path)}.aside-`;
-  const all = readdirSync(folder).filter((name) => name.startsWith(begin) && /\d$/.test(name));
-  for (const name of all.sort().slice(0, -MAX_BACKUPS))
-    for (const end of FILE_SUFFIXES) rmSync(join(folder, `${name}${end}`), { force: true });
 }
 
 function pragma(database: DatabaseSync, name: string): unknown {

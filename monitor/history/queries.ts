@@ -19,6 +19,7 @@ import type {
 import { type ChargeFilter, type ChargesAnswer, charges } from './charges.ts';
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
+import { oldestMs } from './trim.ts';
 
 /** Inclusive at both ends. */
 export interface Span {
@@ -40,29 +41,47 @@ const ROWS_A_PAGE = 500;
 
 type Row = Record<string, string | number | null>;
 
+interface QueryContext {
+  readonly corridors: ReadonlySet<string>;
+  wallMs(): number;
+  /** Older rows are beyond the age limit. */
+  floorMs(): number;
+  /** The row ids of the charges in progress. */
+  ongoing(): readonly number[];
+}
+
+export interface DetailAnswer extends AroundAnswer {
+  /** The time of the oldest event or frame that is still stored; null if there is none. */
+  readonly detailSinceMs: number | null;
+}
+
 export class Queries {
   private readonly statements: Statements;
-  private readonly wallMs: () => number;
+  private readonly context: QueryContext;
 
-  constructor(statements: Statements, wallMs: () => number) {
+  constructor(statements: Statements, context: QueryContext) {
     this.statements = statements;
-    this.wallMs = wallMs;
+    this.context = context;
   }
 
   timeline({ fromMs, toMs }: Span, zone: string | null): TimelineAnswer {
-    const stays = this.all(
-      `SELECT * FROM stays WHERE at_ms BETWEEN ? AND ? AND coalesce(until_ms, lease_ms, at_ms) >= ? ${inZone} ORDER BY at_ms LIMIT ?`,
-      ...[fromMs - LONGEST_MS, toMs, fromMs, zone, zone, MAX_STAYS + 1],
-    );
+    const stays = ['stays', 'passages']
+      .flatMap((table) =>
+        this.all(
+          `SELECT * FROM ${table} WHERE at_ms BETWEEN ? AND ? AND coalesce(until_ms, lease_ms, at_ms) >= ? ${inZone} ORDER BY at_ms LIMIT ?`,
+          ...[this.kept(fromMs - LONGEST_MS), toMs, fromMs, zone, zone, MAX_STAYS + 1],
+        ),
+      )
+      .sort((one, other) => (one.at_ms as number) - (other.at_ms as number));
     const marks = this.all(
       `SELECT * FROM marks WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY at_ms LIMIT ?`,
-      ...[fromMs, toMs, zone, zone, MAX_MARKS + 1],
+      ...[this.kept(fromMs), toMs, zone, zone, MAX_MARKS + 1],
     );
     const alarms = this.all(
       `SELECT * FROM alarms WHERE at_ms BETWEEN ? AND ? AND (until_ms IS NULL OR until_ms >= ?) AND (? IS NULL OR zone IS NULL OR zone = ?) ORDER BY at_ms LIMIT ?`,
-      ...[fromMs - 7 * LONGEST_MS, toMs, fromMs, zone, zone, MAX_ALARMS + 1],
+      ...[this.kept(fromMs - 7 * LONGEST_MS), toMs, fromMs, zone, zone, MAX_ALARMS + 1],
     );
-    const nowMs = this.wallMs();
+    const nowMs = this.context.wallMs();
     return {
       schemaVersion: 1,
       fromMs,
@@ -74,11 +93,11 @@ export class Queries {
     };
   }
 
-  around({ fromMs, toMs }: Span, zone: string | null): AroundAnswer {
+  around({ fromMs, toMs }: Span, zone: string | null): DetailAnswer {
     const of = (table: 'events' | 'frames') =>
       this.all(
         `SELECT * FROM ${table} WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY id LIMIT ?`,
-        ...[fromMs, toMs, zone, zone, MAX_AROUND + 1],
+        ...[this.kept(fromMs), toMs, zone, zone, MAX_AROUND + 1],
       );
     const events = of('events');
     const frames = of('frames');
@@ -89,33 +108,35 @@ export class Queries {
       events: events.slice(0, MAX_AROUND).map(eventOf),
       frames: frames.slice(0, MAX_AROUND).map(frameOf),
       truncated: events.length > MAX_AROUND || frames.length > MAX_AROUND,
+      detailSinceMs: oldestMs(this.statements, this.context.floorMs(), ['events', 'frames']),
     };
   }
 
   series(span: Span, name: SeriesName, members: readonly string[]): SeriesAnswer {
-    return series(this.statements, span, name, members);
+    return series(this.statements, span, name, members, this.kept(span.fromMs));
   }
 
   /** The charges that began in the span: counts by pad, and a list of the newest. */
   charges(span: Span, filter: ChargeFilter = {}): ChargesAnswer {
-    const ongoing = this.all(
-      'SELECT id FROM stays WHERE until_ms IS NULL AND lease_ms >= ?',
-      this.wallMs(),
-    ).map(({ id }) => id as number);
-    return { schemaVersion: 1, ...span, ...charges(this.statements, span, filter, ongoing) };
+    const { fromMs, toMs } = span;
+    const { ongoing, corridors } = this.context;
+    const kept = { fromMs: this.kept(fromMs), toMs };
+    const found = charges(this.statements, kept, filter, ongoing(), corridors);
+    return { schemaVersion: 1, fromMs, toMs, ...found };
   }
 
   /** The newest first. */
   commands({ fromMs, toMs }: Span): CommandsAnswer {
     const rows = this.all(
       'SELECT * FROM commands WHERE at_ms BETWEEN ? AND ? ORDER BY id DESC LIMIT ?',
-      ...[fromMs, toMs, MAX_COMMANDS],
+      ...[this.kept(fromMs), toMs, MAX_COMMANDS],
     );
     return { schemaVersion: 1, commands: rows.map(commandOf) };
   }
 
   /** Yields the members' events as NDJSON, a few hundred lines at a time, at the reader's pace. */
-  *trace({ fromMs, toMs }: Span): Generator<string> {
+  *trace(span: Span): Generator<string> {
+    const [fromMs, toMs] = [this.kept(span.fromMs), span.toMs];
     const [ends] = this.all(
       'SELECT min(id) AS first, max(id) AS last FROM events WHERE at_ms BETWEEN ? AND ?',
       ...[fromMs, toMs],
@@ -131,6 +152,10 @@ export class Queries {
       after = rows.at(-1)!.id as number;
       yield rows.map(({ what }) => `${what}\n`).join('');
     }
+  }
+
+  private kept(fromMs: number): number {
+    return Math.max(fromMs, this.context.floorMs());
   }
 
   private all(sql: string, ...values: (string | number | null)[]): Row[] {

@@ -4,6 +4,7 @@
  */
 
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import { NO_IDS, type RowIds, TABLES, type Table } from './schema.ts';
 
 type Value = string | number | null;
 
@@ -16,6 +17,7 @@ export class RowQueue {
   private readonly maxRows: number;
   private waiting: QueuedRow[] = [];
   private lostRows = 0;
+  private readonly ids = { ...NO_IDS };
 
   constructor(maxRows: number) {
     this.maxRows = maxRows;
@@ -24,6 +26,27 @@ export class RowQueue {
   /** Rows dropped because the queue was full or writing failed. */
   get lost(): number {
     return this.lostRows;
+  }
+
+  get isEmpty(): boolean {
+    return this.waiting.length === 0;
+  }
+
+  get lastIds(): RowIds {
+    return this.ids;
+  }
+
+  /** Continues after the ids of a file. Queued rows are dropped if their ids may be taken. */
+  continueAfter(ids: RowIds): void {
+    if (TABLES.some((table) => ids[table] > 0)) this.drop();
+    for (const table of TABLES) this.ids[table] = Math.max(this.ids[table], ids[table]);
+  }
+
+  /** Queues a new row and returns its id, which is the first parameter of `sql`. */
+  insert(table: Table, sql: string, ...values: Value[]): number {
+    this.ids[table] += 1;
+    this.add(sql, this.ids[table], ...values);
+    return this.ids[table];
   }
 
   add(sql: string, ...values: Value[]): void {
@@ -37,18 +60,12 @@ export class RowQueue {
     this.waiting = [];
   }
 
-  /** Writes all rows in one transaction. On an SQLite error it throws, and the rows stay queued. */
-  writeTo(database: DatabaseSync, prepared: Statements): void {
-    if (this.waiting.length === 0) return;
-    database.exec('BEGIN');
-    try {
-      for (const { sql, values } of this.waiting) prepared.of(sql).run(...values);
-      database.exec('COMMIT');
-    } catch (error) {
-      // SQLite rolls back automatically for some errors.
-      if (database.isTransaction) database.exec('ROLLBACK');
-      throw error;
-    }
+  /** Writes all rows and calls `also` in one transaction. If it throws, the rows stay queued. */
+  writeTo(statements: Statements, also?: () => void): void {
+    statements.transaction(() => {
+      for (const { sql, values } of this.waiting) statements.of(sql).run(...values);
+      also?.();
+    });
     this.waiting = [];
   }
 }
@@ -68,5 +85,19 @@ export class Statements {
     const statement = this.database.prepare(sql);
     this.known.set(sql, statement);
     return statement;
+  }
+
+  transaction<Result>(act: () => Result): Result {
+    const { database } = this;
+    database.exec('BEGIN');
+    try {
+      const result = act();
+      database.exec('COMMIT');
+      return result;
+    } catch (error) {
+      // SQLite rolls back automatically for some errors.
+      if (database.isTransaction) database.exec('ROLLBACK');
+      throw error;
+    }
   }
 }

@@ -2,7 +2,7 @@
  * The history's tables, and the version stored in the file (`user_version`).
  *
  * Rows are written in time order, so the lowest ids are the oldest rows and are trimmed first
- * (trim.ts). All times are milliseconds since 1970 on the hub's clock.
+ * (trim.ts). All times are milliseconds since 1970 on the hub's clock, corrected by clock.ts.
  *
  * Opening an older file adds the tables and columns that it lacks (open.ts). Therefore every column
  * is nullable or has a default, and nothing is ever renamed. The version must stay the same,
@@ -24,12 +24,20 @@ CREATE TABLE IF NOT EXISTS frames (
   receiver TEXT, pad TEXT, bytes INTEGER NOT NULL DEFAULT 0);
 CREATE INDEX IF NOT EXISTS frames_at ON frames (at_ms);
 
--- lease_ms: when the last lease that was told of ends; a robot that dies says no exit.
+-- lease_ms: the end of the last reported lease. seen_ms: when the robot was last heard on the pad.
 CREATE TABLE IF NOT EXISTS stays (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, lease_ms INTEGER, zone TEXT,
   pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER,
   seen_ms INTEGER, reason TEXT, standby INTEGER, battery_before INTEGER, battery_after INTEGER);
 CREATE INDEX IF NOT EXISTS stays_at ON stays (at_ms);
+CREATE INDEX IF NOT EXISTS stays_pad ON stays (pad, at_ms);
+CREATE INDEX IF NOT EXISTS stays_robot ON stays (robot, at_ms);
+
+-- Stays in corridors. They can far outnumber charges, so they are trimmed separately.
+CREATE TABLE IF NOT EXISTS passages (
+  id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, lease_ms INTEGER, zone TEXT,
+  pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER);
+CREATE INDEX IF NOT EXISTS passages_at ON passages (at_ms);
 
 CREATE TABLE IF NOT EXISTS marks (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, zone TEXT, what TEXT NOT NULL DEFAULT '', member TEXT NOT NULL DEFAULT '',
@@ -54,12 +62,25 @@ CREATE TABLE IF NOT EXISTS figures (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, wait_p50_ms REAL, wait_p99_ms REAL,
   frames_per_entry REAL, radio_share TEXT NOT NULL DEFAULT '{}');
 CREATE INDEX IF NOT EXISTS figures_at ON figures (at_ms);
+
+-- period: JSON, as in periods.ts.
+CREATE TABLE IF NOT EXISTS periods (id INTEGER PRIMARY KEY, period TEXT NOT NULL DEFAULT '');
 `;
 
+/** Earlier releases kept the reason for the end of a stay only in the `exit` event. */
+const COPY_REASONS = `UPDATE stays SET reason = (
+  SELECT what ->> 'reason' FROM events
+  WHERE at_ms BETWEEN stays.until_ms AND stays.until_ms + 1000 AND event = 'exit'
+    AND member = stays.robot AND pad = stays.pad AND json_valid(what)
+    AND what ->> '$.fence[1]' IS stays.counter
+  ORDER BY at_ms LIMIT 1) WHERE until_ms IS NOT NULL`;
+
+/** The tables with dated rows. */
 export const TABLES = [
   'events',
   'frames',
   'stays',
+  'passages',
   'marks',
   'alarms',
   'commands',
@@ -67,6 +88,20 @@ export const TABLES = [
   'figures',
 ] as const;
 export type Table = (typeof TABLES)[number];
+
+/** A row id for each table. Ids are never reused, even after a table has been emptied. */
+export type RowIds = Readonly<Record<Table, number>>;
+export const NO_IDS = Object.fromEntries(TABLES.map((table) => [table, 0])) as RowIds;
+
+const END_COLUMNS: Partial<Record<Table, readonly string[]>> = {
+  stays: ['until_ms', 'lease_ms', 'seen_ms'],
+  passages: ['until_ms', 'lease_ms'],
+  alarms: ['until_ms'],
+};
+
+export function timeColumnsOf(table: Table): readonly string[] {
+  return ['at_ms', ...(END_COLUMNS[table] ?? [])];
+}
 
 interface Column {
   readonly name: string;
@@ -81,7 +116,7 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
 }
 
 /** What the files of earlier releases lack. Adding these is routine, and is not reported. */
-const ADDED_LATER = /^stays\.(?:seen_ms|reason|standby|battery_before|battery_after)$/;
+const ADDED_LATER = /^(?:passages|stays\.(?:seen_ms|reason|standby|battery_before|battery_after))$/;
 
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {
@@ -100,7 +135,9 @@ export function addMissing(database: DatabaseSync): readonly string[] {
         added.push(`${table}.${name}`);
       }
   }
-  database.exec(`${SCHEMA} PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT;`);
+  database.exec(SCHEMA);
+  if (added.includes('stays.reason')) database.exec(COPY_REASONS);
+  database.exec(`PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT;`);
   whole.close();
   return added.filter((name) => !ADDED_LATER.test(name));
 }

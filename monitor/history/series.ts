@@ -13,6 +13,9 @@ export const MAX_SERIES_MEMBERS = 100;
 /** Rows are written at most this often. */
 const SHORTEST_BUCKET_MS = 10_000;
 
+/** Buckets are counted from `fromMs`. Rows before `keptFromMs` are beyond the age limit. */
+type Range = Readonly<Record<'fromMs' | 'keptFromMs' | 'toMs' | 'bucketMs', number>>;
+
 /** One value in one bucket. */
 interface Cell {
   readonly bucket: number;
@@ -25,14 +28,14 @@ export function series(
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
   name: SeriesName,
   members: readonly string[],
+  keptFromMs: number,
 ): SeriesAnswer {
   const asked = name === 'battery' && members.length === 0 ? anyMembers(statements) : members;
   const points = Math.min(MAX_POINTS, Math.floor(MAX_CELLS / Math.max(1, asked.length)));
   const bucketMs = Math.max(SHORTEST_BUCKET_MS, Math.ceil((toMs - fromMs + 1) / points));
+  const range = { fromMs, keptFromMs, toMs, bucketMs };
   const cells =
-    name === 'battery'
-      ? batteries(statements, fromMs, toMs, bucketMs, asked)
-      : figures(statements, fromMs, toMs, bucketMs, name);
+    name === 'battery' ? batteries(statements, range, asked) : figures(statements, range, name);
   const buckets = [...new Set(cells.map(({ bucket }) => bucket))].sort((a, b) => a - b);
   const columnOf = new Map(buckets.map((bucket, column) => [bucket, column]));
   const bySeries = new Map<string, (number | null)[]>();
@@ -68,29 +71,29 @@ function anyMembers(statements: Statements): string[] {
   return rows.map((row) => (row as { member: string }).member);
 }
 
-function batteries(
-  statements: Statements,
-  fromMs: number,
-  toMs: number,
-  bucketMs: number,
-  members: readonly string[],
-): Cell[] {
+/** Samples are trimmed long before charges. The levels before and after each charge replace them. */
+function batteries(statements: Statements, range: Range, members: readonly string[]): Cell[] {
   const statement = statements.of(
-    `SELECT CAST((at_ms - ?) / ? AS INTEGER) AS bucket, round(avg(battery)) AS value FROM samples
-     WHERE member = ? AND at_ms BETWEEN ? AND ? GROUP BY bucket`,
+    `WITH sampled (since) AS (SELECT coalesce(min(at_ms), :toMs + 1) FROM samples WHERE member = :of),
+       earlier AS (SELECT * FROM stays WHERE robot = :of
+         AND at_ms BETWEEN :keptFromMs AND min(:toMs, (SELECT since FROM sampled) - 1))
+     SELECT CAST((at_ms - :fromMs) / :bucketMs AS INTEGER) AS bucket, round(avg(battery)) AS value
+     FROM (SELECT at_ms, battery FROM samples WHERE member = :of AND at_ms BETWEEN :keptFromMs AND :toMs
+       UNION ALL SELECT at_ms, battery_before FROM earlier
+       UNION ALL SELECT seen_ms, battery_after FROM earlier
+         WHERE seen_ms <= min(:toMs, (SELECT since FROM sampled) - 1))
+     WHERE battery IS NOT NULL GROUP BY bucket`,
   );
   return members.flatMap((of) =>
     statement
-      .all(fromMs, bucketMs, of, fromMs, toMs)
+      .all({ ...range, of })
       .map((row) => ({ of, ...(row as { bucket: number; value: number }) })),
   );
 }
 
 function figures(
   statements: Statements,
-  fromMs: number,
-  toMs: number,
-  bucketMs: number,
+  { fromMs, keptFromMs, toMs, bucketMs }: Range,
   name: Exclude<SeriesName, 'battery'>,
 ): Cell[] {
   const rows = statements
@@ -99,7 +102,7 @@ function figures(
       `SELECT max(id), CAST((at_ms - ?) / ? AS INTEGER) AS bucket, wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share
        FROM figures WHERE at_ms BETWEEN ? AND ? GROUP BY bucket`,
     )
-    .all(fromMs, bucketMs, fromMs, toMs);
+    .all(fromMs, bucketMs, keptFromMs, toMs);
   return rows.flatMap((row) => cellsOf(row as unknown as Row, name));
 }
 

@@ -1,109 +1,342 @@
 /**
- * Records robots' stays on pads, from their events. A robot that dies sends no `exit`. Its stay
- * then ends when an acceptor learns that it has left, or else with its last reported lease.
+ * Records robots' stays on pads and in corridors, and how each one ended.
+ *
+ * A robot's own `exit` event is final. Without it, a stay has a reason only if there is evidence
+ * that the robot died or froze on the pad, and that reason is withdrawn if the robot turns out to
+ * have continued. Times are kept as running time (clock.ts) and written relative to the stay's
+ * start, so a step of the wall clock cannot change a duration.
  */
 
+import type { MemberState } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
-import type { RowQueue } from './rows.ts';
+import type { RowQueue, Statements } from './rows.ts';
 
-interface OpenStay {
-  readonly pad: string;
-  readonly robot: string;
-  readonly fromMs: number;
+interface Stay {
+  readonly table: 'stays' | 'passages';
+  readonly id: number;
   readonly fence: string;
+  readonly fromMs: number;
+  untilMs: number | null;
   leaseMs: number | null;
-  /** The lease has changed since it was last written. */
-  isLeaseDirty: boolean;
+  /** The last time the robot was heard on the pad. */
+  seenMs: number;
+  reason: string | null;
+  isStandby: boolean;
+  batteryBefore: number | null;
+  batteryAfter: number | null;
+  /** `unseen`: the hub may have missed the docking. `left`: the robot is known to be gone. */
+  progress: 'approaching' | 'unseen' | 'docked' | 'left';
+  hasExited: boolean;
+  /** An acceptor has reported that the robot stopped renewing. */
+  isLeaseOver?: boolean;
 }
 
-/** A stay is forgotten this long after its lease has ended: the robot is gone. */
-const FORGET_AFTER_MS = 60_000;
-const MAX_OPEN = 10_000;
+interface Robot {
+  battery: number | null;
+  /** From the robot's last event. */
+  boot: unknown;
+  seq: unknown;
+  /** The latest stay, by pad. An ended one is kept, because its events may arrive out of order. */
+  readonly stays: Map<string, Stay>;
+}
 
-const INSERT =
-  'INSERT INTO stays (at_ms, lease_ms, zone, pad, robot, epoch, counter) VALUES (?, ?, ?, ?, ?, ?, ?)';
-const RENEW = 'UPDATE stays SET lease_ms = ? WHERE pad = ? AND robot = ? AND at_ms = ?';
-const END = 'UPDATE stays SET until_ms = ? WHERE pad = ? AND robot = ? AND at_ms = ?';
+const MAX_ROBOTS = 20_000;
+/** Pads and corridors remembered per robot. */
+const MAX_PLACES = 4;
+/** A broker reports a dead client only after its keep-alive time, which can outlast the lease. */
+const WILL_WITHIN_MS = 120_000;
+/** How much the delivery times of a robot's and a pad's events may differ. */
+const DELIVERY_MS = 5000;
+const LONGEST_LEASE_MS = 3_600_000;
+const RESUME_WITHIN_MS = 86_400_000;
+const OFF_PAD_PHASES: ReadonlySet<unknown> = new Set(['working', 'requesting', 'waiting']);
+
+const TIMES = 'until_ms = at_ms + ?, lease_ms = at_ms + ?';
+const UPDATE_PASSAGE = `UPDATE passages SET ${TIMES} WHERE id = ?`;
+const UPDATE_STAY = `UPDATE stays SET ${TIMES}, seen_ms = at_ms + ?, reason = ?, standby = ?,
+  battery_before = ?, battery_after = ? WHERE id = ?`;
 
 export class StayRecorder {
   private readonly rows: RowQueue;
-  private readonly open = new Map<string, OpenStay>();
-  /** By pad, the fence of the stay that ended last: a renewal may arrive after the end. */
-  private readonly ended = new Map<string, string>();
+  private readonly corridors: ReadonlySet<string>;
+  private readonly robots = new Map<string, Robot>();
+  private readonly changed = new Set<Stay>();
 
-  constructor(rows: RowQueue) {
+  constructor(rows: RowQueue, corridors: ReadonlySet<string>) {
     this.rows = rows;
+    this.corridors = corridors;
   }
 
-  take(event: HistoryEvent, zone: string | null): void {
-    const { pad, from, atMs, what } = event;
+  /** Takes over the stays that a previous hub process left open, so that each is counted once. */
+  begin(statements: Statements, wallMs: number, nowMs: number): void {
+    this.robots.clear();
+    this.changed.clear();
+    const open = statements
+      .of(`SELECT * FROM stays WHERE until_ms IS NULL AND at_ms <= ? AND lease_ms >= ? ORDER BY id`)
+      .all(wallMs, wallMs - RESUME_WITHIN_MS) as unknown as StayRow[];
+    const running = (atMs: number) => atMs - wallMs + nowMs;
+    for (const row of open) {
+      this.remember(row.robot, row.pad, {
+        ...{ table: 'stays', id: row.id, fence: `${row.epoch},${row.counter}` },
+        ...{ fromMs: running(row.at_ms), untilMs: null, leaseMs: running(row.lease_ms) },
+        ...{ seenMs: running(row.seen_ms ?? row.at_ms), reason: row.reason },
+        ...{ batteryBefore: row.battery_before, batteryAfter: row.battery_after },
+        ...{ isStandby: row.standby === 1, progress: 'unseen', hasExited: false },
+      });
+    }
+  }
+
+  /** The row ids of the charges that are in progress. */
+  ongoing(nowMs: number): number[] {
+    return [...this.robots.values()]
+      .flatMap(({ stays }) => [...stays.values()])
+      .filter((stay) => stay.table === 'stays' && isOpen(stay) && stay.reason === null)
+      .filter(({ leaseMs }) => leaseMs !== null && leaseMs >= nowMs)
+      .map(({ id }) => id);
+  }
+
+  event(event: HistoryEvent, zone: string | null, nowMs: number): void {
+    const { pad, from, what } = event;
+    if (event.event === 'release') {
+      const stay = this.robots.get(String(what.robot))?.stays.get(pad ?? '');
+      if (stay?.fence === String(what.fence)) this.release(stay, what.reason, nowMs);
+    }
+    const robot = this.robots.get(from);
+    if (robot) this.heard(robot, what, nowMs);
+    if (event.event === 'body') this.body(from, what.phase, what.battery, nowMs);
     if (pad === null) return;
-    const robot = event.event === 'release' ? what.robot : from;
-    const fence = String(what.fence);
-    const key = `${pad} ${robot}`;
-    const open = this.open.get(key);
+    const last = robot?.stays.get(pad);
+    const isSame = what.fence === undefined || last?.fence === String(what.fence);
     switch (event.event) {
       case 'enter':
-        if (open) this.end(key, open, atMs);
-        this.begin(key, event, pad, zone);
+        this.start(event, pad, zone, nowMs);
         return;
       case 'renew':
-        if (open) {
-          open.leaseMs = leaseEnd(event) ?? open.leaseMs;
-          open.isLeaseDirty = true;
-        }
-        // The robot entered before the hub started.
-        else if (this.ended.get(pad) !== fence) this.begin(key, event, pad, zone);
-        return;
-      case 'release':
-        // The `exit` may be missing, and a docked lease would last for minutes more.
-        if (open?.fence === fence && what.reason !== 'lease-over') this.end(key, open, atMs);
+        if (last && isSame) this.renew(last, leaseEnd(what, nowMs), nowMs);
+        else this.start(event, pad, zone, nowMs);
         return;
       case 'exit':
-        if (open) this.end(key, open, atMs);
+        if (last && isSame) this.exit(last, what.reason, nowMs);
         return;
     }
   }
 
-  /** Queues the updated lease ends. Call before each batch. */
-  settle(nowMs: number): void {
-    for (const [key, stay] of this.open) {
-      if (stay.isLeaseDirty) this.rows.add(RENEW, stay.leaseMs, stay.pad, stay.robot, stay.fromMs);
-      stay.isLeaseDirty = false;
-      if (stay.leaseMs !== null && stay.leaseMs + FORGET_AFTER_MS < nowMs) this.open.delete(key);
+  /** Takes a robot's live state. */
+  state(id: string, { phase, battery, standby, boot }: MemberState, nowMs: number): void {
+    const robot = this.robots.get(id);
+    if (robot && boot !== undefined) this.alive(robot, boot, nowMs);
+    this.body(id, phase, battery, nowMs);
+    if (phase !== 'charging') return;
+    for (const stay of this.openStays(id)) {
+      if (stay.isStandby !== (standby === true)) this.changed.add(stay);
+      stay.isStandby = standby === true;
     }
   }
 
-  private begin(key: string, event: HistoryEvent, pad: string, zone: string | null): void {
-    if (this.open.size >= MAX_OPEN) return;
-    const { from: robot, atMs: fromMs, what } = event;
-    const leaseMs = leaseEnd(event);
-    const [epoch, counter] = Array.isArray(what.fence) ? what.fence : [];
-    this.open.set(key, {
-      pad,
-      robot,
-      fromMs,
-      fence: String(what.fence),
-      leaseMs,
-      isLeaseDirty: false,
-    });
-    this.rows.add(INSERT, fromMs, leaseMs, zone, pad, robot, whole(epoch), whole(counter));
+  /** The broker has just lost the robot. */
+  offline(id: string, nowMs: number): void {
+    for (const stay of this.openStays(id)) {
+      if (nowMs > (stay.leaseMs ?? stay.seenMs) + WILL_WITHIN_MS) continue;
+      stay.reason = 'offline';
+      this.changed.add(stay);
+    }
   }
 
-  private end(key: string, { pad, robot, fromMs, fence }: OpenStay, atMs: number): void {
-    if (this.ended.size >= MAX_OPEN) this.ended.clear();
-    this.ended.set(pad, fence);
-    this.open.delete(key);
-    this.rows.add(END, atMs, pad, robot, fromMs);
+  /** Queues the changes. Call before each batch. */
+  settle(): void {
+    for (const stay of this.changed) {
+      const after = (atMs: number | null) => (atMs === null ? null : atMs - stay.fromMs);
+      const times = [after(stay.untilMs), after(stay.leaseMs)];
+      if (stay.table === 'passages') this.rows.add(UPDATE_PASSAGE, ...times, stay.id);
+      else
+        this.rows.add(
+          UPDATE_STAY,
+          ...[...times, after(stay.seenMs), stay.reason, stay.isStandby ? 1 : null],
+          ...[stay.batteryBefore, stay.batteryAfter, stay.id],
+        );
+    }
+    this.changed.clear();
+  }
+
+  private start(event: HistoryEvent, pad: string, zone: string | null, nowMs: number): void {
+    const { from, atMs, what } = event;
+    const robot = this.robot(from);
+    if (robot === null) return;
+    [robot.boot, robot.seq] = [what.boot, what.seq];
+    const table = this.corridors.has(pad) ? 'passages' : 'stays';
+    for (const [place, old] of robot.stays) {
+      // A robot is on one pad at a time, so the exit was missed.
+      const isOver = place === pad || (table === 'stays' && old.table === 'stays');
+      if (!isOver || old.untilMs !== null) continue;
+      old.progress = 'left';
+      if (place === pad) this.end(old, Math.min(nowMs, old.leaseMs ?? nowMs));
+    }
+    const [epoch, counter] = Array.isArray(what.fence) ? what.fence : [];
+    const id = this.rows.insert(
+      table,
+      `INSERT INTO ${table} (id, at_ms, zone, pad, robot, epoch, counter) VALUES (?, ?, ?, ?, ?, ?, ?)`,
+      ...[atMs, zone, pad, from, whole(epoch), whole(counter)],
+    );
+    // A renewal starts a stay only if the hub missed its beginning.
+    const battery = event.event === 'enter' ? robot.battery : null;
+    const stay: Stay = {
+      ...{ table, id, fence: String(what.fence), fromMs: nowMs, seenMs: nowMs, untilMs: null },
+      ...{ leaseMs: leaseEnd(what, nowMs), batteryBefore: battery, batteryAfter: battery },
+      ...{ reason: null, isStandby: false, progress: 'unseen', hasExited: false },
+    };
+    this.remember(from, pad, stay);
+    this.changed.add(stay);
+  }
+
+  private renew(stay: Stay, leaseMs: number | null, nowMs: number): void {
+    // A renewal may arrive after the pad's `release`.
+    if (stay.untilMs !== null) return;
+    stay.leaseMs = leaseMs ?? stay.leaseMs;
+    stay.seenMs = nowMs;
+    stay.reason = null;
+    stay.isLeaseOver = false;
+    if (stay.progress === 'left') stay.progress = 'unseen';
+    this.changed.add(stay);
+  }
+
+  private exit(stay: Stay, reason: unknown, nowMs: number): void {
+    if (stay.hasExited) return;
+    stay.hasExited = true;
+    // The robot no longer wanted the charge, and turned around before it docked.
+    const isCalledOff = reason === 'done' && stay.progress === 'approaching';
+    stay.reason = isCalledOff ? 'called-off' : typeof reason === 'string' ? reason : null;
+    this.end(stay, stay.untilMs ?? nowMs);
+    stay.seenMs = stay.untilMs!;
+  }
+
+  /** An acceptor has ended the lease. */
+  private release(stay: Stay, reason: unknown, nowMs: number): void {
+    if (stay.untilMs !== null) return;
+    const wasOnPad = stay.progress !== 'left';
+    if (reason === 'lease-over') {
+      // One of several acceptors may merely be out of range while the robot keeps renewing.
+      if (!wasOnPad || (stay.leaseMs ?? nowMs) > nowMs + DELIVERY_MS) return;
+      stay.isLeaseOver = true;
+      stay.reason ??= reason;
+      this.changed.add(stay);
+      return;
+    }
+    if (reason !== 'restarted') {
+      // The robot left by itself. Only its `exit` can tell why.
+      stay.reason = null;
+      stay.seenMs = nowMs;
+    } else if (wasOnPad) stay.reason = reason;
+    this.end(stay, nowMs);
+  }
+
+  private end(stay: Stay, untilMs: number): void {
+    stay.untilMs = untilMs;
+    this.changed.add(stay);
+  }
+
+  private heard(robot: Robot, { boot, seq }: HistoryEvent['what'], nowMs: number): void {
+    this.alive(robot, boot, nowMs);
+    // A lost event may have been the docking.
+    if (seq !== Number(robot.seq) + 1)
+      for (const stay of robot.stays.values())
+        if (stay.progress === 'approaching') stay.progress = 'unseen';
+    robot.seq = seq;
+  }
+
+  private alive(robot: Robot, boot: unknown, nowMs: number): void {
+    const before = robot.boot;
+    robot.boot = boot;
+    for (const stay of robot.stays.values()) {
+      if (stay.table !== 'stays' || !isOpen(stay)) continue;
+      if (before === undefined) {
+        // The stay is from a previous hub process, which knew more.
+        if (stay.reason !== null) stay.progress = 'left';
+      } else if (boot !== before) {
+        if (nowMs <= (stay.leaseMs ?? 0)) stay.reason = 'restarted';
+        stay.progress = 'left';
+        this.changed.add(stay);
+      } else if (stay.reason === 'offline') {
+        // The robot had only lost its connection to the broker.
+        stay.reason = stay.isLeaseOver ? 'lease-over' : null;
+        this.changed.add(stay);
+      }
+    }
+  }
+
+  /** Takes a robot's phase and battery level, from a state or a `body` event. */
+  private body(id: string, phase: unknown, percent: unknown, nowMs: number): void {
+    const battery = typeof percent === 'number' ? Math.round(percent) : null;
+    const robot = battery === null ? this.robots.get(id) : this.robot(id);
+    if (!robot) return;
+    robot.battery = battery;
+    for (const stay of robot.stays.values()) {
+      if (stay.table !== 'stays' || stay.hasExited || stay.progress === 'left') continue;
+      if (stay.progress === 'docked' && OFF_PAD_PHASES.has(phase)) stay.progress = 'left';
+      else if (phase === 'approaching' && stay.progress === 'unseen' && isNew(stay, nowMs))
+        stay.progress = 'approaching';
+      else if (phase === 'charging' || phase === 'leaving') this.onPad(stay, phase, battery, nowMs);
+    }
+  }
+
+  private onPad(stay: Stay, phase: string, battery: number | null, nowMs: number): void {
+    // After a gap in the renewals, this may be a later charge whose beginning was missed.
+    if (stay.leaseMs !== null && stay.leaseMs < nowMs) return;
+    if (phase === 'charging' && stay.progress === 'approaching') stay.batteryBefore = battery;
+    if (phase === 'charging') stay.progress = 'docked';
+    stay.batteryAfter = battery ?? stay.batteryAfter;
+    this.changed.add(stay);
+  }
+
+  private openStays(id: string): Stay[] {
+    const stays = [...(this.robots.get(id)?.stays.values() ?? [])];
+    return stays.filter((stay) => stay.table === 'stays' && isOpen(stay));
+  }
+
+  private robot(id: string): Robot | null {
+    const known = this.robots.get(id);
+    if (known || this.robots.size >= MAX_ROBOTS) return known ?? null;
+    const robot = { battery: null, boot: undefined, seq: undefined, stays: new Map() };
+    this.robots.set(id, robot);
+    return robot;
+  }
+
+  private remember(id: string, pad: string, stay: Stay): void {
+    const stays = this.robot(id)?.stays;
+    stays?.delete(pad);
+    stays?.set(pad, stay);
+    if (stays && stays.size > MAX_PLACES) stays.delete(stays.keys().next().value!);
   }
 }
 
-/** The lease's end on the hub's clock. `until` and `mono` are both on the robot's clock. */
-function leaseEnd({ atMs, what }: HistoryEvent): number | null {
-  const { until, mono } = what;
+interface StayRow {
+  readonly id: number;
+  readonly at_ms: number;
+  readonly lease_ms: number;
+  readonly seen_ms: number | null;
+  readonly pad: string;
+  readonly robot: string;
+  readonly epoch: number | null;
+  readonly counter: number | null;
+  readonly reason: string | null;
+  readonly standby: number | null;
+  readonly battery_before: number | null;
+  readonly battery_after: number | null;
+}
+
+function isOpen({ untilMs, progress }: Stay): boolean {
+  return untilMs === null && progress !== 'left';
+}
+
+/** An approach begins with the admission. A later one follows a slip off the contacts. */
+function isNew({ fromMs }: Stay, nowMs: number): boolean {
+  return nowMs - fromMs <= DELIVERY_MS;
+}
+
+/** `until` and `mono` are both on the robot's monotonic clock, so its wall clock does not matter. */
+function leaseEnd({ until, mono }: HistoryEvent['what'], nowMs: number): number | null {
   if (typeof until !== 'number' || typeof mono !== 'number') return null;
   const leftMs = until - mono;
-  return leftMs >= 0 && leftMs < 3_600_000 ? Math.round(atMs + leftMs) : null;
+  return leftMs >= 0 && leftMs < LONGEST_LEASE_MS ? Math.round(nowMs + leftMs) : null;
 }
 
 function whole(value: unknown): number | null {

@@ -1,93 +1,128 @@
 /**
- * Keeps the history within its age and size limits. Old rows are deleted in small steps, so that
- * the hub is never blocked for more than milliseconds.
+ * Keeps the history within its age and size limits. Rows are deleted in small steps, so that the
+ * hub is never blocked for more than milliseconds. The size limit goes by the order of writing and
+ * not by timestamps, so a wrong clock cannot affect it.
  */
 
 import type { DatabaseSync } from 'node:sqlite';
+import type { Expiry } from './clock.ts';
+import type { Statements } from './rows.ts';
 import { TABLES, type Table } from './schema.ts';
 
 /** Rows deleted per step, which takes a few milliseconds. */
 const ROWS_A_STEP = 300;
 /** Pages returned to the file system per step. */
 const PAGES_A_STEP = 100;
-/** These tables fill the file. The others are small and are trimmed by age only. */
-const BULKY: readonly Table[] = ['events', 'frames', 'samples', 'stays', 'figures'];
 
-interface TrimBounds {
-  /** Rows older than this are deleted. */
-  readonly beforeMs: number;
-  readonly maxBytes: number;
+/**
+ * Each table's guaranteed share of the size limit. Detail is trimmed until all of it is down to its
+ * share, and only then the records, so these can fill about three quarters of the file.
+ */
+const DETAIL = { frames: 0.02, events: 0.08, passages: 0.02, samples: 0.08, figures: 0.04 };
+const RECORDS = { stays: 0.5, alarms: 0.19, marks: 0.05, commands: 0.02 };
+const SHARES: Readonly<Record<Table, number>> = { ...DETAIL, ...RECORDS };
+
+/** The text columns that determine the size of a row. Those that are indexed count twice. */
+const TEXTS: Readonly<Record<Table, string>> = {
+  frames: 'zone, member, kind, receiver, pad',
+  events: 'zone, member, event, pad, what',
+  passages: 'zone, pad, robot',
+  samples: 'member, member',
+  figures: 'radio_share',
+  stays: 'zone, pad, pad, robot, robot, reason',
+  alarms: 'alarm, kind, severity, zone, member, pad, text, mend',
+  marks: 'zone, what, member, pad, text',
+  commands: 'asked_by, verb, member, reason, outcome, error',
+};
+/** A row's numbers, headers and index entries. */
+const FIXED_BYTES = 45;
+const SAMPLED_ROWS = 16;
+
+/** Deletes some of a table's expired rows. True while there are more. */
+export function expireStep(statements: Statements, table: Table, expiry: Expiry): boolean {
+  // Usually nothing has expired, which two index lookups can tell.
+  const firstMs = oldestMs(statements, Number.MIN_SAFE_INTEGER, [table]);
+  if (firstMs === null) return false;
+  const firstId = statements.of(`SELECT min(id) AS id FROM ${table}`).get()!.id as number;
+  if (firstMs >= expiry.beforeMs && firstId > expiry.ids[table]) return false;
+  const { changes } = statements
+    .of(`DELETE FROM ${table} WHERE id IN (${oldestRows(table)}) AND (+at_ms < ? OR +id <= ?)`)
+    .run(expiry.beforeMs, expiry.ids[table]);
+  return changes === ROWS_A_STEP;
 }
 
-/** One step. True while there is more to do. */
-export function trimStep(database: DatabaseSync, { beforeMs, maxBytes }: TrimBounds): boolean {
-  let more = false;
-  for (const table of TABLES) {
-    const gone = database
-      .prepare(
-        `DELETE FROM ${table} WHERE id IN (SELECT id FROM ${table} ORDER BY id LIMIT ${ROWS_A_STEP}) AND at_ms < ?`,
-      )
-      .run(beforeMs).changes;
-    more ||= gone === ROWS_A_STEP;
-  }
-  if (usedBytes(database) > maxBytes) {
-    const table = framesDominate(database) ? 'frames' : oldestOf(database);
-    if (table !== null) {
-      database.exec(
-        `DELETE FROM ${table} WHERE id IN (SELECT id FROM ${table} ORDER BY id LIMIT ${ROWS_A_STEP})`,
-      );
-      more ||= usedBytes(database) > maxBytes;
-    }
-  }
+/** Deletes some rows if the history is too large. True while it still is. */
+export function shrinkStep(statements: Statements, maxBytes: number): boolean {
+  if (usedBytes(statements) <= maxBytes) return false;
+  const table = fullestOf(statements, DETAIL, maxBytes) ?? fullestOf(statements, SHARES, 0);
+  if (table === null) return false;
+  statements.of(`DELETE FROM ${table} WHERE id IN (${oldestRows(table)})`).run();
+  return usedBytes(statements) > maxBytes;
+}
+
+/** Returns some free pages to the file system. */
+export function vacuumStep(database: DatabaseSync): void {
   database.exec(`PRAGMA incremental_vacuum(${PAGES_A_STEP})`);
-  return more;
 }
 
 /** The file's size without its free pages. */
-export function usedBytes(database: DatabaseSync): number {
-  const pragma = (name: string) =>
-    Object.values(database.prepare(`PRAGMA ${name}`).get() as Record<string, number>)[0]!;
+export function usedBytes(statements: Statements): number {
+  const pragma = (name: string) => statements.of(`PRAGMA ${name}`).get()![name] as number;
   return (pragma('page_count') - pragma('freelist_count')) * pragma('page_size');
 }
 
-/** The time of the oldest row; null if there are no rows. */
-export function oldestMs(database: DatabaseSync): number | null {
-  const times = TABLES.map((table) => firstMs(database, table)).filter((at) => at !== null);
+/** The time of the oldest row from `floorMs` on; null if there is none. */
+export function oldestMs(
+  statements: Statements,
+  floorMs: number,
+  tables: readonly Table[] = TABLES,
+): number | null {
+  const times = tables.flatMap((table) => {
+    // Samples have no index by time alone.
+    const rows = table === 'samples' ? '(SELECT at_ms FROM samples ORDER BY id LIMIT 1)' : table;
+    const row = statements.of(`SELECT min(at_ms) AS at FROM ${rows} WHERE at_ms >= ?`).get(floorMs);
+    return (row!.at as number | null) ?? [];
+  });
   return times.length === 0 ? null : Math.min(...times);
 }
 
-/**
- * A large swarm sends a thousand frames a second. Trimmed by age only, frames would displace the
- * more informative events, so they are limited to half of the rows.
- */
-function framesDominate(database: DatabaseSync): boolean {
-  const others = BULKY.filter((table) => table !== 'frames');
-  return (
-    rowsOf(database, 'frames') > others.reduce((sum, table) => sum + rowsOf(database, table), 0)
-  );
+function oldestRows(table: Table): string {
+  return `SELECT id FROM ${table} ORDER BY id LIMIT ${ROWS_A_STEP}`;
 }
 
-/** Rows are deleted in id order, so the id range gives the count without a scan. */
-function rowsOf(database: DatabaseSync, table: Table): number {
-  const row = database
-    .prepare(`SELECT (SELECT max(id) FROM ${table}) - (SELECT min(id) FROM ${table}) + 1 AS count`)
-    .get() as { count: number | null };
-  return row.count ?? 0;
-}
-
-function oldestOf(database: DatabaseSync): Table | null {
-  let oldest: Table | null = null;
-  let oldestAtMs = Number.POSITIVE_INFINITY;
-  for (const table of BULKY) {
-    const atMs = firstMs(database, table);
-    if (atMs === null || atMs >= oldestAtMs) continue;
-    oldest = table;
-    oldestAtMs = atMs;
+/** The table that exceeds its share of `totalBytes` by the largest factor; null if none does. */
+function fullestOf(
+  statements: Statements,
+  shares: Partial<typeof SHARES>,
+  totalBytes: number,
+): Table | null {
+  let fullest: Table | null = null;
+  let most = totalBytes;
+  for (const table of Object.keys(shares) as Table[]) {
+    const scaled = bytesOf(statements, table) / SHARES[table];
+    if (scaled > most) [fullest, most] = [table, scaled];
   }
-  return oldest;
+  return fullest;
 }
 
-function firstMs(database: DatabaseSync, table: Table): number | null {
-  const row = database.prepare(`SELECT at_ms FROM ${table} ORDER BY id LIMIT 1`).get();
-  return row === undefined ? null : (row as { at_ms: number }).at_ms;
+/** An estimate from the id range and a few evenly spaced rows. Measuring would read every page. */
+function bytesOf(statements: Statements, table: Table): number {
+  const { first, count } = statements
+    .of(
+      `SELECT first, last - first + 1 AS count FROM
+       (SELECT (SELECT min(id) FROM ${table}) AS first, (SELECT max(id) FROM ${table}) AS last)`,
+    )
+    .get() as { first: number; count: number | null };
+  if (count === null) return 0;
+  const ids = Array.from({ length: SAMPLED_ROWS }, (_, index) =>
+    Math.floor(first + (index * count) / SAMPLED_ROWS),
+  );
+  const { bytes } = statements
+    .of(
+      // Ids of rows that were never written count as empty rows.
+      `SELECT total(octet_length(concat(${TEXTS[table]})) + ${FIXED_BYTES}) AS bytes
+       FROM json_each(?) AS sampled CROSS JOIN ${table} ON ${table}.id = sampled.value`,
+    )
+    .get(JSON.stringify(ids)) as { bytes: number };
+  return (count * bytes) / SAMPLED_ROWS;
 }

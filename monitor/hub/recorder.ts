@@ -8,6 +8,7 @@ const MAX_MEMBERS = 20_000;
 interface Member {
   zone: string | null;
   fault: string | null;
+  hasGateway?: boolean;
 }
 
 interface RecorderOptions {
@@ -42,8 +43,14 @@ export class Recorder {
         this.state(telemetry, atMs);
         return;
       case 'availability':
+        if (!telemetry.online && !telemetry.retained) this.offline(telemetry.id, atMs);
         return;
     }
+  }
+
+  private offline(id: string, atMs: number): void {
+    // Members behind a gateway also go offline when only the gateway fails.
+    if (!this.members.get(id)?.hasGateway) this.options.history?.offline(id, atMs);
   }
 
   private event(record: Extract<Telemetry, { what: 'event' }>['event'], atMs: number): void {
@@ -61,10 +68,10 @@ export class Recorder {
     const member = this.member(id);
     if (member === null) return;
     if (state.zone !== undefined) member.zone = state.zone;
+    member.hasGateway = state.via !== undefined;
     if (state.fault !== undefined) this.fault(id, kind, member, state.fault, retained, atMs);
     // A retained state may be hours old.
-    if (retained || kind === 'pads' || typeof state.battery !== 'number') return;
-    history?.battery(id, state.battery, atMs);
+    if (!retained && kind === 'robots') history?.state(id, state, atMs);
   }
 
   private fault(

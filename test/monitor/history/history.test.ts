@@ -128,6 +128,7 @@ describe('marks, alarms and commands', () => {
     expect(b).toEqual({ ...alarm('b', START_MS), untilMs: null });
     const none = { waitP50Ms: null, waitP99Ms: null, framesPerEntry: null, radioShare: {} };
     const rest = { entries: 0, entriesInAll: 0, framesPerSecond: null };
+    first.nowMs += 70;
     first.history.figures({ ...none, ...rest }, START_MS + 70);
     first.history.close();
     const second = stage(path);
@@ -300,7 +301,7 @@ describe('bounds', () => {
     expect(kept.events).toHaveLength(20);
   });
 
-  it('lets frames have half of the room, and events the other', () => {
+  it('keeps events for longer than frames', () => {
     const it = stage(newPath(), { maxBytes: 12 * 1024 * 1024 });
     const last = { from: 'r1', kind: 'hold', to: null, pad: 'p1', bytes: 25, zone: 'east' };
     for (let n = 0; n < 120_000; n += 1) {
@@ -317,7 +318,7 @@ describe('bounds', () => {
       return [events.length > 0, frames.length > 0];
     };
     expect([at(0), at(60_000), at(119_800)]).toEqual([
-      [true, false],
+      [false, false],
       [true, false],
       [true, true],
     ]);
@@ -329,7 +330,7 @@ describe('bounds', () => {
     fill(it.history, 0, 25_000);
     expect(it.warnings).toHaveLength(1);
     expect(portable(it.warnings[0])).toMatchInlineSnapshot(
-      `"the history cannot be written: database or disk is full; make room at <folder>/history.sqlite (it is tried again every 30 s)"`,
+      `"cannot write the history: database or disk is full. Free up disk space for <folder>/history.sqlite; retrying every 30 s"`,
     );
     expect(it.history.status().lost).toBeGreaterThan(1000);
     expect(it.history.status().trouble).not.toBe(null);
@@ -340,7 +341,7 @@ describe('bounds', () => {
     it.history.flush();
     expect(it.warnings.slice(1)).toMatchInlineSnapshot(`
       [
-        "the history is written again",
+        "the history is being written again",
       ]
     `);
     expect(it.history.status().trouble).toBe(null);
@@ -362,13 +363,13 @@ describe('a batch', () => {
     const statements = new Statements(database);
     const insert = 'INSERT INTO numbers VALUES (?)';
     for (const id of [1, 2, 2]) rows.add(insert, id);
-    expect(() => rows.writeTo(database, statements)).toThrow(/UNIQUE/);
+    expect(() => rows.writeTo(statements)).toThrow(/UNIQUE/);
     expect(database.isTransaction).toBe(false);
     expect(database.prepare('SELECT * FROM numbers').all()).toEqual([]);
     rows.drop();
     expect(rows.lost).toBe(3);
     rows.add(insert, 3);
-    rows.writeTo(database, statements);
+    rows.writeTo(statements);
     expect(database.prepare('SELECT * FROM numbers').all()).toEqual([{ id: 3 }]);
   });
 });

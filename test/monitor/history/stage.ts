@@ -5,20 +5,28 @@ import type { HistoryEvent } from '../../../monitor/view/wire.ts';
 
 export const START_MS = 1_800_000_000_000;
 
-interface Stage {
+export interface Stage {
   readonly history: History;
   readonly warnings: string[];
+  /** The true time. */
   nowMs: number;
+  /** The error of the wall clock. */
+  aheadMs: number;
 }
 
-export function stage(path: string, options: Partial<HistoryOptions> = {}): Stage {
+export function stage(
+  path: string,
+  options: Partial<HistoryOptions> = {},
+  { nowMs = START_MS, aheadMs = 0 } = {},
+): Stage {
   const warnings: string[] = [];
-  const it = { nowMs: START_MS, warnings } as unknown as { -readonly [K in keyof Stage]: Stage[K] };
+  const it = { nowMs, aheadMs, warnings } as unknown as { -readonly [K in keyof Stage]: Stage[K] };
   it.history = new History({
     path,
     keepMs: 86_400_000,
     maxBytes: 64 * 1024 * 1024,
-    wallMs: () => it.nowMs,
+    wallMs: () => it.nowMs + it.aheadMs,
+    monoMs: () => it.nowMs - nowMs,
     onWarning: (text) => warnings.push(text),
     ...options,
   });

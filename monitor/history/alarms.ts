@@ -1,0 +1,50 @@
+/** Records one row per alarm, by comparing successive lists of raised alarms. */
+
+import type { AlarmView } from '../view/view.ts';
+import type { HistoryClock } from './clock.ts';
+import type { RowQueue, Statements } from './rows.ts';
+
+const INSERT =
+  'INSERT INTO alarms (id, at_ms, alarm, kind, severity, zone, member, pad, text, mend) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)';
+/** Takes the duration, which a step of the wall clock cannot change. */
+const END = 'UPDATE alarms SET until_ms = at_ms + ? WHERE id = ?';
+
+export class AlarmRecorder {
+  private readonly rows: RowQueue;
+  private readonly clock: HistoryClock;
+  /** By alarm id. `sinceMs` is in running time. */
+  private readonly raised = new Map<string, { readonly row: number; readonly sinceMs: number }>();
+
+  constructor(rows: RowQueue, clock: HistoryClock) {
+    this.rows = rows;
+    this.clock = clock;
+  }
+
+  /** Ends alarms that a previous hub process left open, at the last time that process wrote. */
+  begin(statements: Statements): void {
+    this.raised.clear();
+    const open = statements.of('SELECT id FROM alarms WHERE until_ms IS NULL').all();
+    if (open.length === 0) return;
+    const end = statements.of('UPDATE alarms SET until_ms = max(at_ms, ?) WHERE id = ?');
+    statements.transaction(() => {
+      for (const { id } of open as { id: number }[])
+        end.run(this.clock.previousEndMs('alarms', id), id);
+    });
+  }
+
+  take(alarms: readonly AlarmView[], atMs: number): void {
+    const nowMs = this.clock.runningAt(atMs);
+    for (const { id, kind, severity, sinceMs, zone, member, pad, text, mend } of alarms) {
+      if (this.raised.has(id)) continue;
+      const values = [sinceMs, id, kind, severity, zone, member, pad, text, mend];
+      const row = this.rows.insert('alarms', INSERT, ...values);
+      this.raised.set(id, { row, sinceMs: nowMs - (atMs - sinceMs) });
+    }
+    const listed = new Set(alarms.map(({ id }) => id));
+    for (const [id, { row, sinceMs }] of this.raised) {
+      if (listed.has(id)) continue;
+      this.rows.add(END, Math.max(0, nowMs - sinceMs), row);
+      this.raised.delete(id);
+    }
+  }
+}

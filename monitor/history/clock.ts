@@ -1,0 +1,221 @@
+/**
+ * Protects the history from a wrong wall clock. It records the clock's steps as periods
+ * (periods.ts), corrects the times of rows that were written while the clock was wrong, and
+ * determines which rows are really old.
+ */
+
+import type { DatabaseSync } from 'node:sqlite';
+import { correctOffsets, type Period, STEP_MS, TRUSTED_AFTER_MS } from './periods.ts';
+import type { RowQueue, Statements } from './rows.ts';
+import { NO_IDS, type RowIds, TABLES, type Table, timeColumnsOf } from './schema.ts';
+
+/** Rows are expired if they are dated before `beforeMs`, or have an id up to `ids`. */
+export interface Expiry {
+  readonly beforeMs: number;
+  readonly ids: RowIds;
+}
+
+const MAX_PERIODS = 100;
+/** Rows corrected per table and step, which takes a few milliseconds. */
+const ROWS_A_STEP = 300;
+
+export class HistoryClock {
+  private readonly rows: RowQueue;
+  private readonly wallMs: () => number;
+  private readonly monoMs: () => number;
+  private periods: Period[] = [];
+  /** The lowest id of a period that has changed since it was written. */
+  private unsavedId = 0;
+  /** The wall clock minus the monotonic clock, at the last reading. */
+  private leadMs = 0;
+
+  constructor(rows: RowQueue, wallMs: () => number, monoMs: () => number) {
+    this.rows = rows;
+    this.wallMs = wallMs;
+    this.monoMs = monoMs;
+  }
+
+  private get current(): Period {
+    return this.periods.at(-1)!;
+  }
+
+  get hasUnsavedPeriods(): boolean {
+    return this.unsavedId < this.current.id;
+  }
+
+  /** Continues the file's running time. Returns the highest ids that the file has ever used. */
+  begin(database: DatabaseSync): RowIds {
+    this.periods = loadPeriods(database);
+    const known = this.periods.at(-1)?.lastIds ?? NO_IDS;
+    const ids = { ...known };
+    let lastMs: number | null = null;
+    // Figures come first, because they are written every ten seconds.
+    for (const table of ['figures', ...TABLES] as const) {
+      const row = database.prepare(`SELECT id, at_ms FROM ${table} ORDER BY id DESC LIMIT 1`).get();
+      if (row === undefined || (row.id as number) <= ids[table]) continue;
+      ids[table] = row.id as number;
+      lastMs ??= row.at_ms as number;
+    }
+    const runningMs = this.periods.at(-1)?.untilMs ?? 0;
+    this.unsavedId = (this.periods.at(-1)?.id ?? 0) + 1;
+    if (lastMs !== null)
+      this.add({ isImported: true, afterIds: known, lastIds: ids }, runningMs, lastMs);
+    const wallMs = this.wallMs();
+    this.leadMs = wallMs - this.monoMs();
+    this.add({ afterIds: ids, lastIds: ids }, runningMs, wallMs);
+    return ids;
+  }
+
+  /** Checks the clock for a step, and returns the running time. Call before queueing a row. */
+  read(): number {
+    const { current } = this;
+    const wallMs = this.wallMs();
+    const leadMs = wallMs - this.monoMs();
+    const stepMs = Math.abs(leadMs - this.leadMs) > STEP_MS ? Math.round(leadMs - this.leadMs) : 0;
+    this.leadMs = leadMs;
+    current.untilMs = wallMs - stepMs - current.clockOffsetMs;
+    if (stepMs !== 0) {
+      const ids = { ...this.rows.lastIds };
+      current.lastIds = ids;
+      this.add({ run: current.run, afterIds: ids, lastIds: ids }, current.untilMs, wallMs);
+    }
+    return current.untilMs;
+  }
+
+  /** Converts a recent reading of the wall clock to running time. */
+  runningAt(wallMs: number): number {
+    this.read();
+    return wallMs - this.current.clockOffsetMs;
+  }
+
+  /** When the previous hub process last wrote, on the clock by which the given row is dated. */
+  previousEndMs(table: Table, id: number): number {
+    const { periods, current } = this;
+    const period = periods.find(({ lastIds }) => id <= lastIds[table]) ?? current;
+    return current.fromMs + period.offsetMs;
+  }
+
+  /**
+   * The rows that are certainly older than `keepMs`. Downtime and forward steps look exactly like a
+   * wrong clock, so they count only after the clock has been running on from there for a day.
+   */
+  expiry(keepMs: number): Expiry {
+    const nowMs = this.read();
+    const sinceMs = nowMs - Math.min(keepMs, TRUSTED_AFTER_MS);
+    const offsets = this.periods
+      .filter(({ untilMs }) => untilMs >= sinceMs)
+      .flatMap(({ offsetMs, move }) => [offsetMs, move?.offsetMs ?? offsetMs]);
+    return {
+      beforeMs: nowMs + Math.min(...offsets) - keepMs,
+      ids: this.periods.findLast(({ untilMs }) => untilMs < nowMs - keepMs)?.lastIds ?? NO_IDS,
+    };
+  }
+
+  /** Writes the changed periods. Call in the transaction that writes their rows. */
+  save(statements: Statements): void {
+    this.current.lastIds = { ...this.rows.lastIds };
+    for (const period of this.periods) if (period.id >= this.unsavedId) write(statements, period);
+    if (this.periods.length < MAX_PERIODS) return;
+    statements
+      .of('DELETE FROM periods WHERE id NOT IN (SELECT value FROM json_each(?))')
+      .run(JSON.stringify(this.periods.map(({ id }) => id)));
+  }
+
+  /** Call after the transaction of `save` has been committed. */
+  saved(): void {
+    this.unsavedId = this.current.id;
+  }
+
+  /** Corrects the times of some rows. Returns false if there were none to correct. */
+  correctStep(statements: Statements): boolean {
+    // The rows of an unsaved period may still be queued.
+    if (this.hasUnsavedPeriods) return false;
+    for (const [period, offsetMs] of this.corrections()) {
+      const move = period.move ?? { offsetMs, doneIds: period.afterIds };
+      const byMs = move.offsetMs - period.offsetMs;
+      const progress = statements.transaction(() => {
+        const doneIds = { ...move.doneIds };
+        for (const table of TABLES)
+          doneIds[table] = moveRows(statements, table, byMs, doneIds[table], period.lastIds[table]);
+        const isDone = TABLES.every((table) => doneIds[table] >= period.lastIds[table]);
+        const changed = isDone
+          ? { offsetMs: move.offsetMs, move: undefined }
+          : { move: { ...move, doneIds } };
+        write(statements, { ...period, ...changed });
+        return changed;
+      });
+      Object.assign(period, progress);
+      return true;
+    }
+    return false;
+  }
+
+  /** A correction that has begun is finished first, even if it is then undone. */
+  private corrections(): (readonly [Period, number])[] {
+    const begun = this.periods.find(({ move }) => move);
+    if (begun) return [[begun, begun.move!.offsetMs]];
+    return [...correctOffsets(this.periods)].filter(
+      ([period, offsetMs]) => Math.abs(offsetMs - period.offsetMs) > STEP_MS,
+    );
+  }
+
+  private add(
+    given: Pick<Period, 'afterIds' | 'lastIds' | 'isImported'> & { readonly run?: number },
+    runningMs: number,
+    wallMs: number,
+  ): void {
+    const { periods } = this;
+    const id = (periods.at(-1)?.id ?? 0) + 1;
+    const offsetMs = wallMs - runningMs;
+    const times = { fromMs: runningMs, untilMs: runningMs, clockOffsetMs: offsetMs, offsetMs };
+    periods.push({ id, run: id, ...times, ...given });
+    if (periods.length <= MAX_PERIODS) return;
+    // In a crash loop with the clock ahead, the last period with the right time must survive.
+    const isNeeded =
+      periods[0]!.untilMs >= runningMs - TRUSTED_AFTER_MS &&
+      periods[0]!.offsetMs < periods[1]!.offsetMs - TRUSTED_AFTER_MS;
+    periods.splice(isNeeded ? 1 : 0, 1);
+  }
+}
+
+function loadPeriods(database: DatabaseSync): Period[] {
+  const rows = database.prepare('SELECT period FROM periods ORDER BY id').all();
+  try {
+    return rows.map((row) => {
+      const period = JSON.parse(row.period as string) as Period;
+      // A later version may have more tables, and an earlier one fewer.
+      const [afterIds, lastIds] = [period.afterIds, period.lastIds];
+      return {
+        ...period,
+        afterIds: { ...NO_IDS, ...afterIds },
+        lastIds: { ...NO_IDS, ...lastIds },
+      };
+    });
+  } catch {
+    database.exec('DELETE FROM periods');
+    return [];
+  }
+}
+
+function write(statements: Statements, period: Period): void {
+  statements
+    .of('INSERT OR REPLACE INTO periods (id, period) VALUES (?, ?)')
+    .run(period.id, JSON.stringify(period));
+}
+
+/** Shifts the times of the next rows after `doneId`, and returns the id up to which it got. */
+function moveRows(
+  statements: Statements,
+  table: Table,
+  byMs: number,
+  doneId: number,
+  lastId: number,
+): number {
+  const next = statements.of(`SELECT min(id) AS id FROM ${table} WHERE id > ?`).get(doneId)!;
+  const untilId = Math.min(lastId, ((next.id as number | null) ?? lastId) + ROWS_A_STEP);
+  const shifts = timeColumnsOf(table).map((column) => `${column} = ${column} + :byMs`);
+  statements
+    .of(`UPDATE ${table} SET ${shifts.join()} WHERE id > :doneId AND id <= :untilId`)
+    .run({ byMs, doneId, untilId });
+  return untilId;
+}
