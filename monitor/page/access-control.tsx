@@ -26,10 +26,10 @@ export function AccessControl({ store, access }: Props) {
   return (
     <>
       <button type="button" class="quiet" onClick={() => dialog.current?.showModal()}>
-        {given ? 'Commands on' : 'Read-only'}
+        {given ? 'Token set' : 'Read-only'}
       </button>
       <dialog ref={dialog} class="small-dialog" aria-labelledby={title}>
-        <h2 id={title}>Who may command</h2>
+        <h2 id={title}>Access token</h2>
         <TokenForm access={access} onDone={close} onCancel={close} />
       </dialog>
     </>
@@ -56,9 +56,8 @@ export function TokenForm({ access, onDone, onCancel }: TokenProps) {
       }}
     >
       <p>
-        Without a token this page shows the swarm and cannot change anything. Whoever runs the
-        monitor gives tokens (<code>roost monitor --tokens FILE</code>). Yours is kept until you
-        close this tab.
+        Commands require a token from the file given to <code>roost monitor --tokens FILE</code>.
+        The browser keeps your token until you close this tab.
       </p>
       <label for={field}>Token</label>
       <input
@@ -71,7 +70,7 @@ export function TokenForm({ access, onDone, onCancel }: TokenProps) {
       />
       <p class="buttons">
         <button type="submit" class="primary">
-          Use this token
+          Use token
         </button>
         {given && (
           <button
@@ -81,7 +80,7 @@ export function TokenForm({ access, onDone, onCancel }: TokenProps) {
               onDone();
             }}
           >
-            Forget the token
+            Forget token
           </button>
         )}
         {onCancel !== undefined && (

@@ -38,7 +38,7 @@ export function openAccess(window: Window): Access {
     token,
     setToken,
     async command(request) {
-      if (token.value === null) return failed('This page only shows: enter a token first.');
+      if (token.value === null) return failed('enter a token first');
       const answer = await window
         .fetch(new URL('api/command', window.document.baseURI), {
           method: 'POST',
@@ -51,7 +51,7 @@ export function openAccess(window: Window): Access {
         })
         .catch(() => null);
       if (answer === null) {
-        return failed('The monitor did not answer. Whether the command went out is not known.');
+        return failed('the monitor did not respond; the command may still have been sent');
       }
       return interpretResponse(answer.status, await answer.text().catch(() => ''));
     },

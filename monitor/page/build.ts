@@ -26,7 +26,7 @@ export async function pageFolder(
   if (existsSync(join(SHIPPED, 'index.html'))) return SHIPPED;
   const folder = join(BUILDS, await fingerprint());
   if (existsSync(join(folder, 'index.html'))) return folder;
-  log('roost: building the page of the monitor; this is done once and takes some seconds\n');
+  log('roost: building the monitor page; this happens once and takes a few seconds\n');
   const unfinished = `${folder}.${process.pid}.unfinished`;
   try {
     await mkdir(BUILDS, { recursive: true });
@@ -38,7 +38,7 @@ export async function pageFolder(
   } catch (error) {
     if (!isForbidden(error)) throw error;
     throw new Error(
-      `the page of the monitor is not built yet, and ${BUILDS} cannot be written; start this once as whoever owns that folder`,
+      `the monitor page is not built yet, and ${BUILDS} is not writable; run this command once as the owner of that folder`,
     );
   } finally {
     await rm(unfinished, { recursive: true, force: true });
@@ -55,9 +55,7 @@ async function buildInChildProcess(outDir: string): Promise<void> {
   const env = { ...process.env, NODE_ENV: 'production' };
   await promisify(execFile)(process.execPath, [import.meta.filename, outDir], { env }).catch(
     (error: Error & { readonly stderr?: string }) => {
-      throw new Error(
-        `the page of the monitor could not be built: ${error.stderr || error.message}`,
-      );
+      throw new Error(`failed to build the monitor page: ${error.stderr || error.message}`);
     },
   );
 }
@@ -65,7 +63,7 @@ async function buildInChildProcess(outDir: string): Promise<void> {
 /** Returns the folders of the packages that are bundled into the page. */
 async function build(outDir: string): Promise<string[]> {
   const vite = await import('vite').catch((error: unknown) => {
-    throw new Error(`vite, which builds it, is missing; run npm ci (${String(error)})`);
+    throw new Error(`vite is not installed; run npm ci (${String(error)})`);
   });
   const built = await vite.build({
     configFile: false,
@@ -84,7 +82,7 @@ async function build(outDir: string): Promise<string[]> {
       modulePreload: { polyfill: false },
     },
   });
-  if ('on' in built) throw new Error('the page was to be built once, and not on and on');
+  if ('on' in built) throw new Error('vite unexpectedly started in watch mode');
   const chunks = [built].flat().flatMap(({ output }) => output);
   const modules = chunks.flatMap((chunk) => (chunk.type === 'chunk' ? chunk.moduleIds : []));
   const folders = modules.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0]);

@@ -1,26 +1,21 @@
 /** Interprets the hub's HTTP responses to commands. */
 import type { CommandAnswer } from '../view/wire.ts';
 
+const STATUS_TEXTS: Readonly<Record<number, string>> = {
+  401: 'invalid token',
+  403: 'the monitor is read-only',
+  429: 'too many requests; try again in a few seconds',
+  504: 'no reply; the command may still have been executed',
+};
+
 /** Uses the hub's error message if there is one, and otherwise explains the status code. */
 export function interpretResponse(status: number, text: string): CommandAnswer {
   const { ok, error } = bodyOf(text);
   if (status === 200) {
     if (ok === true) return { schemaVersion: 1, ok: true, error: null };
-    return failed(
-      error ??
-        (ok === false ? 'refused' : 'The monitor gave an answer that this page does not know.'),
-    );
+    return failed(error ?? (ok === false ? 'refused' : 'unexpected response from the monitor'));
   }
-  if (status === 401) {
-    const cause = /^no such token(: .+)$/.exec(error ?? '')?.[1] ?? '';
-    return failed(`The monitor does not know this token${cause}.`);
-  }
-  if (status === 403) return failed(error ?? 'This monitor takes no commands.');
-  if (status === 429) {
-    return failed(error ?? 'Too many commands at once. Wait a little, and try again.');
-  }
-  if (status === 504) return failed(error ?? 'No answer came.');
-  return failed(error ?? `The monitor answers ${status}.`);
+  return failed(error ?? STATUS_TEXTS[status] ?? `the monitor returned HTTP ${status}`);
 }
 
 export function failed(error: string): CommandAnswer {

@@ -1,8 +1,9 @@
 /** Shows whether the page is live: a permanent indicator, plus a banner while it is not. */
 import { useEffect, useState } from 'preact/hooks';
 import { formatDuration } from '../view/format.ts';
-import { CONNECTING, type LiveStatus } from './live.ts';
+import { CONNECTING, type LiveStatus, NO_BROKER } from './live.ts';
 import type { Store } from './store.ts';
+import { Moment } from './swarm/ages.tsx';
 import { clock } from './times.ts';
 
 export function LiveMark({ store }: { readonly store: Store }) {
@@ -29,17 +30,18 @@ function Clock({ store }: { readonly store: Store }) {
 export function LiveBanner({ store }: { readonly store: Store }) {
   const live = store.live.value;
   const back = useBackAgain(live);
-  const view = store.view.peek();
-  const effect = view?.broker.effect;
   const down = !live.up && live.why !== CONNECTING;
   return (
     <div role="status" class="live-banner" data-up={down ? 'no' : 'yes'}>
       {down && (
         <>
           <p>
-            <strong>Not live since {clock(live.sinceMs)}:</strong> {live.why}.
-            {view !== null &&
-              ` What you see is from then${effect ? `. ${effect}` : '; the robots go on.'}`}
+            <strong>
+              Not live since <Moment store={store} atMs={live.sinceMs} />:
+            </strong>{' '}
+            {live.why}.
+            {store.view.peek() !== null && ' Robots and pads show their last known state.'}
+            {live.why !== NO_BROKER && ' Charging does not depend on the monitor.'}
           </p>
           <Ago store={store} sinceMs={live.sinceMs} />
         </>

@@ -15,6 +15,8 @@ import type { HistoryEvent, HubMessage } from '../view/wire.ts';
 const SILENT_AFTER_MS = 3000;
 /** The initial reason for not being live, which is not an error. */
 export const CONNECTING = 'connecting to the monitor';
+/** The page reaches the monitor, but the monitor receives nothing from the swarm. */
+export const NO_BROKER = 'the monitor is not connected to the broker';
 const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 10_000;
 const CHECK_EVERY_MS = 500;
@@ -119,7 +121,7 @@ export class LiveFeed {
       this.ports.wallMs() - this.heardWallMs,
     );
     if (this.socket !== null && silentMs > SILENT_AFTER_MS) {
-      this.reconnect('the monitor has not said anything for more than three seconds');
+      this.reconnect('the monitor is not responding');
     }
     this.ports.later(CHECK_EVERY_MS, () => this.checkSilence());
   }
@@ -127,7 +129,7 @@ export class LiveFeed {
   private take(text: string): void {
     const message = messageOf(text);
     if (message === null) {
-      this.reconnect('the monitor said something that this page does not know');
+      this.reconnect('the monitor sent an invalid message');
       return;
     }
     // Messages before the snapshot do not count as signs of life.
@@ -142,7 +144,7 @@ export class LiveFeed {
         break;
       case 'delta':
         if (this.view === null || this.seq === null || message.seq !== this.seq + 1) {
-          this.reconnect('a message got lost; asking for everything anew');
+          this.reconnect('an update from the monitor was lost');
           break;
         }
         this.seq = message.seq;
@@ -173,13 +175,12 @@ export class LiveFeed {
   private show(view: SwarmView): void {
     this.view = view;
     this.listener.onView(view);
-    const { up, sinceMs, reason } = view.broker;
+    const { up, sinceMs } = view.broker;
     if (up) {
       if (!this.live.up) this.setLive({ up: true, sinceMs: this.nowMs(), why: null });
       return;
     }
-    const why = `${reason ?? 'the broker is not connected'}. Start the broker, or look at the network`;
-    this.setLive({ up: false, sinceMs, why });
+    this.setLive({ up: false, sinceMs, why: NO_BROKER });
   }
 
   /** The outage dates from the last message. Later reasons do not reset that time. */

@@ -2,7 +2,7 @@
  * The layout around every view: swarm name, navigation, live status, access control and theme
  * switch. Views other than the swarm view are loaded on demand.
  */
-import type { ReadonlySignal } from '@preact/signals';
+import { type ReadonlySignal, useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Access } from './access.ts';
@@ -11,6 +11,7 @@ import { LiveBanner, LiveMark } from './live-mark.tsx';
 import type { Route, RouteName } from './route.ts';
 import type { Store } from './store.ts';
 import { SwarmView } from './swarm/swarm-view.tsx';
+import { tabTitle } from './tab-title.ts';
 import type { ThemeSwitch } from './theme.ts';
 import type { ViewProps } from './view-props.ts';
 
@@ -44,14 +45,15 @@ export function Shell({ store, access, route, theme }: Props) {
   const { name, rest } = route.value;
   const swarm = useSwarmName(store);
   const main = useRef<HTMLElement>(null);
-  useEffect(() => {
-    document.title = swarm === null ? 'Roost' : `${TITLES[name]}, ${swarm}: Roost`;
-  }, [name, swarm]);
+  // A signal effect also runs in a background tab, where the browser delays rendering.
+  useSignalEffect(() => {
+    document.title = tabTitle(store.view.value, store.live.value, TITLES[route.value.name]);
+  });
   return (
     <>
       {/* A button, because a link's hash would change the route. */}
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
-        Skip to the content
+        Skip to content
       </button>
       <header class="bar">
         <p class="brand">
@@ -106,9 +108,9 @@ function Lazy({ name, store }: { readonly name: LazyRoute; readonly store: Store
   if (problem) {
     return (
       <p class="notice" role="alert">
-        This view could not be loaded: the monitor does not answer, or it was updated.{' '}
+        Failed to load this view. The monitor is not responding, or it was updated.{' '}
         <button type="button" onClick={() => location.reload()}>
-          Reload the page
+          Reload
         </button>
       </p>
     );
@@ -123,7 +125,7 @@ function ThemeButton({ theme }: { readonly theme: ThemeSwitch }) {
   const word = THEME_LABELS[theme.choice.value];
   return (
     <button type="button" class="quiet" onClick={() => theme.cycle()}>
-      <span class="wide">Colours: </span>
+      <span class="wide">Theme: </span>
       {word}
     </button>
   );

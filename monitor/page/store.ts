@@ -84,7 +84,8 @@ function openSocket(
   socket.onmessage = ({ data }) => listener.onMessage(String(data));
   socket.onclose = ({ reason }) =>
     listener.onClose(
-      reason || (opened ? 'the connection to the monitor broke' : 'the monitor does not answer'),
+      reason ||
+        (opened ? 'the connection to the monitor was lost' : 'the monitor is not responding'),
     );
   return {
     close() {
@@ -99,9 +100,9 @@ function openSocket(
 async function getJson<T>(window: Window, path: string): Promise<T> {
   const url = new URL(path.replace(/^\//, ''), window.document.baseURI);
   const answer = await window.fetch(url, { headers: { accept: 'application/json' } }).catch(() => {
-    throw new Error('the monitor does not answer');
+    throw new Error('the monitor is not responding');
   });
   if (answer.ok) return (await answer.json()) as T;
-  const said = errorOf(await answer.text().catch(() => ''));
-  throw new Error(`the monitor answers ${answer.status}${said === null ? '' : `: ${said}`}`);
+  const error = errorOf(await answer.text().catch(() => ''));
+  throw new Error(error ?? `the monitor returned HTTP ${answer.status}`);
 }

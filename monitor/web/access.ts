@@ -14,11 +14,11 @@ export function checkHostAndOrigin(
   names: HostNames,
 ): string | null {
   const host = hostOf(headers.host === undefined ? null : `http://${headers.host}`);
-  if (host === null) return 'the request names no host';
+  if (host === null) return 'the request has no valid Host header';
   const name = nameOf(host);
   const known = isIP(name) !== 0 || name === 'localhost' || name.endsWith('.localhost');
   if (!known && !names.some((one) => one.toLowerCase() === name)) {
-    return `this hub is not known as ${name}; start it with --name ${name} if that is right`;
+    return `host name ${name} is not allowed; to allow it, start the monitor with --name ${name}`;
   }
   const { origin } = headers;
   if (origin === undefined) return null; // not a browser, or a same-origin read
@@ -27,10 +27,10 @@ export function checkHostAndOrigin(
   // A proxy may rewrite `Host` or omit the port, but `Origin` has the public name.
   if (page !== null && names.some((one) => one.toLowerCase() === nameOf(page))) return null;
   return (
-    `a page of ${page ?? 'another site'} may not ask this hub` +
+    `requests from ${page ?? 'another site'} are not allowed` +
     (page === null
       ? ''
-      : `; if that is its own page behind a proxy, start it with --name ${nameOf(page)}`)
+      : `; if that is your reverse proxy, start the monitor with --name ${nameOf(page)}`)
   );
 }
 

@@ -34,21 +34,21 @@ export async function answerCommand(
 ): Promise<HttpResponse> {
   const { hub, tokens, attempts, commands } = route;
   if (tokens === null) {
-    return refusal(403, 'this hub takes no commands: start it with --tokens FILE');
+    return refusal(403, 'the monitor is read-only; start it with --tokens FILE to enable commands');
   }
   const by = tokens.nameOf(request.headers.authorization);
   if (by === null) {
     if (!attempts.take(request.socket.remoteAddress ?? '')) return tooMany();
     const mistake = headerMistake(request.headers.authorization);
-    const error = mistake === null ? 'no such token' : `no such token: ${mistake}`;
+    const error = mistake === null ? 'invalid token' : `invalid token: ${mistake}`;
     return { ...refusal(401, error), headers: { 'www-authenticate': 'Bearer' } };
   }
   if (!commands.take(by)) return tooMany();
   if (!/^application\/json\b/i.test(request.headers['content-type'] ?? '')) {
-    return refusal(400, 'send JSON, with content-type: application/json');
+    return refusal(400, 'Content-Type must be application/json');
   }
   const body = await read(request);
-  if (body === null) return refusal(413, `more than ${MAX_BODY_BYTES} bytes are no command`);
+  if (body === null) return refusal(413, `the request body exceeds ${MAX_BODY_BYTES} bytes`);
   const command = commandOf(body, hub);
   if (typeof command === 'string') return refusal(400, command);
   const { outcome, ok, error } = await hub.command(command, by);
@@ -57,7 +57,10 @@ export async function answerCommand(
 }
 
 function tooMany(): HttpResponse {
-  return { ...refusal(429, 'too often; wait some seconds'), headers: { 'retry-after': '5' } };
+  return {
+    ...refusal(429, 'too many requests; try again in 5 seconds'),
+    headers: { 'retry-after': '5' },
+  };
 }
 
 /** Returns null if the body is too long. */
@@ -78,46 +81,47 @@ function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
   try {
     text = new TextDecoder('utf-8', { fatal: true }).decode(body);
   } catch {
-    return 'this is not in UTF-8';
+    return 'the request body is not valid UTF-8';
   }
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return 'this is not JSON';
+    return 'the request body is not valid JSON';
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return 'send {"verb":"charge","member":"r1","reason":null}';
+    return 'expected an object such as {"verb":"charge","member":"r1","reason":null}';
   }
   const { verb: name, member: given, reason = null, ...rest } = value as Record<string, unknown>;
   const member = typeof given === 'string' ? given.trim() : given;
   const other = Object.keys(rest)[0];
   if (other !== undefined) return `unknown key ${JSON.stringify(other.slice(0, 40))}`;
   const verb = VERBS.find((one) => one === name);
-  if (verb === undefined) return `verb is one of ${VERBS.join(', ')}`;
+  if (verb === undefined) return `verb must be one of ${VERBS.join(', ')}`;
   if (typeof member !== 'string' || member.length > MAX_MEMBER_CHARACTERS) {
-    return 'member is the id of a robot or a pad';
+    return 'member must be the id of a robot or a pad';
   }
-  if (reason !== null && typeof reason !== 'string') return 'reason is text, or null';
+  if (reason !== null && typeof reason !== 'string') return 'reason must be a string or null';
   const why = reason?.trim() ?? null;
   const { min, max } = REASON_CHARACTERS;
   if (why !== null && !isPrintable(why)) {
-    return 'the reason has characters that cannot be printed; leave out line ends and the like';
+    return 'reason contains unprintable characters; remove line breaks and control characters';
   }
-  if (why !== null && why.length > max) return `the reason has more than ${max} characters`;
+  if (why !== null && why.length > max) return `reason is longer than ${max} characters`;
   const view = hub.view();
   if (Object.hasOwn(view.robots, member)) {
-    if (verb === 'drain') return 'only a pad is drained: hold the robot';
+    if (verb === 'drain') return 'drain applies only to pads; use hold for a robot';
     return { verb, member, reason: why || null };
   }
-  if (!Object.hasOwn(view.pads, member)) return `there is no member ${JSON.stringify(member)}`;
-  if (!OF_PADS.has(verb)) return `a pad takes ${[...OF_PADS].join(', ')}; ${verb} is for robots`;
+  if (!Object.hasOwn(view.pads, member)) return `unknown member ${JSON.stringify(member)}`;
+  if (!OF_PADS.has(verb))
+    return `${verb} applies only to robots; a pad accepts ${[...OF_PADS].join(', ')}`;
   const { guard, waking } = view.pads[member]!;
   if (verb === 'charge' && guard === 'robots')
-    return `${member} has no controller that could switch its power: charge the robot by hand`;
+    return `${member} has no controller to switch its power; charge the robot manually`;
   // Cancelling a wake-up takes the pad from no robot, so it needs no reason.
   if (verb === 'release' && !waking && (why === null || why.length < min)) {
-    return `to release a pad on behalf of a robot, give a reason of ${min} to ${max} characters`;
+    return `releasing a pad requires a reason of ${min} to ${max} characters`;
   }
   return { verb, member, reason: why || null };
 }

@@ -60,7 +60,7 @@ export class LiveSockets {
   close(): void {
     this.stopListening();
     clearInterval(this.pinging);
-    for (const { socket } of this.pages) socket.close(1001, 'the hub ends');
+    for (const { socket } of this.pages) socket.close(1001, 'the monitor was stopped');
     for (const { socket } of this.pages) socket.terminate();
     this.server.close();
   }

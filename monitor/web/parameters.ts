@@ -18,7 +18,7 @@ export function rejectUnknownParameters(query: URLSearchParams, known: readonly 
   for (const name of query.keys()) {
     if (known.includes(name)) continue;
     throw new ParameterError(
-      `there is no parameter ${JSON.stringify(name.slice(0, 40))}; there are ${known.join(', ')}`,
+      `unknown parameter ${JSON.stringify(name.slice(0, 40))}; valid parameters: ${known.join(', ')}`,
     );
   }
 }
@@ -27,9 +27,9 @@ export function rejectUnknownParameters(query: URLSearchParams, known: readonly 
 export function spanOf(query: URLSearchParams, nowMs: number): Span {
   const toMs = timeOf(query, 'to') ?? nowMs;
   const fromMs = timeOf(query, 'from') ?? toMs - 3_600_000;
-  if (fromMs > toMs) throw new ParameterError('from is after to: exchange them');
+  if (fromMs > toMs) throw new ParameterError('from must not be later than to');
   if (toMs - fromMs > LONGEST_SPAN_MS) {
-    throw new ParameterError('from and to are more than 31 days apart: ask for less');
+    throw new ParameterError('from and to must be at most 31 days apart');
   }
   return { fromMs, toMs };
 }
@@ -37,10 +37,10 @@ export function spanOf(query: URLSearchParams, nowMs: number): Span {
 /** The span from `window` before `at` to `window` after it. */
 export function windowOf(query: URLSearchParams): Span {
   const atMs = timeOf(query, 'at');
-  if (atMs === null) throw new ParameterError('at is missing: the time in milliseconds since 1970');
+  if (atMs === null) throw new ParameterError('at is required: a Unix time in milliseconds');
   const windowMs = timeOf(query, 'window') ?? 5000;
   if (windowMs > LONGEST_WINDOW_MS) {
-    throw new ParameterError(`window is over ${LONGEST_WINDOW_MS} ms: ask for less`);
+    throw new ParameterError(`window must be at most ${LONGEST_WINDOW_MS} ms`);
   }
   return { fromMs: atMs - windowMs, toMs: atMs + windowMs };
 }
@@ -56,20 +56,20 @@ export function seriesNameOf(query: URLSearchParams): SeriesName {
   const name = query.get('name');
   const found = SERIES.find((one) => one === name);
   if (found) return found;
-  throw new ParameterError(`name is one of ${SERIES.join(', ')}`);
+  throw new ParameterError(`name must be one of ${SERIES.join(', ')}`);
 }
 
 export function membersOf(query: URLSearchParams): string[] {
   const members = query.getAll('member');
   if (members.length > MAX_SERIES_MEMBERS) {
-    throw new ParameterError(`more than ${MAX_SERIES_MEMBERS} members: ask for some at a time`);
+    throw new ParameterError(`at most ${MAX_SERIES_MEMBERS} members are allowed per request`);
   }
   return [...new Set(members.map((member) => nameOf('member', member)))];
 }
 
 function nameOf(what: string, name: string): string {
   if (name.length > 0 && name.length <= MAX_NAME_CHARACTERS) return name;
-  throw new ParameterError(`${what} is a name of 1 to ${MAX_NAME_CHARACTERS} characters`);
+  throw new ParameterError(`${what} must be 1 to ${MAX_NAME_CHARACTERS} characters long`);
 }
 
 function timeOf(query: URLSearchParams, name: string): number | null {
@@ -77,5 +77,7 @@ function timeOf(query: URLSearchParams, name: string): number | null {
   if (text === null) return null;
   const value = /^\d{1,16}(?:\.\d{1,6})?$/.test(text) ? Math.round(Number(text)) : Number.NaN;
   if (value <= MAX_MS) return value;
-  throw new ParameterError(`${name} is a number of milliseconds, and not ${text.slice(0, 40)}`);
+  throw new ParameterError(
+    `${name} must be a number of milliseconds, not ${JSON.stringify(text.slice(0, 40))}`,
+  );
 }

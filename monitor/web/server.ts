@@ -72,7 +72,11 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     rejectUnknownParameters(query, ['from', 'to']);
     const span = spanOf(query, hub.wallMs());
     if (traces >= MAX_TRACES_AT_ONCE) {
-      return send(request, response, refusal(503, 'other traces are being written: try again'));
+      return send(
+        request,
+        response,
+        refusal(503, 'too many trace exports are running; try again later'),
+      );
     }
     traces += 1;
     try {
@@ -102,7 +106,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
       if (answer !== null) return send(request, response, answer);
     }
     if (files?.serve(path, request, response)) return;
-    return send(request, response, refusal(404, 'there is nothing here'));
+    return send(request, response, refusal(404, 'not found'));
   };
 
   const handle = async (request: IncomingMessage, response: ServerResponse) => {
@@ -110,12 +114,15 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     const problem = checkHostAndOrigin(request.headers, names);
     if (problem !== null) return send(request, response, refusal(403, refused(problem)));
     const url = URL.parse(request.url ?? '/', 'http://hub');
-    if (url === null) return send(request, response, refusal(400, 'this is no address'));
+    if (url === null) return send(request, response, refusal(400, 'invalid URL'));
     const isCommand = url.pathname === '/api/command';
     const allowed = isCommand ? ['POST'] : ['GET', 'HEAD'];
     if (!allowed.includes(request.method ?? '')) {
       const headers = { allow: allowed.join(', ') };
-      return send(request, response, { ...refusal(405, `send ${headers.allow}`), headers });
+      return send(request, response, {
+        ...refusal(405, `method not allowed; use ${allowed.join(' or ')}`),
+        headers,
+      });
     }
     if (isCommand) return send(request, response, await answerCommand(commands, request));
     return read(url, request, response);
@@ -129,7 +136,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
       if (response.headersSent) return response.destroy();
       const answer = expected
         ? refusal(400, error.message)
-        : refusal(500, 'the hub failed to answer this');
+        : refusal(500, "internal error; see the monitor's log");
       return void send(request, response, answer);
     });
   });
@@ -172,5 +179,5 @@ export async function startWeb(options: WebOptions): Promise<Web> {
 }
 
 function noHistory() {
-  return refusal(404, 'this hub keeps no history: start it with --history FILE');
+  return refusal(404, 'history is disabled; start the monitor with --history FILE to enable it');
 }

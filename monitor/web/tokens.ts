@@ -96,18 +96,18 @@ export function parseTokens(text: string, where: string): Tokens {
     if (!match) throw new TokensError(`${at}: ${lineMistake(trimmed)}`);
     const [, name, token] = match as unknown as [string, string, string];
     if (name.length > MAX_NAME_CHARACTERS) {
-      throw new TokensError(`${at}: the name has more than ${MAX_NAME_CHARACTERS} characters`);
+      throw new TokensError(`${at}: the name is longer than ${MAX_NAME_CHARACTERS} characters`);
     }
     if (token.length < MIN_TOKEN_CHARACTERS) {
       throw new TokensError(
         name.length >= MIN_TOKEN_CHARACTERS
-          ? `${at}: the token comes first here; write NAME TOKEN`
-          : `${at}: the token has less than ${MIN_TOKEN_CHARACTERS} characters; ` +
-              'make one with: openssl rand -hex 24',
+          ? `${at}: the name and the token are swapped; write NAME TOKEN`
+          : `${at}: the token is shorter than ${MIN_TOKEN_CHARACTERS} characters; ` +
+              'generate one with: openssl rand -hex 24',
       );
     }
     if (found.some((other) => other.name === name || other.token === token)) {
-      throw new TokensError(`${at}: this name or its token stands there twice; keep one line`);
+      throw new TokensError(`${at}: duplicate name or token; remove one of the lines`);
     }
     const stray = strayPunctuation(token);
     if (stray !== null)
@@ -116,7 +116,8 @@ export function parseTokens(text: string, where: string): Tokens {
       );
     found.push({ name, token });
   }
-  if (found.length === 0) throw new TokensError(`${where} has no token: write lines NAME TOKEN`);
+  if (found.length === 0)
+    throw new TokensError(`${where} contains no tokens; add a line NAME TOKEN`);
   return new Tokens(found, warnings);
 }
 

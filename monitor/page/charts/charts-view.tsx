@@ -104,8 +104,8 @@ export function ChartsView({ store }: ViewProps) {
       </div>
       <p class="tl-range">
         {dayAndTime(span.fromMs, 'second', offsetMs)} to{' '}
-        {following ? 'now' : dayAndTime(span.toMs, 'second', offsetMs)}. Drag over a chart to zoom
-        all of them.
+        {following ? 'now' : dayAndTime(span.toMs, 'second', offsetMs)}. Drag across a chart to
+        zoom.
         <HistoryBegins store={store} span={span} />
       </p>
       <Chart
@@ -125,23 +125,23 @@ export function ChartsView({ store }: ViewProps) {
           />
         )}
       </Chart>
-      <Chart {...shared} name="wait" title="Waiting times" members={NONE} plotOf={waitPlot} />
+      <Chart {...shared} name="wait" title="Wait times" members={NONE} plotOf={waitPlot} />
       <button type="button" aria-expanded={radio} onClick={() => setRadio(!radio)}>
-        For developers: the radio
+        Radio diagnostics
       </button>
       {radio && (
         <>
           <Chart
             {...shared}
             name="frames-per-entry"
-            title="Frames for each entry"
+            title="Frames per admission"
             members={NONE}
             plotOf={framesPlot}
           />
           <Chart
             {...shared}
             name="radio-share"
-            title="Share of the radio"
+            title="Radio usage"
             members={NONE}
             plotOf={radioPlot}
           />
@@ -197,7 +197,7 @@ function IconButton({ name, sign, act }: { name: string; sign: string; act: () =
 function spreadNote(asked: number, robots: number): string {
   return asked === robots
     ? `Lowest, median and highest of ${robots} robots.`
-    : `Lowest, median and highest of ${asked} robots, evenly chosen of ${robots}.`;
+    : `Lowest, median and highest of ${asked} robots, sampled evenly from ${robots}.`;
 }
 
 /** The name of the current theme, for canvases, which do not follow the style sheet. */

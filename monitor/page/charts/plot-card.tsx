@@ -35,7 +35,7 @@ export function PlotCard({ plot, title, problem, span, theme, children, onZoom }
       </header>
       {problem !== null && (
         <p class="tl-problem" role="alert">
-          The history could not be read: {problem}.
+          Failed to load the history: {problem}.
         </p>
       )}
       <div class="ch-both">
@@ -52,7 +52,7 @@ export function PlotCard({ plot, title, problem, span, theme, children, onZoom }
               onCursor={setColumn}
             />
           ) : (
-            <p class="ch-empty">Nothing is known of this time.</p>
+            <p class="ch-empty">No data in this range.</p>
           )}
         </div>
         {plot !== null && known && <Figures plot={plot} column={column} />}
@@ -74,15 +74,15 @@ function Figures({ plot, column }: { readonly plot: Plot; readonly column: numbe
       </caption>
       <thead>
         <tr>
-          <th scope="col">Line</th>
+          <th scope="col">Series</th>
           <th scope="col" class="numeric">
             {atMs === undefined ? 'Last' : clockTime(atMs, 'second', offsetMs)}
           </th>
           <th scope="col" class="numeric">
-            Lowest
+            Min
           </th>
           <th scope="col" class="numeric">
-            Highest
+            Max
           </th>
         </tr>
       </thead>

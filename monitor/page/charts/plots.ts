@@ -61,13 +61,13 @@ export function waitPlot(columns: Columns): Plot {
   return {
     ...basis(
       'wait',
-      'Waiting times',
-      'From asking for a pad until it was free for the robot, over the ten minutes before.',
+      'Wait times',
+      'Time from request to admission, over the preceding 10 minutes.',
       columns.atMs,
     ),
     lines: [
-      lineOf('p99', '99 % waited less than', 'series-2', columns.series.p99 ?? [], 1),
-      lineOf('p50', 'half waited less than', 'series-1', columns.series.p50 ?? [], 0),
+      lineOf('p99', '99th percentile', 'series-2', columns.series.p99 ?? [], 1),
+      lineOf('p50', 'median', 'series-1', columns.series.p50 ?? [], 0),
     ],
     steps: TIME_STEPS_MS,
     format: duration,
@@ -79,8 +79,8 @@ export function framesPlot(columns: Columns): Plot {
   return {
     ...basis(
       'frames-per-entry',
-      'Frames for each entry',
-      'All frames of the protocol, beats and renewals included, over the ten minutes before.',
+      'Frames per admission',
+      'All protocol frames, including heartbeats and renewals, over the preceding 10 minutes.',
       columns.atMs,
     ),
     lines: [lineOf('framesPerEntry', 'frames', 'series-1', values, 0)],
@@ -103,12 +103,7 @@ export function radioPlot(columns: Columns): Plot {
   const groups = GROUPS.filter(({ id }) => series[id] !== undefined);
   const drawn = stacked(groups.map(({ id }) => series[id]!));
   return {
-    ...basis(
-      'radio-share',
-      'Share of the radio',
-      'Of the bytes that were sent, by what they were for.',
-      columns.atMs,
-    ),
+    ...basis('radio-share', 'Radio usage', 'Share of the radio traffic, by purpose.', columns.atMs),
     lines: groups.map(({ id, name }, index) => ({
       ...lineOf(id, name, id, series[id]!, 0),
       drawn: drawn[index]!,

@@ -15,9 +15,9 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
   const [problem, setProblem] = useState('');
   const add = () => {
     const id = text.trim();
-    if (!robots.includes(id)) setProblem(id === '' ? '' : `there is no robot ${id}`);
+    if (!robots.includes(id)) setProblem(id === '' ? '' : `Unknown robot ${id}`);
     else if (chosen.length >= MAX_LINES && !chosen.includes(id)) {
-      setProblem(`there is room for ${MAX_LINES}: take one away first`);
+      setProblem(`The chart shows at most ${MAX_LINES} robots. Remove one first.`);
     } else {
       setProblem('');
       setText('');
@@ -33,10 +33,10 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
       }}
     >
       <button type="button" aria-pressed={chosen.length === 0} onClick={() => onChoose([])}>
-        All, as a spread
+        All robots
       </button>
       <button type="button" onClick={() => onChoose(lowest())}>
-        The lowest {MAX_LINES}
+        Lowest {MAX_LINES}
       </button>
       <label>
         Robot{' '}
@@ -58,8 +58,8 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
         <button
           key={id}
           type="button"
-          aria-label={`Take ${id} away`}
-          title={`Take ${id} away`}
+          aria-label={`Remove ${id}`}
+          title={`Remove ${id}`}
           onClick={() => onChoose(chosen.filter((each) => each !== id))}
         >
           {id} ×

@@ -42,7 +42,10 @@ export function HistoryView({ store }: ViewProps) {
       const { truncated } = timeline;
       answer.value = { state: 'there', atMs: store.nowMs.peek(), commands, alarms, truncated };
     } catch (error) {
-      answer.value = { state: 'failed', why: error instanceof Error ? error.message : 'it failed' };
+      answer.value = {
+        state: 'failed',
+        why: error instanceof Error ? error.message : 'unknown error',
+      };
     }
   };
   useEffect(() => void look(), []);
@@ -50,7 +53,7 @@ export function HistoryView({ store }: ViewProps) {
   return (
     <>
       <div class="section-head">
-        <h1 class="view-title">The past day</h1>
+        <h1 class="view-title">Last 24 hours</h1>
         <p class="buttons">
           {value.state === 'there' && (
             <span class="muted">as of {moment(value.atMs, value.atMs)}</span>
@@ -62,7 +65,7 @@ export function HistoryView({ store }: ViewProps) {
       </div>
       <p role="status" class="notice">
         {value.state === 'loading' && 'Loading...'}
-        {value.state === 'failed' && `The history cannot be shown: ${value.why}.`}
+        {value.state === 'failed' && `Failed to load the history: ${value.why}.`}
       </p>
       {value.state === 'there' && (
         <>
@@ -70,7 +73,7 @@ export function HistoryView({ store }: ViewProps) {
           <AlarmsOfTheDay alarms={value.alarms} nowMs={value.atMs} />
           {value.truncated && (
             <p class="notice">
-              There was more than this: the timeline shows it, for shorter times.
+              This list may be incomplete. Select a shorter range on the timeline to see everything.
             </p>
           )}
         </>
@@ -86,10 +89,10 @@ function aroundHash(atMs: number): string {
 }
 
 const OUTCOMES: Readonly<Record<HistoryCommand['outcome'], string>> = {
-  sent: 'no answer yet',
-  ok: 'done',
+  sent: 'no reply yet',
+  ok: 'accepted',
   refused: 'refused',
-  'no-answer': 'no answer',
+  'no-answer': 'no reply',
 };
 
 function Commands({
@@ -103,19 +106,19 @@ function Commands({
     <section class="history-part" aria-labelledby="commands-title">
       <h2 id="commands-title">Commands</h2>
       {commands.length === 0 ? (
-        <p class="notice">No commands today.</p>
+        <p class="notice">No commands were recorded.</p>
       ) : (
         <div class="scroll">
           <table class="history-table">
-            <caption class="visually-hidden">Commands of the past day, the newest first</caption>
+            <caption class="visually-hidden">Commands, newest first</caption>
             <thead>
               <tr>
-                <th scope="col">When</th>
-                <th scope="col">Who</th>
+                <th scope="col">Time</th>
+                <th scope="col">User</th>
                 <th scope="col">Command</th>
-                <th scope="col">To</th>
-                <th scope="col">Why</th>
-                <th scope="col">What came of it</th>
+                <th scope="col">Target</th>
+                <th scope="col">Reason</th>
+                <th scope="col">Result</th>
               </tr>
             </thead>
             <tbody>
@@ -123,11 +126,11 @@ function Commands({
                 <tr key={`${command.atMs} ${command.member} ${command.verb} ${command.by}`}>
                   <td class="when">{moment(command.atMs, nowMs)}</td>
                   <td>{command.by}</td>
-                  <td>{command.verb}</td>
+                  <td>{command.verb === 'looked' ? 'acknowledge' : command.verb}</td>
                   <td>
                     <a href={memberHash(command.member)}>{command.member}</a>
                   </td>
-                  <td class="told">{command.reason ?? <span class="unknown">not said</span>}</td>
+                  <td class="told">{command.reason ?? <span class="unknown">none</span>}</td>
                   <td data-outcome={command.outcome}>
                     {OUTCOMES[command.outcome]}
                     {command.error !== null && `: ${command.error}`}
@@ -153,20 +156,20 @@ function AlarmsOfTheDay({
     <section class="history-part" aria-labelledby="past-alarms-title">
       <h2 id="past-alarms-title">Alarms</h2>
       {alarms.length === 0 ? (
-        <p class="notice">No alarms today.</p>
+        <p class="notice">No alarms were recorded.</p>
       ) : (
         <div class="scroll">
           <table class="history-table">
-            <caption class="visually-hidden">Alarms of the past day, the newest first</caption>
+            <caption class="visually-hidden">Alarms, newest first</caption>
             <thead>
               <tr>
-                <th scope="col">Began</th>
+                <th scope="col">Started</th>
                 <th scope="col" class="numeric">
-                  Lasted
+                  Duration
                 </th>
-                <th scope="col">How bad</th>
-                <th scope="col">What</th>
-                <th scope="col">Where</th>
+                <th scope="col">Severity</th>
+                <th scope="col">Message</th>
+                <th scope="col">Source</th>
                 <th scope="col">
                   <span class="visually-hidden">Timeline</span>
                 </th>
@@ -178,17 +181,19 @@ function AlarmsOfTheDay({
                   <td class="when">{moment(alarm.sinceMs, nowMs)}</td>
                   <td class="numeric when">
                     {alarm.untilMs === null
-                      ? 'lasts'
+                      ? 'active'
                       : formatDuration(alarm.untilMs - alarm.sinceMs)}
                   </td>
                   <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
-                    {alarm.severity === 'critical' ? 'alarm' : 'warning'}
+                    {alarm.severity === 'critical' ? 'critical' : 'warning'}
                   </td>
                   <td class="told">{alarm.text}</td>
-                  <td>{[alarm.member, alarm.pad, alarm.zone].filter(Boolean).join(', ')}</td>
+                  <td>
+                    {[...new Set([alarm.member, alarm.pad, alarm.zone])].filter(Boolean).join(', ')}
+                  </td>
                   <td>
                     <a href={aroundHash(alarm.sinceMs)}>
-                      look at it
+                      Show
                       <span class="visually-hidden"> on the timeline: {alarm.text}</span>
                     </a>
                   </td>

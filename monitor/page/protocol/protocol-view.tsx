@@ -15,18 +15,18 @@ export function ProtocolView({ store }: ViewProps) {
   const hub = useView(store, (view) => view?.hub ?? null);
   return (
     <>
-      <h1 class="view-title">Inside the protocol</h1>
+      <h1 class="view-title">Protocol diagnostics</h1>
       <Zones store={store} />
       <Tokens store={store} />
       {figures !== null && (
         <section aria-labelledby="radio-title">
-          <h2 id="radio-title">Radio, last ten minutes</h2>
+          <h2 id="radio-title">Radio, last 10 minutes</h2>
           <Facts class="facts" facts={radioFacts(figures)} />
         </section>
       )}
       {hub !== null && (
         <section aria-labelledby="hub-title">
-          <h2 id="hub-title">This monitor</h2>
+          <h2 id="hub-title">Monitor</h2>
           <Facts class="facts" facts={hubFacts(hub)} />
         </section>
       )}
@@ -45,7 +45,7 @@ function Zones({ store }: { readonly store: Store }) {
             <tr>
               <th scope="col">Zone</th>
               <th scope="col">Leader</th>
-              <th scope="col">Leads for</th>
+              <th scope="col">Leader for</th>
               <th scope="col" class="numeric">
                 Epoch
               </th>
@@ -89,10 +89,10 @@ function Tokens({ store }: { readonly store: Store }) {
         <table class="tokens">
           <thead>
             <tr>
-              <th scope="col">Of</th>
+              <th scope="col">Pad</th>
               <th scope="col">Fence</th>
               <th scope="col">Holder</th>
-              <th scope="col">Inside</th>
+              <th scope="col">Occupant</th>
               <th scope="col">Queue</th>
               <th scope="col">Guarded by</th>
             </tr>
@@ -116,14 +116,14 @@ function TokenRow({ pad }: { readonly pad: PadView }) {
         <a href={memberHash(id)}>{id}</a>
       </th>
       <td>{fence?.join('.') ?? 'none'}</td>
-      <td>{holder ?? 'not known'}</td>
-      <td>{occupant === null ? 'nobody' : occupant.robot}</td>
+      <td>{holder ?? 'unknown'}</td>
+      <td>{occupant === null ? 'none' : occupant.robot}</td>
       <td>
         {queue
           .map(({ robot, place: position }) => (position === null ? `(${robot})` : robot))
           .join(', ')}
       </td>
-      <td>{guard === 'robots' ? 'its robots' : 'its controller'}</td>
+      <td>{guard ?? 'unknown'}</td>
     </tr>
   );
 }
@@ -139,19 +139,19 @@ function radioFacts(figures: FiguresView): FactList {
     `${(share * 100).toFixed(1)} %`,
   ]);
   return [
-    ['Entries', `${entries}`],
-    ['Frames per entry', framesPerEntry?.toFixed(1) ?? 'not known'],
-    ['Frames per second', framesPerSecond?.toFixed(1) ?? 'not known'],
+    ['Admissions', `${entries}`],
+    ['Frames per admission', framesPerEntry?.toFixed(1) ?? 'unknown'],
+    ['Frames per second', framesPerSecond?.toFixed(1) ?? 'unknown'],
     ...shares,
   ];
 }
 
 function hubFacts({ version, messages, dropped, historyBytes }: HubView): FactList {
-  const notRead = Object.entries(dropped).filter(([, count]) => count > 0);
+  const reasons = Object.entries(dropped).filter(([, count]) => count > 0);
   return [
     ['Version', version],
-    ['Messages heard', `${messages}`],
-    ['Not looked at', notRead.map(([why, count]) => `${count} ${why}`).join(', ') || 'none'],
-    ['History', historyBytes === null ? 'none' : `${(historyBytes / 1e6).toFixed(1)} MB`],
+    ['Messages received', `${messages}`],
+    ['Messages dropped', reasons.map(([why, count]) => `${count} ${why}`).join(', ') || 'none'],
+    ['History size', historyBytes === null ? 'unknown' : `${(historyBytes / 1e6).toFixed(1)} MB`],
   ];
 }

@@ -6,6 +6,7 @@
  */
 import { formatDuration } from '../../view/format.ts';
 import type { Store } from '../store.ts';
+import { moment } from '../times.ts';
 
 const SOON_MS = 1000;
 
@@ -18,18 +19,23 @@ interface Props {
 export function Age({ store, sinceMs }: Props) {
   const { up, sinceMs: downSinceMs } = store.live.value;
   const nowMs = up ? store.nowMs.value : downSinceMs;
-  if (sinceMs === null) return <span class="unknown">not known</span>;
+  if (sinceMs === null) return <span class="unknown">unknown</span>;
   return <span class="number">{formatDuration(nowMs - sinceMs)}</span>;
 }
 
 /** The time since a message was received. */
 export function Heard({ store, sinceMs }: Props) {
-  if (sinceMs === null) return <span class="unknown">not yet</span>;
+  if (sinceMs === null) return <span class="unknown">none since the monitor started</span>;
   return <span class="number">{formatDuration(store.nowMs.value - sinceMs)} ago</span>;
 }
 
-/** An estimated wait. It does not count down here; the hub sends updates. */
-export function Expected({ inMs }: { readonly inMs: number | null }) {
-  if (inMs === null) return <span class="unknown">not known</span>;
+/** A time of day, with its date once that is no longer today. */
+export function Moment({ store, atMs }: { readonly store: Store; readonly atMs: number }) {
+  return <span class="number">{moment(atMs, store.nowMs.value)}</span>;
+}
+
+/** An estimated wait. It does not count down here, so it is valid only while the hub updates it. */
+export function Expected({ store, inMs }: { readonly store: Store; readonly inMs: number | null }) {
+  if (inMs === null || !store.live.value.up) return <span class="unknown">unknown</span>;
   return <span class="number">{inMs < SOON_MS ? 'now' : formatDuration(inMs)}</span>;
 }

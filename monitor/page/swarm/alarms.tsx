@@ -1,76 +1,76 @@
-/**
- * Lists active alarms with their ages and suggested fixes. Critical alarms appear at the top of the
- * page and warnings below the robots. An empty list renders nothing.
- */
+/** The active alarms: each cause with its consequences beneath it, and the suggested fix. */
 import { useSignal } from '@preact/signals';
+import { type AlarmGroup, groupAlarms } from '../../view/alarm-groups.ts';
 import { plural } from '../../view/format.ts';
-import type { AlarmView, SwarmView } from '../../view/view.ts';
+import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
+import { NO_BROKER } from '../live.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
-import { clock } from '../times.ts';
+import { hasUnlistedCauses } from '../tab-title.ts';
 import { useView } from '../use-view.ts';
-import { Age } from './ages.tsx';
+import { Moment } from './ages.tsx';
 import './alarms.css';
 
+/** Further causes, and further consequences of one cause, are collapsed. */
 const SHOWN = 5;
-const NONE: readonly AlarmView[] = [];
 
-type Severity = AlarmView['severity'];
-
-const TITLES: Readonly<Record<Severity, string>> = {
-  critical: 'Needs you now',
-  warning: 'When you have time',
-};
 const MARKS: Readonly<Record<Severity, string>> = { critical: 'Alarm:', warning: 'Warning:' };
 const SIGNS: Readonly<Record<Severity, string>> = {
   critical: 'M5 1h6l4 4v6l-4 4H5l-4-4V5zM7 3.6v5.6h2V3.6zM7 10.6v2h2v-2z',
   warning: 'M8 1l7.4 13.6H.6zM7 5.6v4.8h2V5.6zM7 11.4v1.8h2v-1.8z',
 };
 
-/** Omits `broker-down`, which the live banner already shows. */
-function alarmsOf(view: SwarmView | null, severity: Severity): readonly AlarmView[] {
-  const found = view?.alarms.filter(
-    (alarm) => alarm.severity === severity && alarm.kind !== 'broker-down',
-  );
-  return found?.length ? found : NONE;
-}
-
-interface Props {
-  readonly store: Store;
-  readonly severity: Severity;
-}
-
-export function Alarms({ store, severity }: Props) {
-  const all = useView(store, (view) => view?.alarms);
-  const alarms = all ? alarmsOf(store.view.peek(), severity) : NONE;
-  const unfolded = useSignal(false);
-  if (alarms.length === 0) return null;
-  const shown = unfolded.value ? alarms : alarms.slice(0, SHOWN);
-  const title = `${severity}-title`;
+export function Alarms({ store }: { readonly store: Store }) {
+  const groups = groupAlarms(useView(store, (view) => view?.alarms) ?? []);
+  const omitted = useView(store, (view) => view?.omittedAlarms ?? 0);
+  const expanded = useSignal(false);
+  const { up, why } = store.live.value;
+  // Without the broker, only its own alarm is current. The others are from before the outage.
+  const outage = groups.find(({ cause }) => why === NO_BROKER && cause.kind === 'broker-down');
+  const others = groups.filter((group) => group !== outage);
   return (
-    <section class="alarms" aria-labelledby={title}>
-      <h2 id={title}>{TITLES[severity]}</h2>
-      <ul>
-        {shown.map((alarm) => (
-          <Alarm key={alarm.id} alarm={alarm} store={store} />
-        ))}
-      </ul>
-      {alarms.length > SHOWN && (
-        <button
-          type="button"
-          onClick={() => {
-            unfolded.value = !unfolded.value;
-          }}
-        >
-          {unfolded.value ? `Show the first ${SHOWN}` : `Show all ${alarms.length}`}
-        </button>
+    <>
+      {outage && (
+        <section class="alarms current" aria-label="Broker alarm">
+          <ul>
+            <Alarm group={outage} store={store} />
+          </ul>
+        </section>
       )}
-    </section>
+      {others.length > 0 && (
+        <section class="alarms" aria-labelledby="alarms-title">
+          <h2 id="alarms-title" class={up ? 'visually-hidden' : ''}>
+            {up ? 'Active alarms' : 'Last known alarms'}
+          </h2>
+          <ul>
+            {(expanded.value ? others : others.slice(0, SHOWN)).map((group) => (
+              <Alarm key={group.cause.id} group={group} store={store} />
+            ))}
+          </ul>
+          {others.length > SHOWN && (
+            <button
+              type="button"
+              onClick={() => {
+                expanded.value = !expanded.value;
+              }}
+            >
+              {expanded.value ? 'Show fewer' : `Show ${others.length - SHOWN} more`}
+            </button>
+          )}
+          {omitted > 0 && <p class="muted">{plural(omitted, 'more alarm')} not listed</p>}
+        </section>
+      )}
+    </>
   );
 }
 
-function Alarm({ alarm, store }: { readonly alarm: AlarmView; readonly store: Store }) {
-  const { severity, text, mend, sinceMs } = alarm;
+interface GroupProps {
+  readonly group: AlarmGroup;
+  readonly store: Store;
+}
+
+function Alarm({ group, store }: GroupProps) {
+  const { severity, text, mend, sinceMs } = group.cause;
   return (
     <li class="alarm" data-severity={severity}>
       <svg class="alarm-sign" viewBox="0 0 16 16" aria-hidden="true">
@@ -81,14 +81,40 @@ function Alarm({ alarm, store }: { readonly alarm: AlarmView; readonly store: St
           <span class="visually-hidden">{MARKS[severity]} </span>
           {text}
         </p>
-        <p class="alarm-mend">{mend}</p>
+        <Consequences group={group} />
+        <p class="alarm-mend">
+          <strong>What to do:</strong> {mend}
+        </p>
       </div>
       <p class="alarm-when">
-        <Age store={store} sinceMs={sinceMs} />
-        <span class="muted"> since {clock(sinceMs)}</span>
-        <Where alarm={alarm} store={store} />
+        Since <Moment store={store} atMs={sinceMs} />
+        <Where alarm={group.cause} store={store} />
       </p>
     </li>
+  );
+}
+
+function Consequences({ group: { cause, consequences } }: { readonly group: AlarmGroup }) {
+  const items = [
+    ...(cause.effects ?? []).map((effect) => <li key={effect}>{effect}</li>),
+    ...consequences.map(({ id, text, mend, severity }) => (
+      // A critical consequence, such as a nearly empty battery, may not wait for the main fix.
+      <li key={id}>{severity === 'critical' ? `${text}. ${mend}` : text}</li>
+    )),
+  ];
+  if (items.length === 0) return null;
+  return (
+    <>
+      <ul class="consequences" aria-label="Consequences">
+        {items.slice(0, SHOWN)}
+      </ul>
+      {items.length > SHOWN && (
+        <details>
+          <summary>{plural(items.length - SHOWN, 'more consequence')}</summary>
+          <ul class="consequences">{items.slice(SHOWN)}</ul>
+        </details>
+      )}
+    </>
   );
 }
 
@@ -102,14 +128,12 @@ function Where({ alarm, store }: { readonly alarm: AlarmView; readonly store: St
           {id}
         </a>
       ))}
-      {ids.length === 0 && manyZones && alarm.zone !== null && `zone ${alarm.zone}`}
+      {ids.length === 0 && manyZones && alarm.zone !== null && ` zone ${alarm.zone}`}
     </span>
   );
 }
 
-/**
- * A permanent line with the numbers of robots, pads and alarms. Screen readers announce changes.
- */
+/** The numbers of robots, pads and alarms. Screen readers announce changes. */
 export function Summary({ store }: { readonly store: Store }) {
   const isLive = store.live.value.up;
   const text = useView(store, (view) => view && summaryOf(view, isLive), [isLive]);
@@ -120,17 +144,16 @@ export function Summary({ store }: { readonly store: Store }) {
   );
 }
 
-/** Omits the alarms while the page is not live, since they are unknown then. */
+/** Counts causes only, and omits them while the page is not live, since they are unknown then. */
 function summaryOf(view: SwarmView, isLive: boolean): string {
   const robots = Object.values(view.robots).filter(({ member }) => member).length;
   const pads = Object.values(view.pads).filter(({ corridor }) => !corridor).length;
-  const alarms = alarmsOf(view, 'critical').length;
-  const warnings = alarmsOf(view, 'warning').length;
-  const alarmCounts = [
-    alarms > 0 || warnings === 0 ? (alarms === 0 ? 'No alarms' : plural(alarms, 'alarm')) : null,
-    warnings > 0 ? `${plural(warnings, 'warning')} below` : null,
-  ];
-  const what = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}`;
-  if (!isLive) return `${what}.`;
-  return `${what}. ${alarmCounts.filter((part) => part !== null).join(', ')}.`;
+  const size = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}.`;
+  if (!isLive) return size;
+  const groups = groupAlarms(view.alarms);
+  if (groups.length === 0) return `${size} No alarms.`;
+  const critical = groups.filter(({ cause }) => cause.severity === 'critical').length;
+  const warnings = groups.length - critical;
+  const counts = [critical && plural(critical, 'alarm'), warnings && plural(warnings, 'warning')];
+  return `${size} ${hasUnlistedCauses(view) ? 'At least ' : ''}${counts.filter(Boolean).join(', ')}.`;
 }

@@ -4,7 +4,7 @@ const LOW = 20;
 const CRITICAL = 10;
 
 export function Battery({ percent }: { readonly percent: number | null }) {
-  if (percent === null) return <span class="unknown">not measured</span>;
+  if (percent === null) return <span class="unknown">unknown</span>;
   const shown = Math.min(100, Math.max(0, percent));
   const level = percent < CRITICAL ? 'critical' : percent < LOW ? 'low' : 'fine';
   return (

@@ -25,13 +25,13 @@ export function commandsTo(member: RobotView | PadView): readonly CommandOption[
 }
 
 function acknowledgeCommand({ id }: RobotView): CommandOption {
-  const does = `Nobody is warned of ${id} any more, until it speaks again. Make sure that it stands on no pad: the next robot would meet it there.`;
-  return ['looked', { title: 'I have looked', button: `${id} is looked after`, does }];
+  const does = `Clears the offline alarm of ${id} for all users. First check that ${id} is not on a pad, where another robot could collide with it.`;
+  return ['looked', { title: 'Acknowledge', button: `Acknowledge ${id}`, does }];
 }
 
 function dismissCommand({ id }: PadView): CommandOption {
-  const does = `Nobody is warned of ${id} any more. Robots charge at other pads; if ${id} is switched on again, it is back by itself.`;
-  return ['looked', { title: 'Write off', button: `Write ${id} off`, does }];
+  const does = `Clears the offline alarm of ${id} for all users. Monitoring resumes automatically when ${id} comes back online.`;
+  return ['looked', { title: 'Dismiss', button: `Dismiss ${id}`, does }];
 }
 
 function robotCommands(id: string): readonly CommandOption[] {
@@ -41,7 +41,7 @@ function robotCommands(id: string): readonly CommandOption[] {
       {
         title: 'Charge',
         button: `Send ${id} to charge`,
-        does: `${id} asks for a pad now, however full it is, and goes there when it is its turn.`,
+        does: `${id} requests a pad now, even if its battery is not low, and docks when it is its turn.`,
       },
     ],
     [
@@ -49,31 +49,31 @@ function robotCommands(id: string): readonly CommandOption[] {
       {
         title: 'Release',
         button: `Send ${id} off the pad`,
-        does: `${id} leaves the pad now, however much it has charged. If it is on no pad, it refuses.`,
+        does: `${id} leaves its pad now, even if it has not finished charging. It refuses if it is not at a pad.`,
       },
     ],
     [
       'hold',
       {
-        title: 'Keep off',
-        button: `Keep ${id} off the pads`,
-        does: `${id} asks for no pad any more, until you let it charge again. When its battery is nearly empty it parks where it is.`,
+        title: 'Hold',
+        button: `Put ${id} on hold`,
+        does: `${id} stops requesting pads until you resume it. It parks when its battery is nearly empty.`,
       },
     ],
     [
       'resume',
       {
-        title: 'Go on',
-        button: `Let ${id} go on`,
-        does: `${id} asks for a pad again when its battery calls for it.`,
+        title: 'Resume',
+        button: `Resume ${id}`,
+        does: `Ends a hold and acknowledges a fault, so that ${id} requests a pad when it needs one.`,
       },
     ],
     [
       'lead',
       {
-        title: 'Lead',
-        button: `Let ${id} lead`,
-        does: `${id} calls the others to the pads from now on, until it stops or another robot is told to lead. Any robot can; you need this only for tests.`,
+        title: 'Make leader',
+        button: `Make ${id} the leader`,
+        does: `${id} starts an election to become the leader. Robots elect a leader automatically, so this is only needed for tests.`,
       },
     ],
   ];
@@ -83,26 +83,25 @@ function padCommands(pad: PadView): readonly CommandOption[] {
   const { id, service } = pad;
   const power = powerCommands(pad);
   if (service !== 'open') {
-    const does = `Robots may charge at ${id} again.`;
-    const button = `Put ${id} into service`;
-    return [...power, ['resume', { title: 'Into service', button, does }]];
+    const does = `${id} admits robots again.`;
+    return [...power, ['resume', { title: 'Resume', button: `Return ${id} to service`, does }]];
   }
   return [
     ...power,
     [
       'hold',
       {
-        title: 'Out of service',
+        title: 'Hold',
         button: `Take ${id} out of service`,
-        does: `Nobody comes to ${id} any more, until you put it into service again; not after a power cut either. Whoever is on it leaves now: look first that it has gone.`,
+        does: `${id} admits no robots until you resume it, even after a restart. A robot on it is told to leave now: check that it has left before you work on the pad.`,
       },
     ],
     [
       'drain',
       {
-        title: 'Out of service later',
-        button: `Let these charge, then nobody`,
-        does: `${id} still serves the robots that are on it or wait for it now, and nobody new. Then it is out of service.`,
+        title: 'Drain',
+        button: `Drain ${id}`,
+        does: `${id} serves its occupant and the robots in its queue, but accepts no new requests. It then goes out of service.`,
       },
     ],
   ];
@@ -111,9 +110,9 @@ function padCommands(pad: PadView): readonly CommandOption[] {
 /** The command that switches the pad's power off or on, if one applies now. */
 function powerCommands(pad: PadView): readonly CommandOption[] {
   const { id, occupant, waking, guard, corridor, service } = pad;
-  if (occupant) return [['release', takeFrom(id, occupant.robot)]];
+  if (occupant) return [['release', releaseText(pad, occupant.robot)]];
   if (waking) {
-    const does = `The power of ${id} goes off, and the next robot may be admitted. Check first that the pad is clear.`;
+    const does = `Switches ${id} off, so that it can admit the next robot. First check that the pad is clear.`;
     return [['release', { title: 'Stop waking', button: `Switch ${id} off`, does }]];
   }
   if (guard !== 'controller' || corridor || service === 'held') return [];
@@ -121,11 +120,12 @@ function powerCommands(pad: PadView): readonly CommandOption[] {
   return [['charge', { title: 'Wake a flat robot', button: `Switch ${id} on`, does }]];
 }
 
-function takeFrom(id: string, who: string): CommandText {
+function releaseText({ id, guard, corridor }: PadView, robot: string): CommandText {
+  const power = guard === 'controller' && !corridor ? ' and switches the power off' : '';
   return {
-    title: 'Free the pad...',
-    button: `Take ${id} from ${who}`,
-    does: `For a robot that hangs on the pad and does not leave: the power goes off, and the next robot is called. Look first whether ${who} still stands there: the next one would meet it. Your name and your reason stand in the history.`,
+    title: 'Release',
+    button: `Release ${id} from ${robot}`,
+    does: `Revokes the lease of ${robot}${power}, so that ${id} can admit the next robot. First check that ${robot} is out of the way, or the next robot could collide with it.`,
     needsReason: true,
   };
 }

@@ -48,15 +48,13 @@ export function Commands({ member, store, access }: Props) {
 
   const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
     setBusy(true);
-    setOutcome({ ok: true, text: `Sent; waiting for ${id} to answer...` });
+    setOutcome({ ok: true, text: 'Sending...' });
     const { ok, error } = await access.command({ verb, member: id, reason });
     setBusy(false);
     if (ok) setAsking(null);
     setOutcome({
       ok,
-      text: ok
-        ? `Done: ${commandText.title.replace('...', '').toLowerCase()}.`
-        : `Not done: ${error}`,
+      text: `${commandText.title}: ${ok ? 'accepted' : error}`,
     });
   };
 
@@ -64,7 +62,7 @@ export function Commands({ member, store, access }: Props) {
     return (
       <section class="commands">
         <h3>Commands</h3>
-        <p class="muted">This page only shows: the monitor was started without --tokens.</p>
+        <p class="muted">Read-only. Start the monitor with --tokens FILE to enable commands.</p>
       </section>
     );
   }
@@ -73,7 +71,7 @@ export function Commands({ member, store, access }: Props) {
       <section class="commands">
         <h3>Commands</h3>
         <details>
-          <summary>This page only shows; enter a token to command</summary>
+          <summary>Enter a token to send commands</summary>
           <TokenForm access={access} onDone={() => {}} />
         </details>
       </section>
@@ -82,7 +80,7 @@ export function Commands({ member, store, access }: Props) {
   return (
     <section class="commands">
       <h3>Commands</h3>
-      {choices.length === 0 && <p class="muted">{id} is off, and hears nothing.</p>}
+      {choices.length === 0 && <p class="muted">{id} is offline and cannot receive commands.</p>}
       <p class="buttons" ref={buttons}>
         {choices.map(([verb, commandText]) => (
           <button
@@ -142,8 +140,8 @@ function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmProps) {
       }}
     >
       <p id={does}>{commandText.does}</p>
-      {!live && <p class="not-live">What you see is old: things may be different by now.</p>}
-      <label for={field}>Reason {commandText.needsReason ? '(needed)' : '(if you like)'}</label>
+      {!live && <p class="not-live">The page is not live. The state may have changed.</p>}
+      <label for={field}>Reason {commandText.needsReason ? '(required)' : '(optional)'}</label>
       <input
         id={field}
         ref={input}
@@ -154,7 +152,7 @@ function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmProps) {
         maxLength={LONGEST_REASON}
         // A reason must not be only spaces.
         {...(commandText.needsReason && { pattern: '.*\\S.*\\S.*\\S.*' })}
-        title={`At least ${SHORTEST_REASON} letters`}
+        title={`At least ${SHORTEST_REASON} characters`}
         value={reason}
         onInput={(event) => setReason(event.currentTarget.value)}
       />

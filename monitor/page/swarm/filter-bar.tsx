@@ -1,12 +1,12 @@
 /** Filters a large swarm by zone, name and phase. Hidden for a small swarm with one zone. */
 import type { Signal } from '@preact/signals';
 import { useId } from 'preact/hooks';
-import { phaseLabel } from '../../view/format.ts';
 import { compareIds } from '../../view/order.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { PhaseSign } from './phase.tsx';
 import { countPhases } from './robot-order.ts';
+import { statusLabel } from './status.ts';
 import './filter-bar.css';
 
 const SEEN_AT_ONCE = 15;
@@ -28,7 +28,7 @@ export function FilterBar({ store, zone, text, phase }: Props) {
   return (
     <search class="filter-bar">
       <span class="field">
-        <label for={field}>Find</label>
+        <label for={field}>Search</label>
         <input
           id={field}
           type="search"
@@ -53,7 +53,7 @@ export function FilterBar({ store, zone, text, phase }: Props) {
               zone.value = selectedIndex === 0 ? null : (zones[selectedIndex - 1] ?? null);
             }}
           >
-            <option value="">all {zones.length}</option>
+            <option value="">All {zones.length}</option>
             {zones.map((id) => (
               <option key={id} value={id}>
                 {id}
@@ -86,7 +86,7 @@ function PhaseCounts({ store, zone, phase }: CountProps) {
       : counts;
   return (
     <fieldset class="phase-counts">
-      <legend class="visually-hidden">Robots by what they do</legend>
+      <legend class="visually-hidden">Filter by status</legend>
       {shown.map(([name, count]) => (
         <button
           key={name}
@@ -99,7 +99,7 @@ function PhaseCounts({ store, zone, phase }: CountProps) {
           }}
         >
           <PhaseSign phase={name} />
-          {phaseLabel(name === 'unknown' ? null : name)} <span class="number">{count}</span>
+          {statusLabel(name === 'unknown' ? null : name)} <span class="number">{count}</span>
         </button>
       ))}
     </fieldset>

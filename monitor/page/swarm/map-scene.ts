@@ -6,10 +6,10 @@
  * reports no position is drawn at the pad.
  */
 
-import { phaseLabel } from '../../view/format.ts';
 import { compareIds } from '../../view/order.ts';
 import type { Position } from '../../view/telemetry.ts';
 import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
+import { statusLabel, statusOf, vacancyLabel } from './status.ts';
 
 export interface MapItem {
   readonly id: string;
@@ -62,7 +62,7 @@ export function sceneOf(view: SwarmView, zone: string | null): MapScene | null {
   const metres = ROUND.findLast((one) => one * perMetre <= WIDTH / 4) ?? ROUND[0]!;
   return {
     height,
-    pads: pads.map((pad) => ({ ...project(pad.at!), ...padItem(pad) })),
+    pads: pads.map((pad) => ({ ...project(pad.at!), ...padItem(pad, all) })),
     robots: robots.map(({ robot, at }) => ({ ...project(at), ...robotItem(robot) })),
     ways: robots.flatMap(({ robot, at }) => {
       const to = robot.phase === 'approaching' ? padSpots.get(robot.pad ?? '') : undefined;
@@ -80,18 +80,22 @@ function padOf({ id, pad }: RobotView, pads: readonly PadView[]): string | null 
   return pad ?? pads.find(({ lost }) => lost.includes(id))?.id ?? null;
 }
 
-function padItem({ id, occupant, lost, online }: PadView) {
+function padItem(pad: PadView, robots: readonly RobotView[]) {
+  const { id, occupant, lost, online } = pad;
   const look: MapItem['look'] =
     lost.length > 0 || online === false ? 'lost' : occupant ? 'taken' : 'free';
-  const silent = online === false ? ' is silent' : ' is free';
   const who = occupant?.robot ?? lost[0];
-  return { id, look, text: `Pad ${id}${who === undefined ? silent : `: ${who}`}` };
+  return { id, look, text: `Pad ${id}: ${who ?? vacancyLabel(pad, robots)}` };
 }
 
-function robotItem({ id, phase, pad, online }: RobotView) {
+function robotItem(robot: RobotView) {
+  const { id, pad, online } = robot;
   const look: MapItem['look'] = online === false ? 'lost' : 'robot';
-  const what = online === false ? 'is silent' : phaseLabel(phase);
-  return { id, look, text: `${id} ${what}${pad === null ? '' : `, ${pad}`}` };
+  return {
+    id,
+    look,
+    text: `${id}: ${statusLabel(statusOf(robot))}${pad === null ? '' : ` at ${pad}`}`,
+  };
 }
 
 /** Fits all positions into the drawing, with the same scale on both axes. */

@@ -1,4 +1,5 @@
 /** A map of the pads and robots with known positions. Renders nothing if there are none. */
+import { plural } from '../../view/format.ts';
 import type { Store } from '../store.ts';
 import { type MapItem, type MapScene, sceneOf } from './map-scene.ts';
 import './map.css';
@@ -24,7 +25,7 @@ export function SwarmMap({ store, zone }: Props) {
         ))}
       </ul>
       {scene.elsewhere > 0 && (
-        <p class="muted">Not on the map, since they tell no place: {scene.elsewhere}</p>
+        <p class="muted">{plural(scene.elsewhere, 'robot')} not shown on the map</p>
       )}
     </section>
   );

@@ -11,32 +11,37 @@ interface Props {
 }
 
 export function MemberMarks({ member, store }: Props) {
-  const { online, onlineSinceMs, stale, looked, fault, alarm, standing } = member;
-  const isOut = 'member' in member && !member.member;
+  const { online, onlineSinceMs, heardAtMs, stale, looked, fault, alarm, standing } = member;
+  const isPad = 'queue' in member;
+  const isRemoved = !isPad && !member.member;
+  // A pad without a controller never reports.
+  const isUnheard = online === null && heardAtMs === null && !(isPad && member.guard === 'robots');
+  // An offline member's alarm may have ended since.
+  const prefix = online === false ? 'Last report: ' : '';
   return (
     <span class="marks">
       {online === false && (
-        <span class={looked || isOut ? 'mark' : 'mark bad'}>
-          {looked ? 'off, looked after' : 'silent'}
+        <span class={looked || isRemoved ? 'mark' : 'mark bad'}>
+          Offline
           {onlineSinceMs !== null && (
             <>
               {' '}
               for <Age store={store} sinceMs={onlineSinceMs} />
             </>
           )}
+          {looked && (isPad ? ', dismissed' : ', acknowledged')}
         </span>
       )}
-      {isOut && <span class="mark">not in the swarm</span>}
-      {online === null && <span class="mark">not heard yet</span>}
-      {online !== false && stale && <span class="mark warn">old news</span>}
-      {fault !== null && <span class="mark bad">fault: {fault}</span>}
-      {alarm !== null && <span class="mark warn">{alarm}</span>}
-      {standing === 'joining' && <span class="mark">joining</span>}
-      {standing === 'outsider' && <span class="mark">has lost its memory</span>}
-      {'waking' in member && member.waking && <span class="mark warn">waking a flat robot</span>}
-      {'standby' in member && <span class="mark">on standby</span>}
-      {'held' in member && member.held && <span class="mark">kept off the pads</span>}
-      {'service' in member && member.service !== 'open' && (
+      {isRemoved && <span class="mark">Not a member</span>}
+      {online !== false && stale && <span class="mark warn">Stale data</span>}
+      {isUnheard && !stale && <span class="mark">No data yet</span>}
+      {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
+      {alarm !== null && alarm !== fault && <span class="mark warn">{`${prefix}${alarm}`}</span>}
+      {online !== false && standing === 'joining' && <span class="mark">Joining</span>}
+      {standing === 'outsider' && <span class="mark">Stored state lost</span>}
+      {!isPad && member.held && <span class="mark">On hold</span>}
+      {isPad && member.waking && <span class="mark warn">Waking a flat robot</span>}
+      {isPad && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>
       )}
     </span>

@@ -8,15 +8,14 @@ import type { Access } from '../access.ts';
 import { lookup } from '../lookup.ts';
 import { memberHash, navigate } from '../route.ts';
 import type { Store } from '../store.ts';
-import { moment } from '../times.ts';
 import { useView } from '../use-view.ts';
-import { Age, Expected, Heard } from './ages.tsx';
+import { Age, Expected, Heard, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { Commands } from './commands.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Occupant, Queue } from './pads.tsx';
-import { Phase } from './phase.tsx';
-import { QueuePosition } from './robots.tsx';
+import { QueuePosition, RobotStatus } from './robots.tsx';
+import { isCurrent, statusOf } from './status.ts';
 import './member-panel.css';
 
 interface Props {
@@ -59,7 +58,7 @@ export function MemberPanel({ id, store, access }: Props) {
       </header>
       <NotLive store={store} />
       {member === null && (
-        <p class="notice">Nothing is known of {id}. It may have been taken out of the swarm.</p>
+        <p class="notice">Unknown member {id}. It may have been removed from the swarm.</p>
       )}
       {member !== null && <MemberMarks member={member} store={store} />}
       {robot !== null && <RobotFacts robot={robot} store={store} />}
@@ -73,7 +72,7 @@ export function MemberPanel({ id, store, access }: Props) {
       {member !== null && <Commands member={member} store={store} access={access} />}
       {member !== null && (
         <details class="panel-more">
-          <summary>For developers</summary>
+          <summary>Diagnostics</summary>
           {robot !== null && <RobotDetails robot={robot} />}
           {pad !== null && <PadDetails pad={pad} />}
           <MemberDetails member={member} store={store} />
@@ -88,25 +87,21 @@ function NotLive({ store }: { readonly store: Store }) {
   if (store.live.value.up) return null;
   return (
     <p class="not-live">
-      Not live: what you see is from {moment(store.live.value.sinceMs, store.nowMs.peek())}.
+      Not live since <Moment store={store} atMs={store.live.value.sinceMs} />. This is the last
+      known state.
     </p>
   );
 }
 
 function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
-  const { phase, phaseSinceMs, battery, charging, pad, wait, waiting, heardAtMs } = robot;
+  const { phaseSinceMs, battery, charging, waiting, heardAtMs } = robot;
+  const wait = robot.online === false ? null : robot.wait;
   const reported = waiting && waitText(waiting);
   return (
     <Facts>
-      <Fact name="Now">
-        <Phase phase={phase} />
-        {pad !== null && (
-          <>
-            {' '}
-            on <a href={memberHash(pad)}>{pad}</a>
-          </>
-        )}
-        {phaseSinceMs !== null && (
+      <Fact name="Status">
+        <RobotStatus robot={robot} />
+        {phaseSinceMs !== null && statusOf(robot) === robot.phase && (
           <>
             {' '}
             for <Age store={store} sinceMs={phaseSinceMs} />
@@ -115,10 +110,10 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       </Fact>
       <Fact name="Battery">
         <Battery percent={battery} />
-        {charging !== null && (charging ? ', charge flows' : ', no charge flows')}
+        {charging === true && isCurrent(robot) && ', charging'}
       </Fact>
       {(wait ?? waiting) !== null && (
-        <Fact name="Turn">
+        <Fact name="Queue">
           <QueuePosition robot={robot} />
         </Fact>
       )}
@@ -130,15 +125,15 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       )}
       {wait !== null && (
         <>
-          <Fact name="Has waited">
+          <Fact name="Queued for">
             <Age store={store} sinceMs={wait.sinceMs} />
           </Fact>
-          <Fact name="Turn in">
-            <Expected inMs={wait.expectedMs} />
+          <Fact name="ETA">
+            <Expected store={store} inMs={wait.expectedMs} />
           </Fact>
         </>
       )}
-      <Fact name="Last heard">
+      <Fact name="Last update">
         <Heard store={store} sinceMs={heardAtMs} />
       </Fact>
     </Facts>
@@ -166,13 +161,13 @@ function RobotDetails({ robot }: { readonly robot: RobotView }) {
   const { place: dockState, wait, entries } = robot;
   return (
     <Facts>
-      <Fact name="Body">{dockState ?? 'not known'}</Fact>
+      <Fact name="Dock state">{dockState ?? 'unknown'}</Fact>
       {wait !== null && (
         <Fact name="Urgency">
           <Urgency urgency={wait.urgency} />
         </Fact>
       )}
-      <Fact name="Entries">{entries}</Fact>
+      <Fact name="Admissions">{entries}</Fact>
     </Facts>
   );
 }
@@ -181,12 +176,12 @@ function PadDetails({ pad }: { readonly pad: PadView }) {
   const { power, contact, fence, holder, guard, entries } = pad;
   return (
     <Facts>
-      <Fact name="Power">{power === null ? 'not known' : power ? 'on' : 'off'}</Fact>
-      <Fact name="Contact">{contact === null ? 'no sensor' : contact ? 'closed' : 'open'}</Fact>
+      <Fact name="Power">{power === null ? 'unknown' : power ? 'on' : 'off'}</Fact>
+      <Fact name="Contact">{contact === null ? 'not reported' : contact ? 'closed' : 'open'}</Fact>
       <Fact name="Fence">{fence?.join('.') ?? 'none'}</Fact>
-      <Fact name="Token is with">{holder ?? 'not known'}</Fact>
-      <Fact name="Guarded by">{guard === 'robots' ? 'its robots' : 'a controller of its own'}</Fact>
-      <Fact name="Entries">{entries}</Fact>
+      <Fact name="Token holder">{holder ?? 'unknown'}</Fact>
+      <Fact name="Guarded by">{guard ?? 'unknown'}</Fact>
+      <Fact name="Admissions">{entries}</Fact>
     </Facts>
   );
 }
@@ -202,39 +197,39 @@ function MemberDetails({
   const dropped = Object.entries(health.dropped);
   return (
     <Facts>
-      <Fact name="Last state">
+      <Fact name="Last update">
         <Heard store={store} sinceMs={heardAtMs} />
       </Fact>
-      <Fact name="Zone">{zone ?? 'not known'}</Fact>
-      <Fact name="Follows">
-        {leader ?? 'no leader'}
+      <Fact name="Zone">{zone ?? 'unknown'}</Fact>
+      <Fact name="Leader">
+        {leader ?? 'unknown'}
         {epoch !== null && `, epoch ${epoch}`}
       </Fact>
-      <Fact name="Standing">{standing ?? 'not known'}</Fact>
-      <Fact name="Starts so far">{boot ?? 'not known'}</Fact>
+      <Fact name="Membership">{standing ?? 'unknown'}</Fact>
+      <Fact name="Boot number">{boot ?? 'unknown'}</Fact>
       {via !== null && (
-        <Fact name="Heard through">
+        <Fact name="Gateway">
           <a href={memberHash(via)}>{via}</a>
         </Fact>
       )}
-      <Fact name="Frames sent">{health.sent ?? 'not told'}</Fact>
-      <Fact name="Frames heard">{health.heard ?? 'not told'}</Fact>
-      <Fact name="Dropped">
-        {dropped.map(([why, count]) => `${count} ${why}`).join(', ') || 'none told'}
+      <Fact name="Frames sent">{health.sent ?? 'not reported'}</Fact>
+      <Fact name="Frames received">{health.heard ?? 'not reported'}</Fact>
+      <Fact name="Frames dropped">
+        {dropped.map(([why, count]) => `${count} ${why}`).join(', ') || 'none reported'}
       </Fact>
-      <Fact name="Sent again">{health.retries ?? 'not told'}</Fact>
+      <Fact name="Retransmissions">{health.retries ?? 'not reported'}</Fact>
       <Fact name="Round trip">
-        {health.roundTripMs === null ? 'not told' : `${Math.round(health.roundTripMs)} ms`}
+        {health.roundTripMs === null ? 'not reported' : `${Math.round(health.roundTripMs)} ms`}
       </Fact>
       {Object.entries(health.tokenAgeMs).map(([pad, ageMs]) => (
-        <Fact key={pad} name={`Token of ${pad} moved`}>
-          {formatDuration(ageMs)} before it last said so
+        <Fact key={pad} name={`Token age (${pad})`}>
+          {formatDuration(ageMs)} at the last update
         </Fact>
       ))}
-      <Fact name="Clock">
+      <Fact name="Clock offset">
         {clock === null
-          ? 'not told'
-          : `${signed(clock.offsetMs)} ms against the monitor${clock.driftPpm === null ? '' : `, ${signed(clock.driftPpm)} ppm`}`}
+          ? 'not reported'
+          : `${signed(clock.offsetMs)} ms from the monitor${clock.driftPpm === null ? '' : `, ${signed(clock.driftPpm)} ppm`}`}
       </Fact>
     </Facts>
   );
@@ -258,12 +253,12 @@ function Fact({ name, children }: { readonly name: string; readonly children: Co
   );
 }
 
-const URGENCY_LABELS = ['calm', 'low', 'high', 'critical'];
+const URGENCY_LABELS = ['routine', 'low', 'high', 'critical'];
 const MAX_URGENCY = 3;
 
 /** A request's urgency as pips and a label, from 0 (routine) to 3 (parked and waiting). */
 function Urgency({ urgency }: { readonly urgency: number | null }) {
-  if (urgency === null) return <span class="unknown">not known</span>;
+  if (urgency === null) return <span class="unknown">unknown</span>;
   return (
     <span class="urgency" data-urgency={urgency}>
       <svg viewBox="0 0 17 8" aria-hidden="true">

@@ -12,6 +12,7 @@ import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
 import { pageOf } from './robot-order.ts';
+import { isCurrent, statusLabel, statusOf, vacancyLabel } from './status.ts';
 import { WaitReason } from './wait-reason.tsx';
 import './pads.css';
 
@@ -47,7 +48,7 @@ export function Pads({ store, zone, text }: Props) {
         <h2 id="pads-title">Pads</h2>
         {pager('top')}
       </div>
-      {ids.length === 0 && <p class="notice">No pads{text === '' ? '' : ' with that name'}.</p>}
+      {ids.length === 0 && <p class="notice">No pads{text === '' ? '' : ' match the search'}.</p>}
       <ul class="pads">
         {page.items.map((id) => (
           <PadCard key={id} id={id} store={store} />
@@ -102,7 +103,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
     <>
       {isLost ? null : occupant === null ? (
         <p class="occupant">
-          <span class="occupant-name free">{vacancyText(pad)}</span>
+          <Vacancy pad={pad} store={store} />
         </p>
       ) : (
         <p class="occupant">
@@ -120,24 +121,26 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
           <span class="occupant-name">
             <a href={memberHash(id)}>{id}</a>
           </span>
-          <strong class="bad">silent, and may still stand here</strong>
+          <strong class="bad">Offline, may still be on the pad</strong>
         </p>
       ))}
     </>
   );
 }
 
-function vacancyText({ online, waking }: PadView): string {
-  if (waking) return 'Power is on for a flat robot';
-  return online === false ? 'Nobody can charge here' : 'Nobody is on it';
+function Vacancy({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
+  // The label depends on all robots, so it is recomputed once a second and not on every delta.
+  void store.nowMs.value;
+  const robots = Object.values(store.view.peek()?.robots ?? {});
+  return <span class="occupant-name free">{vacancyLabel(pad, robots)}</span>;
 }
 
 function RobotShort({ id, store }: { readonly id: string; readonly store: Store }) {
   const robot = useView(store, (view) => lookup(view?.robots, id), [id]);
-  if (robot === null) return <span class="unknown">nothing heard of it</span>;
+  if (robot === null) return <span class="unknown">No data yet</span>;
   return (
     <>
-      <Phase phase={robot.phase} />
+      <Phase robot={robot} />
       <Battery percent={robot.battery} />
     </>
   );
@@ -150,23 +153,25 @@ interface QueueProps {
 }
 
 export function Queue({ pad, store, shown }: QueueProps) {
-  if (pad.queue.length === 0)
-    return pad.online !== false && <p class="queue-empty">Nobody waits.</p>;
+  if (pad.queue.length === 0) {
+    const isKnown = pad.guard === 'robots' || isCurrent(pad);
+    return isKnown && <p class="queue-empty">The queue is empty.</p>;
+  }
   const more = pad.queue.length - shown;
   return (
     <>
       <div class="scroll">
         <table class="queue">
-          <caption class="visually-hidden">Who waits for {pad.id}</caption>
+          <caption class="visually-hidden">Queue of {pad.id}</caption>
           <thead>
             <tr>
-              <th scope="col">Next</th>
+              <th scope="col">Queue</th>
               <th scope="col">Battery</th>
               <th scope="col" class="numeric">
-                Has waited
+                Queued for
               </th>
               <th scope="col" class="numeric">
-                Turn in
+                ETA
               </th>
             </tr>
           </thead>
@@ -180,7 +185,7 @@ export function Queue({ pad, store, shown }: QueueProps) {
       {more > 0 && (
         <p class="queue-more">
           <a href={memberHash(pad.id)}>
-            and {more} more behind them<span class="visually-hidden"> at {pad.id}</span>
+            and {more} more<span class="visually-hidden"> at {pad.id}</span>
           </a>
         </p>
       )}
@@ -192,10 +197,17 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
   const { robot, sinceMs, expectedMs } = wait;
   const battery = useView(store, (view) => lookup(view?.robots, robot)?.battery ?? null, [robot]);
   const waiting = useView(store, (view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
+  const status = useView(store, (view) => statusIn(view, robot), [robot]);
   return (
     <tr>
       <th scope="row">
         <a href={memberHash(robot)}>{robot}</a>
+        {(status === 'working' || status === 'offline') && (
+          <>
+            {' '}
+            <span class="mark">{statusLabel(status)}</span>
+          </>
+        )}
         {waiting?.pad === wait.pad && <WaitReason waiting={waiting} />}
       </th>
       <td>
@@ -205,8 +217,13 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
         <Age store={store} sinceMs={sinceMs} />
       </td>
       <td class="numeric">
-        <Expected inMs={expectedMs} />
+        <Expected store={store} inMs={status === 'offline' ? null : expectedMs} />
       </td>
     </tr>
   );
+}
+
+function statusIn(view: SwarmView | null, id: string): string | null {
+  const robot = lookup(view?.robots, id);
+  return robot && statusOf(robot);
 }

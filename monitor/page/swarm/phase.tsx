@@ -1,5 +1,7 @@
 /** Shows a phase by icon, colour and label, each of which is sufficient. */
-import { phaseLabel } from '../../view/format.ts';
+import type { RobotView } from '../../view/view.ts';
+import { lookup } from '../lookup.ts';
+import { isCurrent, reportedStatusOf, statusLabel } from './status.ts';
 import './signs.css';
 
 /** SVG paths in a 12 by 12 box. */
@@ -20,25 +22,35 @@ const SIGNS: Readonly<Record<string, string>> = {
   // A cross.
   fault:
     'M2.6 1.2L6 4.6l3.4-3.4l1.4 1.4L7.4 6l3.4 3.4l-1.4 1.4L6 7.4l-3.4 3.4l-1.4-1.4L4.6 6L1.2 2.6z',
-  free: 'M1.5 1.5h9v9h-9zM3.2 3.2v5.6h5.6V3.2z',
-  leased: 'M1.5 1.5h9v9h-9z',
+  // An empty and a filled square.
+  docked: 'M1.5 1.5h9v9h-9zM3.2 3.2v5.6h5.6V3.2z',
+  standby: 'M1.5 1.5h9v9h-9z',
 };
 const UNKNOWN = 'M5 2h2v5H5zM5 8.4h2v2H5z';
 
 export function PhaseSign({ phase }: { readonly phase: string | null }) {
   return (
     <svg class="sign" viewBox="0 0 12 12" aria-hidden="true">
-      <path d={SIGNS[phase ?? ''] ?? UNKNOWN} fill-rule="evenodd" />
+      <path d={lookup(SIGNS, phase ?? '') ?? UNKNOWN} fill-rule="evenodd" />
     </svg>
   );
 }
 
-export function Phase({ phase }: { readonly phase: string | null }) {
+/** The phase of a robot that is offline or stale is marked as its last report. */
+export function Phase({ robot }: { readonly robot: RobotView }) {
+  const phase = reportedStatusOf(robot);
+  if (phase !== null && !isCurrent(robot)) {
+    return (
+      <span class="phase" data-phase="unknown">
+        Last report: {statusLabel(phase)}
+      </span>
+    );
+  }
   const known = phase !== null && Object.hasOwn(SIGNS, phase);
   return (
     <span class="phase" data-phase={known ? phase : 'unknown'}>
       <PhaseSign phase={phase} />
-      {phaseLabel(phase)}
+      {statusLabel(phase)}
     </span>
   );
 }

@@ -7,6 +7,7 @@
  */
 import { compareIds } from '../../view/order.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
+import { statusOf } from './status.ts';
 
 const ROBOT_COLUMNS = ['id', 'zone', 'phase', 'battery', 'place', 'wait', 'expected'] as const;
 export type RobotColumn = (typeof ROBOT_COLUMNS)[number];
@@ -32,7 +33,7 @@ export function orderRobots(
   const found = Object.values(view.robots).filter(
     (robot) =>
       (filter.zone === null || robot.zone === filter.zone) &&
-      (filter.phase === null || (robot.phase ?? 'unknown') === filter.phase) &&
+      (filter.phase === null || (statusOf(robot) ?? 'unknown') === filter.phase) &&
       (text === '' || searchTermsOf(robot).some((word) => word.toLowerCase().includes(text))),
   );
   const sign = sorting.descending ? -1 : 1;
@@ -64,7 +65,7 @@ function sortKey(robot: RobotView, by: RobotColumn): number | string | null {
     case 'zone':
       return robot.zone;
     case 'phase':
-      return robot.phase;
+      return statusOf(robot);
     case 'battery':
       return robot.battery;
     case 'place':
@@ -85,7 +86,7 @@ export function countPhases(
   const counts = new Map<string, number>();
   for (const robot of Object.values(view.robots)) {
     if (zone !== null && robot.zone !== zone) continue;
-    const phase = robot.phase ?? 'unknown';
+    const phase = statusOf(robot) ?? 'unknown';
     counts.set(phase, (counts.get(phase) ?? 0) + 1);
   }
   const rank = (phase: string) => {
@@ -101,6 +102,8 @@ const PHASES = [
   'waiting',
   'approaching',
   'charging',
+  'docked',
+  'standby',
   'leaving',
   'parked',
   'fault',

@@ -34,11 +34,11 @@ interface Column {
 const COLUMNS: readonly Column[] = [
   { by: 'id', title: 'Robot' },
   { by: 'zone', title: 'Zone', secondary: true },
-  { by: 'phase', title: 'Now' },
+  { by: 'phase', title: 'Status' },
   { by: 'battery', title: 'Battery' },
-  { by: 'place', title: 'Turn' },
-  { by: 'wait', title: 'Has waited', numeric: true, secondary: true },
-  { by: 'expected', title: 'Turn in', numeric: true, secondary: true },
+  { by: 'place', title: 'Queue' },
+  { by: 'wait', title: 'Queued for', numeric: true, secondary: true },
+  { by: 'expected', title: 'ETA', numeric: true, secondary: true },
 ];
 
 interface Props {
@@ -149,7 +149,7 @@ interface RowProps {
 function RobotRow({ id, store, zone }: RowProps) {
   const robot = useView(store, (view) => lookup(view?.robots, id), [id]);
   if (robot === null) return null;
-  const { wait } = robot;
+  const wait = robot.online === false ? null : robot.wait;
   const silent = robot.online === false || robot.stale;
   return (
     <tr data-silent={silent ? 'yes' : 'no'}>
@@ -158,14 +158,7 @@ function RobotRow({ id, store, zone }: RowProps) {
       </th>
       {zone && <td class="secondary">{robot.zone ?? <span class="unknown">not known</span>}</td>}
       <td>
-        {robot.online === false && 'before: '}
-        <Phase phase={robot.phase} />
-        {robot.pad !== null && (
-          <>
-            {' '}
-            on <a href={memberHash(robot.pad)}>{robot.pad}</a>
-          </>
-        )}
+        <RobotStatus robot={robot} />
       </td>
       <td>
         <Battery percent={robot.battery} />
@@ -177,18 +170,35 @@ function RobotRow({ id, store, zone }: RowProps) {
       <td class="numeric secondary">
         {wait !== null && <Age store={store} sinceMs={wait.sinceMs} />}
       </td>
-      <td class="numeric secondary">{wait !== null && <Expected inMs={wait.expectedMs} />}</td>
+      <td class="numeric secondary">
+        {wait !== null && <Expected store={store} inMs={wait.expectedMs} />}
+      </td>
     </tr>
+  );
+}
+
+/** `Charging at p1`. A docking robot is not on its pad yet, so the word is "at". */
+export function RobotStatus({ robot }: { readonly robot: RobotView }) {
+  return (
+    <>
+      <Phase robot={robot} />
+      {robot.pad !== null && (
+        <>
+          {' '}
+          at <a href={memberHash(robot.pad)}>{robot.pad}</a>
+        </>
+      )}
+    </>
   );
 }
 
 export function QueuePosition({ robot }: { readonly robot: RobotView }) {
   const queued = queuePositionOf(robot);
-  if (queued === null) return null;
+  if (queued === null || robot.online === false) return null;
   const { place: position, pad } = queued;
   return (
     <>
-      {position === null ? 'has asked' : <span class="number">{ordinal(position)}</span>} for{' '}
+      {position === null ? 'Request' : <span class="number">{ordinal(position)}</span>} for{' '}
       <a href={memberHash(pad)}>{pad}</a>
     </>
   );

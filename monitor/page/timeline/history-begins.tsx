@@ -14,7 +14,5 @@ interface Props {
 export function HistoryBegins({ store, span }: Props) {
   const sinceMs = useComputed(() => store.view.value?.hub.historySinceMs ?? null).value;
   if (sinceMs === null || sinceMs <= span.fromMs) return null;
-  return (
-    <span>The history begins at {dayAndTime(sinceMs, 'second', localOffsetMs(sinceMs))}.</span>
-  );
+  return <span>History starts at {dayAndTime(sinceMs, 'second', localOffsetMs(sinceMs))}.</span>;
 }

@@ -95,7 +95,7 @@ export function modelOf(input: TimelineInput): Model {
         laneOf({
           id: `pad ${pad}`,
           title: `On ${pad}`,
-          help: `Who may be on ${pad}, with which fence.`,
+          help: `The robot admitted to ${pad}, and its fence.`,
           bars: (stays.get(pad) ?? []).map(barOf),
         }),
       ),
@@ -156,7 +156,7 @@ function columnsOf(items: readonly Item[], indexOf: (id: string | null) => numbe
     ...columns,
     words: strings.list,
     kinds: kinds.list.map((name) => ({ name, group: groupOf(name) })),
-    fates: [{ name: 'sent', group: 'heard' as const, help: 'who got it is not known', reach: 1 }],
+    fates: [{ name: 'sent', group: 'heard' as const, help: 'the receivers are unknown', reach: 1 }],
     sorts: sorts.list.map((name) => ({ name, sign: markerOf(name) })),
   };
 }
@@ -170,7 +170,7 @@ function alarmLane(
   return laneOf({
     id: 'wrong',
     title: 'Alarms',
-    help: 'What was wrong, and for how long; red is grave.',
+    help: 'Alarms and their durations. Critical alarms are red.',
     bars: alarms.map((alarm, index) => ({
       ...spans[index]!,
       row: rows[index]!,
@@ -197,7 +197,7 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
     return laneOf({
       id: `leaders ${zone}`,
       title: selection.allZones.length > 1 ? `Leaders, ${zone}` : 'Leaders',
-      help: 'Who led, in which epoch. Each epoch has a colour of its own.',
+      help: 'The leader of each epoch. Each epoch has a different colour.',
       bars: epochs.map(({ epoch, leader, fromMs, untilMs }) => ({
         ...lasting(fromMs, untilMs, nowMs),
         row: 0,
@@ -205,7 +205,7 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
         index: epoch,
         strength: 1,
         label: leader === null ? `epoch ${epoch}` : `${leader} epoch ${epoch}`,
-        words: `${leader ?? 'somebody'} leads epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
+        words: `${leader ?? 'an unknown robot'} leads epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
         line: -1,
       })),
     });
@@ -231,7 +231,7 @@ function lasting(fromMs: number, untilMs: number | null, nowMs: number): Span {
 }
 
 function formatLength(fromMs: number, untilMs: number | null): string {
-  return untilMs === null ? 'still' : duration(untilMs - fromMs);
+  return untilMs === null ? 'ongoing' : duration(untilMs - fromMs);
 }
 
 function describeStay({ pad, fence, fromMs, untilMs }: HistoryStay): string {

@@ -78,7 +78,7 @@ export function TimelineTools(props: Props) {
             disabled={page === 0}
             onClick={() => onChoice({ ...choice, page: page - 1 })}
           >
-            Pads before
+            Previous pads
           </button>
           <span>
             page {page + 1} of {pages}, {allPads} pads
@@ -88,7 +88,7 @@ export function TimelineTools(props: Props) {
             disabled={page >= pages - 1}
             onClick={() => onChoice({ ...choice, page: page + 1 })}
           >
-            Pads after
+            Next pads
           </button>
         </span>
       )}
@@ -98,7 +98,7 @@ export function TimelineTools(props: Props) {
           class="tl-export"
           href={`api/history/trace?from=${fromMs}&to=${toMs}`}
           download={`${swarm ?? 'swarm'}-${fromMs}.ndjson`}
-          title="All events of members in this time, as they wrote them"
+          title="Download the recorded events in this range as NDJSON"
         >
           Export as trace
         </a>
@@ -132,14 +132,14 @@ function CopyLink({ link }: { link(): string }) {
       <button type="button" onClick={() => void copy()}>
         Copy link
       </button>
-      <span role="status">{copied ? 'copied' : ''}</span>
+      <span role="status">{copied ? 'Copied' : ''}</span>
       {shown !== null && (
         <input
           ref={input}
           class="tl-link"
           readOnly
           value={shown}
-          aria-label="The link; copy it from here"
+          aria-label="Link to this view"
           onBlur={() => setShown(null)}
         />
       )}

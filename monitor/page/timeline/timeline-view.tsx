@@ -102,7 +102,7 @@ export function TimelineView({ store }: ViewProps) {
         onChoice={setChoice}
       />
       <p class="tl-range">
-        {!isClose && 'Look closer, at a minute or less, to see what was said.'}
+        {!isClose && 'Zoom in to a minute or less to see individual messages.'}
         <HistoryBegins store={store} span={span} />
         <State asked={asked} />
         {isClose && <State asked={askedClose} />}
@@ -126,9 +126,8 @@ function State({ asked }: { readonly asked: HistoryQuery<TimelineAnswer | Around
   const isEmpty = 'stays' in answer && [answer.stays, answer.marks, answer.alarms].every(isNone);
   return (
     <span class="tl-note" role="status">
-      {answer.truncated &&
-        'There is more than can be shown: some of it is missing. Take less time.'}
-      {isEmpty && !loading && 'Nothing happened in this time.'}
+      {answer.truncated && 'Some records are not shown. Select a shorter range.'}
+      {isEmpty && !loading && 'Nothing was recorded in this range.'}
     </span>
   );
 }
@@ -200,15 +199,15 @@ function Pending({
   if (problem !== null) {
     return (
       <span class="tl-problem" role="alert">
-        The history could not be read: {problem}.{' '}
-        {older && answer !== null && 'What is shown is older. '}
+        Failed to load the history: {problem}.{' '}
+        {older && answer !== null && 'The timeline shows earlier data. '}
         <button type="button" onClick={again}>
-          Try again
+          Retry
         </button>
       </span>
     );
   }
-  return answer === null ? <span class="tl-note">Loading the history...</span> : null;
+  return answer === null ? <span class="tl-note">Loading history...</span> : null;
 }
 
 const MAX_LIVE_EVENTS = 2000;

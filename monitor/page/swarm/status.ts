@@ -1,0 +1,46 @@
+/** What the page may state about a member, given how current its data is. */
+import { phaseLabel } from '../../view/format.ts';
+import type { PadView, RobotView } from '../../view/view.ts';
+
+/** Whether the member's last state can be shown as its present one. */
+export function isCurrent({ online, stale, heardAtMs }: RobotView | PadView): boolean {
+  // Some brokers withhold the retained availability, so a live state is enough.
+  return online !== false && !stale && (online === true || heardAtMs !== null);
+}
+
+/** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
+export function statusOf(robot: RobotView): string | null {
+  if (robot.online === false) return 'offline';
+  return isCurrent(robot) ? reportedStatusOf(robot) : null;
+}
+
+/** The status according to the robot's last state, however old. */
+export function reportedStatusOf({ phase, standby, charging }: RobotView): string | null {
+  if (standby) return 'standby';
+  return phase === 'charging' && charging === false ? 'docked' : phase;
+}
+
+const LABELS = new Map([
+  ['offline', 'Offline'],
+  ['standby', 'Standby'],
+  ['docked', 'Docked, no current'],
+]);
+
+export function statusLabel(status: string | null): string {
+  return LABELS.get(status ?? '') ?? phaseLabel(status);
+}
+
+/** Describes a pad that has no known occupant. `Free` promises that it can admit a robot. */
+export function vacancyLabel(pad: PadView, robots: readonly RobotView[]): string {
+  if (pad.guard !== 'robots' && !isCurrent(pad)) return 'Status unknown';
+  if (pad.waking) return 'Powered on for a flat robot';
+  if (pad.contact === true) return 'Blocked: something is on the pad';
+  // Only its robots can report on a pad without a controller.
+  const reporters = robots.filter((robot) => robot.zone === pad.zone && isCurrent(robot));
+  if (pad.guard === 'robots' && reporters.length === 0) return 'Status unknown';
+  const isObstructed = reporters.some(
+    ({ waiting }) => waiting?.pad === pad.id && waiting.reason !== 'queue',
+  );
+  const isFree = pad.service === 'open' && pad.fault === null && !isObstructed;
+  return isFree ? 'Free' : 'No robot admitted';
+}
