@@ -146,12 +146,13 @@ function radioFacts(figures: FiguresView): FactList {
   ];
 }
 
-function hubFacts({ version, messages, dropped, historyBytes }: HubView): FactList {
+function hubFacts({ version, messages, dropped, lost = 0, historyBytes }: HubView): FactList {
   const reasons = Object.entries(dropped).filter(([, count]) => count > 0);
   return [
     ['Version', version],
     ['Messages received', `${messages}`],
     ['Messages dropped', reasons.map(([why, count]) => `${count} ${why}`).join(', ') || 'none'],
+    ['Events lost', `${lost}`],
     ['History size', historyBytes === null ? 'unknown' : `${(historyBytes / 1e6).toFixed(1)} MB`],
   ];
 }

@@ -19,18 +19,18 @@ export const LONGEST_REASON = 200;
 /** The commands that apply in a member's current state. An offline one can only be acknowledged. */
 export function commandsTo(member: RobotView | PadView): readonly CommandOption[] {
   const isPad = 'queue' in member;
-  if (member.online === false)
+  if (member.online === false || member.unknown !== undefined)
     return member.looked ? [] : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
   return isPad ? padCommands(member) : robotCommands(member.id);
 }
 
 function acknowledgeCommand({ id }: RobotView): CommandOption {
-  const does = `Clears the offline alarm of ${id} for all users. First check that ${id} is not on a pad, where another robot could collide with it.`;
+  const does = `Clears the alarm that ${id} is not reporting, for all users. First check that ${id} is not on a pad, where another robot could collide with it.`;
   return ['looked', { title: 'Acknowledge', button: `Acknowledge ${id}`, does }];
 }
 
 function dismissCommand({ id }: PadView): CommandOption {
-  const does = `Clears the offline alarm of ${id} for all users. Monitoring resumes automatically when ${id} comes back online.`;
+  const does = `Clears the alarm that ${id} is not reporting, for all users. Monitoring resumes automatically when ${id} reports again.`;
   return ['looked', { title: 'Dismiss', button: `Dismiss ${id}`, does }];
 }
 

@@ -80,7 +80,7 @@ export function Commands({ member, store, access }: Props) {
   return (
     <section class="commands">
       <h3>Commands</h3>
-      {choices.length === 0 && <p class="muted">{id} is offline and cannot receive commands.</p>}
+      {choices.length === 0 && <p class="muted">Commands are available when {id} reports again.</p>}
       <p class="buttons" ref={buttons}>
         {choices.map(([verb, commandText]) => (
           <button

@@ -83,14 +83,14 @@ function padOf({ id, pad }: RobotView, pads: readonly PadView[]): string | null 
 function padItem(pad: PadView, robots: readonly RobotView[]) {
   const { id, occupant, lost, online } = pad;
   const look: MapItem['look'] =
-    lost.length > 0 || online === false ? 'lost' : occupant ? 'taken' : 'free';
+    lost.length > 0 || online === false || pad.unknown ? 'lost' : occupant ? 'taken' : 'free';
   const who = occupant?.robot ?? lost[0];
   return { id, look, text: `Pad ${id}: ${who ?? vacancyLabel(pad, robots)}` };
 }
 
 function robotItem(robot: RobotView) {
-  const { id, pad, online } = robot;
-  const look: MapItem['look'] = online === false ? 'lost' : 'robot';
+  const { id, pad } = robot;
+  const look: MapItem['look'] = robot.online === false || robot.unknown ? 'lost' : 'robot';
   return {
     id,
     look,

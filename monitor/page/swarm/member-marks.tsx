@@ -11,33 +11,35 @@ interface Props {
 }
 
 export function MemberMarks({ member, store }: Props) {
-  const { online, onlineSinceMs, heardAtMs, stale, looked, fault, alarm, standing } = member;
+  const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, alarm, standing } = member;
   const isPad = 'queue' in member;
   const isRemoved = !isPad && !member.member;
   // A pad without a controller never reports.
   const isUnheard = online === null && heardAtMs === null && !(isPad && member.guard === 'robots');
   // An offline member's alarm may have ended since.
-  const prefix = online === false ? 'Last report: ' : '';
+  const isAway = online === false || unknown !== undefined;
+  const prefix = isAway ? 'Last report: ' : '';
+  const awaySinceMs = unknown === 'no-data' ? heardAtMs : onlineSinceMs;
   return (
     <span class="marks">
-      {online === false && (
-        <span class={looked || isRemoved ? 'mark' : 'mark bad'}>
-          Offline
-          {onlineSinceMs !== null && (
+      {isAway && (
+        <span class={looked || isRemoved ? 'mark' : unknown ? 'mark warn' : 'mark bad'}>
+          {unknown === 'gateway' ? 'Unknown: gateway offline' : unknown ? 'No data' : 'Offline'}
+          {awaySinceMs !== null && (
             <>
               {' '}
-              for <Age store={store} sinceMs={onlineSinceMs} />
+              for <Age store={store} sinceMs={awaySinceMs} />
             </>
           )}
           {looked && (isPad ? ', dismissed' : ', acknowledged')}
         </span>
       )}
       {isRemoved && <span class="mark">Not a member</span>}
-      {online !== false && stale && <span class="mark warn">Stale data</span>}
+      {!isAway && stale && <span class="mark warn">Stale data</span>}
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
       {alarm !== null && alarm !== fault && <span class="mark warn">{`${prefix}${alarm}`}</span>}
-      {online !== false && standing === 'joining' && <span class="mark">Joining</span>}
+      {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
       {!isPad && member.held && <span class="mark">On hold</span>}
       {isPad && member.waking && <span class="mark warn">Waking a flat robot</span>}

@@ -121,7 +121,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
           <span class="occupant-name">
             <a href={memberHash(id)}>{id}</a>
           </span>
-          <strong class="bad">Offline, may still be on the pad</strong>
+          <strong class="bad">Not reporting, may still be on the pad</strong>
         </p>
       ))}
     </>

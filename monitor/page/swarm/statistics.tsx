@@ -12,6 +12,7 @@ const WINDOW_MS = 600_000;
 export function Statistics({ store }: { readonly store: Store }) {
   const figures = useView(store, (view) => view?.figures ?? null);
   const startedAtMs = useView(store, (view) => view?.hub.startedAtMs ?? 0);
+  const lost = useView(store, (view) => view?.hub.lost ?? 0);
   const nowMs = store.nowMs.value;
   // The figures would count an outage as a time in which nothing happened.
   if (figures === null || !store.live.value.up) return null;
@@ -23,6 +24,12 @@ export function Statistics({ store }: { readonly store: Store }) {
           : 'Last 10 minutes'}
       </h2>
       <Facts class="facts" facts={factsOf(figures, nowMs)} />
+      {lost > 0 && (
+        <p class="lost-messages warn">
+          The monitor has missed {plural(lost, 'event')} since it started, so its statistics and
+          history may be incomplete.
+        </p>
+      )}
     </section>
   );
 }

@@ -8,14 +8,20 @@ export function isCurrent({ online, stale, heardAtMs }: RobotView | PadView): bo
   return online !== false && !stale && (online === true || heardAtMs !== null);
 }
 
+/** A member behind a failed gateway is unreachable, but may well be running. */
+export function isOffline({ online, unknown }: RobotView | PadView): boolean {
+  return online === false && unknown === undefined;
+}
+
 /** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
 export function statusOf(robot: RobotView): string | null {
-  if (robot.online === false) return 'offline';
+  if (isOffline(robot)) return 'offline';
   return isCurrent(robot) ? reportedStatusOf(robot) : null;
 }
 
 /** The status according to the robot's last state, however old. */
-export function reportedStatusOf({ phase, standby, charging }: RobotView): string | null {
+export function reportedStatusOf({ phase, standby, working, charging }: RobotView): string | null {
+  if (working) return 'working';
   if (standby) return 'standby';
   return phase === 'charging' && charging === false ? 'docked' : phase;
 }
