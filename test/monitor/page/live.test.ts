@@ -166,7 +166,7 @@ describe('the link to the hub', () => {
     stage.pass(600);
     expect(stage.live).toMatchObject({ up: false, sinceMs: HUB_MS + 1000 });
     expect(stage.live.why).toMatchInlineSnapshot(
-      `"the monitor has not said anything for more than three seconds"`,
+      `"the monitor is not responding"`,
     );
     expect(stage.sockets[0]!.closed).toBe(true);
   });
@@ -256,7 +256,7 @@ describe('the link to the hub', () => {
     stage.hear({ type: 'delta', seq: 11, atMs: HUB_MS, broker });
     expect(stage.live).toMatchObject({ up: false, sinceMs: HUB_MS - 9000 });
     expect(stage.live.why).toMatchInlineSnapshot(
-      `"ECONNREFUSED. Start the broker, or look at the network"`,
+      `"the monitor is not connected to the broker"`,
     );
     stage.hear({
       type: 'delta',

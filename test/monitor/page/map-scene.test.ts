@@ -47,9 +47,9 @@ test('each thing has a text', () => {
     [
       "Pad p1: r1",
       "Pad p2: r4",
-      "r1 charges, p1",
-      "r2 drives in, p2",
-      "r4 is silent",
+      "r1: Charging at p1",
+      "r2: Docking at p2",
+      "r4: Offline",
     ]
   `);
 });

@@ -89,7 +89,7 @@ describe('a command', () => {
     const refused = await command(wake);
     expect(refused.status).toBe(400);
     expect(refused.answer.error).toMatchInlineSnapshot(
-      `"p1 has no controller that could switch its power: charge the robot by hand"`,
+      `"p1 has no controller to switch its power; charge the robot manually"`,
     );
     expect(hub.asked.map(({ request }) => request)).toEqual([wake, stop]);
   });

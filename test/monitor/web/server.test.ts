@@ -194,7 +194,7 @@ describe('answers', () => {
       const { status, text } = await ask(bare.port, `/api/history/${what}`);
       expect(status).toBe(404);
       expect(text).toMatchInlineSnapshot(
-        `"{"schemaVersion":1,"ok":false,"error":"this hub keeps no history: start it with --history FILE"}"`,
+        `"{"schemaVersion":1,"ok":false,"error":"history is disabled; start the monitor with --history FILE to enable it"}"`,
       );
     }
     await bare.close();
