@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Queries, Span } from '../history/queries.ts';
 import {
+  filterOf,
   membersOf,
   rejectUnknownParameters,
   seriesNameOf,
   spanOf,
   windowOf,
-  zoneOf,
 } from './parameters.ts';
 import { type HttpResponse, json } from './response.ts';
 
@@ -23,13 +23,18 @@ export function answerHistory(
   switch (path) {
     case '/api/history/timeline':
       rejectUnknownParameters(query, ['from', 'to', 'zone']);
-      return json(queries.timeline(spanOf(query, nowMs), zoneOf(query)));
+      return json(queries.timeline(spanOf(query, nowMs), filterOf(query, 'zone')));
     case '/api/history/around':
       rejectUnknownParameters(query, ['at', 'window', 'zone']);
-      return json(queries.around(windowOf(query), zoneOf(query)));
+      return json(queries.around(windowOf(query), filterOf(query, 'zone')));
     case '/api/history/series':
       rejectUnknownParameters(query, ['from', 'to', 'name', 'member']);
       return json(queries.series(spanOf(query, nowMs), seriesNameOf(query), membersOf(query)));
+    case '/api/history/charges': {
+      rejectUnknownParameters(query, ['from', 'to', 'pad', 'robot']);
+      const filter = { pad: filterOf(query, 'pad'), robot: filterOf(query, 'robot') };
+      return json(queries.charges(spanOf(query, nowMs), filter));
+    }
     case '/api/history/commands':
       rejectUnknownParameters(query, ['from', 'to']);
       return json(queries.commands(spanOf(query, nowMs)));

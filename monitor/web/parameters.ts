@@ -45,11 +45,10 @@ export function windowOf(query: URLSearchParams): Span {
   return { fromMs: atMs - windowMs, toMs: atMs + windowMs };
 }
 
-/** Null for all zones. */
-export function zoneOf(query: URLSearchParams): string | null {
-  const zone = query.get('zone');
-  if (zone === null || zone === '') return null;
-  return nameOf('zone', zone);
+/** The id that a query is limited to, or null for all. */
+export function filterOf(query: URLSearchParams, name: 'zone' | 'pad' | 'robot'): string | null {
+  const id = query.get(name);
+  return id === null || id === '' ? null : nameOf(name, id);
 }
 
 export function seriesNameOf(query: URLSearchParams): SeriesName {

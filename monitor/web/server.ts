@@ -179,5 +179,8 @@ export async function startWeb(options: WebOptions): Promise<Web> {
 }
 
 function noHistory() {
-  return refusal(404, 'history is disabled; start the monitor with --history FILE to enable it');
+  return refusal(
+    404,
+    'the monitor runs with --history none; restart it without that option to record a history',
+  );
 }

@@ -12,6 +12,7 @@ import { extname, join, normalize } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { pageFolder } from '../../monitor/page/build.ts';
 import { applyDelta } from '../../monitor/view/apply.ts';
+import type { ChargesAnswer } from '../../monitor/view/charges.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
 import type {
   CommandAnswer,
@@ -19,6 +20,7 @@ import type {
   Delta,
   HistoryEvent,
   HubMessage,
+  SeriesAnswer,
 } from '../../monitor/view/wire.ts';
 
 const CONTENT_SECURITY_POLICY = [
@@ -44,7 +46,7 @@ interface FakeHubOptions {
   readonly port?: number;
   /** The token that may command; none: the hub is read-only. */
   readonly token?: string;
-  /** Answers a GET below /api/history/; what it does not know is 404. */
+  /** Answers a GET below /api/history/; undefined is 404. Defaults to `emptyHistory`. */
   readonly history?: (url: URL) => unknown;
   readonly answer?: (request: CommandRequest) => CommandAnswer | Promise<CommandAnswer>;
   /** False: nothing is said unless the test does (default: a tick each second). */
@@ -134,7 +136,7 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
     if (url.pathname === '/api/state') return json(response, 200, view);
     if (url.pathname.startsWith('/api/history/')) {
       asked.push(url);
-      const answer = options.history?.(url);
+      const answer = (options.history ?? emptyHistory)(url);
       return answer === undefined
         ? json(response, 404, { error: 'there is no such history' })
         : json(response, 200, answer);
@@ -150,7 +152,7 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
     for await (const chunk of request) body += String(chunk);
     if (options.token === undefined) return json(response, 403, refusal('read-only'));
     if (request.headers.authorization !== `Bearer ${options.token}`) {
-      return json(response, 401, refusal('no such token'));
+      return json(response, 401, refusal('invalid token'));
     }
     const asks = JSON.parse(body) as CommandRequest;
     commands.push(asks);
@@ -215,6 +217,16 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
     },
     close: die,
   };
+}
+
+/** No charges and no battery levels, which the swarm view and its panels request. */
+export function emptyHistory({ pathname, searchParams }: URL): ChargesAnswer | SeriesAnswer | undefined {
+  const [fromMs, toMs] = [Number(searchParams.get('from')), Number(searchParams.get('to'))];
+  if (pathname.endsWith('/charges'))
+    return { schemaVersion: 1, fromMs, toMs, pads: {}, charges: [], truncated: false };
+  if (pathname.endsWith('/series'))
+    return { schemaVersion: 1, name: 'battery', atMs: [], series: {} };
+  return undefined;
 }
 
 function json(response: ServerResponse, status: number, body: unknown): void {

@@ -11,7 +11,8 @@ interface Props {
 }
 
 export function MemberMarks({ member, store }: Props) {
-  const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, alarm, standing } = member;
+  const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, alarm, standing } =
+    member;
   const isPad = 'queue' in member;
   const isRemoved = !isPad && !member.member;
   // A pad without a controller never reports.

@@ -12,6 +12,7 @@ import { useView } from '../use-view.ts';
 import { Age, Expected, Heard, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { Commands } from './commands.tsx';
+import { MemberHistory } from './member-history.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Occupant, Queue } from './pads.tsx';
 import { QueuePosition, RobotStatus } from './robots.tsx';
@@ -70,6 +71,8 @@ export function MemberPanel({ id, store, access }: Props) {
       )}
       {member?.links && <Links links={member.links} />}
       {member !== null && <Commands member={member} store={store} access={access} />}
+      {robot !== null && <MemberHistory store={store} kind="robot" id={id} />}
+      {pad?.corridor === false && <MemberHistory store={store} kind="pad" id={id} />}
       {member !== null && (
         <details class="panel-more">
           <summary>Diagnostics</summary>

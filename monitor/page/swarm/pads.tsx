@@ -1,5 +1,6 @@
 /** One card per pad, with its occupant and its queue. */
 import { useSignal } from '@preact/signals';
+import type { ChargesAnswer } from '../../view/charges.ts';
 import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
@@ -8,11 +9,13 @@ import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected } from './ages.tsx';
 import { Battery } from './battery.tsx';
+import { ChargeCount } from './charges.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
 import { pageOf } from './robot-order.ts';
 import { isCurrent, statusLabel, statusOf, vacancyLabel } from './status.ts';
+import { DAY_MS, useRecent } from './use-recent.ts';
 import { WaitReason } from './wait-reason.tsx';
 import './pads.css';
 
@@ -32,6 +35,13 @@ export function Pads({ store, zone, text }: Props) {
   void store.nowMs.value;
   const ids = padIds(store.view.peek(), zone, text);
   const page = pageOf(ids, turned.value, PER_PAGE);
+  const hasHistory = useView(store, (view) => view?.hub.historyBytes != null);
+  const { answer, problem } = useRecent<ChargesAnswer>(
+    store,
+    hasHistory ? 'charges' : null,
+    DAY_MS,
+  );
+  const charges = hasHistory && problem === null ? answer : null;
   const pager = (at: 'top' | 'bottom') => (
     <Pager
       what="pads"
@@ -51,7 +61,7 @@ export function Pads({ store, zone, text }: Props) {
       {ids.length === 0 && <p class="notice">No pads{text === '' ? '' : ' match the search'}.</p>}
       <ul class="pads">
         {page.items.map((id) => (
-          <PadCard key={id} id={id} store={store} />
+          <PadCard key={id} id={id} store={store} charges={charges} />
         ))}
       </ul>
       {pager('bottom')}
@@ -75,11 +85,19 @@ function padIds(view: SwarmView | null, zone: string | null, text: string): read
     .map(({ id }) => id);
 }
 
-function PadCard({ id, store }: { readonly id: string; readonly store: Store }) {
+interface CardProps {
+  readonly id: string;
+  readonly store: Store;
+  /** The last day's charges of all pads; null without a history. */
+  readonly charges: ChargesAnswer | null;
+}
+
+function PadCard({ id, store, charges }: CardProps) {
   const pad = useView(store, (view) => lookup(view?.pads, id), [id]);
   const manyZones = useView(store, (view) => Object.keys(view?.zones ?? {}).length > 1);
   if (pad === null) return null;
   const silent = pad.online === false || pad.stale;
+  const counts = lookup(charges?.pads, id);
   return (
     <li class="pad" data-silent={silent ? 'yes' : 'no'} data-occupied={pad.occupant ? 'yes' : 'no'}>
       <header>
@@ -91,6 +109,14 @@ function PadCard({ id, store }: { readonly id: string; readonly store: Store }) 
       </header>
       <Occupant pad={pad} store={store} />
       <Queue pad={pad} store={store} shown={QUEUE_SHOWN} />
+      {charges !== null && (
+        <ChargeCount
+          store={store}
+          counts={counts ? [counts] : []}
+          fromMs={charges.fromMs}
+          period="24 h"
+        />
+      )}
     </li>
   );
 }
@@ -198,11 +224,12 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
   const battery = useView(store, (view) => lookup(view?.robots, robot)?.battery ?? null, [robot]);
   const waiting = useView(store, (view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
   const status = useView(store, (view) => statusIn(view, robot), [robot]);
+  const isAbsent = status === 'offline' || status === null;
   return (
     <tr>
       <th scope="row">
         <a href={memberHash(robot)}>{robot}</a>
-        {(status === 'working' || status === 'offline') && (
+        {(status === 'working' || isAbsent) && (
           <>
             {' '}
             <span class="mark">{statusLabel(status)}</span>
@@ -217,7 +244,7 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
         <Age store={store} sinceMs={sinceMs} />
       </td>
       <td class="numeric">
-        <Expected store={store} inMs={status === 'offline' ? null : expectedMs} />
+        <Expected store={store} inMs={isAbsent ? null : expectedMs} />
       </td>
     </tr>
   );

@@ -165,9 +165,7 @@ describe('the link to the hub', () => {
     expect(stage.live.up).toBe(true);
     stage.pass(600);
     expect(stage.live).toMatchObject({ up: false, sinceMs: HUB_MS + 1000 });
-    expect(stage.live.why).toMatchInlineSnapshot(
-      `"the monitor is not responding"`,
-    );
+    expect(stage.live.why).toMatchInlineSnapshot(`"the monitor is not responding"`);
     expect(stage.sockets[0]!.closed).toBe(true);
   });
 
@@ -255,9 +253,7 @@ describe('the link to the hub', () => {
     stage.hear(snapshot(10));
     stage.hear({ type: 'delta', seq: 11, atMs: HUB_MS, broker });
     expect(stage.live).toMatchObject({ up: false, sinceMs: HUB_MS - 9000 });
-    expect(stage.live.why).toMatchInlineSnapshot(
-      `"the monitor is not connected to the broker"`,
-    );
+    expect(stage.live.why).toMatchInlineSnapshot(`"the monitor is not connected to the broker"`);
     stage.hear({
       type: 'delta',
       seq: 12,

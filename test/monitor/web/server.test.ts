@@ -21,6 +21,18 @@ beforeAll(async () => {
 });
 afterAll(() => web.close());
 
+describe('charges', () => {
+  it('are limited to a pad or a robot', async () => {
+    const padsOf = async (filter: string) => {
+      const path = `/api/history/charges?from=${START_MS - 1000}&to=${START_MS + 60_000}${filter}`;
+      return Object.keys(JSON.parse((await ask(port, path)).text).pads);
+    };
+    for (const filter of ['', '&pad=p1', '&robot=r1']) expect(await padsOf(filter)).toEqual(['p1']);
+    for (const filter of ['&pad=p9', '&robot=r9']) expect(await padsOf(filter)).toEqual([]);
+    expect((await ask(port, '/api/history/charges?member=r1')).status).toBe(400);
+  });
+});
+
 describe('the page', () => {
   it('comes with headers that let nothing run but its own files', async () => {
     const { status, headers, text } = await ask(port, '/');
@@ -194,7 +206,7 @@ describe('answers', () => {
       const { status, text } = await ask(bare.port, `/api/history/${what}`);
       expect(status).toBe(404);
       expect(text).toMatchInlineSnapshot(
-        `"{"schemaVersion":1,"ok":false,"error":"history is disabled; start the monitor with --history FILE to enable it"}"`,
+        `"{"schemaVersion":1,"ok":false,"error":"the monitor runs with --history none; restart it without that option to record a history"}"`,
       );
     }
     await bare.close();

@@ -5,7 +5,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { AlarmView, SwarmView } from '../../../../monitor/view/view.ts';
-import type { CommandsAnswer, TimelineAnswer } from '../../../../monitor/view/wire.ts';
 import {
   axeFindings,
   chromiumForFile,
@@ -13,7 +12,7 @@ import {
   openPage,
   picture,
 } from '../../../support/browser.ts';
-import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { emptyHistory, type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 
 const browser = chromiumForFile();
@@ -30,7 +29,7 @@ afterAll(async () => {
   expect(opened.problems).toEqual([]);
 });
 
-function pastDay(url: URL): CommandsAnswer | TimelineAnswer | undefined {
+function pastDay(url: URL): unknown {
   const nowMs = Date.now();
   if (url.pathname.endsWith('/commands')) {
     const asked = { verb: 'hold', member: 'r4', reason: null, by: 'bob' } as const;
@@ -51,6 +50,7 @@ function pastDay(url: URL): CommandsAnswer | TimelineAnswer | undefined {
       ],
     };
   }
+  if (!url.pathname.endsWith('/timeline')) return emptyHistory(url);
   const alarms = troubled().alarms.map((alarm, at) => ({
     ...alarm,
     untilMs: at === 0 ? null : alarm.sinceMs + 95_000,
@@ -88,7 +88,7 @@ function troubled(): SwarmView {
       r14: { ...r14!, stale: true, held: true },
     },
     alarms: [
-      alarm({}),
+      alarm({ effects: ['r6 and r7 are waiting for p1'] }),
       alarm({
         id: 'clock-drift:r7',
         kind: 'clock-drift',

@@ -35,7 +35,7 @@ async function open(robots: number, options: OpenPageOptions = {}, answer = seri
 /** With those of the radio, which only a developer wants. */
 async function openAll(robots: number) {
   const opened = await open(robots);
-  await opened.page.getByRole('button', { name: 'For developers: the radio' }).click();
+  await opened.page.getByRole('button', { name: 'Radio diagnostics' }).click();
   await opened.page.locator('.ch-canvas canvas').nth(3).waitFor();
   return opened;
 }
@@ -126,7 +126,7 @@ describe('the charts', () => {
     const batteries = page.getByRole('region', { name: 'Batteries' });
     await batteries.locator('canvas').waitFor();
     expect(await textOf(batteries.locator('.ch-note'))).toMatchInlineSnapshot(
-      `"Lowest, median and highest of 100 robots, evenly chosen of 150."`,
+      `"Lowest, median and highest of 100 robots, sampled evenly from 150."`,
     );
     expect((await rowsOf(batteries)).map(([name]) => name)).toEqual([
       'highest',
@@ -145,9 +145,9 @@ describe('the charts', () => {
     await batteries.getByLabel('Robot', { exact: true }).fill('nobody');
     await page.keyboard.press('Enter');
     expect(await textOf(batteries.locator('.ch-picker .tl-problem'))).toMatchInlineSnapshot(
-      `"there is no robot nobody"`,
+      `"Unknown robot nobody"`,
     );
-    await batteries.getByRole('button', { name: 'The lowest 8' }).click();
+    await batteries.getByRole('button', { name: 'Lowest 8' }).click();
     await until(
       'a question for eight',
       () => askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member').length === 8,
@@ -167,7 +167,7 @@ describe('the charts', () => {
     // The note appears with the answer; until then the chart says that it is loading.
     await cards.first().locator('.ch-note').waitFor({ state: 'attached' });
     expect(await textOf(cards.first().locator('.ch-empty'))).toMatchInlineSnapshot(
-      `"Nothing is known of this time."`,
+      `"No data in this range."`,
     );
     expect(await textOf(cards.nth(1).getByRole('alert'))).toMatchInlineSnapshot(
       `"The history could not be read: the monitor answers 404: there is no such history."`,

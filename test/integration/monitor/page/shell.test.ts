@@ -12,7 +12,7 @@ import type {
   TimelineAnswer,
 } from '../../../../monitor/view/wire.ts';
 import { chromiumForFile, type OpenedPage, openPage, textOf } from '../../../support/browser.ts';
-import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { emptyHistory, type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { until } from '../../../support/until.ts';
@@ -32,7 +32,7 @@ beforeAll(async () => {
     port: await freePort(),
     token: TOKEN,
     answer: () => answer ?? { schemaVersion: 1, ok: true, error: null },
-    history: (url) => history(url),
+    history: (url) => history(url) ?? emptyHistory(url),
   });
   opened = await openPage(browser(), hub.url);
   page = opened.page;
@@ -94,13 +94,13 @@ describe('live or not', () => {
     await openPanel('r1');
     await hub.die();
     expect(await textOf(dialog().locator('.not-live'))).toMatchInlineSnapshot(
-      `"Not live: what you see is from <time>."`,
+      `"Not live since <time>. This is the last known state."`,
     );
     await page.keyboard.press('Escape');
     // The reason changes with the first failed reconnect.
     const notice = banner().locator('p').first();
     expect((await textOf(notice)).replace(/(?<=: )[^.]+/, '<reason>')).toMatchInlineSnapshot(
-      `"Not live since <time>: <reason>. What you see is from then; the robots go on."`,
+      `"Not live since <time>: <reason>. Robots and pads show their last known state. Charging does not depend on the monitor."`,
     );
     expect((await textOf(page.locator('.live-ago'))).replace(/\d+/, '<n>')).toMatchInlineSnapshot(
       `"<n> s ago"`,
@@ -130,14 +130,32 @@ describe('live or not', () => {
     await isUp('yes');
   });
 
-  test('one that has lost its broker says since when, and why', async () => {
+  test('one that has lost its broker shows that first, and earlier alarms as old', async () => {
     const sinceMs = Date.UTC(2026, 0, 2, 3, 4, 5);
-    hub.emit({ broker: { up: false, sinceMs, reason: 'no broker listens at b:1883' } });
-    await banner()
-      .getByText(/03:04:05.*no broker listens at b:1883/)
-      .waitFor();
-    hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null } });
+    const about = { severity: 'critical', sinceMs, zone: null, member: null, pad: null } as const;
+    const alarms = [
+      { ...about, id: 'member-silent:r1', kind: 'member-silent', text: 'r1 is offline', mend: '' },
+      { ...about, id: 'broker-down', kind: 'broker-down', text: 'No broker', mend: '' },
+    ] as const;
+    const effect = 'Charging has stopped.';
+    hub.emit({ broker: { up: false, sinceMs, reason: 'connection refused', effect }, alarms });
+    await isUp('no');
+    expect(await textOf(banner().locator('p').first())).toMatchInlineSnapshot(`"Not live since 2 Jan, <time>: the monitor is not connected to the broker. Robots and pads show their last known state."`);
+    expect(await page.locator('.alarm-text, .alarms h2').allTextContents()).toMatchInlineSnapshot(`
+      [
+        "Alarm: No broker",
+        "Last known alarms",
+        "Alarm: r1 is offline",
+      ]
+    `);
+    expect(await page.title()).toMatchInlineSnapshot(`"(!) Broker unreachable · orchard · Roost"`);
+    // An earlier outage says nothing about charging when the monitor itself is lost.
+    hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null, effect }, alarms: [] });
     await isUp('yes');
+    await hub.die();
+    await isUp('no');
+    expect(await textOf(banner())).not.toContain(effect);
+    expect(await page.title()).toMatchInlineSnapshot(`"(!) Monitor unreachable · orchard · Roost"`);
   });
 });
 
@@ -180,7 +198,7 @@ describe('commands', () => {
     await openPanel('r2');
     const prompt = dialog().locator('.commands summary');
     expect(await textOf(prompt)).toMatchInlineSnapshot(
-      `"This page only shows; enter a token to command"`,
+      `"Enter a token to send commands"`,
     );
     await prompt.click();
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
@@ -221,7 +239,7 @@ describe('commands', () => {
     await dialog().locator('.commands summary').waitFor();
     hub.show(hub.view, false);
     expect(await textOf(dialog().locator('.commands > .muted'))).toMatchInlineSnapshot(
-      `"This page only shows: the monitor was started without --tokens."`,
+      `"Read-only. Start the monitor with --tokens FILE to enable commands."`,
     );
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
   });
@@ -232,7 +250,7 @@ describe('commands', () => {
     await page.getByRole('heading', { name: 'p1' }).getByRole('link').click();
     await verb('release').click();
     expect(await textOf(form())).toMatchInlineSnapshot(
-      `"For a robot that hangs on the pad and does not leave: the power goes off, and the next robot is called. Look first whether r1 still stands there: the next one would meet it. Your name and your reason stand in the history. Reason (needed) Take p1 from r1 Cancel"`,
+      `"Revokes the lease of r1 and switches the power off, so that p1 can admit the next robot. First check that r1 is out of the way, or the next robot could collide with it. Reason (required) Release p1 from r1 Cancel"`,
     );
     await submit(form());
     await form().getByRole('textbox').fill('    ');
@@ -240,7 +258,7 @@ describe('commands', () => {
     expect(hub.commands).toHaveLength(before);
     const reason = 'r1 hangs on the contacts';
     await form().getByRole('textbox').fill(reason);
-    expect(await confirm()).toMatchInlineSnapshot(`"Done: free the pad."`);
+    expect(await confirm()).toMatchInlineSnapshot(`"Release: accepted"`);
     expect(hub.commands.slice(before)).toEqual([{ verb: 'release', member: 'p1', reason }]);
   });
 
@@ -265,19 +283,19 @@ describe('commands', () => {
     hub.emit({ pads: { p1: free } });
     await wake.click();
     expect(await textOf(form())).toMatchInlineSnapshot(
-      `"Put the robot on the contacts of p1 first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts. Reason (if you like) Switch p1 on Cancel"`,
+      `"Put the robot on the contacts of p1 first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts. Reason (optional) Switch p1 on Cancel"`,
     );
     expect(hub.commands).toHaveLength(before);
-    expect(await confirm()).toMatchInlineSnapshot(`"Done: wake a flat robot."`);
+    expect(await confirm()).toMatchInlineSnapshot(`"Wake a flat robot: accepted"`);
     hub.emit({ pads: { p1: { ...free, waking: true } } });
     await verb('release').click();
     expect(await textOf(dialog().locator('.occupant'))).toMatchInlineSnapshot(
-      `"Power is on for a flat robot"`,
+      `"Powered on for a flat robot"`,
     );
     expect(await textOf(dialog().locator('.mark.warn'))).toMatchInlineSnapshot(
-      `"waking a flat robot"`,
+      `"Waking a flat robot"`,
     );
-    expect(await confirm()).toMatchInlineSnapshot(`"Done: stop waking."`);
+    expect(await confirm()).toMatchInlineSnapshot(`"Stop waking: accepted"`);
     expect(hub.commands.slice(before)).toEqual(
       ['charge', 'release'].map((name) => ({ verb: name, member: 'p1', reason: null })),
     );
@@ -300,10 +318,10 @@ describe('commands', () => {
     }
     expect(texts).toMatchInlineSnapshot(`
       [
-        "Write p1 off",
-        "Done: write off.",
-        "r1 is looked after",
-        "Done: i have looked.",
+        "Dismiss p1",
+        "Dismiss: accepted",
+        "Acknowledge r1",
+        "Acknowledge: accepted",
       ]
     `);
   });
@@ -333,7 +351,7 @@ test('colours follow the system until somebody chooses, and the choice is kept',
   await page.emulateMedia({ colorScheme: 'dark' });
   await until('dark', async () => (await theme()) === 'dark');
   const button = page.locator('.bar-tools > button').last();
-  expect(await textOf(button)).toMatchInlineSnapshot(`"Colours: auto"`);
+  expect(await textOf(button)).toMatchInlineSnapshot(`"Theme: auto"`);
   await button.click();
   expect(await theme()).toBe('light');
   await page.reload();
@@ -390,7 +408,7 @@ describe('the past day', () => {
 
   test('says that it cannot be shown, and asks again: who wanted what, why, what came of it, and which alarms', async () => {
     await goTo('#history');
-    expect(await textOf(page.locator('.notice', { hasText: '404' }))).toMatchInlineSnapshot(
+    expect(await textOf(page.locator('.notice', { hasText: 'no such history' }))).toMatchInlineSnapshot(
       `"The history cannot be shown: the monitor answers 404: there is no such history."`,
     );
     history = pastDay;

@@ -49,6 +49,7 @@ const row = (id: string) =>
     .locator('.robots tbody tr')
     .filter({ has: page.getByRole('link', { name: id, exact: true }) })
     .first();
+const DURATION = /\d min( \d\d s)?/;
 const flat = (text: string) => text.replace(/\s+/g, ' ').trim();
 const texts = async (selector: string) => (await page.locator(selector).allInnerTexts()).map(flat);
 
@@ -61,8 +62,8 @@ function alarmOf(change: Partial<AlarmView>): AlarmView {
     zone: 'east',
     member: 'r1',
     pad: 'p1',
-    text: 'r1 went silent on p1',
-    mend: 'Look where it stands.',
+    text: 'r1 went offline on p1',
+    mend: 'Check where it is.',
     ...change,
   };
 }
@@ -71,65 +72,121 @@ describe('shows', () => {
   test('who is on a pad and who waits in which order, and every robot; nothing of the protocol', async () => {
     await show(fakeSwarm({ robots: 6 }));
     const occupant = await textOf(card('p1').locator('.occupant'));
-    expect(occupant.replace(/2:\d\d/, '2:xx')).toMatchInlineSnapshot(`"r1 charges 61 % for 2:xx"`);
-    const queue = await texts('.queue tbody tr');
-    expect(queue.map((text) => text.replace(/\d:\d\d (\d+:\d\d)$/, '... $1'))).toEqual([
-      'r2 12 % ... 3:00',
-      'r3 18 % ... 6:00',
-      'r4 24 % ... 9:00',
-      'r5 30 % ... 12:00',
-    ]);
-    expect((await textOf(row('r3'))).replace(/2:\d\d/, '2:xx')).toMatchInlineSnapshot(
-      `"r3 waits 18 % 2nd for p1 2:xx 6:00"`,
+    expect(occupant.replace(DURATION, '<duration>')).toMatchInlineSnapshot(
+      `"r1 Charging 61 % for <duration>"`,
     );
-    expect(await textOf(row('r1'))).toMatchInlineSnapshot(`"r1 charges on p1 61 %"`);
+    const queue = await texts('.queue tbody tr');
+    expect(queue.map((text) => text.replace(/% .* (\d+ min)$/, '% ... $1'))).toEqual([
+      'r2 12 % ... 3 min',
+      'r3 18 % ... 6 min',
+      'r4 24 % ... 9 min',
+      'r5 30 % ... 12 min',
+    ]);
+    expect((await textOf(row('r3'))).replace(DURATION, '<duration>')).toMatchInlineSnapshot(
+      `"r3 Waiting 18 % 2nd for p1 <duration> 6 min"`,
+    );
+    expect(await textOf(row('r1'))).toMatchInlineSnapshot(`"r1 Charging at p1 61 %"`);
     await until('the title of this view', async () => /^Swarm.*orchard/.test(await page.title()));
     const all = await page.locator('main').innerText();
     expect(all.match(/epoch|fence|beat|frames per|zone/i)).toBeNull();
     await page.locator('a[href="#protocol"]').click();
     await page.locator('.tokens tbody tr').waitFor();
-    expect(await texts('.zones tbody tr')).toEqual(['east r6 1 h 00 7 7 of 7']);
+    expect(await texts('.zones tbody tr')).toEqual(['east r6 1 h 00 min 7 7 of 7']);
     expect(await texts('.tokens tbody tr')).toMatchInlineSnapshot(`
       [
-        "p1 7.12 r1 r1 r2, r3, r4, r5 its controller",
+        "p1 7.12 r1 r1 r2, r3, r4, r5 controller",
       ]
     `);
   });
 
-  test('what is urgent above the pads, with what to do; the rest below the robots', async () => {
+  test('causes above the pads, each with its consequences beneath it, and in the tab title', async () => {
     await show(fakeSwarm({ robots: 2 }));
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
-      `"2 robots, 1 pad. No alarms."`,
-    );
+    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(`"2 robots, 1 pad. No alarms."`);
     expect(await page.locator('.alarms').count()).toBe(0);
-    const warning = alarmOf({ id: 'b', severity: 'warning', text: 'its clock drifts', pad: null });
-    const many = Array.from({ length: 12 }, (_, i) => alarmOf({ id: `a${i}`, text: `alarm ${i}` }));
-    hub.emit({ alarms: [...many, warning] });
-    await page.locator('.alarm').first().waitFor();
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
-      `"2 robots, 1 pad. 12 alarms, 1 warning below."`,
+    const cause = alarmOf({ effects: ['r2 is waiting for p1'] });
+    const consequences = Array.from({ length: 6 }, (_, i) =>
+      alarmOf({
+        ...{ id: `c${i}`, text: `consequence ${i}`, mend: 'Charge it.', causedBy: cause.id },
+        severity: i === 0 ? 'critical' : 'warning',
+      }),
     );
-    const first = await textOf(page.locator('.alarm').first());
-    expect(first.replace(/1:\d\d/, '1:xx')).toMatchInlineSnapshot(
-      `"Alarm: alarm 0 Look where it stands. 1:xx since <time> r1p1"`,
+    const warnings = Array.from({ length: 7 }, (_, i) =>
+      alarmOf({ id: `w${i}`, severity: 'warning', text: `warning ${i}` }),
     );
-    expect(await textOf(page.locator('.alarm-text').last())).toMatchInlineSnapshot(
-      `"Warning: its clock drifts"`,
-    );
+    hub.emit({ alarms: [cause, ...consequences, ...warnings], omittedAlarms: 3 });
+    const first = page.locator('.alarm').first();
+    expect(await textOf(first)).toMatchInlineSnapshot(`"Alarm: r1 went offline on p1 r2 is waiting for p1 consequence 0. Charge it. consequence 1 consequence 2 consequence 3 2 more consequences What to do: Check where it is. Since <time> r1p1"`);
+    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(`"2 robots, 1 pad. 1 alarm, 7 warnings."`);
+    expect(await textOf(page.locator('.alarms > .muted'))).toMatchInlineSnapshot(`"3 more alarms not listed"`);
+    expect(await page.title()).toBe(`(8) ${cause.text} · orchard · Roost`);
     const topOf = async (selector: string) =>
       (await page.locator(selector).first().boundingBox())!.y;
-    const order = ['[data-severity=critical]', '.pads', '.robots', '[data-severity=warning]'];
+    const order = ['.alarm-text', '.consequences', '[data-severity=warning]', '.pads', '.robots'];
     const tops = await Promise.all(order.map(topOf));
     expect(tops).toEqual([...tops].sort((a, b) => a - b));
-    // Folded, until somebody wants all.
-    expect(await page.locator('.alarm').count()).toBe(6);
-    const fold = page.locator('.alarms').getByRole('button');
-    expect(await textOf(fold)).toMatchInlineSnapshot(`"Show all 12"`);
-    await fold.click();
-    expect(await page.locator('.alarm').count()).toBe(13);
-    expect(await textOf(fold)).toMatchInlineSnapshot(`"Show the first 5"`);
-    await fold.click();
-    expect(await page.locator('.alarm').count()).toBe(6);
+
+    await first.locator('summary').click();
+    await first.getByText('consequence 5').waitFor();
+    expect(await page.locator('.alarm').count()).toBe(5);
+    await page.locator('.alarms').getByRole('button').click();
+    expect(await page.locator('.alarm').count()).toBe(8);
+    hub.emit({ alarms: [] });
+    await first.waitFor({ state: 'detached' });
+    expect(await page.title()).toBe('Swarm · orchard · Roost');
+  });
+
+  test('robots that wait although no wait has ended, and lost events', async () => {
+    const view = fakeSwarm({ robots: 3 });
+    const waiting = { robots: 2, sinceMs: Date.now() - 12.5 * 60_000 };
+    const figures = { ...view.figures, entries: 0, waitP50Ms: null, waitP99Ms: null, waiting };
+    await show({ ...view, figures });
+    const statistics = page.locator('[aria-labelledby="figures-title"]');
+    expect(await textOf(statistics)).toMatchInlineSnapshot(`"Last 10 minutes Charges started 0 Median wait no data 99th percentile wait no data Waiting now 2 robots, longest 12 min"`);
+    hub.emit({ hub: { ...view.hub, startedAtMs: Date.now() - 60_000, lost: 12 } });
+    expect(await textOf(statistics.locator('.lost-messages'))).toMatchInlineSnapshot(`"The monitor has missed 12 events since it started, so its statistics and history may be incomplete."`);
+    expect(await textOf(statistics.locator('h2'))).toMatchInlineSnapshot(`"Since the monitor started at <time>"`);
+  });
+
+  test('robots on standby, at work in a queue, or of unknown status; a pad without a controller', async () => {
+    const view = fakeSwarm({ robots: 5 });
+    const { r1, r2, r3, r4, r5 } = view.robots;
+    const unheard = { online: null, onlineSinceMs: null, heardAtMs: null };
+    const robots = {
+      r1: { ...r1!, standby: true },
+      r2: { ...r2!, working: true },
+      r3: { ...r3!, ...unheard, stale: true, unknown: 'no-data', wait: null },
+      r4: { ...r4!, online: false, onlineSinceMs: null, unknown: 'gateway' },
+      r5: { ...r5!, online: false, onlineSinceMs: null },
+    } as const;
+    const p2 = { ...view.pads.p1!, ...unheard, id: 'p2', occupant: null, queue: [] };
+    const pads = { ...view.pads, p2: { ...p2, guard: 'robots', contact: null } } as const;
+    await show({ ...view, robots, pads });
+    const rows = (selector: string) =>
+      texts(selector).then((all) => all.map((text) => text.replace(DURATION, '<duration>')));
+    expect(await rows('.robots tbody tr')).toMatchInlineSnapshot(`
+      [
+        "r1 Standby at p1 61 %",
+        "r2 Working 12 % 1st for p1 <duration> 3 min",
+        "r3 No data Last report: Waiting 18 %",
+        "r4 Unknown: gateway offline Last report: Waiting 24 %",
+        "r5 Offline Last report: Waiting 30 %",
+      ]
+    `);
+    expect(await rows('.queue tbody tr')).toMatchInlineSnapshot(`
+      [
+        "r2 Working 12 % <duration> 3 min",
+        "r3 18 % <duration> 6 min",
+        "r4 24 % <duration> 9 min",
+        "r5 Offline 30 % <duration> unknown",
+      ]
+    `);
+    expect(await texts('.pad:last-child > :not(.charge-count)')).toMatchInlineSnapshot(`
+      [
+        "p2",
+        "Free",
+        "The queue is empty.",
+      ]
+    `);
   });
 
   test('what is not known as such; who is silent, who may still stand on a pad, and old news', async () => {
@@ -144,14 +201,14 @@ describe('shows', () => {
     const p1 = { ...view.pads.p1!, occupant: null, lost: ['r1'], queue: [] };
     await show({ ...view, robots, pads: { p1 } });
     const silent = await textOf(row('r1').locator('.mark.bad'));
-    expect(silent.replace(/2:\d\d/, '2:xx')).toMatchInlineSnapshot(`"silent for 2:xx"`);
-    expect(await textOf(card('p1'))).toMatchInlineSnapshot(
-      `"p1 r1 silent, and may still stand here Nobody waits."`,
+    expect(silent.replace(DURATION, '<duration>')).toMatchInlineSnapshot(`"Offline for <duration>"`);
+    expect((await texts('.pad > :not(.charge-count)')).join(' ')).toMatchInlineSnapshot(
+      `"p1 r1 Not reporting, may still be on the pad The queue is empty."`,
     );
-    expect(await textOf(row('r2').locator('.mark.warn'))).toMatchInlineSnapshot(`"old news"`);
+    expect(await textOf(row('r2').locator('.mark.warn'))).toMatchInlineSnapshot(`"Stale data"`);
     expect(await row('r2').getAttribute('data-silent')).toBe('yes');
     expect(await textOf(row('r3'))).toMatchInlineSnapshot(
-      `"r3 not heard yet not known not measured"`,
+      `"r3 No data yet Unknown unknown"`,
     );
   });
 
@@ -167,11 +224,11 @@ describe('shows', () => {
     const map = page.getByRole('region', { name: 'Map' });
     await map
       .getByRole('listitem')
-      .getByText(/^r2 .*p1$/)
+      .getByText(/^r2: .*p1$/)
       .waitFor({ state: 'attached' });
     expect(await map.locator('.map-way').count()).toBe(1);
     expect(await textOf(map.locator('p.muted'))).toMatchInlineSnapshot(
-      `"Not on the map, since they tell no place: 1"`,
+      `"1 robot not shown on the map"`,
     );
   });
 });
@@ -269,12 +326,12 @@ describe('a large swarm', () => {
     expect(await page.locator('th[aria-sort]').count()).toBe(1);
     expect((await levels())[0]).toBe(95);
 
-    await page.getByLabel('Find').fill('r1999');
+    await page.getByLabel('Search').fill('r1999');
     await found(1);
     expect(await ids()).toEqual(['r1999']);
-    await page.getByLabel('Find').fill('nobody');
+    await page.getByLabel('Search').fill('nobody');
     await found(0);
-    await page.getByLabel('Find').fill('');
+    await page.getByLabel('Search').fill('');
 
     await page.getByLabel('Zone', { exact: true }).selectOption('west');
     await found(50);
@@ -336,7 +393,7 @@ test('hostile names are text and no markup; one that nobody has shows a panel th
   await titled('__proto__');
   await page.evaluate("location.hash = '#swarm/constructor'");
   expect(await textOf(page.getByRole('dialog').locator('.notice'))).toMatchInlineSnapshot(
-    `"Nothing is known of constructor. It may have been taken out of the swarm."`,
+    `"Unknown member constructor. It may have been removed from the swarm."`,
   );
   await page.keyboard.press('Escape');
 });

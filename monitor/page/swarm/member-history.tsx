@@ -1,0 +1,82 @@
+/** The history in a member's panel: a robot's battery levels, and the charges of a robot or pad. */
+import { useState } from 'preact/hooks';
+import type { ChargesAnswer } from '../../view/charges.ts';
+import type { SeriesAnswer } from '../../view/wire.ts';
+import type { Store } from '../store.ts';
+import { BatteryChart } from './battery-chart.tsx';
+import { ChargeCount, ChargeList } from './charges.tsx';
+import { DAY_MS, useRecent } from './use-recent.ts';
+import './member-history.css';
+
+const RANGES = [
+  { name: '1 h', lengthMs: DAY_MS / 24 },
+  { name: '24 h', lengthMs: DAY_MS },
+  { name: '7 d', lengthMs: 7 * DAY_MS },
+  { name: '30 d', lengthMs: 30 * DAY_MS },
+] as const;
+type Range = (typeof RANGES)[number];
+
+interface Props {
+  readonly store: Store;
+  readonly kind: 'robot' | 'pad';
+  readonly id: string;
+}
+
+export function MemberHistory(props: Props) {
+  const [range, setRange] = useState<Range>(RANGES[1]);
+  return (
+    <section class="member-history" aria-labelledby="member-history-title">
+      <div class="section-head">
+        <h3 id="member-history-title">History</h3>
+        <p class="buttons">
+          {RANGES.map((one) => (
+            <button
+              key={one.name}
+              type="button"
+              aria-pressed={one === range}
+              onClick={() => setRange(one)}
+            >
+              {one.name}
+            </button>
+          ))}
+        </p>
+      </div>
+      {/* The key discards the previous range's data, which would appear under the new label. */}
+      <Records key={range.name} {...props} range={range} />
+    </section>
+  );
+}
+
+function Records({
+  store,
+  kind,
+  id,
+  range: { name, lengthMs },
+}: Props & { readonly range: Range }) {
+  const member = encodeURIComponent(id);
+  const charges = useRecent<ChargesAnswer>(store, `charges?${kind}=${member}`, lengthMs);
+  const series = kind === 'robot' ? `series?name=battery&member=${member}` : null;
+  const levels = useRecent<SeriesAnswer>(store, series, lengthMs);
+  const problem = charges.problem ?? levels.problem;
+  if (problem !== null) return <p class="muted">Not available: {problem}.</p>;
+  if (charges.answer === null) return <p class="muted">Loading...</p>;
+  const { pads, fromMs } = charges.answer;
+  return (
+    <>
+      {levels.answer !== null && (
+        <BatteryChart
+          robot={id}
+          answer={levels.answer}
+          lengthMs={lengthMs}
+          nowMs={store.nowMs.peek()}
+        />
+      )}
+      <ChargeCount store={store} counts={Object.values(pads)} fromMs={fromMs} period={name} />
+      <ChargeList
+        store={store}
+        answer={charges.answer}
+        partner={kind === 'pad' ? 'robot' : 'pad'}
+      />
+    </>
+  );
+}

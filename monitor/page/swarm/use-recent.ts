@@ -1,0 +1,18 @@
+/** Polls a history query over a range that ends now. */
+import { useComputed } from '@preact/signals';
+import type { Store } from '../store.ts';
+import { type HistoryQuery, useHistoryQuery } from '../timeline/use-history-query.ts';
+
+const POLL_MS = 10_000;
+export const DAY_MS = 86_400_000;
+
+/** @param query the route and its other parameters, such as `charges?pad=p1`; null fetches nothing */
+export function useRecent<T>(
+  store: Store,
+  query: string | null,
+  lengthMs: number,
+): HistoryQuery<T> {
+  const toMs = useComputed(() => Math.ceil(store.nowMs.value / POLL_MS) * POLL_MS).value;
+  const range = `${query?.includes('?') ? '&' : '?'}from=${toMs - lengthMs}&to=${toMs}`;
+  return useHistoryQuery<T>(store, query === null ? null : `api/history/${query}${range}`);
+}
