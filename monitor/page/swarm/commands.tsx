@@ -54,7 +54,7 @@ export function Commands({ member, store, access }: Props) {
     if (ok) setAsking(null);
     setOutcome({
       ok,
-      text: `${commandText.title}: ${ok ? 'accepted' : error}`,
+      text: ok ? `${commandText.title}: accepted` : `Error: ${error}`,
     });
   };
 

@@ -268,7 +268,7 @@ describe("the monitor's timeline", () => {
     await zone.selectOption('east');
     const note = page.locator('.tl-note[role="status"]', { hasText: /\S/ });
     const empty = await textOf(note);
-    expect(empty).toMatchInlineSnapshot(`"Nothing happened in this time."`);
+    expect(empty).toMatchInlineSnapshot(`"Nothing was recorded in this range."`);
     const { promise: later, resolve: letGo } = Promise.withResolvers<void>();
     await page.route('**/api/history/timeline?*zone=west', async (route) => {
       await later;
@@ -289,13 +289,13 @@ describe("the monitor's timeline", () => {
     await zone.selectOption('west');
     await until('another note', async () => (await textOf(note)) !== empty);
     expect(await textOf(note)).toMatchInlineSnapshot(
-      `"There is more than can be shown: some of it is missing. Take less time.Nothing happened in this time."`,
+      `"Some records are not shown. Select a shorter range.Nothing was recorded in this range."`,
     );
 
     answer = () => undefined;
     await zone.selectOption('east');
     expect(await textOf(page.getByRole('alert'))).toMatchInlineSnapshot(
-      `"The history could not be read: the monitor answers 404: there is no such history. What is shown is older. Try again"`,
+      `"Failed to load the history: there is no such history. The timeline shows earlier data. Retry"`,
     );
     answer = emptyTimeline;
     await page.getByRole('alert').getByRole('button').click();

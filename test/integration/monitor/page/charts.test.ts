@@ -59,8 +59,8 @@ describe('the charts', () => {
     const rows = (await Promise.all(others.map(rowsOf))).flat();
     expect(rows.map((row) => row.join(' | '))).toMatchInlineSnapshot(`
       [
-        "99 % waited less than | 4 min | 4 min | 4 min",
-        "half waited less than | 1 min 30 s | 1 min 30 s | 1 min 30 s",
+        "99th percentile | 4 min | 4 min | 4 min",
+        "median | 1 min 30 s | 1 min 30 s | 1 min 30 s",
         "frames | 9.4 | 9.4 | 9.4",
         "asking | 20 % | 20 % | 20 %",
         "token | 30 % | 30 % | 30 %",
@@ -170,7 +170,7 @@ describe('the charts', () => {
       `"No data in this range."`,
     );
     expect(await textOf(cards.nth(1).getByRole('alert'))).toMatchInlineSnapshot(
-      `"The history could not be read: the monitor answers 404: there is no such history."`,
+      `"Failed to load the history: there is no such history."`,
     );
   });
 });

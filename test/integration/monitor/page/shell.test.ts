@@ -140,7 +140,9 @@ describe('live or not', () => {
     const effect = 'Charging has stopped.';
     hub.emit({ broker: { up: false, sinceMs, reason: 'connection refused', effect }, alarms });
     await isUp('no');
-    expect(await textOf(banner().locator('p').first())).toMatchInlineSnapshot(`"Not live since 2 Jan, <time>: the monitor is not connected to the broker. Robots and pads show their last known state."`);
+    expect(await textOf(banner().locator('p').first())).toMatchInlineSnapshot(
+      `"Not live since 2 Jan, <time>: the monitor is not connected to the broker. Robots and pads show their last known state."`,
+    );
     expect(await page.locator('.alarm-text, .alarms h2').allTextContents()).toMatchInlineSnapshot(`
       [
         "Alarm: No broker",
@@ -197,9 +199,7 @@ describe('commands', () => {
     expect(await textOf(accessButton())).toMatchInlineSnapshot(`"Read-only"`);
     await openPanel('r2');
     const prompt = dialog().locator('.commands summary');
-    expect(await textOf(prompt)).toMatchInlineSnapshot(
-      `"Enter a token to send commands"`,
-    );
+    expect(await textOf(prompt)).toMatchInlineSnapshot(`"Enter a token to send commands"`);
     await prompt.click();
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
     await enterToken('another');
@@ -208,22 +208,22 @@ describe('commands', () => {
     expect(await textOf(outcome('no'))).toContain(interpretResponse(401, '').error);
     await page.keyboard.press('Escape');
 
-    expect(await textOf(accessButton())).toMatchInlineSnapshot(`"Commands on"`);
+    expect(await textOf(accessButton())).toMatchInlineSnapshot(`"Token set"`);
     await accessButton().click();
     await enterToken(TOKEN);
     await openPanel('r2');
     await verb('hold').click();
     expect(await textOf(form())).toMatchInlineSnapshot(
-      `"r2 asks for no pad any more, until you let it charge again. When its battery is nearly empty it parks where it is. Reason (if you like) Keep r2 off the pads Cancel"`,
+      `"r2 stops requesting pads until you resume it. It parks when its battery is nearly empty. Reason (optional) Put r2 on hold Cancel"`,
     );
     expect(hub.commands).toEqual([]);
-    expect(await confirm()).toMatchInlineSnapshot(`"Done: keep off."`);
+    expect(await confirm()).toMatchInlineSnapshot(`"Hold: accepted"`);
     expect(hub.commands).toEqual([{ verb: 'hold', member: 'r2', reason: null }]);
     expect(await hasFocus('[data-verb="hold"]')).toBe(true);
     answer = { schemaVersion: 1, ok: false, error: 'r2 is full' };
     await verb('charge').click();
     await submit(form());
-    expect(await textOf(outcome('no'))).toMatchInlineSnapshot(`"Not done: r2 is full"`);
+    expect(await textOf(outcome('no'))).toMatchInlineSnapshot(`"Error: r2 is full"`);
   });
 
   test('the token of an address is taken out of it, and outlives a reload, until it is forgotten', async () => {
@@ -408,9 +408,9 @@ describe('the past day', () => {
 
   test('says that it cannot be shown, and asks again: who wanted what, why, what came of it, and which alarms', async () => {
     await goTo('#history');
-    expect(await textOf(page.locator('.notice', { hasText: 'no such history' }))).toMatchInlineSnapshot(
-      `"The history cannot be shown: the monitor answers 404: there is no such history."`,
-    );
+    expect(
+      await textOf(page.locator('.notice', { hasText: 'no such history' })),
+    ).toMatchInlineSnapshot(`"Failed to load the history: there is no such history."`);
     history = pastDay;
     await page.locator('.section-head button').click();
     const rows = page.locator('.history-table tbody tr');
@@ -428,11 +428,11 @@ describe('the past day', () => {
     `);
     expect(await cells(1)).toMatchInlineSnapshot(`
       [
-        "2:00",
-        "alarm",
+        "2 min",
+        "critical",
         "nobody leads zone east",
         "east",
-        "look at it
+        "Show
       on the timeline: nobody leads zone east",
       ]
     `);

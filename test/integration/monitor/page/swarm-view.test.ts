@@ -101,7 +101,9 @@ describe('shows', () => {
 
   test('causes above the pads, each with its consequences beneath it, and in the tab title', async () => {
     await show(fakeSwarm({ robots: 2 }));
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(`"2 robots, 1 pad. No alarms."`);
+    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
+      `"2 robots, 1 pad. No alarms."`,
+    );
     expect(await page.locator('.alarms').count()).toBe(0);
     const cause = alarmOf({ effects: ['r2 is waiting for p1'] });
     const consequences = Array.from({ length: 6 }, (_, i) =>
@@ -115,9 +117,15 @@ describe('shows', () => {
     );
     hub.emit({ alarms: [cause, ...consequences, ...warnings], omittedAlarms: 3 });
     const first = page.locator('.alarm').first();
-    expect(await textOf(first)).toMatchInlineSnapshot(`"Alarm: r1 went offline on p1 r2 is waiting for p1 consequence 0. Charge it. consequence 1 consequence 2 consequence 3 2 more consequences What to do: Check where it is. Since <time> r1p1"`);
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(`"2 robots, 1 pad. 1 alarm, 7 warnings."`);
-    expect(await textOf(page.locator('.alarms > .muted'))).toMatchInlineSnapshot(`"3 more alarms not listed"`);
+    expect(await textOf(first)).toMatchInlineSnapshot(
+      `"Alarm: r1 went offline on p1 r2 is waiting for p1 consequence 0. Charge it. consequence 1 consequence 2 consequence 3 2 more consequences What to do: Check where it is. Since <time> r1p1"`,
+    );
+    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
+      `"2 robots, 1 pad. 1 alarm, 7 warnings."`,
+    );
+    expect(await textOf(page.locator('.alarms > .muted'))).toMatchInlineSnapshot(
+      `"3 more alarms not listed"`,
+    );
     expect(await page.title()).toBe(`(8) ${cause.text} · orchard · Roost`);
     const topOf = async (selector: string) =>
       (await page.locator(selector).first().boundingBox())!.y;
@@ -141,10 +149,16 @@ describe('shows', () => {
     const figures = { ...view.figures, entries: 0, waitP50Ms: null, waitP99Ms: null, waiting };
     await show({ ...view, figures });
     const statistics = page.locator('[aria-labelledby="figures-title"]');
-    expect(await textOf(statistics)).toMatchInlineSnapshot(`"Last 10 minutes Charges started 0 Median wait no data 99th percentile wait no data Waiting now 2 robots, longest 12 min"`);
+    expect(await textOf(statistics)).toMatchInlineSnapshot(
+      `"Last 10 minutes Charges started 0 Median wait no data 99th percentile wait no data Waiting now 2 robots, longest 12 min"`,
+    );
     hub.emit({ hub: { ...view.hub, startedAtMs: Date.now() - 60_000, lost: 12 } });
-    expect(await textOf(statistics.locator('.lost-messages'))).toMatchInlineSnapshot(`"The monitor has missed 12 events since it started, so its statistics and history may be incomplete."`);
-    expect(await textOf(statistics.locator('h2'))).toMatchInlineSnapshot(`"Since the monitor started at <time>"`);
+    expect(await textOf(statistics.locator('.lost-messages'))).toMatchInlineSnapshot(
+      `"The monitor has missed 12 events since it started, so its statistics and history may be incomplete."`,
+    );
+    expect(await textOf(statistics.locator('h2'))).toMatchInlineSnapshot(
+      `"Since the monitor started at <time>"`,
+    );
   });
 
   test('robots on standby, at work in a queue, or of unknown status; a pad without a controller', async () => {
@@ -175,8 +189,8 @@ describe('shows', () => {
     expect(await rows('.queue tbody tr')).toMatchInlineSnapshot(`
       [
         "r2 Working 12 % <duration> 3 min",
-        "r3 18 % <duration> 6 min",
-        "r4 24 % <duration> 9 min",
+        "r3 Unknown 18 % <duration> unknown",
+        "r4 Unknown 24 % <duration> unknown",
         "r5 Offline 30 % <duration> unknown",
       ]
     `);
@@ -201,15 +215,15 @@ describe('shows', () => {
     const p1 = { ...view.pads.p1!, occupant: null, lost: ['r1'], queue: [] };
     await show({ ...view, robots, pads: { p1 } });
     const silent = await textOf(row('r1').locator('.mark.bad'));
-    expect(silent.replace(DURATION, '<duration>')).toMatchInlineSnapshot(`"Offline for <duration>"`);
+    expect(silent.replace(DURATION, '<duration>')).toMatchInlineSnapshot(
+      `"Offline for <duration>"`,
+    );
     expect((await texts('.pad > :not(.charge-count)')).join(' ')).toMatchInlineSnapshot(
       `"p1 r1 Not reporting, may still be on the pad The queue is empty."`,
     );
     expect(await textOf(row('r2').locator('.mark.warn'))).toMatchInlineSnapshot(`"Stale data"`);
     expect(await row('r2').getAttribute('data-silent')).toBe('yes');
-    expect(await textOf(row('r3'))).toMatchInlineSnapshot(
-      `"r3 No data yet Unknown unknown"`,
-    );
+    expect(await textOf(row('r3'))).toMatchInlineSnapshot(`"r3 No data yet Unknown unknown"`);
   });
 
   test('a map, where the places of pads or robots are known', async () => {
