@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { shownUrl } from '../mqtt/broker-url.ts';
 import { linksIn } from '../radio/transports.ts';
+import { serialNumber } from '../telemetry/vda5050/topics.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';
@@ -18,6 +19,24 @@ const nodeUrls = z
     const message = 'this node is listed twice; list each node of the cluster once';
     context.issues.push({ code: 'custom', input: '', path: [repeated], message, continue: true });
   });
+
+/** The standard allows these characters in a serial number (2.1 section 6.3, 3.0 section 4.2). */
+const NOT_IN_SERIAL_NUMBER = /[^A-Za-z0-9_.:-]/u;
+
+const serialTemplate = z.string().check((context) => {
+  const message = serialTemplateProblem(context.value);
+  if (message !== null)
+    context.issues.push({ code: 'custom', input: context.value, message, continue: true });
+});
+
+function serialTemplateProblem(template: string): string | null {
+  const [invalid] = NOT_IN_SERIAL_NUMBER.exec(serialNumber('swarm', 'id', template)) ?? [];
+  if (invalid === '%') return 'use only the placeholders %swarm, %zone and %id';
+  if (invalid !== undefined)
+    return `VDA 5050 does not allow ${JSON.stringify(invalid)} in a serial number; use letters, digits, _ . : and -`;
+  if (template.includes('%id')) return null;
+  return 'all robots would have the same serial number; include %id, as in "%swarm_%id"';
+}
 
 export const telemetrySchema = z
   .strictObject({
@@ -46,6 +65,11 @@ export const telemetrySchema = z
         description: 'Robots publish the status feed of this version of VDA 5050; none without it',
         examples: ['3.0'],
       }),
+    vda5050SerialNumber: serialTemplate.optional().meta({
+      description:
+        'Template for the VDA 5050 serial number of each robot, with the placeholders %swarm, %zone and %id; %swarm.%id by default',
+      examples: ['%swarm_%id'],
+    }),
   })
   .nullable()
   .optional()
@@ -66,10 +90,16 @@ interface TelemetryFile {
 export function resolveTelemetry(file: TelemetryFile): TelemetryConfig | null {
   const { telemetry, pads } = file;
   if (!telemetry) return null;
-  const { mqtt, homeAssistant = false, vda5050 = null } = telemetry;
+  const { mqtt, homeAssistant = false, vda5050 = null, vda5050SerialNumber } = telemetry;
   const pad = pads.find(({ guard }) => guard !== 'robots');
   const hasSerialLink = linksIn(file).some(({ transport }) => transport.isSharedChannel);
   const named = hasSerialLink ? telemetry.gateway : undefined;
   const gateway = named ?? (hasNetworkLink(file) ? null : pad!.id);
-  return { urls: [mqtt].flat(), gateway, homeAssistant, vda5050 };
+  return {
+    urls: [mqtt].flat(),
+    gateway,
+    homeAssistant,
+    vda5050,
+    ...(vda5050SerialNumber && { vda5050SerialNumber }),
+  };
 }

@@ -7,6 +7,7 @@
  */
 
 import { keepOwnUdpAddresses } from '../radio/udp/file-rules.ts';
+import { serialNumber } from '../telemetry/vda5050/topics.ts';
 import { ConfigError, configError } from './config-error.ts';
 import { type Finding, locate, withCause } from './finding.ts';
 import { expandIds } from './id-range.ts';
@@ -34,7 +35,7 @@ interface ChosenZones {
 }
 
 /** Settings of the whole swarm, which a zone cannot override. */
-const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'update'];
+const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'update', 'notify'];
 const EXAMPLE = 'write for instance zones: { east: {}, west: {} }';
 const LISTS = ['robots', 'pads'] as const;
 
@@ -67,6 +68,7 @@ export function readZones(
   keepOwnUdpAddresses(all.map(({ value }) => value));
   refuseDuplicateIds(all);
   refuseIdenticalInSeveralZones(all);
+  refuseDuplicateSerialNumbers(all);
   if (given !== undefined && !isWhole)
     return { zones: all.filter(({ value }) => value.zone === given), set: others };
   if (member === undefined) return { zones: all, set: others };
@@ -249,6 +251,27 @@ function refuseDuplicateIds(zones: readonly Source[]): void {
       const what = `${id} visits zone ${zone.value.zone}, and is a pad of zone ${first.get(id)!.zone}`;
       refuse(zone, [{ path, what, mend: 'give the robot another id' }]);
     }
+}
+
+/** Every template contains the id, so only zones with different templates can collide. */
+function refuseDuplicateSerialNumbers(zones: readonly Source[]): void {
+  const path = ['telemetry', 'vda5050SerialNumber'];
+  const first = new Map<string, { readonly id: string; readonly zone: Source }>();
+  for (const zone of zones) {
+    const { value } = withListedRobots(zone.value);
+    const template = valueAt(value, path) ?? undefined;
+    // The schema reports an invalid template.
+    if (template !== undefined && !String(template).includes('%id')) continue;
+    for (const { id } of membersIn({ ...zone, value }).filter((one) => one.path[0] === 'robots')) {
+      const serial = serialNumber(String(value.swarm), id, template?.toString());
+      const other = first.get(serial) ?? { id, zone };
+      first.set(serial, other);
+      if (other.id === id) continue;
+      const what = `${other.id} and ${id} would both have the VDA 5050 serial number ${serial}`;
+      const hint = 'use the same template in all zones, such as "%swarm_%id"';
+      refuse(template === undefined ? other.zone : zone, [{ path, what, mend: hint }]);
+    }
+  }
 }
 
 function refuse(source: Source, findings: readonly Finding[]): void {

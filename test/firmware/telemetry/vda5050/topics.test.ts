@@ -24,6 +24,14 @@ test('are those that the standard suggests', () => {
   ]);
 });
 
+test('a template replaces the serial number, and the default topics still count as retained', () => {
+  expect(vdaRetainedTopics('orchard', 'r1', '%swarm_%id')).toEqual([
+    'uagv/v2/roost/orchard_r1/connection',
+    'vda5050/v3/roost/orchard_r1/connection',
+    ...vdaRetainedTopics('orchard', 'r1'),
+  ]);
+});
+
 test('a serial number has allowed characters, and belongs to one robot', () => {
   fc.assert(
     fc.property(name, name, name, name, (swarm, id, otherSwarm, otherId) => {
