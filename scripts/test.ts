@@ -2,7 +2,7 @@
  * `npm test`: runs tests, and ends with the failures and one line `N passed, N failed`.
  *
  *   npm test                                    the unit tier
- *   npm test -- --integration --system          these tiers; `--unit` and `--all` exist too
+ *   npm test -- --integration --system          these tiers; `--unit`, `--nightly` and `--all` exist too
  *   npm test -- test/firmware -t "full disk"    the matching files; other options go to vitest
  *
  * The count comes from vitest's JSON result and not from its exit code alone, so that a file that

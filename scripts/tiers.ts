@@ -1,15 +1,16 @@
-/** The three tiers of tests: which files belong to each, and which of them a command line selects. */
+/** The tiers of tests: which files belong to each, and which of them a command line selects. */
 
 import type { TestUserConfig } from 'vitest/config';
 import { createVitest, parseCLI } from 'vitest/node';
 
-export const TIERS = ['unit', 'integration', 'system'] as const;
+export const TIERS = ['unit', 'integration', 'system', 'nightly'] as const;
 export type Tier = (typeof TIERS)[number];
 
 const CONTENTS: Readonly<Record<Tier, string>> = {
   unit: 'needs nothing beyond npm ci',
   integration: 'Mosquitto, serial ports, SSH, a browser',
   system: 'containers, emulated chips, fault campaigns',
+  nightly: 'RabbitMQ',
 };
 
 /** A vitest project: files of one tier that run with the same options. */
@@ -30,7 +31,7 @@ const CAMPAIGNS = [
   'test/{mutants,yard,sim/explore}/**/*.test.ts',
   'test/sim/{campaign/campaign,imperfect-robots,replay/replay}.test.ts',
 ];
-const PROCESSES = ['test/integration/{processes,hardware/program}/**/*.test.ts'];
+const PROCESSES = ['test/integration/{processes,peers,hardware/program}/**/*.test.ts'];
 const BOARDS = ['test/system/boards/**/*.test.ts'];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
 
@@ -41,7 +42,7 @@ export const GROUPS: readonly Group[] = [
     order: 0,
     options: {
       include: ['test/**/*.test.ts'],
-      exclude: ['test/{integration,system}/**', ...CAMPAIGNS],
+      exclude: ['test/{integration,system,nightly}/**', ...CAMPAIGNS],
       env: FROM_SOURCES,
       testTimeout: 60_000,
       // Loading the modules again for each file would double the time of most files.
@@ -98,6 +99,12 @@ export const GROUPS: readonly Group[] = [
     inBackground: true,
     options: { include: CAMPAIGNS, testTimeout: 1_800_000, maxWorkers: 1 },
   },
+  {
+    name: 'nightly',
+    tier: 'nightly',
+    order: 6,
+    options: { include: ['test/nightly/**/*.test.ts'], testTimeout: 600_000, maxWorkers: 1 },
+  },
 ];
 
 interface Selection {
@@ -107,13 +114,18 @@ interface Selection {
   readonly vitestArgs: readonly string[];
 }
 
-/** Without a tier option, file filters search all tiers, and no filter means the unit tier. */
+/**
+ * Without a tier option, file filters search all tiers, and no filter means the unit tier. `--all`
+ * selects the tiers that every change must pass, which excludes the nightly one.
+ */
 export async function selectTests(root: string, args: readonly string[]): Promise<Selection> {
   const options = ['all', ...TIERS].map((name) => `--${name}`);
   const vitestArgs = args.filter((arg) => !options.includes(arg));
   const { filter } = parseCLI(['vitest', 'run', ...vitestArgs]);
   const isFiltered = filter.length > 0;
-  const named = TIERS.filter((tier) => args.includes(`--${tier}`) || args.includes('--all'));
+  const named = TIERS.filter(
+    (tier) => args.includes(`--${tier}`) || (args.includes('--all') && tier !== 'nightly'),
+  );
   const tiers: readonly Tier[] = named.length > 0 ? named : isFiltered ? TIERS : ['unit'];
   const groups = GROUPS.filter(({ tier }) => tiers.includes(tier));
   if (!isFiltered) return { groups, isFiltered, vitestArgs };

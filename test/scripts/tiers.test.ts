@@ -30,6 +30,10 @@ test.each([
     ['integration', 'system'],
   ],
   [['--all'], ['unit', 'integration', 'system']],
+  [
+    ['--all', '--nightly'],
+    ['unit', 'integration', 'system', 'nightly'],
+  ],
   [['test/mutants'], ['system']],
   [['firmware/radio'], ['unit', 'integration']],
   [['--unit', 'firmware/radio'], ['unit']],
@@ -40,10 +44,11 @@ test.each([
 });
 
 test('a run names the tiers that it left out', () => {
-  expect(notRunNotice(['unit', 'integration', 'system'])).toBe('');
+  expect(notRunNotice(['unit', 'integration', 'system', 'nightly'])).toBe('');
   expect(notRunNotice(['unit'])).toMatchInlineSnapshot(`
     "not run: the integration tier (Mosquitto, serial ports, SSH, a browser): npm test -- --integration
     not run: the system tier (containers, emulated chips, fault campaigns): npm test -- --system
+    not run: the nightly tier (RabbitMQ): npm test -- --nightly
     "
   `);
 });

@@ -1,4 +1,4 @@
-/** A real three-node NATS cluster with MQTT, configured as docs/run/broker.md describes. */
+/** Real NATS servers with MQTT: one, or a three-node cluster that is configured as docs/run/broker.md describes. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,7 +9,6 @@ import { connectAsync } from 'mqtt';
 import { freePort } from './free-port.ts';
 import { until } from './until.ts';
 
-const NODES = 3;
 const PATH = [process.env.PATH, '/usr/sbin', '/sbin'].join(delimiter);
 const READY_MS = 90_000;
 
@@ -35,8 +34,10 @@ export class NatsNode {
       `listen: "127.0.0.1:${ports.nats}"`,
       `http: "127.0.0.1:${ports.http}"`,
       `jetstream { store_dir: "${join(folder, this.name)}" }`,
-      `cluster { name: roost, listen: "127.0.0.1:${ports.route}", routes: [${routes}] }`,
-      `mqtt { listen: "127.0.0.1:${ports.mqtt}", stream_replicas: ${NODES} }`,
+      ...(all.length > 1
+        ? [`cluster { name: roost, listen: "127.0.0.1:${ports.route}", routes: [${routes}] }`]
+        : []),
+      `mqtt { listen: "127.0.0.1:${ports.mqtt}", stream_replicas: ${all.length} }`,
     ];
     writeFileSync(this.file, `${lines.join('\n')}\n`);
   }
@@ -74,6 +75,12 @@ export class NatsNode {
     await once(child, 'exit');
   }
 
+  /** Such as `2.9.10`. */
+  async version(): Promise<string> {
+    const response = await fetch(`http://127.0.0.1:${this.ports.http}/varz`);
+    return ((await response.json()) as { version: string }).version;
+  }
+
   /** The name of the JetStream leader, as this node sees it. */
   async leaderName(): Promise<string | undefined> {
     const response = await fetch(`http://127.0.0.1:${this.ports.http}/jsz`);
@@ -87,10 +94,10 @@ interface NatsCluster {
   dispose(): Promise<void>;
 }
 
-export async function startNatsCluster(): Promise<NatsCluster> {
+export async function startNatsCluster(size = 3): Promise<NatsCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'roost-nats-'));
   const ports: Ports[] = [];
-  while (ports.length < NODES) {
+  while (ports.length < size) {
     const [nats, mqtt] = [await freePort(), await freePort()];
     ports.push({ nats, mqtt, route: await freePort(), http: await freePort() });
   }
