@@ -21,6 +21,8 @@ const NOT_TRUSTED = [
   // Signed by a different CA with the same name.
   'CERT_SIGNATURE_FAILURE',
 ];
+/** Messages vary in size, so a suggested limit leaves room. */
+const SIZE_HEADROOM = 1.25;
 const NOT_TLS = 'does not speak TLS there; use mqtt: or ws:, or the port for TLS';
 
 const CODES: Readonly<Record<string, (at: BrokerAddress) => string>> = {
@@ -72,6 +74,15 @@ export function describeBrokerError(
 /** Whether the message from `describeBrokerError` is about a broker that runs, but is not ready. */
 export function isBrokerBusy(message: string): boolean {
   return /(closed|cut) the connection$/.test(message) || message.endsWith(REFUSALS[3]!);
+}
+
+/** The fix for a message of this size, topic included, that a broker does not accept. */
+export function raiseSizeLimit(bytes: number): string {
+  const limit = Math.ceil((bytes * SIZE_HEADROOM) / 1024) * 1024;
+  return (
+    `raise the broker's packet size limit to at least ${limit} bytes ` +
+    '(Mosquitto: max_packet_size and message_size_limit, NATS: max_payload, RabbitMQ: max_message_size), and restart the broker'
+  );
 }
 
 function notTrusted({ shown }: BrokerAddress, caFile: string | null): string {

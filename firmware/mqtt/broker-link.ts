@@ -3,16 +3,26 @@
  *
  * Each connection gets a new client, so no queue, timer or half-open socket carries over to the
  * next. Reconnects use exponential backoff with jitter, because a whole swarm loses its broker at
- * the same moment.
+ * the same moment. Only what the broker has refused is remembered (refusals.ts).
  */
 
 import { randomBytes } from 'node:crypto';
 import type { IClientOptions } from 'mqtt';
 import { readAuthority } from './authority.ts';
 import { describeBrokerError } from './broker-errors.ts';
-import { type BrokerCredentials, isSecure, NO_CREDENTIALS, parseBrokerUrl } from './broker-url.ts';
+import {
+  type BrokerAddress,
+  type BrokerCredentials,
+  isSecure,
+  NO_CREDENTIALS,
+  parseBrokerUrl,
+} from './broker-url.ts';
+import { DropDetector } from './drop-detector.ts';
 import { type ClientConnection, clientOpener, type OpenClient } from './open-client.ts';
-import { publishPacket } from './publish-packet.ts';
+import { Outbox } from './outbox.ts';
+import type { ClientWill, ProbeTarget } from './probe.ts';
+import { dotHint, Refusals } from './refusals.ts';
+import { Subscriber } from './subscriber.ts';
 
 /** Overrides for tests and slow networks. */
 export interface LinkTiming {
@@ -58,17 +68,27 @@ export interface BrokerLinkOptions {
   /** Messages are dropped while more than this waits in the socket. */
   readonly backlogBytes: number;
   readonly timing?: LinkTiming;
+  /** For a caller that opens several links to this broker in turn, or needs shorter rules. */
+  readonly refusals?: Refusals;
   /** Called when the broker has acknowledged the subscriptions. */
   onUp(): void;
   /** May be called before the first `onUp`. The same reason is not reported twice in a row. */
   onDown(reason: string): void;
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
-  /** Reports a limit of the broker that leaves the link up. */
+  /** Called after `onUp`, once the broker has been asked for all `retainedTopics`. */
+  onRetainedFetched?(): void;
+  /**
+   * Reports a limit of the broker that leaves the link up. Without this callback, a single refused
+   * filter takes the link down.
+   */
   onWarning?(message: string): void;
 }
 
 export interface BrokerLink {
-  /** Sends now or never. Returns false if the message is dropped. */
+  /**
+   * Sends now or never. Returns false if the link is down or congested. A message that the broker is
+   * known to refuse is discarded, and `onDown` has reported why.
+   */
   publish(topic: Uint8Array, payload: Uint8Array, retain: boolean): boolean;
   /**
    * Like `publish`, but retained and with QoS 1; `close` waits for the acknowledgement. Nothing is
@@ -94,90 +114,125 @@ const MANY_CUT_SHORT = 3;
 /** Other links and timers get a turn after this many messages, so that a flood cannot delay them. */
 const MESSAGES_PER_TURN = 128;
 
+const utf8 = new TextEncoder();
+const fromUtf8 = new TextDecoder();
+
 interface Connection extends ClientConnection {
+  readonly outbox: Outbox;
+  readonly subscriber: Subscriber;
+  readonly drops: DropDetector | null;
+  /** The will as the caller gave it. */
+  readonly will: ClientWill | undefined;
+  /** Whether the broker has accepted the CONNECT. */
+  isAccepted: boolean;
   upSinceMs: number | null;
   over: boolean;
 }
 
 /** Never throws: an invalid URL is reported through `onDown`. */
 export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
-  const { timing = {}, topics, will, backlogBytes, credentials = NO_CREDENTIALS } = options;
-  const { clientName } = options;
-  const firstRetryMs = timing.firstRetryMs ?? FIRST_RETRY_MS;
-  const longestRetryMs = timing.longestRetryMs ?? MAX_RETRY_MS;
-  const at = parseBrokerUrl(options.url);
+  const link = new ReconnectingLink(options);
+  return {
+    publish: (topic, payload, retain) => link.publish(topic, payload, retain),
+    assure: (topic, payload) => link.assure(topic, payload),
+    close: () => link.close(),
+  };
+}
 
-  let connection: Connection | null = null;
-  let retryMs = firstRetryMs;
-  let retryTimer: NodeJS.Timeout | null = null;
-  let closed = false;
-  let lastReason: string | null = null;
+class ReconnectingLink implements BrokerLink {
+  private readonly options: BrokerLinkOptions;
+  private readonly target: ProbeTarget;
+  private readonly refusals: Refusals;
+  private readonly firstRetryMs: number;
+  private connection: Connection | null = null;
+  private retryMs: number;
+  private retryTimer: NodeJS.Timeout | null = null;
+  private closed = false;
+  private lastReason: string | null = null;
   /** Consecutive connections that the broker closed right after accepting them. */
-  let cutShort = 0;
+  private cutShort = 0;
 
-  const down = (reason: string) => {
-    if (closed || reason === lastReason) return;
-    lastReason = reason;
-    options.onDown(reason);
-  };
-
-  const retry = (open: OpenClient) => {
-    const jittered = retryMs * (0.5 + Math.random() / 2);
-    retryMs = Math.min(retryMs * 2, longestRetryMs);
-    retryTimer = setTimeout(() => connect(open), jittered);
-  };
-
-  const connect = (open: OpenClient) => {
-    if (typeof at === 'string') return;
-    const ca = readAuthority(isSecure(at) ? credentials.caFile : null);
-    if (typeof ca === 'string') {
-      retry(open);
-      // The caller must receive the link before its first callback.
-      return queueMicrotask(() => down(ca));
+  constructor(options: BrokerLinkOptions) {
+    this.options = options;
+    this.target = { url: options.url, credentials: options.credentials ?? NO_CREDENTIALS };
+    this.refusals = options.refusals ?? new Refusals();
+    this.firstRetryMs = options.timing?.firstRetryMs ?? FIRST_RETRY_MS;
+    this.retryMs = this.firstRetryMs;
+    const at = parseBrokerUrl(options.url);
+    if (typeof at === 'string') {
+      queueMicrotask(() => this.reportDown(at));
+      return;
     }
+    const opener = clientOpener(at);
+    if (typeof opener === 'function') this.connect(at, opener);
+    else void opener.then((open) => this.closed || this.connect(at, open));
+  }
+
+  publish(topic: Uint8Array, payload: Uint8Array, retain: boolean): boolean {
+    const outbox = this.outbox();
+    return outbox?.send({ topic: fromUtf8.decode(topic), payload, retain, qos: 0 }, topic) ?? false;
+  }
+
+  assure(topic: string, payload: string): boolean {
+    const outbox = this.outbox();
+    return outbox?.send({ topic, payload: utf8.encode(payload), retain: true, qos: 1 }) ?? false;
+  }
+
+  async close(): Promise<void> {
+    if (this.closed) return;
+    this.closed = true;
+    if (this.retryTimer !== null) clearTimeout(this.retryTimer);
+    const last = this.connection;
+    if (last === null) return;
+    last.drops?.stop();
+    last.outbox.flush();
+    if (last.upSinceMs !== null) await leave(last);
+    last.over = true;
+    last.reset();
+  }
+
+  /** Available from the CONNACK on, so that a message before the SUBACK can be answered. */
+  private outbox(): Outbox | null {
+    const { connection } = this;
+    return connection?.client.connected && !this.closed ? connection.outbox : null;
+  }
+
+  private connect(at: BrokerAddress, open: OpenClient): void {
+    const { options, refusals, target } = this;
+    const { timing = {}, clientName, backlogBytes } = options;
+    const ca = readAuthority(isSecure(at) ? target.credentials.caFile : null);
+    if (typeof ca === 'string') {
+      this.retry(at, open);
+      // The caller must receive the link before its first callback.
+      queueMicrotask(() => this.reportDown(ca));
+      return;
+    }
+    const will = clientWill(options.will);
+    const sentWill = will && refusals.restrictWill(will);
     const clientOptions: IClientOptions = {
       clientId: options.isOnly ? clientName : `${clientName}-${randomBytes(4).toString('hex')}`,
       keepalive: timing.keepaliveSeconds ?? KEEPALIVE_SECONDS,
       connectTimeout: timing.connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
+      ...(sentWill === undefined ? {} : { will: sentWill }),
     };
-    if (will !== undefined) {
-      const { topic, payload, qos = 0 } = typeof will === 'function' ? will() : will;
-      clientOptions.will = { topic, payload: Buffer.from(payload), qos, retain: true };
-    }
-    const opened = open(clientOptions, { ...credentials, ca });
-    const mine: Connection = { ...opened, upSinceMs: null, over: false };
-    const { client } = mine;
-    connection = mine;
+    const opened = open(clientOptions, { ...target.credentials, ca });
+    const { client } = opened;
+    const drops = this.newDropDetector();
+    const mine: Connection = {
+      ...{ ...opened, will, drops, isAccepted: false, upSinceMs: null, over: false },
+      outbox: new Outbox({ client, refusals, backlogBytes, onNew: (sent) => drops?.sent(sent) }),
+      subscriber: new Subscriber(client, refusals, options.retainedTopics ?? []),
+    };
+    this.connection = mine;
 
-    const end = (error: unknown) => {
-      if (mine.over) return;
-      mine.over = true;
-      connection = null;
-      mine.reset();
-      if (closed) return;
-      if (mine.upSinceMs !== null) {
-        lastReason = null;
-        const isSettled = performance.now() - mine.upSinceMs > SETTLED_MS;
-        if (isSettled) retryMs = firstRetryMs;
-        cutShort = isSettled || error !== undefined ? 0 : cutShort + 1;
-      }
-      if (cutShort >= MANY_CUT_SHORT && error === undefined) error = sameIdentity(at.shown);
-      // Schedule the retry first, because the callback may close the link.
-      retry(open);
-      down(typeof error === 'string' ? error : describeBrokerError(at, error, credentials.caFile));
-    };
-    const up = () => {
-      if (mine.over || closed) return;
-      mine.upSinceMs = performance.now();
-      options.onUp();
-    };
-
+    const end = (error: unknown) => void this.onEnd(mine, error, at, open);
     client.on('error', end);
     client.on('close', () => end(undefined));
     client.stream.on('error', end); // The client swallows some stream errors.
     client.onKeepaliveTimeout = () => end(`the broker at ${at.shown} has gone silent`);
-    client.on('message', (topic, payload, packet) => {
-      if (!mine.over) options.onMessage(topic, plain(payload), packet.retain);
+    client.on('message', (topic, payload, { retain }) => {
+      if (!mine.over && mine.subscriber.isNews(topic, payload, retain))
+        options.onMessage(topic, plain(payload), retain);
     });
     let handled = 0;
     client.handleMessage = (_packet, next) => {
@@ -186,57 +241,114 @@ export function openBrokerLink(options: BrokerLinkOptions): BrokerLink {
       else next();
     };
     client.on('connect', () => {
-      if (topics.length === 0) up();
-      else {
-        client.subscribe([...topics], { qos: 0 }, (error) => {
-          if (error) end(`the broker at ${at.shown} does not let this user hear ${topics.join()}`);
-          else up();
-        });
-      }
+      mine.isAccepted = true;
+      refusals.connected();
+      mine.subscriber.subscribe(options.topics, (refused) => {
+        const error = `the broker at ${at.shown} does not let this user subscribe to ${refused.join(', ')}; check its access list${dotHint(refused.join())}`;
+        if (refused.length === 0) this.onSubscribed(mine, null);
+        else if (options.onWarning && refused.length < options.topics.length)
+          this.onSubscribed(mine, error);
+        else end(error);
+      });
     });
-  };
-
-  if (typeof at === 'string') queueMicrotask(() => down(at));
-  else {
-    const opener = clientOpener(at);
-    if (typeof opener === 'function') connect(opener);
-    else void opener.then((open) => closed || connect(open));
   }
 
-  /**
-   * The client, if it can send now. True from the CONNACK on, so a message before the SUBACK can be
-   * answered.
-   */
-  const ready = () => {
-    if (connection === null || !connection.client.connected || closed) return null;
-    const { client } = connection;
-    const { stream } = client;
-    return stream.writable && stream.writableLength <= backlogBytes ? client : null;
-  };
+  private newDropDetector(): DropDetector | null {
+    const { probeTopic, onWarning } = this.options;
+    if (probeTopic === undefined || onWarning === undefined || !this.refusals.mayProbe) return null;
+    return new DropDetector(this.target, probeTopic, onWarning);
+  }
 
-  return {
-    publish(topic, payload, retain) {
-      const client = ready();
-      client?.stream.write(publishPacket(topic, payload, retain));
-      return client !== null;
-    },
-    assure(topic, payload) {
-      const client = ready();
-      // A missing acknowledgement means that the connection ended, which `onDown` reports.
-      client?.publish(topic, payload, { qos: 1, retain: true }, () => {});
-      return client !== null;
-    },
-    async close() {
-      if (closed) return;
-      closed = true;
-      if (retryTimer !== null) clearTimeout(retryTimer);
-      const last = connection;
-      if (last === null) return;
-      if (last.upSinceMs !== null) await leave(last);
-      last.over = true;
-      last.reset();
-    },
-  };
+  private onSubscribed(mine: Connection, warning: string | null): void {
+    if (mine.over || this.closed) return;
+    const { options } = this;
+    mine.upSinceMs = performance.now();
+    options.onUp();
+    if (warning !== null) options.onWarning?.(warning);
+    if (!this.closed) mine.subscriber.fetchRetained(() => options.onRetainedFetched?.());
+  }
+
+  private async onEnd(
+    mine: Connection,
+    error: unknown,
+    at: BrokerAddress,
+    open: OpenClient,
+  ): Promise<void> {
+    if (mine.over) return;
+    const { refusals, target } = this;
+    // A broker that takes the user name for the client id closes the link when a probe connects.
+    if (mine.drops?.isProbing) refusals.mayProbe = false;
+    mine.over = true;
+    this.connection = null;
+    mine.drops?.stop();
+    mine.reset();
+    if (this.closed) return;
+    if (mine.upSinceMs !== null) {
+      this.lastReason = null;
+      const isSettled = performance.now() - mine.upSinceMs > SETTLED_MS;
+      if (isSettled) this.retryMs = this.firstRetryMs;
+      this.cutShort = isSettled || error !== undefined ? 0 : this.cutShort + 1;
+    }
+    let refusal = this.learnFrom(mine, error, at);
+    if (mine.will && !mine.isAccepted && isRejection(error) && refusals.connectRejected()) {
+      refusal = await refusals.testWill(target, mine.will, at.shown);
+      if (this.closed) return;
+    }
+    if (refusal !== null) this.cutShort = 0;
+    else if (this.cutShort >= MANY_CUT_SHORT && error === undefined && mine.outbox.trial === null)
+      refusal = sameIdentity(at.shown);
+    // Schedule the retry first, because the callback may close the link.
+    this.retry(at, open);
+    const { caFile } = target.credentials;
+    this.reportDown(
+      refusal ?? (typeof error === 'string' ? error : describeBrokerError(at, error, caFile)),
+    );
+  }
+
+  /** Attributes a close to what was sent last. Returns the refusal, once it is established. */
+  private learnFrom(mine: Connection, error: unknown, at: BrokerAddress): string | null {
+    const { refusals } = this;
+    const { outbox, subscriber } = mine;
+    if (!isCloseByPeer(error)) {
+      // A refused subscription or CONNECT shows that the broker is still the same.
+      if (mine.upSinceMs !== null || (!mine.isAccepted && !isRejection(error))) refusals.reset();
+      return null;
+    }
+    if (subscriber.pending !== null)
+      refusals.subscribeFailed(subscriber.pending, subscriber.hasAnswer);
+    if (outbox.trial !== null) return refusals.trialFailed(outbox.trial, at.shown);
+    if (!refusals.isCautious && outbox.hasJustSentNew) refusals.isCautious = true;
+    else if (mine.upSinceMs !== null && subscriber.pending === null) refusals.reset();
+    return null;
+  }
+
+  private retry(at: BrokerAddress, open: OpenClient): void {
+    const jittered = this.retryMs * (0.5 + Math.random() / 2);
+    this.retryMs = Math.min(this.retryMs * 2, this.options.timing?.longestRetryMs ?? MAX_RETRY_MS);
+    this.retryTimer = setTimeout(() => this.connect(at, open), jittered);
+  }
+
+  private reportDown(reason: string): void {
+    if (this.closed || reason === this.lastReason) return;
+    this.lastReason = reason;
+    this.options.onDown(reason);
+  }
+}
+
+function clientWill(given: BrokerLinkOptions['will']): ClientWill | undefined {
+  if (given === undefined) return undefined;
+  const { topic, payload, qos = 0 } = typeof given === 'function' ? given() : given;
+  return { topic, payload: Buffer.from(payload), qos, retain: true };
+}
+
+function isCloseByPeer(error: unknown): boolean {
+  const { code } = (error ?? {}) as { code?: unknown };
+  return error === undefined || code === 'ECONNRESET' || code === 'EPIPE';
+}
+
+/** Whether the answer to a CONNECT may be due to its will. Code 5 is "not authorized". */
+function isRejection(error: unknown): boolean {
+  return isCloseByPeer(error) || (error as { code?: unknown }).code === 5;
 }
 
 function sameIdentity(broker: string): string {

@@ -19,11 +19,12 @@ import {
   SETTLED_MS,
 } from './broker-link.ts';
 import { shownUrl } from './broker-url.ts';
+import { Refusals } from './refusals.ts';
 
 /** The URL of a broker, or the URLs of a cluster's nodes in order of preference. */
 export type BrokerUrls = string | readonly string[];
 
-export interface ClusterLinkOptions extends Omit<BrokerLinkOptions, 'url' | 'onUp'> {
+export interface ClusterLinkOptions extends Omit<BrokerLinkOptions, 'url' | 'onUp' | 'refusals'> {
   readonly url: BrokerUrls;
   /** `node` is the node's URL without secrets, or null if there is only one broker. */
   onUp(node: string | null): void;
@@ -81,6 +82,8 @@ class MovingLink implements ClusterLink {
   private readonly timers: Timers;
   private readonly firstRetryMs: number;
   private readonly fullTimeoutMs: number;
+  /** By node, since each attempt opens a new link. */
+  private readonly refusals: readonly Refusals[];
   private link: BrokerLink | null = null;
   /** The attempt's timeout, the time until the connection has settled, or the pause between rounds. */
   private timer: unknown = null;
@@ -105,6 +108,7 @@ class MovingLink implements ClusterLink {
     this.options = options;
     this.openLink = openLink;
     this.timers = timers;
+    this.refusals = urls.map(() => new Refusals());
     this.firstRetryMs = options.timing?.firstRetryMs ?? FIRST_RETRY_MS;
     this.fullTimeoutMs = options.timing?.connectTimeoutMs ?? CONNECT_TIMEOUT_MS;
     this.retryMs = this.firstRetryMs;
@@ -150,6 +154,7 @@ class MovingLink implements ClusterLink {
     this.link = this.openLink({
       ...options,
       url,
+      refusals: this.refusals[node]!,
       timing: { keepaliveSeconds: KEEPALIVE_SECONDS, ...options.timing },
       onUp: () => {
         isUp = true;

@@ -9,7 +9,7 @@ export {
   memberCredentials,
   NO_CREDENTIALS,
 } from './broker-access.ts';
-export { describeBrokerError } from './broker-errors.ts';
+export { describeBrokerError, raiseSizeLimit } from './broker-errors.ts';
 export { type BrokerLink, type LinkTiming, openBrokerLink } from './broker-link.ts';
 export { type BrokerAddress, isSecure, shownUrl } from './broker-url.ts';
 export {
@@ -18,5 +18,13 @@ export {
   openClusterLink,
 } from './cluster-link.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';
-export { newProbeTopic } from './probe.ts';
+export {
+  acceptsWill,
+  largestPayload,
+  newProbeTopic,
+  Probe,
+  type ProbeMessage,
+  type ProbeTarget,
+} from './probe.ts';
 export { publishPacket } from './publish-packet.ts';
+export { filterBatches } from './subscriber.ts';

@@ -9,6 +9,7 @@
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
 import { type LinkTiming, type OpenLink, openBrokerLink } from '../mqtt/broker-link.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
+import { Refusals } from '../mqtt/refusals.ts';
 
 /** No frame on any radio is longer (docs: byte streams). */
 export const MQTT_MTU_BYTES = 260;
@@ -16,6 +17,8 @@ export const MQTT_MTU_BYTES = 260;
 const BACKLOG_BYTES = 2048;
 /** Shorter than for telemetry, because a dead link cuts a robot off from its swarm. */
 const KEEPALIVE_SECONDS = 5;
+/** Charging depends on frames, so those that the broker seemed to refuse are soon tried again. */
+const MAX_WITHHOLD_MS = 30_000;
 
 export interface MqttRadioOptions {
   /** mqtt:, mqtts:, ws: or wss:, optionally with a user and a password. */
@@ -46,6 +49,7 @@ export function openMqttRadio(options: MqttRadioOptions): Radio {
     topics: [topic],
     backlogBytes: BACKLOG_BYTES,
     timing: { keepaliveSeconds: KEEPALIVE_SECONDS, ...connect },
+    refusals: new Refusals(MAX_WITHHOLD_MS),
     onUp: () => listener.onLink(true, 'connected'),
     onDown: (reason) => listener.onLink(false, reason),
     onMessage(heardOn, frame, retained) {

@@ -6,14 +6,20 @@ import { acknowledgementTopic } from '../ingest/topic.ts';
 
 /**
  * The retained topics of the swarm file's members, for a link's `retainedTopics`. Availability comes
- * first, because it matters most.
+ * first, because it matters most. `only` limits them to these members.
  */
-export function retainedTopicsOf(zones: readonly SwarmConfig[]): string[] {
+export function retainedTopicsOf(
+  zones: readonly SwarmConfig[],
+  only?: readonly string[],
+): string[] {
   const { swarm } = zones[0]!;
-  const robots = new Set(zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)));
+  const isWanted = (id: string) => only?.includes(id) ?? true;
+  const robots = new Set(
+    zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)).filter(isWanted),
+  );
   const pads = zones
     .flatMap(({ roster }) => roster.pads)
-    .filter(({ guard }) => guard === 'controller')
+    .filter(({ id, guard }) => guard === 'controller' && isWanted(id))
     .map(({ id }) => id);
   const members = [...[...robots].map((id) => `robots/${id}`), ...pads.map((id) => `pads/${id}`)];
   return [

@@ -13,9 +13,14 @@ import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
+import { retainedTopicsOf } from './subscriptions.ts';
 
-/** Additional subscriptions of the command. */
 interface WatchOptions {
+  /** The view is read only once, so offline members raise alarms immediately. */
+  readonly isSnapshot?: boolean;
+  /** The only members whose state the command needs. Others may be missing from the view. */
+  readonly members?: readonly string[] | undefined;
+  /** Additional subscriptions of the command. */
   readonly topics?: readonly string[];
   /** Returns whether the command consumed the message. */
   take?(topic: string, payload: Uint8Array): boolean;
@@ -32,8 +37,8 @@ export interface SwarmWatch {
   ready(): Promise<void>;
 }
 
-/** Commands send very little. */
-const BACKLOG_BYTES = 64 * 1024;
+/** Enough for one command to each member of a large swarm. */
+const BACKLOG_BYTES = 1024 * 1024;
 /** Retained messages arrive in a burst, which is complete after this much silence. */
 const QUIET_MS = 400;
 const MAX_WAIT_MS = 5000;
@@ -46,19 +51,33 @@ export function watchSwarm(
 ): SwarmWatch {
   const config = zones[0]!;
   const url = telemetryUrls(zones);
-  const { fold, ingest } = newFold(zones);
+  const { fold, ingest } = newFold(zones, options);
   let keptAtMs = performance.now();
+  let isUp = false;
+  let downReason: string | null = null;
+  let isFetching = false;
   const link = openClusterLink({
     url,
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-${command}`,
     topics: [...ingest.topics, ...(options.topics ?? [])],
+    retainedTopics: retainedTopicsOf(zones, options.members),
     backlogBytes: BACKLOG_BYTES,
+    onRetainedFetched: () => {
+      keptAtMs = performance.now();
+      isFetching = false;
+    },
     onUp: () => {
+      isUp = true;
+      isFetching = true;
       keptAtMs = performance.now();
       fold.setBroker(true, null, Date.now());
     },
-    onDown: (reason) => fold.setBroker(false, reason, Date.now()),
+    onDown: (reason) => {
+      isUp = false;
+      downReason = reason;
+      fold.setBroker(false, reason, Date.now());
+    },
     onMessage: (topic, payload, retained) => {
       if (retained) keptAtMs = performance.now();
       if (options.take?.(topic, payload)) return;
@@ -77,19 +96,18 @@ export function watchSwarm(
     view,
     async ready() {
       await link.triedAllNodes();
-      const untilMs = performance.now() + MAX_WAIT_MS;
-      const isWaiting = () => {
-        const { broker } = view();
-        return broker.up ? performance.now() - keptAtMs < QUIET_MS : broker.reason === null;
-      };
-      while (isWaiting() && performance.now() < untilMs) {
+      let untilMs = performance.now() + MAX_WAIT_MS;
+      const isWaiting = () =>
+        isUp ? performance.now() - keptAtMs < QUIET_MS : downReason === null;
+      // A broker that closes the connection during the fetch is asked again in smaller steps.
+      while ((isFetching || isWaiting()) && performance.now() < untilMs) {
+        // RabbitMQ takes milliseconds for each topic. The keepalive detects a stalled broker.
+        if (isFetching && isUp) untilMs = performance.now() + MAX_WAIT_MS;
         await sleep(20);
         // The node may have failed meanwhile.
         await link.triedAllNodes();
       }
-      const { broker } = view();
-      if (!broker.up)
-        throw new UserError(broker.reason ?? 'the broker does not answer', 'unreachable');
+      if (!isUp) throw new UserError(downReason ?? 'the broker does not answer', 'unreachable');
     },
   };
 }

@@ -2,11 +2,12 @@
  * Shuts down a whole swarm gracefully. First all robots are held, then those on pads leave, and
  * only then do members stop: the other robots, the leader, the pads, and finally the gateway.
  *
- * Each step is a command to the member itself. Members that do not respond are reported, and every
- * wait has a timeout.
+ * Each step is a command to the member itself. Every member that is not known to be offline is
+ * asked, since a broker may have lost or withheld its status. A member counts as stopped only when
+ * it has reported that. Every wait has a timeout.
  */
 
-import type { RobotView, SwarmView } from '../view/view.ts';
+import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { CommandResult } from './commander.ts';
 
@@ -33,7 +34,7 @@ export interface ShutdownPlan {
 
 export interface ShutdownResult {
   readonly stopped: readonly string[];
-  /** Members that were not online, according to the broker. */
+  /** Members that were offline, or that have left no trace at the broker and did not answer. */
   readonly absent: readonly string[];
   /** Members that still run or did not respond, each with the reason. */
   readonly left: Readonly<Record<string, string>>;
@@ -49,6 +50,7 @@ export class Shutdown {
   private readonly plan: ShutdownPlan;
   private readonly ports: ShutdownPorts;
   private readonly stopped: string[] = [];
+  private readonly missing: string[] = [];
   private readonly left: Record<string, string> = {};
 
   constructor(plan: ShutdownPlan, ports: ShutdownPorts) {
@@ -59,12 +61,13 @@ export class Shutdown {
   async run(): Promise<ShutdownResult> {
     const { plan, ports } = this;
     const { robots, pads, gateway } = plan;
-    const absent = [...robots, ...pads].filter((id) => !this.isUp(id));
-    const up = robots.filter((id) => this.isUp(id));
+    const absent = [...robots, ...pads].filter((id) => !this.mayRun(id));
+    const asked = robots.filter((id) => this.mayRun(id));
+    const answers = await this.all(asked, (id) => ports.command('hold', id));
+    const up = asked.filter((id) => !this.isMissing(id, answers.get(id)!));
     if (up.length > 0) {
-      const answers = await this.all(up, (id) => ports.command('hold', id));
-      const held = up.filter((id) => answers.get(id)?.ok);
-      if (held.length === up.length) ports.log(`nobody goes to a pad any more (${up.join(', ')})`);
+      const held = up.filter((id) => answers.get(id)!.ok);
+      if (held.length === up.length) ports.log(`all robots are on hold (${up.join(', ')})`);
       for (const id of up.filter((one) => !held.includes(one)))
         ports.log(`${id} may still go to a pad: ${answers.get(id)!.error}`);
       await this.clearPads(up);
@@ -73,9 +76,11 @@ export class Shutdown {
     const last = (id: string) => id === leader || id === gateway;
     await this.stop(up.filter((id) => !last(id)));
     if (leader !== null && leader !== gateway) await this.stop([leader]);
-    await this.stop(pads.filter((id) => this.isUp(id) && id !== gateway));
-    if (gateway !== null && this.isUp(gateway)) await this.stop([gateway]);
-    return { stopped: this.stopped, absent, left: this.left };
+    // Missing robots are asked once more, along with the pads so that their timeouts overlap.
+    const rest = [...asked.filter((id) => !up.includes(id)), ...pads];
+    await this.stop(rest.filter((id) => this.mayRun(id) && id !== gateway));
+    if (gateway !== null && this.mayRun(gateway)) await this.stop([gateway]);
+    return { stopped: this.stopped, absent: [...absent, ...this.missing], left: this.left };
   }
 
   /** Polls until all robots are off the pads, since one may be admitted just as it is held. */
@@ -87,13 +92,13 @@ export class Shutdown {
       const there = robots.filter((id) => isAtPad(this.robot(id)));
       if (there.length === 0) return;
       if (ports.nowMs() > untilMs) {
-        ports.log(`still at a pad: ${there.join(', ')}; the others stop all the same`);
+        ports.log(`still at a pad: ${there.join(', ')}; stopping the swarm anyway`);
         return;
       }
       const toRelease = there.filter((id) => !released.has(id));
       for (const id of toRelease) {
         released.add(id);
-        ports.log(`${id} leaves ${this.robot(id)?.pad ?? 'its pad'}`);
+        ports.log(`${id} is leaving ${this.robot(id)?.pad ?? 'its pad'}`);
       }
       await this.all(toRelease, (id) => ports.command('release', id));
       await ports.sleep(POLL_MS);
@@ -108,12 +113,15 @@ export class Shutdown {
     if (isUnseen) await ports.sleep(UNSEEN_END_MS);
     const untilMs = ports.nowMs() + plan.timeoutMs;
     const runs = (id: string) =>
-      this.isUp(id) && !(answers.get(id)?.ok && this.isBehindGateway(id));
+      this.mayRun(id) && !(answers.get(id)?.ok && this.isBehindGateway(id));
     while (members.some((id) => runs(id) && answers.get(id)?.ok) && ports.nowMs() < untilMs)
       await ports.sleep(POLL_MS);
     const ended = members.filter((id) => !runs(id));
-    for (const id of members.filter(runs))
-      this.left[id] = answers.get(id)?.error ?? 'it was told to stop, and still runs';
+    for (const id of members.filter(runs)) {
+      const answer = answers.get(id)!;
+      if (this.isMissing(id, answer)) this.missing.push(id);
+      else this.left[id] = answer.error ?? 'it accepted the command, but has not gone offline';
+    }
     this.stopped.push(...ended);
     if (ended.length > 0) ports.log(`stopped: ${ended.join(', ')}`);
   }
@@ -137,9 +145,20 @@ export class Shutdown {
     return this.ports.view().robots[id];
   }
 
-  private isUp(id: string): boolean {
+  private member(id: string): MemberView | undefined {
     const { robots, pads } = this.ports.view();
-    return (robots[id] ?? pads[id])?.online === true;
+    return robots[id] ?? pads[id];
+  }
+
+  private mayRun(id: string): boolean {
+    return this.member(id)?.online !== false;
+  }
+
+  /** Whether the member ignored a command that was sent, and nothing shows that it ever ran. */
+  private isMissing(id: string, { outcome }: CommandResult): boolean {
+    if (outcome !== 'no-answer' || !this.ports.view().broker.up) return false;
+    const { online = null, unknown, heardAtMs = null, stale = false } = this.member(id) ?? {};
+    return online === null && unknown === undefined && heardAtMs === null && !stale;
   }
 
   private isBehindGateway(id: string): boolean {

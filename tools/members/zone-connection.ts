@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
+import { allRobots } from '../../src/protocol/index.ts';
 import type { ShownState, ZoneClient } from './ask-leader.ts';
 
 interface ZoneConnection extends ZoneClient {
@@ -24,6 +25,7 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-member`,
     topics: [`${base}/+/state`, `${base}/+/cmd/member/reply`],
+    retainedTopics: allRobots(config.roster).map(({ id }) => `${base}/${id}/state`),
     backlogBytes: BACKLOG_BYTES,
     onUp: () => {
       downReason = null;

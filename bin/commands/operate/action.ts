@@ -16,7 +16,7 @@ import {
 } from './connection.ts';
 
 /** Membership changes have their own command, `roost member`. */
-export type OperatorVerb = Exclude<Verb, 'member'>;
+export type OperatorVerb = Exclude<Verb, 'cancel' | 'member'>;
 
 interface OperatorCommand {
   readonly verb: OperatorVerb;
@@ -69,7 +69,10 @@ export async function run(command: OperatorCommand): Promise<void> {
   if (accepted === undefined || (kind === 'bare pad' && verb === 'charge'))
     throw new ExitError(mismatchMessage(kind, command), EXIT.usage);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
-  const swarm = openCommandConnection(zones, verb, timeoutMs);
+  const swarm = openCommandConnection(zones, verb, {
+    replyWithinMs: timeoutMs,
+    members: involvedMembers(zones, kind, id),
+  });
   const { outcome, error } = await deliver(swarm, kind, { ...command, timeoutMs }).finally(() =>
     swarm.close(),
   );
@@ -91,6 +94,14 @@ function kindOf(zones: readonly SwarmConfig[], { id, config, set }: OperatorComm
   }
   findMember(loadSwarm(config, { set, member: id }), id);
   throw new ExitError(`${id} is not in the selected zone; leave out --set zone`, EXIT.config);
+}
+
+/** The member, its gateway, and the robots that may lead on behalf of a bare pad. */
+function involvedMembers(zones: readonly SwarmConfig[], kind: MemberKind, id: string): string[] {
+  const gateways = zones.flatMap(({ telemetry }) => telemetry?.gateway ?? []);
+  const zone = zones.find(({ roster }) => roster.pads.some((pad) => pad.id === id));
+  const leaders = kind === 'bare pad' ? allRobots(zone!.roster).map((robot) => robot.id) : [];
+  return [id, ...gateways, ...leaders];
 }
 
 function mismatchMessage(kind: MemberKind, { verb, id, config }: OperatorCommand): string {
@@ -134,7 +145,7 @@ function isElecting(view: SwarmView, pad: string): boolean {
   return online.length > 0 && !online.some((id) => id === leader);
 }
 
-/** Null if the command's recipient is online, according to the broker. */
+/** Null unless the broker reports the command's recipient as offline. */
 function whyOffline(view: SwarmView, kind: MemberKind, id: string): string | null {
   if (kind === 'bare pad') {
     const subject = `the leader executes commands for ${id}, but`;
@@ -144,6 +155,5 @@ function whyOffline(view: SwarmView, kind: MemberKind, id: string): string | nul
   const { online = null, via = null } = view.robots[id] ?? view.pads[id] ?? {};
   if (via !== null && (view.robots[via] ?? view.pads[via])?.online === false)
     return `${id} is reached through the gateway ${via}, which is offline`;
-  if (online === null) return `${id} has never connected to this broker`;
-  return online ? null : `${id} is offline`;
+  return online === false ? `${id} is offline` : null;
 }

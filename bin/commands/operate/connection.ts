@@ -6,7 +6,9 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { Commander, type CommandResult } from '../../../monitor/hub/commander.ts';
+import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import type { CommandRequest } from '../../../monitor/view/wire.ts';
+import { allRobots } from '../../../src/protocol/index.ts';
 
 export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
   /** Never rejects. */
@@ -23,11 +25,17 @@ export function defaultReplyTimeout(zones: readonly SwarmConfig[]): number {
   return isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS;
 }
 
+interface ConnectionOptions {
+  readonly replyWithinMs?: number;
+  /** The members whose state the command needs. Defaults to all. */
+  readonly members?: readonly string[];
+}
+
 /** `command` is the name of the roost command. Throws UserError if the swarm has no telemetry. */
 export function openCommandConnection(
   zones: readonly SwarmConfig[],
   command: string,
-  replyWithinMs: number = defaultReplyTimeout(zones),
+  { replyWithinMs = defaultReplyTimeout(zones), members }: ConnectionOptions = {},
 ): CommandConnection {
   const utf8 = new TextEncoder();
   const clock = monotonicClock();
@@ -46,6 +54,7 @@ export function openCommandConnection(
     publish: (topic, payload) => link.publish(utf8.encode(topic), utf8.encode(payload), false),
   });
   const { link, view, ready } = watchSwarm(zones, command, {
+    members,
     topics: commander.topics,
     take(topic, payload) {
       if (!commander.takes(topic)) return false;
@@ -53,12 +62,19 @@ export function openCommandConnection(
       return true;
     },
   });
+  const robots = new Set(zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)));
+  /** Visitors and added robots enter the view with their first message, but may run without one. */
+  const viewWith = (id: string): SwarmView => {
+    const now = view();
+    if (!robots.has(id) || Object.hasOwn(now.robots, id)) return now;
+    return { ...now, robots: { [id]: { id } as RobotView } };
+  };
   return {
     view,
     ready,
     async send(request) {
       await link.triedAllNodes();
-      return commander.send(request, requesterName(command), view());
+      return commander.send(request, requesterName(command), viewWith(request.member));
     },
     async close(): Promise<void> {
       commander.close();

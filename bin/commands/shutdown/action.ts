@@ -38,7 +38,9 @@ export async function run(command: ShutdownCommand): Promise<void> {
         log: say,
       }).run();
     const end = mergeResults(await Promise.all(zones.map(stop)));
-    report(end, performance.now() - startedMs, command.json === true);
+    const tookMs = performance.now() - startedMs;
+    const isCertain = reportAbsent(end.absent, swarm.view());
+    report(end, { tookMs, isCertain, json: command.json === true });
   } finally {
     await swarm.close();
   }
@@ -73,12 +75,25 @@ function mergeResults(ends: readonly ShutdownResult[]): ShutdownResult {
   };
 }
 
-function report({ stopped, absent, left }: ShutdownResult, tookMs: number, json: boolean): void {
+/** Returns whether all of these members are known to be offline. */
+function reportAbsent(absent: readonly string[], { robots, pads }: SwarmView): boolean {
+  const member = (id: string) => robots[id] ?? pads[id];
+  const offline = absent.filter((id) => member(id)?.online === false);
+  const unknown = absent.filter((id) => member(id)?.online !== false);
+  if (offline.length > 0) say(`already offline: ${offline.join(', ')}`);
+  if (unknown.length > 0)
+    say(`no answer, and no status at the broker, so probably never started: ${unknown.join(', ')}`);
+  return unknown.length === 0;
+}
+
+function report(
+  { stopped, absent, left }: ShutdownResult,
+  { tookMs, isCertain, json }: { tookMs: number; isCertain: boolean; json: boolean },
+): void {
   if (json) {
     const document = { schemaVersion: 1, stopped, absent, left, tookMs: Math.round(tookMs) };
     process.stdout.write(`${JSON.stringify(document)}\n`);
   }
-  if (absent.length > 0) say(`not running, as far as the broker knows: ${absent.join(', ')}`);
   const silent = Object.entries(left);
   if (silent.length > 0) {
     const who = silent.map(([id, why]) => `${id} (${why})`).join(', ');
@@ -89,9 +104,6 @@ function report({ stopped, absent, left }: ShutdownResult, tookMs: number, json:
     );
   }
   const count = plural(stopped.length, 'member has', 'members have');
-  say(
-    stopped.length === 0
-      ? 'nothing was running'
-      : `${count} stopped, in ${formatSeconds(tookMs, 1)}`,
-  );
+  if (stopped.length > 0) say(`${count} stopped, in ${formatSeconds(tookMs, 1)}`);
+  else say(isCertain ? 'nothing was running' : 'no member was stopped');
 }

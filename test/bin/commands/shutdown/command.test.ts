@@ -69,8 +69,8 @@ describe('a swarm is shut down', () => {
     ]);
     expect(stage.reported).toMatchInlineSnapshot(`
       [
-        "nobody goes to a pad any more (r1, r2, r3)",
-        "r2 leaves p1",
+        "all robots are on hold (r1, r2, r3)",
+        "r2 is leaving p1",
         "stopped: r1, r2",
         "stopped: r3",
         "stopped: p1",
@@ -91,8 +91,8 @@ describe('a swarm is shut down', () => {
     expect(stage.reported).toMatchInlineSnapshot(`
       [
         "r2 may still go to a pad: no answer",
-        "r2 leaves p1",
-        "still at a pad: r2; the others stop all the same",
+        "r2 is leaving p1",
+        "still at a pad: r2; stopping the swarm anyway",
         "stopped: r1",
         "stopped: r3",
         "stopped: p1",

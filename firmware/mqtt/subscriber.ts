@@ -1,0 +1,126 @@
+/**
+ * Makes the subscriptions of one connection, and completes their retained messages.
+ *
+ * RabbitMQ delivers no retained messages to a wildcard, and Mosquitto drops some of many thousands.
+ * So each expected topic that has not arrived is subscribed to by name, just long enough to receive
+ * its retained message. A broker may deliver a message once for each matching filter, so duplicates
+ * are removed during that time.
+ */
+
+import type { MqttClient } from 'mqtt';
+import type { Refusals } from './refusals.ts';
+
+/** Return code of SUBACK (MQTT 3.1.1, section 3.9.3). */
+const REFUSED = 0x80;
+/** The length and the QoS of a filter in a SUBSCRIBE. */
+const FILTER_OVERHEAD_BYTES = 3;
+const OVERLAP_MS = 2000;
+
+/** Splits filters into packets of about `maxBytes`, evaluating `isWanted` as late as possible. */
+export function* filterBatches(
+  filters: readonly string[],
+  maxBytes: number,
+  isWanted: (filter: string) => boolean = () => true,
+): Generator<string[], void> {
+  let batch: string[] = [];
+  let bytes = 0;
+  for (const filter of filters) {
+    if (!isWanted(filter)) continue;
+    const size = filter.length + FILTER_OVERHEAD_BYTES;
+    if (batch.length > 0 && bytes + size > maxBytes) {
+      yield batch;
+      batch = [];
+      bytes = 0;
+    }
+    batch.push(filter);
+    bytes += size;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+/** Makes no callback after the connection has ended. */
+export class Subscriber {
+  /** The filters of the SUBSCRIBE that the broker has not answered yet. */
+  pending: readonly string[] | null = null;
+  /** Whether the broker has answered a SUBSCRIBE. */
+  hasAnswer = false;
+  private readonly client: MqttClient;
+  private readonly refusals: Refusals;
+  private readonly retainedTopics: readonly string[];
+  /** The expected topics on which nothing has arrived. */
+  private readonly missing: Set<string>;
+  /** The topics that are subscribed to by name now, each with its latest live payload. */
+  private readonly overlapping = new Map<string, Buffer | null>();
+
+  constructor(client: MqttClient, refusals: Refusals, retainedTopics: readonly string[]) {
+    this.client = client;
+    this.refusals = refusals;
+    this.retainedTopics = retainedTopics;
+    this.missing = new Set(retainedTopics);
+  }
+
+  /** `done` receives the filters that the broker refuses. */
+  subscribe(filters: readonly string[], done: (refused: string[]) => void): void {
+    const { refusals } = this;
+    const refused = filters.filter((filter) => refusals.isFilterRefused(filter));
+    const wanted = filters
+      .filter((filter) => !refused.includes(filter))
+      .sort((a, b) => refusals.filterFailures(a) - refusals.filterFailures(b));
+    const batches = filterBatches(wanted, refusals.subscribeBytes);
+    const next = (more: readonly string[]): void => {
+      refused.push(...more);
+      const batch = batches.next();
+      if (batch.done) done(refused);
+      else this.request(batch.value, next);
+    };
+    next([]);
+  }
+
+  fetchRetained(done: () => void): void {
+    const { refusals, retainedTopics, missing, overlapping } = this;
+    // A broker that closes the connection on one such topic would do so on each.
+    const isRefused = retainedTopics.some((topic) => refusals.isFilterRefused(topic));
+    const isWanted = (topic: string) => !isRefused && missing.has(topic);
+    const batches = filterBatches(retainedTopics, refusals.subscribeBytes, isWanted);
+    const next = (): void => {
+      const { done: isDone, value: batch } = batches.next();
+      if (isDone) {
+        done();
+        return;
+      }
+      for (const topic of batch) overlapping.set(topic, null);
+      const endOverlap = () => {
+        for (const topic of batch) overlapping.delete(topic);
+      };
+      this.request(batch, () => {
+        // Copies may still be on their way after the UNSUBACK.
+        this.client.unsubscribe(batch, () => setTimeout(endOverlap, OVERLAP_MS).unref());
+        next();
+      });
+    };
+    next();
+  }
+
+  /** Whether a message is news, and not a copy caused by overlapping filters. */
+  isNews(topic: string, payload: Buffer, retained: boolean): boolean {
+    if (this.retainedTopics.length === 0) return true;
+    const isFirst = this.missing.delete(topic);
+    const previous = this.overlapping.get(topic);
+    if (previous === undefined) return true;
+    if (retained) return isFirst;
+    const isCopy = previous?.equals(payload) === true;
+    this.overlapping.set(topic, isCopy ? null : Buffer.from(payload));
+    return !isCopy;
+  }
+
+  private request(filters: string[], done: (refused: string[]) => void): void {
+    this.pending = filters;
+    this.client.subscribe(filters, { qos: 0 }, (_error, _granted, answer) => {
+      if (answer === undefined) return;
+      this.pending = null;
+      this.hasAnswer = true;
+      const codes = answer.granted.map(Number);
+      done(filters.filter((_filter, index) => (codes[index] ?? 0) >= REFUSED));
+    });
+  }
+}
