@@ -9,6 +9,7 @@ interface Member {
   zone: string | null;
   fault: string | null;
   hasGateway?: boolean;
+  stateT?: number | undefined;
 }
 
 interface RecorderOptions {
@@ -32,6 +33,11 @@ export class Recorder {
 
   zoneOf(id: string): string | null {
     return this.members.get(id)?.zone ?? null;
+  }
+
+  /** The `t` of the member's last state. It identifies that state whatever the clocks show. */
+  stateTimeOf(id: string): number | undefined {
+    return this.members.get(id)?.stateT;
   }
 
   take(telemetry: Telemetry, atMs: number): void {
@@ -68,6 +74,7 @@ export class Recorder {
     const member = this.member(id);
     if (member === null) return;
     if (state.zone !== undefined) member.zone = state.zone;
+    member.stateT = state.t;
     member.hasGateway = state.via !== undefined;
     if (state.fault !== undefined) this.fault(id, kind, member, state.fault, retained, atMs);
     // A retained state may be hours old.
