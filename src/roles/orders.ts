@@ -19,7 +19,15 @@ import {
 } from '../protocol/index.ts';
 
 /** The commands that a role executes. */
-export type Verb = 'charge' | 'release' | 'hold' | 'resume' | 'drain' | 'lead' | 'member';
+export type Verb =
+  | 'charge'
+  | 'cancel'
+  | 'release'
+  | 'hold'
+  | 'resume'
+  | 'drain'
+  | 'lead'
+  | 'member';
 /** Includes the commands that stop the member, which firmware/telemetry/commands.ts executes. */
 export type OrderName = Verb | 'stop' | 'travel';
 
@@ -48,6 +56,7 @@ export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>
   stop: {},
   member: { robot: changeMembers, needs: 'change' },
   travel: { needs: 'zone' },
+  cancel: { robot: cancel },
 };
 
 const NOT_OF_PADS = 'a pad takes only charge, release, hold, drain and resume: ask the robot';
@@ -116,6 +125,8 @@ export interface OrderedRobot extends OrderedPad {
   readonly battery: { readonly whyNotCharge: string | null; insist(): void };
   /** Leaves the pad, or aborts the approach. */
   readonly leave: () => void;
+  /** Withdraws a `charge` command. Returns false if the robot needs its turn anyway. */
+  readonly withdraw: () => boolean;
 }
 
 /** Executes a command on a robot. Returns the reason for a refusal, or null. */
@@ -146,6 +157,10 @@ function charge({ orders, motion, battery }: OrderedRobot): Answer {
   orders.commanded = !motion.isAtPad;
   if (motion.isAtPad) battery.insist();
   return null;
+}
+
+function cancel({ withdraw }: OrderedRobot): Answer {
+  return withdraw() ? null : 'the battery needs this charge, so the robot keeps its turn';
 }
 
 function leavePad({ motion, leave }: OrderedRobot): Answer {

@@ -32,6 +32,8 @@ export class PadRequest {
   private other: PadIndex | null = null;
   private urgency: Urgency = 0;
   private reason: RequestReason = 'low';
+  /** A command began the request, so `reason` does not describe the battery. */
+  private isOrdered = false;
   /** Requests that the program's reports have withdrawn since the last turn. */
   private withdrawals = 0;
   private pausedUntilMs = Number.NEGATIVE_INFINITY;
@@ -49,6 +51,14 @@ export class PadRequest {
   get purpose(): Purpose {
     if (this.parts.orders.commanded) return 'ordered';
     return this.reason === 'top-up' ? 'top-up' : 'needed';
+  }
+
+  /** The battery or the next job needs the requested pad, with or without a command. */
+  get isNeeded(): boolean {
+    const { battery, orders } = this.parts;
+    if (orders.resumes || (!this.isOrdered && this.reason !== 'top-up')) return true;
+    const reason = battery.reasonToRequest(this.choice.ahead(this.pad!), true);
+    return reason !== null && reason !== 'top-up';
   }
 
   /** The robot is looking for a spare pad, and a lease may expire without any frame. */
@@ -79,6 +89,7 @@ export class PadRequest {
     }
     if (battery.isFull) orders.resumes = false;
     this.reason = 'low';
+    this.isOrdered = orders.commanded;
     if (kept !== null) this.pad = kept;
     else if (orders.commanded) this.pad = this.choice.best(() => false);
     else this.pad = this.padToRequest(nowMs);

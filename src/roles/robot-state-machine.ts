@@ -344,6 +344,21 @@ export class RobotStateMachine {
     motion.leave(this.nowMs);
   }
 
+  /** Withdraws a `charge` command. Returns false if the robot needs its turn anyway. */
+  withdraw(): boolean {
+    const { motion, orders, battery } = this.parts;
+    orders.commanded = false;
+    // A robot on hold waits only because of the command.
+    const mayContinue = motion.isAtPad || (this.isWaiting && !orders.held);
+    if (mayContinue && this.request.isNeeded) {
+      battery.turn.purpose = 'needed';
+      return false;
+    }
+    if (this.isWaiting) this.giveUp();
+    else this.leave('released');
+    return true;
+  }
+
   /** A needed visit resumes if an external or transient cause ended it, or if it had begun. */
   private endVisit(reason: LeaveReason): void {
     const { orders, battery } = this.parts;

@@ -87,6 +87,7 @@ export class Robot implements Role {
     this.machine = new RobotStateMachine(parts);
     this.ordered = {
       ...{ member, submit, orders, motion, battery, leave: () => this.machine.leave('released') },
+      withdraw: () => this.machine.withdraw(),
     };
     this.route = new CorridorRoute({
       roster: config.roster,

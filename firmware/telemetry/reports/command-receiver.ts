@@ -6,7 +6,6 @@
  * key can impersonate the gateway.
  */
 import type { MemberIndex } from '../../../src/protocol/index.ts';
-import { ORDER_NAMES } from '../../../src/roles/orders.ts';
 import { utf8 } from '../../../src/wire/bytes.ts';
 import type { Command, Reply } from '../../../src/wire/service-frames.ts';
 import { type Order, orderOf } from '../commands.ts';
@@ -72,7 +71,7 @@ export class CommandReceiver {
       if (boot === this.boot) this.answer(known);
     };
     if (order) this.options.obey(order, done);
-    else done(`use ${ORDER_NAMES.join('|')}`);
+    else done('unknown command; this member may need an update');
   }
 
   private answer({ ticket, error }: KnownCommand): void {

@@ -277,6 +277,29 @@ describe('a command', () => {
     `);
   });
 
+  it('cancel withdraws a charge command, also on hold', () => {
+    for (const robot of [
+      new RobotActor(),
+      new RobotActor({ batteryPercent: 30 }).command('hold'),
+    ]) {
+      robot.command('charge').take();
+      expect(robot.command('cancel', 2).take(/reply/)).toEqual(['reply 2 ok']);
+      expect(robot.wait(10_000).role.describe()).toMatchObject({ phase: 'working' });
+    }
+  });
+
+  it('cancel keeps a request that the battery needed before or after the command', () => {
+    const before = new RobotActor({ batteryPercent: 30 }).command('charge');
+    const after = new RobotActor().command('charge').body({ batteryPercent: 30 });
+    for (const robot of [before, after]) {
+      robot.take();
+      expect(robot.command('cancel', 2).take(/phase|reply/)).toEqual([
+        'reply 2 the battery needs this charge, so the robot keeps its turn',
+      ]);
+      expect(robot.role.describe()).toMatchObject({ phase: 'requesting' });
+    }
+  });
+
   it('hold gives up a wait, and keeps it from asking until resume', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.take();

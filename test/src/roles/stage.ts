@@ -111,7 +111,7 @@ export class RobotActor extends RoleActor<Robot> {
     return this.step({ type: 'body', report: this.report });
   }
 
-  command(verb: 'charge' | 'release' | 'hold' | 'resume', ticket = 1): this {
+  command(verb: 'charge' | 'cancel' | 'release' | 'hold' | 'resume', ticket = 1): this {
     return this.step({ type: 'command', verb, ticket });
   }
 

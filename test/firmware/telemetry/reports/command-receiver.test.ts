@@ -99,7 +99,7 @@ describe('a command', () => {
     stage.hear(4, 'lead p1');
     stage.hear(5, 'releasep1');
     expect(stage.obeyed).toEqual([]);
-    const error = 'use charge|release|hold|resume|drain|lead|stop|member|travel';
+    const error = 'unknown command; this member may need an update';
     expect(stage.said()).toEqual([1, 2, 3, 4, 5].map((ticket) => `${ticket} ${error}`));
   });
 
