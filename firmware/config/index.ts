@@ -26,6 +26,7 @@ export {
 } from './key.ts';
 export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
 export { loadSwarm, loadZones } from './load.ts';
+export { notifyPaths } from './notify-entry.ts';
 export { describe, isMapping, type Path, pathText, valueAt, withoutSecrets } from './path.ts';
 export { swarmSchema } from './schema.ts';
 export { jsonSchemaText } from './schema-json.ts';
@@ -39,6 +40,7 @@ export {
   type BoardConfig,
   isWired,
   type LinkConfig,
+  type NotifyTarget,
   type OwnBoardConfig,
   type PlugBoardConfig,
   type ProgramBoardConfig,
@@ -66,4 +68,5 @@ export {
 } from './text/read-file.ts';
 export { validateTimes } from './validate.ts';
 export { chargingFractions, validateCharging } from './validate-charging.ts';
+export { parseWebhookUrl } from './webhook-url.ts';
 export { readZones } from './zones.ts';

@@ -21,6 +21,7 @@ import { type Finding, locate, suspectsOf, withCause, withoutReported } from './
 import { frozen } from './frozen.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
+import { resolveNotify } from './notify-entry.ts';
 import { defaultProfileIn, resolveLinks } from './radio-entry.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
@@ -185,6 +186,7 @@ function complete(
       resolveBoard(member, real.get(`${kind}.${index}`), folder),
     ]);
   const boards = new Map([...boardsOf('robots'), ...boardsOf('pads'), ...noBoards]);
+  const notify = resolveNotify(file.notify, find, folder);
   return {
     file: locations.file,
     swarm: file.swarm,
@@ -194,6 +196,7 @@ function complete(
     telemetry: resolveTelemetry(file),
     broker: brokerOf(file.broker, find),
     update: file.update ?? null,
+    ...(notify.length > 0 && { notify }),
     timing: withDockedLease(timing, slowestSpeed({ roster, boards })),
     timingProfile: profile,
     leaveMs,

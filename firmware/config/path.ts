@@ -49,9 +49,16 @@ function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
 }
 
-/** Removes keys, and everything before a URL's host, since a password may contain any character. */
+/**
+ * Removes keys, and everything before a URL's host, since a password may contain any character. The
+ * path and query of a web URL go too, because a webhook's token is there.
+ */
 export function withoutSecrets(text: string): string {
-  return text.replace(/(:\/\/).*@/gs, '$1...@').replace(/\b[0-9a-f]{64}\b/gi, '...');
+  return text
+    .replace(/^(\s*notify\b[^=]*=).+/s, '$1...')
+    .replace(/(:\/\/).*@/gs, '$1...@')
+    .replace(/(https?:\/\/[^\s/?#]*)[/?#]\S+/gi, '$1/...')
+    .replace(/\b[0-9a-f]{64}\b/gi, '...');
 }
 
 /** Whether the text is 32 bytes in hex or base64, or a key file or master key. */

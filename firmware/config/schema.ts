@@ -11,6 +11,7 @@ import { brokerSchema } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
 import { robotsEntry } from './identical-robots.ts';
 import { name } from './name-entry.ts';
+import { notifySchema } from './notify-entry.ts';
 import { radioSchema } from './radio-entry.ts';
 import { telemetrySchema } from './telemetry-entry.ts';
 import { updateSchema } from './update-entry.ts';
@@ -216,6 +217,7 @@ export const swarmSchema = z.strictObject({
   telemetry: telemetrySchema,
   broker: brokerSchema.optional(),
   update: updateSchema.optional(),
+  notify: notifySchema,
   timing: z
     .union([profile, z.strictObject({ profile: profile.optional(), ...timingNumbers })])
     .optional()

@@ -8,7 +8,15 @@
 import * as z from 'zod';
 import type { Finding } from './finding.ts';
 import { nearest, suggestion } from './nearest.ts';
-import { describe, inline, isMapping, type Path, pathText, valueAt } from './path.ts';
+import {
+  describe,
+  inline,
+  isMapping,
+  type Path,
+  pathText,
+  valueAt,
+  withoutSecrets,
+} from './path.ts';
 import { swarmSchema, type WrittenSwarm } from './schema.ts';
 
 type Issue = z.core.$ZodIssue;
@@ -191,10 +199,12 @@ const TYPE_LABELS: Readonly<Record<string, string>> = {
 function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFinding {
   const keys = keysAt(path, context);
   const near = nearest(key, keys);
+  // A URL that was pasted into a mapping becomes a key.
+  const shown = path[0] === 'notify' ? key.replace(/^.*[/@].*$/s, '...') : withoutSecrets(key);
   return {
     path: [...path, key],
     atKey: true,
-    what: `unknown key '${key}'${path.length === 0 ? '' : ` in ${pathText(path)}`}`,
+    what: `unknown key '${shown}'${path.length === 0 ? '' : ` in ${pathText(path)}`}`,
     mend: suggestion(key, keys),
     ...(near === null ? {} : { meant: pathText([...path, near]) }),
   };

@@ -200,6 +200,12 @@ interface UpdateConfig {
   readonly publicKey: string;
 }
 
+/** Where the monitor sends alarms. Paths are absolute. A URL or a command may contain a secret. */
+export type NotifyTarget =
+  | { readonly url: string }
+  | { readonly urlFile: string }
+  | { readonly command: string; readonly folder: string };
+
 export interface SwarmConfig {
   /** The absolute path of the swarm file. */
   readonly file: string;
@@ -213,6 +219,8 @@ export interface SwarmConfig {
   readonly broker: BrokerConfig;
   /** Null if members accept no updates. */
   readonly update: UpdateConfig | null;
+  /** Absent if the file names no target. */
+  readonly notify?: readonly NotifyTarget[];
   readonly timing: Timing;
   /** The profile on which `timing` is based. */
   readonly timingProfile: TimingProfile;

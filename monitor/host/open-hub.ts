@@ -8,8 +8,13 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { UserError, version } from '../../firmware/index.ts';
-import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
+import { monotonicClock, UserError, version } from '../../firmware/index.ts';
+import {
+  brokerCredentials,
+  MONITOR_USER,
+  newProbeTopic,
+  openClusterLink,
+} from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
@@ -23,6 +28,9 @@ import { startWeb, type Web } from '../web/server.ts';
 import type { Tokens } from '../web/tokens.ts';
 import { frameDecoder } from './frame-decoder.ts';
 import { newFold } from './new-fold.ts';
+import type { OpenedTarget } from './notify-targets.ts';
+import { openNotifier } from './open-notifier.ts';
+import { retainedTopicsOf } from './subscriptions.ts';
 
 interface OpenHubOptions {
   /** All zones of the swarm. */
@@ -33,11 +41,14 @@ interface OpenHubOptions {
   readonly names: readonly string[];
   /** Path of the history, `:memory:`, or null for none. */
   readonly history: string | null;
-  readonly keepMs: number;
+  /** Null selects the history's default retention. */
+  readonly keepMs: number | null;
   readonly maxBytes: number;
   readonly tokens: Tokens | null;
   readonly metrics: boolean;
   readonly files: PageFiles;
+  /** Enables the notifier, which also logs alarms and publishes the Home Assistant sensor. */
+  readonly notifyTargets?: readonly OpenedTarget[];
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
@@ -80,11 +91,13 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
         usage,
       })
     : null;
+  const targets = options.notifyTargets;
+  const notifier = targets === undefined ? null : openNotifier({ zones, targets, log });
   let roundMs = performance.now();
   const hub = new Hub({
     ...{ swarm, version, history, log },
     name: `${hostname()}:${process.pid}`,
-    ports: hubPorts(zones[0]!, url, () => {
+    ports: hubPorts(options, url, () => {
       roundMs = performance.now();
     }),
     ...newFold(zones),
@@ -95,16 +108,17 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
       ? SERIAL_REPLY_WITHIN_MS
       : REPLY_WITHIN_MS,
     watcher: metrics,
+    notifier,
   });
   try {
     web = await startWeb({
       ...{ hub, host, port, names: options.names, files: options.files, tokens: options.tokens },
       metrics: metrics === null ? null : () => metrics.text(),
-      onRefused: (reason) => log.warn(`a browser was refused: ${reason}`),
-      onFault: (error) => log.warn(`a browser got no answer: ${String(error)}`),
+      onRefused: (reason) => log.warn(`refused a browser: ${reason}`),
+      onFault: (error) => log.warn(`failed to answer a request: ${String(error)}`),
     });
   } catch (error) {
-    await hub.close();
+    await Promise.all([hub.close(), notifier?.close()]);
     throw new UserError(describeListenError(error, host, port), 'unreachable');
   }
   const opened = web;
@@ -115,7 +129,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     idleMs: () => performance.now() - roundMs,
     async close() {
       await opened.close();
-      await hub.close();
+      await Promise.all([hub.close(), notifier?.close()]);
     },
   };
 }
@@ -136,17 +150,29 @@ function decodersOf({ zones, log }: OpenHubOptions): FrameDecoder[] {
   return decoders;
 }
 
-function openHistory({ history: path, keepMs, maxBytes, log }: OpenHubOptions): History | null {
+function openHistory({
+  history: path,
+  keepMs,
+  maxBytes,
+  log,
+  zones,
+}: OpenHubOptions): History | null {
   if (path === null) return null;
   try {
     if (path !== IN_MEMORY) keepPrivate(path);
-    const onError = (text: string) => log.warn(text);
-    return new History({ path, keepMs, maxBytes, wallMs: Date.now, onWarning: onError });
+    const clock = monotonicClock();
+    const corridors = zones.flatMap(({ roster }) => roster.pads.filter(({ corridor }) => corridor));
+    return new History({
+      ...{ path, keepMs, maxBytes, wallMs: Date.now },
+      monoMs: () => clock.nowMs(),
+      corridors: new Set(corridors.map(({ id }) => id)),
+      onWarning: (text) => log.warn(text),
+    });
   } catch (error) {
     if (error instanceof ForeignFileError) throw new UserError(error.message, 'config');
     const why = errorMessage(error);
     throw new UserError(
-      `there can be no history at ${path}: ${why}; mend the path, or keep none with --history none`,
+      `cannot open the history at ${path}: ${why}; fix the path, or disable it with --history none`,
       'config',
     );
   }
@@ -165,13 +191,21 @@ function keepPrivate(path: string): void {
 }
 
 /** `onRound` is called after each periodic task of the hub. */
-function hubPorts(config: SwarmConfig, url: readonly string[], onRound: () => void): HubPorts {
+function hubPorts(
+  { zones, log }: OpenHubOptions,
+  url: readonly string[],
+  onRound: () => void,
+): HubPorts {
+  const config = zones[0]!;
   const credentials = brokerCredentials(config, MONITOR_USER);
   return {
     openLink: (link) =>
       openClusterLink({
         ...{ url, credentials, backlogBytes: BACKLOG_BYTES },
         clientName: 'roost-monitor',
+        retainedTopics: retainedTopicsOf(zones),
+        probeTopic: newProbeTopic(config.swarm, MONITOR_USER),
+        onWarning: (message) => log.warn(message),
         ...link,
       }),
     wallMs: Date.now,
@@ -199,10 +233,11 @@ function usage() {
 function describeListenError(error: unknown, host: string, port: number): string {
   const { code, message } = error as NodeJS.ErrnoException;
   const where = `${shownHost(host)}:${port}`;
-  if (code === 'EADDRINUSE') return `${where} is taken: choose another port with --http PORT`;
-  if (code === 'EACCES') return `${where} is not for this user: choose a port above 1023`;
-  if (code === 'EADDRNOTAVAIL') return `${host} is no address of this machine: mend --host`;
-  return `${where} cannot be listened at: ${message}`;
+  if (code === 'EADDRINUSE')
+    return `${where} is already in use: choose another port with --http PORT`;
+  if (code === 'EACCES') return `${where} needs root: choose a port above 1023`;
+  if (code === 'EADDRNOTAVAIL') return `${host} is not an address of this machine: check --host`;
+  return `cannot listen on ${where}: ${message}`;
 }
 
 /** The host as written in a URL. A wildcard address becomes one that a local browser can use. */

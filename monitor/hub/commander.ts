@@ -20,12 +20,17 @@ interface CommanderOptions {
   readonly swarm: string;
   readonly ports: Pick<HubPorts, 'after' | 'newTransaction'>;
   readonly replyWithinMs: number;
+  /** Defaults to a limit that suits a web page. */
+  readonly maxPending?: number;
   publish(topic: string, payload: string): boolean;
+  /** Called when a member accepts `stop`, whichever client sent it. */
+  onStopAccepted?(id: string): void;
 }
 
 const MAX_PENDING = 64;
 const MAX_REPLY_BYTES = 8192;
 const MAX_ERROR_CHARACTERS = 500;
+const STOP_REPLY = /\/(?:robots|pads)\/([\w-]{1,32})\/cmd\/stop\/reply$/;
 
 interface PendingCommand {
   readonly topic: string;
@@ -49,7 +54,7 @@ export class Commander {
   async send(request: CommandRequest, by: string, view: SwarmView): Promise<CommandResult> {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
-    if (this.waiting.size >= MAX_PENDING) {
+    if (this.waiting.size >= (this.options.maxPending ?? MAX_PENDING)) {
       return failed('unknown', 'too many commands wait for an answer: try again in some seconds');
     }
     const { swarm, ports, replyWithinMs, publish } = this.options;
@@ -65,7 +70,7 @@ export class Commander {
     this.waiting.set(transaction, { topic: `${topic}/reply`, settle: answer.resolve });
     const cancelTimeout = ports.after(replyWithinMs, () => {
       const seconds = Math.round(replyWithinMs / 1000);
-      const error = `${target.who} did not answer within ${seconds} s; whether it does it is not known`;
+      const error = `${target.who} did not answer within ${seconds} s; it may still carry out the command`;
       answer.resolve(failed('no-answer', error));
     });
     try {
@@ -85,9 +90,11 @@ export class Commander {
   }
 
   /** Handles a reply. Returns false if it is malformed. */
-  take(topic: string, payload: Uint8Array): boolean {
+  take(topic: string, payload: Uint8Array, retained = false): boolean {
     const reply = payload.length > MAX_REPLY_BYTES ? null : parsed(payload);
     if (reply === null || !['ok', 'error'].includes(reply.status as string)) return false;
+    const stopping = STOP_REPLY.exec(topic)?.[1];
+    if (stopping && reply.status === 'ok' && !retained) this.options.onStopAccepted?.(stopping);
     const { transaction } = reply;
     const waiting = typeof transaction === 'string' ? this.waiting.get(transaction) : undefined;
     if (waiting === undefined || waiting.topic !== topic) return true;

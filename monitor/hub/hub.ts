@@ -16,7 +16,14 @@ import { boundedState } from './bounded-state.ts';
 import { Commander, type CommandResult, failed } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
-import type { FoldPort, FrameDecoder, HubLink, HubPorts, IngestPort } from './ports.ts';
+import type {
+  FoldPort,
+  FrameDecoder,
+  HubLink,
+  HubPorts,
+  IngestPort,
+  NotifierPort,
+} from './ports.ts';
 import { Recorder } from './recorder.ts';
 
 export interface HubOptions {
@@ -38,6 +45,7 @@ export interface HubOptions {
   readonly replyWithinMs: number;
   /** Notified of all telemetry and of each frame's kind. */
   readonly watcher?: HubWatcher | null;
+  readonly notifier?: NotifierPort | null;
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
@@ -96,6 +104,7 @@ export class Hub {
       ports,
       replyWithinMs: options.replyWithinMs,
       publish: (topic, payload) => this.publish(topic, utf8.encode(payload), false),
+      onStopAccepted: (id) => options.notifier?.onStopAccepted(id),
     });
     this.link = ports.openLink({
       topics: [...ingest.topics, ...this.commander.topics, ...this.radios.keys()],
@@ -148,7 +157,7 @@ export class Hub {
     const { verb, member, reason } = request;
     const atMs = this.wallMs();
     const why = reason === null ? '' : `: ${reason}`;
-    const done = verb === 'looked' ? 'has looked after' : `asks: ${verb}`;
+    const done = verb === 'looked' ? 'acknowledged' : `asks: ${verb}`;
     const text = `${by} ${done} ${member}${why}`;
     log.info(text);
     const view = this.view();
@@ -189,9 +198,10 @@ export class Hub {
     const member = Object.hasOwn(all, id) ? all[id] : undefined;
     if (member === undefined) return failed('unknown', `there is no member ${id}`);
     if (member.online === true)
-      return failed('refused', `${id} is on: there is nothing to look after`);
+      return failed('refused', `${id} is online: there is nothing to acknowledge`);
     const topic = acknowledgementTopic(this.options.swarm, id);
-    const payload = utf8.encode(JSON.stringify({ atMs: this.wallMs(), by }));
+    const stateT = this.recorder.stateTimeOf(id);
+    const payload = utf8.encode(JSON.stringify({ atMs: this.wallMs(), by, stateT }));
     return this.publish(topic, payload, true)
       ? { schemaVersion: 1, ok: true, error: null, outcome: 'ok' }
       : failed('no-answer', 'there is no connection to the broker: nothing was sent');
@@ -206,7 +216,7 @@ export class Hub {
       return;
     }
     if (this.commander.takes(topic)) {
-      if (!this.commander.take(topic, payload)) this.count('strange-reply');
+      if (!this.commander.take(topic, payload, retained)) this.count('strange-reply');
       return;
     }
     const telemetry = ingest.take(topic, payload, retained);
@@ -257,12 +267,13 @@ export class Hub {
 
   private onSecond(): void {
     const nowMs = this.wallMs();
-    const { fold } = this.options;
+    const { fold, notifier } = this.options;
     this.lost.tick();
     const counts = { messages: this.messages, dropped: { ...this.dropped }, lost: this.lost.total };
     fold.setHub(counts);
     this.meter.sample();
     this.live.tick(nowMs);
+    notifier?.update(fold.allAlarms(), this.view());
     if (!this.broker.up) return;
     if (!this.isStateDirty && Math.abs(nowMs - this.statePublishedMs) < REPUBLISH_STATE_MS) return;
     const state = boundedState(this.view());

@@ -53,6 +53,14 @@ export interface FoldPort {
   changes(): Omit<Delta, 'type' | 'seq'> | null;
 }
 
+/** Implemented by monitor/notify/notifier.ts. */
+export interface NotifierPort {
+  /** Called once a second, with the uncapped list of alarms. */
+  update(alarms: readonly AlarmView[], view: SwarmView): void;
+  /** A member has accepted the command `stop`, from any client. */
+  onStopAccepted(id: string): void;
+}
+
 /** Decodes the frames of a zone whose radio is an MQTT topic and whose key the hub has. */
 export interface FrameDecoder {
   readonly topic: string;

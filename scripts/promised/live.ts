@@ -154,6 +154,7 @@ async function routesOf(url: string, isFirstPoll: boolean): Promise<string[]> {
     `api/history/series?${span}&name=wait`,
     `api/history/series?${span}&name=frames-per-entry`,
     `api/history/series?${span}&name=radio-share`,
+    `api/history/charges?${span}&pad=p1&robot=r1`,
     `api/history/commands?${span}`,
     `api/history/trace?${span}`,
     'metrics',

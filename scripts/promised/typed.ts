@@ -24,9 +24,11 @@ const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string
   ['timeline answer', 'monitor/view/wire.ts', 'TimelineAnswer'],
   ['around answer', 'monitor/view/wire.ts', 'AroundAnswer'],
   ['series answer', 'monitor/view/wire.ts', 'SeriesAnswer'],
+  ['charges answer', 'monitor/view/charges.ts', 'ChargesAnswer'],
   ['commands answer', 'monitor/view/wire.ts', 'CommandsAnswer'],
   ['command request', 'monitor/view/wire.ts', 'CommandRequest'],
   ['command answer', 'monitor/view/wire.ts', 'CommandAnswer'],
+  ['notification', 'monitor/notify/notification.ts', 'Notification'],
   ['live message', 'monitor/view/wire.ts', 'HubMessage'],
 ];
 
@@ -36,6 +38,7 @@ const LITERALS: readonly (readonly [title: string, file: string, key: string])[]
   ['pad state', 'src/roles/pad.ts', 'power'],
   ['member state', 'src/roles/describe.ts', 'standing'],
   ['hub health', 'monitor/hub/health.ts', 'cpuShare'],
+  ['hub problem', 'monitor/host/problem-sensor.ts', 'problem'],
   ['roost up --json', 'bin/commands/up/action.ts', 'leftOut'],
   ['roost bench --json', 'bin/commands/bench/plain-output.ts', 'event'],
   ['roost board --json', 'sim/devices/board/events.ts', 'schemaVersion'],

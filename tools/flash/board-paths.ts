@@ -60,6 +60,7 @@ export class BoardPaths {
 /** A setting in the swarm file, and its value on the board. */
 export interface Change {
   readonly path: Path;
+  /** Undefined removes a top-level setting. */
   readonly to: unknown;
 }
 
@@ -72,10 +73,12 @@ export function changedText(
   set: readonly string[],
   changes: readonly Change[],
 ): string {
-  const text = textWith(file, set);
+  const removed = changes.filter(({ to }) => to === undefined);
+  const text = textWith(file, set, removed);
   const document = parseDocument(text);
   const splices = new Map<number, { readonly end: number; readonly to: string }>();
   for (const { path, to } of changes) {
+    if (to === undefined) continue;
     const node = nodeAt(document, path);
     if (!node?.range) throw new Error(`${file} says nothing at ${path.join('.')}`);
     splices.set(node.range[0], { end: endOf(node), to: JSON.stringify(to) });
@@ -89,18 +92,22 @@ export function changedText(
 /** Serializes a swarm file that has no source text, such as one zone of a multi-zone file. */
 export function newText(value: unknown, changes: readonly Change[]): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
-  for (const { path, to } of changes) document.setIn(path, to);
+  for (const { path, to } of changes) {
+    if (to === undefined) document.deleteIn(path);
+    else document.setIn(path, to);
+  }
   return String(document);
 }
 
-function textWith(file: string, set: readonly string[]): string {
+function textWith(file: string, set: readonly string[], removed: readonly Change[]): string {
   const text = readSettings(file);
-  if (set.length === 0) return text;
+  if (set.length + removed.length === 0) return text;
   const { value } = readSource(file);
   const settings = applySettings(value, set);
   const document = parseDocument(text);
   for (const part of new Set(settings.map(({ path }) => String(path[0]))))
     document.set(part, document.createNode(value[part], { aliasDuplicateObjects: false }));
+  for (const { path } of removed) document.deleteIn(path);
   return String(document);
 }
 

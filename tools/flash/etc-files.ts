@@ -80,7 +80,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
     .flatMap((one) => [...brokerUrlsOf(one), ...boardUrls(one)])
     .map((url) => parseBrokerUrl(url))
     .some((url) => typeof url !== 'string' && url.password !== null);
-  const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret: hasPassword }];
+  const isSecret = hasPassword || (request.monitor === true && config.notify !== undefined);
+  const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret }];
   for (const file of [...files, ...accessFiles(config, id)])
     if (!all.some(({ path }) => path === file.path)) all.push(file);
   all.sort((a, b) => (a.path < b.path ? -1 : 1));
@@ -172,14 +173,22 @@ function memberZones(request: EtcRequest, start: SwarmConfig): MemberZone[] {
  */
 function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 'text' | 'changes'> {
   const zones = stays.map(({ config, named }) => {
-    const { swarm: _, update: __, zone: ___, ...own } = named.value;
+    const { swarm: _, update: __, zone: ___, notify: ____, ...own } = named.value;
     return [config.zone, own] as const;
   });
-  const changes = stays.flatMap((stay) =>
-    stay.named.changes.map(({ path, to }) => ({ path: ['zones', stay.config.zone, ...path], to })),
+  const changes = stays.flatMap((stay, index) =>
+    stay.named.changes.flatMap(({ path, to }): Change[] => {
+      if (path[0] === 'notify') return index === 0 ? [{ path, to }] : [];
+      return [{ path: ['zones', stay.config.zone, ...path], to }];
+    }),
   );
-  const { swarm, update } = stays[0]!.named.value;
-  const value = { swarm, ...(update ? { update } : {}), zones: Object.fromEntries(zones) };
+  const { swarm, update, notify } = stays[0]!.named.value;
+  const value = {
+    swarm,
+    ...(update ? { update } : {}),
+    ...(notify ? { notify } : {}),
+    zones: Object.fromEntries(zones),
+  };
   return {
     files: stays.flatMap(({ named }) => named.files),
     text: newText(value, changes),
@@ -188,6 +197,7 @@ function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 't
 }
 
 function movedText({ path, to }: Change): string {
+  if (to === undefined) return `${path.join('.')} is omitted from the swarm file on the board`;
   const text = typeof to === 'string' ? to : JSON.stringify(to);
   return `${path.join('.')} is ${text} in the swarm file on the board`;
 }

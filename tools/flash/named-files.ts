@@ -9,6 +9,7 @@ import {
   configError,
   IDENTICAL_ID,
   isWired,
+  notifyPaths,
   type Path,
   type SwarmConfig,
   shownPath,
@@ -92,6 +93,14 @@ export function namedFiles(
   }
   const authorityAt = relocate(['broker', 'caFile']);
   if (authorityAt !== null) add(authorityAt, id, contentOf(config.broker.caFile!), false);
+
+  // Only the monitor needs the notification targets, whose URLs are secrets.
+  if (!monitor && 'notify' in value) changes.push({ path: ['notify'], to: undefined });
+  for (const [index, path] of (monitor ? notifyPaths(value) : []).entries()) {
+    const target = config.notify![index]!;
+    if ('urlFile' in target)
+      add(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile), true);
+  }
 
   for (const { path, who, board } of boardsIn(value, config)) {
     if (board === undefined || !isWired(board)) continue;

@@ -122,6 +122,7 @@ function document(config: SwarmConfig): object {
     links,
     telemetry: telemetryDocument(config),
     broker: config.broker,
+    notify: notifyTexts(config),
     warnings: warningsOf(config),
     charging: config.charging,
     queue: config.queue,
@@ -157,6 +158,7 @@ function summary(config: SwarmConfig): string {
     ...radioRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
     ...brokerRows(config),
+    ...notifyRows(config),
     ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],
     ['state', shownPath(config.state)],
   ];
@@ -164,6 +166,19 @@ function summary(config: SwarmConfig): string {
   const head = `${shownPath(config.file)} is fit for use: swarm ${config.swarm}, zone ${config.zone}`;
   const warnings = warningsOf(config).map((warning) => `warning: ${warning}`);
   return `${[head, ...lines, ...warnings].join('\n')}\n`;
+}
+
+function notifyRows(config: SwarmConfig): [name: string, text: string][] {
+  const targets = notifyTexts(config).join(', ');
+  return targets === '' ? [] : [['notify', `${targets}; test with roost monitor --notify-test`]];
+}
+
+/** The rest of a URL, and a command, may contain secrets. */
+function notifyTexts({ notify = [] }: SwarmConfig): string[] {
+  return notify.map((target) => {
+    if ('url' in target) return new URL(target.url.trim()).origin;
+    return 'urlFile' in target ? `the URL in ${shownPath(target.urlFile)}` : 'a command';
+  });
 }
 
 /** Rows for robots that were added or only visit, and for changes to the running swarm's roster. */

@@ -11,9 +11,11 @@ import {
 import { createLog, type LogLevel } from '../../../firmware/index.ts';
 import { startMonitorService } from '../../../firmware/service/index.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
+import { openTargets } from '../../../monitor/host/notify-targets.ts';
 import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
 import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { sendTest, targetsOfOptions } from './notify.ts';
 import { openPageFiles } from './page-files.ts';
 
 interface MonitorCommand {
@@ -24,10 +26,13 @@ interface MonitorCommand {
   readonly name: readonly string[];
   /** A path, or `none`. */
   readonly history?: string | undefined;
-  readonly keepMs: number;
+  readonly keepMs: number | null;
   readonly maxMb: number;
   readonly tokens?: string | undefined;
   readonly metrics?: boolean | undefined;
+  readonly notify: readonly string[];
+  readonly notifyCommand: readonly string[];
+  readonly notifyTest?: boolean | undefined;
   readonly logLevel: LogLevel;
 }
 
@@ -40,7 +45,10 @@ const SMALL_NURSERY = ['--max-semi-space-size=4', '--semi-space-growth-factor=1'
 
 export async function run(command: MonitorCommand): Promise<void> {
   for (const flag of SMALL_NURSERY) setFlagsFromString(flag);
+  const extraTargets = targetsOfOptions(command.notify, command.notifyCommand);
   const zones = loadZones(command.config, { set: command.set });
+  const notifyTargets = openTargets(zones, extraTargets);
+  if (command.notifyTest) return sendTest(zones[0]!.swarm, notifyTargets);
   const ended = Promise.withResolvers<void>();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => ended.resolve());
@@ -59,6 +67,7 @@ export async function run(command: MonitorCommand): Promise<void> {
     tokens,
     metrics: command.metrics === true,
     files: await openPageFiles(),
+    notifyTargets,
     log,
   });
   const mode = tokens === null ? 'read-only; commands need --tokens FILE' : 'commands with a token';

@@ -218,7 +218,7 @@ describe('names', () => {
   test('keys that mean something to JavaScript', () => {
     expect(complaint(withLines({ x: '__proto__: { zone: x }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown key '__proto__'; write one of: swarm, zone, key, radio, telemetry, broker, update, timing, robots, pads, corridors, charging, queue, state
+      swarm.yaml:10:1: unknown key '__proto__'; write one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(complaint(withLines({ x: 'constructor: 1' }))).toMatchInlineSnapshot(`

@@ -49,7 +49,7 @@ describe('a command', () => {
     await stage.wait(5000);
     expect((await answer).outcome).toBe('no-answer');
     expect((await answer).error).toMatchInlineSnapshot(
-      `"r1 did not answer within 5 s; whether it does it is not known"`,
+      `"r1 did not answer within 5 s; it may still carry out the command"`,
     );
     // Too late to change anything.
     stage.hear('robots/r1/cmd/charge/reply', { status: 'ok', transaction: 't1' });
@@ -142,7 +142,7 @@ describe('a person has looked after a member that is silent', () => {
     stage.hear('robots/r1/availability', 'online');
     const { outcome, error } = await stage.hub.command(looked('r1'), 'bob');
     expect(outcome).toBe('refused');
-    expect(error).toMatchInlineSnapshot(`"r1 is on: there is nothing to look after"`);
+    expect(error).toMatchInlineSnapshot(`"r1 is online: there is nothing to acknowledge"`);
     expect(await stage.hub.command(looked('constructor'), 'bob')).toMatchObject({ ok: false });
     stage.linkTakes = false;
     expect(await stage.hub.command(looked('r2'), 'bob')).toMatchObject({ outcome: 'no-answer' });

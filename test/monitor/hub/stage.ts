@@ -39,6 +39,7 @@ export class HubStage {
     this.history = new History({
       ...{ path: ':memory:', keepMs: 86_400_000, maxBytes: 64e6 },
       wallMs: () => this.nowMs,
+      monoMs: () => this.nowMs,
       onWarning: (text) => this.logged.push(text),
     });
     const expected = [

@@ -13,7 +13,11 @@ import {
   VDA_VERSIONS,
 } from '../../../firmware/config/index.ts';
 import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/index.ts';
-import { discoveryTopic, vdaTopics } from '../../../firmware/telemetry/index.ts';
+import {
+  discoveryTopic,
+  problemSensorTopics,
+  vdaTopics,
+} from '../../../firmware/telemetry/index.ts';
 import {
   MEMBER_PUBLISHES,
   MEMBER_SUBSCRIBES,
@@ -202,12 +206,15 @@ const KINDS = ['robots', 'pads'] as const;
 function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
   const { swarm } = config;
   const base = `roost/${swarm}`;
+  const sensor = problemSensorTopics(swarm);
   switch (id) {
     case MONITOR_USER:
       return [
         ['read', `${base}/#`],
         ['write', `${base}/hub/#`],
         ...KINDS.map((kind): Right => ['write', `${base}/${kind}/+/cmd/+`]),
+        ['write', sensor.discovery],
+        ['read', 'homeassistant/status'],
         doctorRight(swarm, id),
       ];
     case 'viewer':
@@ -215,6 +222,8 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
     case 'homeassistant':
       return [
         ['readwrite', 'homeassistant/#'],
+        ['read', sensor.state],
+        ['read', sensor.availability],
         ...KINDS.flatMap((kind): Right[] => [
           ['read', `${base}/${kind}/+/availability`],
           ['read', `${base}/${kind}/+/state`],

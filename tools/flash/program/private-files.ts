@@ -57,7 +57,7 @@ export class PrivateFiles {
   constructor(zones: readonly SwarmConfig[], env: NodeJS.ProcessEnv) {
     this.folder = realPath(dirname(zones[0]!.file));
     this.addSecret(Buffer.from(env.ROOST_BROKER_PASSWORD ?? '').toString('latin1'), 'a password');
-    for (const { key, broker, boards, state } of zones) {
+    for (const { key, broker, boards, state, notify = [] } of zones) {
       const ids = [...boards.keys(), ADMINISTRATOR_ID, IDENTICAL_ID, MONITOR_USER];
       const pathsOf = (path: string) => new Set(ids.map((id) => path.replaceAll('%id', id)));
       if ('env' in key) this.addKey(Buffer.from(env[key.env] ?? ''), 'a swarm key');
@@ -68,6 +68,12 @@ export class PrivateFiles {
         }
       for (const path of broker.passwordFile === null ? [] : pathsOf(broker.passwordFile))
         this.addSecret(this.protect(path, 'a password file').toString('latin1'), 'a password');
+      for (const target of notify) {
+        const what = 'a notification URL';
+        if ('url' in target) this.addSecret(target.url, what);
+        if ('urlFile' in target)
+          this.addSecret(this.protect(target.urlFile, what).toString('latin1'), what);
+      }
       // State may share a folder with the program. Its files are then recognized by content.
       if (!`${this.folder}${sep}`.startsWith(join(realPath(state), sep)))
         this.locations.set(realPath(state), "the members' state");

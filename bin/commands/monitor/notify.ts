@@ -1,0 +1,58 @@
+/** The notification options of `roost monitor`. */
+
+import { randomUUID } from 'node:crypto';
+import { type NotifyTarget, parseWebhookUrl } from '../../../firmware/config/index.ts';
+import { createNotification } from '../../../monitor/notify/notification.ts';
+import type { Target } from '../../../monitor/notify/outbox.ts';
+import { plural } from '../../../src/runtime/format.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+
+/** Validates here and not in the option parser, which would print a URL that it refuses. */
+export function targetsOfOptions(
+  urls: readonly string[],
+  commands: readonly string[],
+): NotifyTarget[] {
+  for (const url of urls) {
+    const parsed = parseWebhookUrl(url);
+    if (typeof parsed === 'string') throw new ExitError(`--notify: ${parsed}`, EXIT.usage);
+  }
+  if (commands.some((command) => /^\s*(?:$|https?:\/\/)/i.test(command)))
+    throw new ExitError(
+      '--notify-command needs a shell command, such as ./on-alarm.sh; for a URL, use --notify',
+      EXIT.usage,
+    );
+  return [
+    ...urls.map((url) => ({ url })),
+    ...commands.map((command) => ({ command, folder: process.cwd() })),
+  ];
+}
+
+/** Makes one attempt for each target. Throws an ExitError unless all succeed. */
+export async function sendTest(swarm: string, targets: readonly Target[]): Promise<void> {
+  if (targets.length === 0)
+    throw new ExitError(
+      'there is no target to test; add --notify URL or --notify-command COMMAND, or set notify in the swarm file',
+      EXIT.usage,
+    );
+  const notification = createNotification({
+    ...{ id: randomUUID(), event: 'test', swarm, atMs: Date.now(), groups: [] },
+    note: 'Alarms of this swarm will arrive here while roost monitor is running.',
+  });
+  const results = await Promise.all(
+    targets.map(async (target) => {
+      const failure = await target.send(notification);
+      const { label } = target;
+      say(
+        failure
+          ? `cannot notify ${label}: ${failure.reason}`
+          : `test notification sent to ${label}`,
+      );
+      return failure;
+    }),
+  );
+  const failed = results.filter((failure) => failure !== null).length;
+  if (failed === 0) return;
+  const message = `the test failed for ${failed} of ${plural(targets.length, 'target')}`;
+  throw new ExitError(message, EXIT.unreachable);
+}

@@ -1,0 +1,80 @@
+/** The key `notify` of the swarm file: where `roost monitor` sends alarms. */
+
+import * as z from 'zod';
+import { type Path, valueAt } from './path.ts';
+import type { NotifyTarget } from './swarm-config.ts';
+import { parseWebhookUrl } from './webhook-url.ts';
+
+const EXAMPLE_FILE = './notify.url';
+
+/** `validate` returns `problem; fix` or null. Unlike built-in checks, this never prints the text. */
+function secretText(validate: (text: string) => string | null) {
+  return z.string().check((context) => {
+    const message = validate(context.value);
+    if (message !== null)
+      context.issues.push({ code: 'custom', input: '', message, continue: true });
+  });
+}
+
+const url = secretText((text) => {
+  const parsed = parseWebhookUrl(text);
+  return typeof parsed === 'string' ? parsed : null;
+}).meta({
+  description: 'URL that receives each notification as a JSON POST',
+  examples: ['https://example.com/alarms'],
+});
+
+const urlFile = secretText((text) => {
+  if (text.trim() === '') return `the path is empty; write for instance urlFile: ${EXAMPLE_FILE}`;
+  return text.includes('://')
+    ? 'this is a URL, not a path; write it into a file of mode 0600, or use url instead'
+    : null;
+}).meta({ description: 'File of mode 0600 that contains the URL', examples: [EXAMPLE_FILE] });
+
+const command = secretText((text) => {
+  if (text.trim() === '' || text.includes('\0'))
+    return 'this is not a command; write for instance command: ./on-alarm.sh';
+  return /^\s*https?:\/\//i.test(text) ? 'this is a URL, not a command; use url instead' : null;
+}).meta({
+  description: 'Shell command that receives each notification as JSON on stdin',
+  examples: ['./on-alarm.sh'],
+});
+
+const mapping = z
+  .strictObject({ url: url.optional(), urlFile: urlFile.optional(), command: command.optional() })
+  .refine((target) => Object.keys(target).length === 1, {
+    error: 'a target has exactly one of url, urlFile and command; write a list for several targets',
+    when: ({ issues }) => issues.length === 0,
+  })
+  .meta({ examples: [{ urlFile: EXAMPLE_FILE }], minProperties: 1, maxProperties: 1 });
+
+export const notifySchema = z
+  .union([url, mapping, z.array(z.union([url, mapping]))])
+  .nullable()
+  .optional()
+  .meta({
+    description:
+      'Where roost monitor sends raised and cleared alarms: a URL, a target, or a list of them',
+    examples: [{ urlFile: EXAMPLE_FILE }],
+  });
+
+/** `find` makes a path absolute. Commands run in `folder`. */
+export function resolveNotify(
+  written: z.output<typeof notifySchema>,
+  find: (path: string) => string,
+  folder: string,
+): NotifyTarget[] {
+  return [written ?? []].flat().map((target) => {
+    if (typeof target === 'string') return { url: target };
+    if (target.urlFile !== undefined) return { urlFile: find(target.urlFile) };
+    return target.command === undefined
+      ? { url: target.url! }
+      : { command: target.command, folder };
+  });
+}
+
+/** The path of each target in a valid swarm file, in the order of `resolveNotify`. */
+export function notifyPaths(value: unknown): Path[] {
+  const written = valueAt(value, ['notify']) ?? [];
+  return Array.isArray(written) ? written.map((_, index) => ['notify', index]) : [['notify']];
+}

@@ -1,0 +1,113 @@
+/**
+ * Reports the hub's alarms to the log, to webhooks and commands, and to the problem sensor. What was
+ * reported and what is still undelivered is saved, so a restart neither repeats nor loses anything.
+ */
+
+import { plural } from '../../src/runtime/format.ts';
+import type { AlarmGroup } from '../view/alarm-groups.ts';
+import type { AlarmView, SwarmView } from '../view/view.ts';
+import { AlarmTracker, type Report } from './alarm-tracker.ts';
+import { memberOf } from './evidence.ts';
+import { createNotification, type Notification, type NotificationFacts } from './notification.ts';
+import { Outbox, type SavedOutbox, type Target } from './outbox.ts';
+import { PlannedStops, type SavedStop } from './planned-stops.ts';
+
+export interface NotifierState {
+  readonly reported: readonly AlarmGroup[];
+  readonly stops: readonly SavedStop[];
+  /** One for each target, in order. */
+  readonly outboxes: readonly SavedOutbox[];
+}
+
+export interface NotifierOptions {
+  readonly swarm: string;
+  readonly targets: readonly Target[];
+  /** The state that an earlier run with the same targets saved. */
+  readonly saved: NotifierState | null;
+  readonly log: { info(text: string): void; warn(text: string): void };
+  save(state: NotifierState): void;
+  /** Called at the start and after each report, with the alarms that were raised and not cleared. */
+  onActive(groups: readonly AlarmGroup[]): void;
+  /** A monotonic clock. */
+  nowMs(): number;
+  wallMs(): number;
+  newId(): string;
+}
+
+export class Notifier {
+  private readonly options: NotifierOptions;
+  private readonly tracker: AlarmTracker;
+  private readonly stops: PlannedStops;
+  private readonly outboxes: readonly Outbox[];
+
+  constructor(options: NotifierOptions) {
+    const { targets, saved, log, nowMs, wallMs } = options;
+    this.options = options;
+    this.tracker = new AlarmTracker(log, saved?.reported);
+    this.stops = new PlannedStops(saved?.stops ?? [], nowMs());
+    this.outboxes = targets.map(
+      (target, index) =>
+        new Outbox({
+          ...{ target, saved: saved?.outboxes[index], log, nowMs, wallMs },
+          summarize: (lost) => this.summarize(lost),
+          onChange: () => this.save(),
+        }),
+    );
+    options.onActive(this.tracker.reported);
+  }
+
+  /** A member has accepted the command `stop`, which `roost shutdown` sends. */
+  onStopAccepted(id: string): void {
+    this.stops.noteAccepted(id);
+  }
+
+  /** Call once a second. `alarms` is the uncapped list. */
+  update(alarms: readonly AlarmView[], view: SwarmView): void {
+    const nowMs = this.options.nowMs();
+    const haveStopsChanged = this.stops.update(view, nowMs);
+    const isPlanned = (alarm: AlarmView) => this.stops.explains(alarm);
+    const reports = this.tracker.update({ alarms, view, isPlanned }, nowMs);
+    for (const report of reports) {
+      const notification = this.create({ ...report, note: this.noteFor(report, view) });
+      for (const outbox of this.outboxes) outbox.add(notification);
+    }
+    if (reports.length > 0) this.options.onActive(this.tracker.reported);
+    if (reports.length > 0 || haveStopsChanged) this.save();
+    for (const outbox of this.outboxes) outbox.tick();
+  }
+
+  close(): void {
+    for (const outbox of this.outboxes) outbox.close();
+  }
+
+  /** Keeps a cleared alarm from reading as better news than it is. */
+  private noteFor({ event, groups }: Report, view: SwarmView): string {
+    if (event !== 'cleared') return '';
+    const acknowledged = groups.filter(({ cause }) => memberOf(view, cause.member)?.looked);
+    const ids = [...new Set(acknowledged.map(({ cause }) => cause.member))];
+    const who = ids.length > 3 ? `${ids.length} members` : ids.join(', ');
+    const active = this.tracker.reported.length;
+    return [
+      ...(ids.length > 0 ? [`Acknowledged by an operator, and still offline: ${who}.`] : []),
+      ...(active > 0 ? [`Still active: ${plural(active, 'other alarm')}.`] : []),
+    ].join('\n');
+  }
+
+  private summarize(lost: number): Notification {
+    const note = `${plural(lost, 'earlier notification')} could not be delivered. See the monitor's log.`;
+    return this.create({ event: 'summary', groups: this.tracker.reported, note });
+  }
+
+  private create(facts: Pick<NotificationFacts, 'event' | 'groups' | 'note'>): Notification {
+    const { swarm, newId, wallMs } = this.options;
+    return createNotification({ ...facts, swarm, id: newId(), atMs: wallMs() });
+  }
+
+  private save(): void {
+    this.options.save({
+      reported: this.tracker.reported,
+      stops: this.stops.saved,
+      outboxes: this.outboxes.map(({ saved }) => saved),
+    });
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * POSTs notifications to a URL. Everything in the URL but its host may be a secret, and a reply may
+ * repeat it, so messages contain only the host, status codes and error codes.
+ */
+
+import { request as httpRequest, type IncomingMessage, STATUS_CODES } from 'node:http';
+import { request as httpsRequest } from 'node:https';
+import type { Failure, Target } from './outbox.ts';
+
+interface WebhookOptions {
+  readonly label: string;
+  readonly userAgent: string;
+  readonly timeoutMs?: number;
+}
+
+/** For the whole exchange up to the reply's headers, however slowly the bytes arrive. */
+const TIMEOUT_MS = 20_000;
+
+const NETWORK_ERRORS: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'connection refused',
+  ECONNRESET: 'the server closed the connection without a reply',
+  ENOTFOUND: 'host not found',
+  EAI_AGAIN: 'the host name cannot be resolved',
+  EHOSTUNREACH: 'host unreachable',
+  ENETUNREACH: 'network unreachable',
+  EPROTO: 'TLS handshake failed; check whether the URL should start with http://',
+};
+
+/** A user name and password in `url` are sent as basic authentication. */
+export function webhookTarget(url: URL, options: WebhookOptions): Target {
+  const { label, userAgent, timeoutMs = TIMEOUT_MS } = options;
+  const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
+  return {
+    label,
+    send(notification, signal) {
+      const body = Buffer.from(JSON.stringify(notification));
+      const headers = {
+        'content-type': 'application/json',
+        'content-length': body.length,
+        'user-agent': userAgent,
+        connection: 'close',
+      };
+      const outcome = Promise.withResolvers<Failure | null>();
+      const post = request(url, { method: 'POST', headers, signal });
+      const finish = (failure: Failure | null): void => {
+        clearTimeout(timer);
+        outcome.resolve(failure);
+        // The body of the reply is never read, so its size does not matter.
+        post.destroy();
+      };
+      const reason = `no reply within ${timeoutMs / 1000} s`;
+      const timer = setTimeout(() => finish({ kind: 'unavailable', reason }), timeoutMs);
+      post.on('response', (response) => finish(failureOf(response.on('error', () => {}))));
+      post.on('error', (error) => finish({ kind: 'unavailable', reason: describeError(error) }));
+      post.end(body);
+      return outcome.promise;
+    },
+  };
+}
+
+function failureOf({ statusCode: status = 0, headers }: IncomingMessage): Failure | null {
+  if (status >= 200 && status < 300) return null;
+  const reason = `HTTP ${status} ${STATUS_CODES[status] ?? ''}`.trim();
+  if (status >= 500 || status === 408 || status === 425 || status === 429)
+    return { kind: 'unavailable', reason, retryAfterMs: retryAfterMs(headers['retry-after']) };
+  if (status === 400 || status === 413 || status === 415 || status === 422)
+    return { kind: 'rejected', reason: `${reason}; check that the URL accepts JSON` };
+  // A redirect could lead to a login page that answers 200, or hand the alarm to another host.
+  const hint =
+    status < 400
+      ? 'redirects are not followed, so use the final URL'
+      : 'check the URL and its credentials';
+  return { kind: 'misconfigured', reason: `${reason}; ${hint}` };
+}
+
+/** The header holds seconds or a date. */
+function retryAfterMs(header = ''): number | undefined {
+  const ms = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now();
+  return Number.isNaN(ms) ? undefined : ms;
+}
+
+function describeError({ code = 'unknown error' }: NodeJS.ErrnoException): string {
+  if (Object.hasOwn(NETWORK_ERRORS, code)) return NETWORK_ERRORS[code]!;
+  if (/CERT|SIGNATURE/.test(code))
+    return `its TLS certificate is not trusted (${code}); for a private CA, set NODE_EXTRA_CA_CERTS`;
+  return code.startsWith('HPE_') ? `the reply is not valid HTTP (${code})` : code;
+}
