@@ -16,6 +16,8 @@ export interface Expiry {
 }
 
 const MAX_PERIODS = 100;
+/** A smaller error is not worth rewriting rows for. */
+const MIN_CORRECTION_MS = 60_000;
 /** Rows corrected per table and step, which takes a few milliseconds. */
 const ROWS_A_STEP = 300;
 
@@ -155,7 +157,7 @@ export class HistoryClock {
     const begun = this.periods.find(({ move }) => move);
     if (begun) return [[begun, begun.move!.offsetMs]];
     return [...correctOffsets(this.periods)].filter(
-      ([period, offsetMs]) => Math.abs(offsetMs - period.offsetMs) > STEP_MS,
+      ([period, offsetMs]) => Math.abs(offsetMs - period.offsetMs) >= MIN_CORRECTION_MS,
     );
   }
 

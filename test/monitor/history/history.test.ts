@@ -5,19 +5,13 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it } from 'vitest';
 import { RowQueue, Statements } from '../../../monitor/history/rows.ts';
-import type { AlarmView } from '../../../monitor/view/view.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { event, START_MS, stage } from './stage.ts';
+import { anAlarm, event, START_MS, stage } from './stage.ts';
 
 const folder = scratchFolder();
 let files = 0;
 const newPath = () => join(folder, `history-${++files}.sqlite`);
 const ALL = { fromMs: START_MS - 1000, toMs: START_MS + 86_400_000 };
-
-const alarm = (id: string, sinceMs: number): AlarmView => ({
-  ...{ id, kind: 'member-silent', severity: 'warning', sinceMs, zone: 'east', member: 'r3' },
-  ...{ pad: null, text: 'r3 is silent', mend: 'look at r3' },
-});
 
 /** A message without the temporary path of its file. */
 function portable(message = ''): string {
@@ -120,12 +114,12 @@ describe('marks, alarms and commands', () => {
   it('gives an alarm its end, also that of a hub that died', () => {
     const path = newPath();
     const first = stage(path);
-    first.history.updateAlarms([alarm('a', START_MS), alarm('b', START_MS)], START_MS);
-    first.history.updateAlarms([alarm('b', START_MS)], START_MS + 50);
+    first.history.updateAlarms([anAlarm('a', START_MS), anAlarm('b', START_MS)], START_MS);
+    first.history.updateAlarms([anAlarm('b', START_MS)], START_MS + 50);
     first.history.flush();
     const [a, b] = first.history.queries.timeline(ALL, null).alarms;
-    expect(a).toEqual({ ...alarm('a', START_MS), untilMs: START_MS + 50 });
-    expect(b).toEqual({ ...alarm('b', START_MS), untilMs: null });
+    expect(a).toEqual({ ...anAlarm('a', START_MS), untilMs: START_MS + 50 });
+    expect(b).toEqual({ ...anAlarm('b', START_MS), untilMs: null });
     const none = { waitP50Ms: null, waitP99Ms: null, framesPerEntry: null, radioShare: {} };
     const rest = { entries: 0, entriesInAll: 0, framesPerSecond: null };
     first.nowMs += 70;

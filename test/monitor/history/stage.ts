@@ -1,6 +1,7 @@
 /** A history for a test: in a file of its own, with a clock that is moved by hand. */
 
 import { History, type HistoryOptions } from '../../../monitor/history/history.ts';
+import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { HistoryEvent } from '../../../monitor/view/wire.ts';
 
 export const START_MS = 1_800_000_000_000;
@@ -43,4 +44,11 @@ export function event(
   const pad = typeof what.pad === 'string' ? what.pad : null;
   const record = { v: 1, t: atMs, mono: atMs - START_MS, from, boot: 1, seq: 1, event: name };
   return { atMs, from, event: name, pad, what: { ...record, ...what } };
+}
+
+export function anAlarm(id: string, sinceMs: number): AlarmView {
+  return {
+    ...{ id, kind: 'member-silent', severity: 'warning', sinceMs, zone: 'east', member: 'r3' },
+    ...{ pad: null, text: 'r3 is silent', mend: 'look at r3' },
+  };
 }
