@@ -23,11 +23,13 @@ export interface Dialect {
   readonly startupMode: string;
   /** The error level that needs immediate attention although the robot can continue. */
   readonly urgent: string;
+  /** The error for dropped action states. Null in 2.1, which has no action that would clear it. */
+  readonly actionStatesFull: string | null;
   readonly errors: Readonly<Record<ErrorName, string>>;
 }
 
 /**
- * The first five are responses to messages. Version 3.0 defines their names, but 2.1 only
+ * The first four are responses to messages. Version 3.0 defines their names, but 2.1 only
  * `validationError`, `orderError` and `noOrderToCancel`. The last five are the robot's own errors.
  */
 export type ErrorName =
@@ -35,7 +37,6 @@ export type ErrorName =
   | 'unsupportedAction'
   | 'noOrderToCancel'
   | 'orderRefused'
-  | 'actionStatesFull'
   | 'chargingFailed'
   | 'fault'
   | 'alarm'
@@ -54,12 +55,12 @@ const DIALECTS: Readonly<Record<VdaVersion, Dialect>> = {
     infoDescription: 'infoDescription',
     startupMode: 'AUTOMATIC',
     urgent: 'WARNING',
+    actionStatesFull: null,
     errors: {
       malformed: 'validationError',
       unsupportedAction: 'instantActionError',
       noOrderToCancel: 'noOrderToCancel',
       orderRefused: 'orderError',
-      actionStatesFull: 'actionStatesFull',
       chargingFailed: 'chargingFailed',
       fault: 'robotFault',
       alarm: 'robotAlarm',
@@ -78,12 +79,12 @@ const DIALECTS: Readonly<Record<VdaVersion, Dialect>> = {
     infoDescription: 'infoDescriptor',
     startupMode: 'STARTUP',
     urgent: 'URGENT',
+    actionStatesFull: 'INSTANT_ACTION_STATES_FULL',
     errors: {
       malformed: 'VALIDATION_FAILURE',
       unsupportedAction: 'INVALID_INSTANT_ACTION',
       noOrderToCancel: 'NO_ORDER_TO_CANCEL',
       orderRefused: 'INVALID_ORDER',
-      actionStatesFull: 'INSTANT_ACTION_STATES_FULL',
       chargingFailed: 'CHARGING_FAILED',
       fault: 'ROBOT_FAULT',
       alarm: 'ROBOT_ALARM',

@@ -7,12 +7,13 @@
  */
 
 import type { VdaVersion } from '../../config/swarm-config.ts';
+import { isBrokerBusy } from '../../mqtt/broker-errors.ts';
 import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../../platform/timer.ts';
-import type { CommandOutcome } from '../command.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';
-import { instantActionsHandler } from './handle-instant-actions.ts';
+import { FlickerDetector } from './flicker.ts';
+import { type CommandRunner, instantActionsHandler } from './handle-instant-actions.ts';
 import { headerSource } from './header.ts';
 import { InstantActionTracker } from './instant-action-tracker.ts';
 import { parseObject } from './instant-actions.ts';
@@ -30,7 +31,7 @@ export interface VdaFeedOptions extends Pick<ClusterLinkOptions, 'url' | 'creden
   /** The setting `telemetry.vda5050SerialNumber`. */
   readonly serialTemplate?: string | undefined;
   /** Executes a command. A throw or a rejection is answered as an error. */
-  readonly onCommand: (verb: 'charge' | 'release') => CommandOutcome | Promise<CommandOutcome>;
+  readonly onCommand: CommandRunner;
   readonly log: { info(message: string): void; warn(message: string): void };
   /** Milliseconds since 1970. */
   readonly wallMs: () => number;
@@ -52,7 +53,10 @@ const STATE_GAP_MS = 250;
 /** After a refusal is logged, further ones are only counted for this long. */
 const REFUSALS_QUIET_MS = 10_000;
 const BACKLOG_BYTES = 64 * 1024;
-const REFUSAL = 'orders are not taken: this is a status feed of a robot that goes by itself';
+const REFUSAL =
+  'orders are not supported: this is a status feed, and the robot navigates by itself';
+const DOT_FIX =
+  'set telemetry.vda5050SerialNumber to a template without a dot, such as "%swarm_%id"';
 const MAX_ORDER_ID_CHARACTERS = 128;
 
 const utf8 = new TextEncoder();
@@ -73,37 +77,52 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const stateHeader = headerSource(header);
 
   const errors = new MessageErrors(dialect);
-  const tracker = new InstantActionTracker(({ actionId, actionType }, reason) => {
-    errors.add('chargingFailed', reason, { actionId, actionType });
-  });
+  const tracker = new InstantActionTracker((action, reason) =>
+    errors.addForAction('chargingFailed', reason, action),
+  );
   const refusals = new RefusalLog(
     (message) => log.warn(`VDA 5050: ${message}`),
     REFUSALS_QUIET_MS,
     timers,
   );
+  const [gauge, contact] = [new FlickerDetector(), new FlickerDetector()];
   let facts: RobotFacts | null = null;
-  /** The body of the last state that was sent, or null when another is due. */
+  /** The last state that was sent, without its flickering readings; null when another is due. */
   let shown: string | null = null;
   let gap: unknown = null;
   let up = false;
   let closed = false;
+  /** The serial number has a dot that this broker may not support, and the log does not say so yet. */
+  let suspectsDot = header.serialNumber.includes('.');
+  let wasUp = false;
+
+  const warnOfDot = (symptom: string) => {
+    if (suspectsDot) log.warn(`VDA 5050: ${symptom} ${header.serialNumber}; ${DOT_FIX}`);
+    suspectsDot = false;
+  };
 
   const connectionText = (connectionState: string) =>
     JSON.stringify({ ...connectionHeader(), connectionState });
 
   const sayOnline = () => link.assure(topics.connection, connectionText('ONLINE'));
 
-  const showState = () => {
-    if (facts === null || !up) return;
-    const body = stateMessage(dialect, {
-      facts,
+  const bodyOf = (known: RobotFacts) =>
+    stateMessage(dialect, {
+      facts: known,
       actions: tracker.states,
       actionsFull: tracker.isFull,
       messageErrors: errors.all,
     });
-    const text = JSON.stringify(body);
+  const showState = () => {
+    if (facts === null || !up) return;
+    const steady = {
+      ...facts,
+      battery: gauge.isFlickering && facts.battery !== null ? 0 : facts.battery,
+      charging: !contact.isFlickering && facts.charging,
+    };
+    const text = JSON.stringify(bodyOf(steady));
     if (text === shown) return;
-    const message = JSON.stringify({ ...stateHeader(), ...body });
+    const message = JSON.stringify({ ...stateHeader(), ...bodyOf(facts) });
     shown = link.publish(stateTopic, utf8.encode(message), false) ? text : null;
   };
   const showStateSoon = () => {
@@ -149,6 +168,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     timing,
     onUp() {
       up = true;
+      wasUp = true;
       log.info(`VDA 5050: connected as ${header.serialNumber}`);
       sayOnline();
       shown = null;
@@ -157,17 +177,24 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     onDown(reason) {
       up = false;
       log.warn(`VDA 5050: ${reason}`);
+      // NATS 2.9 gives no reason: it closes a connection whose last will has a dot in its topic.
+      if (!wasUp && isBrokerBusy(reason))
+        warnOfDot('if this persists, the broker may refuse the dot in the serial number');
     },
+    onWarning: (message) => log.warn(`VDA 5050: ${message}`),
     onMessage(topic, payload, retained) {
       if (closed) return;
-      if (topic === topics.connection) {
+      // RabbitMQ turns a dot into a slash, so only the last level is reliable.
+      if (!connection.topics.includes(topic))
+        warnOfDot('the broker changes the topics of the serial number');
+      if (topic.endsWith('/connection')) {
         const message = parseObject(payload);
         const isWill =
           typeof message !== 'string' && message.connectionState === dialect.connectionBroken;
         if (isWill && !retained) sayOnline();
         return;
       }
-      const isOrder = topic === topics.order;
+      const isOrder = topic.endsWith('/order');
       const problem = isOrder
         ? refuseOrder(payload, errors)
         : handleInstantActions(payload, retained);
@@ -180,6 +207,8 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const refresh = () => {
     // While a node fails, a cluster may lose retained messages.
     if (up && isCluster(options.url)) sayOnline();
+    gauge.endPeriod();
+    contact.endPeriod();
     shown = null;
     showState();
   };
@@ -190,6 +219,8 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       if (closed) return;
       const isFirst = facts === null;
       facts = robotFacts(id, state);
+      if (facts.battery !== null) gauge.observe(Math.round(facts.battery));
+      contact.observe(Number(facts.charging));
       tracker.follow(facts);
       if (isFirst) showState();
       showStateSoon();

@@ -11,22 +11,28 @@ import { type InstantAction, parseInstantActions } from './instant-actions.ts';
 import type { MessageErrors } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
 
+export type CommandRunner = (
+  verb: 'charge' | 'cancel' | 'release',
+) => CommandOutcome | Promise<CommandOutcome>;
+
 interface InstantActionsOptions {
   readonly dialect: Dialect;
   readonly serialNumber: string;
   readonly tracker: InstantActionTracker;
   readonly errors: MessageErrors;
   readonly facts: () => RobotFacts | null;
-  readonly onCommand: (verb: 'charge' | 'release') => CommandOutcome | Promise<CommandOutcome>;
+  readonly onCommand: CommandRunner;
   /** The state message has changed. */
   readonly onChange: () => void;
   /** A state message was requested, even if unchanged. */
   readonly onStateRequest: () => void;
 }
 
-const NO_ORDER = 'there is no order to cancel: this robot takes none';
+const NO_ORDER = 'there is no order to cancel: this robot does not accept orders';
 const TOO_MANY = 'too many actions at once';
-const RETAINED = 'a retained message is not obeyed; send it without retain';
+/** How a robot behind a gateway answers a command that its older version does not know. */
+const UNKNOWN_COMMAND = /^use charge\|/;
+const RETAINED = 'retained messages are ignored; send it without the retain flag';
 
 /**
  * The returned handler gives null, or the reason why it refused the whole message. Never throws.
@@ -36,14 +42,26 @@ export function instantActionsHandler(
 ): (payload: Uint8Array, retained: boolean) => string | null {
   const { dialect, serialNumber, tracker, errors } = options;
 
-  const command = async (action: InstantAction, verb: 'charge' | 'release') => {
-    if (!tracker.begin(action, verb)) {
-      refuse(action, TOO_MANY);
-      return;
-    }
+  /** Commands run in order: on a lossy radio, a retry could otherwise overtake its successor. */
+  let lastCommand = Promise.resolve();
+
+  /** Unlike `release`, `cancel` works in a queue, and spares a turn that the battery needs. */
+  const stop = async () => {
+    const phase = options.facts()?.phase;
+    const isOnItsWay = phase === 'approaching' || (phase !== 'charging' && tracker.awaitsCharge);
+    if (!isOnItsWay) return options.onCommand('release');
+    const outcome = await options.onCommand('cancel');
+    const isUnknown = outcome.status === 'error' && UNKNOWN_COMMAND.test(outcome.error);
+    return isUnknown ? options.onCommand('release') : outcome;
+  };
+  const command = (action: InstantAction, verb: 'charge' | 'release') => {
+    if (tracker.begin(action, verb)) lastCommand = lastCommand.then(() => run(action, verb));
+    else refuse(action, TOO_MANY);
+  };
+  const run = async (action: InstantAction, verb: 'charge' | 'release') => {
     let outcome: CommandOutcome;
     try {
-      outcome = await options.onCommand(verb);
+      outcome = await (verb === 'charge' ? options.onCommand(verb) : stop());
     } catch (error) {
       outcome = { status: 'error', error: errorMessage(error) };
     }
@@ -51,18 +69,17 @@ export function instantActionsHandler(
     options.onChange();
   };
   const refuse = (action: InstantAction, reason: string) => {
-    const { actionId, actionType } = action;
     tracker.note(action, 'FAILED', reason);
-    errors.add('unsupportedAction', reason, { topic: 'instantActions', actionId, actionType });
+    errors.addForAction('unsupportedAction', reason, action);
   };
   const take = (action: InstantAction) => {
-    const { actionId, actionType } = action;
+    const { actionType } = action;
     switch (actionType) {
       case 'startCharging':
-        void command(action, 'charge');
+        command(action, 'charge');
         break;
       case 'stopCharging':
-        void command(action, 'release');
+        command(action, 'release');
         break;
       case 'stateRequest':
         tracker.note(action, 'FINISHED', null);
@@ -74,7 +91,7 @@ export function instantActionsHandler(
         break;
       case 'cancelOrder':
         tracker.note(action, 'FAILED', NO_ORDER);
-        errors.add('noOrderToCancel', NO_ORDER, { topic: 'instantActions', actionId });
+        errors.addForAction('noOrderToCancel', NO_ORDER, action);
         break;
       default:
         refuse(action, `${JSON.stringify(actionType)} is not supported; send ${SUPPORTED}`);

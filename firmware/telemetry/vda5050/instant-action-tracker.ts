@@ -3,7 +3,7 @@
  * action only once it has taken effect: `startCharging` finishes when charge flows, possibly after
  * a long wait in a queue. So the tracker follows the robot's state.
  *
- * Ended actions are kept until `clearInstantActions`, as the standard requires, or until there are
+ * Ended actions are kept until `clearInstantActions`, as version 3.0 requires, or until there are
  * too many.
  */
 
@@ -48,6 +48,8 @@ export class InstantActionTracker {
   /** An ended action was dropped before it was cleared. */
   private overflowed = false;
   private wasHeld = false;
+  /** The state at the last `stopCharging`. It says nothing about a `startCharging` that follows. */
+  private outdated: RobotFacts | null = null;
 
   /** `onFailure` is called when a running action fails. */
   constructor(onFailure: (action: InstantAction, reason: string) => void) {
@@ -56,6 +58,11 @@ export class InstantActionTracker {
 
   get isFull(): boolean {
     return this.overflowed;
+  }
+
+  /** The robot has accepted a `startCharging`, and is not charging yet. */
+  get awaitsCharge(): boolean {
+    return this.entries.some(isAwaitedCharge);
   }
 
   get states(): readonly ActionState[] {
@@ -92,9 +99,12 @@ export class InstantActionTracker {
     if (entry?.status !== 'RUNNING') return;
     if (outcome.status === 'ok') {
       entry.taken = true;
-      if (entry.verb === 'release') this.supersede('stopCharging came after it');
+      if (entry.verb === 'release') {
+        this.supersede('cancelled by stopCharging');
+        this.outdated = facts;
+      }
       if (facts !== null) this.follow(facts);
-    } else if (entry.verb === 'release' && facts !== null && isAwayAtWork(facts)) {
+    } else if (entry.verb === 'release' && !this.awaitsCharge && facts && isAwayAtWork(facts)) {
       // stopCharging is idempotent, and the robot is already not charging.
       this.end(entry, 'FINISHED', outcome.error);
     } else {
@@ -108,8 +118,8 @@ export class InstantActionTracker {
     this.wasHeld = facts.held;
     for (const entry of this.entries) {
       if (entry.status !== 'RUNNING' || !entry.taken) continue;
-      if (entry.verb === 'charge') this.followCharge(entry, facts, isHeldNow);
-      else this.followRelease(entry, facts);
+      if (entry.verb === 'release') this.followRelease(entry, facts);
+      else if (facts !== this.outdated) this.followCharge(entry, facts, isHeldNow);
     }
   }
 
@@ -122,30 +132,27 @@ export class InstantActionTracker {
   private followCharge(entry: Entry, facts: RobotFacts, isHeldNow: boolean): void {
     const { phase, charging, fault, pad } = facts;
     if (phase === 'charging' && charging) {
-      this.end(entry, 'FINISHED', pad === null ? 'it charges' : `it charges on ${pad}`);
+      this.end(entry, 'FINISHED', pad === null ? 'charging' : `charging on ${pad}`);
     } else if (phase === 'fault') {
-      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'it says no more'}`);
+      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'no details'}`);
     } else if (entry.sought && GIVEN_UP.includes(phase)) {
-      this.end(entry, 'FAILED', 'the robot gave up its way to a pad');
+      this.end(entry, 'FAILED', 'the robot abandoned its request for a pad');
     } else if (isHeldNow && GIVEN_UP.includes(phase)) {
-      this.end(entry, 'FAILED', 'somebody told the robot to hold');
+      this.end(entry, 'FAILED', 'the robot was put on hold');
     }
     if (SEEKING.includes(phase)) entry.sought = true;
   }
 
   private followRelease(entry: Entry, { phase, charging, fault }: RobotFacts): void {
     if (phase === 'fault') {
-      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'it says no more'}`);
+      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'no details'}`);
     } else if (!charging && phase !== 'charging' && phase !== 'approaching') {
       this.end(entry, 'FINISHED', null);
     }
   }
 
   private supersede(reason: string): void {
-    for (const entry of this.entries) {
-      const waits = entry.verb === 'charge' && entry.status === 'RUNNING' && entry.taken;
-      if (waits) this.end(entry, 'FAILED', reason);
-    }
+    for (const entry of this.entries.filter(isAwaitedCharge)) this.end(entry, 'FAILED', reason);
   }
 
   private end(entry: Entry, status: 'FINISHED' | 'FAILED', result: string | null): void {
@@ -161,6 +168,10 @@ export class InstantActionTracker {
     this.entries.splice(oldest, 1);
     this.overflowed = true;
   }
+}
+
+function isAwaitedCharge({ verb, status, taken }: Entry): boolean {
+  return verb === 'charge' && status === 'RUNNING' && taken;
 }
 
 function isAwayAtWork({ phase, charging }: RobotFacts): boolean {

@@ -36,7 +36,9 @@ export function parseInstantActions(
   const headerId = Number.isInteger(message.headerId) ? (message.headerId as number) : null;
   const actions: InstantAction[] = [];
   const error =
-    headerProblem(message, serialNumber) ?? actionsProblem(message.actions, dialect, actions);
+    headerProblem(message, serialNumber) ??
+    oldFieldProblem(message) ??
+    actionsProblem(message.actions, dialect, actions);
   return error === null ? { actions } : { error, headerId };
 }
 
@@ -63,6 +65,12 @@ function headerProblem(message: Fields, serialNumber: string): string | null {
   if (message.manufacturer !== MANUFACTURER) return `manufacturer is not '${MANUFACTURER}'`;
   if (message.serialNumber !== serialNumber) return `serialNumber is not '${serialNumber}'`;
   return null;
+}
+
+/** Some tools for version 2.0 still use the name that the list had in 1.1. */
+function oldFieldProblem({ actions, instantActions }: Fields): string | null {
+  if (actions !== undefined || instantActions === undefined) return null;
+  return 'the list of actions must be named actions, not instantActions; set the tool to VDA 5050 2.1 or later';
 }
 
 function actionsProblem(actions: unknown, dialect: Dialect, into: InstantAction[]): string | null {

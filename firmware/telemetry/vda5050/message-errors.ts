@@ -4,6 +4,7 @@
  */
 
 import type { Dialect, ErrorName } from './dialect.ts';
+import type { InstantAction } from './instant-actions.ts';
 
 export interface ErrorReference {
   readonly referenceKey: string;
@@ -51,6 +52,12 @@ export class MessageErrors {
     this.errors = this.errors.filter((other) => JSON.stringify(other) !== text);
     this.errors.push(error);
     if (this.errors.length > MAX_ERRORS) this.errors.shift();
+  }
+
+  /** Adds the error of an instant action. Fleet tools match it to the action by these references. */
+  addForAction(name: ErrorName, description: string, action: InstantAction): void {
+    const { actionId, actionType } = action;
+    this.add(name, description, { topic: 'instantActions', actionId, actionType });
   }
 
   /** Call when a supported request arrives. */

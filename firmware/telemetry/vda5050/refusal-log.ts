@@ -36,7 +36,7 @@ export class RefusalLog {
     const onQuietEnd = () => {
       this.quiet = null;
       if (this.suppressed === 0) return;
-      this.warn(`not taken since then: ${this.suppressed} more`);
+      this.warn(`${this.suppressed} more refused since then`);
       this.suppressed = 0;
       this.beQuiet();
     };

@@ -82,17 +82,16 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
   else if (phase === 'fault') add(errors.fault, 'FATAL', 'the robot cannot drive');
   if (alarm !== null) add(errors.alarm, urgent, alarm);
   if (battery === null) {
-    const hint =
-      'Look at the battery gauge. The charge of 0 in this state only says that it is unknown.';
-    add(errors.batteryUnknown, urgent, 'the charge of the battery is not known', hint);
+    const hint = 'Check the battery gauge. The level of 0 in this state is a placeholder.';
+    add(errors.batteryUnknown, urgent, 'the battery level is unknown', hint);
   }
   if (standing === 'outsider') {
     const hint = 'It has lost its durable state. See "A lost disk" in the manual.';
     add(errors.outsider, urgent, 'the swarm does not count this robot as a member', hint);
   }
-  if (actionsFull) {
+  if (actionsFull && dialect.actionStatesFull !== null) {
     const hint = 'Send clearInstantActions.';
-    add(errors.actionStatesFull, urgent, 'the states of old instant actions were dropped', hint);
+    add(dialect.actionStatesFull, urgent, 'the states of old instant actions were dropped', hint);
   }
   return found;
 }
@@ -122,7 +121,7 @@ function information({ infoDescription }: Dialect, facts: RobotFacts): object[] 
   }
   if (waiting !== null)
     add('waiting', 'INFO', waitSentence(waiting), { pad: waiting.pad, reason: waiting.reason });
-  if (held) add('hold', 'INFO', 'told to hold: does not ask for a pad by itself');
+  if (held) add('hold', 'INFO', 'on hold: does not request a pad automatically');
   if (leader !== null) add('leader', 'DEBUG', leader, { epoch: String(epoch ?? 0) });
   if (via !== null) add('gateway', 'DEBUG', via);
   return found;

@@ -14,6 +14,27 @@ interface Message {
   readonly body: any;
 }
 
+/** An `instantActions` message. `actions` has the types by action id. */
+export function actionsMessage(
+  version: VdaVersion,
+  serial: string,
+  actions: Readonly<Record<string, string>>,
+  headerId = 0,
+) {
+  return {
+    headerId,
+    timestamp: '2026-11-21T04:01:21.306Z',
+    version: dialectOf(version).version,
+    manufacturer: 'roost',
+    serialNumber: serial,
+    actions: Object.entries(actions).map(([actionId, actionType]) => ({
+      actionId,
+      actionType,
+      blockingType: 'NONE',
+    })),
+  };
+}
+
 export class FleetTool {
   readonly seen: Message[] = [];
   /** What the official schemas found. */
@@ -24,11 +45,17 @@ export class FleetTool {
   private readonly serialNumber: string;
   private sent = 0;
 
-  private constructor(client: MqttClient, version: VdaVersion, swarm: string, id: string) {
+  private constructor(
+    client: MqttClient,
+    version: VdaVersion,
+    swarm: string,
+    id: string,
+    template?: string,
+  ) {
     this.client = client;
     this.version = version;
-    this.topics = vdaTopics(version, swarm, id);
-    this.serialNumber = serialNumber(swarm, id);
+    this.topics = vdaTopics(version, swarm, id, template);
+    this.serialNumber = serialNumber(swarm, id, template);
     client.on('message', (at, payload, { retain, qos }) => {
       if (payload.length === 0) return; // retained, and cleared
       const topic = at === this.topics.connection ? 'connection' : 'state';
@@ -38,9 +65,15 @@ export class FleetTool {
     });
   }
 
-  static async start(url: string, version: VdaVersion, swarm: string, id: string) {
+  static async start(
+    url: string,
+    version: VdaVersion,
+    swarm: string,
+    id: string,
+    template?: string,
+  ) {
     const client = connectMqtt(url, { reconnectPeriod: 30 });
-    const tool = new FleetTool(client, version, swarm, id);
+    const tool = new FleetTool(client, version, swarm, id, template);
     await client.subscribeAsync([tool.topics.connection, tool.topics.state], { qos: 1 });
     return tool;
   }
@@ -72,18 +105,7 @@ export class FleetTool {
 
   /** Sends actions by id and type, in one message. */
   async act(actions: Readonly<Record<string, string>>, retain = false): Promise<void> {
-    const message = {
-      headerId: this.sent++,
-      timestamp: '2026-11-21T04:01:21.306Z',
-      version: dialectOf(this.version).version,
-      manufacturer: 'roost',
-      serialNumber: this.serialNumber,
-      actions: Object.entries(actions).map(([actionId, actionType]) => ({
-        actionId,
-        actionType,
-        blockingType: 'NONE',
-      })),
-    };
+    const message = actionsMessage(this.version, this.serialNumber, actions, this.sent++);
     this.problems.push(...problemsOf(this.version, 'instantActions', message));
     await this.send('instantActions', JSON.stringify(message), retain);
   }

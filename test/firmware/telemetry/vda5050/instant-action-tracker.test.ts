@@ -46,7 +46,7 @@ test('startCharging ends when charge flows, however long the queue', () => {
       {
         "actionId": "s",
         "actionType": "startCharging",
-        "result": "it charges on p1",
+        "result": "charging on p1",
         "status": "FINISHED",
       },
     ]
@@ -79,7 +79,7 @@ test('startCharging fails when the robot refuses, gives up, holds or breaks', ()
   ]);
   expect(turned.failures).toMatchInlineSnapshot(`
     [
-      "s: the robot gave up its way to a pad",
+      "s: the robot abandoned its request for a pad",
     ]
   `);
 
@@ -89,7 +89,7 @@ test('startCharging fails when the robot refuses, gives up, holds or breaks', ()
   held.made.follow(held.facts('working', { held: true }));
   expect(held.failures).toMatchInlineSnapshot(`
     [
-      "s: somebody told the robot to hold",
+      "s: the robot was put on hold",
     ]
   `);
 
@@ -129,10 +129,27 @@ test('stopCharging calls off a startCharging that is under way', () => {
   made.answered('e', ok, facts('approaching'));
   expect(failures).toMatchInlineSnapshot(`
     [
-      "s: stopCharging came after it",
+      "s: cancelled by stopCharging",
     ]
   `);
 });
+
+test.each(['waiting', 'charging'])(
+  'a state of %s from before stopCharging does not end the next startCharging',
+  (phase) => {
+    const { made, facts, through } = book();
+    const before = facts(phase);
+    made.begin(stop, 'release');
+    made.answered('e', ok, before);
+    made.begin(start, 'charge');
+    made.answered('s', ok, before);
+    expect(through('working', 'waiting', 'charging')).toEqual([
+      'FINISHED,RUNNING',
+      'FINISHED,RUNNING',
+      'FINISHED,FINISHED',
+    ]);
+  },
+);
 
 test('stopCharging of a robot at work has nothing to do; of one in a queue it fails', () => {
   const error = { status: 'error', error: 'the robot is not on a pad' } as const;

@@ -16,7 +16,7 @@ test('the first is told at once, the others as a number', () => {
   vi.advanceTimersByTime(1000);
   expect(reported.slice(1)).toMatchInlineSnapshot(`
     [
-      "not taken since then: 999 more",
+      "999 more refused since then",
     ]
   `);
   refusals.note('too soon');

@@ -68,8 +68,8 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     const states = message[dialectOf(version).instantActionStates];
     expect(states).toHaveLength(32);
     expect(states.at(-1).actionStatus).toBe('FAILED');
-    // Eight of messages, and one that tells that some actions are gone.
-    expect(message.errors).toHaveLength(9);
+    // Eight errors about messages, and in 3.0 one about the dropped actions.
+    expect(message.errors).toHaveLength(version === '3.0' ? 9 : 8);
     expect(JSON.stringify(message).length).toBeLessThan(20_000);
   });
 
@@ -195,7 +195,7 @@ test('information: phase, pad, place in the queue, leader', () => {
         "infoType": "queue",
       },
       {
-        "infoDescriptor": "told to hold: does not ask for a pad by itself",
+        "infoDescriptor": "on hold: does not request a pad automatically",
         "infoLevel": "INFO",
         "infoReferences": [],
         "infoType": "hold",

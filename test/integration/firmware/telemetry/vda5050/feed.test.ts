@@ -299,7 +299,7 @@ describe('both versions alike', () => {
     state(robotState());
     await until('it is told', () => warnings.length > 0);
     expect(warnings[0]).toMatchInlineSnapshot(
-      `"VDA 5050: instantActions: a retained message is not obeyed; send it without retain"`,
+      `"VDA 5050: instantActions: retained messages are ignored; send it without the retain flag"`,
     );
     await tool.act({ a2: 'stateRequest' });
     await until('the next is taken', () => tool.actions.a2 === 'FINISHED');
