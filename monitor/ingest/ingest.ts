@@ -105,7 +105,9 @@ function readAcknowledgement(id: string, payload: Uint8Array): Telemetry | DropR
   const given = readJson(payload, LOOKED);
   if (typeof given === 'string') return given;
   const atMs = time(given.atMs);
-  return atMs === undefined ? 'malformed' : { what: 'looked', id, atMs };
+  if (atMs === undefined) return 'malformed';
+  const stateT = time(given.stateT);
+  return { what: 'looked', id, atMs, ...(stateT !== undefined && { stateT }) };
 }
 
 function readMemberState(

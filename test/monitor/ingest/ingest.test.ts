@@ -36,6 +36,7 @@ test('that a person has looked after a member', () => {
     id: 'r1',
     atMs: 5,
   });
+  expect(ingest.take(topic, bytes({ atMs: 5, stateT: 3 }), true)).toMatchObject({ stateT: 3 });
   expect(ingest.take(topic, bytes({ atMs: 'now' }), true)).toBeNull();
   expect(ingest.take('roost/orchard/hub/looked/__proto__', bytes({ atMs: 5 }), true)).toBeNull();
   expect(ingest.dropped).toEqual({ malformed: 1, 'foreign-topic': 1 });
