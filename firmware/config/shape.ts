@@ -202,7 +202,7 @@ function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFindi
   // A URL that was pasted into a mapping becomes a key.
   const shown = path[0] === 'notify' ? key.replace(/^.*[/@].*$/s, '...') : withoutSecrets(key);
   return {
-    path: [...path, key],
+    path: shown === key ? [...path, key] : path,
     atKey: true,
     what: `unknown key '${shown}'${path.length === 0 ? '' : ` in ${pathText(path)}`}`,
     mend: suggestion(key, keys),

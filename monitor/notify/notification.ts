@@ -45,8 +45,7 @@ export interface NotificationFacts extends Pick<Notification, 'id' | 'event' | '
 const MAX_ALARMS_BYTES = 20_000;
 const MAX_MESSAGE_BYTES = 1600;
 const MAX_TITLE_BYTES = 200;
-const MAX_TEXT_BYTES = 600;
-const MAX_CONSEQUENCES = 10;
+const MAX_TEXT_BYTES = 500;
 const MAX_LISTED = 5;
 
 export function createNotification(facts: NotificationFacts): Notification {
@@ -112,7 +111,7 @@ function firstThatFit(groups: readonly AlarmGroup[]): NotifiedCause[] {
     const next = {
       ...notified(cause),
       effects: (cause.effects ?? []).slice(0, MAX_LISTED).map(oneLine),
-      consequences: consequences.slice(0, MAX_CONSEQUENCES).map(notified),
+      consequences: consequences.slice(0, MAX_LISTED).map(notified),
     };
     bytes += Buffer.byteLength(JSON.stringify(next));
     if (bytes > MAX_ALARMS_BYTES) break;
