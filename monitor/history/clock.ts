@@ -9,8 +9,9 @@ import { correctOffsets, type Period, STEP_MS, TRUSTED_AFTER_MS } from './period
 import type { RowQueue, Statements } from './rows.ts';
 import { NO_IDS, type RowIds, TABLES, type Table, timeColumnsOf } from './schema.ts';
 
-/** Rows are expired if they are dated before `beforeMs`, or have an id up to `ids`. */
+/** Rows dated before `beforeMs` are expired. So are rows up to `ids` that are dated after `nowMs`. */
 export interface Expiry {
+  readonly nowMs: number;
   readonly beforeMs: number;
   readonly ids: RowIds;
 }
@@ -107,8 +108,10 @@ export class HistoryClock {
     const offsets = this.periods
       .filter(({ untilMs }) => untilMs >= sinceMs)
       .flatMap(({ offsetMs, move }) => [offsetMs, move?.offsetMs ?? offsetMs]);
+    const trustedMs = nowMs + Math.min(...offsets);
     return {
-      beforeMs: nowMs + Math.min(...offsets) - keepMs,
+      nowMs: trustedMs,
+      beforeMs: trustedMs - keepMs,
       ids: this.periods.findLast(({ untilMs }) => untilMs < nowMs - keepMs)?.lastIds ?? NO_IDS,
     };
   }

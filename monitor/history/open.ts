@@ -42,15 +42,15 @@ export function openFile(
     if (problem === null) return openAndMigrate(path, maxBytes);
   } catch (error) {
     if (kindOf(error) === SQLITE_BUSY)
-      throw new ForeignFileError(`another hub keeps its history in ${path}: stop it`);
+      throw new ForeignFileError(`${path} is in use by another monitor: stop that monitor`);
     problem = damageOf(error);
     if (problem === null) throw error;
   }
   const backupPath = moveToBackup(path, wallMs);
   const { database } = openAndMigrate(path, maxBytes);
   const rows = rescue(backupPath, database);
-  const kept = rows === 0 ? '' : ` with ${rows} rows that could be read`;
-  const warning = `${path} ${problem}; it was kept as ${backupPath}, and a new history begins${kept}`;
+  const kept = rows === 0 ? '' : ` with ${rows} recovered rows`;
+  const warning = `${path} ${problem}; it was renamed to ${backupPath}, and a new history was started${kept}`;
   return { database, warning };
 }
 
@@ -74,7 +74,7 @@ function kindOf(error: unknown): number {
 /** The file is in use or is not a history, and must not be touched. The message is for the user. */
 export class ForeignFileError extends Error {
   constructor(what: string) {
-    super(`${what}, or name another file with --history`);
+    super(`${what}, or choose another file with --history`);
   }
 }
 
@@ -112,9 +112,11 @@ function openAndMigrate(path: string, maxBytes: number): OpenedFile {
       PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;`);
     const version = pragma(database, 'user_version') as number;
     if (version > SCHEMA_VERSION)
-      throw new UnusableFileError(`is of version ${version}, and this is ${SCHEMA_VERSION}`);
+      throw new UnusableFileError(
+        `has format version ${version}, but this release supports ${SCHEMA_VERSION}`,
+      );
     if (version === 0 && pragma(database, 'table_list(events)') !== undefined)
-      throw new ForeignFileError(`${path} is a database of something else: move it away`);
+      throw new ForeignFileError(`${path} is not a Roost history: move it`);
     // Check every page now. Otherwise damage would surface in some query weeks later.
     if (version > 0 && pragma(database, 'quick_check(1)') !== 'ok')
       throw new UnusableFileError(DAMAGED);
@@ -123,7 +125,7 @@ function openAndMigrate(path: string, maxBytes: number): OpenedFile {
     const warning =
       version === 0 || added.length === 0
         ? null
-        : `${path} had no ${added.join(', ')}; now it has, with nothing about the time before`;
+        : `added ${added.join(', ')} to ${path}; these have no data from before now`;
     return { database, warning };
   } catch (error) {
     database.close();

@@ -271,7 +271,8 @@ export class StayRecorder {
     robot.battery = battery;
     for (const stay of robot.stays.values()) {
       if (stay.table !== 'stays' || stay.hasExited || stay.progress === 'left') continue;
-      if (stay.progress === 'docked' && OFF_PAD_PHASES.has(phase)) stay.progress = 'left';
+      const isUnderWay = stay.progress === 'docked' || !isNew(stay, nowMs);
+      if (isUnderWay && OFF_PAD_PHASES.has(phase)) stay.progress = 'left';
       else if (phase === 'approaching' && stay.progress === 'unseen' && isNew(stay, nowMs))
         stay.progress = 'approaching';
       else if (phase === 'charging' || phase === 'leaving') this.onPad(stay, phase, battery, nowMs);

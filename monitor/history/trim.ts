@@ -46,8 +46,10 @@ export function expireStep(statements: Statements, table: Table, expiry: Expiry)
   const firstId = statements.of(`SELECT min(id) AS id FROM ${table}`).get()!.id as number;
   if (firstMs >= expiry.beforeMs && firstId > expiry.ids[table]) return false;
   const { changes } = statements
-    .of(`DELETE FROM ${table} WHERE id IN (${oldestRows(table)}) AND (+at_ms < ? OR +id <= ?)`)
-    .run(expiry.beforeMs, expiry.ids[table]);
+    .of(
+      `DELETE FROM ${table} WHERE id IN (${oldestRows(table)}) AND (+at_ms < ? OR +id <= ? AND +at_ms > ?)`,
+    )
+    .run(expiry.beforeMs, expiry.ids[table], expiry.nowMs);
   return changes === ROWS_A_STEP;
 }
 

@@ -267,6 +267,15 @@ describe('a monitor that restarts', () => {
     ]);
   });
 
+  it('does not show a charge as ongoing once its robot is back at work', () => {
+    const swarm = new Swarm(join(folder, 'back'));
+    swarm.charge();
+    swarm.restartMonitor(20_000);
+    expect(swarm.outcomes()).toEqual(['ongoing null']);
+    swarm.state({ phase: 'working' });
+    expect(swarm.outcomes()).toEqual(['unknown null']);
+  });
+
   it('still knows that a robot died on the pad', () => {
     const swarm = new Swarm(join(folder, 'died'));
     swarm.charge();

@@ -392,7 +392,7 @@ describe('files that are no history', () => {
     other.exec('CREATE TABLE events (day TEXT)');
     other.close();
     expect(refusal(path)).toMatchInlineSnapshot(
-      `"<folder>/history.sqlite is a database of something else: move it away, or name another file with --history"`,
+      `"<folder>/history.sqlite is not a Roost history: move it, or choose another file with --history"`,
     );
   });
 
@@ -400,7 +400,7 @@ describe('files that are no history', () => {
     const path = newPath();
     const first = stage(path);
     expect(refusal(path)).toMatchInlineSnapshot(
-      `"another hub keeps its history in <folder>/history.sqlite: stop it, or name another file with --history"`,
+      `"<folder>/history.sqlite is in use by another monitor: stop that monitor, or choose another file with --history"`,
     );
     first.history.close();
     expect(stage(path).warnings).toEqual([]);
@@ -455,7 +455,7 @@ describe('a file of another version, or one that was damaged', () => {
     const it = stage(path);
     expect(it.warnings.map(portable)).toMatchInlineSnapshot(`
       [
-        "<folder>/history.sqlite had no events.pad, stays, marks.text; now it has, with nothing about the time before",
+        "added events.pad, stays, marks.text to <folder>/history.sqlite; these have no data from before now",
       ]
     `);
     expect(it.history.queries.timeline(ALL, null)).toMatchObject({
@@ -487,7 +487,7 @@ describe('a file of another version, or one that was damaged', () => {
     change(path, 'ALTER TABLE events RENAME COLUMN event TO name; PRAGMA user_version = 99');
     const it = stage(path);
     expect(portable(it.warnings[0])).toMatchInlineSnapshot(
-      `"<folder>/history.sqlite is of version 99, and this is 1; it was kept as <folder>/history.sqlite.aside-1800000000000, and a new history begins with 12 rows that could be read"`,
+      `"<folder>/history.sqlite has format version 99, but this release supports 1; it was renamed to <folder>/history.sqlite.aside-1800000000000, and a new history was started with 12 recovered rows"`,
     );
     expect(it.history.queries.around(ALL, null).events).toHaveLength(11);
   });
@@ -498,7 +498,7 @@ describe('a file of another version, or one that was damaged', () => {
     breakPages(path, 200, 202);
     const it = stage(path);
     expect(portable(it.warnings[0]).replace(/ 29\d\d /, ' 29xx ')).toMatchInlineSnapshot(
-      `"<folder>/history.sqlite is damaged; it was kept as <folder>/history.sqlite.aside-1800000000000, and a new history begins with 29xx rows that could be read"`,
+      `"<folder>/history.sqlite is damaged; it was renamed to <folder>/history.sqlite.aside-1800000000000, and a new history was started with 29xx recovered rows"`,
     );
     const kept = [...it.history.queries.trace(ALL)].join('').trimEnd().split('\n');
     expect(kept.length).toBeGreaterThan(2950);
