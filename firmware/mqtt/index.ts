@@ -27,4 +27,4 @@ export {
   type ProbeTarget,
 } from './probe.ts';
 export { publishPacket } from './publish-packet.ts';
-export { filterBatches } from './subscriber.ts';
+export { filterBatches } from './subscribe-packet.ts';

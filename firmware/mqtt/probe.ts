@@ -10,6 +10,7 @@ import { describeBrokerError } from './broker-errors.ts';
 import { type BrokerCredentials, isSecure, parseBrokerUrl } from './broker-url.ts';
 import { type ClientConnection, clientOpener } from './open-client.ts';
 import { publishPacket } from './publish-packet.ts';
+import { requestSubscription } from './subscribe-packet.ts';
 
 export interface ProbeTarget {
   readonly url: string;
@@ -112,12 +113,22 @@ export class Probe {
   }
 
   /** Resolves to whether the broker granted the subscription. */
-  subscribe(filter: string): Promise<boolean> {
-    return this.request((done) => this.connection.client.subscribe(filter, { qos: 0 }, done));
+  async subscribe(filter: string): Promise<boolean> {
+    return (await this.subscribeAll([filter]))?.length === 0;
   }
 
-  unsubscribe(filter: string): Promise<boolean> {
-    return this.request((done) => this.connection.client.unsubscribe(filter, done));
+  /** Resolves to the filters that the broker refused, or to null if it did not answer. */
+  subscribeAll(filters: readonly string[]): Promise<string[] | null> {
+    return this.request((done) => requestSubscription(this.connection.client, filters, done));
+  }
+
+  /** Resolves to whether the broker answered, which it does after handling all earlier packets. */
+  async unsubscribe(...filters: string[]): Promise<boolean> {
+    const { client } = this.connection;
+    const answer = this.request<boolean>((done) =>
+      client.unsubscribe(filters, (error) => done(!error)),
+    );
+    return (await answer) === true;
   }
 
   publish(topic: string, payload: string, retain = false): void {
@@ -147,15 +158,15 @@ export class Probe {
     this.connection.reset();
   }
 
-  private async request(send: (done: (error?: Error | null) => void) => void): Promise<boolean> {
-    if (!this.isOpen) return false;
-    let isGranted: boolean | null = null;
-    send((error) => {
-      isGranted = !error;
+  private async request<T>(send: (done: (answer: T) => void) => void): Promise<T | null> {
+    if (!this.isOpen) return null;
+    let answer: T | null = null;
+    send((given) => {
+      answer = given;
       this.onChange();
     });
-    await this.until(() => isGranted !== null);
-    return isGranted === true;
+    await this.until(() => answer !== null);
+    return answer;
   }
 }
 

@@ -9,6 +9,7 @@
 
 import { raiseSizeLimit } from './broker-errors.ts';
 import { acceptsWill, type ClientWill, type ProbeTarget } from './probe.ts';
+import { SUBSCRIBE_BYTES } from './subscribe-packet.ts';
 
 export interface OutgoingMessage {
   readonly topic: string;
@@ -39,8 +40,6 @@ const DOUBTFUL_RULE_MS = 10_000;
 /** Each repeated refusal multiplies the duration of its rule, since a retry costs the connection. */
 const RULE_GROWTH = 6;
 const MAX_RULE_MS = 24 * 3_600_000;
-/** Small enough for any limit that lets a state through. */
-const SUBSCRIBE_BYTES = 768;
 /** While a broker keeps turning the client away, its will is tested at every this many attempts. */
 const WILL_TEST_INTERVAL = 8;
 

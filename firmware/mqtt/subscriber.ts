@@ -9,34 +9,9 @@
 
 import type { MqttClient } from 'mqtt';
 import type { Refusals } from './refusals.ts';
+import { filterBatches, requestSubscription } from './subscribe-packet.ts';
 
-/** Return code of SUBACK (MQTT 3.1.1, section 3.9.3). */
-const REFUSED = 0x80;
-/** The length and the QoS of a filter in a SUBSCRIBE. */
-const FILTER_OVERHEAD_BYTES = 3;
 const OVERLAP_MS = 2000;
-
-/** Splits filters into packets of about `maxBytes`, evaluating `isWanted` as late as possible. */
-export function* filterBatches(
-  filters: readonly string[],
-  maxBytes: number,
-  isWanted: (filter: string) => boolean = () => true,
-): Generator<string[], void> {
-  let batch: string[] = [];
-  let bytes = 0;
-  for (const filter of filters) {
-    if (!isWanted(filter)) continue;
-    const size = filter.length + FILTER_OVERHEAD_BYTES;
-    if (batch.length > 0 && bytes + size > maxBytes) {
-      yield batch;
-      batch = [];
-      bytes = 0;
-    }
-    batch.push(filter);
-    bytes += size;
-  }
-  if (batch.length > 0) yield batch;
-}
 
 /** Makes no callback after the connection has ended. */
 export class Subscriber {
@@ -115,12 +90,10 @@ export class Subscriber {
 
   private request(filters: string[], done: (refused: string[]) => void): void {
     this.pending = filters;
-    this.client.subscribe(filters, { qos: 0 }, (_error, _granted, answer) => {
-      if (answer === undefined) return;
+    requestSubscription(this.client, filters, (refused) => {
       this.pending = null;
       this.hasAnswer = true;
-      const codes = answer.granted.map(Number);
-      done(filters.filter((_filter, index) => (codes[index] ?? 0) >= REFUSED));
+      done(refused);
     });
   }
 }

@@ -17,6 +17,7 @@ import { SIGNATURE_BYTES, signMessage, verifySignature } from './signature.ts';
 export const CHUNK_BYTES = 32 * 1024;
 const HEAD_BYTES = 8 + 32 + 4;
 const DATA_AT = HEAD_BYTES + SIGNATURE_BYTES;
+export const CHUNK_OVERHEAD_BYTES: number = DATA_AT;
 
 interface Chunk {
   /** Order id, in hexadecimal. */

@@ -31,6 +31,8 @@ export interface DownloadOptions {
 const DEFAULT_DOWNLOAD_OPTIONS: DownloadOptions = { bytesPerSecond: 512 * 1024 };
 
 const MAX_RANGES = 64;
+/** A request with this many ranges is smaller than a member's state. */
+const MIN_RANGES = 8;
 /** Time without a chunk before all outstanding ranges are requested again. Doubles each time. */
 const INITIAL_TIMEOUT_MS = 2000;
 const MAX_TIMEOUT_MS = 15_000;
@@ -41,6 +43,7 @@ export class Download {
   private heardMs: number;
   private timeoutMs = INITIAL_TIMEOUT_MS;
   private nextAskMs: number;
+  private maxRanges = MAX_RANGES;
 
   constructor(files: readonly DownloadFile[], nowMs: number, options = DEFAULT_DOWNLOAD_OPTIONS) {
     for (const { sha256, bytes, have } of files) {
@@ -70,6 +73,8 @@ export class Download {
       for (const file of this.files.values()) file.asked = file.have;
       this.timeoutMs = Math.min(this.timeoutMs * 2, MAX_TIMEOUT_MS);
       this.heardMs = nowMs;
+      // The request itself may have exceeded the broker's packet size limit.
+      this.maxRanges = Math.max(MIN_RANGES, this.maxRanges / 2);
     }
     const open = this.inFlightBytes();
     if (nowMs < this.nextAskMs || open > WINDOW_BYTES / 2) return null;
@@ -121,7 +126,7 @@ export class Download {
     const ranges: Range[] = [];
     let left = room;
     for (const file of this.files.values()) {
-      if (left <= 0 || ranges.length === MAX_RANGES) break;
+      if (left <= 0 || ranges.length === this.maxRanges) break;
       const missing = file.bytes - file.asked;
       if (missing <= 0) continue;
       // Request whole chunks, except at the end of a file.

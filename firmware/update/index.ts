@@ -3,7 +3,7 @@
 export { archOf } from './arch.ts';
 export { readUpdateBoard, type UpdateBoard } from './board-info.ts';
 export { commandChecksum } from './board-program.ts';
-export { CHUNK_BYTES, sealChunk } from './chunk.ts';
+export { CHUNK_BYTES, CHUNK_OVERHEAD_BYTES, sealChunk } from './chunk.ts';
 export { BoardInstallation } from './installation.ts';
 export {
   type FileList,

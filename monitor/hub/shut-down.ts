@@ -61,7 +61,10 @@ export class Shutdown {
   async run(): Promise<ShutdownResult> {
     const { plan, ports } = this;
     const { robots, pads, gateway } = plan;
-    const absent = [...robots, ...pads].filter((id) => !this.mayRun(id));
+    const offline = [...robots, ...pads].filter((id) => !this.mayRun(id));
+    const absent = offline.filter((id) => this.member(id)?.unknown !== 'gateway');
+    for (const id of offline.filter((one) => !absent.includes(one)))
+      this.left[id] = `it may still be running, but its gateway ${gateway} is offline`;
     const asked = robots.filter((id) => this.mayRun(id));
     const answers = await this.all(asked, (id) => ports.command('hold', id));
     const up = asked.filter((id) => !this.isMissing(id, answers.get(id)!));
@@ -156,9 +159,7 @@ export class Shutdown {
 
   /** Whether the member ignored a command that was sent, and nothing shows that it ever ran. */
   private isMissing(id: string, { outcome }: CommandResult): boolean {
-    if (outcome !== 'no-answer' || !this.ports.view().broker.up) return false;
-    const { online = null, unknown, heardAtMs = null, stale = false } = this.member(id) ?? {};
-    return online === null && unknown === undefined && heardAtMs === null && !stale;
+    return outcome === 'no-answer' && this.ports.view().broker.up && hasNoTrace(this.member(id));
   }
 
   private isBehindGateway(id: string): boolean {
@@ -171,6 +172,12 @@ export class Shutdown {
     const leaders = Object.values(zones).map(({ leader }) => leader);
     return robots.find((id) => leaders.includes(id)) ?? null;
   }
+}
+
+/** Whether neither a status nor a state of the member has arrived. */
+export function hasNoTrace(member: MemberView | undefined): boolean {
+  const { online = null, unknown, heardAtMs = null, stale = false } = member ?? {};
+  return online === null && unknown === undefined && heardAtMs === null && !stale;
 }
 
 function isAtPad(robot: RobotView | undefined): boolean {

@@ -9,6 +9,7 @@ import {
   clientOpener,
   describeBrokerError,
   isSecure,
+  newProbeTopic,
   publishPacket,
   readAuthority,
 } from '../../firmware/mqtt/index.ts';
@@ -38,13 +39,13 @@ export async function brokerRow(
   slotMs: number,
 ): Promise<Row> {
   const address = parseBrokerUrl(url);
-  if (typeof address === 'string') return failed(use, address, 'mend the URL in the swarm file');
+  if (typeof address === 'string') return failed(use, address, 'fix the URL in the swarm file');
   const ca = readAuthority(isSecure(address) ? login.credentials.caFile : null);
   if (typeof ca === 'string') return failed(use, ...splitMessage(ca));
   const trips = await measure(address, login, ca);
   if ('problem' in trips) return failed(use, trips.problem, trips.mend);
   const as = login.id === null ? '' : `, as ${login.id}`;
-  const detail = `${address.shown}${as}: a message and back takes ${trips.medianMs.toFixed(1)} ms`;
+  const detail = `${address.shown}${as}: a round trip takes ${trips.medianMs.toFixed(1)} ms`;
   if (trips.medianMs > slotMs) {
     const hint = 'set timing: to a slower profile, or a longer slotMs';
     return warn(use, `${detail}, longer than a slot of ${slotMs} ms`, hint);
@@ -58,7 +59,7 @@ export async function brokerRow(
  */
 export async function brokersApart(urls: readonly string[], login: BrokerLogin): Promise<string[]> {
   const nonce = randomBytes(4).toString('hex');
-  const topic = topicOf(login, nonce);
+  const topic = newProbeTopic(login.swarm, login.id);
   const apart = new Set(urls.slice(1));
   const done = Promise.withResolvers<void>();
   const connections = await Promise.all(
@@ -95,11 +96,6 @@ export async function brokersApart(urls: readonly string[], login: BrokerLogin):
   return [...apart];
 }
 
-/** The topic contains the user's id, so that the access list can give each user its own. */
-function topicOf({ swarm, id }: BrokerLogin, nonce: string): string {
-  return ['roost', swarm, 'doctor', ...(id === null ? [] : [id]), nonce].join('/');
-}
-
 /** The error and the fix to report if the test times out at this stage. */
 interface Stage {
   readonly problem: string;
@@ -120,11 +116,11 @@ async function measure(
   };
   const open = await clientOpener(address);
   const connection = open(options, { ...credentials, ca });
-  const topic = topicOf(login, nonce);
+  const topic = newProbeTopic(login.swarm, login.id);
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
     problem: 'does not answer',
-    mend: 'look at the address, the network, and whether it is an MQTT broker',
+    mend: 'check the address and the network, and that it is an MQTT broker',
   };
   const late = new Promise<Trips>((resolve) => {
     timer = setTimeout(() => {
@@ -182,10 +178,10 @@ function converse(
     client.on('connect', () => {
       const rights = `let this user publish and subscribe below roost/, as ${topic}`;
       client.subscribe(topic, { qos: 0 }, (error) => {
-        if (error) resolve({ problem: `${address.shown} refuses to be listened to`, mend: rights });
+        if (error) resolve({ problem: `${address.shown} refuses the subscription`, mend: rights });
         else {
           // Mosquitto silently drops messages that a user may not publish or read.
-          noteStage({ problem: 'takes messages, but does not pass them on', mend: rights });
+          noteStage({ problem: 'accepts messages, but does not deliver them', mend: rights });
           tripsOf(client, topic, resolve);
         }
       });
@@ -221,6 +217,6 @@ function failureOf(address: BrokerAddress, error: unknown, caFile: string | null
 /** Splits a message at its first semicolon into the error and the fix. */
 function splitMessage(text: string): [trouble: string, mend: string] {
   const [problem, ...hint] = text.split('; ');
-  const fallback = 'look at the log of the broker, and at the address';
+  const fallback = "check the broker's log and the address";
   return [problem!, hint.length === 0 ? fallback : hint.join('; ')];
 }

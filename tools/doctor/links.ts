@@ -15,6 +15,7 @@ import { plural } from '../../src/runtime/format.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
 import type { RunningMember } from './board/installed.ts';
 import { type BrokerLogin, brokerRow, brokersApart } from './broker.ts';
+import { type FeatureReport, testFeatures } from './broker-features.ts';
 import { echoRow } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 import { udpRow } from './udp.ts';
@@ -61,15 +62,35 @@ export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<Lin
     Promise.all(nodeUrls.map((url) => brokers.get(url)!)),
   ]);
   const tested = radios.filter((row) => row !== null);
+  // The nodes of a cluster have the same features, so one of them is enough.
+  const node = nodeUrls.find((_, index) => nodes[index]!.status !== 'fail');
+  const features = new Map<Row, FeatureReport>();
+  await Promise.all(
+    [...brokers].map(async ([url, pending]) => {
+      const row = await pending;
+      const uses = { radio: radioUrls.includes(url), telemetry: url === node };
+      if (row.status !== 'fail' && (uses.radio || uses.telemetry))
+        features.set(row, await testFeatures(config, url, login!, uses));
+    }),
+  );
   const verdicts = [
     ...(links.length > 1 ? [linksVerdict(links, tested)] : []),
     ...(nodes.length > 1 ? [await clusterVerdict(nodeUrls, nodes, login!)] : []),
   ];
   const isUsable = (rows: readonly Row[]) => rows.some(({ status }) => status !== 'fail');
   return {
-    rows: [...new Set([...tested, ...nodes]), ...verdicts],
+    rows: [
+      ...[...new Set([...tested, ...nodes])].flatMap((row) => withFeatures(row, features.get(row))),
+      ...verdicts,
+    ],
     isDegraded: verdicts.length > 0 && isUsable(tested),
   };
+}
+
+function withFeatures(row: Row, report: FeatureReport | undefined): Row[] {
+  const { passed = [], warnings = [] } = report ?? {};
+  const detail = passed.length === 0 ? row.detail : `${row.detail}; passed: ${passed.join(', ')}`;
+  return [{ ...row, detail }, ...warnings];
 }
 
 /** Null if the row of the running member already covers the link. */

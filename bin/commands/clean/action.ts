@@ -2,18 +2,26 @@
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones, shownPath } from '../../../firmware/config/index.ts';
-import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
-import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import {
+  ADMINISTRATOR_USER,
+  brokerCredentials,
+  newProbeTopic,
+} from '../../../firmware/mqtt/index.ts';
+import { availabilityTopic, telemetryUrls, vdaTopics } from '../../../firmware/telemetry/index.ts';
+import { allRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { type CleanBroker, openCleanBroker } from '../../../tools/broker/clean/broker.ts';
 import {
+  formerMembersIn,
+  knownTopics,
   type Leftover,
   type Leftovers,
   leftoverFilters,
   leftoversOf,
+  type RetainedMessage,
   usualTopics,
 } from '../../../tools/broker/clean/leftovers.ts';
+import { testRetained } from '../../../tools/broker/features.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 
@@ -26,12 +34,17 @@ interface CleanOptions {
   readonly all?: boolean;
   /** Also clears the topics of members that are online. */
   readonly force?: boolean;
+  /** Former members to look for by name. */
+  readonly member?: readonly string[];
   readonly json?: boolean;
 }
 
 export async function run(options: CleanOptions): Promise<void> {
   const zones = loadZones(options.config, { set: options.set });
   const config = wholeSwarm(zones);
+  const invalid = options.member?.find((id) => !NAME_PATTERN.test(id));
+  if (invalid !== undefined)
+    throw new ExitError(`--member ${plainLine(invalid)}: not a valid member id`, EXIT.usage);
   if (zones.every(({ telemetry }) => telemetry === null)) {
     throw new ExitError(
       `${shownPath(config.file)} names no broker for telemetry, so there is nothing to clean; ` +
@@ -46,7 +59,7 @@ export async function run(options: CleanOptions): Promise<void> {
   try {
     await clean(broker, config, options);
   } finally {
-    broker.close();
+    await broker.close();
   }
 }
 
@@ -54,60 +67,124 @@ export async function run(options: CleanOptions): Promise<void> {
 function wholeSwarm(zones: readonly SwarmConfig[]): SwarmConfig {
   const robots = zones.flatMap(({ roster }) => allRobots(roster));
   const pads = zones.flatMap(({ roster }) => roster.pads);
-  return { ...zones[0]!, roster: { robots, pads } };
+  const [first = null] = zones.flatMap(({ telemetry }) => telemetry ?? []);
+  const homeAssistant = zones.some(({ telemetry }) => telemetry?.homeAssistant);
+  return {
+    ...zones[0]!,
+    roster: { robots, pads },
+    telemetry: first && { ...first, homeAssistant },
+  };
 }
 
 async function clean(
   broker: CleanBroker,
   config: SwarmConfig,
-  { dryRun = false, all = false, force = false, json = false }: CleanOptions,
+  options: CleanOptions,
 ): Promise<void> {
-  const found = await findLeftovers(broker, config, all);
-  const { topics, online } = found;
+  const { dryRun = false, all = false, force = false, json = false } = options;
+  const { found, refused, listsByWildcard } = await findLeftovers(broker, config, options);
+  const { online } = found;
   if (online.length > 0 && !dryRun && !force) throw refusal(online, all, config);
-  if (!dryRun && topics.length > 0) {
-    for (const { topic } of topics) await broker.clear(topic);
-    const cleared = new Set(topics.map(({ topic }) => topic));
-    const left = (await findLeftovers(broker, config, all)).topics.filter(({ topic }) =>
-      cleared.has(topic),
-    );
-    if (left.length > 0) throw notClearedError(left, broker, force);
+  const left = dryRun ? [] : await clear(broker, config, found.topics);
+  const stuck = new Set(left);
+  const topics = found.topics.filter(({ topic }) => !stuck.has(topic));
+  const complete = listsByWildcard && refused.length === 0 && left.length === 0;
+
+  if (json) {
+    const document = { schemaVersion: 1, swarm: config.swarm, dryRun, topics, online, complete };
+    process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+  } else {
+    printTopics(topics, dryRun);
+    if (online.length > 0 && dryRun) say(`online now: ${online.map(plainLine).join(', ')}`);
+    if (topics.length === 0 && complete)
+      say(`${broker.shown} has nothing of ${config.swarm} to clear`);
   }
-  printResult(topics, online, { dryRun, json, config, broker });
+  if (!listsByWildcard)
+    say(
+      `${broker.shown} does not list retained messages by wildcard, so only members in the swarm file ` +
+        "or in the monitor's last view were checked; name other former members: roost clean --member ID",
+    );
+  const unchecked = `${broker.shown} does not let this user read ${listed(refused)}, so nothing was cleared there; check its access list`;
+  const isRequired = refused.some((filter) => isInUse(filter, config));
+  if (refused.length > 0 && (!isRequired || left.length > 0)) say(unchecked);
+  if (left.length > 0)
+    throw new ExitError(
+      `${broker.shown} still has ${listed(left)}; ` +
+        `allow this user to publish there${force ? ', or stop the client that publishes them' : ''}`,
+      EXIT.unreachable,
+    );
+  if (isRequired) throw new ExitError(unchecked, EXIT.unreachable);
+}
+
+interface Search {
+  readonly found: Leftovers;
+  /** The wildcard filters that the broker refused. */
+  readonly refused: readonly string[];
+  readonly listsByWildcard: boolean;
 }
 
 /** Finds members with retained messages by wildcard, then reads their other topics by name. */
 async function findLeftovers(
   broker: CleanBroker,
   config: SwarmConfig,
-  all: boolean,
-): Promise<Leftovers> {
-  const kept = await broker.readRetained(leftoverFilters(config));
-  const usual = usualTopics(config, leftoversOf(config, kept, all));
-  const seen = new Set(kept.map(({ topic }) => topic));
-  // The wildcards cover these topics too, so a refusal is no error. NATS 2.9 refuses any with a dot.
-  const byName = usual.length === 0 ? [] : await broker.readRetained(usual, { mayRefuse: true });
-  return leftoversOf(config, [...kept, ...byName.filter(({ topic }) => !seen.has(topic))], all);
+  { all = false, member: named = [] }: CleanOptions,
+): Promise<Search> {
+  const kept = new Map<string, RetainedMessage>();
+  const read = async (filters: readonly string[]) => {
+    const { messages, refused } = await broker.readRetained(filters);
+    for (const message of messages) kept.set(message.topic, message);
+    return refused;
+  };
+  // A refused name is no error: NATS 2.9 refuses any with a dot, and so has nothing there.
+  const readByName = (topics: readonly string[]) => read(topics.filter((one) => !kept.has(one)));
+  const leftovers = () => leftoversOf(config, [...kept.values()], all);
+
+  const refused = await read(leftoverFilters(config));
+  const listsByWildcard = kept.size > 0 || !(await isExactOnly(broker, config));
+  const ids = [...named, ...leftovers().topics.map(({ member }) => member)];
+  if (!listsByWildcard || refused.length > 0) {
+    await readByName(knownTopics(config, all));
+    ids.push(...formerMembersIn(config, [...kept.values()]));
+  }
+  await readByName(usualTopics(config, ids));
+  return { found: leftovers(), refused, listsByWildcard };
 }
 
-function printResult(
-  topics: readonly Leftover[],
-  online: readonly string[],
-  how: { dryRun: boolean; json: boolean; config: SwarmConfig; broker: CleanBroker },
-): void {
-  const { dryRun, json, config, broker } = how;
-  if (json) {
-    const document = { schemaVersion: 1, swarm: config.swarm, dryRun, topics, online };
-    process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-    return;
-  }
+/** Whether a broker whose wildcards delivered nothing may still have retained messages. */
+async function isExactOnly(broker: CleanBroker, { swarm, roster }: SwarmConfig): Promise<boolean> {
+  const some = allRobots(roster).map(({ id }) => availabilityTopic({ swarm, kind: 'robots', id }));
+  if ((await broker.readRetained(some)).messages.length > 0) return true;
+  const support = await testRetained(broker.target, newProbeTopic(swarm, ADMINISTRATOR_USER));
+  return support?.byName === true && !support.byWildcard;
+}
+
+/** Returns the topics that the broker still has afterwards. */
+async function clear(
+  broker: CleanBroker,
+  config: SwarmConfig,
+  leftovers: readonly Leftover[],
+): Promise<string[]> {
+  const topics = leftovers.map(({ topic }) => topic);
+  if (topics.length === 0) return [];
+  for (const topic of topics) await broker.clear(topic);
+  const { messages } = await broker.readRetained([...leftoverFilters(config), ...topics]);
+  const kept = new Set(messages.map(({ topic }) => topic));
+  return topics.filter((topic) => kept.has(topic));
+}
+
+/** Whether the swarm publishes below this filter. */
+function isInUse(filter: string, { telemetry }: SwarmConfig): boolean {
+  if (filter.startsWith('roost/')) return true;
+  if (filter.startsWith('homeassistant/')) return telemetry?.homeAssistant === true;
+  const version = telemetry?.vda5050;
+  return version ? vdaTopics(version, '', '', '+').connection === filter : false;
+}
+
+function printTopics(topics: readonly Leftover[], dryRun: boolean): void {
   const verb = dryRun ? 'would clear' : 'cleared';
   for (const { topic, why } of topics) {
     process.stdout.write(`${verb} ${plainLine(topic)}${why === 'all' ? '' : ` (${why})`}\n`);
   }
-  if (online.length > 0 && dryRun) say(`online now: ${online.map(plainLine).join(', ')}`);
-  if (topics.length > 0) return;
-  say(`${broker.shown} has nothing of ${config.swarm} that is to be cleared`);
 }
 
 /** A running member would appear offline until it next publishes its availability. */
@@ -115,24 +192,15 @@ function refusal(online: readonly string[], all: boolean, config: SwarmConfig): 
   const ids = online.map(plainLine).join(', ');
   const whose = all ? 'members' : `members that are not in ${shownPath(config.file)}`;
   return new ExitError(
-    `nothing was cleared, since these ${whose} are online: ${ids}; stop them first` +
-      `${all ? '' : ', or use the newest swarm file'}, or clear them all the same: --force`,
+    `nothing was cleared, because these ${whose} are online: ${ids}; stop them first` +
+      `${all ? '' : ', use the newest swarm file'}, or clear them anyway with --force`,
     EXIT.config,
   );
 }
 
-function notClearedError(
-  left: readonly Leftover[],
-  broker: CleanBroker,
-  force: boolean,
-): ExitError {
-  const topics = left.map(({ topic }) => plainLine(topic)).slice(0, MAX_LISTED);
-  const more = left.length > topics.length ? ` and ${left.length - topics.length} more` : '';
-  return new ExitError(
-    `${broker.shown} still has ${topics.join(', ')}${more}; ` +
-      `give this user the right to write there${force ? ', or stop who publishes them' : ''}`,
-    EXIT.unreachable,
-  );
-}
-
 const MAX_LISTED = 5;
+
+function listed(topics: readonly string[]): string {
+  const more = topics.length > MAX_LISTED ? ` and ${topics.length - MAX_LISTED} more` : '';
+  return `${topics.slice(0, MAX_LISTED).map(plainLine).join(', ')}${more}`;
+}

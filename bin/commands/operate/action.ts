@@ -5,6 +5,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { findMember, loadSwarm, loadZones } from '../../../firmware/config/index.ts';
 import { commandFor, onFile } from '../../../firmware/index.ts';
 import type { CommandResult } from '../../../monitor/hub/commander.ts';
+import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import type { Verb } from '../../../src/roles/orders.ts';
@@ -31,7 +32,7 @@ interface OperatorCommand {
 /** A bare pad has no controller, so the leader of its zone executes its commands. */
 type MemberKind = 'robot' | 'pad' | 'bare pad';
 
-/** `unreachable`: nothing was sent, because the broker or the recipient is offline. */
+/** `unreachable`: the broker or the recipient is offline, or the recipient has never connected. */
 type Outcome = Exclude<CommandResult['outcome'], 'unknown'> | 'unreachable';
 
 interface Reply {
@@ -129,12 +130,21 @@ async function deliver(
     return { outcome: 'unreachable', error };
   }
   const { outcome, error } = await swarm.send({ verb, member: id, reason: reason || null });
+  const { robots, pads } = swarm.view();
+  if (outcome === 'no-answer' && kind !== 'bare pad' && hasNoTrace(robots[id] ?? pads[id]))
+    return {
+      outcome: 'unreachable',
+      error: `${id} did not answer, and the broker has no status for it; it has probably never connected`,
+    };
   return { outcome: outcome === 'unknown' ? 'unreachable' : outcome, error };
 }
 
+/** The robots of the pad's zone that have connected, and are not known to be offline. */
 function onlineRobots({ robots, pads }: SwarmView, pad: string): string[] {
   return Object.values(robots)
-    .filter(({ online, zone }) => online === true && zone === pads[pad]?.zone)
+    .filter(
+      (robot) => robot.online !== false && !hasNoTrace(robot) && robot.zone === pads[pad]?.zone,
+    )
     .map(({ id }) => id);
 }
 
@@ -150,7 +160,9 @@ function whyOffline(view: SwarmView, kind: MemberKind, id: string): string | nul
   if (kind === 'bare pad') {
     const subject = `the leader executes commands for ${id}, but`;
     if (isElecting(view, id)) return `${subject} its zone has no leader`;
-    return onlineRobots(view, id).length > 0 ? null : `${subject} no robot of its zone is online`;
+    return onlineRobots(view, id).length > 0
+      ? null
+      : `${subject} no robot of its zone is known to be online`;
   }
   const { online = null, via = null } = view.robots[id] ?? view.pads[id] ?? {};
   if (via !== null && (view.robots[via] ?? view.pads[via])?.online === false)

@@ -42,6 +42,8 @@ export function openCommandConnection(
   const commander = new Commander({
     swarm: zones[0]!.swarm,
     replyWithinMs,
+    // `shutdown` asks all zones at once, and limits the commands for each.
+    maxPending: Number.POSITIVE_INFINITY,
     ports: {
       after(delayMs, act) {
         // Not setTimeout, which fires immediately for more than 24 days.

@@ -3,10 +3,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones } from '../../../firmware/config/index.ts';
-import { Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
+import { brokerCredentials, MONITOR_USER, newProbeTopic } from '../../../firmware/mqtt/index.ts';
+import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
+import { hasNoTrace, Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots, type RobotEntry } from '../../../src/protocol/index.ts';
 import { formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { testRetained } from '../../../tools/broker/features.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { openCommandConnection } from '../operate/connection.ts';
@@ -37,8 +40,9 @@ export async function run(command: ShutdownCommand): Promise<void> {
         nowMs: () => performance.now(),
         log: say,
       }).run();
-    const end = mergeResults(await Promise.all(zones.map(stop)));
+    const result = mergeResults(await Promise.all(zones.map(stop)));
     const tookMs = performance.now() - startedMs;
+    const end = await verifyAbsent(result, zones, swarm.view());
     const isCertain = reportAbsent(end.absent, swarm.view());
     report(end, { tookMs, isCertain, json: command.json === true });
   } finally {
@@ -75,6 +79,43 @@ function mergeResults(ends: readonly ShutdownResult[]): ShutdownResult {
   };
 }
 
+/**
+ * A member without a status has never connected, provided that the broker retains messages and lets
+ * this user read them. Otherwise it may still be running.
+ */
+async function verifyAbsent(
+  result: ShutdownResult,
+  zones: readonly SwarmConfig[],
+  { robots, pads }: SwarmView,
+): Promise<ShutdownResult> {
+  const missing = new Set(result.absent.filter((id) => hasNoTrace(robots[id] ?? pads[id])));
+  if (missing.size === 0) return result;
+  const canRead = [...Object.values(robots), ...Object.values(pads)].some(
+    ({ online }) => online !== null,
+  );
+  if ((await retainsMessages(zones)) ?? canRead) return result;
+  const why = 'no answer, and the broker gives no status; check it with roost doctor --as monitor';
+  return {
+    ...result,
+    absent: result.absent.filter((id) => !missing.has(id)),
+    left: { ...result.left, ...Object.fromEntries([...missing].map((id) => [id, why])) },
+  };
+}
+
+/** Null if that cannot be tested. */
+async function retainsMessages(zones: readonly SwarmConfig[]): Promise<boolean | null> {
+  const config = zones[0]!;
+  const credentials = brokerCredentials(config, MONITOR_USER);
+  for (const url of telemetryUrls(zones)) {
+    const support = await testRetained(
+      { url, credentials },
+      newProbeTopic(config.swarm, MONITOR_USER),
+    );
+    if (support !== null) return support.byName;
+  }
+  return null;
+}
+
 /** Returns whether all of these members are known to be offline. */
 function reportAbsent(absent: readonly string[], { robots, pads }: SwarmView): boolean {
   const member = (id: string) => robots[id] ?? pads[id];
@@ -98,7 +139,7 @@ function report(
   if (silent.length > 0) {
     const who = silent.map(([id, why]) => `${id} (${why})`).join(', ');
     throw new ExitError(
-      `${silent.length} of ${stopped.length + silent.length} members have not stopped: ${who}; ` +
+      `${silent.length} of ${stopped.length + silent.length} members are not known to have stopped: ${who}; ` +
         'stop them on their boards, or try again',
       EXIT.timeout,
     );

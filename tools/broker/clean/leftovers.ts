@@ -10,6 +10,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   availabilityTopic,
   discoveryTopic,
+  problemSensorTopics,
   serialNumber,
   stateTopic,
   vdaOwnerOf,
@@ -17,7 +18,7 @@ import {
   vdaTopics,
 } from '../../../firmware/telemetry/index.ts';
 import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { allRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
 
 /** A retained message. */
 export interface RetainedMessage {
@@ -39,6 +40,8 @@ export interface Leftovers {
   /** The owners of these topics that are still `online`. */
   readonly online: readonly string[];
 }
+
+type Swarm = Pick<SwarmConfig, 'swarm' | 'roster' | 'telemetry'>;
 
 const KINDS = ['robots', 'pads'] as const;
 type Kind = (typeof KINDS)[number];
@@ -76,56 +79,112 @@ export function leftoverFilters({ swarm }: Pick<SwarmConfig, 'swarm'>): string[]
   ];
 }
 
-/** The exact topics that these members usually retain. Skips ids that contain a wildcard. */
-export function usualTopics({ swarm }: Pick<SwarmConfig, 'swarm'>, leftovers: Leftovers): string[] {
-  const ids = new Set(leftovers.topics.map(({ member }) => member));
-  return [...ids].flatMap((id) => {
+/** The exact topics that these former members may have left. Skips ids that contain a wildcard. */
+export function usualTopics(config: Swarm, ids: Iterable<string | null>): string[] {
+  return [...new Set(ids)].flatMap((id) => {
     if (id === null || /[+#]/.test(id)) return [];
-    const own = KINDS.flatMap((kind) => [
-      availabilityTopic({ swarm, kind, id }),
-      stateTopic({ swarm, kind, id }),
-      ...RETAINED_UPDATE_TOPICS.map((topic) => updateTopic({ swarm, kind, id }, topic)),
-    ]);
-    return [...own, discoveryTopic({ swarm, id }), ...vdaRetainedTopics(swarm, id)];
+    const own = KINDS.flatMap((kind) => ownTopics(config, kind, id));
+    return [...own, ...integrationTopics(config, 'robots', id)];
   });
+}
+
+/**
+ * The exact topics of the swarm file's members and of the hub that may have to be cleared, for a
+ * broker that lists nothing by wildcard.
+ */
+export function knownTopics(config: Swarm, all: boolean): string[] {
+  const hub = `roost/${config.swarm}/hub`;
+  const ids = membersOf(config);
+  const ofMembers = KINDS.flatMap((kind) =>
+    ids[kind].flatMap((id) => [
+      ...integrationTopics(config, kind, id),
+      ...(all ? [...ownTopics(config, kind, id), `${hub}/looked/${id}`] : []),
+    ]),
+  );
+  const sensor = Object.values(problemSensorTopics(config.swarm));
+  return [`${hub}/state`, `${hub}/health`, ...sensor, ...ofMembers];
+}
+
+/** The members that a monitor's retained view lists, but the swarm file does not. */
+export function formerMembersIn(config: Swarm, kept: readonly RetainedMessage[]): string[] {
+  const state = kept.find(({ topic }) => topic === `roost/${config.swarm}/hub/state`);
+  const ids = membersOf(config);
+  try {
+    const view = JSON.parse(Buffer.from(state?.payload ?? []).toString()) as Record<Kind, object>;
+    const listed = KINDS.flatMap((kind) => Object.keys(view[kind]));
+    const current = new Set([...ids.robots, ...config.roster.pads.map(({ id }) => id)]);
+    return listed.filter((id) => NAME_PATTERN.test(id) && !current.has(id));
+  } catch {
+    return [];
+  }
+}
+
+function ownTopics({ swarm }: Swarm, kind: Kind, id: string): string[] {
+  const owner = { swarm, kind, id };
+  const updates = RETAINED_UPDATE_TOPICS.map((topic) => updateTopic(owner, topic));
+  return [availabilityTopic(owner), stateTopic(owner), ...updates];
+}
+
+function integrationTopics({ swarm, telemetry }: Swarm, kind: Kind, id: string): string[] {
+  const feeds =
+    kind === 'robots' ? vdaRetainedTopics(swarm, id, telemetry?.vda5050SerialNumber) : [];
+  return [discoveryTopic({ swarm, id }), ...feeds];
+}
+
+function membersOf({ roster }: Swarm): Record<Kind, string[]> {
+  return {
+    robots: allRobots(roster).map(({ id }) => id),
+    pads: roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => id),
+  };
 }
 
 /** With `all`, includes the topics of current members and of the hub. */
 export function leftoversOf(
-  config: Pick<SwarmConfig, 'swarm' | 'roster' | 'telemetry'>,
+  config: Swarm,
   kept: readonly RetainedMessage[],
   all: boolean,
 ): Leftovers {
-  const found = kept.flatMap((one) => {
-    const mine = classify(config.swarm, one);
-    return mine === null ? [] : [mine];
-  });
-  const topics = found
-    .map((one) => ({ one, why: whyOf(config, one, all) }))
+  const ids = membersOf(config);
+  const own = kept.flatMap((one) => classify(config.swarm, one) ?? []);
+  const topics = [...own, ...customFeeds(config, kept, own)]
+    .map((one) => ({ one, why: all ? ('all' as const) : whyOf(config, ids, one) }))
     .filter(({ why }) => why !== null)
     .sort((a, b) => ORDER.indexOf(a.one.what) - ORDER.indexOf(b.one.what))
     .map(({ one: { topic, member }, why }): Leftover => ({ topic, member, why: why! }));
   return { topics, online: onlineAmong(topics, kept) };
 }
 
+/** A custom serial number need not name the swarm, so only those of its known robots are claimed. */
+function customFeeds(
+  config: Swarm,
+  kept: readonly RetainedMessage[],
+  own: readonly Found[],
+): Found[] {
+  const found = own.flatMap(({ kind, member }) => (kind === 'robots' && member ? [member] : []));
+  const unclaimed = new Set(kept.map(({ topic }) => topic));
+  for (const { topic } of own) unclaimed.delete(topic);
+  return [...new Set([...membersOf(config).robots, ...found])].flatMap((id) =>
+    vdaRetainedTopics(config.swarm, id, config.telemetry?.vda5050SerialNumber)
+      .filter((topic) => unclaimed.has(topic))
+      .map((topic): Found => ({ topic, what: 'feed', member: id, kind: 'robots' })),
+  );
+}
+
 function whyOf(
-  { swarm, roster, telemetry }: Pick<SwarmConfig, 'swarm' | 'roster' | 'telemetry'>,
+  { swarm, telemetry }: Swarm,
+  ids: Record<Kind, string[]>,
   { topic, what, member, kind }: Found,
-  all: boolean,
 ): Leftover['why'] | null {
-  if (all) return 'all';
-  if (member === null) return null;
-  const controllers = roster.pads.filter(({ guard }) => guard === 'controller');
-  const ids = {
-    robots: allRobots(roster).map(({ id }) => id),
-    pads: controllers.map(({ id }) => id),
-  };
-  const isMember = kind !== null && ids[kind].includes(member);
-  if (!isMember) return 'not in the swarm file';
-  const version = telemetry?.vda5050 ?? null;
+  if (member === null) {
+    const isSensor = Object.values(problemSensorTopics(swarm)).includes(topic);
+    return isSensor && !telemetry?.homeAssistant ? 'not asked for' : null;
+  }
+  if (kind === null || !ids[kind].includes(member)) return 'not in the swarm file';
+  const { vda5050: version, vda5050SerialNumber: serial } = telemetry ?? {};
   const isUnasked =
     (what === 'announcement' && !telemetry?.homeAssistant) ||
-    (what === 'feed' && (!version || vdaTopics(version, swarm, member).connection !== topic));
+    (what === 'feed' &&
+      (!version || vdaTopics(version, swarm, member, serial).connection !== topic));
   return isUnasked ? 'not asked for' : null;
 }
 
@@ -142,6 +201,11 @@ function onlineAmong(topics: readonly Leftover[], kept: readonly RetainedMessage
 function classify(swarm: string, { topic, payload }: RetainedMessage): Found | null {
   const [root, of, ...parts] = topic.split('/');
   if (root === 'roost') return of === swarm ? ownTopic(topic, parts) : null;
+  if (
+    topic === problemSensorTopics(swarm).discovery &&
+    stateTopicIn(payload) === problemSensorTopics(swarm).state
+  )
+    return { topic, what: 'announcement', member: null, kind: null };
   if (root === 'homeassistant') return announcement(swarm, topic, payload);
   const owner = vdaOwnerOf(topic);
   if (owner?.swarm !== swarm) return null;

@@ -6,10 +6,17 @@
 import type { KeyObject } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError } from '../../../firmware/index.ts';
-import type { BrokerCredentials, BrokerUrls, LinkTiming } from '../../../firmware/mqtt/index.ts';
+import {
+  type BrokerCredentials,
+  type BrokerUrls,
+  type LinkTiming,
+  raiseSizeLimit,
+} from '../../../firmware/mqtt/index.ts';
 import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
 import type { Manifest, Order, SignedText, UpdateBoard } from '../../../firmware/update/index.ts';
 import {
+  CHUNK_BYTES,
+  CHUNK_OVERHEAD_BYTES,
   FINAL_PHASES,
   isFileList,
   MAX_FILES,
@@ -186,7 +193,8 @@ async function sendOrder(
   const what = { swarm: owner.swarm, member: owner.id, downgrade, nowMs: Date.now(), program };
   const order = await orderOf(release, what, key);
   const publish = (chunk: Uint8Array): boolean => connection.publish('chunk', chunk);
-  const sender = new Sender({ release, program, order, key, publish });
+  const chunkBytes = await fitToBroker(connection, request, Buffer.byteLength(order.text));
+  const sender = new Sender({ release, program, order, key, chunkBytes, publish });
   connection.onWant = (payload) => sender.handleWant(payload);
   try {
     request.log(`orders ${describeUpdate(release.id, program?.id ?? null)} for ${owner.id}`);
@@ -197,6 +205,25 @@ async function sendOrder(
   } finally {
     sender.close();
   }
+}
+
+/** Returns the data size of a chunk that the broker accepts. Throws if the order does not fit. */
+async function fitToBroker(
+  connection: UpdateConnection,
+  { log }: UpdateRequest,
+  orderBytes: number,
+): Promise<number> {
+  const wanted = Math.max(orderBytes, CHUNK_BYTES + CHUNK_OVERHEAD_BYTES);
+  const limit = await connection.largestPayload(wanted);
+  if (limit < orderBytes) {
+    throw new FlashError(
+      'refused',
+      `the update's order of ${orderBytes} bytes is too large for the broker; ${raiseSizeLimit(wanted)}`,
+    );
+  }
+  if (limit < wanted)
+    log(`the broker limits messages to about ${limit} bytes; using smaller chunks`);
+  return Math.min(CHUNK_BYTES, limit - CHUNK_OVERHEAD_BYTES);
 }
 
 /** Names a release and, if there is one, a program, for messages. */

@@ -64,6 +64,8 @@ interface SenderOptions {
   readonly program?: LocalProgram | undefined;
   readonly order: SignedText<Order>;
   readonly key: KeyObject;
+  /** The most data in one chunk. Defaults to the most that a member accepts. */
+  readonly chunkBytes?: number;
   /** Publishes without queueing. Returns false if the link is down or its backlog is full. */
   publish(chunk: Uint8Array): boolean;
 }
@@ -126,9 +128,9 @@ export class Sender {
     { sha256, offset, bytes }: Range,
     read: (at: number, bytes: number) => Promise<Buffer>,
   ): Promise<void> {
-    const { order, key } = this.options;
-    for (let at = offset; at < offset + bytes && !this.closed; at += CHUNK_BYTES) {
-      const data = await read(at, Math.min(CHUNK_BYTES, offset + bytes - at));
+    const { order, key, chunkBytes = CHUNK_BYTES } = this.options;
+    for (let at = offset; at < offset + bytes && !this.closed; at += chunkBytes) {
+      const data = await read(at, Math.min(chunkBytes, offset + bytes - at));
       if (data.length === 0) return;
       const chunk = sealChunk({ order: order.id, sha256, offset: at, data }, key);
       while (!this.options.publish(chunk) && !this.closed) await sleep(FULL_MS);

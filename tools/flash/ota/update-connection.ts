@@ -4,7 +4,15 @@
  */
 
 import type { BrokerCredentials } from '../../../firmware/mqtt/index.ts';
-import { type BrokerUrls, type LinkTiming, openClusterLink } from '../../../firmware/mqtt/index.ts';
+import {
+  ADMINISTRATOR_USER,
+  type BrokerUrls,
+  type LinkTiming,
+  largestPayload,
+  newProbeTopic,
+  openClusterLink,
+  shownUrl,
+} from '../../../firmware/mqtt/index.ts';
 import { availabilityTopic, type TopicOwner } from '../../../firmware/telemetry/index.ts';
 import {
   type Progress,
@@ -31,6 +39,8 @@ export interface UpdateConnection extends AsyncDisposable {
   onWant: (payload: Uint8Array) => void;
   /** Returns false if the link is down or its backlog is full. */
   publish(topic: 'order' | 'chunk' | 'abort', payload: Uint8Array): boolean;
+  /** The largest payload up to `bytes` that the broker delivers. `bytes` if that cannot be tested. */
+  largestPayload(bytes: number): Promise<number>;
   /** Resolves when a node of a cluster has accepted the connection, or all have failed. */
   triedAllNodes(): Promise<void>;
   close(): Promise<void>;
@@ -58,6 +68,8 @@ export function openUpdateConnection({
     progress: updateTopic(owner, 'progress'),
     want: updateTopic(owner, 'want'),
   };
+  const urls = [url].flat();
+  let nodeUrl = urls[0]!;
   let isUp = false;
   let downReason: string | null = null;
   let availability: string | null = null;
@@ -71,7 +83,8 @@ export function openUpdateConnection({
     topics: Object.values(topics),
     backlogBytes: WINDOW_BYTES,
     ...(timing === undefined ? {} : { timing }),
-    onUp() {
+    onUp(node) {
+      nodeUrl = urls.find((one) => shownUrl(one) === node) ?? nodeUrl;
       isUp = true;
       downReason = null;
     },
@@ -117,6 +130,13 @@ export function openUpdateConnection({
     onWant: (_payload: Uint8Array) => {},
     publish: (topic: 'order' | 'chunk' | 'abort', payload: Uint8Array) =>
       link.publish(utf8.encode(updateTopic(owner, topic)), payload, false),
+    async largestPayload(bytes: number) {
+      // A packet size limit also counts the topic, which is longer than the probe's.
+      const topicBytes = updateTopic(owner, 'chunk').length;
+      const topic = newProbeTopic(owner.swarm, ADMINISTRATOR_USER);
+      const found = await largestPayload({ url: nodeUrl, credentials }, topic, bytes + topicBytes);
+      return found === null ? bytes : found - topicBytes;
+    },
     triedAllNodes: () => link.triedAllNodes(),
     close: () => link.close(),
     [Symbol.asyncDispose]: () => link.close(),

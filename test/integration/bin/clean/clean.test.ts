@@ -131,7 +131,7 @@ test('tells first, then clears a robot that is no more, and nothing else', async
   const again = await clean();
   expect(again).toMatchObject({ code: 0, stdout: '' });
   expect(withoutPorts(again.stderr)).toMatchInlineSnapshot(`
-    "roost: mqtt://127.0.0.1:PORT has nothing of orchard that is to be cleared
+    "roost: mqtt://127.0.0.1:PORT has nothing of orchard to clear
     "
   `);
 });
@@ -141,7 +141,7 @@ test('leaves those that are online, unless it is forced', async () => {
   const refused = await clean();
   expect(refused).toMatchObject({ code: 3, stdout: '' });
   expect(refused.stderr).toMatchInlineSnapshot(`
-    "roost: nothing was cleared, since these members that are not in swarm.yaml are online: r9; stop them first, or use the newest swarm file, or clear them all the same: --force
+    "roost: nothing was cleared, because these members that are not in swarm.yaml are online: r9; stop them first, use the newest swarm file, or clear them anyway with --force
     "
   `);
   expect(await remaining()).toHaveLength(5);
@@ -173,7 +173,7 @@ test('with --all nothing is left of the swarm, and all of others', async () => {
   const refused = await clean(['--all']);
   expect(refused.code).toBe(3);
   expect(refused.stderr).toMatchInlineSnapshot(`
-    "roost: nothing was cleared, since these members are online: r1, p1; stop them first, or clear them all the same: --force
+    "roost: nothing was cleared, because these members are online: r1, p1; stop them first, or clear them anyway with --force
     "
   `);
 
@@ -196,7 +196,7 @@ test('a user without rights is told, and not that all is well', async () => {
   const { code, stdout, stderr } = await clean([], telemetry);
   expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
   expect(withoutPorts(stderr)).toMatchInlineSnapshot(`
-    "roost: mqtt://127.0.0.1:PORT still has homeassistant/device/orchard_r9/config, uagv/v2/roost/orchard.r9/connection, vda5050/v3/roost/orchard.r9/connection, roost/orchard/robots/r9/state, roost/orchard/robots/r9/availability; give this user the right to write there
+    "roost: mqtt://127.0.0.1:PORT still has homeassistant/device/orchard_r9/config, uagv/v2/roost/orchard.r9/connection, vda5050/v3/roost/orchard.r9/connection, roost/orchard/robots/r9/state, roost/orchard/robots/r9/availability; allow this user to publish there
     "
   `);
   expect(stderr).not.toContain(SECRET);

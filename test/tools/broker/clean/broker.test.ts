@@ -20,7 +20,7 @@ beforeAll(async () => {
   broker = await openCleanBroker({ url: aedes.url, credentials: NO_CREDENTIALS, quietMs: 300 });
 });
 afterAll(async () => {
-  broker.close();
+  await broker.close();
   await member.endAsync(true);
   await aedes.kill();
 });
@@ -37,11 +37,11 @@ test('finds all that is kept, though a member goes on to publish, and forgets wh
   onTestFinished(() => clearInterval(chatter));
 
   const filters = ['roost/orchard/robots/#', 'roost/orchard/+/r1/state'];
-  const found = await broker.readRetained(filters);
+  const { messages: found } = await broker.readRetained(filters);
   expect(found.map(({ topic }) => topic).sort()).toEqual([...topics].sort());
 
   await broker.clear('roost/orchard/robots/r7/state');
-  const left = await broker.readRetained(filters);
+  const { messages: left } = await broker.readRetained(filters);
   expect(left).toHaveLength(MEMBERS - 1);
   expect(left.map(({ topic }) => topic)).not.toContain('roost/orchard/robots/r7/state');
 });

@@ -208,19 +208,22 @@ test('then to all that those who left something usually leave, by name', () => {
     [...odd, ...memberLeaves('orchard', 'robots', 'r1')],
     false,
   );
-  expect(usualTopics({ swarm: 'orchard' }, leftovers).filter((one) => !one.includes('r1'))).toEqual(
-    [
-      'roost/orchard/robots/r9/availability',
-      'roost/orchard/robots/r9/state',
-      'roost/orchard/robots/r9/update/progress',
-      'roost/orchard/robots/r9/update/board',
-      'roost/orchard/pads/r9/availability',
-      'roost/orchard/pads/r9/state',
-      'roost/orchard/pads/r9/update/progress',
-      'roost/orchard/pads/r9/update/board',
-      'homeassistant/device/orchard_r9/config',
-      'uagv/v2/roost/orchard.r9/connection',
-      'vda5050/v3/roost/orchard.r9/connection',
-    ],
-  );
+  expect(
+    usualTopics(
+      config(),
+      leftovers.topics.map(({ member }) => member),
+    ).filter((one) => !one.includes('r1')),
+  ).toEqual([
+    'roost/orchard/robots/r9/availability',
+    'roost/orchard/robots/r9/state',
+    'roost/orchard/robots/r9/update/progress',
+    'roost/orchard/robots/r9/update/board',
+    'roost/orchard/pads/r9/availability',
+    'roost/orchard/pads/r9/state',
+    'roost/orchard/pads/r9/update/progress',
+    'roost/orchard/pads/r9/update/board',
+    'homeassistant/device/orchard_r9/config',
+    'uagv/v2/roost/orchard.r9/connection',
+    'vda5050/v3/roost/orchard.r9/connection',
+  ]);
 });
