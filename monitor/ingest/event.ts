@@ -35,7 +35,7 @@ const KNOWN: Readonly<Record<string, read.Reader<unknown>>> = {
   via: read.id,
 };
 
-const STAMP = ['v', 't', 'mono', 'from', 'boot', 'seq', 'event'];
+const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'boot', 'seq', 'event']);
 
 /** Undefined if the event is invalid, or of a kind that belongs only in traces. */
 export function readEvent(given: JsonFields): TraceRecord | undefined {
@@ -49,16 +49,17 @@ export function readEvent(given: JsonFields): TraceRecord | undefined {
   if (name === undefined || isRecord(name) || given.v !== 1) return undefined;
   if (t === undefined || mono === undefined || from === undefined) return undefined;
   if (boot === undefined || seq === undefined) return undefined;
-  const others = Object.entries(given).filter(([field]) => !STAMP.includes(field));
-  if (others.length > MAX_FIELDS) return undefined;
-  const taken: [string, unknown][] = [];
-  for (const [field, value] of others) {
+  const fields = Object.keys(given);
+  if (fields.length > STAMP.size + MAX_FIELDS) return undefined;
+  const record: Record<string, unknown> = { v: 1, t, mono, from, boot, seq, event: name };
+  for (const field of fields) {
+    if (STAMP.has(field)) continue;
     const known = Object.hasOwn(KNOWN, field) ? KNOWN[field] : undefined;
-    const result = known ? known(value) : simple(field, value);
-    if (result !== undefined) taken.push([field, result]);
+    const result = known ? known(given[field]) : simple(field, given[field]);
+    if (result !== undefined) record[field] = result;
     else if (known) return undefined;
   }
-  return { v: 1, t, mono, from, boot, seq, event: name, ...Object.fromEntries(taken) };
+  return record as TraceRecord;
 }
 
 function simple(field: string, value: unknown): unknown {

@@ -83,16 +83,16 @@ export function table<Value>(
 ): Reader<Readonly<Record<string, Value>>> {
   return (value) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
-    const entries = Object.entries(value);
-    if (entries.length > max) return undefined;
-    const read: [string, Value][] = [];
-    for (const [name, one] of entries) {
+    const names = Object.keys(value);
+    if (names.length > max) return undefined;
+    const read: Record<string, Value> = {};
+    for (const name of names) {
       if (key(name) === undefined || name in Object.prototype) continue;
-      const result = reader(one);
+      const result = reader((value as JsonFields)[name]);
       if (result === undefined) return undefined;
-      read.push([name, result]);
+      read[name] = result;
     }
-    return Object.fromEntries(read);
+    return read;
   };
 }
 

@@ -24,8 +24,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 const COMMA = 0x2c;
-const OPENING = new Set([0x5b, 0x7b]);
-const CLOSING = new Set([0x5d, 0x7d]);
+const [OPEN_BRACKET, CLOSE_BRACKET, OPEN_BRACE, CLOSE_BRACE] = [0x5b, 0x5d, 0x7b, 0x7d];
 
 /** Returns the fields of a JSON object, or the reason for dropping the payload. */
 export function readJson(payload: Uint8Array, bounds: JsonBounds): JsonFields | JsonDrop {
@@ -63,11 +62,11 @@ function excessOf(payload: Uint8Array, bounds: JsonBounds): 'too-deep' | 'too-ma
       else if (byte === QUOTE) inText = false;
     } else if (byte === QUOTE) inText = true;
     else if (byte === COMMA) values += 1;
-    else if (OPENING.has(byte)) {
+    else if (byte === OPEN_BRACKET || byte === OPEN_BRACE) {
       depth += 1;
       values += 1;
       if (depth > bounds.depth) return 'too-deep';
-    } else if (CLOSING.has(byte)) depth -= 1;
+    } else if (byte === CLOSE_BRACKET || byte === CLOSE_BRACE) depth -= 1;
   }
   return values > bounds.values ? 'too-many-values' : null;
 }

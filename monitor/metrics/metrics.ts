@@ -1,214 +1,200 @@
 /**
- * Prometheus metrics. Gauges are rebuilt from the view on each scrape, so that removed robots
+ * Prometheus metrics. Gauges are written from the view on each scrape, so that removed robots
  * disappear. Counters and histograms are updated as telemetry arrives.
  */
 
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { DROP_REASONS } from '../view/drops.ts';
 import type { Telemetry } from '../view/telemetry.ts';
-import { ALARM_KINDS, type PadView, type RobotView, type SwarmView } from '../view/view.ts';
+import {
+  ALARM_KINDS,
+  type AlarmView,
+  type PadView,
+  type RobotView,
+  type SwarmView,
+  type ZoneView,
+} from '../view/view.ts';
 import { Durations } from './durations.ts';
+import { CONTENT_TYPE, Exposition, Histogram, type Sample } from './exposition.ts';
 
 interface MetricsSource {
   view(): SwarmView;
+  /** All raised alarms, including those that the view omits. */
+  alarms?(): readonly AlarmView[];
   /** Open pages. */
   pages(): number;
   usage(): { readonly cpuMs: number; readonly memoryBytes: number };
 }
 
+interface PadCounters {
+  entries: number;
+  readonly waits: Histogram;
+  readonly stays: Histogram;
+}
+
 const WAIT_BUCKETS_SECONDS = [0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600];
 const STAY_BUCKETS_SECONDS = [1, 5, 15, 60, 300, 600, 1200, 1800, 3600, 7200];
-const PHASES = 16;
+const MAX_PHASE_CHARACTERS = 16;
+/** Pad names in events are untrusted. Beyond this many, only pads of the view are added. */
+const MAX_PADS = 2000;
+
+/** The counted events (docs/reference/mqtt.md). Other names are untrusted, and get no label. */
+const EVENTS = [
+  ...['boot', 'stop', 'request', 'token', 'mint', 'enter', 'renew', 'exit', 'admit', 'refuse'],
+  ...['release', 'suspect', 'trust', 'election', 'leader', 'body', 'alarm', 'readmit', 'waiting'],
+  'wake',
+];
 
 export class Metrics {
-  private readonly registry = new Registry();
+  private readonly swarm: string;
   private readonly source: MetricsSource;
   private readonly durations = new Durations();
-  private readonly pads = new Set<string>();
-  private readonly gauges: ReturnType<typeof makeGauges>;
-  private readonly entries: Counter<'pad'>;
-  private readonly waits: Histogram<'pad'>;
-  private readonly stays: Histogram<'pad'>;
-  private readonly frames: Counter<'kind'>;
-  private readonly events: Counter<'event'>;
-  private readonly dropped: Counter<'reason'>;
-  private readonly messages: Counter;
-  private readonly lost: Counter;
-  private readonly cpu: Counter;
+  private readonly pads = new Map<string, PadCounters>();
+  private readonly frames = new Map<string, number>();
+  private readonly events = zeros(EVENTS);
 
   constructor(swarm: string, source: MetricsSource) {
+    this.swarm = swarm;
     this.source = source;
-    this.registry.setDefaultLabels({ swarm });
-    const registers = [this.registry];
-    this.gauges = makeGauges(registers);
-    this.entries = new Counter({
-      ...{ name: 'roost_entries_total', help: 'Times that a robot went onto a pad' },
-      ...{ labelNames: ['pad'], registers },
-    });
-    this.waits = new Histogram({
-      ...{ name: 'roost_wait_seconds', help: 'From the request for a pad to its use' },
-      ...{ labelNames: ['pad'], buckets: WAIT_BUCKETS_SECONDS, registers },
-    });
-    this.stays = new Histogram({
-      ...{ name: 'roost_stay_seconds', help: 'How long robots were on a pad' },
-      ...{ labelNames: ['pad'], buckets: STAY_BUCKETS_SECONDS, registers },
-    });
-    this.frames = new Counter({
-      ...{ name: 'roost_frames_total', help: 'Frames that the hub heard on the radio topic' },
-      ...{ labelNames: ['kind'], registers },
-    });
-    this.events = new Counter({
-      ...{ name: 'roost_events_total', help: 'Events that members told' },
-      ...{ labelNames: ['event'], registers },
-    });
-    // Start at zero: `rate()` misses the first increment of a counter that did not exist before.
-    for (const event of EVENTS) this.events.inc({ event }, 0);
-    this.dropped = new Counter({
-      ...{ name: 'roost_hub_dropped_total', help: 'Messages that the hub did not look at' },
-      ...{ labelNames: ['reason'], registers },
-    });
-    this.messages = new Counter({
-      ...{ name: 'roost_hub_messages_total', help: 'Messages that the hub got' },
-      registers,
-    });
-    this.lost = new Counter({
-      ...{ name: 'roost_hub_lost_total', help: 'Events that never reached the monitor' },
-      registers,
-    });
-    this.cpu = new Counter({
-      ...{ name: 'roost_hub_cpu_seconds_total', help: 'Processor time of the hub' },
-      registers,
-    });
   }
 
   onTelemetry(telemetry: Telemetry, atMs: number): void {
     if (telemetry.what !== 'event') return;
     const { event } = telemetry.event;
-    // Event names are untrusted. Count only known ones, to bound the number of labels.
-    if (EVENTS.has(event)) this.events.inc({ event });
+    if (this.events.has(event)) increment(this.events, event);
     const ended = this.durations.take(telemetry.event, atMs);
-    if (ended === null) return;
-    const { pad, waitMs, stayMs } = ended;
-    this.begin(pad);
-    if (ended.entered) this.entries.inc({ pad });
-    if (waitMs !== null) this.waits.observe({ pad }, waitMs / 1000);
-    if (stayMs !== null) this.stays.observe({ pad }, stayMs / 1000);
-  }
-
-  /** Initializes a pad's counters to zero. */
-  private begin(pad: string): void {
-    if (this.pads.has(pad)) return;
-    this.pads.add(pad);
-    this.entries.inc({ pad }, 0);
-    for (const durations of [this.waits, this.stays]) durations.zero({ pad });
+    if (ended === null || (this.pads.size >= MAX_PADS && !this.pads.has(ended.pad))) return;
+    const counters = this.countersOf(ended.pad);
+    if (ended.entered) counters.entries += 1;
+    if (ended.waitMs !== null) counters.waits.observe(ended.waitMs / 1000);
+    if (ended.stayMs !== null) counters.stays.observe(ended.stayMs / 1000);
   }
 
   onFrame(kind: string): void {
-    this.frames.inc({ kind });
+    increment(this.frames, kind);
   }
 
   async text(): Promise<{ readonly type: string; readonly text: string }> {
     const view = this.source.view();
-    const { cpuMs, memoryBytes } = this.source.usage();
-    const { gauges } = this;
-    for (const gauge of Object.values(gauges)) gauge.reset();
-    for (const robot of Object.values(view.robots)) showRobot(gauges, robot);
-    for (const pad of Object.values(view.pads)) showPad(gauges, pad);
-    for (const { id: zone, epoch, leader, online, members } of Object.values(view.zones)) {
-      gauges.zoneEpoch.set({ zone }, epoch);
-      gauges.zoneOnline.set({ zone }, online);
-      gauges.zoneMembers.set({ zone }, members);
-      gauges.zoneLed.set({ zone }, leader === null ? 0 : 1);
-      if (leader !== null) gauges.zoneLeader.set({ zone, robot: leader }, 1);
+    const out = new Exposition({ swarm: this.swarm });
+    const [robots, pads] = [Object.values(view.robots), Object.values(view.pads)];
+    writeRobots(out, robots);
+    out.gauge(
+      'roost_member_clock_offset_seconds',
+      "The member's clock minus the monitor's",
+      [...robots, ...pads].map(({ id, clock }) => [{ member: id }, seconds(clock?.offsetMs)]),
+    );
+    writePads(out, pads);
+    writeZones(out, Object.values(view.zones));
+    for (const { id } of pads) this.countersOf(id);
+    this.writeCounters(out);
+    this.writeMonitor(out, view);
+    return { type: CONTENT_TYPE, text: out.text() };
+  }
+
+  private countersOf(pad: string): PadCounters {
+    let counters = this.pads.get(pad);
+    if (counters === undefined) {
+      const waits = new Histogram(WAIT_BUCKETS_SECONDS);
+      counters = { entries: 0, waits, stays: new Histogram(STAY_BUCKETS_SECONDS) };
+      this.pads.set(pad, counters);
     }
-    for (const kind of ALARM_KINDS) gauges.alarms.set({ kind }, 0);
-    for (const { kind } of view.alarms) gauges.alarms.inc({ kind });
-    gauges.brokerUp.set(view.broker.up ? 1 : 0);
-    if (view.hub.historyBytes !== null) gauges.historyBytes.set(view.hub.historyBytes);
-    gauges.memory.set(memoryBytes);
-    gauges.pages.set(this.source.pages());
-    for (const pad of Object.keys(view.pads)) this.begin(pad);
-    // These are counted elsewhere, so replace their totals.
-    this.dropped.reset();
-    for (const reason of DROP_REASONS) this.dropped.inc({ reason }, 0);
-    for (const [reason, count] of Object.entries(view.hub.dropped)) {
-      this.dropped.inc({ reason }, count);
-    }
-    this.messages.reset();
-    this.messages.inc(view.hub.messages);
-    this.lost.reset();
-    this.lost.inc(view.hub.lost ?? 0);
-    this.cpu.reset();
-    this.cpu.inc(cpuMs / 1000);
-    return { type: this.registry.contentType, text: await this.registry.metrics() };
+    return counters;
+  }
+
+  private writeCounters(out: Exposition): void {
+    const byPad = <Key extends keyof PadCounters>(key: Key) =>
+      [...this.pads].map(([pad, counters]) => [{ pad }, counters[key]] as const);
+    out.counter('roost_entries_total', 'Admissions of a robot to the pad', byPad('entries'));
+    out.histogram('roost_wait_seconds', 'Time from request to admission', byPad('waits'));
+    out.histogram('roost_stay_seconds', 'Time from admission to exit', byPad('stays'));
+    out.counter('roost_frames_total', 'Radio frames received', labelled('kind', this.frames));
+    out.counter('roost_events_total', 'Events received', labelled('event', this.events));
+  }
+
+  private writeMonitor(out: Exposition, { alarms, broker, hub }: SwarmView): void {
+    const { source } = this;
+    const { cpuMs, memoryBytes } = source.usage();
+    const raised = zeros(ALARM_KINDS);
+    for (const { kind } of source.alarms?.() ?? alarms) increment(raised, kind);
+    const dropped = new Map([...zeros(DROP_REASONS), ...Object.entries(hub.dropped)]);
+    out.gauge('roost_alarms', 'Active alarms', labelled('kind', raised));
+    out.gauge('roost_hub_broker_up', '1 while connected to the broker', Number(broker.up));
+    out.gauge('roost_hub_history_bytes', 'Size of the history', hub.historyBytes ?? 0);
+    out.gauge('roost_hub_memory_bytes', 'Resident memory of the monitor', memoryBytes);
+    out.gauge('roost_hub_pages', 'Open pages', source.pages());
+    out.counter('roost_hub_dropped_total', 'Invalid messages', labelled('reason', dropped));
+    out.counter('roost_hub_messages_total', 'Messages received', hub.messages);
+    out.counter('roost_hub_lost_total', 'Events that never reached the monitor', hub.lost ?? 0);
+    out.counter('roost_hub_cpu_seconds_total', 'CPU time of the monitor', cpuMs / 1000);
   }
 }
 
-/** The counted events (docs/reference/mqtt.md). */
-const EVENTS: ReadonlySet<string> = new Set([
-  ...['boot', 'stop', 'request', 'token', 'mint', 'enter', 'renew', 'exit', 'admit', 'refuse'],
-  ...[
-    'release',
-    'suspect',
-    'trust',
-    'election',
-    'leader',
-    'body',
-    'alarm',
-    'readmit',
-    'waiting',
-    'wake',
-  ],
-]);
-
-type Gauges = ReturnType<typeof makeGauges>;
-
-function makeGauges(registers: Registry[]) {
-  const gauge = <Label extends string>(name: string, help: string, ...labelNames: Label[]) =>
-    new Gauge<Label>({ name, help, labelNames, registers });
-  return {
-    battery: gauge('roost_robot_battery_ratio', 'Charge of the battery, 0 to 1', 'robot', 'zone'),
-    robotOnline: gauge('roost_robot_online', '1 while the robot says online', 'robot', 'zone'),
-    phase: gauge('roost_robot_phase', '1 for the phase that the robot is in', 'robot', 'phase'),
-    retries: gauge('roost_robot_retries', 'Frames sent again, since its start', 'robot'),
-    roundTrip: gauge('roost_robot_round_trip_seconds', 'From ENTER to ADMIT, median', 'robot'),
-    clockOffset: gauge('roost_member_clock_offset_seconds', 'Its clock minus the hub’s', 'member'),
-    padOnline: gauge('roost_pad_online', '1 while the pad says online', 'pad', 'zone'),
-    occupied: gauge('roost_pad_occupied', '1 while a robot is on the pad', 'pad', 'zone'),
-    queue: gauge('roost_pad_queue_length', 'Robots that wait for the pad', 'pad', 'zone'),
-    zoneEpoch: gauge('roost_zone_epoch', 'The newest epoch', 'zone'),
-    zoneLed: gauge('roost_zone_led', '1 while a leader is known', 'zone'),
-    zoneLeader: gauge('roost_zone_leader', '1 for the robot that leads', 'zone', 'robot'),
-    zoneOnline: gauge('roost_zone_online_members', 'Members that say online', 'zone'),
-    zoneMembers: gauge('roost_zone_members', 'Members that are known', 'zone'),
-    alarms: gauge('roost_alarms', 'Alarms that last', 'kind'),
-    brokerUp: gauge('roost_hub_broker_up', '1 while the hub has its connection to the broker'),
-    historyBytes: gauge('roost_hub_history_bytes', 'Size of the history'),
-    memory: gauge('roost_hub_memory_bytes', 'Resident memory of the hub'),
-    pages: gauge('roost_hub_pages', 'Pages that are open'),
-  };
+function writeRobots(out: Exposition, robots: readonly RobotView[]): void {
+  const gauge = (name: string, help: string, sample: (robot: RobotView) => Sample) =>
+    out.gauge(name, help, robots.map(sample));
+  gauge('roost_robot_battery_ratio', 'Battery level, 0 to 1', ({ id, zone, battery, stale }) => [
+    { robot: id, zone: zone ?? '' },
+    // A retained battery level may be out of date.
+    battery === null || stale ? null : battery / 100,
+  ]);
+  gauge('roost_robot_online', '1 while the robot is online', ({ id, zone, online }) => [
+    { robot: id, zone: zone ?? '' },
+    Number(online === true),
+  ]);
+  gauge('roost_robot_phase', "1 for the robot's current phase", ({ id, phase }) => [
+    { robot: id, phase: phase ?? '' },
+    phase !== null && phase.length <= MAX_PHASE_CHARACTERS ? 1 : null,
+  ]);
+  gauge('roost_robot_retries', 'Frames repeated since the robot started', ({ id, health }) => [
+    { robot: id },
+    health.retries,
+  ]);
+  gauge('roost_robot_round_trip_seconds', 'Median time from ENTER to ADMIT', ({ id, health }) => [
+    { robot: id },
+    seconds(health.roundTripMs),
+  ]);
 }
 
-function showRobot(gauges: Gauges, robot: RobotView): void {
-  const { id, battery, online, phase, health } = robot;
-  const zone = robot.zone ?? '';
-  // A retained battery level may be out of date.
-  if (battery !== null && !robot.stale) gauges.battery.set({ robot: id, zone }, battery / 100);
-  gauges.robotOnline.set({ robot: id, zone }, online === true ? 1 : 0);
-  if (phase !== null && phase.length <= PHASES) gauges.phase.set({ robot: id, phase }, 1);
-  if (health.retries !== null) gauges.retries.set({ robot: id }, health.retries);
-  if (health.roundTripMs !== null) gauges.roundTrip.set({ robot: id }, health.roundTripMs / 1000);
-  if (robot.clock) gauges.clockOffset.set({ member: id }, robot.clock.offsetMs / 1000);
-}
-
-function showPad(
-  gauges: Gauges,
-  { id, zone, guard, online, occupant, queue, clock }: PadView,
-): void {
-  const labels = { pad: id, zone: zone ?? '' };
+function writePads(out: Exposition, pads: readonly PadView[]): void {
+  const each = (value: (pad: PadView) => number | null) =>
+    pads.map((pad): Sample => [{ pad: pad.id, zone: pad.zone ?? '' }, value(pad)]);
   // A pad that the robots guard has no process that could be online.
-  if (guard !== 'robots') gauges.padOnline.set(labels, online === true ? 1 : 0);
-  gauges.occupied.set(labels, occupant === null ? 0 : 1);
-  gauges.queue.set(labels, queue.length);
-  if (clock) gauges.clockOffset.set({ member: id }, clock.offsetMs / 1000);
+  const online = each((pad) => (pad.guard === 'robots' ? null : Number(pad.online === true)));
+  const occupied = each(({ occupant }) => Number(occupant !== null));
+  const waiting = each(({ queue }) => queue.length);
+  out.gauge('roost_pad_online', '1 while the pad is online', online);
+  out.gauge('roost_pad_occupied', '1 while a robot is on the pad', occupied);
+  out.gauge('roost_pad_queue_length', 'Robots waiting for the pad', waiting);
+}
+
+function writeZones(out: Exposition, zones: readonly ZoneView[]): void {
+  const gauge = (name: string, help: string, value: (zone: ZoneView) => number) => {
+    const samples = zones.map((zone): Sample => [{ zone: zone.id }, value(zone)]);
+    out.gauge(name, help, samples);
+  };
+  gauge('roost_zone_epoch', 'The latest epoch', ({ epoch }) => epoch);
+  gauge('roost_zone_led', '1 while a leader is known', ({ leader }) => Number(leader !== null));
+  const leaders = zones.flatMap(({ id, leader }): Sample[] =>
+    leader === null ? [] : [[{ zone: id, robot: leader }, 1]],
+  );
+  out.gauge('roost_zone_leader', '1 for the leading robot', leaders);
+  gauge('roost_zone_online_members', 'Members that are online', ({ online }) => online);
+  gauge('roost_zone_members', 'Known members', ({ members }) => members);
+}
+
+/** Counters start at zero, because `rate()` misses the first increment of a new series. */
+function zeros(keys: readonly string[]): Map<string, number> {
+  return new Map(keys.map((key) => [key, 0]));
+}
+
+function increment(counts: Map<string, number>, key: string): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}
+
+function labelled(label: string, counts: ReadonlyMap<string, number>): Sample[] {
+  return [...counts].map(([key, count]) => [{ [label]: key }, count]);
+}
+
+function seconds(ms: number | null | undefined): number | null {
+  return typeof ms === 'number' ? ms / 1000 : null;
 }

@@ -88,7 +88,8 @@ describe('counters and histograms', () => {
     expect(value('roost_wait_seconds_count', { pad: 'p1' })).toBe(1);
     expect(value('roost_wait_seconds_sum', { pad: 'p1' })).toBe(3);
     expect(value('roost_wait_seconds_bucket', { pad: 'p1', le: '2' })).toBe(0);
-    expect(value('roost_wait_seconds_bucket', { pad: 'p1', le: '5' })).toBe(1);
+    for (const le of ['5', '3600', '+Inf'])
+      expect(value('roost_wait_seconds_bucket', { pad: 'p1', le })).toBe(1);
     expect(value('roost_stay_seconds_sum', { pad: 'p1' })).toBe(20);
     expect(value('roost_events_total', { event: 'enter' })).toBe(2);
   });
@@ -118,6 +119,16 @@ describe('counters and histograms', () => {
     const { value, text } = await read();
     expect(text).not.toContain('made-up');
     expect(value('roost_frames_total', { kind: 'hold' })).toBe(2);
+  });
+
+  it('have a bounded number of labels for pads that events make up', async () => {
+    const { event, read } = stage();
+    await read();
+    for (let n = 0; n < 2100; n += 1) event('r1', 'enter', NOW_MS, { pad: `made-up-${n}` });
+    event('r1', 'enter', NOW_MS, { pad: 'p1' });
+    const { value } = await read();
+    expect(value('roost_entries_total', { pad: 'made-up-2099' })).toBe(undefined);
+    expect(value('roost_entries_total', { pad: 'p1' })).toBe(1);
   });
 
   it('never run backwards while the hub runs', async () => {
