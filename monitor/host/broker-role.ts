@@ -3,6 +3,8 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { shownUrl } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrl, radioBrokerUrls } from '../../firmware/radio/index.ts';
+import { dockedLeaseOf } from '../../src/protocol/index.ts';
+import { formatDuration } from '../view/format.ts';
 
 /** How many of the zone's links run over the telemetry broker, or over nodes of its cluster. */
 export function linksOnTelemetryBroker(config: SwarmConfig): number {
@@ -17,8 +19,10 @@ export function outlastsTelemetry(config: SwarmConfig): boolean {
 /** What an outage of the broker means for charging. The monitor cannot tell if there is one. */
 export function brokerOutageEffect(zones: readonly SwarmConfig[]): string {
   const stopped = zones.filter(needsBroker);
-  if (stopped.length === zones.length)
-    return 'If the broker is down, charging has stopped: the robots have no other link.';
+  if (stopped.length === zones.length) {
+    const lease = formatDuration(Math.max(...zones.map(({ timing }) => dockedLeaseOf(timing))));
+    return `The robots have no other link: if the broker is down, no charge can start, and a running charge ends within ${lease}.`;
+  }
   const others = zones.filter((zone) => !needsBroker(zone));
   const exceptions = [
     ...stopped.map(({ zone }) => `in zone ${zone}`),

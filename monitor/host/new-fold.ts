@@ -6,16 +6,17 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { monotonicClock, version } from '../../firmware/index.ts';
 import { sharedProfile } from '../../firmware/radio/index.ts';
-import { reportTimes } from '../../firmware/telemetry/index.ts';
+import { reportTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
 import { resumesWithinMs } from '../../sim/checks/index.ts';
-import { allRobots, memberCount } from '../../src/protocol/index.ts';
+import { allRobots, dockedLeaseOf, memberCount } from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
+import type { ZoneRules } from '../view/fold/alarm-context.ts';
 import { type ExpectedMember, type FoldOptions, SwarmFold } from '../view/fold.ts';
 import { brokerOutageEffect, outlastsTelemetry } from './broker-role.ts';
 
-/** Members publish their state every 30 s. This allows three missing states and a margin. */
-const SILENT_AFTER_MS = 105_000;
+/** A running member publishes a state within this time, even on a busy machine. */
+export const STATE_WITHIN_MS = STATE_REFRESH_MS + 5000;
 /** An election takes several slots and may be retried, and states report it a little later. */
 const LEADER_GRACE_MS = 10_000;
 const LEADER_GRACE_BEATS = 4;
@@ -37,7 +38,7 @@ export function newFold(
  * `startedAtMs` is in milliseconds since 1970. If a bound differs between zones, the widest
  * applies.
  */
-function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOptions {
+export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOptions {
   const maxOf = (of: (zone: SwarmConfig) => number): number => Math.max(...zones.map(of));
   return {
     swarm: zones[0]!.swarm,
@@ -57,7 +58,9 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
     brokerOutageEffect: brokerOutageEffect(zones),
     outlastTelemetry: new Set(zones.filter(outlastsTelemetry).map(({ zone }) => zone)),
     criticalBelow: maxOf(({ charging }) => charging.criticalBelow),
+    rules: new Map(zones.map((config) => [config.zone, rulesOf(config)])),
     silentAfterMs: maxOf(silentAfterMs),
+    stateWithinMs: STATE_WITHIN_MS,
     // A token that is in transit for longer than any recovery takes is not being recovered (L3).
     // The docked lease is excluded: while one runs, the pad shows an occupant or is starting.
     tokenBoundMs: maxOf(({ timing, roster }) =>
@@ -71,13 +74,29 @@ function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOp
   };
 }
 
+function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): ZoneRules {
+  const robots = (charging.robots ?? []).map((own) => {
+    const { requestBelow = charging.requestBelow, criticalBelow = charging.criticalBelow } = own;
+    return [own.id, { requestBelow, criticalBelow, pads: own.pads }] as const;
+  });
+  return {
+    charging,
+    robots: new Map(robots),
+    corridors: new Map(roster.pads.map(({ id, through = [] }) => [id, through])),
+    leaseMs: timing.leaseMs,
+    dockedLeaseMs: dockedLeaseOf(timing),
+    gateway: telemetry?.gateway ?? null,
+    repeaters: relays,
+  };
+}
+
 function silentAfterMs(config: SwarmConfig): number {
   // Only states that travel through a gateway depend on the radio's speed.
   const profile = config.telemetry?.gateway ? sharedProfile(config) : null;
-  if (profile === null) return SILENT_AFTER_MS;
+  if (profile === null) return STATE_EXPIRY_MS;
   const relayed = config.relays.length > 0;
   return Math.max(
-    SILENT_AFTER_MS,
+    STATE_EXPIRY_MS,
     reportTimes(profile, memberCount(config.roster), relayed).silenceMs,
   );
 }

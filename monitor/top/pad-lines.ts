@@ -1,30 +1,20 @@
-/** Formats one line per alarm, and one per pad with its occupant and queue. */
+/** Formats one line per pad, with its occupant and its queue. */
 
 import { formatDuration, phaseLabel } from '../view/format.ts';
-import type { AlarmView, PadView } from '../view/view.ts';
-import { lineOf, type Paint, type Tone } from './fit.ts';
+import { memberAlarmText } from '../view/member-alarms.ts';
+import type { PadView } from '../view/view.ts';
+import { lineOf, type Paint, type Part } from './fit.ts';
 
-const WHO_CELLS = 16;
-
-export function alarmLine(alarm: AlarmView, nowMs: number, width: number, paint: Paint): string {
-  const mark = alarm.severity === 'critical' ? '!!' : ' !';
-  const text = `${mark} ${alarm.text} (for ${formatDuration(nowMs - alarm.sinceMs)})`;
-  return lineOf(
-    [
-      ['bad', text],
-      ['faint', `  ${alarm.mend}`],
-    ],
-    width,
-    paint,
-  );
-}
+const STATUS_CELLS = 18;
 
 export function padLine(pad: PadView, nowMs: number, width: number, paint: Paint): string {
-  const problem = pad.fault ?? pad.alarm;
+  const { id, fault, alarm, online } = pad;
+  const [tone, status] = statusOf(pad, nowMs);
+  const problem = online === false ? null : (fault ?? (alarm && memberAlarmText(id, alarm)));
   return lineOf(
     [
-      ['plain', ` ${pad.id.padEnd(6)} `],
-      [toneOf(pad), `${whoOn(pad, nowMs).padEnd(WHO_CELLS)} `],
+      ['plain', ` ${id.padEnd(6)} `],
+      [tone, `${status.padEnd(STATUS_CELLS)} `],
       problem ? ['bad', problem] : ['waits', nextText(pad)],
     ],
     width,
@@ -32,20 +22,19 @@ export function padLine(pad: PadView, nowMs: number, width: number, paint: Paint
   );
 }
 
-function whoOn(pad: PadView, nowMs: number): string {
-  const { occupant, lost, online, looked, service, waking } = pad;
-  if (waking) return 'waking a robot';
-  if (lost.length > 0) return `${lost.join(', ')}?  SILENT`;
-  if (occupant) return `${occupant.robot} for ${formatDuration(nowMs - occupant.sinceMs)}`;
-  if (online === false) return looked ? 'off' : 'SILENT';
-  return service === 'open' ? 'free' : phaseLabel(service);
-}
-
-function toneOf({ occupant, lost, online, looked, waking }: PadView): Tone {
-  if (waking) return 'busy';
-  if (lost.length > 0) return 'bad';
-  if (occupant) return 'good';
-  return online === false && !looked ? 'bad' : 'faint';
+function statusOf(pad: PadView, nowMs: number): Part {
+  const { occupant, lost, online, unknown, looked, guard, service, waking, fault, contact } = pad;
+  if (unknown === 'gateway') return ['faint', 'Unknown'];
+  if (unknown || online === false)
+    return [looked ? 'faint' : 'bad', unknown ? 'No data' : 'Offline'];
+  if (waking) return ['busy', 'Waking a robot'];
+  if (lost.length > 0) return ['bad', `${lost.join(', ')} (offline)`];
+  if (occupant)
+    return ['good', `${occupant.robot} for ${formatDuration(nowMs - occupant.sinceMs)}`];
+  if (fault !== null) return ['bad', 'Fault'];
+  if (online === null && guard !== 'robots') return ['faint', 'Unknown'];
+  if (service !== 'open') return ['faint', phaseLabel(service)];
+  return contact ? ['waits', 'Occupied'] : ['faint', 'Free'];
 }
 
 function nextText({ queue }: PadView): string {
@@ -54,5 +43,5 @@ function nextText({ queue }: PadView): string {
     ({ robot, expectedMs }) =>
       `${robot}${expectedMs === null ? '' : ` in ${formatDuration(expectedMs)}`}`,
   );
-  return `next: ${waiting.join(', ')}`;
+  return `Next: ${waiting.join(', ')}`;
 }

@@ -1,6 +1,7 @@
 /** Formats the robot table: a header and one line per robot. */
 
 import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
+import { memberAlarmText } from '../view/member-alarms.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
 import { lineOf, type Paint, type Part, type Tone, truncate } from './fit.ts';
@@ -17,8 +18,8 @@ const PHASE_TONES: Readonly<Record<string, Tone>> = {
   fault: 'bad',
 };
 
-const HEADS = ['NOW', 'BATTERY', 'TURN', 'WAITED', 'TURN IN', 'CHARGES'];
-const CELLS = [11, 16, 10, 9, 9, 7];
+const HEADS = ['STATUS', 'BATTERY', 'PAD', 'WAITED', 'ETA', 'CHARGES'];
+const CELLS = [10, 16, 9, 10, 10, 7];
 
 export function headLine(nameCells: number, width: number, paint: Paint): string {
   const heads = HEADS.map((head, index) => head.padEnd(CELLS[index]!));
@@ -34,28 +35,31 @@ export function robotLine(
   width: number,
   paint: Paint,
 ): string {
-  const silent = silence(robot, nowMs);
-  const label = robot.standby ? 'on standby' : phaseLabel(robot.phase);
-  const phase = silent === null ? label : 'silent';
+  const absence = absenceOf(robot, nowMs);
   const name: Part = ['plain', ` ${truncate(robot.id, nameCells).padEnd(nameCells)} `];
-  const phasePart: Part = [
-    silent === null ? (PHASE_TONES[robot.phase ?? ''] ?? 'plain') : 'bad',
-    `${phase.padEnd(CELLS[0]!)} `,
-  ];
-  const rest = silent === null ? restOf(robot, nowMs) : ([['plain', silent]] as const);
-  const parts = [name, phasePart, ...rest];
-  if (!robot.stale || silent !== null) return lineOf(parts, width, paint);
+  const tone = absence?.tone ?? (robot.working ? 'plain' : PHASE_TONES[robot.phase ?? '']);
+  const status: Part = [tone ?? 'plain', `${statusLabel(robot).padEnd(CELLS[0]!)} `];
+  const rest: Part[] = absence ? [['plain', absence.detail]] : restOf(robot, nowMs);
+  const parts = [name, status, ...rest];
+  if (!robot.stale || absence) return lineOf(parts, width, paint);
   return paint(
     'faint',
     lineOf(parts, width, (_tone, text) => text),
   );
 }
 
+export function statusLabel({ online, unknown, standby, working, phase }: RobotView): string {
+  if (unknown === 'no-data') return 'No data';
+  if (unknown || online === null) return 'Unknown';
+  if (!online) return 'Offline';
+  return standby ? 'Standby' : phaseLabel(working ? 'working' : phase);
+}
+
 function restOf(robot: RobotView, nowMs: number): Part[] {
   const { battery, wait, waiting } = robot;
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
-  const problem = robot.fault ?? robot.alarm;
+  const problem = robot.fault ?? (robot.alarm && memberAlarmText(robot.id, robot.alarm));
   // The problem replaces the queue columns, since the robot is unlikely to get a turn.
   if (problem !== null && waiting === null) return [gauge, ['bad', problem]];
   const cells = [
@@ -73,21 +77,25 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
       [reported.needsAction ? 'bad' : 'waits', reported.label],
       [problem === null ? 'faint' : 'bad', `  ${problem ?? reported.hint ?? ''}`],
     ];
-  return [gauge, ['plain', `${cells.join(' ')} ${robot.held ? 'held' : ''}`.trimEnd()]];
+  return [gauge, ['plain', `${cells.join(' ')} ${robot.held ? 'Held' : ''}`.trimEnd()]];
 }
 
-/** Says how long a robot has been offline; null while it is online. */
-function silence({ online, onlineSinceMs, heardAtMs }: RobotView, nowMs: number): string | null {
-  if (online === null) return 'not heard yet';
+/** What replaces the columns of a robot whose data is not current; null while it is online. */
+function absenceOf(robot: RobotView, nowMs: number): { tone: Tone; detail: string } | null {
+  const { online, unknown, via, looked, onlineSinceMs, heardAtMs } = robot;
+  if (unknown === 'gateway')
+    return { tone: 'faint', detail: `no report from gateway ${via ?? ''}` };
   if (online) return null;
-  const sinceMs = onlineSinceMs ?? heardAtMs;
-  return sinceMs === null ? '' : `for ${formatDuration(nowMs - sinceMs)}`;
+  if (online === null && !unknown) return { tone: 'faint', detail: 'not seen yet' };
+  const sinceMs = unknown ? heardAtMs : (onlineSinceMs ?? heardAtMs);
+  const detail = sinceMs === null ? '' : `for ${formatDuration(nowMs - sinceMs)}`;
+  return { tone: looked ? 'faint' : 'bad', detail };
 }
 
 function turn(robot: RobotView): string {
   const queued = queuePositionOf(robot);
   if (queued === null) return '';
-  return queued.place === null ? `asks ${queued.pad}` : `${queued.place}. for ${queued.pad}`;
+  return queued.place === null ? `for ${queued.pad}` : `#${queued.place} for ${queued.pad}`;
 }
 
 function bar(percent: number | null): string {

@@ -5,12 +5,13 @@
  */
 
 import { plural } from '../../src/runtime/format.ts';
-import { formatDuration, phaseLabel } from '../view/format.ts';
+import { formatDuration } from '../view/format.ts';
 import { compareIds } from '../view/order.ts';
 import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
+import { alarmLines } from './alarm-lines.ts';
 import { fitList, lineOf, type Paint, type Part, type Size, truncate } from './fit.ts';
-import { alarmLine, padLine } from './pad-lines.ts';
-import { headLine, robotLine } from './robot-lines.ts';
+import { padLine } from './pad-lines.ts';
+import { headLine, robotLine, statusLabel } from './robot-lines.ts';
 import type { Sort, TopState } from './state.ts';
 
 export interface Screen {
@@ -21,7 +22,7 @@ export interface Screen {
 }
 
 /** Maximum shares of the screen height for alarms and pads. Robots get the rest. */
-const ALARM_SHARE = 0.25;
+const ALARM_SHARE = 1 / 3;
 const PAD_SHARE = 0.4;
 const MIN_NAME_CELLS = 5;
 const MAX_NAME_CELLS = 16;
@@ -36,20 +37,20 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
   const robots = visibleRobots(view, look);
   if (look.help) return { lines: helpLines(frame, paint), robots: robots.length, page: 1 };
   const inZone = (zone: string | null) => look.zone === null || zone === look.zone;
-  const alarms = fitList(
-    view.alarms.filter(({ zone }) => zone === null || inZone(zone)),
-    Math.max(1, Math.floor(height * ALARM_SHARE)),
-    (alarm) => alarmLine(alarm, view.atMs, width, paint),
-    (rest) => paint('bad', truncate(`  and ${rest} more alarms`, width)),
-  );
   const pads = fitList(
     Object.values(view.pads).filter(({ zone, corridor }) => !corridor && inZone(zone)),
     Math.max(1, Math.floor(height * PAD_SHARE)),
     (pad) => padLine(pad, view.atMs, width, paint),
     (rest) => paint('faint', truncate(`  and ${rest} more pads`, width)),
   );
-  const notes = [view.broker.effect, note].flatMap((text) =>
-    text ? [paint('plain', truncate(` ${text}`, width))] : [],
+  const notes = note ? [paint('plain', truncate(` ${note}`, width))] : [];
+  // Alarms also get the lines that the robots do not need. Three are the title, header and footer.
+  const unused = height - 3 - notes.length - pads.length - robots.length;
+  const room = Math.max(1, Math.floor(height * ALARM_SHARE), unused);
+  const alarms = alarmLines(
+    view.alarms.filter(({ zone }) => zone === null || inZone(zone)),
+    { nowMs: view.atMs, width, room, omitted: view.omittedAlarms ?? 0 },
+    paint,
   );
   const above = [titleLine(view, look, width, paint), ...notes, ...alarms, ...pads];
   const page = Math.max(1, height - above.length - 2);
@@ -83,21 +84,25 @@ function countsText({ robots, pads, zones }: SwarmView, zone: string | null): st
   const inZone = <One extends MemberView>(all: Readonly<Record<string, One>>) =>
     Object.values(all).filter((one) => zone === null || one.zone === zone);
   const members = [...inZone(robots), ...inZone(pads)];
-  const silent = members.filter(({ online, looked }) => online === false && !looked).length;
+  const offline = members.filter(
+    (one) => one.online === false && !one.unknown && !one.looked,
+  ).length;
+  const unknown = members.filter((one) => one.unknown && !one.looked).length;
   const count = Object.keys(zones).length;
   return [
     plural(inZone(robots).length, 'robot'),
     plural(inZone(pads).filter(({ corridor }) => !corridor).length, 'pad'),
     ...(zone === null && count > 1 ? [plural(count, 'zone')] : []),
-    ...(silent > 0 ? [`${silent} silent`] : []),
+    ...(offline > 0 ? [`${offline} offline`] : []),
+    ...(unknown > 0 ? [`${unknown} unknown`] : []),
   ].join(', ');
 }
 
 const SORT_LABELS: Readonly<Record<TopState['sort'], string>> = {
-  queue: 'turn',
+  queue: 'queue',
   name: 'name',
   battery: 'battery',
-  phase: 'what they do',
+  phase: 'status',
 };
 
 interface Shown {
@@ -115,25 +120,26 @@ function footLine(
   if (look.typing) return truncate(`search: ${look.search}_`, width);
   const range =
     shown < robots ? `${from + 1} to ${from + shown} of ${robots} robots` : plural(robots, 'robot');
-  const search = look.search === '' ? '' : ` with "${look.search}"`;
-  const text = ` ${range}${search}, by ${SORT_LABELS[look.sort]}   q ends  s sorts  / searches  z zones  ? helps`;
+  const search = look.search === '' ? '' : ` matching "${look.search}"`;
+  const text = ` ${range}${search}, by ${SORT_LABELS[look.sort]}   q quit  s sort  / search  z zone  ? help`;
   return paint('faint', truncate(text, width));
 }
 
 const HELP = [
-  ' q, Ctrl-C     ends',
-  ' arrows, PgUp, PgDn, Home, End   other robots',
-  ' s             another order: by turn, name, battery, what they do',
-  ' /             search in all words of a line; Enter keeps it, Esc ends it',
-  ' z             another zone, and all',
-  ' ? or h        this page; any key leaves it',
+  ' q, Ctrl-C     Quit',
+  ' Arrows, PgUp, PgDn, Home, End   Scroll',
+  ' s             Sort by queue, name, battery or status',
+  ' /             Search by name, status or zone. Enter confirms, Esc clears',
+  ' z             Show the next zone, or all zones',
+  ' ? or h        Show this help. Any key closes it',
   '',
-  ' TURN          the pad that it is on, or whose turn it is there: 1. is next',
-  ' WAITED        since it asked for a pad',
-  ' TURN IN       what it takes yet, by how long robots charged there lately',
-  '               or why the robot cannot go: "p1 unreachable", "no majority"',
-  ' CHARGES       how often it charged since this began',
-  ' a grey robot  this is old; nothing newer has come yet',
+  ' PAD           The pad that the robot is on, or its queue position: #1 is next',
+  ' WAITED        Time since the robot requested a pad',
+  ' ETA           Estimated time until its turn, from recent charges at that pad,',
+  '               or why it cannot go: "p1 unreachable", "no majority"',
+  ' CHARGES       Turns since roost top started',
+  ' Grey row      A retained state: no live message has arrived yet',
+  ' No data       The broker lists the member as online, but its state is too old',
 ];
 
 /** The keys of `roost top`, and what its columns mean. */
@@ -147,8 +153,8 @@ function visibleRobots(view: SwarmView, look: TopState): RobotView[] {
   const wanted = look.search.toLowerCase();
   return Object.values(view.robots)
     .filter(({ zone }) => look.zone === null || zone === look.zone)
-    .filter(({ id, phase, zone }) =>
-      `${id} ${phaseLabel(phase)} ${zone ?? ''}`.toLowerCase().includes(wanted),
+    .filter((robot) =>
+      `${robot.id} ${statusLabel(robot)} ${robot.zone ?? ''}`.toLowerCase().includes(wanted),
     )
     .sort((a, b) => compare(look.sort, a, b) || compareIds(a.id, b.id));
 }

@@ -6,10 +6,12 @@
  * depends on the traffic and not on the size of the swarm.
  */
 import { AlarmBoard } from './fold/alarm-board.ts';
-import type { AlarmContext } from './fold/alarm-context.ts';
+import type { AlarmContext, AlarmOptions } from './fold/alarm-context.ts';
 import { conditionsOf } from './fold/conditions.ts';
+import { isUp } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
 import { HostileInput } from './fold/hostile-input.ts';
+import { checkRetainedAge, noteSignOfLife, updatePresence } from './fold/presence.ts';
 import { Registry } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
 import { detectOverlap } from './fold/stays.ts';
@@ -34,28 +36,13 @@ export interface ExpectedMember {
   readonly at?: Position | undefined;
 }
 
-export interface FoldOptions {
+export interface FoldOptions extends AlarmOptions {
   readonly swarm: string;
   /** Roost's version. */
   readonly version: string;
-  readonly startedAtMs: number;
   readonly expected: readonly ExpectedMember[];
-  /** A waiting robot whose battery percentage is at or below this raises an alarm. */
-  readonly criticalBelow: number;
-  /** A member that sends nothing for this long is silent. States arrive at least every 30 s. */
-  readonly silentAfterMs: number;
-  /** How long a token may stay idle while robots wait for an empty pad. */
-  readonly tokenBoundMs: number;
-  /** Clock drift above this many parts per million endangers the leases. */
-  readonly driftBoundPpm: number;
-  /** How long a zone may be without a leader, to allow for an election. Defaults to 10 s. */
-  readonly leaderGraceMs?: number;
   /** What an outage of the broker means for charging, as a sentence. */
   readonly brokerOutageEffect?: string;
-  /** The zones whose members can keep charging without their telemetry connection. */
-  readonly outlastTelemetry?: ReadonlySet<string>;
-  /** The view is read only once, so offline members get no time to reconnect. */
-  readonly isSnapshot?: boolean;
 }
 
 type Changes = Omit<Delta, 'type' | 'seq'>;
@@ -65,7 +52,6 @@ type Changes = Omit<Delta, 'type' | 'seq'>;
  */
 const EVALUATE_MS = 250;
 const REFRESH_MS = 1000;
-const LEADER_GRACE_MS = 10_000;
 /** A longer list would be resent to every client on each change, and not be read. */
 const MAX_LISTED_ALARMS = 300;
 
@@ -134,6 +120,7 @@ export class SwarmFold {
       const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
       if (!member) return;
       member.lookedAtMs = telemetry.atMs;
+      member.lookedStateT = telemetry.stateT ?? null;
       registry.touch(member);
       markPadsDirty(registry, member);
       return;
@@ -142,14 +129,18 @@ export class SwarmFold {
       telemetry.kind === 'robots' ? registry.robot(telemetry.id) : registry.pad(telemetry.id);
     if (!member) return;
     if (member.kind === 'pads' && member.guard === null) member.guard = 'controller';
-    // A live message proves that the member is online, despite an earlier last will.
-    if (member.online === false && telemetry.what !== 'availability' && !isRetainedState(telemetry))
-      takeAvailability(
-        registry,
-        member,
-        { ...telemetry, what: 'availability', online: true, retained: false },
-        this.nowMs,
-      );
+    if (isSignOfLife(telemetry)) {
+      noteSignOfLife(registry, member, this.nowMs);
+      // The availability may be an earlier last will, or a retained message that never came.
+      if (member.online !== true && telemetry.what !== 'availability')
+        takeAvailability(
+          registry,
+          member,
+          { online: true, retained: member.online === null },
+          this.nowMs,
+        );
+    } else if (telemetry.what === 'state' && telemetry.state.t !== undefined)
+      checkRetainedAge(member, telemetry.state.t, this.context());
     switch (telemetry.what) {
       case 'availability':
         takeAvailability(registry, member, telemetry, this.nowMs);
@@ -258,6 +249,8 @@ export class SwarmFold {
   private evaluate(): void {
     const { registry, nowMs } = this;
     this.evaluatedAtMs = nowMs;
+    const context = this.context();
+    updatePresence(context);
     for (const pad of registry.pads.values()) {
       if (pad.guests.size > 1) detectOverlap(registry, pad, nowMs);
       if (pad.guests.size > 0 || pad.occupant) registry.dirtyPads.add(pad);
@@ -271,22 +264,28 @@ export class SwarmFold {
       this.updateFigures();
     }
     settle(registry, nowMs);
-    const { broker, hostile, options } = this;
-    const thrownAway = hostile.lately(nowMs);
-    const leaderGraceMs = options.leaderGraceMs ?? LEADER_GRACE_MS;
-    const context: AlarmContext = {
-      ...{ ...options, registry, thrownAway, leaderGraceMs, nowMs },
-      ...{ broker, brokerLostAtMs: this.brokerLostAtMs },
-    };
-    if (this.board.update(conditionsOf(context), nowMs, !broker.up)) {
+    if (this.board.update(conditionsOf(context), nowMs, !this.broker.up)) {
       this.alarms = this.board.alarms();
       this.listed = capped(this.alarms);
       this.changed.add('alarms');
     }
   }
 
+  private context(): AlarmContext {
+    const { options, registry, broker, brokerLostAtMs, nowMs } = this;
+    const thrownAway = this.hostile.lately(nowMs);
+    return { ...options, registry, broker, brokerLostAtMs, thrownAway, nowMs };
+  }
+
   private updateFigures(): void {
-    const figures = this.figures.view(this.nowMs);
+    settle(this.registry, this.nowMs);
+    const waitingSinceMs: number[] = [];
+    for (const robot of this.registry.robots.values()) {
+      if (robot.wait === null || !isUp(robot)) continue;
+      waitingSinceMs.push(robot.wait.sinceMs ?? robot.phaseSeenAtMs ?? this.nowMs);
+    }
+    // Without the broker, it is unknown whether the robots are still waiting.
+    const figures = this.figures.view(this.nowMs, this.broker.up ? waitingSinceMs : []);
     if (JSON.stringify(figures) === JSON.stringify(this.shownFigures)) return;
     this.shownFigures = figures;
     this.changed.add('figures');
@@ -318,9 +317,12 @@ function capped(all: readonly AlarmView[]): Pick<SwarmView, 'alarms' | 'omittedA
   return { alarms, omittedAlarms: all.length - alarms.length };
 }
 
-/** Whether this is a retained state, of unknown age. */
-function isRetainedState(telemetry: Telemetry): boolean {
-  return telemetry.what === 'state' && telemetry.retained;
+/** A retained message has an unknown age, and `offline` usually comes from the broker. */
+function isSignOfLife(
+  telemetry: Telemetry & { what: 'availability' | 'state' | 'event' },
+): boolean {
+  if (telemetry.what === 'event') return true;
+  return !telemetry.retained && (telemetry.what === 'state' || telemetry.online);
 }
 
 function renew<Facts, View>(

@@ -39,6 +39,8 @@ export type Telemetry =
       readonly id: string;
       /** Since 1970, on the clock of the hub that took the acknowledgement. */
       readonly atMs: number;
+      /** The `t` of the member's last state at the time. Absent from older hubs. */
+      readonly stateT?: number;
     };
 
 /** The state topic (docs/reference/mqtt.md). Other versions may omit fields. */

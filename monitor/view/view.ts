@@ -140,7 +140,7 @@ export interface PadView extends MemberView {
   readonly fence: readonly [epoch: number, counter: number] | null;
   readonly holder: string | null;
   readonly occupant: OccupantView | null;
-  /** Robots that went offline here and may still be on the pad, until back or acknowledged. */
+  /** Robots that went offline here, until they are back or acknowledged, or another one docks. */
   readonly lost: readonly string[];
   /** In the order of service. */
   readonly queue: readonly WaitView[];
@@ -189,6 +189,8 @@ export const ALARM_KINDS = [
   'key-mismatch',
   'hostile-input',
   'broker-down',
+  'pad-out-of-service',
+  'long-wait',
 ] as const;
 type AlarmKind = (typeof ALARM_KINDS)[number];
 

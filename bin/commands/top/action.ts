@@ -1,8 +1,11 @@
 /** `roost top`: shows the swarm on a terminal, directly from the broker and without a hub. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { loadZones } from '../../../firmware/config/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
+import { STATE_WITHIN_MS } from '../../../monitor/host/new-fold.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import { formatDuration, formatList } from '../../../monitor/view/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { TopScreen } from './screen.ts';
@@ -21,10 +24,10 @@ export async function run(command: TopCommand): Promise<void> {
   telemetryUrls(zones);
   if (!command.json && !isTerminal())
     throw new ExitError(
-      'roost top draws on a terminal, and this is none; for programs: roost top --json',
+      'roost top needs a terminal. In a script or a pipe, use roost top --json',
       EXIT.usage,
     );
-  const watch = watchSwarm(zones, 'top');
+  const watch = watchSwarm(zones, 'top', { isSnapshot: command.json === true });
   if (command.json) await once(watch);
   else await live(watch);
 }
@@ -32,10 +35,33 @@ export async function run(command: TopCommand): Promise<void> {
 async function once({ link, ready, view }: SwarmWatch): Promise<void> {
   try {
     await ready();
+    await confirmOldStates(view);
     process.stdout.write(`${JSON.stringify(view())}\n`);
   } finally {
     await link.close();
   }
+}
+
+/**
+ * A retained state that looks old is from a dead member, or from one whose clock is wrong. Only
+ * the member's next state tells which.
+ */
+async function confirmOldStates(view: SwarmWatch['view']): Promise<void> {
+  const doubted = () => {
+    const { robots, pads } = view();
+    const members = [...Object.values(robots), ...Object.values(pads)];
+    return members
+      .filter(({ unknown, looked }) => unknown === 'no-data' && !looked)
+      .map(({ id }) => id);
+  };
+  const ids = doubted();
+  if (ids.length === 0) return;
+  process.stderr.write(
+    `The last state of ${formatList(ids)} looks old. Waiting up to ${formatDuration(STATE_WITHIN_MS)} for a new one.\n`,
+  );
+  // The margin lets the view be evaluated once more.
+  const untilMs = performance.now() + STATE_WITHIN_MS + 2 * REDRAW_MS;
+  while (doubted().length > 0 && performance.now() < untilMs) await sleep(REDRAW_MS);
 }
 
 async function live({ link, view }: SwarmWatch): Promise<void> {

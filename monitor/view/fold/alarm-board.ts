@@ -1,86 +1,187 @@
 /**
- * Turns conditions into alarms, with hysteresis. A condition must last a while to raise an alarm
- * and be over for a while to clear it, because operators learn to ignore flapping alarms.
+ * Turns conditions into alarms, and links each alarm to its root cause.
+ *
+ * A condition must last a while to raise an alarm and be over for a while to clear it, because
+ * operators learn to ignore flapping alarms.
  */
+import { groupAlarms } from '../alarm-groups.ts';
 import type { AlarmView } from '../view.ts';
 
-export interface Condition extends Omit<AlarmView, 'sinceMs'> {
+export interface Condition extends Omit<AlarmView, 'sinceMs' | 'causedBy'> {
   /** How long the condition must last before the alarm is raised. */
   readonly graceMs: number;
   /** How long the alarm stays after the condition ends. */
   readonly holdMs: number;
   /** When the condition began. Defaults to when it was first seen. */
   readonly sinceMs?: number | null;
+  /** The ids of alarms that would explain this one. The first that is raised counts. */
+  readonly causes?: readonly string[];
+  /**
+   * - `covered`: its cause says everything, so it is raised only if it has none.
+   * - `unconfirmed`: it rests on old data, so it keeps a raised alarm but raises none.
+   * - `recovering`: it is over, and keeps a raised alarm only while that has consequences.
+   */
+  readonly mode?: 'covered' | 'unconfirmed' | 'recovering' | undefined;
 }
 
-interface Raised {
-  alarm: AlarmView;
+interface Entry {
+  condition: Condition;
+  readonly firstSeenMs: number;
   lastSeenMs: number;
-  holdMs: number;
+  /** Whether the last update had the condition. */
+  isCurrent: boolean;
+  /** Null until the alarm is raised. */
+  sinceMs: number | null;
+  root: Entry | null;
+  shown: AlarmView | null;
 }
 
 const MAX_KEPT = 20_000;
+/** How long a consequence waits for a cause that is about to be raised. */
+const MAX_DELAY_MS = 30_000;
+/** Longer than any chain of causes. It also ends a cycle. */
+const MAX_DEPTH = 5;
 
 export class AlarmBoard {
-  private readonly pending = new Map<string, number>();
-  private readonly raised = new Map<string, Raised>();
+  private readonly entries = new Map<string, Entry>();
+  private raisedCount = 0;
 
   /**
    * Takes the current conditions and returns whether the alarms have changed. With `frozen`, the
    * swarm's state is unknown, so only the broker alarm can clear.
    */
   update(conditions: readonly Condition[], nowMs: number, frozen: boolean): boolean {
-    let changed = false;
-    const seen = new Set<string>();
-    for (const condition of conditions) {
-      seen.add(condition.id);
-      if (this.see(condition, nowMs)) changed = true;
+    const { entries } = this;
+    for (const entry of entries.values()) entry.isCurrent = false;
+    for (const condition of conditions) this.see(condition, nowMs);
+    for (const [id, { isCurrent, sinceMs, lastSeenMs, condition }] of entries) {
+      if (isCurrent) continue;
+      if (sinceMs === null || (!frozen && nowMs - lastSeenMs >= condition.holdMs))
+        entries.delete(id);
     }
-    for (const id of this.pending.keys()) if (!seen.has(id)) this.pending.delete(id);
-    for (const [id, { lastSeenMs, holdMs, alarm }] of this.raised) {
-      if (seen.has(id) || nowMs - lastSeenMs < holdMs) continue;
-      if (frozen && alarm.kind !== 'broker-down') continue;
-      this.raised.delete(id);
-      changed = true;
-    }
-    return changed;
+    // Raising a cause releases the consequences that wait for it.
+    while (this.raiseDue(nowMs));
+    if (!frozen) this.link();
+    return this.show();
   }
 
-  /** The most severe first, then the oldest. */
+  /** Causes by severity, then by age. Each cause is followed by its consequences. */
   alarms(): AlarmView[] {
-    const all = [...this.raised.values()].map(({ alarm }) => alarm);
+    const all = [...this.entries.values()].flatMap(({ shown }) => shown ?? []);
     all.sort(
       (one, other) =>
         Number(other.severity === 'critical') - Number(one.severity === 'critical') ||
         one.sinceMs - other.sinceMs ||
         (one.id < other.id ? -1 : 1),
     );
-    return all;
+    return groupAlarms(all).flatMap(({ cause, consequences }) => [cause, ...consequences]);
   }
 
-  private see(condition: Condition, nowMs: number): boolean {
-    const { graceMs, holdMs, sinceMs, ...shown } = condition;
-    const { id } = condition;
-    const known = this.raised.get(id);
-    if (known) {
-      known.lastSeenMs = nowMs;
-      known.holdMs = holdMs;
-      if (known.alarm.text === shown.text && known.alarm.severity === shown.severity) return false;
-      known.alarm = { ...shown, sinceMs: known.alarm.sinceMs };
-      return true;
-    }
-    const firstMs = this.pending.get(id) ?? nowMs;
-    if (nowMs - firstMs < graceMs) {
-      if (this.pending.size < MAX_KEPT) this.pending.set(id, firstMs);
-      return false;
-    }
-    this.pending.delete(id);
-    if (this.raised.size >= MAX_KEPT) return false;
-    this.raised.set(id, {
-      alarm: { ...shown, sinceMs: sinceMs ?? firstMs },
-      lastSeenMs: nowMs,
-      holdMs,
-    });
-    return true;
+  private see(condition: Condition, nowMs: number): void {
+    const { id, mode } = condition;
+    const known = this.entries.get(id);
+    if ((mode === 'unconfirmed' || mode === 'recovering') && known?.sinceMs == null) return;
+    if (known) Object.assign(known, { condition, lastSeenMs: nowMs, isCurrent: true });
+    else if (this.entries.size < MAX_KEPT)
+      this.entries.set(id, {
+        condition,
+        firstSeenMs: nowMs,
+        lastSeenMs: nowMs,
+        isCurrent: true,
+        sinceMs: null,
+        root: null,
+        shown: null,
+      });
   }
+
+  /** Returns whether it raised any alarm. */
+  private raiseDue(nowMs: number): boolean {
+    let hasRaised = false;
+    for (const entry of this.entries.values()) {
+      const { condition, firstSeenMs } = entry;
+      const overdueMs = nowMs - firstSeenMs - condition.graceMs;
+      if (entry.sinceMs !== null || overdueMs < 0) continue;
+      const isHeldBack = this.rootOf(entry)
+        ? condition.mode === 'covered'
+        : overdueMs < MAX_DELAY_MS && condition.causes?.some((id) => this.entries.has(id));
+      if (isHeldBack) continue;
+      entry.sinceMs = condition.sinceMs ?? firstSeenMs;
+      hasRaised = true;
+    }
+    return hasRaised;
+  }
+
+  private rootOf(entry: Entry, depth = 0): Entry | null {
+    if (depth === MAX_DEPTH) return null;
+    for (const id of entry.condition.causes ?? []) {
+      const cause = this.entries.get(id);
+      if (!cause || cause === entry) continue;
+      const root = this.rootOf(cause, depth + 1) ?? (cause.sinceMs === null ? null : cause);
+      if (root) return root;
+    }
+    // A consequence needs a moment to follow a cause that has just ended.
+    const { root } = entry;
+    const isEnding = root && (!root.isCurrent || root.condition.mode === 'recovering');
+    return isEnding && this.entries.get(root.condition.id) === root ? root : null;
+  }
+
+  private link(): void {
+    const all = [...this.entries.values()];
+    const roots = new Map(all.map((entry) => [entry, this.rootOf(entry)]));
+    const explaining = new Set(all.map((entry) => (entry.isCurrent ? roots.get(entry) : null)));
+    const isRecovered = (entry: Entry) =>
+      entry.condition.mode === 'recovering' && !explaining.has(entry);
+    for (const entry of all) {
+      const found = roots.get(entry);
+      const root = found && !roots.get(found) && !isRecovered(found) ? found : null;
+      // An alarm that is only being held must not become a new root when its cause clears.
+      const isOrphan = !entry.isCurrent && entry.root !== null && root === null;
+      if (isRecovered(entry) || isOrphan) this.entries.delete(entry.condition.id);
+      entry.root = root;
+    }
+    for (const entry of this.entries.values())
+      if (entry.root && !this.entries.has(entry.root.condition.id)) entry.root = null;
+  }
+
+  /** Updates the views of the raised alarms, and returns whether any has changed. */
+  private show(): boolean {
+    const raised = [...this.entries.values()].filter(({ sinceMs }) => sinceMs !== null);
+    const critical = new Set<Entry | null>();
+    for (const entry of raised)
+      if (entry.condition.severity === 'critical') critical.add(entry).add(entry.root);
+    let changed = raised.length !== this.raisedCount;
+    this.raisedCount = raised.length;
+    for (const entry of raised) {
+      const { id, kind, zone, member, pad, text, mend, effects = [] } = entry.condition;
+      const alarm: AlarmView = {
+        id,
+        kind,
+        severity: critical.has(entry) ? 'critical' : 'warning',
+        sinceMs: entry.sinceMs!,
+        zone,
+        member,
+        pad,
+        text,
+        mend,
+        ...(entry.root && { causedBy: entry.root.condition.id }),
+        ...(effects.length > 0 && { effects }),
+      };
+      if (entry.shown && isSame(entry.shown, alarm)) continue;
+      entry.shown = alarm;
+      changed = true;
+    }
+    return changed;
+  }
+}
+
+function isSame(one: AlarmView, other: AlarmView): boolean {
+  return (
+    one.text === other.text &&
+    one.mend === other.mend &&
+    one.severity === other.severity &&
+    one.causedBy === other.causedBy &&
+    one.member === other.member &&
+    one.pad === other.pad &&
+    one.effects?.join() === other.effects?.join()
+  );
 }

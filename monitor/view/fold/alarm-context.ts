@@ -1,24 +1,66 @@
-/** The inputs of alarm evaluation: the swarm's records and its thresholds. */
+/** The inputs of alarm evaluation: the swarm's records, its configuration and its thresholds. */
 import type { AlarmView, BrokerView } from '../view.ts';
+import type { MemberFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 
-export interface AlarmContext {
+export interface RobotRules {
+  readonly requestBelow: number;
+  readonly criticalBelow: number;
+  /** The pads that the robot may use. Absent means all. */
+  readonly pads?: readonly string[] | undefined;
+}
+
+/** The settings of a zone on which alarms and their advice depend. */
+export interface ZoneRules {
+  readonly charging: RobotRules;
+  /** The robots that have settings of their own. */
+  readonly robots: ReadonlyMap<string, RobotRules>;
+  /** By pad: the corridors that lead to it. */
+  readonly corridors: ReadonlyMap<string, readonly string[]>;
+  readonly leaseMs: number;
+  readonly dockedLeaseMs: number;
+  /** The member that publishes the telemetry of the others, or null. */
+  readonly gateway: string | null;
+  /** The pads that repeat frames. */
+  readonly repeaters: readonly string[];
+}
+
+export interface AlarmOptions {
+  readonly startedAtMs: number;
+  /** The critical battery level in percent, for zones without `rules`. */
+  readonly criticalBelow: number;
+  /** A member that sends nothing for this long counts as down. */
+  readonly silentAfterMs: number;
+  /** A running member publishes its state within this time. Defaults to `silentAfterMs`. */
+  readonly stateWithinMs?: number;
+  /** How long a token may stay idle while robots wait for an empty pad. */
+  readonly tokenBoundMs: number;
+  /** Clock drift above this many parts per million endangers the leases. */
+  readonly driftBoundPpm: number;
+  /** How long a zone may be without a leader, to allow for an election. Defaults to 10 s. */
+  readonly leaderGraceMs?: number;
+  /** The zones whose members can keep charging without their telemetry connection. */
+  readonly outlastTelemetry?: ReadonlySet<string>;
+  /** By zone. */
+  readonly rules?: ReadonlyMap<string, ZoneRules>;
+  /** The view is read only once, so offline members get no time to reconnect. */
+  readonly isSnapshot?: boolean;
+}
+
+export interface AlarmContext extends AlarmOptions {
   readonly registry: Registry;
   readonly broker: BrokerView;
   /** When the connection was last lost, or when the hub started. */
   readonly brokerLostAtMs: number;
   /** The reasons for which the hub recently dropped messages. */
   readonly thrownAway: readonly string[];
-  readonly startedAtMs: number;
-  readonly criticalBelow: number;
-  readonly silentAfterMs: number;
-  readonly tokenBoundMs: number;
-  readonly driftBoundPpm: number;
-  readonly leaderGraceMs: number;
-  /** The zones whose members can keep charging without their telemetry connection. */
-  readonly outlastTelemetry?: ReadonlySet<string>;
   readonly nowMs: number;
 }
 
 /** Defaults for an alarm's subject. */
 export const NO_SUBJECT = { zone: null, member: null, pad: null } satisfies Partial<AlarmView>;
+
+/** The subject of an alarm about one member. */
+export function subjectOf({ kind, id, zone }: MemberFacts) {
+  return { zone, member: id, pad: kind === 'pads' ? id : null };
+}

@@ -1,40 +1,79 @@
 /**
  * Collects the current alarm conditions for the alarm board. In each, `text` states the problem and
- * `mend` suggests a fix.
+ * `mend` suggests a fix. This runs four times a second, so a check allocates nothing for a healthy
+ * member.
  */
-import type { BrokerView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
-import { memberConditions } from './member-conditions.ts';
-import { padConditions } from './pad-conditions.ts';
+import type { PadFacts, RobotFacts } from './facts.ts';
+import { clockDrift, ownAlarm } from './member-conditions.ts';
+import { offlineCondition, outageCondition } from './offline-conditions.ts';
+import { longStay, noCharge, outOfService, overlap, stalledQueue } from './pad-conditions.ts';
+import { criticalBattery, refusedWait } from './wait-conditions.ts';
+import { ZoneAnalysis } from './zone-analysis.ts';
 import { zoneConditions } from './zone-conditions.ts';
+
+type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
+
+const MEMBER_CHECKS = [offlineCondition, ownAlarm, clockDrift];
+const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [...MEMBER_CHECKS, criticalBattery, refusedWait];
+const PAD_CHECKS: readonly Check<PadFacts>[] = [
+  ...MEMBER_CHECKS,
+  overlap,
+  stalledQueue,
+  longStay,
+  outOfService,
+  noCharge,
+];
 
 export function conditionsOf(context: AlarmContext): Condition[] {
   const { registry, broker } = context;
   // While the broker is down, the members' states are unknown.
-  if (!broker.up) return [brokerDown(broker)];
+  if (!broker.up) return [brokerDown(context)];
   const found: Condition[] = [];
   if (context.thrownAway.length > 0) found.push(hostileInput(context.thrownAway));
-  for (const zone of registry.zones.values()) found.push(...zoneConditions(zone, context));
-  for (const pad of registry.pads.values())
-    found.push(...memberConditions(pad, context), ...padConditions(pad, context));
-  for (const robot of registry.robots.values()) found.push(...memberConditions(robot, context));
+  const noZone = new ZoneAnalysis(null, context);
+  const analyses = new Map<string | null, ZoneAnalysis>();
+  for (const zone of registry.zones.values()) {
+    const analysis = new ZoneAnalysis(zone, context);
+    analyses.set(zone.id, analysis);
+    const outage = outageCondition(zone, analysis);
+    if (outage) found.push(outage);
+    found.push(...zoneConditions(zone, analysis));
+  }
+  const run = <Member extends RobotFacts | PadFacts>(
+    members: Iterable<Member>,
+    checks: readonly Check<Member>[],
+  ) => {
+    for (const member of members) {
+      const analysis = analyses.get(member.zone) ?? noZone;
+      for (const check of checks) {
+        const condition = check(member, analysis);
+        if (condition) found.push(condition);
+      }
+    }
+  };
+  run(registry.pads.values(), PAD_CHECKS);
+  run(registry.robots.values(), ROBOT_CHECKS);
   return found;
 }
 
-function brokerDown({ reason, sinceMs, effect }: BrokerView): Condition {
-  const fix =
-    'Start the broker, or look at the network between it and this monitor. What you see is old until then.';
+function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Condition {
+  const { reason, sinceMs, effect } = broker;
+  const wasUp = brokerLostAtMs > startedAtMs;
   return {
     ...NO_SUBJECT,
     id: 'broker-down',
     kind: 'broker-down',
     severity: 'critical',
-    text:
-      reason === null
-        ? 'Nothing is heard of the swarm: the broker is not connected'
-        : `Nothing is heard of the swarm: ${reason}`,
-    mend: effect === undefined ? fix : `${effect} ${fix}`,
+    text: `No connection to the broker${reason === null ? '' : `: ${reason}`}`,
+    mend: 'Check that the broker is running, and that this computer can reach it.',
+    effects: [
+      ...(effect === undefined ? [] : [effect.replace(/\.$/, '')]),
+      wasUp
+        ? 'The data of all robots and pads is from before the connection was lost'
+        : 'The state of all robots and pads is unknown',
+    ],
     graceMs: 1000,
     holdMs: 0,
     sinceMs,
@@ -47,8 +86,8 @@ function hostileInput(reasons: readonly string[]): Condition {
     id: 'hostile-input',
     kind: 'hostile-input',
     severity: 'warning',
-    text: `Somebody sends messages in the name of this swarm that none of its robots and pads would send (${reasons.join(', ')})`,
-    mend: 'After an update: give all robots, pads and this monitor the same version. Otherwise find out who may send at the broker (docs/run/broker.md).',
+    text: `Invalid messages are being published on this swarm's topics (${reasons.join(', ')})`,
+    mend: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/run/broker.md).',
     graceMs: 0,
     holdMs: 0,
   };

@@ -3,6 +3,7 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
+import type { MemberAlarm } from '../member-alarms.ts';
 import type { FrameCounts, LinkReport, MemberKind, PadReport, Position } from '../telemetry.ts';
 import type { HealthView, OccupantView, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
@@ -21,12 +22,23 @@ export interface MemberFacts {
   /** The time of the last live message of any kind. */
   signAtMs: number | null;
   stale: boolean;
+  /** The member is not known to be offline, but has sent nothing for too long (presence.ts). */
+  isOverdue: boolean;
+  /** Its retained state seemed `ageMs` old when it arrived, and nothing has followed it. */
+  doubt: { readonly sinceMs: number; readonly ageMs: number } | null;
+  /** It appears to be down only because its gateway is, or recently was. */
+  isBehindGateway: boolean;
+  /** `isDown` at the last evaluation, and when that last ended. */
+  wasDown: boolean;
+  backAtMs: number | null;
   /** When the retained state was written, by the member's wall clock. */
   keptFromMs: number | null;
   /**
    * When an operator acknowledged the member's silence (hub's wall clock). Reset by a new message.
    */
   lookedAtMs: number | null;
+  /** The `t` of the state that was acknowledged, so that two clocks need not be compared. */
+  lookedStateT: number | null;
   at: Position | null;
   boot: number | null;
   standing: string | null;
@@ -36,6 +48,8 @@ export interface MemberFacts {
   leadsSinceMs: number | null;
   fault: string | null;
   alarm: string | null;
+  /** What `alarm` means. */
+  report: MemberAlarm | null;
   /** An alarm that arrived as an event and has not appeared in the member's state. */
   cried: { readonly reason: string; readonly atMs: number } | null;
   /** The reason for a graceful stop, until the member is back online. */
@@ -55,6 +69,8 @@ export interface RobotFacts extends MemberFacts {
   readonly kind: 'robots';
   phase: string | null;
   phaseSinceMs: number | null;
+  /** When the hub first saw the phase, which may have begun before the hub started. */
+  phaseSeenAtMs: number | null;
   /** When the robot entered its phase, by its own clock. An older state does not override it. */
   phaseMono: number | null;
   battery: number | null;
@@ -62,10 +78,18 @@ export interface RobotFacts extends MemberFacts {
   charging: boolean | null;
   held: boolean;
   standby: boolean;
+  /** It keeps working while it is in a queue. */
+  working: boolean;
+  /** Its alarm about a turn without a charge. Its state hides that behind a critical battery. */
+  failedTurn: MemberAlarm | null;
   member: boolean;
   stay: Stay | null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
   lastPad: string | null;
+  /** Another robot has used `lastPad` while this one was down. */
+  isDisplaced: boolean;
+  /** The corridors that it has entered and not left. */
+  readonly corridors: Set<string>;
   ask: PendingRequest | null;
   wait: WaitView | null;
   /** The wait reason from the last state, and when its countdown began. */
@@ -147,7 +171,13 @@ interface TokenReport {
 
 export interface ZoneFacts {
   readonly id: string;
-  readonly members: Set<MemberFacts>;
+  readonly members: Set<RobotFacts | PadFacts>;
+  /** Set while all members are down, and briefly afterwards. Lists those that failed together. */
+  outage: {
+    readonly members: ReadonlySet<MemberFacts>;
+    readonly isOrderly: boolean;
+    endedAtMs: number | null;
+  } | null;
   leader: string | null;
   epoch: number;
   leaderSinceMs: number | null;
@@ -176,8 +206,14 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     heardAtMs: null,
     signAtMs: null,
     stale: false,
+    isOverdue: false,
+    doubt: null,
+    isBehindGateway: false,
+    wasDown: false,
+    backAtMs: null,
     keptFromMs: null,
     lookedAtMs: null,
+    lookedStateT: null,
     at: null,
     boot: null,
     standing: null,
@@ -186,6 +222,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     leadsSinceMs: null,
     fault: null,
     alarm: null,
+    report: null,
     cried: null,
     stopped: null,
     via: null,
@@ -203,15 +240,20 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     ...newMember('robots', id, expected),
     phase: null,
     phaseSinceMs: null,
+    phaseSeenAtMs: null,
     phaseMono: null,
     battery: null,
     place: null,
     charging: null,
     held: false,
     standby: false,
+    working: false,
+    failedTurn: null,
     member: true,
     stay: null,
     lastPad: null,
+    isDisplaced: false,
+    corridors: new Set(),
     ask: null,
     wait: null,
     waitReport: null,
@@ -249,7 +291,7 @@ export function newPad(id: string, expected: boolean): PadFacts {
 
 export function newZone(id: string): ZoneFacts {
   const nobody = { leader: null, epoch: 0, leaderSinceMs: null, online: 0, roster: null };
-  return { id, members: new Set(), ...nobody };
+  return { id, members: new Set(), outage: null, ...nobody };
 }
 
 /** Positive if `one` is the higher fence. */
@@ -258,8 +300,10 @@ export function compareFences(one: FencePair, other: FencePair): number {
 }
 
 /** Whether an operator has acknowledged the member's silence since its last message. */
-export function isAcknowledged({ lookedAtMs, keptFromMs }: MemberFacts): boolean {
-  return lookedAtMs !== null && (keptFromMs === null || keptFromMs <= lookedAtMs);
+export function isAcknowledged({ lookedAtMs, lookedStateT, keptFromMs }: MemberFacts): boolean {
+  if (lookedAtMs === null) return false;
+  if (keptFromMs === null) return true;
+  return lookedStateT === null ? keptFromMs <= lookedAtMs : keptFromMs === lookedStateT;
 }
 
 /** `pad p1`, `corridor way-1` */
@@ -269,5 +313,20 @@ export function nameOf({ id, corridor }: PadFacts): string {
 
 /** Whether the member's data is current: it is not offline, and its state is not a retained one. */
 export function isLive(member: MemberFacts): boolean {
-  return member.online !== false && !member.stale && member.signAtMs !== null;
+  return member.online !== false && !member.isOverdue && !member.stale && member.signAtMs !== null;
+}
+
+/** Whether the member is known to be offline, or has sent nothing for too long. */
+export function isDown({ online, isOverdue, isBehindGateway }: MemberFacts): boolean {
+  return (online === false || isOverdue) && !isBehindGateway;
+}
+
+/** Whether the member is online, and nothing contradicts that. */
+export function isUp({ online, isOverdue, doubt }: MemberFacts): boolean {
+  return online === true && !isOverdue && doubt === null;
+}
+
+/** Whether the member's data is too old to raise an alarm. */
+export function isUnconfirmed({ online, isOverdue, doubt }: MemberFacts): boolean {
+  return online === false || isOverdue || doubt !== null;
 }

@@ -41,19 +41,26 @@ export class Figures {
     for (const [kind, count] of sent) this.reportedFrames.add(kind, count, atMs);
   }
 
-  view(nowMs: number): FiguresView {
+  /** `starts` has the start of each wait in progress. */
+  view(nowMs: number, starts: readonly number[] = []): FiguresView {
     const entries = this.entries.totals(nowMs).get('all') ?? 0;
     const heard = this.heardFrames.totals(nowMs).get('all') ?? 0;
     const shares = heard > 0 ? this.heardBytes.totals(nowMs) : this.reportedFrames.totals(nowMs);
     const sum = [...shares.values()].reduce((total, amount) => total + amount, 0);
     const frames = heard > 0 ? heard : sum;
     const watchedMs = Math.min(WINDOW_MS, nowMs - this.startedAtMs);
-    const waits = this.waits.sorted(nowMs);
+    const ended = this.waits.sorted(nowMs);
+    const all = [...ended, ...starts.map((sinceMs) => nowMs - sinceMs)].sort((a, b) => a - b);
+    // A wait in progress is only a lower bound, so it must not pull a quantile down.
+    const quantile = (share: number) =>
+      all.length === 0 ? null : Math.max(nearestRank(all, share)!, nearestRank(ended, share) ?? 0);
+    const sinceMs = starts.reduce((a, b) => Math.min(a, b), nowMs);
     return {
       entries,
       entriesInAll: this.entriesInAll,
-      waitP50Ms: nearestRank(waits, 0.5),
-      waitP99Ms: nearestRank(waits, 0.99),
+      waitP50Ms: quantile(0.5),
+      waitP99Ms: quantile(0.99),
+      ...(starts.length > 0 && { waiting: { robots: starts.length, sinceMs } }),
       framesPerEntry: entries > 0 && frames > 0 ? rounded(frames / entries) : null,
       radioShare: Object.fromEntries(
         [...shares]

@@ -1,57 +1,138 @@
 /** Alarm conditions of a pad that its controller does not report itself. */
-import { waitText } from '../../../src/runtime/reason-text.ts';
+import { formatDuration, formatList, waitText } from '../format.ts';
 import type { Condition } from './alarm-board.ts';
-import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
-import { nameOf, type PadFacts } from './facts.ts';
+import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
+import {
+  causesOfSilence,
+  isBeingServed,
+  NEEDS_ACTION_GRACE_MS,
+  waitAdvice,
+} from './wait-conditions.ts';
 import { obstaclesAt } from './waiting.ts';
+import { sentence, type ZoneAnalysis } from './zone-analysis.ts';
 
 /** Two robots on a pad is serious, so the alarm stays long enough to be noticed. */
 const OVERLAP_SHOWN_MS = 60_000;
+/** The broker needs this long to notice a controller that has lost power. */
+const KEEPALIVE_MS = 15_000;
+const HOUR_MS = 3_600_000;
+/** A stay is too long after twice the longest recent one, but not before this. */
+const MIN_LONG_STAY_MS = 2 * HOUR_MS;
+/** The limit until `MIN_STAYS` stays have been seen. */
+const DEFAULT_LONG_STAY_MS = 6 * HOUR_MS;
+const MIN_STAYS = 3;
 
-export function padConditions(
-  pad: PadFacts,
-  { registry, nowMs, tokenBoundMs, broker }: AlarmContext,
-): Condition[] {
-  const about = { ...NO_SUBJECT, zone: pad.zone, pad: pad.id };
-  const found: Condition[] = [];
-  const { crowded, token, stalledSinceMs } = pad;
-  if (crowded && nowMs - crowded.atMs < OVERLAP_SHOWN_MS)
-    found.push({
-      ...about,
-      id: `two-on-a-pad:${pad.id}`,
-      kind: 'two-on-a-pad',
-      severity: 'critical',
-      text: `${crowded.robots.join(' and ')} both said that they were on ${nameOf(pad)} at the same time`,
-      mend: 'Go and look. If only one is there, messages came late or were lost: the timeline shows what each of them said.',
-      graceMs: 0,
-      holdMs: 0,
-    });
-  // A pad out of service is empty on purpose, and an offline or faulty one already has an alarm.
-  const isUsable = pad.service === 'open' && pad.online !== false && pad.fault === null;
-  if (stalledSinceMs !== null && isUsable && pad.lost.length === 0) {
-    const restsSinceMs = Math.max(stalledSinceMs, token?.sinceMs ?? 0, broker.sinceMs);
-    const whose =
-      token?.holder == null ? 'nobody knows whose turn it is' : `it is the turn of ${token.holder}`;
-    const [reported] = obstaclesAt(registry, pad).map(waitText);
-    if (nowMs - restsSinceMs > tokenBoundMs)
-      found.push({
-        ...about,
-        id: `token-old:${pad.id}`,
-        kind: 'token-old',
-        severity: 'warning',
-        member: token?.holder ?? null,
-        text: `Robots wait for ${nameOf(pad)} though nobody is on it: ${reported?.label ?? whose}`,
-        mend: reported?.hint ?? stallHint(pad),
-        graceMs: 0,
-        holdMs: 2000,
-        sinceMs: restsSinceMs,
-      });
-  }
-  return found;
+function about({ id, zone }: PadFacts, kind: Condition['kind']) {
+  return { id: `${kind}:${id}`, kind, zone, pad: id, member: null, graceMs: 0, holdMs: 2000 };
+}
+
+export function overlap(pad: PadFacts, { context }: ZoneAnalysis): Condition | null {
+  const { crowded } = pad;
+  if (!crowded || context.nowMs - crowded.atMs >= OVERLAP_SHOWN_MS) return null;
+  return {
+    ...about(pad, 'two-on-a-pad'),
+    severity: 'critical',
+    text: `${formatList(crowded.robots)} reported using ${nameOf(pad)} at the same time`,
+    mend: `Check ${pad.id}. If only one robot is there, messages were late or lost: the timeline shows what each reported.`,
+    holdMs: 0,
+  };
+}
+
+export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  const { registry, nowMs, tokenBoundMs, broker } = zone.context;
+  const { token, stalledSinceMs } = pad;
+  if (stalledSinceMs === null || pad.isBehindGateway) return null;
+  // An obstacle has its own alarm, which lists the waiting robots. The queue recovers after it.
+  if (zone.obstacleAt(pad)) pad.stalledSinceMs = nowMs;
+  const sinceMs = Math.max(pad.stalledSinceMs!, token?.sinceMs ?? 0, broker.sinceMs);
+  if (nowMs - sinceMs <= tokenBoundMs) return null;
+  const effects = zone.waitsAt(pad);
+  if (effects.length === 0) return null;
+  const [wait] = obstaclesAt(registry, pad);
+  const reported = wait && waitText(wait);
+  const holder = token?.holder ?? null;
+  const turn = holder === null ? 'no robot has the turn' : `${holder} has the turn`;
+  return {
+    ...about(pad, 'token-old'),
+    severity: 'warning',
+    member: holder,
+    text: `The queue for ${nameOf(pad)} is not moving: ${reported?.label ?? turn}`,
+    mend: (wait && waitAdvice(wait, zone)) ?? stallHint(pad),
+    effects,
+    causes: causesOfSilence(wait?.reason, zone),
+    graceMs: wait?.reason === 'pad-unreachable' ? KEEPALIVE_MS : 0,
+    sinceMs,
+  };
 }
 
 function stallHint({ id, guard }: PadFacts): string {
   return guard === 'robots'
-    ? 'Check that more than half of the robots are running and hear each other.'
-    : `Check that ${id} and the waiting robots hear each other, and that all run the same release.`;
+    ? 'Check that more than half of the robots are running and can hear each other.'
+    : `Check that ${id} and the waiting robots can hear each other, and that all run the same release.`;
+}
+
+/** A robot keeps the pad for much longer than usual while others wait. */
+export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  const { occupant, queue, staysMs } = pad;
+  const { nowMs } = zone.context;
+  if (!occupant || queue.length === 0 || nowMs - occupant.sinceMs <= MIN_LONG_STAY_MS) return null;
+  const limitMs =
+    staysMs.length < MIN_STAYS
+      ? DEFAULT_LONG_STAY_MS
+      : Math.max(MIN_LONG_STAY_MS, 2 * Math.max(...staysMs));
+  if (nowMs - occupant.sinceMs <= limitMs || zone.obstacleAt(pad)) return null;
+  return {
+    ...about(pad, 'long-wait'),
+    severity: 'warning',
+    member: occupant.robot,
+    text: `${occupant.robot} has occupied ${nameOf(pad)} for over ${formatDuration(limitMs)}`,
+    mend: `Check that its battery level is rising. Run "roost release ${occupant.robot}" to free the pad.`,
+    effects: zone.waitsAt(pad),
+    causes: [`member-alarm:${occupant.robot}`, `member-alarm:${pad.id}`],
+    // A robot on standby gives way, which takes a moment.
+    graceMs: NEEDS_ACTION_GRACE_MS,
+  };
+}
+
+/** A pad is out of service on purpose. That is an alarm only if it leaves a robot without a pad. */
+export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  if (pad.service === 'open') return null;
+  const starving = zone.robots.filter((robot) => {
+    const { battery, held } = robot;
+    if (battery === null || battery > zone.rulesOf(robot).requestBelow) return false;
+    // A robot that has run empty still needs the pad.
+    const isFlat = battery <= zone.rulesOf(robot).criticalBelow && robot.stopped === null;
+    if (held || isBeingServed(robot) || (isDown(robot) && (!isFlat || isAcknowledged(robot))))
+      return false;
+    // A robot counts at one pad only, so that several closed pads raise one alarm.
+    return zone.obstaclesFor(robot).find(({ closed }) => closed)?.closed === pad;
+  });
+  if (starving.length === 0) return null;
+  const isUrgent = starving.some((robot) => robot.battery! <= zone.rulesOf(robot).criticalBelow);
+  const name = pad.corridor ? 'Corridor' : 'Pad';
+  const [needs] = sentence(starving, 'needs', 'need', 'a charge');
+  return {
+    ...about(pad, 'pad-out-of-service'),
+    severity: 'warning',
+    text: `${name} ${pad.id} is out of service, and ${needs}`,
+    mend: `Run "roost resume ${pad.id}" to put it back into service.`,
+    effects: zone.effectsOf([pad], `while ${pad.id} is out of service`),
+    mode: starving.every(isUnconfirmed) ? 'unconfirmed' : undefined,
+    graceMs: isUrgent || zone.context.isSnapshot ? 0 : NEEDS_ACTION_GRACE_MS,
+  };
+}
+
+/** One robot that gets no charge may be at fault itself. Several point to the pad. */
+export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  const robots = zone.uncharged.filter(({ failedTurn }) => failedTurn?.pad === pad.id);
+  if (robots.length < 2) return null;
+  return {
+    ...about(pad, 'member-alarm'),
+    id: `member-alarm:${pad.id}:no-charge`,
+    severity: 'critical',
+    text: `Pad ${pad.id} has failed to charge ${formatList(robots.map(({ id }) => id))}`,
+    mend: `Check the charger, the fuse and the contacts of ${pad.id}.`,
+    effects: zone.effectsOf([pad], `while ${pad.id} delivers no power`),
+    causes: [`member-silent:${pad.id}`],
+  };
 }

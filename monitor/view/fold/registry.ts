@@ -65,7 +65,7 @@ export class Registry {
     if (zone) this.dirtyZones.add(zone);
   }
 
-  moveTo(member: MemberFacts, id: string): void {
+  moveTo(member: RobotFacts | PadFacts, id: string): void {
     if (member.zone === id) return;
     const zone = this.zones.get(id) ?? (this.zones.size < MAX_ZONES ? newZone(id) : null);
     if (!zone) return;
@@ -116,7 +116,7 @@ export class Registry {
     }
   }
 
-  private leaveZone(member: MemberFacts): void {
+  private leaveZone(member: RobotFacts | PadFacts): void {
     const zone = member.zone === null ? undefined : this.zones.get(member.zone);
     member.zone = null;
     if (!zone) return;

@@ -1,6 +1,14 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
 import type { OccupantView, WaitView } from '../view.ts';
-import { compareFences, isLive, type MemberFacts, type PadFacts, type ZoneFacts } from './facts.ts';
+import {
+  compareFences,
+  isDown,
+  isLive,
+  isUp,
+  type MemberFacts,
+  type PadFacts,
+  type ZoneFacts,
+} from './facts.ts';
 import type { Registry } from './registry.ts';
 import { lostOn, occupantOf } from './stays.ts';
 import { obstacleOf } from './waiting.ts';
@@ -96,13 +104,13 @@ function isSameTime(one: number | null, other: number | null): boolean {
 function settleZone(registry: Registry, zone: ZoneFacts, nowMs: number): boolean {
   const members = [...zone.members];
   const live = members.filter((member) => isLive(member));
-  const claim =
-    highestClaim(live) ?? highestClaim(members.filter(({ online }) => online !== false));
-  const isOff = claim !== null && registry.robots.get(claim.leader)?.online === false;
+  const claim = highestClaim(live) ?? highestClaim(members.filter((member) => !isDown(member)));
+  const claimant = claim && registry.robots.get(claim.leader);
+  const isOff = claimant != null && isDown(claimant);
   const leader = claim === null || isOff ? null : claim.leader;
   // The epoch outlives its leader.
   const epoch = claim?.epoch ?? zone.epoch;
-  const online = members.filter((member) => member.online === true).length;
+  const online = members.filter(isUp).length;
   if (leader === zone.leader && epoch === zone.epoch && online === zone.online) return false;
   if (leader !== zone.leader || epoch !== zone.epoch)
     zone.leaderSinceMs = leader === null || live.length === 0 ? null : nowMs;

@@ -9,6 +9,7 @@ import {
   compareFences,
   type FencePair,
   isAcknowledged,
+  isDown,
   isLive,
   type PadFacts,
   type RobotFacts,
@@ -31,6 +32,7 @@ const ON_THE_PAD: ReadonlySet<string> = new Set(['approaching', 'charging', 'lea
 export function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
   if (robot.stay) endStay(registry, robot, null);
   robot.stay = stay;
+  if (pad.corridor) robot.corridors.add(pad.id);
   setLastPad(registry, robot, pad.id);
   pad.guests.add(robot.id);
   registry.touch(robot);
@@ -39,6 +41,7 @@ export function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, 
 
 /** `id` is null if the robot reports being elsewhere. */
 export function setLastPad(registry: Registry, robot: RobotFacts, id: string | null): void {
+  robot.isDisplaced = false;
   if (robot.lastPad === id) return;
   for (const one of [robot.lastPad, id]) {
     const pad = one === null ? undefined : registry.pads.get(one);
@@ -50,16 +53,36 @@ export function setLastPad(registry: Registry, robot: RobotFacts, id: string | n
   robot.lastPad = id;
 }
 
+/** The robot reports being clear of all pads and corridors. */
+export function noteElsewhere(registry: Registry, robot: RobotFacts): void {
+  setLastPad(registry, robot, null);
+  robot.corridors.clear();
+}
+
+/** A robot has driven through the corridor, so one that went down in it is no longer there. */
+export function notePassage(registry: Registry, corridor: PadFacts): void {
+  for (const member of registry.zones.get(corridor.zone ?? '')?.members ?? []) {
+    if (member.kind !== 'robots' || !isDown(member) || !member.corridors.delete(corridor.id))
+      continue;
+    if (member.lastPad === corridor.id) member.isDisplaced = true;
+    registry.dirtyPads.add(corridor);
+  }
+}
+
 /** The robot does not stand on a pad in this phase. */
 export function isElsewhere(phase: string | null): boolean {
   return phase !== null && ELSEWHERE.has(phase);
 }
 
-/** Robots that went offline on the pad, and have neither returned nor been acknowledged. */
-export function lostOn(registry: Registry, { lastOn }: PadFacts): string[] {
-  const isLost = (robot: RobotFacts | undefined) =>
-    robot?.online === false && !isAcknowledged(robot);
-  return [...lastOn].filter((id) => isLost(registry.robots.get(id))).sort();
+/** Robots that went down on the pad and may still be there. */
+export function lostOn(registry: Registry, { lastOn, occupant, corridor }: PadFacts): string[] {
+  const down = [...lastOn].flatMap((id) => registry.robots.get(id) ?? []).filter(isDown);
+  const next = occupant && !corridor ? registry.robots.get(occupant.robot) : undefined;
+  // Two robots cannot be on the same contacts.
+  if (next?.phase === 'charging' && isLive(next))
+    for (const robot of down) robot.isDisplaced = true;
+  const lost = down.filter((robot) => !robot.isDisplaced && !isAcknowledged(robot));
+  return lost.map(({ id }) => id).sort();
 }
 
 /** `endMs` is the observed end, used to estimate later stays. Null if the end was not observed. */
@@ -96,7 +119,7 @@ export function stayByState(
     const entered = stay && { atMs: stay.sinceMs, mono: stay.mono };
     if (entered && mayPrecede({ atMs, mono }, entered)) return;
     endStay(registry, robot, atMs);
-    setLastPad(registry, robot, null);
+    noteElsewhere(registry, robot);
   }
   // A gateway repeats the last state that it has, however old.
   else if (stay?.confirmedAtMs != null && robot.via === null) stay.confirmedAtMs = atMs;
@@ -119,8 +142,9 @@ export function stayByState(
 }
 
 /** The pad that the robot is on according to its state. */
-export function padByState({ id, phase, pads }: RobotFacts) {
-  if (phase === null || !ON_THE_PAD.has(phase)) return null;
+export function padByState({ id, phase, place, pads }: RobotFacts) {
+  const hasBrokenDown = phase === 'fault' && place !== null && place !== 'away';
+  if (!hasBrokenDown && (phase === null || !ON_THE_PAD.has(phase))) return null;
   return pads.find(({ holder, occupied }) => holder === id && occupied === true) ?? null;
 }
 

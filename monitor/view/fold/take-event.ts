@@ -3,10 +3,19 @@
  * (take-state.ts).
  */
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import { readMemberAlarm } from '../member-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
-import { beginStay, detectOverlap, endStay, isElsewhere, setLastPad } from './stays.ts';
-import { markPadsDirty, setLeader, setPhase } from './take-state.ts';
+import {
+  beginStay,
+  detectOverlap,
+  endStay,
+  isElsewhere,
+  noteElsewhere,
+  notePassage,
+  setLastPad,
+} from './stays.ts';
+import { markPadsDirty, noteFailedTurn, setLeader, setPhase } from './take-state.ts';
 import { applyTokenReport, setGrant } from './token.ts';
 import { beginRequest, endRequest, endRequestByPhase } from './waits.ts';
 
@@ -15,14 +24,15 @@ export interface Entry {
   readonly waitedMs: number | null;
 }
 
-/** Returns an entry if the event began a stay. */
+const STILL_THERE: ReadonlySet<unknown> = new Set(['lease-over', 'stopped']);
+
+/** Returns an entry if the event began a stay on a pad. A corridor is no charge. */
 export function takeEvent(
   registry: Registry,
   member: RobotFacts | PadFacts,
   event: TraceRecord,
   atMs: number,
 ): Entry | null {
-  member.signAtMs = atMs;
   member.lookedAtMs = null;
   // An event forwarded by a gateway has the gateway's timestamps.
   if (member.via === null && event.via === undefined)
@@ -36,6 +46,8 @@ export function takeEvent(
       break;
     case 'alarm':
       member.cried = { reason: String(event.reason), atMs };
+      if (member.kind === 'robots' && member.report?.role === 'low-battery')
+        noteFailedTurn(member, readMemberAlarm(member.id, member.cried.reason));
       break;
     case 'leader':
       if (typeof event.leader === 'string' && typeof event.epoch === 'number')
@@ -88,7 +100,10 @@ function takeRobotEvent(
       if (pad) detectOverlap(registry, pad, atMs);
       if (pad) pad.released = fenceOf(event) ?? pad.released;
       if (robot.stay?.pad === pad?.id) endStay(registry, robot, atMs);
-      if (robot.lastPad === pad?.id) setLastPad(registry, robot, null);
+      // The turn of a robot that could not leave in time ends where it stands.
+      if (!pad || (STILL_THERE.has(event.reason) && robot.place !== 'away')) break;
+      if (robot.corridors.delete(pad.id) && event.reason === 'done') notePassage(registry, pad);
+      if (robot.lastPad === pad.id) setLastPad(registry, robot, null);
       break;
   }
   return null;
@@ -117,7 +132,7 @@ function takeBody(registry: Registry, robot: RobotFacts, event: TraceRecord, atM
   // The `exit` was lost.
   if (isElsewhere(robot.phase) && event.mono > (robot.stay?.mono ?? event.mono))
     endStay(registry, robot, atMs);
-  if (!robot.stay && isElsewhere(robot.phase)) setLastPad(registry, robot, null);
+  if (!robot.stay && isElsewhere(robot.phase)) noteElsewhere(registry, robot);
   registry.touch(robot);
   markPadsDirty(registry, robot);
 }
@@ -146,7 +161,7 @@ function takeStay(
   if (!isEntry) return null;
   const waitedMs = robot.ask?.pad === pad.id ? atMs - robot.ask.sinceMs : null;
   endRequest(registry, robot);
-  robot.entries += 1;
+  if (!pad.corridor) robot.entries += 1;
   pad.entries += 1;
   if (fence)
     applyTokenReport(
@@ -156,7 +171,7 @@ function takeStay(
       { fence, holder: robot.id, queue: pad.token?.queue ?? [] },
       atMs,
     );
-  return { waitedMs };
+  return pad.corridor ? null : { waitedMs };
 }
 
 function takeRelease(

@@ -1,4 +1,5 @@
 /** Applies a member's availability and state messages to its record. */
+import { type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
@@ -15,12 +16,11 @@ const MAX_HEARING = 600;
 export function takeAvailability(
   registry: Registry,
   member: RobotFacts | PadFacts,
-  { online, retained }: Telemetry & { what: 'availability' },
+  { online, retained }: { readonly online: boolean; readonly retained: boolean },
   atMs: number,
 ): void {
-  // `offline` usually comes from the broker (the last will), so it is no sign of life.
-  if (!retained && online) member.signAtMs = atMs;
-  if (online) {
+  // A retained `online` may be that of a member that died together with its broker.
+  if (online && (!retained || member.online === false)) {
     member.stopped = null;
     member.lookedAtMs = null;
   }
@@ -32,6 +32,7 @@ export function takeAvailability(
   registry.markZoneDirty(member);
   markPadsDirty(registry, member);
   if (online) return;
+  member.isOverdue = false;
   if (member.kind === 'pads') member.waking = false;
   member.leadsSinceMs = null;
   for (const { pad: id } of member.pads) {
@@ -56,7 +57,6 @@ export function takeState(
     member.keptFromMs = null;
     member.lookedAtMs = null;
     member.heardAtMs = atMs;
-    member.signAtMs = atMs;
     if (state.via === undefined) member.clock.take(atMs, state.t, state.mono);
   }
   registry.touch(member);
@@ -99,6 +99,8 @@ function takeCommon(
 ) {
   const { boot = null, standing = null, fault = null, alarm = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
+  if (alarm !== member.alarm)
+    member.report = alarm === null ? null : readMemberAlarm(member.id, alarm);
   Object.assign(member, { boot, standing, fault, alarm, via, at, links });
   if (fault === member.cried?.reason || alarm === member.cried?.reason) member.cried = null;
   member.health = {
@@ -162,12 +164,22 @@ function takeRobot(
 ): void {
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
   Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
+  robot.working = state.working ?? false;
+  noteFailedTurn(robot, robot.report);
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
   takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);
   if (!retained && isOlder(robot, mono, atMs)) return;
   robot.battery = battery;
-  setPhase(robot, phase, retained || robot.phase === null ? null : atMs);
+  setPhase(robot, phase, atMs, !retained && robot.phase !== null);
+}
+
+/** `alarm` is the robot's current or newest alarm. */
+export function noteFailedTurn(robot: RobotFacts, alarm: MemberAlarm | null): void {
+  const role = alarm?.role;
+  const hasDocked = robot.failedTurn?.role === 'no-dock' && robot.phase === 'charging';
+  if (role === 'no-dock' || role === 'no-charge') robot.failedTurn = alarm;
+  else if (role !== 'low-battery' || hasDocked) robot.failedTurn = null;
 }
 
 /** Whether the state may predate the event that reported the robot's phase. */
@@ -202,10 +214,16 @@ function setMember(registry: Registry, robot: RobotFacts, member: boolean): void
   markPadsDirty(registry, robot);
 }
 
-export function setPhase(robot: RobotFacts, phase: string | null, atMs: number | null): void {
+export function setPhase(
+  robot: RobotFacts,
+  phase: string | null,
+  atMs: number,
+  isNew = true,
+): void {
   if (robot.phase === phase) return;
   robot.phase = phase;
-  robot.phaseSinceMs = atMs;
+  robot.phaseSinceMs = isNew ? atMs : null;
+  robot.phaseSeenAtMs = atMs;
 }
 
 /** Marks a member's pads dirty, since their queues and occupants derive from its reports. */

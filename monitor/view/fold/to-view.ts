@@ -2,23 +2,30 @@
 import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
 import {
   isAcknowledged,
+  isDown,
+  isUnconfirmed,
   type MemberFacts,
   type PadFacts,
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
+import { wasHeard } from './presence.ts';
+import { isAsking } from './waits.ts';
 
 function toMemberView(member: MemberFacts): MemberView {
   const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
   const { at, leader, epoch, fault, alarm, via, health, links, clock } = member;
+  const hasNoData = online !== false && wasHeard(member) && isUnconfirmed(member);
+  const unknown = member.isBehindGateway ? 'gateway' : hasNoData && 'no-data';
   return {
     id,
     zone,
-    online,
+    online: hasNoData ? null : online,
+    ...(unknown && { unknown }),
     onlineSinceMs,
     heardAtMs,
-    stale,
-    looked: online === false && isAcknowledged(member),
+    stale: stale || Boolean(unknown),
+    looked: isDown(member) && isAcknowledged(member),
     at,
     boot,
     standing,
@@ -45,6 +52,7 @@ export function toRobotView(robot: RobotFacts): RobotView {
     charging,
     held,
     ...(robot.standby && phase === 'charging' && { standby: true }),
+    ...(robot.working && isAsking(robot) && { working: true }),
     member,
     pad: stay?.pad ?? null,
     wait,

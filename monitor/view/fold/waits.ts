@@ -8,7 +8,7 @@
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { WaitView } from '../view.ts';
-import { isLive, type PadFacts, type PendingRequest, type RobotFacts } from './facts.ts';
+import { isDown, isLive, type PadFacts, type PendingRequest, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { obstacleOf } from './waiting.ts';
 
@@ -25,8 +25,10 @@ export function beginRequest(
   pad: PadFacts,
   ask: PendingRequest,
 ): void {
+  // A robot repeats its request when it becomes more urgent or changes queues. Its wait goes on.
+  const sinceMs = robot.ask && isAsking(robot) ? robot.ask.sinceMs : ask.sinceMs;
   endRequest(registry, robot);
-  robot.ask = ask;
+  robot.ask = { ...ask, sinceMs };
   pad.askers.add(robot.id);
   registry.dirtyPads.add(pad);
 }
@@ -65,7 +67,14 @@ export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitV
   if (holder && waitsAt(pad, holder)) queued.add(holder.id);
   for (const id of token?.queue ?? []) if (stillWaits(pad, registry.robots.get(id))) queued.add(id);
   const others = askersOf(registry, pad).filter(({ id }) => !queued.has(id));
-  others.sort((one, other) => (one.ask?.sinceMs ?? nowMs) - (other.ask?.sinceMs ?? nowMs));
+  // Robots may report the same position, so their reports only decide the order.
+  const reported = (robot: RobotFacts | undefined) =>
+    robot?.waiting?.pad === pad.id ? robot.waiting.position : null;
+  others.sort(
+    (one, other) =>
+      (reported(one) ?? Number.MAX_SAFE_INTEGER) - (reported(other) ?? Number.MAX_SAFE_INTEGER) ||
+      (one.ask?.sinceMs ?? nowMs) - (other.ask?.sinceMs ?? nowMs),
+  );
   if (occupant) queued.delete(occupant.robot);
   const order = [...queued, ...others.map(({ id }) => id).filter((id) => id !== occupant?.robot)];
   return order.map((id, at) => {
@@ -74,7 +83,7 @@ export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitV
     return {
       robot: id,
       pad: pad.id,
-      place: queued.has(id) ? at + 1 : null,
+      place: queued.has(id) || reported(robot) !== null ? at + 1 : null,
       sinceMs: ask?.sinceMs ?? (robot && isAsking(robot) ? robot.phaseSinceMs : null),
       urgency: ask?.urgency ?? null,
       expectedMs: obstacleOf(robot, pad) ? null : expectedMs(registry, pad, at, nowMs),
@@ -85,6 +94,7 @@ export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitV
 function waitsAt(pad: PadFacts, robot: RobotFacts): boolean {
   return (
     robot.member &&
+    !isDown(robot) &&
     robot.stay === null &&
     (robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot)))
   );
@@ -92,7 +102,7 @@ function waitsAt(pad: PadFacts, robot: RobotFacts): boolean {
 
 /** A reported queue may lag, so the robot's own report takes precedence. */
 function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
-  if (robot?.member === false) return false;
+  if (robot && (!robot.member || isDown(robot))) return false;
   if (!robot || !isLive(robot) || robot.phase === null) return true;
   return robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot));
 }
@@ -101,7 +111,7 @@ function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
   const found: RobotFacts[] = [];
   const add = (robot: RobotFacts | undefined) => {
     // An offline robot that is in no queue is not waiting.
-    if (robot?.member && robot.online !== false) found.push(robot);
+    if (robot?.member && robot.online !== false && !robot.isOverdue) found.push(robot);
   };
   for (const id of pad.askers) add(registry.robots.get(id));
   for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
@@ -120,7 +130,7 @@ function expectedMs(
   nowMs: number,
 ): number | null {
   const stayMs = median(pad.staysMs);
-  const admitsNobody = pad.online === false || pad.fault !== null || pad.service === 'held';
+  const admitsNobody = isDown(pad) || pad.fault !== null || pad.service === 'held';
   if (stayMs === null || admitsNobody || pad.waking || pad.lost.length > 0) return null;
   const { occupant } = pad;
   const isCharging = occupant && !registry.robots.get(occupant.robot)?.standby;

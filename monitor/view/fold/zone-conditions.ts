@@ -1,44 +1,37 @@
-/** Alarm conditions of a whole zone: no leader, two leaders, total silence and mismatched keys. */
+/** Alarm conditions of a whole zone: no leader, two leaders, lost links and mismatched keys. */
+import { formatList } from '../format.ts';
 import { compareIds } from '../order.ts';
 import type { Condition } from './alarm-board.ts';
-import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
-import { isAcknowledged, isLive, type MemberFacts, nameOf, type ZoneFacts } from './facts.ts';
-import { isRedundancyAlarm, mayComeBack, silentTogether } from './member-conditions.ts';
+import { NO_SUBJECT } from './alarm-context.ts';
+import {
+  isDown,
+  isLive,
+  isUnconfirmed,
+  isUp,
+  type MemberFacts,
+  nameOf,
+  type ZoneFacts,
+} from './facts.ts';
+import { BROKER_RETURNS_MS } from './offline-conditions.ts';
+import { ALL_LINKS_DOWN, type ZoneAnalysis } from './zone-analysis.ts';
 
+const LEADER_GRACE_MS = 10_000;
 /** How long a replaced leader may take to learn of its successor. */
 const OUSTED_GRACE_MS = 2000;
-const MAX_NAMED = 4;
+/** A member reports a link as down until it has worked for 10 s. */
+const LINK_RECOVERS_MS = 15_000;
 const HEARING_MS = 60_000;
-const ALL_SILENT_GRACE_MS = 1000;
 /** Noise and damaged frames cause a few key mismatches, too. */
 const MIN_MISMATCHES = 5;
 /** As a share of a member's received frames. With a wrong key, all of them mismatch. */
 const MISMATCH_SHARE = 1 / 3;
 
-export function zoneConditions(zone: ZoneFacts, context: AlarmContext): Condition[] {
+export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Condition[] {
   const about = { ...NO_SUBJECT, zone: zone.id };
   const members = [...zone.members];
-  // Messages name the zone only if there are several.
-  const many = context.registry.zones.size > 1;
-  const name = many ? ` zone ${zone.id}` : '';
-  const found: Condition[] = [];
-  const known = members.filter(({ kind }) => kind === 'robots');
-  const robots = known.filter(({ online }) => online === true);
-  if (zone.leader === null && robots.length > 0) {
-    const guarded = members.flatMap(({ kind, id }) => {
-      const pad = kind === 'pads' ? context.registry.pads.get(id) : undefined;
-      return pad?.guard === 'robots' ? [nameOf(pad)] : [];
-    });
-    const attendance = `more than half of the robots have to run and hear each other; ${robots.length} of ${known.length} are on`;
-    found.push({
-      ...about,
-      id: `no-leader:${zone.id}`,
-      kind: 'no-leader',
-      ...leaderlessTexts(name, guarded, attendance),
-      graceMs: context.leaderGraceMs,
-      holdMs: 0,
-    });
-  }
+  const found = lostLinks(members, analysis);
+  const leaderless = noLeader(zone, analysis);
+  if (leaderless) found.push(leaderless);
   const leaders = twoLeaders(members);
   if (leaders) {
     const [one, other] = leaders;
@@ -48,49 +41,84 @@ export function zoneConditions(zone: ZoneFacts, context: AlarmContext): Conditio
       id: `two-leaders:${zone.id}`,
       kind: 'two-leaders',
       severity: inOneEpoch ? 'critical' : 'warning',
-      text: `${one.id} and ${other.id} both say that they lead${name}`,
+      text: `${one.id} and ${other.id} both claim to be the leader${analysis.where}`,
       mend: inOneEpoch
-        ? 'Stop the swarm. Two programs may run as the same robot, or a card was copied: find out, then start a new swarm (docs/run/operating.md, A new swarm).'
-        : `${one.id} does not hear the others: look at its radio. It can do no harm.`,
+        ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/operating.md, A new swarm).'
+        : `${one.id} cannot hear the other robots. Check its radio. Pads are still used by one robot at a time.`,
+      causes: inOneEpoch ? [] : analysis.radioCauses,
       graceMs: 0,
       holdMs: 10_000,
     });
   }
-  const silent = silentTogether(zone).filter((member) => !isAcknowledged(member));
-  if (silent.length > 0 && !silent.some((member) => mayComeBack(member, context))) {
-    const isOrderly = silent.every(({ stopped }) => stopped !== null);
-    found.push({
-      ...about,
-      id: `all-silent:${zone.id}`,
-      kind: 'member-silent',
-      severity: isOrderly ? 'warning' : 'critical',
-      text: isOrderly
-        ? `${many ? `Zone ${zone.id}` : 'The swarm'} is switched off`
-        : `All robots and pads${many ? ` of${name}` : ''} are silent`,
-      mend: isOrderly
-        ? 'Start its robots and pads when you want them to work.'
-        : 'Look at what they share: power, network, or the computer that they run on.',
-      graceMs: ALL_SILENT_GRACE_MS,
-      holdMs: 0,
-    });
-  }
-  const misfits = keyMismatch(members, context.nowMs);
+  const misfits = keyMismatch(members, analysis.context.nowMs);
   if (misfits) found.push({ ...about, id: `key-mismatch:${zone.id}`, ...misfits });
-  return [...found, ...lostRedundancy(zone)];
+  return found;
+}
+
+function noLeader(
+  { id, leader, online, members }: ZoneFacts,
+  zone: ZoneAnalysis,
+): Condition | null {
+  // A leader may outlast its majority, which takes at least one member that is not online.
+  if (leader !== null && online === members.size) return null;
+  if (leader !== null && ![...members].some(isDown)) return null;
+  const { voters, missingVoters, where, context } = zone;
+  const up = voters.filter(isUp).length;
+  const guarded = zone.pads.filter(({ guard }) => guard === 'robots');
+  const lacksMajority = missingVoters.length > 0;
+  const isLed =
+    leader !== null &&
+    !(lacksMajority && guarded.length > 0 && !zone.mayStillRun(missingVoters[0]!));
+  if (up === 0 || isLed) return null;
+  const count = `${up} of ${voters.length} robots ${up === 1 ? 'is' : 'are'} online`;
+  const needed = Math.floor(voters.length / 2) + 1 - up;
+  const fix =
+    needed > 0
+      ? `Start at least ${needed} more ${needed === 1 ? 'robot' : 'robots'}.`
+      : 'The robots probably cannot hear each other. Run "roost doctor" on one of them.';
+  const common = {
+    ...NO_SUBJECT,
+    zone: id,
+    id: `no-leader:${id}`,
+    kind: 'no-leader',
+    causes: lacksMajority
+      ? missingVoters.map((robot) => `member-silent:${robot.id}`)
+      : zone.radioCauses,
+    graceMs: context.isSnapshot && lacksMajority ? 0 : (context.leaderGraceMs ?? LEADER_GRACE_MS),
+    holdMs: 0,
+  } as const;
+  const text =
+    needed > 0 ? `No majority${where}: only ${count}` : `No leader${where}, although ${count}`;
+  if (guarded.length === 0)
+    return {
+      ...common,
+      severity: 'warning',
+      text,
+      mend: `${fix} Pads with a controller do not need a leader.`,
+    };
+  const names = formatList(guarded.map(nameOf));
+  return {
+    ...common,
+    severity: 'critical',
+    text,
+    mend: `${fix} A majority of the robots must grant each turn at ${names}.`,
+    effects: zone.effectsOf(guarded, 'without a majority'),
+  };
 }
 
 /** A link usually fails for many members at once, so members with the same alarm share one. */
-function lostRedundancy({ id: zone, members }: ZoneFacts): Condition[] {
-  const affected = [...members].filter(
-    ({ alarm, online }) => online !== false && isRedundancyAlarm(alarm),
-  );
+function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): Condition[] {
+  const affected = members.filter((one) => one.report?.role === 'redundancy' && !isDown(one));
+  if (affected.length === 0) return [];
+  // The link may be the broker, whose outage has had its own alarm.
+  const { nowMs, broker, brokerLostAtMs, startedAtMs } = context;
+  const isRecovering =
+    brokerLostAtMs > startedAtMs && nowMs - broker.sinceMs < BROKER_RETURNS_MS + LINK_RECOVERS_MS;
   return [...Map.groupBy(affected, ({ alarm }) => alarm!)].map(([alarm, group]) => {
     const ids = group.map(({ id }) => id).sort(compareIds);
-    const more = ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '';
-    const isCutOff = alarm.endsWith('all links are down');
-    const effect = isCutOff
-      ? 'A member without a link takes no part in charging.'
-      : 'Charging continues while another link works.';
+    const { zone, report } = group[0]!;
+    const isCutOff = alarm === ALL_LINKS_DOWN;
+    const names = formatList(ids);
     return {
       ...NO_SUBJECT,
       zone,
@@ -98,30 +126,18 @@ function lostRedundancy({ id: zone, members }: ZoneFacts): Condition[] {
       id: `member-alarm:${zone}:${alarm}`,
       kind: 'member-alarm',
       severity: isCutOff ? 'critical' : 'warning',
-      text: `${ids.slice(0, MAX_NAMED).join(', ')}${more}: ${alarm}`,
-      mend: `${effect} Run roost doctor on an affected member to test each link (docs/run/redundancy.md).`,
+      text: `${names}: ${alarm}`,
+      mend: report!.fix,
+      effects: [
+        isCutOff
+          ? `${names} cannot take part in charging without a link`
+          : 'Charging continues while another link works',
+      ],
+      mode: isRecovering || group.every(isUnconfirmed) ? 'unconfirmed' : undefined,
       graceMs: 0,
       holdMs: 2000,
     };
   });
-}
-
-/**
- * A controller serves robots without a leader. `guarded` lists the pads and corridors without one.
- */
-function leaderlessTexts(zoneName: string, guarded: readonly string[], attendance: string) {
-  if (guarded.length === 0)
-    return {
-      severity: 'warning',
-      text: `No robot leads${zoneName}, so each pad calls the robots itself`,
-      mend: `Pads with a controller need no leader. To elect one, ${attendance}.`,
-    } as const;
-  const more = guarded.length > 1 ? ` and ${guarded.length - 1} more` : '';
-  return {
-    severity: 'critical',
-    text: `No robot leads${zoneName}: a majority is missing, and robots need it to use ${guarded[0]}${more}`,
-    mend: `Start more robots, or check their radios: ${attendance}.`,
-  } as const;
 }
 
 /**
@@ -140,20 +156,21 @@ function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts]
 }
 
 function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
-  const heard = members.map((member) => ({ member, ...hearingOf(member, nowMs) }));
+  const suspects = members.filter(({ hearing }) => hearing.some(({ misfits }) => misfits > 0));
+  const heard = suspects.map((member) => ({ member, ...hearingOf(member, nowMs) }));
   const many = heard.filter(({ misfits }) => misfits >= MIN_MISMATCHES);
   const odd = many.filter(({ misfits, taken }) => misfits >= MISMATCH_SHARE * (misfits + taken));
   if (odd.length === 0) return null;
   // If one member has the wrong key, that member sees the most mismatches.
   const worst = odd.reduce((one, other) => (other.misfits > one.misfits ? other : one)).member;
   const others = many.length === 2 ? 'one other' : `${many.length - 1} others`;
-  const who = many.length === 1 ? `${worst.id} hears` : `${worst.id} and ${others} hear`;
+  const who = many.length === 1 ? `${worst.id} receives` : `${worst.id} and ${others} receive`;
   return {
     member: worst.id,
     kind: 'key-mismatch',
     severity: 'warning',
-    text: `${who} messages under another key`,
-    mend: `Give ${worst.id} the same key file as the others (docs/run/keys.md). Another swarm on the same radio channel looks like this, too.`,
+    text: `${who} frames that were signed with a different key`,
+    mend: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Another swarm on the same radio channel has the same effect.`,
     graceMs: 0,
     holdMs: 10_000,
   } as const;

@@ -50,6 +50,19 @@ test('--json prints what the broker has kept, once', async () => {
       r2: { online: false, battery: 30 },
       r3: { online: null },
     },
+    alarms: [{ id: 'member-silent:r2' }],
+  });
+});
+
+test('--json waits for the next state of a member whose clock is wrong', async () => {
+  const dated = state({ id: 'r1', phase: 'charging', battery: 54, t: 1000 });
+  await publish('robots/r1/state', dated);
+  const refresh = setInterval(() => void publish('robots/r1/state', dated), 3000);
+  const { stdout } = await top('--json').finally(() => clearInterval(refresh));
+  await publish('robots/r1/state', state({ id: 'r1', phase: 'charging', battery: 54 }));
+  expect(JSON.parse(stdout)).toMatchObject({
+    robots: { r1: { online: true, stale: false } },
+    alarms: [{ id: 'member-silent:r2' }],
   });
 });
 
@@ -57,7 +70,7 @@ test('what it cannot do is said, with the mend', async () => {
   const piped = await top();
   expect(piped).toMatchObject({ code: 2, stdout: '' });
   expect(piped.stderr).toMatchInlineSnapshot(`
-    "roost: roost top draws on a terminal, and this is none; for programs: roost top --json
+    "roost: roost top needs a terminal. In a script or a pipe, use roost top --json
     "
   `);
   const nowhere = `mqtt://127.0.0.1:${await freePort()}`;

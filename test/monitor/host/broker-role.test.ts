@@ -11,7 +11,8 @@ const folder = scratchFolder();
 const [A, B, C] = ['a', 'b', 'c'].map((node) => `{ mqtt: "mqtt://${node}:1883" }`);
 const UDP = '{ udp: "%id.local:7440" }';
 const SERIAL = '{ serial: { driver: transparent, module: hc12, path: /dev/ttyUSB0 } }';
-const STOPS = 'If the broker is down, charging has stopped: the robots have no other link.';
+const STOPS =
+  'The robots have no other link: if the broker is down, no charge can start, and a running charge ends within 3 min.';
 
 function foldOf(radio: string, { board = 'virtual', zones = 'east:' } = {}) {
   const file = join(folder, 'swarm.yaml');

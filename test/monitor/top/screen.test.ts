@@ -78,14 +78,14 @@ describe('the screen', () => {
     expect(text(stuck, {}, { height: 9 })).toMatchInlineSnapshot(`
       "
        roost orchard  live   5 robots, 1 pad
-       p1     waking a robot
-       ROBOT NOW         BATTERY          TURN       WAITED    TURN IN   CHARGES
-       r3    waits       ████████··  80 % 2. for p1  40 s      1:40         2
-       r1    waits       ████████··  80 % 3. for p1  40 s      p1 starting, 172 s left
-       r2    waits       ████████··  80 % 3. for p1  40 s      p1 unreachable  Check …
-       r4    waits       ████████··  80 % 3. for p1  40 s      no majority  parked
-       r5    waits       ████████··  80 % 3. for p1  40 s      constructor
-       5 robots, by turn   q ends  s sorts  / searches  z zones  ? helps
+       p1     Waking a robot
+       ROBOT STATUS     BATTERY          PAD       WAITED     ETA        CHARGES
+       r3    Waiting    ████████··  80 % #2 for p1 40 s       1 min 40 s    2
+       r1    Waiting    ████████··  80 % #3 for p1 40 s       p1 starting, 172 s left
+       r2    Waiting    ████████··  80 % #3 for p1 40 s       p1 unreachable  Check t…
+       r4    Waiting    ████████··  80 % #3 for p1 40 s       no majority  r4: parked
+       r5    Waiting    ████████··  80 % #3 for p1 40 s       constructor
+       5 robots, by queue   q quit  s sort  / search  z zone  ? help
       "
     `);
     const { hint } = waitText(stuck.robots.r2!.waiting!);
@@ -95,20 +95,20 @@ describe('the screen', () => {
   test('who is on which pad, who is next, and how everybody is', () => {
     expect(text(busy, {}, { height: 14 })).toMatchInlineSnapshot(`
       "
-       roost orchard  live   6 robots, 2 pads, 1 silent
-       p1     r1 for 1:20      next: r3 in 1:40, r2 in 3:40
-       p2     free             the relay is welded
-       ROBOT NOW         BATTERY          TURN       WAITED    TURN IN   CHARGES
-       r1    charges     █████·····  54 % on p1                             2
-       r3    waits       █·········   9 % 1. for p1  40 s      1:40         2
-       r2    waits       ██········  21 % 2. for p1  40 s      3:40         2
-       r4    silent      for 2:05
-       r5    fault       ··········   ? % the motors draw too much
-       r10   at work     ████████··  80 %                                   2    held
+       roost orchard  live   6 robots, 2 pads, 1 offline
+       p1     r1 for 1 min 20 s  Next: r3 in 1 min 40 s, r2 in 3 min 40 s
+       p2     Fault              the relay is welded
+       ROBOT STATUS     BATTERY          PAD       WAITED     ETA        CHARGES
+       r1    Charging   █████·····  54 % on p1                              2
+       r3    Waiting    █·········   9 % #1 for p1 40 s       1 min 40 s    2
+       r2    Waiting    ██········  21 % #2 for p1 40 s       3 min 40 s    2
+       r4    Offline    for 2 min 05 s
+       r5    Fault      ··········   ? % the motors draw too much
+       r10   Working    ████████··  80 %                                    2    Held
 
 
 
-       6 robots, by turn   q ends  s sorts  / searches  z zones  ? helps
+       6 robots, by queue   q quit  s sort  / search  z zone  ? help
       "
     `);
   });
@@ -121,17 +121,17 @@ describe('the screen', () => {
     expect(text(view({ alarms }), {}, { height: 12 })).toMatchInlineSnapshot(`
       "
        roost orchard  live   3 robots, 1 pad
-      !! two robots are seen on p1 (for 1:05)  look at its battery and its radio
-       ! nothing is heard of r2 (for 1:05)  look at its battery and its radio
-        and 3 more alarms
-       p1     free
-       ROBOT NOW         BATTERY          TURN       WAITED    TURN IN   CHARGES
-       r1    at work     ████████··  80 %                                   2
-       r2    at work     ████████··  80 %                                   2
-       r3    at work     ████████··  80 %                                   2
-
-
-       3 robots, by turn   q ends  s sorts  / searches  z zones  ? helps
+      !! two robots are seen on p1 (for 1 min 05 s)
+       ! nothing is heard of r2 (for 1 min 05 s)
+       ! nothing is heard of r3 (for 1 min 05 s)
+       ! nothing is heard of r4 (for 1 min 05 s)
+       ! nothing is heard of r5 (for 1 min 05 s)
+       p1     Free
+       ROBOT STATUS     BATTERY          PAD       WAITED     ETA        CHARGES
+       r1    Working    ████████··  80 %                                    2
+       r2    Working    ████████··  80 %                                    2
+       r3    Working    ████████··  80 %                                    2
+       3 robots, by queue   q quit  s sort  / search  z zone  ? help
       "
     `);
   });
@@ -143,10 +143,68 @@ describe('the screen', () => {
     );
   });
 
-  test('the effect of a broker outage on charging is in the second line', () => {
-    const effect = 'Charging continues without the broker.';
-    const broker = { up: false, sinceMs: NOW_MS, reason: 'no broker listens', effect };
-    expect(text(view({ broker }), {}, { height: 6 }).split('\n')[2]).toBe(` ${effect}`);
+  test('a cause is followed by its consequences and its fix, as far as they fit', () => {
+    const alarms = [
+      alarm('r1', {
+        severity: 'critical',
+        text: 'r1 is offline and may be blocking pad p1',
+        effects: [
+          'p1 is the only pad in zone east, so no other robot there can charge while r1 is in the way',
+        ],
+      }),
+      ...['r2', 'r3'].map((id) => alarm(id, { text: `${id} is running low`, causedBy: 'r1' })),
+      alarm('r4'),
+    ];
+    const top = (height: number, omittedAlarms = 0) =>
+      text({ ...view({ alarms }), omittedAlarms }, {}, { height }).split(' p1     ')[0];
+    expect(top(24)).toMatchInlineSnapshot(`
+      "
+       roost orchard  live   3 robots, 1 pad
+      !! r1 is offline and may be blocking pad p1 (for 1 min 05 s)
+         - p1 is the only pad in zone east, so no other robot there can charge while
+           r1 is in the way
+         - r2 is running low
+         - r3 is running low
+         look at its battery and its radio
+       ! nothing is heard of r4 (for 1 min 05 s)
+         look at its battery and its radio
+      "
+    `);
+    expect(top(14)).toMatchInlineSnapshot(`
+      "
+       roost orchard  live   3 robots, 1 pad
+      !! r1 is offline and may be blocking pad p1 (for 1 min 05 s)
+         - p1 is the only pad in zone east, so no other robot there can charge while …
+         - 2 more consequences
+         look at its battery and its radio
+       ! nothing is heard of r4 (for 1 min 05 s)
+         look at its battery and its radio
+      "
+    `);
+    expect(top(24, 7)).toContain('and 7 more alarms');
+  });
+
+  test('a member is offline only if that is known, and a queued robot may be working', () => {
+    const robots = [
+      robot('r1', { online: null, unknown: 'no-data', stale: true }),
+      robot('r2', { online: false, unknown: 'gateway', via: 'p1', stale: true }),
+      robot('r3', { online: null }),
+      robot('r4', { phase: 'waiting', working: true, wait: wait('r4', 1, 100_000) }),
+    ];
+    const pads = [pad('p1', { online: false }), pad('p2', { online: null })];
+    expect(text(view({ robots, pads }), {}, { height: 9 })).toMatchInlineSnapshot(`
+      "
+       roost orchard  live   4 robots, 2 pads, 1 offline, 2 unknown
+       p1     Offline
+       p2     Unknown
+       ROBOT STATUS     BATTERY          PAD       WAITED     ETA        CHARGES
+       r4    Working    ████████··  80 % #1 for p1 40 s       1 min 40 s    2
+       r1    No data    for 1 s
+       r2    Unknown    no report from gateway p1
+       r3    Unknown    not seen yet
+       4 robots, by queue   q quit  s sort  / search  z zone  ? help
+      "
+    `);
   });
 
   test('a note stands below the title', () => {

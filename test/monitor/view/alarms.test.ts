@@ -1,5 +1,6 @@
 /** Each kind of alarm: when it comes, when it goes, what it says, and that it does not come for nothing. */
 import { expect, test } from 'vitest';
+import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { ALARM_KINDS } from '../../../monitor/view/view.ts';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 
@@ -30,7 +31,7 @@ test('a robot that dies on the pad, also when the pad says that its lease is ove
   stage.offline('r1').at(3.5);
   const lost = alarms(stage);
   expect(lost).toMatchInlineSnapshot(
-    `"critical member-silent:r1: r1 went silent on pad p1 and may still stand there"`,
+    `"critical member-silent:r1: r1 is offline and may be blocking pad p1"`,
   );
   expect(stage.view.alarms[0]).toMatchObject({ member: 'r1', pad: 'p1', zone: 'east' });
   // Its own time is over, and the pad has not let go yet.
@@ -49,7 +50,7 @@ test('a short break of a connection is none; an orderly end has its reason', () 
   expect(alarms(stage.online('r2').at(4))).toBe('');
   stage.event('r2', 'stop', { reason: 'SIGTERM' }).offline('r2');
   expect(alarms(stage.at(6))).toMatchInlineSnapshot(
-    `"warning member-silent:r2: r2 was switched off (SIGTERM)"`,
+    `"warning member-silent:r2: r2 was stopped (SIGTERM)"`,
   );
 });
 
@@ -58,8 +59,8 @@ test('a member that tells nothing, though its connection stands; and one that ne
   for (const id of ['r1', 'p1']) stage.state(id, { leader: 'r1', epoch: 1 });
   expect(alarms(stage.at(75))).toBe('');
   expect(alarms(stage.at(76))).toMatchInlineSnapshot(`
-    "warning member-silent:r2: r2 is connected and says nothing: it may have hung
-    warning member-silent:r3: r3 is in the swarm file and has never been heard"
+    "warning member-silent:r2: r2 has stopped sending data
+    warning member-silent:r3: r3 is in the swarm file, but has not connected"
   `);
   expect(alarms(stage.state('r2', { leader: 'r1', epoch: 1 }).online('r3').at(77))).toBe('');
 });
@@ -75,7 +76,7 @@ test('no leader: only after an election has had its time, and only where somebod
   stage.online('r1').state('r1', { leader: null, epoch: 0 });
   expect(alarms(stage.at(29.5))).toBe('');
   expect(alarms(stage.at(30.5))).toMatchInlineSnapshot(
-    `"warning no-leader:east: No robot leads, so each pad calls the robots itself"`,
+    `"warning no-leader:east: No majority: only 1 of 3 robots is online"`,
   );
   expect(alarms(stage.event('r1', 'leader', { leader: 'r3', epoch: 4 }).at(31))).toBe('');
   expect(stage.view.zones.east).toMatchObject({ leader: 'r3', epoch: 4 });
@@ -89,11 +90,9 @@ test('no leader is critical where robots guard a pad or a corridor', () => {
   const stage = new Stage({ expected: [...THREE_AND_A_PAD, way] });
   expect(
     alarms(stage.online('r1').state('r1', { leader: null, epoch: 0 }).at(11)),
-  ).toMatchInlineSnapshot(
-    `"critical no-leader:east: No robot leads: a majority is missing, and robots need it to use corridor way"`,
-  );
+  ).toMatchInlineSnapshot(`"critical no-leader:east: No majority: only 1 of 3 robots is online"`);
   expect(stage.view.alarms[0]?.mend).toMatchInlineSnapshot(
-    `"Start more robots, or check their radios: more than half of the robots have to run and hear each other; 1 of 3 are on."`,
+    `"Start at least 1 more robot. A majority of the robots must grant each turn at corridor way."`,
   );
 });
 
@@ -103,7 +102,7 @@ test.each([
   'no majority of the robots is in reach: pads and corridors that robots guard admit nobody until enough are back',
   'something stands on the pad without a lease',
 ])('advice for alarm %#', (reason) => {
-  const stage = calm().event('r1', 'alarm', { reason }).at(1);
+  const stage = calm().state('p1', { leader: null }).event('p1', 'alarm', { reason }).at(1);
   expect(stage.view.alarms[0]?.mend).toMatchSnapshot();
 });
 
@@ -114,14 +113,14 @@ test('two leaders in one epoch at once; in two epochs when the older one says so
   expect(alarms(stage.at(20))).toBe('');
   stage.state('r3', { leader: 'r3', epoch: 2 });
   expect(alarms(stage.at(20.5))).toMatchInlineSnapshot(
-    `"warning two-leaders:east: r3 and r2 both say that they lead"`,
+    `"warning two-leaders:east: r3 and r2 both claim to be the leader"`,
   );
   stage.state('r3', { leader: 'r2', epoch: 3 });
   expect(alarms(stage.at(25))).toContain('two-leaders');
   expect(alarms(stage.at(31))).toBe('');
   stage.event('r3', 'leader', { leader: 'r3', epoch: 3 });
   expect(alarms(stage.at(31.5))).toMatchInlineSnapshot(
-    `"critical two-leaders:east: r2 and r3 both say that they lead"`,
+    `"critical two-leaders:east: r2 and r3 both claim to be the leader"`,
   );
 });
 
@@ -140,7 +139,7 @@ test('two robots that both say that they have the pad', () => {
   expect(stage.view.pads.p1?.occupant?.robot).toBe('r2');
   stage.enter('r1', 'p1', [2, 5], 20).at(9.5);
   expect(alarms(stage)).toMatchInlineSnapshot(
-    `"critical two-on-a-pad:p1: r1 and r2 both said that they were on pad p1 at the same time"`,
+    `"critical two-on-a-pad:p1: r1 and r2 reported using pad p1 at the same time"`,
   );
   // It is kept, so that nobody misses it.
   stage.event('r2', 'exit', { pad: 'p1', fence: [2, 4], reason: 'done' }).at(20);
@@ -176,7 +175,7 @@ test('a token that rests, while somebody waits and the pad is free', () => {
   ask();
   expect(alarms(stage.at(59))).toBe('');
   expect(alarms(stage.at(61))).toMatchInlineSnapshot(
-    `"warning token-old:p1: Robots wait for pad p1 though nobody is on it: it is the turn of r3"`,
+    `"warning token-old:p1: The queue for pad p1 is not moving: r3 has the turn"`,
   );
   stage.event('r3', 'token', { pad: 'p1', fence: [2, 2], to: 'r1', queue: [] });
   expect(alarms(stage.at(64))).toBe('');
@@ -193,7 +192,7 @@ test('a robot below its critical level that waits', () => {
   expect(alarms(stage.at(2))).toBe('');
   stage.event('r1', 'body', { phase: 'waiting', battery: 9.5 });
   expect(alarms(stage.at(3))).toMatchInlineSnapshot(
-    `"critical robot-critical-waiting:r1: r1 waits for pad p1 with only 9 % left"`,
+    `"critical robot-critical-waiting:r1: r1 is waiting for pad p1 with only 9 % battery left"`,
   );
   stage.enter('r1', 'p1', [2, 3], 100).event('r1', 'body', { phase: 'approaching', battery: 9 });
   expect(alarms(stage.at(7))).toBe('');
@@ -205,12 +204,12 @@ test("a member's own alarms", () => {
   stage.state('r1', { leader: 'r3', epoch: 2, alarm: 'no charge flows on p1' });
   stage.event('r2', 'alarm', { reason: 'two leaders in epoch 2' });
   expect(alarms(stage.at(2))).toMatchInlineSnapshot(`
-    "critical member-alarm:p1: p1: the relay is stuck
-    warning member-alarm:r1: r1: no charge flows on p1
-    warning member-alarm:r2: r2: two leaders in epoch 2"
+    "critical member-alarm:p1: Pad p1 has a fault: the relay is stuck
+    warning member-alarm:r1: r1 got no charge on pad p1
+    warning member-alarm:r2: r2 has seen two leaders in epoch 2"
   `);
   expect(stage.view.alarms[1]?.mend).toMatchInlineSnapshot(
-    `"Look at contacts, fuse and charger of the pad."`,
+    `"Check the contacts, fuse and charger of p1, and the contacts of r1."`,
   );
   stage.state('p1', { leader: 'r3', epoch: 2 }).state('r1', { leader: 'r3', epoch: 2 });
   expect(alarms(stage.at(5))).toContain('member-alarm:r2');
@@ -237,8 +236,8 @@ test('a clock beyond its bound, and one that stood still', () => {
     if (seconds === 100) expect(alarms(stage)).toBe('');
   }
   expect(alarms(stage)).toMatchInlineSnapshot(`
-    "warning clock-drift:r2: The clock of r2 stood still for 5.0 s at once
-    warning clock-drift:r1: The clock of r1 runs too fast: by more than 86 s a day"
+    "warning clock-drift:r2: The clock of r2 paused for 5.0 s
+    warning clock-drift:r1: The clock of r1 runs fast by more than 86 s a day"
   `);
   expect(Math.abs(stage.view.robots.r1!.clock!.driftPpm! - 2000)).toBeLessThan(100);
   // A step is no drift.
@@ -262,12 +261,12 @@ test('frames under another key: by the rise of the counts, not by their height',
   stage.online('r1', 'r2', 'r3', 'p1').at(75);
   drop('r1', 1004, 94, 1011);
   expect(alarms(stage.at(76))).toMatchInlineSnapshot(
-    `"warning key-mismatch:east: r1 hears messages under another key"`,
+    `"warning key-mismatch:east: r1 receives frames that were signed with a different key"`,
   );
   drop('r2', 0);
   drop('r2', 90);
   expect(alarms(stage.at(77))).toMatchInlineSnapshot(
-    `"warning key-mismatch:east: r2 and one other hear messages under another key"`,
+    `"warning key-mismatch:east: r2 and one other receive frames that were signed with a different key"`,
   );
   stage.at(130).online('r1', 'r2', 'r3', 'p1');
   expect(alarms(stage.at(147))).toBe('');
@@ -277,7 +276,7 @@ test('messages that no member would send', () => {
   const stage = calm().at(1);
   stage.fold.setHub({ messages: 9, dropped: { 'too-deep': 1, overload: 7 } });
   expect(alarms(stage.at(2))).toMatchInlineSnapshot(
-    `"warning hostile-input: Somebody sends messages in the name of this swarm that none of its robots and pads would send (too-deep)"`,
+    `"warning hostile-input: Invalid messages are being published on this swarm's topics (too-deep)"`,
   );
   stage.at(40).fold.setHub({ messages: 99, dropped: { 'too-deep': 1, overload: 70 } });
   expect(alarms(stage.at(60))).toContain('hostile-input');
@@ -289,8 +288,8 @@ test('the broker is down: nothing else is judged, and nothing is forgotten', () 
   expect(stage.alarmIds).toEqual(['member-silent:r2']);
   stage.fold.setBroker(false, 'connection refused', stage.view.atMs);
   expect(alarms(stage.at(400))).toMatchInlineSnapshot(`
-    "critical broker-down: Nothing is heard of the swarm: connection refused
-    warning member-silent:r2: r2 went silent"
+    "critical broker-down: No connection to the broker: connection refused
+    warning member-silent:r2: r2 is offline"
   `);
   expect(stage.view.broker).toMatchObject({ up: false, reason: 'connection refused' });
   stage.fold.setBroker(true, null, stage.view.atMs);
@@ -298,8 +297,47 @@ test('the broker is down: nothing else is judged, and nothing is forgotten', () 
   expect(stage.at(401).alarmIds).toEqual(['member-silent:r2']);
   expect(stage.view.robots.r1?.online).toBe(true);
   stage.at(476.5);
-  expect(stage.alarmIds.toSorted()).toEqual(
-    ['p1', 'r1', 'r2', 'r3'].map((id) => `member-silent:${id}`),
+  expect(stage.alarmIds).toEqual(['all-silent:east', 'member-silent:r2']);
+});
+
+/** Advances the time while all members publish their state. */
+function keepRunning(stage: Stage, from: number, to: number, states: Record<string, MemberState>) {
+  for (let seconds = from; seconds <= to; seconds += 60) {
+    stage.at(seconds);
+    for (const id of ['r1', 'r2', 'r3', 'p1'])
+      stage.state(id, { leader: 'r3', epoch: 2, boot: 1, ...states[id] });
+  }
+  return stage.at(to + 1);
+}
+
+test('a pad out of service is an alarm only if a robot needs it', () => {
+  const p1 = { pads: [{ pad: 'p1', lease: null, service: 'held' }] };
+  const stage = keepRunning(calm(), 1, 601, { p1, r1: { phase: 'working', battery: 80 } });
+  expect(alarms(stage)).toBe('');
+  keepRunning(stage, 603, 663, { p1, r1: { phase: 'parked', battery: 9 } });
+  expect(alarms(stage)).toMatchInlineSnapshot(`
+    "critical pad-out-of-service:p1: Pad p1 is out of service, and r1 needs a charge
+    critical robot-critical-waiting:r1: r1 is parked with only 9 % battery left"
+  `);
+});
+
+test('a robot that keeps its pad for hours while another waits', () => {
+  const stage = calm().at(1).enter('r1', 'p1', [2, 3], 1e6);
+  const states = { r1: { phase: 'charging' }, r2: { phase: 'waiting' } };
+  stage.event('r2', 'request', { pad: 'p1', urgency: 0 });
+  expect(alarms(keepRunning(stage, 2, 6 * 3600 + 2, states))).toBe('');
+  expect(alarms(keepRunning(stage, 6 * 3600 + 5, 6 * 3600 + 365, states))).toMatchInlineSnapshot(
+    `"warning long-wait:p1: r1 has occupied pad p1 for over 6 h 00 min"`,
+  );
+});
+
+test('a robot that gets no answer from a pad that serves others', () => {
+  const stage = calm().at(1).enter('r1', 'p1', [2, 3], 1e6);
+  const waiting = { pad: 'p1', reason: 'pad-unreachable', position: 1 };
+  const states = { r1: { phase: 'charging' }, r2: { phase: 'requesting', waiting } };
+  expect(alarms(keepRunning(stage, 2, 242, states))).toBe('');
+  expect(alarms(keepRunning(stage, 245, 305, states))).toMatchInlineSnapshot(
+    `"warning long-wait:r2: r2 cannot get its turn at pad p1: p1 unreachable"`,
   );
 });
 

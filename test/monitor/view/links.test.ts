@@ -25,7 +25,7 @@ test('members that lost the same link share one alarm, which hides no other', ()
   for (const id of IDS) stage.state(id, { ...CALM, alarm: LOST });
   stage.event('r1', 'alarm', { reason: 'cannot dock' });
   expect(alarmsOf(stage.at(1)).sort()).toEqual([
-    `warning p1, r1, r2, r3: ${LOST}`,
+    `warning p1, r1, r2 and r3: ${LOST}`,
     'warning r1: cannot dock',
   ]);
   for (const id of IDS) stage.state(id, CALM);
@@ -38,7 +38,6 @@ test('members that lost the same link share one alarm, which hides no other', ()
 test('a pad without telemetry may still be serving robots over another link', () => {
   const stage = new Stage({ outlastTelemetry: new Set(['east']) }).online(...IDS);
   for (const id of IDS) stage.state(id, CALM);
-  expect(alarmsOf(stage.at(20).offline('p1').at(22))).toEqual([
-    'critical Pad p1 is silent: it is off, or serves robots over another link',
-  ]);
+  expect(alarmsOf(stage.at(20).offline('p1').at(22))).toEqual(['critical Pad p1 is offline']);
+  expect(stage.view.alarms[0]!.effects).toContainEqual(expect.stringContaining('still serves'));
 });

@@ -98,7 +98,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
     expect(texts(stage.offline('r1').at(303))).toContainEqual(LOST);
     stage.online('r1').event('r1', 'body', { phase: 'working', battery: 50 }).offline('r1');
     const alarm = stage.at(310).view.alarms.find(({ id }) => id === 'member-silent:r1');
-    expect(alarm?.text).toMatchInlineSnapshot(`"r1 went silent"`);
+    expect(alarm?.text).toMatchInlineSnapshot(`"r1 is offline"`);
     expect(stage.view.pads.p1?.lost).toEqual([]);
   });
 
@@ -133,7 +133,7 @@ test('a pad that is off for good can be written off, and counts again when it sp
   const stage = calm().offline('p2').at(25);
   expect(texts(stage)).toMatchInlineSnapshot(`
     [
-      "Pad p2 is silent: nobody can charge there",
+      "Pad p2 is offline",
     ]
   `);
   stage.feed({ what: 'looked', id: 'p2', atMs: stage.view.atMs }).at(27);
@@ -182,18 +182,20 @@ describe('one alarm is enough', () => {
     for (const id of ALL) off.event(id, 'stop', { reason: 'the swarm is shut down' }).offline(id);
     expect(texts(off.at(30))).toMatchInlineSnapshot(`
       [
-        "The swarm is switched off",
+        "The swarm is shut down",
       ]
     `);
     const dark = calm().enter('r1', 'p1', [2, 3], 60);
     for (const id of ALL) dark.offline(id);
     expect(texts(dark.at(30))).toMatchInlineSnapshot(`
       [
-        "r1 went silent on pad p1 and may still stand there",
-        "All robots and pads are silent",
+        "All robots and pads are offline",
+        "r1 is offline and may be blocking pad p1",
       ]
     `);
-    expect(texts(dark.online('r2').at(32))).toHaveLength(4);
+    // The others get a minute to boot.
+    expect(texts(dark.online('r2').at(32))).toHaveLength(2);
+    expect(texts(dark.at(93)).filter((text) => text.includes('is offline'))).toHaveLength(4);
   });
 
   test('for a pad that is silent while robots wait for it', () => {

@@ -24,8 +24,14 @@ test('the reason comes and goes with the state, which also names the queue', () 
   expect(shown(stage)).toEqual({
     ...{ pad: 'p1', reason: 'pad-unreachable', position: 2, secondsLeft: null },
   });
-  expect(stage.pads()).toContain('? r1');
+  expect(stage.pads()).toContain('1 r1');
   expect(shown(stage.state('r1', { ...LED, phase: 'requesting' }))).toBeNull();
+});
+
+test('robots that report the same position get different ones', () => {
+  const waiting = { pad: 'p1', reason: 'queue', position: 1 };
+  const stage = waits(calm(), {}).state('r2', { ...LED, phase: 'requesting', waiting });
+  expect(stage.pads()).toContain('1 r1, 2 r2');
 });
 
 test('the hub counts the seconds down, also when the same state comes again', () => {
@@ -84,12 +90,12 @@ test('a pad that is starting, or is waking a robot, is not stalled', () => {
 });
 
 test('alarms about a wait give the reason and its fix', () => {
-  const stage = waits(calm(), { reason: 'pad-unreachable' }, { battery: 5 }).at(30);
-  const { label, hint } = waitText(stage.view.robots.r1!.waiting!);
-  const fix = expect.stringContaining(hint!);
+  const stage = waits(calm(), { reason: 'pad-unreachable' }, { battery: 5 }).at(40);
+  const { label } = waitText(stage.view.robots.r1!.waiting!);
+  const fix = expect.stringContaining('p1 is online, but');
   expect(stage.view.alarms).toMatchObject([
-    { kind: 'robot-critical-waiting', mend: fix },
     { kind: 'token-old', text: expect.stringContaining(label), mend: fix },
+    { kind: 'robot-critical-waiting', mend: fix, causedBy: 'token-old:p1' },
   ]);
 });
 

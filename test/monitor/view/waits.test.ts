@@ -10,7 +10,8 @@ function five(): Stage {
     ...R.map((id) => ({ kind: 'robots', id, zone: 'east' }) as const),
     { kind: 'pads', id: 'p1', zone: 'east', guard: 'controller' } as const,
   ];
-  return new Stage({ expected }).online(...R, 'p1');
+  // These members send no periodic states.
+  return new Stage({ expected, silentAfterMs: Number.POSITIVE_INFINITY }).online(...R, 'p1');
 }
 
 /** What a member has overheard of the pad. */

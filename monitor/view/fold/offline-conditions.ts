@@ -1,0 +1,244 @@
+/** Alarm conditions of members that are down: one member, a gateway, or a whole zone. */
+import { formatDuration, formatList } from '../format.ts';
+import { compareIds } from '../order.ts';
+import type { Condition } from './alarm-board.ts';
+import { type AlarmContext, NO_SUBJECT, subjectOf } from './alarm-context.ts';
+import {
+  isAcknowledged,
+  isDown,
+  type MemberFacts,
+  nameOf,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
+import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
+import type { ZoneAnalysis } from './zone-analysis.ts';
+
+/** A connection that drops and returns immediately raises no alarm. */
+const OFFLINE_GRACE_MS = 1000;
+/** A stopping broker sends all last wills just before its clients notice the disconnect. */
+const BROKER_ENDS_MS = 500;
+/** After a broker restart, clients retry at least every 5 s, and connecting may take as long. */
+export const BROKER_RETURNS_MS = 15_000;
+
+const RECOVERING = {
+  severity: 'warning',
+  mend: 'No action is needed yet. Related alarms that last another minute are then listed separately.',
+  mode: 'recovering',
+  graceMs: 0,
+  holdMs: 0,
+} as const;
+
+type Wording = Pick<Condition, 'severity' | 'text' | 'mend'> &
+  Partial<Pick<Condition, 'pad' | 'effects' | 'causes' | 'mode' | 'graceMs'>>;
+
+export function offlineCondition(
+  member: RobotFacts | PadFacts,
+  zone: ZoneAnalysis,
+): Condition | null {
+  const { context } = zone;
+  const { id, backAtMs } = member;
+  const isBack = backAtMs !== null && context.nowMs - backAtMs < RECOVERY_MS;
+  if (!isDown(member) && !isBack) return null;
+  if (isAcknowledged(member) || (member.kind === 'robots' && !member.member)) return null;
+  const common = {
+    ...subjectOf(member),
+    id: `member-silent:${id}`,
+    kind: 'member-silent',
+  } as const;
+  if (!isDown(member)) return { ...common, ...RECOVERING, text: `${id} is back online` };
+  const behind = behindGateway(member, zone);
+  const wording =
+    member.kind === 'pads' ? padWording(member, zone, behind) : robotWording(member, zone);
+  const isInOutage = zone.zone?.outage?.members.has(member) ?? false;
+  const isOnPad = member.kind === 'robots' && wording.pad !== undefined;
+  return {
+    ...common,
+    ...wording,
+    ...(behind.length > 0 && {
+      severity: 'critical',
+      effects: [...behind, ...(wording.effects ?? [])],
+    }),
+    ...(isInOutage && {
+      causes: [`all-silent:${member.zone}`],
+      mode: isOnPad ? undefined : 'covered',
+      effects: [],
+    }),
+    ...(mayComeBack(member, context) && { mode: 'unconfirmed' }),
+    graceMs: graceOf(member, isOnPad, context),
+    holdMs: 0,
+    sinceMs: downSinceMs(member),
+  };
+}
+
+function graceOf(member: MemberFacts, isOnPad: boolean, context: AlarmContext): number {
+  if (context.isSnapshot) return 0;
+  // The member's last will may come first when its gateway has lost power.
+  const gateway = member.stopped === null ? gatewayOf(member, context) : null;
+  if (gateway && (gateway.signAtMs ?? 0) <= (downSinceMs(member) ?? 0)) return TOGETHER_MS;
+  if (member.isOverdue) return 0;
+  return isOnPad ? BROKER_ENDS_MS : OFFLINE_GRACE_MS;
+}
+
+function behindGateway(gateway: MemberFacts, { zone, context }: ZoneAnalysis): string[] {
+  const ids: string[] = [];
+  for (const one of zone?.members ?? [])
+    if (one.isBehindGateway && gatewayOf(one, context) === gateway) ids.push(one.id);
+  if (ids.length === 0) return [];
+  const names = formatList(ids.sort(compareIds));
+  return [`The state of ${names} is unknown, because ${gateway.id} is the gateway`];
+}
+
+/** How the member is down, as a predicate, and how to bring it back. */
+function describe(member: MemberFacts): { readonly state: string; readonly fix: string } {
+  const { id, stopped, online, doubt, via } = member;
+  if (stopped !== null) return { state: `was stopped (${stopped})`, fix: `Start ${id} again.` };
+  const link = via === null ? 'network connection' : 'radio';
+  const fix = `Check the power and the ${link} of ${id}, and restart it if necessary.`;
+  if (online === false) return { state: 'is offline', fix };
+  if (!wasHeard(member))
+    return {
+      state: 'is in the swarm file, but has not connected',
+      fix: `Start ${id}, and check that it uses this broker for telemetry.`,
+    };
+  const isOld = doubt !== null && doubt.ageMs > 0 && member.signAtMs === null;
+  const age = isOld
+    ? ` By its own clock, its last state is over ${formatDuration(doubt.ageMs)} old.`
+    : '';
+  return { state: 'has stopped sending data', fix: `${fix}${age}` };
+}
+
+function acknowledgeHint({ kind }: MemberFacts): string {
+  return `select ${kind === 'pads' ? 'Dismiss' : 'Acknowledge'} on the monitor page (needs --tokens)`;
+}
+
+function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]): Wording {
+  const { state, fix } = describe(pad);
+  const name = pad.corridor ? `The controller of ${nameOf(pad)}` : `Pad ${pad.id}`;
+  const mayStillRun = zone.mayStillRun(pad) || (behind.length > 0 && pad.stopped === null);
+  const hedge = mayStillRun
+    ? [`If ${pad.id} has only lost the broker, it still serves robots`]
+    : [];
+  return {
+    severity: 'critical',
+    text: `${name} ${state}`,
+    mend: `${fix} If it is off on purpose, ${acknowledgeHint(pad)}.`,
+    effects: [...zone.effectsOf([pad], `while ${pad.id} is down`), ...hedge],
+  };
+}
+
+function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
+  const { id, battery } = robot;
+  const { state, fix } = describe(robot);
+  const blocked = zone.blockedBy(robot);
+  const [pad] = blocked;
+  if (pad) {
+    const hedge = zone.mayStillRun(robot)
+      ? [`If ${id} has only lost the broker, it continues normally`]
+      : [];
+    return {
+      severity: 'critical',
+      pad: pad.id,
+      text: `${id} ${state} and may be blocking ${formatList(blocked.map(nameOf))}`,
+      mend: `${fix} If it does not come back, move it out of the way and ${acknowledgeHint(robot)}.`,
+      effects: [
+        ...zone.effectsOf(blocked, `while ${id} is in the way`, robot),
+        ...leaseEffect(robot, pad, zone),
+        ...hedge,
+      ],
+    };
+  }
+  const mend = `${fix} If it is off on purpose, ${acknowledgeHint(robot)}.`;
+  if (robot.lastPad !== null)
+    return {
+      severity: 'critical',
+      pad: robot.lastPad,
+      text: `${id} ${state}, and was last seen at ${robot.lastPad}`,
+      mend,
+      effects: [`Another robot has used ${robot.lastPad} since then`],
+    };
+  const isFlat = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
+  if (!isFlat || robot.stopped !== null)
+    return { severity: 'warning', text: `${id} ${state}`, mend };
+  const waker = zone.padsOf(robot).find((one) => one.guard !== 'robots' && !zone.obstacleAt(one));
+  const wake = waker ? `, or put it on ${waker.id} and run "roost charge ${waker.id}"` : '';
+  return {
+    severity: 'critical',
+    text: `${id} ${state}, and its battery was at ${Math.floor(battery)} %`,
+    mend: `The battery may be empty. Charge ${id} by hand${wake}.`,
+    causes: zone.obstaclesFor(robot).flatMap(({ causes }) => causes),
+  };
+}
+
+/** Whether the pad still keeps other robots away. */
+function leaseEffect(robot: RobotFacts, pad: PadFacts, { rules }: ZoneAnalysis): string[] {
+  const { id, phase, stopped } = robot;
+  if (pad.occupant?.robot === id) {
+    const leaseMs = phase === 'charging' ? rules?.dockedLeaseMs : rules?.leaseMs;
+    const when =
+      leaseMs === undefined ? '' : `, about ${formatDuration(leaseMs)} after the last renewal`;
+    return [`${pad.id} stays reserved until the lease of ${id} expires${when}`];
+  }
+  if (pad.corridor)
+    return ['Roost cannot detect a robot in a corridor, so the next one may be sent in'];
+  if (isDown(pad) || pad.isBehindGateway || stopped !== null) return [];
+  if (pad.contact === null)
+    return [
+      `${pad.id} has no contact sensor, so the next robot may be sent there although ${id} is in the way`,
+    ];
+  return [`${pad.id} detects ${pad.contact ? 'something' : 'nothing'} on its contacts`];
+}
+
+export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
+  if (!outage) return null;
+  const { context, where } = zone;
+  const members = [...outage.members];
+  const common = {
+    ...NO_SUBJECT,
+    zone: id,
+    id: `all-silent:${id}`,
+    kind: 'member-silent',
+  } as const;
+  const name = where === '' ? 'The swarm' : `Zone ${id}`;
+  const down = members.filter((member) => isDown(member) && !isAcknowledged(member));
+  if (outage.endedAtMs !== null) {
+    const names = formatList(down.map((member) => member.id).sort(compareIds));
+    const effects = down.length === 0 ? [] : [`Still offline: ${names}`];
+    return { ...common, ...RECOVERING, text: `${name} is coming back online`, effects };
+  }
+  if (down.length === 0) return null;
+  const timing = {
+    graceMs: context.isSnapshot ? 0 : OFFLINE_GRACE_MS,
+    holdMs: 0,
+    mode: down.some((member) => mayComeBack(member, context)) ? 'unconfirmed' : undefined,
+  } as const;
+  if (outage.isOrderly)
+    return {
+      ...{ ...common, ...timing, severity: 'warning' },
+      text: `${name} is shut down`,
+      mend: 'Start its robots and pads to resume charging.',
+    };
+  const mayStillRun = context.outlastTelemetry?.has(id);
+  const wasWatched = down.some((member) => downSinceMs(member) !== null);
+  return {
+    ...{ ...common, ...timing, severity: 'critical' },
+    text: down.some(wasHeard)
+      ? `All robots and pads${where} are offline`
+      : `No robot or pad${where} has connected`,
+    mend: `${wasWatched ? 'Check' : 'Unless they are off on purpose, check'} what they share: power, the network, or the computer that they run on.`,
+    effects: mayStillRun ? ['If they have only lost the broker, charging continues'] : [],
+  };
+}
+
+/** After a restart of the broker or the monitor, members appear offline until they reconnect. */
+function mayComeBack(
+  { online, onlineSinceMs, signAtMs }: MemberFacts,
+  context: AlarmContext,
+): boolean {
+  const { nowMs, broker, brokerLostAtMs, isSnapshot } = context;
+  if (isSnapshot || online !== false) return false;
+  const wasBack = signAtMs !== null && signAtMs >= broker.sinceMs;
+  if (wasBack || nowMs - broker.sinceMs >= BROKER_RETURNS_MS) return false;
+  return onlineSinceMs === null || onlineSinceMs >= brokerLostAtMs - BROKER_ENDS_MS;
+}

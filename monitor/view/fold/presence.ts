@@ -1,0 +1,144 @@
+/**
+ * Decides whether the availability topic can be trusted.
+ *
+ * A retained `online` outlives a member that lost power together with its broker, and a gateway's
+ * last wills say nothing about the members behind it.
+ */
+import type { AlarmContext } from './alarm-context.ts';
+import {
+  isDown,
+  type MemberFacts,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
+import type { Registry } from './registry.ts';
+import { markPadsDirty } from './take-state.ts';
+
+/** Members that fail together are noticed within one keepalive or one state interval. */
+export const TOGETHER_MS = 35_000;
+/** How long the consequences of a problem may take to follow its end. */
+export const RECOVERY_MS = 60_000;
+
+type Member = RobotFacts | PadFacts;
+
+/** A live message has arrived, so nothing about the member is in doubt. */
+export function noteSignOfLife(registry: Registry, member: Member, atMs: number): void {
+  member.signAtMs = atMs;
+  if (!member.isOverdue && !member.isBehindGateway && member.doubt === null) return;
+  Object.assign(member, { isOverdue: false, isBehindGateway: false, doubt: null });
+  markChanged(registry, member);
+}
+
+/**
+ * Doubts a member whose retained state has an implausible time. That is no proof, because its clock
+ * may be wrong: a member that runs ends the doubt with its next state.
+ */
+export function checkRetainedAge(
+  member: Member,
+  writtenAtMs: number,
+  { registry, broker, nowMs, silentAfterMs }: AlarmContext,
+): void {
+  if (member.signAtMs !== null && member.signAtMs >= broker.sinceMs) return;
+  const ageMs = nowMs - writtenAtMs + (member.clock.view?.offsetMs ?? 0);
+  if (Math.abs(ageMs) <= silentAfterMs) return;
+  member.doubt ??= { sinceMs: nowMs, ageMs };
+  markChanged(registry, member);
+}
+
+export function updatePresence(context: AlarmContext): void {
+  const { registry, broker, nowMs } = context;
+  if (!broker.up) return;
+  // Gateways first, because the members behind them depend on the result.
+  for (const members of [registry.pads, registry.robots])
+    for (const member of members.values()) updateOverdue(member, context);
+  for (const members of [registry.pads, registry.robots])
+    for (const member of members.values()) {
+      updateGateway(member, context);
+      if (isDown(member) === member.wasDown) continue;
+      member.wasDown = !member.wasDown;
+      member.backAtMs = member.wasDown || member.isBehindGateway ? null : nowMs;
+    }
+  for (const zone of registry.zones.values()) updateOutage(zone, context);
+}
+
+function updateOverdue(member: Member, context: AlarmContext): void {
+  if (member.isOverdue || member.online === false) return;
+  const { nowMs, broker, silentAfterMs, stateWithinMs = silentAfterMs } = context;
+  const { doubt, signAtMs } = member;
+  const isLate =
+    nowMs - Math.max(signAtMs ?? 0, broker.sinceMs) > silentAfterMs ||
+    (doubt !== null && nowMs - Math.max(doubt.sinceMs, broker.sinceMs) > stateWithinMs);
+  if (!isLate) return;
+  // A robot-guarded pad has no process. Members that others only mention may use another broker.
+  const isPassive = member.kind === 'pads' && member.guard === 'robots';
+  if (!wasHeard(member) && (!member.expected || isPassive)) return;
+  member.isOverdue = true;
+  markChanged(context.registry, member);
+}
+
+export function wasHeard({ online, signAtMs, keptFromMs }: MemberFacts): boolean {
+  return online !== null || signAtMs !== null || keptFromMs !== null;
+}
+
+/** The member that publishes this member's telemetry, if it is another one. */
+export function gatewayOf(member: MemberFacts, { registry, rules }: AlarmContext): Member | null {
+  const hasState = member.heardAtMs !== null || member.stale;
+  const id = member.via ?? (hasState ? null : rules?.get(member.zone ?? '')?.gateway);
+  if (id == null || id === member.id) return null;
+  return registry.pads.get(id) ?? registry.robots.get(id) ?? null;
+}
+
+function updateGateway(member: Member, context: AlarmContext): void {
+  if (member.online !== false && !member.isOverdue) return;
+  const gateway = gatewayOf(member, context);
+  const isBehind = gateway !== null && isCutOff(member, gateway, context);
+  if (isBehind === member.isBehindGateway) return;
+  member.isBehindGateway = isBehind;
+  markChanged(context.registry, member);
+}
+
+function isCutOff(member: Member, gateway: Member, context: AlarmContext): boolean {
+  if (member.stopped !== null) return false;
+  if (!isDown(gateway)) {
+    // A restarted gateway publishes a member only from its next report on.
+    const backForMs = context.nowMs - (gateway.backAtMs ?? context.nowMs);
+    return member.isBehindGateway && backForMs <= context.silentAfterMs;
+  }
+  const failedAtMs = downSinceMs(gateway) ?? context.startedAtMs;
+  return member.isBehindGateway || hasFailedWith(member, failedAtMs);
+}
+
+/** When a member that is down was last known to be up. Null if that was before the hub started. */
+export function downSinceMs({ online, onlineSinceMs, signAtMs }: MemberFacts): number | null {
+  return online === false ? onlineSinceMs : signAtMs;
+}
+
+function hasFailedWith(member: MemberFacts, atMs: number, unknownMs = atMs): boolean {
+  return (downSinceMs(member) ?? unknownMs) >= atMs - TOGETHER_MS;
+}
+
+/** Tracks whether a whole zone is down. Members that failed much earlier are separate problems. */
+function updateOutage(zone: ZoneFacts, { nowMs }: AlarmContext): void {
+  for (const { online, isOverdue } of zone.members) {
+    if (online !== true || isOverdue) continue;
+    if (zone.outage) zone.outage.endedAtMs ??= nowMs;
+    if (nowMs - (zone.outage?.endedAtMs ?? 0) > RECOVERY_MS) zone.outage = null;
+    return;
+  }
+  const down = [...zone.members].filter(isDown);
+  const times = down.flatMap((member) => downSinceMs(member) ?? []);
+  const lastMs = times.length > 0 ? Math.max(...times) : 0;
+  const affected = down.filter((one) => one.stopped !== null || hasFailedWith(one, lastMs, 0));
+  const isOrderly = affected.every(({ stopped }) => stopped !== null);
+  // A gateway that fails is the cause itself. One that is stopped may lose the others' last events.
+  if (isOrderly) affected.push(...[...zone.members].filter((one) => one.isBehindGateway));
+  const isOutage = affected.length > 1 && down.length > 0;
+  zone.outage = isOutage ? { members: new Set(affected), isOrderly, endedAtMs: null } : null;
+}
+
+function markChanged(registry: Registry, member: Member): void {
+  registry.touch(member);
+  registry.markZoneDirty(member);
+  markPadsDirty(registry, member);
+}

@@ -1,0 +1,121 @@
+/** Alarm conditions of a robot that needs a charge and does not get it. */
+import { formatList, waitText } from '../format.ts';
+import type { WaitingView } from '../view.ts';
+import type { Condition } from './alarm-board.ts';
+import { subjectOf } from './alarm-context.ts';
+import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
+import { isAsking } from './waits.ts';
+import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
+
+/** A robot is parked for a moment between two requests, and after its start. */
+const PARKED_GRACE_MS = 5000;
+/** Long enough for an operator to finish a small job at a pad. */
+export const NEEDS_ACTION_GRACE_MS = 300_000;
+
+const AT_PAD: ReadonlySet<string | null> = new Set(['approaching', 'charging', 'leaving']);
+
+/** Whether the robot has its turn and is using it. */
+export function isBeingServed({ phase, waiting }: RobotFacts): boolean {
+  return AT_PAD.has(phase) && waiting === null;
+}
+
+export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
+  const { id, battery, phase } = robot;
+  const isLow = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
+  if (!isLow && robot.report?.role !== 'low-battery') return null;
+  if (isDown(robot) || !robot.member || robot.fault !== null) return null;
+  const isServed = isBeingServed(robot);
+  // Turns that keep failing must not clear and raise the alarm each time.
+  if (isServed && robot.failedTurn === null) return null;
+  const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
+  const isWaiting = pad !== undefined || isAsking(robot);
+  const left =
+    battery === null ? 'a critically low battery' : `only ${Math.floor(battery)} % battery left`;
+  const state = isWaiting
+    ? `is waiting for ${pad ? nameOf(pad) : 'a pad'} with`
+    : phase === 'parked'
+      ? 'is parked with'
+      : 'has';
+  return {
+    ...subjectOf(robot),
+    id: `robot-critical-waiting:${id}`,
+    kind: 'robot-critical-waiting',
+    severity: 'critical',
+    pad: pad?.id ?? null,
+    text: `${id} ${state} ${left}`,
+    mend: batteryAdvice(robot, isWaiting, zone),
+    causes: robot.held ? [] : causesOfWait(robot, zone),
+    mode: isServed || isUnconfirmed(robot) ? 'unconfirmed' : undefined,
+    graceMs: isWaiting || zone.context.isSnapshot ? 0 : PARKED_GRACE_MS,
+    holdMs: 3000,
+  };
+}
+
+function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis): string {
+  const { id, waiting, held } = robot;
+  if (held) return `${id} is on hold and does not request a pad. Run "roost resume ${id}".`;
+  const byHand = `Charge ${id} by hand if it does not get a charge soon.`;
+  const obstacles = zone.obstaclesFor(robot).map(({ text }) => text);
+  if (obstacles.length > 0) return `${id} has no pad to use: ${formatList(obstacles)}. ${byHand}`;
+  if (robot.failedTurn) return `Its last turn failed, and it retries automatically. ${byHand}`;
+  if (!isWaiting) return `Run "roost charge ${id}" to send it to a pad now. ${byHand}`;
+  const hint = waiting && waitAdvice(waiting, zone);
+  if (hint) return `${hint} ${byHand}`;
+  const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
+  const occupant = pad?.occupant?.robot;
+  if (!pad || pad.corridor || occupant === undefined || zone.obstacleAt(pad)) return byHand;
+  return `Run "roost release ${occupant}" to free ${pad.id} now, or charge ${id} by hand.`;
+}
+
+/** A robot that is refused, or gets no answer, although nothing is known to be wrong at its pad. */
+export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
+  const { id, waiting } = robot;
+  if (waiting === null || waiting.reason === 'queue' || isDown(robot)) return null;
+  const { label, needsAction } = waitText(waiting);
+  const pad = zone.context.registry.pads.get(waiting.pad);
+  if (!needsAction || !pad || pad.waking) return null;
+  return {
+    ...subjectOf(robot),
+    id: `long-wait:${id}`,
+    kind: 'long-wait',
+    severity: 'warning',
+    pad: pad.id,
+    text: `${id} cannot get its turn at ${nameOf(pad)}: ${label}`,
+    mend: waitAdvice(waiting, zone) ?? `Check the log of ${id}.`,
+    // The alarm about a critical battery gives the same reason.
+    causes: [...causesOfWait(robot, zone), `robot-critical-waiting:${id}`],
+    mode: isUnconfirmed(robot) ? 'unconfirmed' : 'covered',
+    graceMs: NEEDS_ACTION_GRACE_MS,
+    holdMs: 3000,
+  };
+}
+
+/** The robot's own hint, unless the monitor knows better. Null for an ordinary queue. */
+export function waitAdvice(waiting: WaitingView, zone: ZoneAnalysis): string | null {
+  const pad = zone.context.registry.pads.get(waiting.pad);
+  if (waiting.reason === 'pad-unreachable' && pad && isUp(pad))
+    return `${pad.id} is online, but is not heard over the radio. Run "roost doctor" on ${pad.id} and on a waiting robot.`;
+  if (waiting.reason === 'no-majority' && zone.voters.filter(isUp).length * 2 > zone.voters.length)
+    return 'Enough robots are online, but they cannot hear each other. Run "roost doctor" on one of them.';
+  return waitText(waiting).hint;
+}
+
+function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
+  const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
+  const obstacles = [pad && zone.obstacleAt(pad), ...zone.obstaclesFor(robot)];
+  return [
+    ...(robot.failedTurn ? [`member-alarm:${robot.id}`] : []),
+    ...obstacles.flatMap((obstacle) => obstacle?.causes ?? []),
+    ...causesOfSilence(robot.waiting?.reason, zone),
+    ...(pad ? [`token-old:${pad.id}`, `long-wait:${pad.id}`] : []),
+    ...(pad?.report?.role === 'no-arrival' ? [`member-alarm:${pad.id}`] : []),
+  ];
+}
+
+/** The alarms that explain why a waiting robot gets no answer. `reason` is the one it reports. */
+export function causesOfSilence(reason: string | undefined, zone: ZoneAnalysis): string[] {
+  if (reason !== 'pad-unreachable' && reason !== 'no-majority') return [];
+  // Missing robots explain a missing leader, but not a controller that does not answer.
+  const isRelated = reason === 'no-majority' || zone.missingVoters.length === 0;
+  return [...zone.radioCauses, ...(isRelated ? [`no-leader:${zone.zone?.id}`] : [])];
+}

@@ -1,0 +1,273 @@
+/**
+ * What keeps each pad of a zone from serving robots, and what that means for them. An analysis is
+ * valid for one evaluation, and computes nothing until an alarm needs it.
+ */
+import { formatList } from '../format.ts';
+import { compareIds } from '../order.ts';
+import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
+import {
+  isAcknowledged,
+  isDown,
+  nameOf,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
+import { downSinceMs } from './presence.ts';
+
+export interface Obstacle {
+  /** The alarms that may report it. */
+  readonly causes: readonly string[];
+  /** A clause: `p1 is offline`. */
+  readonly text: string;
+  /** The pad or corridor that an operator has taken out of service, if that is the obstacle. */
+  readonly closed?: PadFacts;
+  /** The robot that is in the way, if that is the obstacle. */
+  readonly robot?: RobotFacts;
+}
+
+export const ALL_LINKS_DOWN = 'redundancy lost: all links are down';
+
+export class ZoneAnalysis {
+  readonly context: AlarmContext;
+  /** Null for members whose zone is not known yet. */
+  readonly zone: ZoneFacts | null;
+  readonly rules: ZoneRules | undefined;
+  private members: { readonly robots: RobotFacts[]; readonly pads: PadFacts[] } | null = null;
+  private unchargedRobots: RobotFacts[] | null = null;
+  private obstacles: Map<PadFacts, Obstacle | null> | null = null;
+
+  constructor(zone: ZoneFacts | null, context: AlarmContext) {
+    this.context = context;
+    this.zone = zone;
+    this.rules = zone ? context.rules?.get(zone.id) : undefined;
+  }
+
+  /** The robots that belong to the swarm, by id. */
+  get robots(): readonly RobotFacts[] {
+    return this.sorted().robots;
+  }
+
+  /** Pads and corridors, by id. */
+  get pads(): readonly PadFacts[] {
+    return this.sorted().pads;
+  }
+
+  /** ` in zone east`, or nothing if the swarm has only one zone. */
+  get where(): string {
+    return this.zone && this.context.registry.zones.size > 1 ? ` in zone ${this.zone.id}` : '';
+  }
+
+  /** Whether a member can be offline and still take part in charging. */
+  mayStillRun({ id, stopped }: RobotFacts | PadFacts): boolean {
+    const hasOtherLink = this.context.outlastTelemetry?.has(this.zone?.id ?? '') ?? false;
+    return stopped === null && (hasOtherLink || id === this.rules?.gateway);
+  }
+
+  /** The robots whose last turn gave them no charge. Cheap, because every evaluation needs it. */
+  get uncharged(): readonly RobotFacts[] {
+    if (this.unchargedRobots) return this.unchargedRobots;
+    const found: RobotFacts[] = [];
+    for (const one of this.zone?.members ?? [])
+      if (one.kind === 'robots' && one.failedTurn?.role === 'no-charge') found.push(one);
+    this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
+    return found;
+  }
+
+  /** The robots that count in a majority. Visitors do not. */
+  get voters(): RobotFacts[] {
+    const roster = this.zone?.roster;
+    if (roster) return this.robots.filter(({ id }) => roster.has(id));
+    const listed = this.robots.filter(({ expected }) => expected);
+    return listed.length > 0 ? listed : [...this.robots];
+  }
+
+  /** The voters that are down, the latest first, if the others are no majority. Otherwise empty. */
+  get missingVoters(): RobotFacts[] {
+    const { voters } = this;
+    const down = voters.filter(isDown);
+    if (down.length * 2 < voters.length) return [];
+    return down.sort((one, other) => (downSinceMs(other) ?? 0) - (downSinceMs(one) ?? 0));
+  }
+
+  /** The alarms that explain why members of the zone cannot hear each other. */
+  get radioCauses(): string[] {
+    const { zone, rules, context } = this;
+    const repeaters = (rules?.repeaters ?? []).filter((id) => {
+      const pad = context.registry.pads.get(id);
+      return pad !== undefined && isDown(pad);
+    });
+    return [
+      `member-alarm:${zone?.id}:${ALL_LINKS_DOWN}`,
+      `key-mismatch:${zone?.id}`,
+      ...repeaters.map((id) => `member-silent:${id}`),
+    ];
+  }
+
+  rulesOf({ id }: RobotFacts): RobotRules {
+    const { rules, context } = this;
+    const { criticalBelow } = context;
+    return (
+      rules?.robots.get(id) ?? rules?.charging ?? { criticalBelow, requestBelow: criticalBelow }
+    );
+  }
+
+  /** The pads at which the configuration lets the robot charge. */
+  padsOf(robot: RobotFacts): PadFacts[] {
+    const allowed = this.rulesOf(robot).pads;
+    return this.pads.filter(({ id, corridor }) => !corridor && (allowed?.includes(id) ?? true));
+  }
+
+  /** The obstacles at the robot's pads if it can use none of them. Otherwise empty. */
+  obstaclesFor(robot: RobotFacts): Obstacle[] {
+    const found = this.padsOf(robot).map((pad) => {
+      const obstacle = this.obstacleAt(pad);
+      // A draining pad still serves its queue.
+      const isServed = obstacle?.closed?.service === 'draining' && robot.wait?.pad === pad.id;
+      return isServed ? null : obstacle;
+    });
+    return found.includes(null) ? [] : [...new Set(found as Obstacle[])];
+  }
+
+  obstacleAt(pad: PadFacts): Obstacle | null {
+    this.obstacles ??= new Map();
+    if (!this.obstacles.has(pad)) {
+      const corridors = pad.corridor ? [] : this.corridorsTo(pad);
+      // A robot that cannot get the corridor stays on its pad, so the corridor comes first.
+      const inCorridor = corridors.map((one) => this.obstacleAt(one)).find(Boolean);
+      this.obstacles.set(pad, this.ownObstacle(pad) ?? inCorridor ?? this.contactObstacle(pad));
+    }
+    return this.obstacles.get(pad) ?? null;
+  }
+
+  /** The pads and corridors that the robot blocks, or may block. */
+  blockedBy(robot: RobotFacts): PadFacts[] {
+    if (robot.lastPad === null && robot.corridors.size === 0 && !robot.report?.pad) return [];
+    const blocked = this.pads.filter((pad) => blocks(robot, pad));
+    // A robot in a corridor holds its pad, but has not reached it or has left it.
+    const corridors = blocked.filter(({ corridor }) => corridor);
+    return corridors.length > 0 && robot.place !== 'docked' ? corridors : blocked;
+  }
+
+  /**
+   * What it means for the robots that these pads or corridors cannot be used. `during` completes
+   * the sentence, as in `while it is offline`. `culprit` is left out.
+   */
+  effectsOf(unusable: readonly PadFacts[], during: string, culprit?: RobotFacts): string[] {
+    const lost = this.pads.filter(
+      (pad) =>
+        !pad.corridor && [pad, ...this.corridorsTo(pad)].some((one) => unusable.includes(one)),
+    );
+    const queues = new Set([...unusable, ...lost]);
+    const waits = [...queues].flatMap((pad) => this.waitsAt(pad, culprit));
+    return [...this.alternatives(lost, during, culprit), ...waits];
+  }
+
+  /** Who waits for the pad, as sentences. */
+  waitsAt(pad: PadFacts, except?: RobotFacts): string[] {
+    const queued = this.robots.filter(
+      (robot) =>
+        robot !== except && robot.online !== false && !robot.isOverdue && awaited(robot) === pad.id,
+    );
+    const standing = queued.filter(({ working }) => !working);
+    const working = queued.filter(({ working }) => working);
+    return [
+      ...sentence(standing, 'is', 'are', `waiting for ${pad.id}`),
+      ...sentence(working, 'is', 'are', `queued for ${pad.id} and still working`),
+    ];
+  }
+
+  private alternatives(lost: readonly PadFacts[], during: string, culprit?: RobotFacts): string[] {
+    const robots = this.robots.filter((robot) => robot !== culprit && !isDown(robot));
+    const affected = robots.filter((robot) => this.padsOf(robot).some((pad) => lost.includes(pad)));
+    if (affected.length === 0) return [];
+    const isUsable = (pad: PadFacts) => !lost.includes(pad) && this.obstacleAt(pad) === null;
+    const stranded = affected.filter((robot) => !this.padsOf(robot).some(isUsable));
+    const all = this.pads.filter(({ corridor }) => !corridor);
+    if (stranded.length === robots.length) {
+      const why =
+        all.length === 1
+          ? `${all[0]!.id} is the only pad${this.where}`
+          : `No other pad${this.where} is available`;
+      const who = `no ${culprit ? 'other ' : ''}robot${this.where && ' there'}`;
+      return [`${why}, so ${who} can charge ${during}`];
+    }
+    const served = affected.filter((robot) => !stranded.includes(robot));
+    const spare = all.filter(
+      (pad) => isUsable(pad) && served.some((robot) => this.padsOf(robot).includes(pad)),
+    );
+    const forWhom = stranded.length > 0 ? ` to ${formatList(served.map(({ id }) => id))}` : '';
+    return [
+      ...sentence(stranded, 'has', 'have', `no other pad to use, and cannot charge ${during}`),
+      ...sentence(spare, 'is', 'are', `still available${forWhom}`),
+    ];
+  }
+
+  private ownObstacle(pad: PadFacts): Obstacle | null {
+    const { id, service } = pad;
+    if (isDown(pad)) return { causes: [`member-silent:${id}`], text: `${id} is offline` };
+    if (pad.fault !== null) return { causes: [`member-alarm:${id}`], text: `${id} has a fault` };
+    if (pad.alarm === ALL_LINKS_DOWN)
+      return { causes: this.radioCauses, text: `${id} has no working link` };
+    const robot = this.robots.find((one) => blocks(one, pad));
+    if (robot) {
+      const verb = isDown(robot) ? 'may be' : 'is';
+      const causes = [`member-silent:${robot.id}`, `member-alarm:${robot.id}`];
+      return { causes, text: `${robot.id} ${verb} blocking ${nameOf(pad)}`, robot };
+    }
+    const missing = pad.guard === 'robots' ? this.missingVoters : [];
+    if (missing.length > 0)
+      return {
+        causes: [`no-leader:${pad.zone}`, ...missing.map((one) => `member-silent:${one.id}`)],
+        text: `${id} needs a majority of the robots`,
+      };
+    if (service === 'open') return null;
+    return { causes: [`pad-out-of-service:${id}`], text: `${id} is out of service`, closed: pad };
+  }
+
+  private contactObstacle({ id, report, waking }: PadFacts): Obstacle | null {
+    if (report?.role !== 'obstructed' || waking) return null;
+    return { causes: [`member-alarm:${id}`], text: `${id} is blocked` };
+  }
+
+  private corridorsTo({ id }: PadFacts): PadFacts[] {
+    const ids = this.rules?.corridors.get(id) ?? [];
+    return ids.flatMap((corridor) => this.context.registry.pads.get(corridor) ?? []);
+  }
+
+  private sorted() {
+    if (this.members) return this.members;
+    const all = [...(this.zone?.members ?? [])].sort((one, other) => compareIds(one.id, other.id));
+    this.members = {
+      robots: all.filter((one): one is RobotFacts => one.kind === 'robots' && one.member),
+      pads: all.filter((one): one is PadFacts => one.kind === 'pads'),
+    };
+    return this.members;
+  }
+}
+
+/** The pad or corridor that the robot is waiting for, or null. */
+export function awaited({ waiting, wait }: RobotFacts): string | null {
+  return waiting?.pad ?? wait?.pad ?? null;
+}
+
+function blocks(robot: RobotFacts, pad: PadFacts): boolean {
+  const isThere = pad.corridor ? robot.corridors.has(pad.id) : robot.lastPad === pad.id;
+  if (isDown(robot))
+    return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
+  const { report, fault, place } = robot;
+  if (report?.role === 'stuck' || report?.role === 'stray') return isThere || report.pad === pad.id;
+  return isThere && fault !== null && place !== 'away';
+}
+
+/** `r1 is ...` or `r1 and r2 are ...`. No sentence for an empty list. */
+export function sentence(
+  subjects: readonly { readonly id: string }[],
+  singular: string,
+  plural: string,
+  rest: string,
+): string[] {
+  if (subjects.length === 0) return [];
+  const verb = subjects.length === 1 ? singular : plural;
+  return [`${formatList(subjects.map(({ id }) => id))} ${verb} ${rest}`];
+}
