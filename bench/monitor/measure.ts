@@ -8,7 +8,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectAsync } from 'mqtt';
 import { WebSocket } from 'ws';
@@ -34,7 +33,6 @@ const HOUR_MS = 3_600_000;
 interface Monitor {
   readonly url: string;
   readonly pid: number;
-  readonly history: string;
 }
 
 /** Totals since the start. */
@@ -86,7 +84,7 @@ async function withMonitor<Result>(
   };
   try {
     await until('the monitor is connected', isReady, START_TIMEOUT_MS);
-    return await use({ url: urlOf()!, pid: child.pid!, history });
+    return await use({ url: urlOf()!, pid: child.pid! });
   } finally {
     child.kill('SIGTERM');
     await exited;
@@ -150,7 +148,7 @@ async function watch(monitor: Monitor, growing: Monitor, replay: Replay): Promis
     readings.push({
       ...{ ...replay.sent, messages: sum(replay.sent), bytes: replay.sentBytes, pageBytes },
       ...{ cpuMs: cpuMs(monitor.pid), atMs: performance.now() },
-      historyBytes: databaseBytes(growing.history),
+      historyBytes: (await viewOf(growing)).hub.historyBytes!,
     });
     progress(`monitor: played ${dueMs / 1000} of ${PLAY_MS / 1000} s`);
   }
@@ -172,15 +170,6 @@ async function viewOf(monitor: Monitor): Promise<SwarmView> {
 
 function sum(counts: Readonly<Record<string, number>>): number {
   return Object.values(counts).reduce((total, count) => total + count, 0);
-}
-
-/** Includes the pages that are still in the write-ahead log. */
-function databaseBytes(path: string): number {
-  const database = new DatabaseSync(path, { readOnly: true, timeout: 5000 });
-  const size = 'SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size';
-  const { bytes } = database.prepare(size).get() as { bytes: number };
-  database.close();
-  return bytes;
 }
 
 /** Since the process started. */
