@@ -5,6 +5,7 @@
  */
 
 import { Command, Option } from 'commander';
+import { withoutSecrets } from '../firmware/config/choices.ts';
 import { version } from '../firmware/index.ts';
 import { withDashHint } from './arguments.ts';
 import { addBenchCommand } from './commands/bench/options.ts';
@@ -89,7 +90,14 @@ export function buildProgram(): Command {
     .configureOutput({
       writeOut: (text) => process.stdout.write(withInvokedCommand(text)),
       writeErr: (text) => process.stderr.write(withInvokedCommand(text)),
-      outputError: (text, write) => write(withDashHint(text).replace(/^error: /, 'roost: ')),
+      // The parser repeats an argument that it refuses, such as a misplaced webhook URL.
+      outputError: (text, write) =>
+        write(
+          withDashHint(text.replace(/https?:\/\/[^\s']+/gi, withoutSecrets)).replace(
+            /^error: /,
+            'roost: ',
+          ),
+        ),
     });
   for (const addCommand of COMMANDS) addCommand(program);
   for (const command of program.commands) {

@@ -13,4 +13,4 @@ export {
 } from '../radio/serial/modules.ts';
 export { DEFAULT_PROFILE, MAX_BODY_SPEED, scaledTimingText } from './defaults.ts';
 export { suggestion } from './nearest.ts';
-export { inline } from './path.ts';
+export { inline, withoutSecrets } from './path.ts';

@@ -83,10 +83,12 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const members = zones.flatMap(({ zone, roster }) =>
     memberIds(roster).map((id) => [id, zone] as const),
   );
+  const { ingest, fold } = newFold(zones);
   let web: Web | null = null;
   const metrics = options.metrics
     ? new Metrics(swarm, {
         view: () => hub.view(),
+        alarms: () => fold.allAlarms(),
         pages: () => web?.pages() ?? 0,
         usage,
       })
@@ -100,7 +102,8 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     ports: hubPorts(options, url, () => {
       roundMs = performance.now();
     }),
-    ...newFold(zones),
+    ingest,
+    fold,
     radios,
     zones: new Map(members),
     commands: options.tokens !== null,

@@ -273,10 +273,11 @@ export class Hub {
     fold.setHub(counts);
     this.meter.sample();
     this.live.tick(nowMs);
-    notifier?.update(fold.allAlarms(), this.view());
+    const view = this.view();
+    notifier?.update(fold.allAlarms(), view);
     if (!this.broker.up) return;
     if (!this.isStateDirty && Math.abs(nowMs - this.statePublishedMs) < REPUBLISH_STATE_MS) return;
-    const state = boundedState(this.view());
+    const state = boundedState(view);
     if (state === null || !this.publish(this.topic('state'), state, true)) return;
     this.isStateDirty = false;
     this.statePublishedMs = nowMs;

@@ -9,7 +9,7 @@ import { type Notification, withDelay } from './notification.ts';
 export interface Target {
   /** Names the target in messages. Contains no secret. */
   readonly label: string;
-  /** Resolves within a bounded time, with null on success. Never rejects. */
+  /** Resolves within a bounded time, with null on success. */
   send(notification: Notification, signal?: AbortSignal): Promise<Failure | null>;
 }
 
@@ -142,7 +142,7 @@ export class Outbox {
   private async attempt(notification: Notification): Promise<Failure | null> {
     const { target, log, nowMs } = this.options;
     this.isSending = true;
-    const failure = await target.send(notification, this.closing.signal);
+    const failure = await send(target, notification, this.closing.signal);
     this.isSending = false;
     if (this.closing.signal.aborted) return failure;
     if (failure !== null) this.noteFailure(failure);
@@ -175,5 +175,19 @@ export class Outbox {
     const [dropped] = this.queue.splice(index, 1);
     this.lost += 1;
     log.warn(`dropped a notification for ${target.label} (${why}): ${dropped!.notification.title}`);
+  }
+}
+
+/** Starting a process can throw, as when memory is short. The error's text may contain a secret. */
+async function send(
+  target: Target,
+  notification: Notification,
+  signal: AbortSignal,
+): Promise<Failure | null> {
+  try {
+    return await target.send(notification, signal);
+  } catch (error) {
+    const { code = 'unknown error' } = error as NodeJS.ErrnoException;
+    return { kind: 'unavailable', reason: `the attempt could not be started (${code})` };
   }
 }

@@ -61,6 +61,8 @@ test('--notify-test exits with 4 if any target fails', async () => {
 
 test.each([
   [[], 2],
+  [[URL], 2],
+  [[`--notfy=${URL}`], 2],
   [['--notify', 'host/SECRET'], 2],
   [['--notify', `${URL},${URL}`], 2],
   [['--notify', 'http://SECRET:1/2@127.0.0.1/'], 2],

@@ -31,12 +31,17 @@ describe('the view on its topic', () => {
     expect(Object.keys(decoded.pads)).toHaveLength(20);
   });
 
+  it('omits the pads too if they alone do not fit', () => {
+    const view = fakeSwarm({ robots: 2000, pads: 500, zones: 100 });
+    expect(read(boundedState(view))).toMatchObject({ alarms: view.alarms, padsLeftOut: 500 });
+  });
+
   it('has no robots at all before it is too long, and is not told when even that is too long', () => {
     const view: SwarmView = fakeSwarm({ robots: 200, pads: 3 });
     const { robots: _, ...rest } = view;
     const minBytes = JSON.stringify(rest).length + 100;
     const decoded = read(boundedState(view, minBytes));
     expect([decoded.robots, decoded.robotsLeftOut]).toEqual([{}, 200]);
-    expect(boundedState(view, 1000)).toBe(null);
+    expect(boundedState(view, 300)).toBe(null);
   });
 });

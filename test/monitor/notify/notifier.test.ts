@@ -274,6 +274,15 @@ describe('a target that fails', () => {
     expect(stage.target.lines).toEqual([`summary ${DEAD.id}`]);
   });
 
+  it('is retried after an attempt that throws', async () => {
+    const stage = new NotifierStage();
+    stage.target.failure = 'throws';
+    await stage.hold(20, DEAD);
+    stage.target.failure = null;
+    await stage.hold(10, DEAD);
+    expect(stage.target.lines).toEqual([`raised ${DEAD.id}`]);
+  });
+
   it('has a bounded queue', async () => {
     const stage = new NotifierStage();
     stage.target.failure = DOWN;

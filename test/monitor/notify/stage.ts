@@ -10,11 +10,12 @@ export class FakeTarget implements Target {
   readonly received: Notification[] = [];
   attempts = 0;
   /** The outcome of the next attempts. */
-  failure: Failure | 'hangs' | null = null;
+  failure: Failure | 'hangs' | 'throws' | null = null;
 
   async send(notification: Notification): Promise<Failure | null> {
     this.attempts += 1;
     if (this.failure === 'hangs') return new Promise(() => {});
+    if (this.failure === 'throws') throw new Error('spawn ENOMEM');
     if (this.failure === null) this.received.push(notification);
     return this.failure;
   }
@@ -70,7 +71,7 @@ export class NotifierStage {
       for (const member of Object.values(this.members))
         if (member.online && !member.stale && this.broker.up) member.heardAtMs = this.nowMs;
       this.notifier.update(alarms, this.view());
-      for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+      for (let turn = 0; turn < 8; turn += 1) await Promise.resolve();
     }
   }
 
