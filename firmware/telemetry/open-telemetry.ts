@@ -18,6 +18,8 @@ import { createVdaFeed } from './vda5050/feed.ts';
 interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
   /** The version of Roost, if known. */
   readonly version?: string;
+  /** For a proxied member: how long the gateway waits for its next report. */
+  readonly expiryMs?: number;
   /** Listens for firmware updates (firmware/update). */
   readonly updates?: TelemetryExtension | undefined;
 }
@@ -33,6 +35,7 @@ export function openTelemetry(config: SwarmConfig, options: OpenTelemetryOptions
   const feed = createVdaFeed({
     ...options,
     version,
+    serialTemplate: config.telemetry?.vda5050SerialNumber,
     onCommand: (verb) => options.onCommand({ ...nobody, verb }),
     wallMs: options.platform?.wallMs ?? Date.now,
   });
@@ -56,9 +59,9 @@ function together(all: readonly Telemetry[]): Telemetry {
 function companionsOf(config: SwarmConfig, options: OpenTelemetryOptions): TelemetryExtension[] {
   const { telemetry } = config;
   if (!telemetry?.homeAssistant) return [];
-  const { id, version = null, platform } = options;
+  const { id, version = null, platform, expiryMs } = options;
   const via = telemetry.gateway === id ? null : telemetry.gateway;
-  const discovery = discoveryOf({ member: options, via, version });
+  const discovery = discoveryOf({ member: options, via, version, expiryMs });
   const random = fractionsOf(platform?.random ?? systemRandom());
   return [homeAssistantAnnouncer({ discovery, random, timers: platform?.timers })];
 }

@@ -39,7 +39,7 @@ export interface GatewayOptions {
   readonly onDrop: (reason: GatewayDrop, bytes: number) => void;
   readonly log: TelemetryOptions['log'];
   /** Opens the telemetry of one proxied member. Defaults to `createTelemetry`. */
-  readonly open?: (options: TelemetryOptions) => Telemetry;
+  readonly open?: (options: TelemetryOptions & { readonly expiryMs: number }) => Telemetry;
   /** Shorter timing for tests. */
   readonly linkTiming?: TelemetryOptions['timing'];
 }
@@ -204,6 +204,7 @@ export class Gateway {
           swarm,
           kind: isRobot(roster, from) ? 'robots' : 'pads',
           id,
+          expiryMs: times.silenceMs,
           // No `mono`: it would order a relayed state after events that are newer.
           moment: () => ({ t: clock.wallMs() }),
           onCommand: (command) => {

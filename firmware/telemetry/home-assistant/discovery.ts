@@ -3,6 +3,7 @@
  * (home-assistant.io, MQTT integration: "Device discovery payload").
  */
 
+import { STATE_EXPIRY_MS } from '../state-publisher.ts';
 import { padEntities, robotEntities } from './entities.ts';
 import { type AnnouncedMember, type Component, componentOf, uniqueId } from './entity.ts';
 
@@ -12,6 +13,8 @@ interface DiscoveryOptions {
   readonly via: string | null;
   /** The version of Roost. */
   readonly version: string | null;
+  /** How long a state stays valid, if the member reports less often than over MQTT. */
+  readonly expiryMs?: number | undefined;
 }
 
 export interface Discovery {
@@ -30,7 +33,8 @@ export function discoveryTopic({ swarm, id }: Pick<AnnouncedMember, 'swarm' | 'i
   return `homeassistant/device/${swarm}_${id}/config`;
 }
 
-export function discoveryOf({ member, via, version }: DiscoveryOptions): Discovery {
+export function discoveryOf(options: DiscoveryOptions): Discovery {
+  const { member, via, version, expiryMs = STATE_EXPIRY_MS } = options;
   const { swarm, kind, id } = member;
   const entities = kind === 'robots' ? robotEntities() : padEntities(id);
   const softwareVersion = version === null ? {} : { sw_version: version };
@@ -47,7 +51,7 @@ export function discoveryOf({ member, via, version }: DiscoveryOptions): Discove
       },
       origin: { name: 'Roost', ...softwareVersion },
       components: Object.fromEntries(
-        entities.map((entity) => [entity.key, componentOf(member, entity)]),
+        entities.map((entity) => [entity.key, componentOf(member, entity, expiryMs)]),
       ),
     },
   };

@@ -7,6 +7,7 @@ import type { Phase } from '../../../src/roles/role.ts';
 import type { Entity } from './entity.ts';
 import {
   ALARM,
+  CHARGING,
   field,
   onOff,
   PROBLEM,
@@ -45,7 +46,7 @@ export function robotEntities(): readonly Entity[] {
       key: 'charging',
       name: 'Charging',
       deviceClass: 'battery_charging',
-      template: onOff('charging'),
+      template: CHARGING,
     },
     phase(Object.keys(ROBOT_PHASES), 'mdi:robot'),
     {

@@ -56,7 +56,8 @@ export function uniqueId({ swarm, id }: AnnouncedMember, key?: string): string {
   return ['roost', swarm, id, ...(key === undefined ? [] : [key])].join('_');
 }
 
-export function componentOf(member: AnnouncedMember, entity: Entity): Component {
+/** A sensor becomes unavailable after `expiryMs` without a state. Buttons cannot expire. */
+export function componentOf(member: AnnouncedMember, entity: Entity, expiryMs: number): Component {
   const { platform, key, name, icon } = entity;
   const common = {
     platform,
@@ -75,14 +76,15 @@ export function componentOf(member: AnnouncedMember, entity: Entity): Component 
     ],
     availability_mode: 'latest',
   };
+  const source = { state_topic: stateTopic(member), expire_after: Math.ceil(expiryMs / 1000) };
   switch (entity.platform) {
     case 'sensor':
-      return { ...common, ...sensorPart(entity), state_topic: stateTopic(member) };
+      return { ...common, ...sensorPart(entity), ...source };
     case 'binary_sensor':
       return {
         ...common,
         ...(entity.deviceClass === undefined ? {} : { device_class: entity.deviceClass }),
-        state_topic: stateTopic(member),
+        ...source,
         value_template: entity.template,
         payload_on: 'ON',
         payload_off: 'OFF',

@@ -15,6 +15,12 @@ export function onOff(name: string): string {
   return `{{ {true: 'ON', false: 'OFF'}.get(value_json.get('${name}')) }}`;
 }
 
+/** Whether charge flows. For a robot that does not measure it, the phase decides. */
+export const CHARGING =
+  "{% set flows = value_json.get('charging') %}{% set phase = value_json.get('phase') %}" +
+  "{{ {true: 'ON', false: 'OFF'}.get(phase == 'charging' and not value_json.get('standby')" +
+  ' if flows is none and phase else flows) }}';
+
 /** ON if there is a fault or an alarm. */
 export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('alarm') else 'OFF' }}`;
 

@@ -45,6 +45,14 @@ describe('what is announced', () => {
     expect(pad.payload.device).not.toHaveProperty('via_device');
   });
 
+  test('every sensor expires after three missed refreshes', () => {
+    const components = KINDS.flatMap((kind) =>
+      Object.values(announced(kind, 'x').payload.components),
+    );
+    for (const { platform, unique_id, expire_after } of components)
+      expect(expire_after, String(unique_id)).toBe(platform === 'button' ? undefined : 105);
+  });
+
   test('an entity in full', () => {
     expect(robot.payload.components.battery).toEqual({
       platform: 'sensor',
@@ -62,6 +70,7 @@ describe('what is announced', () => {
       device_class: 'battery',
       unit_of_measurement: '%',
       state_class: 'measurement',
+      expire_after: 105,
       suggested_display_precision: 0,
       value_template: "{{ value_json.get('battery') }}",
       state_topic: 'roost/orchard/robots/r1/state',

@@ -66,6 +66,25 @@ export const CASES: readonly Case[] = [
       ...CALM,
     },
   },
+  ...(
+    [
+      ['measures no current while it charges', { charging: null }, 'ON'],
+      ['measures no current while it stands by', { charging: null, standby: true }, 'OFF'],
+      ['is docked but measures that no current flows', { charging: false }, 'OFF'],
+    ] as const
+  ).map(([name, fields, charging]) => ({
+    name: `a robot that ${name}`,
+    kind: 'robots' as const,
+    state: { ...ROBOT, ...fields },
+    shown: {
+      battery: '54',
+      charging,
+      phase: 'charging',
+      queue_place: 'None',
+      held: 'OFF',
+      ...CALM,
+    },
+  })),
   {
     name: 'a robot that waits, with an alarm, and holds',
     kind: 'robots',
@@ -103,7 +122,7 @@ export const CASES: readonly Case[] = [
     },
     shown: {
       battery: 'None',
-      charging: 'None',
+      charging: 'OFF',
       phase: 'fault',
       queue_place: 'None',
       held: 'OFF',
