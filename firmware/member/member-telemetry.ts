@@ -8,9 +8,12 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
+import { sharedId } from '../config/shared-id.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
+import { newProbeTopic } from '../mqtt/probe.ts';
 import type { Log } from '../platform/log.ts';
+import { startInterval, systemTimers } from '../platform/timer.ts';
 import type { LinkStatus } from '../radio/link-status.ts';
 import type { SharedChannel } from '../radio/transport.ts';
 import { describeCommand } from '../telemetry/command.ts';
@@ -50,11 +53,14 @@ interface MemberTelemetryOptions {
 
 /** Changes within this time are published together. */
 const STATE_DELAY_MS = 50;
+/** Overheard facts expire with time, also while no frame arrives. */
+const RECHECK_MS = 5000;
 
 export class MemberTelemetry {
   private readonly options: MemberTelemetryOptions;
   private readonly own: Telemetry | null;
   private readonly overRadio: RadioTelemetry | null;
+  private readonly stopRecheck: () => void;
   private isPlanned = false;
 
   constructor(options: MemberTelemetryOptions) {
@@ -65,6 +71,10 @@ export class MemberTelemetry {
     const isGateway = gateway === memberId(roster, self);
     this.own = gateway === null || isGateway ? ownTelemetry(options) : null;
     this.overRadio = serial && gateway !== null ? radioTelemetry(options, serial, gateway) : null;
+    const { timers = systemTimers } = options.platform ?? {};
+    this.stopRecheck = this.own
+      ? startInterval(timers, () => this.changed(), RECHECK_MS)
+      : () => {};
   }
 
   /** Call when the state may have changed. */
@@ -109,6 +119,7 @@ export class MemberTelemetry {
   }
 
   async close(): Promise<void> {
+    this.stopRecheck();
     await Promise.all([this.own?.close(), this.overRadio?.close()]);
   }
 }
@@ -133,6 +144,7 @@ function ownTelemetry({
   return openTelemetry(config, {
     url: config.telemetry.urls,
     credentials,
+    probeTopic: newProbeTopic(swarm, sharedId(config, self)),
     version,
     platform,
     ...owner,

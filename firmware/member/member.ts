@@ -278,7 +278,9 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   describe(): MemberStatus {
-    const status = this.versions.withAlarm(this.role.describe());
+    const status = this.versions.withAlarm(
+      this.role.describe(this.resources.platform.clock.nowMs()),
+    );
     // Lost redundancy stops no charge, so every other alarm comes first.
     const { watch } = this.air;
     return watch ? { ...status, alarm: status.alarm ?? watch.alarm } : status;
@@ -322,7 +324,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private healthNow(): MemberHealth {
     return memberHealth({
       ...{ health: this.health, clock: this.resources.platform.clock },
-      pads: () => this.role.describe().pads,
+      pads: () => this.describe().pads,
       unsent: () => this.air.serial?.radio.unsent ?? 0,
     });
   }

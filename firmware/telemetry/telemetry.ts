@@ -28,6 +28,8 @@ export interface TelemetryOptions {
   readonly url: BrokerUrls;
   /** Overrides the user and password in the URL. */
   readonly credentials?: BrokerCredentials | undefined;
+  /** From `newProbeTopic`. With it, the link detects a broker that drops messages silently. */
+  readonly probeTopic?: string | undefined;
   readonly swarm: string;
   readonly kind: 'robots' | 'pads';
   readonly id: string;
@@ -146,6 +148,8 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     will: { topic: availability, payload: 'offline' },
     backlogBytes: BACKLOG_BYTES,
     timing,
+    probeTopic: options.probeTopic,
+    onWarning: (message) => log.warn(`telemetry: ${message}`),
     onUp(node) {
       up = true;
       log.info(node === null ? 'telemetry: connected' : `telemetry: connected to ${node}`);

@@ -4,6 +4,7 @@ import {
   type Member,
   type MemberIndex,
   memberId,
+  type PadIndex,
   type Roster,
   robotAt,
   robotMembers,
@@ -15,6 +16,7 @@ interface PadStatus {
   readonly pad: string;
   readonly fence: readonly [epoch: number, counter: number];
   readonly holder: string | null;
+  /** The robots that are known to wait, next first. */
   readonly queue: readonly (string | null)[];
   readonly occupied: boolean;
   /**
@@ -29,7 +31,10 @@ export interface MemberStatus extends Record<string, unknown> {
   readonly pads: readonly PadStatus[];
 }
 
-export function describeMember({ facts, leader, pads }: Member): MemberStatus {
+export function describeMember(
+  { facts, leader, pads }: Member,
+  queueOf: (pad: PadIndex) => readonly MemberIndex[],
+): MemberStatus {
   const { roster, durable, version, self } = facts;
   const name = (member: MemberIndex | null | undefined) =>
     member === null || member === undefined ? null : memberId(roster, member);
@@ -44,7 +49,7 @@ export function describeMember({ facts, leader, pads }: Member): MemberStatus {
       pad: roster.pads[index]!.id,
       fence: [view.fence.epoch, view.fence.counter],
       holder: name(view.holder),
-      queue: view.queue.map((entry) => name(entry.robot)),
+      queue: queueOf(index).map(name),
       occupied: view.inside !== null || view.docked !== null,
       ...(durable.closures ? { service } : {}),
       ...(acceptor ? { lease: name(acceptor.lease?.robot) } : {}),

@@ -19,6 +19,7 @@ import {
 import type { PadCommand, PadReport } from './body.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { type CommandInput, executePadCommand } from './orders.ts';
+import { OverheardQueues } from './overheard-queues.ts';
 import { PadAlarms } from './pad-alarms.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
 
@@ -68,6 +69,7 @@ class PadPower {
 
 export class PadController implements Role {
   private readonly member: Member;
+  private readonly queues: OverheardQueues;
   private readonly pad: PadIndex;
   private report: PadReport;
   private lease: Lease = null;
@@ -85,6 +87,7 @@ export class PadController implements Role {
     const pad = padOf(config.roster, config.self);
     if (pad === null) throw new Error('a pad controller needs the roster index of a pad');
     this.member = new Member(config, durable, seed);
+    this.queues = new OverheardQueues(this.member, config);
     this.pad = pad;
     this.report = report;
     this.power = new PadPower(config.timing.leaseMs);
@@ -96,7 +99,7 @@ export class PadController implements Role {
     return earlier(member.nextDeadlineMs(), ownMs);
   }
 
-  describe(): MemberStatus {
+  describe(nowMs = this.nowMs): MemberStatus {
     const { contact, fault } = this.report;
     const alarm = this.alarms.current;
     return {
@@ -106,7 +109,7 @@ export class PadController implements Role {
       contact,
       fault,
       alarm: alarm === fault ? null : alarm,
-      ...describeMember(this.member),
+      ...describeMember(this.member, (pad) => this.queues.at(pad, false, nowMs)),
     };
   }
 
@@ -139,6 +142,7 @@ export class PadController implements Role {
       case 'body':
         break;
       default:
+        if (input.type === 'message') this.queues.heard(input, nowMs);
         this.submit(input);
         if (input.type === 'start') this.submitContact();
     }
@@ -219,6 +223,7 @@ export class PadController implements Role {
       case 'exited':
         break;
       default:
+        if (output.do === 'send') this.queues.sent(output.message, this.nowMs);
         this.outputs.push(output);
     }
   }

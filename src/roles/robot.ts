@@ -19,6 +19,7 @@ import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { Occupancy } from './occupancy.ts';
 import { executeRobotCommand, type OrderedRobot, StandingOrders } from './orders.ts';
+import { OverheardQueues } from './overheard-queues.ts';
 import { RobotAlarms } from './robot-alarms.ts';
 import { activityOf, RobotBattery } from './robot-battery.ts';
 import { RobotMotion } from './robot-motion.ts';
@@ -43,6 +44,7 @@ export class Robot implements Role {
   private readonly orders = new StandingOrders();
   private readonly machine: RobotStateMachine;
   private readonly route: CorridorRoute;
+  private readonly queues: OverheardQueues;
   private readonly waitStatus: WaitStatus;
   /** The parts that operator commands read and change. */
   private readonly ordered: OrderedRobot;
@@ -96,7 +98,8 @@ export class Robot implements Role {
       drive: (command) => this.drive(command, leaving.undockMs),
       turnRound: () => this.machine.leave('not-renewed'),
     });
-    this.waitStatus = new WaitStatus(member, config.timing, (wait) =>
+    this.queues = new OverheardQueues(member, config);
+    this.waitStatus = new WaitStatus(member, this.queues, config.timing, (wait) =>
       emit({ do: 'role-event', event: { event: 'waiting', ...wait } }),
     );
   }
@@ -113,7 +116,7 @@ export class Robot implements Role {
     return Math.min(this.sensors.dueMs, this.battery.frozenAtMs);
   }
 
-  describe(): MemberStatus {
+  describe(nowMs = this.machine.nowMs): MemberStatus {
     const { phase, report } = this.motion;
     const { batteryPercent: battery, place, charging, fault } = report;
     const alarm = this.alarms.shown;
@@ -121,7 +124,12 @@ export class Robot implements Role {
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
     const standby = phase === 'charging' && this.battery.turn.isOnStandby && { standby: true };
-    return { ...own, ...standby, ...(waiting && { waiting }), ...describeMember(this.member) };
+    const isQueued = phase === 'requesting' || phase === 'waiting';
+    const working = isQueued && this.motion.driven.do === 'work' && { working: true };
+    const common = describeMember(this.member, (pad) =>
+      this.queues.at(pad, pad === wait?.pad, nowMs),
+    );
+    return { ...own, ...standby, ...working, ...(waiting && { waiting }), ...common };
   }
 
   step(input: RoleInput, nowMs: number): readonly RoleOutput[] {
@@ -151,6 +159,7 @@ export class Robot implements Role {
       case 'pad-body':
         break;
       default:
+        if (input.type === 'message') this.queues.heard(input, nowMs);
         this.stepMember(input);
         if (input.type === 'start') this.begin();
         if (input.type === 'message') this.waitStatus.observe(input.from, input.message, nowMs);
@@ -196,6 +205,7 @@ export class Robot implements Role {
 
   private handleOutput(output: Output): void {
     this.isSettled = false;
+    if (output.do === 'send') this.queues.sent(output.message, this.machine.nowMs);
     if (this.route.handleOutput(output)) return;
     switch (output.do) {
       case 'named':

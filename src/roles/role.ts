@@ -86,6 +86,6 @@ export interface Role {
   step(input: RoleInput, nowMs: number): readonly RoleOutput[];
   /** When the role needs a `tick`; null for never. */
   nextDeadlineMs(): number | null;
-  /** The role's state, for telemetry. */
-  describe(): MemberStatus;
+  /** The role's state, for telemetry. `nowMs` defaults to the time of the last step. */
+  describe(nowMs?: number): MemberStatus;
 }

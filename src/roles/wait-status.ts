@@ -18,6 +18,7 @@ import {
   renewAfterMs,
   type Timing,
 } from '../protocol/index.ts';
+import type { OverheardQueues } from './overheard-queues.ts';
 import type { Wait, WaitReason } from './role.ts';
 
 const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
@@ -62,11 +63,13 @@ export class WaitStatus {
   /** By pad: the last answer, if it was a refusal with a lasting cause. */
   private readonly refusals: (Refusal | null)[] = [];
   private readonly member: Member;
+  private readonly queues: OverheardQueues;
   private readonly timing: Timing;
   private readonly emit: (wait: Wait) => void;
 
-  constructor(member: Member, timing: Timing, emit: (wait: Wait) => void) {
+  constructor(member: Member, queues: OverheardQueues, timing: Timing, emit: (wait: Wait) => void) {
     this.member = member;
+    this.queues = queues;
     this.timing = timing;
     this.emit = emit;
   }
@@ -101,7 +104,7 @@ export class WaitStatus {
     }
     if (before?.pad !== pad) this.sinceMs = nowMs;
     const reason = this.reasonAt(pad, nowMs);
-    const position = this.member.lines.position(pad);
+    const position = this.queues.at(pad, true, nowMs).indexOf(this.member.facts.self) + 1;
     const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
     const left = TIMED.has(reason) && { secondsLeft: Math.ceil(leftMs / 1000) };
     this.wait = { pad, reason, position, ...left };

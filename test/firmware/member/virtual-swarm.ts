@@ -39,6 +39,10 @@ export interface SwarmOptions {
   /** How many times faster than real ones the bodies live. At 1, a charge takes 30 minutes. */
   readonly speed?: number;
   readonly guard?: 'controller' | 'robots';
+  /** The number of pads: p1, p2 and so on. */
+  readonly pads?: number;
+  /** Puts all pads behind the corridor `way`, which robots guard. */
+  readonly corridor?: boolean;
   /** Uses SiK modules as the radio instead of MQTT. */
   readonly serial?: boolean;
   /** The value of `radio`, as YAML. A serial link in it must have the driver `transparent`. */
@@ -82,7 +86,7 @@ export class VirtualSwarm implements World {
   readonly log: { readonly from: string; readonly message: string }[] = [];
   readonly config: SwarmConfig;
   readonly robots: readonly string[];
-  /** The robots, and the pad if it has a controller. */
+  /** The robots, and the pads if they have controllers. */
   readonly members: readonly string[];
   private readonly options: SwarmOptions;
   private readonly machines = new Map<string, Machine>();
@@ -95,7 +99,7 @@ export class VirtualSwarm implements World {
     const { batteries, guard, speed = 1, seed = SEED, set } = options;
     this.options = options;
     this.robots = batteries.map((_, index) => `r${index + 1}`);
-    this.members = guard === 'robots' ? this.robots : [...this.robots, 'p1'];
+    this.members = guard === 'robots' ? this.robots : [...this.robots, ...padIds(options)];
     this.timeoutMs = 5 * MINUTE_MS + ((90 + 40 * batteries.length) * MINUTE_MS) / speed;
     writeFileSync(join(folder, 'swarm.key'), KEY, { mode: 0o600 });
     writeFileSync(join(folder, 'swarm.yaml'), swarmFile(options));
@@ -272,6 +276,10 @@ function matcherOf(pattern: LinePattern): (line: TraceLine) => boolean {
   return (line) => keys.every((key) => line[key] === pattern[key]);
 }
 
+function padIds({ pads = 1 }: SwarmOptions): string[] {
+  return Array.from({ length: pads }, (_, index) => `p${index + 1}`);
+}
+
 /** Names no timing, so the defaults of the radio apply. */
 function swarmFile(options: SwarmOptions): string {
   const { batteries, speed = 1, guard = 'controller', serial, repeater, telemetry } = options;
@@ -279,6 +287,10 @@ function swarmFile(options: SwarmOptions): string {
     (battery, index) =>
       `  - { id: r${index + 1}, rank: ${index + 1}, ` +
       `board: { virtual: { speed: ${speed}, battery: ${battery} } } }`,
+  );
+  const extras = `${repeater ? ', relay: true' : ''}${options.corridor ? ', through: [way]' : ''}`;
+  const pads = padIds(options).map(
+    (id) => `{ id: ${id}, board: virtual, guard: ${guard}${extras} }`,
   );
   return [
     'swarm: virtual',
@@ -288,7 +300,8 @@ function swarmFile(options: SwarmOptions): string {
     ...(telemetry ? [`telemetry: { mqtt: "${BROKER_URL}" }`] : []),
     'robots:',
     ...robots,
-    `pads: [{ id: p1, board: virtual, guard: ${guard}${repeater ? ', relay: true' : ''} }]`,
+    `pads: [${pads.join(', ')}]`,
+    ...(options.corridor ? ['corridors: [{ id: way }]'] : []),
     '',
   ].join('\n');
 }

@@ -78,7 +78,8 @@ describe('a robot that would be served sooner at another pad', () => {
     expect(requests(robot)).toEqual(['pad=1urgency=0']);
     expect(robot.role.describe()).toMatchObject({
       phase: 'waiting',
-      pads: [{ queue: ['r2', 'r1'] }, {}],
+      // r3 is listed until it is admitted.
+      pads: [{ queue: ['r3', 'r2', 'r1'] }, {}],
     });
   });
 

@@ -1,0 +1,289 @@
+/**
+ * The robots that wait for each pad, inferred from the frames that a member hears and sends. The
+ * result is for operators only: no decision depends on it.
+ *
+ * The protocol's view has only the queue of the last TOKEN, which is as old as the current charge.
+ * This adds the REQUESTs and HOLDs since then. A robot sends no frame when it withdraws or dies, so
+ * it stays listed until it restarts, enters another pad or misses its turn.
+ */
+import {
+  type Admit,
+  admissionQuorum,
+  compareFences,
+  DOCKED_ATTEMPTS,
+  type Enter,
+  type Fence,
+  type Hold,
+  isCorridor,
+  isPadMessage,
+  isRobotMember,
+  isSame,
+  MAX_OVERTAKES,
+  type Member,
+  type MemberConfig,
+  type MemberIndex,
+  type MemberInput,
+  type Message,
+  memberCount,
+  type PadIndex,
+  type Queue,
+  type QueueEntry,
+  type Request,
+  type Urgency,
+} from '../protocol/index.ts';
+
+/** A waiting robot that no holder names repeats its request after two idle beats at most. */
+const SILENT_IDLE_BEATS = 12;
+
+type Place = Omit<QueueEntry, 'life'>;
+
+interface Waiter {
+  urgency: Urgency;
+  /** Its entry in the token's queue; null while the holder has yet to sort it in. */
+  entry: Place | null;
+  /** When it last requested the pad, or was named by a holder. */
+  heardAtMs: number;
+  isNamed: boolean;
+  /** It no longer waits, although a holder that does not know this may still name it. */
+  isDone: boolean;
+}
+
+/** An entry that overtakes no robot and that no robot overtakes. */
+function fixedEntry(robot: MemberIndex): Place {
+  return { robot, urgency: 3, overtaken: MAX_OVERTAKES };
+}
+
+class PadQueue {
+  /** In the order in which the token's holder knows them. */
+  private waiters = new Map<MemberIndex, Waiter>();
+  /** The newest entry, and the members that have agreed to it. */
+  private turn: { readonly fence: Fence; readonly admitters: Set<MemberIndex> } | null = null;
+  /** The receiver of the last TOKEN, until it requests again or another robot has the token. */
+  private receiver: MemberIndex | null = null;
+  /** Waiting robots are silent behind a docked robot, so none times out before its lease ends. */
+  private quietUntilMs = Number.NEGATIVE_INFINITY;
+  private sorted: readonly MemberIndex[] | null = null;
+  private readonly timeoutMs: number;
+  private readonly maxOvertakes: number;
+
+  constructor(timeoutMs: number, maxOvertakes: number) {
+    this.timeoutMs = timeoutMs;
+    this.maxOvertakes = maxOvertakes;
+  }
+
+  /** The waiting robots in the order in which they will be served. */
+  robots(nowMs: number): readonly MemberIndex[] {
+    this.sorted ??= this.sort();
+    if (nowMs < this.quietUntilMs) return this.sorted;
+    return this.sorted.filter((robot) => !this.hasTimedOut(this.waiters.get(robot)!, nowMs));
+  }
+
+  noteRequest(robot: MemberIndex, { urgency }: Request, nowMs: number): void {
+    if (robot === this.receiver) this.receiver = null;
+    const known = this.waiters.get(robot);
+    if (known && !known.isDone && !this.hasTimedOut(known, nowMs)) {
+      known.heardAtMs = nowMs;
+      if (urgency <= known.urgency) return;
+      known.urgency = urgency;
+    } else {
+      const waiter = { urgency, entry: null, heardAtMs: nowMs, isNamed: false, isDone: false };
+      this.waiters.delete(robot);
+      this.waiters.set(robot, waiter);
+    }
+    this.sorted = null;
+  }
+
+  noteToken(to: MemberIndex, queue: Queue, nowMs: number): void {
+    this.noteHolder(to);
+    this.receiver = to;
+    const entries = [fixedEntry(to), ...queue];
+    this.quietUntilMs = Math.min(this.quietUntilMs, nowMs);
+    this.noteNames(
+      entries.map(({ robot }) => robot),
+      nowMs,
+    );
+    for (const entry of entries) this.waiters.get(entry.robot)!.entry = entry;
+    this.sorted = null;
+  }
+
+  noteHold(holder: MemberIndex, { fence, asking }: Hold, nowMs: number): void {
+    this.noteHolder(holder);
+    const isEntering = this.turn !== null && isSame(this.turn.fence, fence);
+    this.noteNames(isEntering && this.waiters.has(holder) ? [holder, ...asking] : asking, nowMs);
+  }
+
+  /** A holder waits at the head of the queue for as long as it is not admitted. */
+  noteEnter(robot: MemberIndex, { fence }: Enter, nowMs: number): void {
+    this.noteHolder(robot);
+    if (this.turn && isSame(this.turn.fence, fence)) {
+      const known = this.waiters.get(robot);
+      if (known) known.heardAtMs = nowMs;
+      return;
+    }
+    this.turn = { fence, admitters: new Set() };
+    const entry = fixedEntry(robot);
+    const first: Waiter = { urgency: 0, entry, heardAtMs: nowMs, isNamed: true, isDone: false };
+    this.waiters.delete(robot);
+    this.waiters = new Map([[robot, first], ...this.waiters]);
+    this.sorted = null;
+  }
+
+  /** Returns how many members are known to agree to the entry, the robot itself included. */
+  countAdmit(from: MemberIndex, { robot, fence }: Admit): number {
+    if (!this.turn || compareFences(fence, this.turn.fence) > 0)
+      this.turn = { fence, admitters: new Set() };
+    return isSame(fence, this.turn.fence) ? this.turn.admitters.add(robot).add(from).size : 0;
+  }
+
+  noteDockedLease(leaseMs: number, nowMs: number): void {
+    if (nowMs >= this.quietUntilMs)
+      for (const [robot, waiter] of this.waiters)
+        if (this.hasTimedOut(waiter, nowMs)) this.remove(robot);
+    this.quietUntilMs = nowMs + leaseMs;
+  }
+
+  /** An EXIT is repeated for minutes, and only the first one says anything about the queue. */
+  noteExit(robot: MemberIndex, fence: Fence, nowMs: number): void {
+    if (!this.turn || !isSame(this.turn.fence, fence)) return;
+    this.turn = null;
+    this.quietUntilMs = Math.min(this.quietUntilMs, nowMs);
+    this.markDone(robot);
+  }
+
+  markDone(robot: MemberIndex): void {
+    const waiter = this.waiters.get(robot);
+    if (!waiter || waiter.isDone) return;
+    waiter.isDone = true;
+    this.sorted = null;
+  }
+
+  /** A robot that let the token go has had its turn. A new token may still list a dead one. */
+  private noteHolder(holder: MemberIndex): void {
+    if (this.receiver === null || this.receiver === holder) return;
+    this.markDone(this.receiver);
+    this.receiver = null;
+  }
+
+  private remove(robot: MemberIndex): void {
+    this.waiters.delete(robot);
+    this.sorted = null;
+  }
+
+  /** Adopts a holder's list. A recent request that it has never named may still be on its way. */
+  private noteNames(names: readonly MemberIndex[], nowMs: number): void {
+    const before = this.waiters;
+    if (before.size === 0 && names.length === 0) return;
+    const waiters = new Map<MemberIndex, Waiter>();
+    for (const robot of names) {
+      // The urgency of a request that this member missed is unknown.
+      const waiter = before.get(robot) ?? {
+        ...{ urgency: 0, entry: fixedEntry(robot), heardAtMs: nowMs, isNamed: true, isDone: false },
+      };
+      waiter.heardAtMs = nowMs;
+      waiter.isNamed = true;
+      waiters.set(robot, waiter);
+    }
+    for (const [robot, waiter] of before)
+      if (!waiter.isNamed && nowMs - waiter.heardAtMs < this.timeoutMs) waiters.set(robot, waiter);
+    const order = before.keys();
+    const isUnchanged = [...waiters.keys()].every((robot) => robot === order.next().value);
+    if (!isUnchanged || waiters.size !== before.size) this.sorted = null;
+    this.waiters = waiters;
+  }
+
+  private hasTimedOut({ heardAtMs }: Waiter, nowMs: number): boolean {
+    return nowMs - Math.max(heardAtMs, this.quietUntilMs) >= this.timeoutMs;
+  }
+
+  /** Sorts by urgency, as the holder will when it passes the token (protocol/queue.ts). */
+  private sort(): readonly MemberIndex[] {
+    const { waiters, maxOvertakes } = this;
+    const queue: Place[] = [];
+    const advance = (robot: MemberIndex, urgency: Urgency) => {
+      let at = queue.findIndex((place) => place.robot === robot);
+      const moving = { ...queue[at]!, urgency };
+      for (; at > 0; at -= 1) {
+        const ahead = queue[at - 1]!;
+        if (ahead.urgency >= urgency || ahead.overtaken >= maxOvertakes) break;
+        queue[at] = { ...ahead, overtaken: ahead.overtaken + 1 };
+      }
+      queue[at] = moving;
+    };
+    for (const [robot, { entry, urgency }] of waiters) {
+      queue.push(entry ?? { robot, urgency, overtaken: 0 });
+      if (!entry) advance(robot, urgency);
+    }
+    for (const [robot, { entry, urgency }] of waiters)
+      if (entry && urgency > entry.urgency) advance(robot, urgency);
+    return queue.map(({ robot }) => robot).filter((robot) => !waiters.get(robot)!.isDone);
+  }
+}
+
+export class OverheardQueues {
+  private readonly member: Member;
+  private readonly queues: readonly PadQueue[];
+  private readonly boots: number[] = [];
+
+  constructor(member: Member, { timing, roster, maxOvertakes }: MemberConfig) {
+    const { beatMs, idleFactor, staggerMs } = timing;
+    const timeoutMs =
+      SILENT_IDLE_BEATS * idleFactor * beatMs + 12 * memberCount(roster) * staggerMs;
+    this.member = member;
+    this.queues = member.pads.map(() => new PadQueue(timeoutMs, maxOvertakes));
+  }
+
+  /** Call before the protocol handles the message, since its answers come later. */
+  heard({ from, boot, message }: MemberInput & { type: 'message' }, nowMs: number): void {
+    if (from === this.member.facts.self) return;
+    const known = this.boots[from] ?? boot;
+    if (boot > known) for (const queue of this.queues) queue.markDone(from);
+    this.boots[from] = Math.max(boot, known);
+    this.observe(from, message, nowMs);
+  }
+
+  sent(message: Message, nowMs: number): void {
+    this.observe(this.member.facts.self, message, nowMs);
+  }
+
+  /** The robots that wait for the pad, next first. `isAwaited`: this robot is one of them. */
+  at(pad: PadIndex, isAwaited: boolean, nowMs: number): readonly MemberIndex[] {
+    const { roster, self } = this.member.facts;
+    const robots = this.queues[pad]!.robots(nowMs).filter((robot) =>
+      robot === self ? isAwaited : isRobotMember(roster, robot),
+    );
+    if (!isAwaited || robots.includes(self)) return robots;
+    return this.member.pads[pad]!.view.holder === self ? [self, ...robots] : [...robots, self];
+  }
+
+  private observe(from: MemberIndex, message: Message, nowMs: number): void {
+    if (!isPadMessage(message)) return;
+    const queue = this.queues[message.pad];
+    if (!queue) return;
+    if (message.kind === 'request') queue.noteRequest(from, message, nowMs);
+    else if (message.kind === 'admit') this.noteAdmit(from, message, nowMs);
+    else if (message.kind === 'exit') queue.noteExit(from, message.fence, nowMs);
+    else if (message.kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS)
+      this.noteServed(from, message.pad);
+    else if (compareFences(message.fence, this.member.pads[message.pad]!.view.fence) < 0) return;
+    else if (message.kind === 'token') queue.noteToken(message.to, message.queue, nowMs);
+    else if (message.kind === 'hold') queue.noteHold(from, message, nowMs);
+    else if (message.kind === 'enter') queue.noteEnter(from, message, nowMs);
+  }
+
+  private noteAdmit(from: MemberIndex, admit: Admit, nowMs: number): void {
+    const { roster, timing } = this.member.facts;
+    const { pad, robot, leaseMs } = admit;
+    const queue = this.queues[pad]!;
+    if (leaseMs > timing.leaseMs) queue.noteDockedLease(leaseMs, nowMs);
+    if (queue.countAdmit(from, admit) >= admissionQuorum(roster, pad)) this.noteServed(robot, pad);
+  }
+
+  /** A robot that gets one pad withdraws from the others. Corridors are requested separately. */
+  private noteServed(robot: MemberIndex, pad: PadIndex): void {
+    const { roster } = this.member.facts;
+    this.queues[pad]!.markDone(robot);
+    if (isCorridor(roster, pad)) return;
+    for (let other = 0; other < this.queues.length; other += 1)
+      if (!isCorridor(roster, other)) this.queues[other]!.markDone(robot);
+  }
+}
