@@ -82,13 +82,13 @@ async function clean(
   options: CleanOptions,
 ): Promise<void> {
   const { dryRun = false, all = false, force = false, json = false } = options;
-  const { found, refused, listsByWildcard } = await findLeftovers(broker, config, options);
+  const { found, refused, listing } = await findLeftovers(broker, config, options);
   const { online } = found;
   if (online.length > 0 && !dryRun && !force) throw refusal(online, all, config);
   const left = dryRun ? [] : await clear(broker, config, found.topics);
   const stuck = new Set(left);
   const topics = found.topics.filter(({ topic }) => !stuck.has(topic));
-  const complete = listsByWildcard && refused.length === 0 && left.length === 0;
+  const complete = listing === 'wildcard' && refused.length === 0 && left.length === 0;
 
   if (json) {
     const document = { schemaVersion: 1, swarm: config.swarm, dryRun, topics, online, complete };
@@ -99,7 +99,11 @@ async function clean(
     if (topics.length === 0 && complete)
       say(`${broker.shown} has nothing of ${config.swarm} to clear`);
   }
-  if (!listsByWildcard)
+  if (listing === 'unverified' && topics.length === 0)
+    say(
+      `found nothing at ${broker.shown}, but a test message did not come back either; check that this user may read there`,
+    );
+  if (listing === 'by-name')
     say(
       `${broker.shown} does not list retained messages by wildcard, so only members in the swarm file ` +
         "or in the monitor's last view were checked; name other former members: roost clean --member ID",
@@ -116,11 +120,14 @@ async function clean(
   if (isRequired) throw new ExitError(unchecked, EXIT.unreachable);
 }
 
+/** How the broker lets this user find retained messages. */
+type Listing = 'wildcard' | 'by-name' | 'unverified';
+
 interface Search {
   readonly found: Leftovers;
   /** The wildcard filters that the broker refused. */
   readonly refused: readonly string[];
-  readonly listsByWildcard: boolean;
+  readonly listing: Listing;
 }
 
 /** Finds members with retained messages by wildcard, then reads their other topics by name. */
@@ -140,22 +147,23 @@ async function findLeftovers(
   const leftovers = () => leftoversOf(config, [...kept.values()], all);
 
   const refused = await read(leftoverFilters(config));
-  const listsByWildcard = kept.size > 0 || !(await isExactOnly(broker, config));
+  const listing = kept.size > 0 ? 'wildcard' : await testListing(broker, config);
   const ids = [...named, ...leftovers().topics.map(({ member }) => member)];
-  if (!listsByWildcard || refused.length > 0) {
+  if (listing === 'by-name' || refused.length > 0) {
     await readByName(knownTopics(config, all));
     ids.push(...formerMembersIn(config, [...kept.values()]));
   }
   await readByName(usualTopics(config, ids));
-  return { found: leftovers(), refused, listsByWildcard };
+  return { found: leftovers(), refused, listing };
 }
 
-/** Whether a broker whose wildcards delivered nothing may still have retained messages. */
-async function isExactOnly(broker: CleanBroker, { swarm, roster }: SwarmConfig): Promise<boolean> {
+/** A broker whose wildcards delivered nothing may still have retained messages. */
+async function testListing(broker: CleanBroker, { swarm, roster }: SwarmConfig): Promise<Listing> {
   const some = allRobots(roster).map(({ id }) => availabilityTopic({ swarm, kind: 'robots', id }));
-  if ((await broker.readRetained(some)).messages.length > 0) return true;
+  if ((await broker.readRetained(some)).messages.length > 0) return 'by-name';
   const support = await testRetained(broker.target, newProbeTopic(swarm, ADMINISTRATOR_USER));
-  return support?.byName === true && !support.byWildcard;
+  if (support === null) return 'unverified';
+  return support.byName && !support.byWildcard ? 'by-name' : 'wildcard';
 }
 
 /** Returns the topics that the broker still has afterwards. */

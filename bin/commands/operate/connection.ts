@@ -16,6 +16,8 @@ export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
   close(): Promise<void>;
 }
 
+/** Building the view takes time for every member, and `shutdown` reads it for every member. */
+const VIEW_CACHE_MS = 50;
 const REPLY_WITHIN_MS = 5000;
 /** Over a slow radio, a command and its reply take many turns. */
 const SERIAL_REPLY_WITHIN_MS = 30_000;
@@ -55,7 +57,11 @@ export function openCommandConnection(
     },
     publish: (topic, payload) => link.publish(utf8.encode(topic), utf8.encode(payload), false),
   });
-  const { link, view, ready } = watchSwarm(zones, command, {
+  const {
+    link,
+    view: currentView,
+    ready,
+  } = watchSwarm(zones, command, {
     members,
     topics: commander.topics,
     take(topic, payload) {
@@ -64,6 +70,12 @@ export function openCommandConnection(
       return true;
     },
   });
+  let cached: { readonly view: SwarmView; readonly atMs: number } | null = null;
+  const view = (): SwarmView => {
+    if (cached === null || clock.nowMs() - cached.atMs > VIEW_CACHE_MS)
+      cached = { view: currentView(), atMs: clock.nowMs() };
+    return cached.view;
+  };
   const robots = new Set(zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)));
   /** Visitors and added robots enter the view with their first message, but may run without one. */
   const viewWith = (id: string): SwarmView => {

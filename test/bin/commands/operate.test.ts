@@ -85,7 +85,7 @@ test.each([
   ['hold r1 --reason a\nb', 2, null, /one line/],
   ['hold r9', 3, null, /'r9'/],
   ['hold r2 --set zone=east', 3, null, /r2/],
-  ['hold r3', 4, 'unreachable', /r3 .*nothing was sent/],
+  ['hold r3', 4, 'unreachable', /r3 did not answer.*never connected/],
   ['hold unguarded', 4, 'unreachable', /no robot of its zone/],
 ])('%j exits with code %i', async (line, code, outcome, message) => {
   const result = await roost(...line.split(' '), '--json');

@@ -78,3 +78,10 @@ test('not faster than it may', () => {
   expect(had).toBeGreaterThan(1_500_000);
   expect(had).toBeLessThan(2_000_000 + WINDOW_BYTES);
 });
+
+test('an unanswered request is repeated with fewer ranges, in case it was too large', () => {
+  const files = Array.from({ length: 100 }, (_, at) => ({ sha256: `${at}`, bytes: 10, have: 0 }));
+  const download = new Download(files, 0, FAST);
+  const counts = [0, 1, 2, 3, 4].map((turn) => download.nextRequest(turn * 20_000)!.ranges.length);
+  expect(counts).toEqual([64, 32, 16, 8, 8]);
+});

@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type BrokerLink, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { version as ownVersion } from '../../../firmware/platform/manifest.ts';
 import { FINAL_PHASES, type Progress, readProgress } from '../../../firmware/update/progress.ts';
@@ -45,6 +45,7 @@ import { monoMs } from './swarm.ts';
 const scratch = scratchFolder();
 const root = join(scratch, 'board');
 const laptop = join(scratch, 'laptop');
+const brokerSettings = join(scratch, 'broker');
 const update = join(root, 'var/lib/roost/update');
 const BASE = 'roost/orchard/robots/r1/update';
 const TIMEOUT_MS = 60_000;
@@ -140,7 +141,8 @@ function takeUpdate(): Promise<string> {
 let looking: NodeJS.Timeout;
 
 beforeAll(async () => {
-  mosquitto = await startMosquitto();
+  mkdirSync(brokerSettings);
+  mosquitto = await startMosquitto({ lines: [`include_dir ${brokerSettings}`] });
   mkdirSync(laptop);
   const keygen = run('keygen', [ROOST, 'keygen', '--release', join(laptop, 'release.key')], {
     keepOutput: true,
@@ -297,6 +299,24 @@ test('robots charge while it is incomplete, and it resumes after the end of the 
   // Not all of it once more: what was there when the first sender ended, less what was on its way.
   expect(later).toBeLessThan(large.length - before + 1_500_000);
   expect(judge(traced(), { robots: ['r1', 'r2'] })).toEqual([]);
+});
+
+test('an update passes a broker with a packet size limit in smaller chunks', async () => {
+  await settled();
+  const restartWith = async (settings: string) => {
+    writeFileSync(join(brokerSettings, 'limit.conf'), settings);
+    const boards = seenOf('board').length;
+    await mosquitto.restart();
+    await until('the member is back', () => up && seenOf('board').length > boards, TIMEOUT_MS);
+  };
+  await restartWith('max_packet_size 4000\n');
+  onTestFinished(() => restartWith(''));
+  const next = release(`${NEWER}.3.0`, 'well', {
+    'lib/a.txt': randomBytes(50_000).toString('hex'),
+  });
+  const { code, said } = await ended(flash(next));
+  expect([code, said]).toEqual([0, expect.stringContaining('using smaller chunks')]);
+  expect(board.current()).toBe(next.id);
 });
 
 describe('what is refused', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../../../monitor/hub/commander.ts';
 import { Shutdown, type ShutdownPlan } from '../../../../monitor/hub/shut-down.ts';
-import type { RobotView, SwarmView } from '../../../../monitor/view/view.ts';
+import type { MemberView, RobotView, SwarmView } from '../../../../monitor/view/view.ts';
 import { pad, robot, view } from '../../../monitor/top/a-view.ts';
 
 const OK: CommandResult = { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
@@ -13,6 +13,8 @@ class Stage {
   readonly asked: string[] = [];
   readonly reported: string[] = [];
   nowMs = 0;
+  /** Overrides for members that have not gone offline. */
+  readonly shown: Record<string, Partial<MemberView>> = {};
   private readonly offline = new Set<string>();
   private readonly deaf: ReadonlySet<string>;
   private clearAtMs = Number.POSITIVE_INFINITY;
@@ -23,7 +25,8 @@ class Stage {
   }
 
   private view(): SwarmView {
-    const online = (id: string) => ({ online: !this.offline.has(id) });
+    const online = (id: string) =>
+      this.offline.has(id) ? { online: false } : { online: true, ...this.shown[id] };
     const phase = this.nowMs < this.clearAtMs ? 'charging' : 'working';
     const on: Partial<RobotView> = { phase, pad: 'p1' };
     const zone = { id: 'east', leader: 'r3', epoch: 7, leaderSinceMs: 0, online: 4, members: 4 };
@@ -104,5 +107,34 @@ describe('a swarm is shut down', () => {
     const stage = new Stage();
     await stage.run({ gateway: 'r1' });
     expect(stage.asked.slice(-4)).toEqual(['stop r2', 'stop r3', 'stop p1', 'stop r1']);
+  });
+});
+
+describe('a member whose status is unknown', () => {
+  const NO_TRACE = { online: null, heardAtMs: null, stale: false };
+
+  it('is asked like the others', async () => {
+    const stage = new Stage();
+    for (const id of ['r1', 'r2', 'r3', 'p1']) stage.shown[id] = NO_TRACE;
+    expect(await stage.run()).toEqual({ stopped: ['r1', 'r2', 'r3', 'p1'], absent: [], left: {} });
+  });
+
+  it('is absent only if it does not answer and has left no trace', async () => {
+    const stage = new Stage(['r1', 'p1']);
+    stage.shown.r1 = NO_TRACE;
+    stage.shown.p1 = { ...NO_TRACE, stale: true };
+    expect(await stage.run()).toEqual({
+      stopped: ['r2', 'r3'],
+      absent: ['r1'],
+      left: { p1: 'no answer' },
+    });
+    expect(stage.asked).toContain('stop r1');
+  });
+
+  it('may still run behind a gateway that is offline', async () => {
+    const stage = new Stage([], ['r1', 'r2', 'p1']);
+    stage.shown.r3 = { online: false, unknown: 'gateway' };
+    const { left } = await stage.run({ gateway: 'r1' });
+    expect(left).toEqual({ r3: expect.stringContaining('gateway r1 is offline') });
   });
 });
