@@ -28,6 +28,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   boards: async () => (await import('./boards.ts')).boards(),
   page: async () => (await import('./page.ts')).page(),
   monitor: async () => (await import('./monitor.ts')).monitor(),
+  telemetry: async () => (await import('./telemetry.ts')).telemetry(),
   firmware: async () => (await import('./firmware.ts')).firmware(),
   'link-cpu': async () => (await import('./link-cpu.ts')).linkCpu(),
   locks: async () => (await import('./locks.ts')).locks(),
