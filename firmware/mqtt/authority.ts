@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { shownPath } from '../config/shown-path.ts';
 import { cleanText } from '../config/text/clean-text.ts';
 
-const HINT = 'copy the ca.crt of the broker there, or mend broker.caFile';
+const HINT = 'copy the ca.crt of the broker there, or fix broker.caFile';
 
 /** Returns the certificate, an error message, or null if no file is configured. */
 export function readAuthority(caFile: string | null): Buffer | string | null {

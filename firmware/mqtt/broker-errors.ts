@@ -6,10 +6,10 @@ import type { BrokerAddress } from './broker-url.ts';
 /** CONNACK return codes of MQTT 3.1.1, section 3.2.2.3. */
 const REFUSALS: Readonly<Record<number, string>> = {
   1: 'it does not speak MQTT 3.1.1',
-  2: 'it does not like the client id',
+  2: 'it rejects the client id',
   3: 'its MQTT service is unavailable',
   4: 'bad user name or password',
-  5: 'this user may not connect; look at user name, password and access rights',
+  5: 'this user may not connect; check the user name, password and access rights',
 };
 
 const NOT_TRUSTED = [
@@ -26,8 +26,8 @@ const SIZE_HEADROOM = 1.25;
 const NOT_TLS = 'does not speak TLS there; use mqtt: or ws:, or the port for TLS';
 
 const CODES: Readonly<Record<string, (at: BrokerAddress) => string>> = {
-  ECONNREFUSED: (at) => `no broker listens at ${at.shown}; start it, or mend the address`,
-  ENOTFOUND: (at) => `the name ${at.host} is not known; mend the address ${at.shown}`,
+  ECONNREFUSED: (at) => `no broker listens at ${at.shown}; start the broker, or check the address`,
+  ENOTFOUND: (at) => `the name ${at.host} is not known; check the address ${at.shown}`,
   EAI_AGAIN: (at) => `the name ${at.host} cannot be looked up now; is the network up?`,
   ETIMEDOUT: (at) => `${at.shown} does not answer; is the network up?`,
   EHOSTUNREACH: (at) => `${at.shown} cannot be reached; is the network up?`,
@@ -66,7 +66,7 @@ export function describeBrokerError(
   }
   if (message.startsWith('Unexpected server response')) {
     const status = message.replace(/^\D*/, '');
-    return `${at.shown} is no MQTT WebSocket (HTTP ${status}); mend port or path`;
+    return `${at.shown} is not an MQTT WebSocket (HTTP ${status}); check the port and the path`;
   }
   return `the connection to ${at.shown} failed: ${message}`;
 }
@@ -81,7 +81,7 @@ export function raiseSizeLimit(bytes: number): string {
   const limit = Math.ceil((bytes * SIZE_HEADROOM) / 1024) * 1024;
   return (
     `raise the broker's packet size limit to at least ${limit} bytes ` +
-    '(Mosquitto: max_packet_size and message_size_limit, NATS: max_payload, RabbitMQ: max_message_size), and restart the broker'
+    '(Mosquitto: max_packet_size and message_size_limit, NATS: max_payload, RabbitMQ: mqtt.max_packet_size_authenticated), and restart the broker'
   );
 }
 
@@ -89,5 +89,5 @@ function notTrusted({ shown }: BrokerAddress, caFile: string | null): string {
   return caFile === null
     ? `this machine does not trust the certificate of ${shown}; name its authority as broker: { caFile: ./ca.crt }`
     : `the certificate of ${shown} is not from the authority in ${shownPath(caFile)}; copy the ca.crt of this ` +
-        'broker there, or mend broker.caFile';
+        'broker there, or fix broker.caFile';
 }

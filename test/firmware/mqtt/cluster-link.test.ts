@@ -50,7 +50,7 @@ test('names every node without secrets, once, and keeps trying with a bounded ba
   vi.advanceTimersByTime(3_600_000);
   expect(reports).toMatchInlineSnapshot(`
     [
-      "none of the 3 broker nodes can be used: (1) no broker listens at mqtt://a:1883; start it, or mend the address. (2) mqtt://b:1883 does not answer; is it an MQTT broker, and is the network up? (3) no broker listens at mqtt://c:1883; start it, or mend the address",
+      "none of the 3 broker nodes can be used: (1) no broker listens at mqtt://a:1883; start the broker, or check the address. (2) mqtt://b:1883 does not answer; is it an MQTT broker, and is the network up? (3) no broker listens at mqtt://c:1883; start the broker, or check the address",
     ]
   `);
   // A round has four attempts and takes 7 s, and the pause is 2.5 to 5 s.

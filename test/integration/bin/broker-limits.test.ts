@@ -48,7 +48,7 @@ test.each([
   await until('states arrive', () => states.every((topic) => topics.has(topic)), TIMEOUT_MS);
   const { code, stdout } = await swarm.roost('doctor', '--json');
   expect([code, JSON.stringify(brokerRows(stdout))]).toEqual([0, expect.stringMatching(fix)]);
-  expect((await swarm.roost('hold', 'r1', '--timeout', '30s')).code).toBe(0);
+  expect((await swarm.roost('hold', 'r1', '--patience', '30s')).code).toBe(0);
   expect(robot.log().match(/telemetry: connected/g)!.length).toBeLessThanOrEqual(5);
 });
 

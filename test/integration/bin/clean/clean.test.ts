@@ -215,7 +215,7 @@ test('no broker, a wrong password, and no telemetry', async () => {
   );
   expect(refused).toMatchObject({ code: 4, stdout: '' });
   expect(withoutPorts(refused.stderr)).toMatchInlineSnapshot(`
-    "roost: the broker at mqtt://127.0.0.1:PORT refused the connection: this user may not connect; look at user name, password and access rights
+    "roost: the broker at mqtt://127.0.0.1:PORT refused the connection: this user may not connect; check the user name, password and access rights
     "
   `);
 

@@ -81,14 +81,14 @@ test('the authority that the configuration names is trusted, and no other', asyn
   };
   await until('a reason is told', () => station.links.length > 0);
   expect(normalize(station.links[0]!.reason)).toMatchInlineSnapshot(
-    `"the certificate of the broker's authority, <scratch>/ca.crt, is not there; copy the ca.crt of the broker there, or mend broker.caFile"`,
+    `"the certificate of the broker's authority, <scratch>/ca.crt, is not there; copy the ca.crt of the broker there, or fix broker.caFile"`,
   );
   expect(await reasonWith('no certificate\n')).toMatchInlineSnapshot(
-    `"<scratch>/ca.crt is no certificate of an authority; copy the ca.crt of the broker there, or mend broker.caFile"`,
+    `"<scratch>/ca.crt is no certificate of an authority; copy the ca.crt of the broker there, or fix broker.caFile"`,
   );
   // What the system trusts is not trusted here.
   expect(await reasonWith(other.cert)).toMatchInlineSnapshot(
-    `"the certificate of mqtts://127.0.0.1:<port> is not from the authority in <scratch>/ca.crt; copy the ca.crt of this broker there, or mend broker.caFile"`,
+    `"the certificate of mqtts://127.0.0.1:<port> is not from the authority in <scratch>/ca.crt; copy the ca.crt of this broker there, or fix broker.caFile"`,
   );
   // Whoever renews it copies a file, and that is all; for a while with the old one in it.
   writeFileSync(caFile, `${other.cert}${own.cert}`);

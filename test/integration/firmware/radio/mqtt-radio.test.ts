@@ -225,12 +225,12 @@ describe('a broker that cannot be used is told in plain words', () => {
     expect(
       normalize(await reasonOf(`mqtt://robot:secret@127.0.0.1:${port}`)),
     ).toMatchInlineSnapshot(
-      `"no broker listens at mqtt://127.0.0.1:<port>; start it, or mend the address"`,
+      `"no broker listens at mqtt://127.0.0.1:<port>; start the broker, or check the address"`,
     );
     expect(
       normalize(await reasonOf(`ws://robot:secret@localhost:${port}/mqtt`)),
     ).toMatchInlineSnapshot(
-      `"no broker listens at ws://localhost:<port>/mqtt; start it, or mend the address"`,
+      `"no broker listens at ws://localhost:<port>/mqtt; start the broker, or check the address"`,
     );
   });
 
@@ -249,7 +249,7 @@ describe('a broker that cannot be used is told in plain words', () => {
     const at = `127.0.0.1:${broker.port}`;
     for (const credentials of ['robot:wrong@', 'nobody:wrong@']) {
       expect(normalize(await reasonOf(`mqtt://${credentials}${at}`))).toMatchInlineSnapshot(
-        `"the broker at mqtt://127.0.0.1:<port> refused the connection: this user may not connect; look at user name, password and access rights"`,
+        `"the broker at mqtt://127.0.0.1:<port> refused the connection: this user may not connect; check the user name, password and access rights"`,
       );
     }
     const good = radioOn(`mqtt://robot:${encodeURIComponent('p@ss:wörd')}@${at}`);
@@ -272,7 +272,7 @@ describe('a broker that cannot be used is told in plain words', () => {
     });
     const { port } = server.address() as { port: number };
     expect(normalize(await reasonOf(`ws://127.0.0.1:${port}/mqtt`))).toMatchInlineSnapshot(
-      `"ws://127.0.0.1:<port>/mqtt is no MQTT WebSocket (HTTP 404); mend port or path"`,
+      `"ws://127.0.0.1:<port>/mqtt is not an MQTT WebSocket (HTTP 404); check the port and the path"`,
     );
     expect(await firstReasonOf(`mqtt://127.0.0.1:${port}`)).toContain(`127.0.0.1:${port}`);
   });
