@@ -6,6 +6,7 @@ import { type AlarmContext, NO_SUBJECT, subjectOf } from './alarm-context.ts';
 import {
   isAcknowledged,
   isDown,
+  isUp,
   type MemberFacts,
   nameOf,
   type PadFacts,
@@ -81,12 +82,10 @@ function graceOf(member: MemberFacts, isOnPad: boolean, context: AlarmContext): 
   return isOnPad ? BROKER_ENDS_MS : OFFLINE_GRACE_MS;
 }
 
-function behindGateway(gateway: MemberFacts, { zone, context }: ZoneAnalysis): string[] {
-  const ids: string[] = [];
-  for (const one of zone?.members ?? [])
-    if (one.isBehindGateway && gatewayOf(one, context) === gateway) ids.push(one.id);
-  if (ids.length === 0) return [];
-  const names = formatList(ids.sort(compareIds));
+function behindGateway(gateway: MemberFacts, zone: ZoneAnalysis): string[] {
+  const behind = zone.behindGateway.filter((one) => gatewayOf(one, zone.context) === gateway);
+  if (behind.length === 0) return [];
+  const names = formatList(behind.map(({ id }) => id));
   return [`The state of ${names} is unknown, because ${gateway.id} is the gateway`];
 }
 
@@ -124,8 +123,20 @@ function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]
     severity: 'critical',
     text: `${name} ${state}`,
     mend: `${fix} If it is off on purpose, ${acknowledgeHint(pad)}.`,
-    effects: [...zone.effectsOf([pad], `while ${pad.id} is down`), ...hedge],
+    effects: [
+      ...zone.effectsOf([pad], `while ${pad.id} is down`),
+      ...dockedEffect(pad, zone),
+      ...hedge,
+    ],
   };
+}
+
+/** A docked robot notices a dead pad only when its lease is not renewed. */
+function dockedEffect({ id, occupant }: PadFacts, { context, rules }: ZoneAnalysis): string[] {
+  const robot = occupant && context.registry.robots.get(occupant.robot);
+  if (!robot || !isUp(robot) || robot.phase !== 'charging') return [];
+  const within = rules ? ` within ${formatDuration(rules.dockedLeaseMs)}` : '';
+  return [`${robot.id} is still docked, and leaves${within} unless ${id} renews its lease`];
 }
 
 function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {

@@ -123,10 +123,12 @@ export function stayByState(
   }
   // A gateway repeats the last state that it has, however old.
   else if (stay?.confirmedAtMs != null && robot.via === null) stay.confirmedAtMs = atMs;
+  // A robot releases its corridors when it docks. Their `exit` may have been lost.
+  if (phase === 'charging') robot.corridors.clear();
   // Hours on standby say nothing about how long a robot makes others wait.
   const standsBy = robot.standby && robot.stay && registry.pads.get(robot.stay.pad);
   if (standsBy) recordLength(standsBy, robot.stay!, atMs);
-  const own = stay || hasLeft ? null : padByState(robot);
+  const own = stay || hasLeft ? null : padsByState(robot)[0];
   const pad = own ? registry.pads.get(own.pad) : undefined;
   if (!own || !pad) return;
   beginStay(registry, robot, pad, {
@@ -141,11 +143,22 @@ export function stayByState(
   });
 }
 
-/** The pad that the robot is on according to its state. */
-export function padByState({ id, phase, place, pads }: RobotFacts) {
+/** A retained state shows where the robot was last, but not whether its stay goes on. */
+export function placeByRetainedState(registry: Registry, robot: RobotFacts): void {
+  const held = padsByState(robot).map(({ pad }) => pad);
+  robot.corridors.clear();
+  for (const id of held) if (registry.pads.get(id)?.corridor) robot.corridors.add(id);
+  // A robot that is stuck on a pad has lost its turn there.
+  const stuckAt = robot.report?.role === 'stuck' ? robot.report.pad : undefined;
+  const id = held[0] ?? stuckAt ?? null;
+  if (id !== robot.lastPad) setLastPad(registry, robot, id);
+}
+
+/** The pad and the corridors that the robot holds according to its state. */
+function padsByState({ id, phase, place, pads }: RobotFacts) {
   const hasBrokenDown = phase === 'fault' && place !== null && place !== 'away';
-  if (!hasBrokenDown && (phase === null || !ON_THE_PAD.has(phase))) return null;
-  return pads.find(({ holder, occupied }) => holder === id && occupied === true) ?? null;
+  if (!hasBrokenDown && (phase === null || !ON_THE_PAD.has(phase))) return [];
+  return pads.filter(({ holder, occupied }) => holder === id && occupied === true);
 }
 
 /** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */

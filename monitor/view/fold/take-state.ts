@@ -4,7 +4,7 @@ import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import type { Registry } from './registry.ts';
-import { padByState, setLastPad, stayByState } from './stays.ts';
+import { placeByRetainedState, stayByState } from './stays.ts';
 import { mayPrecede } from './timestamp.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
 import { takeWaitReport } from './waiting.ts';
@@ -72,7 +72,7 @@ export function takeState(
   applyPadReports(registry, member, before, atMs);
   applyRoster(registry, member, state);
   if (member.kind === 'robots') {
-    if (retained) setLastPad(registry, member, padByState(member)?.pad ?? null);
+    if (retained) placeByRetainedState(registry, member);
     else {
       stayByState(registry, member, mono, atMs);
       const { ask } = member;

@@ -8,6 +8,7 @@ import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
 import {
   isAcknowledged,
   isDown,
+  type MemberFacts,
   nameOf,
   type PadFacts,
   type RobotFacts,
@@ -35,6 +36,7 @@ export class ZoneAnalysis {
   readonly rules: ZoneRules | undefined;
   private members: { readonly robots: RobotFacts[]; readonly pads: PadFacts[] } | null = null;
   private unchargedRobots: RobotFacts[] | null = null;
+  private hidden: MemberFacts[] | null = null;
   private obstacles: Map<PadFacts, Obstacle | null> | null = null;
 
   constructor(zone: ZoneFacts | null, context: AlarmContext) {
@@ -72,6 +74,11 @@ export class ZoneAnalysis {
       if (one.kind === 'robots' && one.failedTurn?.role === 'no-charge') found.push(one);
     this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
     return found;
+  }
+
+  get behindGateway(): readonly MemberFacts[] {
+    this.hidden ??= [...this.robots, ...this.pads].filter(({ isBehindGateway }) => isBehindGateway);
+    return this.hidden;
   }
 
   /** The robots that count in a majority. Visitors do not. */
@@ -133,7 +140,7 @@ export class ZoneAnalysis {
     this.obstacles ??= new Map();
     if (!this.obstacles.has(pad)) {
       const corridors = pad.corridor ? [] : this.corridorsTo(pad);
-      // A robot that cannot get the corridor stays on its pad, so the corridor comes first.
+      // A robot that cannot get the corridor stays on the contacts, so those are checked last.
       const inCorridor = corridors.map((one) => this.obstacleAt(one)).find(Boolean);
       this.obstacles.set(pad, this.ownObstacle(pad) ?? inCorridor ?? this.contactObstacle(pad));
     }
@@ -190,7 +197,7 @@ export class ZoneAnalysis {
           ? `${all[0]!.id} is the only pad${this.where}`
           : `No other pad${this.where} is available`;
       const who = `no ${culprit ? 'other ' : ''}robot${this.where && ' there'}`;
-      return [`${why}, so ${who} can charge ${during}`];
+      return [`${why}, so ${who} can start a charge ${during}`];
     }
     const served = affected.filter((robot) => !stranded.includes(robot));
     const spare = all.filter(
@@ -198,7 +205,12 @@ export class ZoneAnalysis {
     );
     const forWhom = stranded.length > 0 ? ` to ${formatList(served.map(({ id }) => id))}` : '';
     return [
-      ...sentence(stranded, 'has', 'have', `no other pad to use, and cannot charge ${during}`),
+      ...sentence(
+        stranded,
+        'has',
+        'have',
+        `no other pad to use, and cannot start a charge ${during}`,
+      ),
       ...sentence(spare, 'is', 'are', `still available${forWhom}`),
     ];
   }

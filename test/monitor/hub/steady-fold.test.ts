@@ -39,7 +39,7 @@ const silent = () =>
   fold
     .view()
     .alarms.filter(({ kind }) => kind === 'member-silent')
-    .map(({ member }) => member);
+    .map(({ id }) => id);
 
 test('a clock that is set back by two hours hides nobody who has died', () => {
   pass(10);
@@ -47,7 +47,7 @@ test('a clock that is set back by two hours hides nobody who has died', () => {
   pass(60);
   expect(silent()).toEqual([]);
   pass(20);
-  expect(silent()).toEqual(['p1', 'r1', 'r2', 'r3']);
+  expect(silent()).toEqual(['all-silent:east']);
   expect(fold.view().atMs).toBe(wallMs);
 });
 

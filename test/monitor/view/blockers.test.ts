@@ -30,7 +30,7 @@ test('a robot is stuck on the pad', () => {
   stage.state('r1', { ...stuck, alarm: 'r1 was told to leave, and still blocks p1' }).at(200);
   expect(shown(stage)).toMatchInlineSnapshot(`
     "critical: r1 is stuck and is blocking pad p1
-      - p1 is the only pad, so no other robot can charge while r1 is in the way
+      - p1 is the only pad, so no other robot can start a charge while r1 is in the way
       - r2 is waiting for p1
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
@@ -46,7 +46,7 @@ test('a robot breaks down on the pad', () => {
   const fault = { ...LED, phase: 'fault', place: 'docked', fault: 'the motors are blocked' };
   expect(shown(busy().state('r1', fault).at(21))).toMatchInlineSnapshot(`
     "critical: r1 has a fault and is blocking pad p1: the motors are blocked
-      - p1 is the only pad, so no other robot can charge while r1 is in the way
+      - p1 is the only pad, so no other robot can start a charge while r1 is in the way
       - r2 is waiting for p1
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
@@ -60,7 +60,7 @@ test('a pad has a fault, in a swarm with a pad in another zone', () => {
   stage.state('p1', { ...LED, fault: 'the relay does not open' });
   expect(shown(stage.at(21))).toMatchInlineSnapshot(`
     "critical: Pad p1 has a fault: the relay does not open
-      - p1 is the only pad in zone east, so no robot there can charge until the fault clears
+      - p1 is the only pad in zone east, so no robot there can start a charge until the fault clears
       - r2 is waiting for p1
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
@@ -76,7 +76,7 @@ test('a pad that charges no robot is the cause, even when their batteries are cr
   stage.state('r2', { ...LED, phase: 'parked', battery: 8, alarm }).at(30);
   expect(shown(stage)).toMatchInlineSnapshot(`
     "critical: Pad p1 has failed to charge r1 and r2
-      - p1 is the only pad, so no robot can charge while p1 delivers no power
+      - p1 is the only pad, so no robot can start a charge while p1 delivers no power
       - r3 is queued for p1 and still working
       > r2 is parked with only 8 % battery left
       > r1 got no charge on pad p1

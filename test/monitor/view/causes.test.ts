@@ -67,7 +67,10 @@ test.each(['controller', 'robots'] as const)(
 test('the only pad dies, and the robots run low', async () => {
   await watched({ batteries: [14, 13, 80], speed: 10 }, async (swarm, watcher) => {
     await swarm.nextCharge();
+    await swarm.run(5 * SECOND_MS);
     swarm.crash('p1');
+    await swarm.run(5 * SECOND_MS);
+    expect(watcher.alarms).toContain('is still docked');
     await swarm.run(8 * MINUTE_MS);
     expect(watcher.alarms).toMatchSnapshot();
     expect(watcher.fold.view().figures.waitP99Ms).toBeGreaterThan(7 * MINUTE_MS);
@@ -136,6 +139,9 @@ test('a robot dies in a corridor', async () => {
     swarm.crash(from);
     await swarm.run(20 * SECOND_MS);
     expect(watcher.alarms).toMatchSnapshot();
+    const late = new Watcher(swarm, { isSnapshot: true });
+    await swarm.run(600);
+    expect(late.fold.view().alarms).toMatchObject([{ member: from, pad: 'way' }]);
     await swarm.run(3 * MINUTE_MS);
     expect(watcher.alarms).toMatchSnapshot();
     expect(watcher.roots).toEqual([`+member-silent:${from}`]);
