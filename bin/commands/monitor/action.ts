@@ -1,6 +1,5 @@
 /** `roost monitor`: runs the hub and serves its page until the process is stopped. */
 
-import { setFlagsFromString } from 'node:v8';
 import {
   loadZones,
   MAX_SETTINGS_BYTES,
@@ -36,15 +35,7 @@ interface MonitorCommand {
   readonly logLevel: LogLevel;
 }
 
-/**
- * Messages live for milliseconds, so a small young generation is enough: with 2,000 robots the hub
- * uses about 170 MB instead of 250, at the same CPU time. V8 has already started when these flags
- * are set, so they only keep the young generation from growing.
- */
-const SMALL_NURSERY = ['--max-semi-space-size=4', '--semi-space-growth-factor=1'];
-
 export async function run(command: MonitorCommand): Promise<void> {
-  for (const flag of SMALL_NURSERY) setFlagsFromString(flag);
   const extraTargets = targetsOfOptions(command.notify, command.notifyCommand);
   const zones = loadZones(command.config, { set: command.set });
   const notifyTargets = openTargets(zones, extraTargets);

@@ -5,6 +5,13 @@ import { LOG_LEVELS } from '../../../firmware/index.ts';
 import { collect, duration, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
+/**
+ * Keeps the heap close to what is in use, at about the same CPU time: by default, V8 lets it grow to
+ * four times that. The young generation keeps its current size, so set these before loading the
+ * monitor.
+ */
+const SMALL_HEAP = ['--semi-space-growth-factor=1', '--heap-growing-percent=25'];
+
 export function addMonitorCommand(program: Command): void {
   addSwarmOptions(program.command('monitor'))
     .description('serve a live page of the swarm with its history, and send alarms')
@@ -38,6 +45,8 @@ export function addMonitorCommand(program: Command): void {
     .option('--notify-test', 'send a test notification to every target, and exit')
     .addOption(new Option('--log <level>', 'log level').choices(LOG_LEVELS).default('info'))
     .action(async ({ log: logLevel, keep: keepMs = null, ...options }) => {
+      const { setFlagsFromString } = await import('node:v8');
+      for (const flag of SMALL_HEAP) setFlagsFromString(flag);
       const { run } = await import('./action.ts');
       await run({ set: [], name: [], notify: [], notifyCommand: [], logLevel, keepMs, ...options });
     });
